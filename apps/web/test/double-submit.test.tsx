@@ -13,7 +13,7 @@ import { MaskedPart } from '../src/pages/tree/node/masked-part.tsx';
 import { ExportDialog } from '../src/pages/tree/transfer/export-dialog.tsx';
 import { GuardDialog } from '../src/shared/guard/guard-dialog.tsx';
 import { JobProgress } from '../src/shared/jobs/job-progress.tsx';
-import { live } from '../src/shared/stores/live.ts';
+import { streamStore } from '../src/shared/stores/stream-store.ts';
 import { ensemble } from './pages/ensemble/members.ts';
 import { heldJob } from './shared/jobs/held-job.ts';
 
@@ -42,7 +42,7 @@ const node: NodeView = {
 const ignore = (): void => {};
 const copyDialog = <CopyDialog way="copy" path="/a" onClose={ignore} onDone={ignore} />;
 
-const initial = live.get();
+const initial = streamStore.get();
 /** The requests so far. Each stays pending until it is answered. */
 let requests: { readonly url: string; readonly answer: (response: Response) => void }[];
 const sentTo = (route: string) => requests.filter(({ url }) => url.split('?')[0]?.endsWith(route));
@@ -54,11 +54,11 @@ beforeEach(() => {
       ? Promise.resolve(Response.json({ own: null, below: [] }))
       : new Promise((answer) => requests.push({ url, answer })),
   );
-  live.set({ ...initial, link: { state: 'live' }, ensemble: ensemble(), guard });
+  streamStore.set({ ...initial, link: { state: 'live' }, ensemble: ensemble(), guard });
 });
 afterEach(() => {
   cleanup();
-  live.set(initial);
+  streamStore.set(initial);
   vi.unstubAllGlobals();
 });
 
@@ -106,7 +106,7 @@ it('sends one request for a double click on "Approve"', async () => {
 
 it('accepts a new ensemble once for a double click', async () => {
   const mark = { zxid: '0x1', node: null };
-  live.set({ ...live.get(), guard: { ...guard, doubt: { expected: mark, found: mark } } });
+  streamStore.set({ ...streamStore.get(), guard: { ...guard, doubt: { expected: mark, found: mark } } });
   show(<DoubtBanner />);
   await doubleClick('Accept as a new ensemble');
   expect(sentTo('/guard')).toHaveLength(1);
@@ -160,7 +160,7 @@ it.each([
   show(copyDialog);
   await act(async () => fireEvent.keyDown(screen.getByLabelText('Path of the copy'), { key: 'Enter' }));
   answerCopyPlan(Object.entries(counts));
-  await act(() => expect.poll(() => live.get().jobs).toHaveLength(1));
+  await act(() => expect.poll(() => streamStore.get().jobs).toHaveLength(1));
   await screen.findByTestId('plan');
   expect(sentTo('/bulk/copy')).toHaveLength(expected);
 });

@@ -13,8 +13,8 @@ import { onTestFinished, vi } from 'vitest';
 import { savingDrafts } from '../src/pages/tree/save/save-state.ts';
 import { createQueryClient } from '../src/shared/api/query-client.ts';
 import { changes } from '../src/shared/stores/changes.ts';
-import { live, type StreamState } from '../src/shared/stores/live.ts';
 import { releaseClosedNodes } from '../src/shared/stores/node-query.ts';
+import { type StreamState, streamStore } from '../src/shared/stores/stream-store.ts';
 import { toast } from '../src/shared/ui/toast.ts';
 import { ensemble } from './pages/ensemble/members.ts';
 
@@ -40,7 +40,7 @@ export function fill(label: string, value: string): void {
 
 /** Changes what the WebSocket has reported. */
 export function report(facts: Partial<StreamState>): void {
-  act(() => live.set({ ...live.get(), ...facts }));
+  act(() => streamStore.set({ ...streamStore.get(), ...facts }));
 }
 
 export function refusal(code: keyof typeof FAULT_TEXTS, more: Partial<Fault> = {}): Response {
@@ -60,7 +60,7 @@ export class PageBench {
   readonly #history = createMemoryHistory();
 
   constructor() {
-    const initial = live.get();
+    const initial = streamStore.get();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     // Clocks and replays do not tick. Otherwise a slower machine would render the page more often.
     vi.stubGlobal('setInterval', () => 0);
@@ -73,7 +73,7 @@ export class PageBench {
       // With no view left, this empties the store of znodes.
       changes.tell({ kind: 'reread' });
       savingDrafts.set(new Map());
-      live.set(initial);
+      streamStore.set(initial);
       toast.set(null);
       vi.useRealTimers();
       vi.unstubAllGlobals();

@@ -1,12 +1,12 @@
 import { askedControls } from '../shared/control/ask-control.ts';
 import { ControlDialog } from '../shared/control/control-dialog.tsx';
 import { useStore } from '../shared/store.ts';
-import { useLive } from '../shared/stores/live.ts';
+import { useStream } from '../shared/stores/stream-store.ts';
 
 /** Shows the confirmation dialog for member and link controls (kill, pause, cut) requested with `askControl`. */
 export function ControlPrompt() {
   const controls = useStore(askedControls, (now) => now);
-  const ensemble = useLive((now) => (controls === null ? null : now.ensemble));
+  const ensemble = useStream((now) => (controls === null ? null : now.ensemble));
   if (controls === null || ensemble === null) return null;
   return <ControlDialog ensemble={ensemble} controls={controls} onClose={() => askedControls.set(null)} />;
 }

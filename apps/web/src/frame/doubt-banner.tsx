@@ -6,7 +6,7 @@ import { useGuardChange } from '../shared/guard/use-guard-change.ts';
 import { formatStamp } from '../shared/i18n/format.ts';
 import { escapeInvisible } from '../shared/path.ts';
 import { useRightDisabledReason } from '../shared/stores/disabled-reason.ts';
-import { useLive } from '../shared/stores/live.ts';
+import { useStream } from '../shared/stores/stream-store.ts';
 import { Button } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 
@@ -15,7 +15,7 @@ import { FaultNote } from '../shared/ui/fault-note.tsx';
  * this is a new ensemble. Writes are blocked until the user answers.
  */
 export function DoubtBanner() {
-  const doubt = useLive((now) => now.guard?.doubt ?? null);
+  const doubt = useStream((now) => now.guard?.doubt ?? null);
   return doubt === null ? null : <Doubt doubt={doubt} />;
 }
 

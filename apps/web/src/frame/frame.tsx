@@ -3,14 +3,14 @@ import { lacksOtherAddresses } from '@vivarium/timeline';
 import { Suspense } from 'react';
 import { DemoFeed } from '../shared/demo/demo-store.ts';
 import { GuardButton } from '../shared/guard/guard-button.tsx';
+import { useMotion } from '../shared/stores/motion.ts';
 import {
   hasConnectionProblem,
   isLeaderless,
   isQuorumLost,
   LOUD_TAG,
-  useLive,
-} from '../shared/stores/live.ts';
-import { useMotion } from '../shared/stores/motion.ts';
+  useStream,
+} from '../shared/stores/stream-store.ts';
 import { lazyPart } from '../shared/ui/lazy-part.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
 import { useAt } from '../shared/url/moment-search.ts';
@@ -51,11 +51,11 @@ const PastView = lazyPart(async () => (await import('../shared/past/past-view.ts
 
 /** Layout around every page of an ensemble: navigation, top bar, transaction timeline and banners. */
 export function Frame() {
-  const isLost = useLive(isQuorumLost);
-  const isDark = useLive(isLeaderless);
-  const isMissing = useLive(({ link }) => link.state === 'refused' && link.fault.code === 'NOT_FOUND');
+  const isLost = useStream(isQuorumLost);
+  const isDark = useStream(isLeaderless);
+  const isMissing = useStream(({ link }) => link.state === 'refused' && link.fault.code === 'NOT_FOUND');
   const standing = useStandingSigns();
-  const isLoud = useLive((now) => now.guard?.tag === LOUD_TAG);
+  const isLoud = useStream((now) => now.guard?.tag === LOUD_TAG);
   const isPhone = useIsPhone();
   const at = useAt();
   const { isMoving } = useMotion();
@@ -100,13 +100,13 @@ export function Frame() {
 }
 
 function Banners() {
-  const hasProblem = useLive(hasConnectionProblem);
-  const isShared = useLive((now) => now.ensemble?.members.some((each) => each.isShared) === true);
-  const lacksOthers = useLive(
+  const hasProblem = useStream(hasConnectionProblem);
+  const isShared = useStream((now) => now.ensemble?.members.some((each) => each.isShared) === true);
+  const lacksOthers = useStream(
     ({ ensemble }) => ensemble !== null && lacksOtherAddresses(ensemble.standing.verdict, ensemble.members),
   );
-  const hasFileProblems = useLive((now) => now.fileProblems.length > 0);
-  const warned = useLive(({ guard }) => (guard?.configWarnings || guard?.unmatched ? guard : null));
+  const hasFileProblems = useStream((now) => now.fileProblems.length > 0);
+  const warned = useStream(({ guard }) => (guard?.configWarnings || guard?.unmatched ? guard : null));
   return (
     <>
       <LinkBanner />

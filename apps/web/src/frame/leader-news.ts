@@ -3,8 +3,8 @@ import { useEffect, useRef } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
 import { useStore } from '../shared/store.ts';
-import { live, showsNoQuorum } from '../shared/stores/live.ts';
 import { useShorten } from '../shared/stores/member-names.ts';
+import { showsNoQuorum, streamStore } from '../shared/stores/stream-store.ts';
 import { titleNews } from '../shared/ui/page-title.ts';
 import { notify } from './notifications.ts';
 
@@ -23,7 +23,7 @@ export function useLeaderNews(verdict: VerdictView | undefined): void {
   const news = useStore(titleNews, (now) => now);
   useEffect(() => {
     if (verdict === undefined || verdict.kind === 'unknown') return;
-    const epoch = live.get().ensemble?.standing.epoch;
+    const epoch = streamStore.get().ensemble?.standing.epoch;
     const isLost = showsNoQuorum(verdict);
     if (isLost && !wasLost.current && leader.current !== null)
       notify(`no quorum ${epoch}`, t('title.noQuorum'), verdictSentence(verdict, t));

@@ -2,7 +2,7 @@ import { Unplug } from 'lucide-react';
 import { formatTime } from '../shared/i18n/format.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { useNowMs } from '../shared/stores/clock.ts';
-import { useLive } from '../shared/stores/live.ts';
+import { useStream } from '../shared/stores/stream-store.ts';
 import { useTree } from '../shared/stores/tree-context.ts';
 import css from '../shared/ui/banner.module.css';
 import { Button } from '../shared/ui/button.tsx';
@@ -14,9 +14,9 @@ import { signInAgain } from './sign-in-again.ts';
 export function LinkBanner() {
   const t = useTranslate();
   const tree = useTree();
-  const link = useLive((now) => now.link);
+  const link = useStream((now) => now.link);
   // Ignore `heardAtMs` while connected. It changes with every message, and each change would cause a re-render.
-  const heardAtMs = useLive((now) => (now.link.state === 'live' ? null : now.heardAtMs));
+  const heardAtMs = useStream((now) => (now.link.state === 'live' ? null : now.heardAtMs));
   const nowMs = useNowMs();
   if (link.state === 'live' || link.state === 'connecting' || link.state === 'stale') return null;
   if (link.state === 'refused' && link.fault.code === 'SESSION_ENDED') {

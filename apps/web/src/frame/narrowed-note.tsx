@@ -1,13 +1,13 @@
 import { Gauge } from 'lucide-react';
 import { formatTime } from '../shared/i18n/format.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
-import { useLive } from '../shared/stores/live.ts';
+import { useStream } from '../shared/stores/stream-store.ts';
 import css from '../shared/ui/banner.module.css';
 
 /** Tells the user that the dashboard could not keep up with all changes, and watches only the open znodes. */
 export function NarrowedNote() {
   const t = useTranslate();
-  const sinceMs = useLive((now) => now.ensemble?.client.narrowedSinceMs);
+  const sinceMs = useStream((now) => now.ensemble?.client.narrowedSinceMs);
   if (sinceMs === undefined) return null;
   return (
     <div className={css.note} role="status" data-testid="narrowed-note">

@@ -2,21 +2,21 @@ import { useApplications } from '../shared/applications/use-applications.ts';
 import { KIND_OF, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
 import { useLiveRecipes } from '../shared/recipes/use-found.ts';
 import { useCan } from '../shared/stores/capabilities.ts';
-import { urgentCountOf, useLive } from '../shared/stores/live.ts';
+import { urgentCountOf, useStream } from '../shared/stores/stream-store.ts';
 
 /** Interval at which recipes are counted, ms. */
 const COUNT_MS = 15_000;
 
 export function useMemberCount(): number | undefined {
-  return useLive(({ ensemble }) => ensemble?.members.length);
+  return useStream(({ ensemble }) => ensemble?.members.length);
 }
 
 export function useUrgentCount(): number {
-  return useLive(urgentCountOf);
+  return useStream(urgentCountOf);
 }
 
 export function useFailoverCount(): number | undefined {
-  return useLive(
+  return useStream(
     ({ ensemble }) => ensemble?.failovers.filter(({ cause }) => cause.kind !== 'started').length,
   );
 }

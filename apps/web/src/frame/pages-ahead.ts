@@ -4,7 +4,7 @@ import { MANY_SESSIONS } from '@vivarium/contract';
 import { useEffect } from 'react';
 import { shownSeriesQuery } from '../pages/metrics/use-series.ts';
 import { sessionsAheadQuery } from '../shared/api/sessions.ts';
-import { type StreamState, useLive } from '../shared/stores/live.ts';
+import { type StreamState, useStream } from '../shared/stores/stream-store.ts';
 import { currentEnsemble } from '../shared/wire/address.ts';
 import { pageAt } from './pages.ts';
 
@@ -22,9 +22,9 @@ const FIRST_PAGE_MS = 1_000;
 export function usePagesAhead(): void {
   const router = useRouter();
   const queries = useQueryClient();
-  const isLive = useLive(({ link }) => link.state === 'live');
+  const isLive = useStream(({ link }) => link.state === 'live');
   const isOverview = useLocation({ select: (place) => pageAt(place)?.name === 'nav.overview' });
-  const enabled = useLive(hasManyClients);
+  const enabled = useStream(hasManyClients);
   useQuery({ ...sessionsAheadQuery, enabled, notifyOnChangeProps: [] });
   useEffect(() => {
     if (!isLive || !isOverview) return;

@@ -5,8 +5,8 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { areVotersDisputed } from '../shared/member/appearance.ts';
 import { useIsOutageInHeading, useOutageSentence } from '../shared/member/outage-sentence.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
-import { isWhole, showsNoQuorum, useLive } from '../shared/stores/live.ts';
 import { useShorten } from '../shared/stores/member-names.ts';
+import { isWhole, showsNoQuorum, useStream } from '../shared/stores/stream-store.ts';
 import { Glyph } from '../shared/ui/glyph.tsx';
 import css from './shell.module.css';
 
@@ -14,8 +14,8 @@ import css from './shell.module.css';
 export function QuorumState({ at }: { readonly at: string | null }) {
   const t = useTranslate();
   const shorten = useShorten();
-  const standing = useLive((now) => now.ensemble?.standing);
-  const isLive = useLive((now) => now.link.state === 'live');
+  const standing = useStream((now) => now.ensemble?.standing);
+  const isLive = useStream((now) => now.link.state === 'live');
   const outage = useOutageSentence();
   const isInHeading = useIsOutageInHeading();
   // `PastView` fetches the moment. Without the observer tap, it shows the live page.

@@ -5,7 +5,7 @@ import { outageText } from '../shared/failover/outage-text.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
 import { useOfNow } from '../shared/stores/clock.ts';
-import { showsNoQuorum, urgentCountOf, useLive } from '../shared/stores/live.ts';
+import { showsNoQuorum, urgentCountOf, useStream } from '../shared/stores/stream-store.ts';
 import css from '../shared/ui/banner.module.css';
 import { base, currentEnsemble } from '../shared/wire/address.ts';
 import noQuorumIcon from './favicon-no-quorum.svg';
@@ -22,9 +22,9 @@ const TOLD_MS = 12_000;
  */
 export function useStandingSigns(): string {
   const t = useTranslate();
-  const verdict = useLive((now) => now.ensemble?.standing.verdict);
+  const verdict = useStream((now) => now.ensemble?.standing.verdict);
   const isLost = showsNoQuorum(verdict);
-  const isUrgent = useLive((now) => urgentCountOf(now) > 0);
+  const isUrgent = useStream((now) => urgentCountOf(now) > 0);
   useIcon(isLost, isUrgent);
   useLeaderNews(verdict);
   return verdict === undefined ? '' : verdictSentence(verdict, t);
@@ -41,7 +41,7 @@ export function useIcon(isLost: boolean, isUrgent: boolean): void {
 /** After an outage, shows how long writes were unavailable and links to the failover recording. */
 export function GapNote() {
   const t = useTranslate();
-  const last = useLive((now) => now.ensemble?.failovers.at(-1));
+  const last = useStream((now) => now.ensemble?.failovers.at(-1));
   const endedMs = (last?.gapSinceMs ?? -Infinity) + (last?.gapMs ?? -Infinity);
   const isRecent = useOfNow((nowMs) => nowMs - endedMs <= TOLD_MS);
   const [dismissed, setDismissed] = useState<number | null>(null);

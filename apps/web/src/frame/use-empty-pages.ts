@@ -1,11 +1,11 @@
 import { useBlocked, useIsWatchCountBlocked } from '../shared/four-letter/use-blocked.ts';
-import { useLive } from '../shared/stores/live.ts';
+import { useStream } from '../shared/stores/stream-store.ts';
 import type { Page } from './pages.ts';
 
 /** Returns the pages of Clients that have nothing to show, because the members block their commands. */
 export function useEmptyPages(): Page['name'][] {
   const { connection, isLoading: isAsking, byAll } = useBlocked();
-  const isLoading = useLive(({ ensemble }) => ensemble === null) || isAsking;
+  const isLoading = useStream(({ ensemble }) => ensemble === null) || isAsking;
   const hasTap = connection?.means.some(({ name, state }) => name === 'observer-tap' && state !== 'off');
   const hasNoWatches = useIsWatchCountBlocked();
   const hasNoLoad = byAll('cons') && byAll('mntr') && !hasTap;

@@ -3,12 +3,12 @@ import type { VerdictView } from '@vivarium/contract';
 import { expect, it, vi } from 'vitest';
 import { useLeaderNews } from '../../src/frame/leader-news.ts';
 import { switchNotifications } from '../../src/frame/notifications.ts';
-import { useLive } from '../../src/shared/stores/live.ts';
+import { useStream } from '../../src/shared/stores/stream-store.ts';
 import { PageBench, report } from '../page-bench.tsx';
 import { ensemble } from '../pages/ensemble/members.ts';
 
 function Tab(): null {
-  useLeaderNews(useLive((now) => now.ensemble?.standing.verdict));
+  useLeaderNews(useStream((now) => now.ensemble?.standing.verdict));
   return null;
 }
 

@@ -4,14 +4,14 @@ import { cleanup, render } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { QuorumState } from '../../src/frame/quorum-state.tsx';
 import { momentQuery } from '../../src/shared/api/past.ts';
-import { live, type StreamState } from '../../src/shared/stores/live.ts';
+import { type StreamState, streamStore } from '../../src/shared/stores/stream-store.ts';
 import { member } from '../pages/ensemble/members.ts';
 
-const before = live.get();
+const before = streamStore.get();
 
 afterEach(() => {
   cleanup();
-  live.set(before);
+  streamStore.set(before);
 });
 
 function renderAt(at: string | null, queries = new QueryClient()) {
@@ -35,7 +35,7 @@ it.each([
 ])('the top bar says "%s" with the tone %s', (text, tone, verdict, reasons, state) => {
   const members = [member(1), ...[2, 3].map((id) => member(id, { thread: 'killed', state: 'down' }))];
   const ensemble = { members, failovers: [], standing: { verdict, reasons, gapSinceMs: null } };
-  live.set({ ...before, link: { state }, ensemble } as unknown as StreamState);
+  streamStore.set({ ...before, link: { state }, ensemble } as unknown as StreamState);
   const shown = renderAt(null).getByRole('paragraph');
   expect([shown.textContent, shown.dataset.tone]).toEqual([text, tone]);
 });

@@ -7,14 +7,14 @@ import { shownStateOf } from '../../src/shared/health/findings.ts';
 import { en } from '../../src/shared/i18n/en.ts';
 import { translate } from '../../src/shared/i18n/message.ts';
 import { verdictSentence } from '../../src/shared/member/verdict.ts';
-import { live, type StreamState } from '../../src/shared/stores/live.ts';
+import { type StreamState, streamStore } from '../../src/shared/stores/stream-store.ts';
 import { ensemble, lost, member } from './ensemble/members.ts';
 import { finding, unchecked } from './findings.ts';
 
 function page(view: EnsembleView, state: HealthVerdict['state'] = 'healthy'): StreamState {
   const verdict = { state, now: 0, soon: 0, advice: 0, muted: 0, passed: 9, unchecked: 0, pending: 0 };
   return {
-    ...live.get(),
+    ...streamStore.get(),
     link: { state: 'live' },
     ensemble: view,
     health: { verdict, findings: [], limits: {} },

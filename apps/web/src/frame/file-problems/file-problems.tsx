@@ -1,13 +1,13 @@
 import { FileWarning } from 'lucide-react';
 import { formatStamp } from '../../shared/i18n/format.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { ListBanner } from '../../shared/ui/list-banner.tsx';
 import { useFileProblemTexts } from './en.ts';
 
 /** Banner that lists the stored files which could not be read whole. */
 export function FileProblems() {
   const t = useFileProblemTexts();
-  const items = useLive((now) => now.fileProblems).map(({ file, store, problem, atMs }) => ({
+  const items = useStream((now) => now.fileProblems).map(({ file, store, problem, atMs }) => ({
     key: `${atMs} ${file}`,
     content: (
       <>

@@ -1,6 +1,6 @@
 import { ListChecks } from 'lucide-react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { Part } from '../../shared/ui/part.tsx';
@@ -12,7 +12,7 @@ const JobsMenu = lazyPart(async () => (await import('./jobs-menu.tsx')).JobsMenu
 /** Button in the top bar that counts the unfinished jobs, and opens the list of the latest ones. */
 export function JobsButton() {
   const t = useTranslate();
-  const open = useLive((now) => now.jobs).filter(({ endedAtMs }) => endedAtMs === null);
+  const open = useStream((now) => now.jobs).filter(({ endedAtMs }) => endedAtMs === null);
   const { button, popup } = usePopup();
   const [only] = open.length === 1 ? open : [];
   return (

@@ -8,7 +8,7 @@ import { isHeld, jobsHeading, jobTitle, stateKey } from '../../shared/jobs/job-l
 import { JobProgress } from '../../shared/jobs/job-progress.tsx';
 import { isPreview } from '../../shared/jobs/plan-counts.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './jobs-menu.module.css';
 
@@ -18,8 +18,8 @@ const ENDED_MAX = 4;
 export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
   const tJob = useJobTexts();
-  const jobs = useLive((now) => now.jobs);
-  const isKnown = useLive((now) => now.ensemble !== null);
+  const jobs = useStream((now) => now.jobs);
+  const isKnown = useStream((now) => now.ensemble !== null);
   // A job that ends while the list is open keeps its place.
   const [endedBefore] = useState(() =>
     jobs.filter(({ endedAtMs }) => endedAtMs !== null).map(({ id }) => id),

@@ -8,8 +8,8 @@ import { needsIntent, type SendControls, useSendControls } from '../../shared/co
 import { speak, useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { useLive } from '../../shared/stores/live.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { copyText } from '../../shared/ui/copy.ts';
 import { manualAddress } from '../../shared/ui/manual-link.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
@@ -30,7 +30,7 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
   const disabledReason = useRightDisabledReason('operate');
   const language = useLanguage();
   const navigate = useNavigate();
-  const ensemble = useLive((now) => now.ensemble);
+  const ensemble = useStream((now) => now.ensemble);
   const { isPaused, isReduced } = useMotion();
   return useMemo(() => {
     const pages = (isHome ? [] : PAGES).map((page) => ({

@@ -5,7 +5,7 @@ import { useEffect } from 'react';
 import { noteOpened } from '../../shared/ensembles/last-opened.ts';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { type StreamState, useLive } from '../../shared/stores/live.ts';
+import { type StreamState, useStream } from '../../shared/stores/stream-store.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
@@ -20,9 +20,9 @@ const SwitcherList = lazyPart(async () => (await import('./switcher-list.tsx')).
 export function Switcher() {
   const t = useTranslate();
   const label = useLabel();
-  const tag = useLive((now) => now.guard?.tag ?? null);
-  const link = useLive((now) => now.link.state);
-  const sight = useLive(sightOf);
+  const tag = useStream((now) => now.guard?.tag ?? null);
+  const link = useStream((now) => now.link.state);
+  const sight = useStream(sightOf);
   const { button, popup } = usePopup();
   const address = useLocation({ select: ({ href }) => href });
   useEffect(() => {

@@ -7,7 +7,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { pollCommands } from '../../shared/i18n/poll-commands.ts';
 import { useOfNow } from '../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
-import { live, treeAsOfMs, useLive } from '../../shared/stores/live.ts';
+import { streamStore, treeAsOfMs, useStream } from '../../shared/stores/stream-store.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
 import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './timeline-bar.module.css';
@@ -42,14 +42,14 @@ const UNMEASURED = { width: Number.POSITIVE_INFINITY, height: 0 };
 export function TimelineBar() {
   const t = useTranslate();
   // Redraw only once a second, even if new timeline bars arrive faster, because a redraw repaints the whole width.
-  const buckets = useOfNow(() => live.get().txnBuckets);
+  const buckets = useOfNow(() => streamStore.get().txnBuckets);
   // Redraw with the first bar of each second, in the frame that shows the rest of its message.
-  useLive(({ txnBuckets }) => Math.floor((txnBuckets.at(-1)?.atMs ?? 0) / 1_000));
-  const failovers = useLive((now) => now.ensemble?.failovers ?? NO_FAILOVERS);
-  const gapSinceMs = useLive((now) => now.ensemble?.standing.gapSinceMs ?? null);
+  useStream(({ txnBuckets }) => Math.floor((txnBuckets.at(-1)?.atMs ?? 0) / 1_000));
+  const failovers = useStream((now) => now.ensemble?.failovers ?? NO_FAILOVERS);
+  const gapSinceMs = useStream((now) => now.ensemble?.standing.gapSinceMs ?? null);
   const isKeeper = useIsKeeper();
-  const poll = useLive((now) => now.ensemble?.poll);
-  const link = useLive((now) => now.link.state);
+  const poll = useStream((now) => now.ensemble?.poll);
+  const link = useStream((now) => now.link.state);
   // Seconds would make the browser draw a frame each second on a page where nothing else changes.
   const time = useOfNow((nowMs) => formatTime(nowMs, 'minutes'));
   const faults = useMemo(() => faultsOf(failovers, gapSinceMs), [failovers, gapSinceMs]);
@@ -160,7 +160,7 @@ function Hatching({
 /** Returns how old the page is; null while it is live, and before its first update. */
 function usePageAge(): string | null {
   const t = useTranslate();
-  const asOfMs = useLive(treeAsOfMs);
+  const asOfMs = useStream(treeAsOfMs);
   return useOfNow((nowMs) => (asOfMs === null ? null : formatAge(nowMs - asOfMs, t)));
 }
 
@@ -178,7 +178,7 @@ function DelayNote() {
 /** Says "live", or how old the page is. */
 function Liveness() {
   const t = useTranslate();
-  const link = useLive((now) => now.link.state);
+  const link = useStream((now) => now.link.state);
   const age = usePageAge();
   return (
     <span className={`mono ${css.live}`} data-link={age && link === 'live' ? 'behind' : link}>

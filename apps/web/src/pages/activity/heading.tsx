@@ -11,7 +11,7 @@ import {
 import { EntryText } from '../../shared/activity/entry-text.tsx';
 import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { isQuorumLost, useLive } from '../../shared/stores/live.ts';
+import { isQuorumLost, useStream } from '../../shared/stores/stream-store.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import css from './activity.module.css';
 
@@ -41,8 +41,8 @@ export function Heading({
   kind,
 }: HeadingProps) {
   const texts = useEntryTexts();
-  const isLost = useLive(isQuorumLost);
-  const verdict = useLive(({ ensemble }) => ensemble?.standing.verdict.kind);
+  const isLost = useStream(isQuorumLost);
+  const verdict = useStream(({ ensemble }) => ensemble?.standing.verdict.kind);
   if (isLost) return <PageHeading />;
   const { at } = texts;
   const serious = seriousFirst(page?.entries ?? []);

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { activityQuery } from '../../shared/api/activity.ts';
 import { sourceHas } from '../../shared/source.ts';
-import { live } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
+import { streamStore } from '../../shared/stores/stream-store.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 
 /** Length of the time range in the live view, ms. */
@@ -23,13 +23,13 @@ export function useActivity({ sel: _selected, ...search }: ActivitySearch) {
   return useQuery({
     ...activityQuery(search, sourceHas('changes') ? liveRange : () => ALL_TIME),
     refetchInterval: () => {
-      const isOver = !isLive && Number(to) + LATE_MS < Date.now() + live.get().skewMs;
+      const isOver = !isLive && Number(to) + LATE_MS < Date.now() + streamStore.get().skewMs;
       return sourceHas('changes') && !isOver && (isPaused ? PAUSED_MS : FOLLOW_MS);
     },
   });
 }
 
 function liveRange(): { from: string; to: string } {
-  const nowMs = Date.now() + live.get().skewMs;
+  const nowMs = Date.now() + streamStore.get().skewMs;
   return { from: String(Math.floor(nowMs - LIVE_MS)), to: String(Math.ceil(nowMs + FOLLOW_MS)) };
 }

@@ -6,7 +6,7 @@ import { mentionsZooKeeper } from '../../shared/activity/mentions-zookeeper.ts';
 import { changesQuery } from '../../shared/api/application-page.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatStamp } from '../../shared/i18n/format.ts';
-import { live } from '../../shared/stores/live.ts';
+import { streamStore } from '../../shared/stores/stream-store.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { currentEnsemble } from '../../shared/wire/address.ts';
@@ -19,7 +19,7 @@ const AHEAD_MS = 5_000;
 
 /** Returns the day up to `untilMs` or, if that is null, up to now. */
 function dayUntil(untilMs: number | null): { from: string; to: string } {
-  const toMs = Math.ceil(untilMs ?? Date.now() + live.get().skewMs + AHEAD_MS);
+  const toMs = Math.ceil(untilMs ?? Date.now() + streamStore.get().skewMs + AHEAD_MS);
   return { from: String(Math.max(0, toMs - DAY_MS)), to: String(toMs) };
 }
 

@@ -10,7 +10,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible, isWithin, shortPath } from '../../shared/path.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { isReadingOff, useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { BesideTabs } from '../../shared/ui/beside-tabs.tsx';
 import { Button, buttonClass } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
@@ -38,7 +38,7 @@ export function Heading({ details, problems, hasFailed }: HeadingProps) {
   const tApplications = useApplicationsTexts();
   const local = useLocalText();
   const isPast = usePastMoment() !== null;
-  const isCut = useLive((now) => now.link.state !== 'live' || now.health === null || isReadingOff(now));
+  const isCut = useStream((now) => now.link.state !== 'live' || now.health === null || isReadingOff(now));
   const worst = problems.find((each) => !isMuted(each));
   const claim = claimOf(details, problems, isPast ? 'past' : isCut || hasFailed ? 'stale' : 'live');
   const first = worst

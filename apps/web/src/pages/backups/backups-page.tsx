@@ -6,7 +6,7 @@ import { backupsQuery } from '../../shared/api/backups.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Details, ListPage } from '../../shared/ui/list-page.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
@@ -26,7 +26,7 @@ export function BackupsPage() {
   const tCommon = useTranslate();
   const t = useBackupTexts();
   usePageTitle(tCommon('nav.backups'));
-  const areRightsKnown = useLive(({ guard }) => guard !== null);
+  const areRightsKnown = useStream(({ guard }) => guard !== null);
   const isDenied = useRightDisabledReason('backup') !== null;
   const { data: view, error } = useQuery({ ...backupsQuery, enabled: areRightsKnown && !isDenied });
   if (view !== undefined && !isDenied) return <Backups view={view} error={error} />;

@@ -8,7 +8,7 @@ import { useJobTexts } from '../../shared/jobs/en.ts';
 import { jobsHeading, jobTitle } from '../../shared/jobs/job-labels.ts';
 import { UndoDialog } from '../../shared/jobs/undo-dialog.tsx';
 import { sourceHas } from '../../shared/source.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Details, ListPage } from '../../shared/ui/list-page.tsx';
 import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
@@ -37,8 +37,8 @@ export function ChangesPage() {
   const query = queryOf(search);
   const { pages, events, rows, searchedTo } = useChanges(query);
   const open = useOpenChange(rows, search);
-  const unfinished = useLive((now) => now.jobs).filter(({ endedAtMs }) => endedAtMs === null);
-  const isKnown = useLive((now) => now.ensemble !== null);
+  const unfinished = useStream((now) => now.jobs).filter(({ endedAtMs }) => endedAtMs === null);
+  const isKnown = useStream((now) => now.ensemble !== null);
   // Keep the id here, so that the dialog can show the outcome after the row has lost its undo.
   const [undoId, setUndoId] = useState<string | null>(null);
   const isAudited = sourceHas('writes');

@@ -7,7 +7,7 @@ import { auditQuery, auditRecordQuery } from '../../shared/api/audit.ts';
 import { useJob } from '../../shared/jobs/use-job.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useFollowedQuery } from '../../shared/stores/followed-query.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import type { AuditParams } from '../../shared/url/page-search.ts';
 import {
   type ChangeRow,
@@ -24,7 +24,7 @@ const FOLLOW_MS = 10_000;
 /** Reads the changes that match a query, and keeps them current. Opened files have jobs, but no audit log. */
 export function useChanges(query: AuditQuery) {
   const audit = auditQuery(wantsRecords(query) ? query : { ...query, actions: 'true' });
-  const jobs = useLive((now) => now.jobs);
+  const jobs = useStream((now) => now.jobs);
   const pages = useInfiniteQuery({
     ...audit,
     enabled: sourceHas('writes'),

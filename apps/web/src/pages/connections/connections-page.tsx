@@ -7,8 +7,8 @@ import { GuardButton } from '../../shared/guard/guard-button.tsx';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
-import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
@@ -57,7 +57,7 @@ export function ConnectionsPage() {
 
 function WhatPane() {
   const t = useConnectionTexts();
-  const ensemble = useLive((now) => now.ensemble);
+  const ensemble = useStream((now) => now.ensemble);
   const label = useLabel() ?? '';
   if (ensemble === null) return null;
   const { embedded, members, client } = ensemble;
@@ -93,7 +93,7 @@ function broken(label: string): string {
 function GuardPane() {
   const t = useConnectionTexts();
   const tGuard = useGuardTexts();
-  const guard = useLive((now) => now.guard);
+  const guard = useStream((now) => now.guard);
   if (guard === null) return null;
   return (
     <Pane title={t('guard')} end={<GuardButton />}>

@@ -5,15 +5,15 @@ import { stateName } from '../../shared/connection/source-state.ts';
 import { SourceSwitch } from '../../shared/connection/source-switch.tsx';
 import { whyNotOn } from '../../shared/connection/why-not-on.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
-import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import css from './connections.module.css';
 
 /** Lists all data sources. Each shows its state, the reason if it is not fully available, and its state per member. */
 export function DataSourceList({ view }: { readonly view: ConnectionView }) {
   const t = useConnectionTexts();
-  const treeMeans = useLive(({ ensemble }) => ensemble?.treeMeans);
+  const treeMeans = useStream(({ ensemble }) => ensemble?.treeMeans);
   const stateOf = (source: DataSourceView): string => {
     const { state, resolutionMs: every } = source;
     const text = stateName(source, t);

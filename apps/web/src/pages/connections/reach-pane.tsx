@@ -8,7 +8,7 @@ import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { TEST_HASH } from '../../shared/connection/test-hash.ts';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { type StreamState, useLive } from '../../shared/stores/live.ts';
+import { type StreamState, useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -25,7 +25,7 @@ export function ReachPane() {
   const disabledReason = useRightDisabledReason('connections');
   const canAdd = useEnsembles().data?.canAdd === true;
   const isLinked = useLocation({ select: ({ hash }) => hash === TEST_HASH });
-  const own = useLive(ownServers);
+  const own = useStream(ownServers);
   const [typed, setHosts] = useState<string | null>(null);
   const hosts = typed ?? own;
   // Not the mutation's `data`, because the last result stays visible during the next test.

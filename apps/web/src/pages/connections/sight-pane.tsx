@@ -8,8 +8,8 @@ import { blockedIn, useBlocked, useIsWatchCountBlocked } from '../../shared/four
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
-import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { FoldedPane } from '../../shared/ui/folded-pane.tsx';
 import { SIGHT_HASH } from '../../shared/ui/sight-link.tsx';
 import { useCheckGaps } from './check-gaps.tsx';
@@ -60,7 +60,7 @@ function useNames(): (members: readonly { readonly id: number }[]) => string {
 function useMemberGaps(): VisibilityGap[] {
   const t = useConnectionTexts();
   const namesOf = useNames();
-  const members = useLive((now) => now.ensemble?.members) ?? [];
+  const members = useStream((now) => now.ensemble?.members) ?? [];
   const unseen = members.filter((each) => isUnobserved(each) || isUnreachable(each));
   if (unseen.length === 0) return [];
   const change = t(unseen.some(isUnreachable) ? 'sight.members.check' : 'sight.members.add');

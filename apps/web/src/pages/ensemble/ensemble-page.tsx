@@ -1,7 +1,7 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { can } from '../../shared/stores/capabilities.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
@@ -17,7 +17,7 @@ import { Margin } from './reasons.tsx';
 export function EnsemblePage() {
   const t = useTranslate();
   usePageTitle(t('nav.ensemble'));
-  const ensemble = useLive((now) => now.ensemble);
+  const ensemble = useStream((now) => now.ensemble);
   // Do not throw: during a navigation, the route changes while this component is still mounted.
   const search = useSearch({ from: '/c/$conn/ensemble', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/ensemble' });

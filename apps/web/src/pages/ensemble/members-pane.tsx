@@ -14,8 +14,8 @@ import {
 import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { keeperRelease } from '../../shared/stores/keeper.ts';
-import { isBehind, useLive } from '../../shared/stores/live.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
+import { isBehind, useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
@@ -198,7 +198,7 @@ function Version({ member }: MemberProps) {
 function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; readonly member: MemberView }) {
   const t = useEnsembleTexts();
 
-  const isLate = useLive(isBehind);
+  const isLate = useStream(isBehind);
   const safety = judgeStop(judgedEnsemble(ensemble), member.id);
   if (safety === null || isUnreachable(member))
     return member.polledAtMs === null ? null : <Age member={member} />;

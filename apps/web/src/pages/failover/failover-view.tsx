@@ -6,8 +6,8 @@ import { lastedText } from '../../shared/failover/outage-text.ts';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
-import { isLeaderless, useLive } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
+import { isLeaderless, useStream } from '../../shared/stores/stream-store.ts';
 import { useTickMs } from '../../shared/stores/tick.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
@@ -77,14 +77,14 @@ export function FailoverView(props: FailoverViewProps) {
     props.onLive();
   };
 
-  const lostAtMs = useLive(({ link, heardAtMs, skewMs }) =>
+  const lostAtMs = useStream(({ link, heardAtMs, skewMs }) =>
     link.state === 'live' ? null : (heardAtMs ?? 0) + skewMs,
   );
   const isLive = view === undefined || (isLatest && !props.isChosen && tMs === null && !showsPhases);
   const input = { ensemble, view, axis, showsPhases };
   const chart = isLive ? liveChart(ensemble, nowMs, lostAtMs) : recordedChart(input, tMs ?? undefined);
   const { gapSinceMs } = ensemble.standing;
-  const isStuck = useLive((now) => isLeaderless(now) && now.link.state === 'live') && isRunning;
+  const isStuck = useStream((now) => isLeaderless(now) && now.link.state === 'live') && isRunning;
   const steps = view === undefined ? [] : explain(view, { t, tFailover, isStuck });
   const blockedMs =
     isStuck && gapSinceMs !== null ? Math.max(0, nowMs - (summary.gapSinceMs ?? gapSinceMs)) : null;
@@ -160,7 +160,7 @@ export function FailoverView(props: FailoverViewProps) {
 /** Returns the server's time. */
 function useClock(runningSinceMs: number | null): number {
   const { isMoving } = useMotion();
-  const skewMs = useLive((now) => now.skewMs);
+  const skewMs = useStream((now) => now.skewMs);
   const slowMs = useNowMs() + skewMs;
   const isSmooth = isMoving && runningSinceMs !== null && slowMs - runningSinceMs < SMOOTH_MS;
   return Math.max(slowMs, useTickMs(isSmooth) + skewMs);

@@ -15,7 +15,7 @@ import {
 import { useServingSentence } from '../../shared/member/use-serving-sentence.ts';
 import { verdictSentence } from '../../shared/member/verdict.ts';
 import { useOfNow } from '../../shared/stores/clock.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { type FailoverTranslate, useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
 
@@ -33,7 +33,7 @@ interface HeadingProps {
 export function Heading({ view, isLive, soFar }: HeadingProps) {
   const t = useTranslate();
   const tFailover = useFailoverTexts();
-  const unanswered = useLive(({ ensemble, link }) =>
+  const unanswered = useStream(({ ensemble, link }) =>
     link.state === 'live' && ensemble?.standing.verdict.kind === 'unreachable'
       ? verdictSentence(ensemble.standing.verdict, t)
       : t('nav.failover'),
@@ -45,10 +45,10 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
   const outage = isLive ? present : null;
   useHeadingTellsOutage(outage !== null);
   const isOld = useOfNow((nowMs) => nowMs - (view?.summary.endedAtMs ?? nowMs) > NEWS_MS);
-  const isWell = useLive(
+  const isWell = useStream(
     ({ ensemble, link }) => link.state === 'live' && ensemble !== null && doAllServe(ensemble),
   );
-  const hasLaterElection = useLive(
+  const hasLaterElection = useStream(
     ({ ensemble }) => view !== undefined && isSuperseded(view.summary, ensemble?.standing.epoch ?? null),
   );
   const isOutdated = isOld || !isWell || hasLaterElection;

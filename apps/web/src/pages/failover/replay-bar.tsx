@@ -3,7 +3,7 @@ import { Pause, Play } from 'lucide-react';
 import { startText } from '../../shared/failover/start-text.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { type FailoverTranslate, useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
@@ -24,7 +24,7 @@ interface ReplayBarProps {
 export function ReplayBar({ summary, fileName, isLive, axis, replay, onLive }: ReplayBarProps) {
   const t = useTranslate();
   const tFailover = useFailoverTexts();
-  const present = useLive(({ link }) => (link.state === 'live' ? 'live' : 'stale'));
+  const present = useStream(({ link }) => (link.state === 'live' ? 'live' : 'stale'));
   const { tMs, isPlaying, toggle } = replay;
   const shows = isLive ? present : tMs === null ? 'record' : 'replay';
   return (

@@ -1,6 +1,6 @@
 import type { EnsembleView } from '@vivarium/contract';
 import { useRef } from 'react';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 
 /** Fields that change with each write or poll, and that the page Failover does not show. */
 const UNSHOWN: ReadonlySet<string> = new Set([
@@ -24,7 +24,7 @@ const keyOf = (ensemble: EnsembleView | null): string =>
 /** Returns the ensemble with current states but outdated counters, so that writes do not render the page. */
 export function useEnsembleStates(): EnsembleView | null {
   const cached = useRef<{ readonly key: string; readonly ensemble: EnsembleView | null }>(null);
-  return useLive(({ ensemble }) => {
+  return useStream(({ ensemble }) => {
     const key = keyOf(ensemble);
     if (cached.current?.key !== key || cached.current.ensemble?.failovers !== ensemble?.failovers)
       cached.current = { key, ensemble };

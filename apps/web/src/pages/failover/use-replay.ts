@@ -1,7 +1,7 @@
 import type { FailoverMark, FailoverSummary, FailoverView } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
-import { live } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
+import { streamStore } from '../../shared/stores/stream-store.ts';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
 import type { TimeAxis } from './time-axis.ts';
 
@@ -74,7 +74,7 @@ export function useReplay(
     return () => clearInterval(timer);
   }, [isPlaying, isMoving]);
 
-  const [offeredMs, setOfferedMs] = useState(() => Date.now() + live.get().skewMs - FRESH_MS);
+  const [offeredMs, setOfferedMs] = useState(() => Date.now() + streamStore.get().skewMs - FRESH_MS);
   if (view?.summary.state === 'ended' && view.summary.startedAtMs > offeredMs) {
     const { startedAtMs, cause, electionMs } = view.summary;
     setOfferedMs(startedAtMs);

@@ -6,8 +6,8 @@ import { Fix } from '../../shared/health/fix-steps.tsx';
 import { MuteButtons, MutedBy } from '../../shared/health/muting.tsx';
 import { formatShortStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useLive } from '../../shared/stores/live.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { ROW_MARK } from '../../shared/ui/list-keys.ts';
 import type { MenuItem } from '../../shared/ui/menu.tsx';
 import { type FindingGroup, isAboutAll, memberOf, withSubject } from './alike-advice.ts';
@@ -27,7 +27,7 @@ export function useAdviceText(): (row: FindingGroup) => string {
   const tHealth = useHealthTexts();
   const local = useLocalText();
   const shorten = useShorten();
-  const members = useLive(({ ensemble }) => ensemble?.members.length ?? 0);
+  const members = useStream(({ ensemble }) => ensemble?.members.length ?? 0);
   return (row) => {
     const [first, ...others] = row;
     const text = local(first.text);

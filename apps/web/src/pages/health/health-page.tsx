@@ -4,7 +4,7 @@ import { useChecks } from '../../shared/health/use-checks.ts';
 import { stateText } from '../../shared/health/verdict-text.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Panes } from '../../shared/ui/pane.tsx';
@@ -41,8 +41,8 @@ function Heading({ checkedAtMs }: { readonly checkedAtMs: number | undefined }) 
   const t = useTranslate();
   const tFinding = useFindingTexts();
   const tHealth = useHealthTexts();
-  const state = useLive(shownStateOf);
-  const verdict = useLive(({ health }) => health?.verdict);
+  const state = useStream(shownStateOf);
+  const verdict = useStream(({ health }) => health?.verdict);
   const { soon = 0, muted = 0 } = verdict ?? {};
   const rest = [
     state === 'now' && soon > 0 && tHealth('moreSoon', { n: soon }),

@@ -4,8 +4,8 @@ import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
 import { count } from '../../shared/i18n/plural.ts';
 import { displayPath, escapeInvisible } from '../../shared/path.ts';
-import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { currentEnsemble } from '../../shared/wire/address.ts';
 import { type ClientSelection, useClientColumn, useClientName } from './client-label.tsx';
@@ -27,7 +27,7 @@ const DETAIL = { variant: 'mono', className: css.detail, hideBelow: 620 } as con
 
 /** Returns the members that did not answer a command, whether that is all of them, and whether they block it. */
 function useBlind({ blind: all }: LoadView, word: 'cons' | 'mntr') {
-  const members = useLive((now) => now.ensemble?.members);
+  const members = useStream((now) => now.ensemble?.members);
   const nameOf = useMemberName();
   const isWithheld = useIsWithheld()(all, word);
   const blind = all.filter((each) => each.word === word);

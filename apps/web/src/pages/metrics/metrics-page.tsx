@@ -5,7 +5,7 @@ import { AlertsPane } from '../../shared/alerts/alerts-pane.tsx';
 import { useBlocked } from '../../shared/four-letter/use-blocked.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { ManualLink } from '../../shared/ui/manual-link.tsx';
@@ -85,8 +85,8 @@ interface ChartsProps {
 function Charts({ page, search, go, toolbar, error }: ChartsProps) {
   const tMetrics = useMetricsTexts();
   const t = useTranslate();
-  const failovers = useLive((now) => now.ensemble?.failovers);
-  const fsyncLimitMs = useLive(({ health }) => health?.limits['slow-disk']);
+  const failovers = useStream((now) => now.ensemble?.failovers);
+  const fsyncLimitMs = useStream(({ health }) => health?.limits['slow-disk']);
   const isBlocked = useBlocked().byAny('mntr');
   const isJoined = search.by === 'ensemble';
   const charts = useMemo(

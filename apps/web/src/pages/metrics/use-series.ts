@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { seriesQuery } from '../../shared/api/metrics.ts';
-import { live } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
+import { streamStore } from '../../shared/stores/stream-store.ts';
 import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
 import { rangeOf, rangesWithData, windowOf } from './time-window.ts';
 
@@ -18,7 +18,7 @@ let sinceMs: number | null = 0;
 /** The metrics of the selected time range, and the ranges that have data. */
 export const shownSeriesQuery = (search: MetricsSearch) =>
   seriesQuery(search, async (fetchSeries) => {
-    const nowMs = Date.now() + live.get().skewMs;
+    const nowMs = Date.now() + streamStore.get().skewMs;
     const shown = rangeOf(search, rangesWithData(sinceMs, nowMs));
     const asked = windowOf(search, shown, nowMs, sinceMs);
     const page = await fetchSeries(asked);

@@ -11,7 +11,7 @@ import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { takesLetters } from '../../shared/ui/letter-keys.ts';
@@ -54,7 +54,7 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
   const isList = search.as === 'list';
   const state = treeStateOf(ensemble);
   // The server draws the outline from what it has cached, also while it cannot read.
-  const seenUntilMs = useLive(
+  const seenUntilMs = useStream(
     ({ ensemble }) =>
       ensemble?.standing.unobserved?.find(({ untilMs }) => untilMs === null)?.sinceMs ?? Infinity,
   );

@@ -1,6 +1,6 @@
 import { useProblems } from '../../shared/health/findings.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { hasConnectionProblem, useLive } from '../../shared/stores/live.ts';
+import { hasConnectionProblem, useStream } from '../../shared/stores/stream-store.ts';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Part } from '../../shared/ui/part.tsx';
@@ -47,12 +47,12 @@ function PastOverview({ moment }: { readonly moment: PastMoment }) {
 }
 
 function LiveOverview() {
-  const ensemble = useLive((now) => now.ensemble);
+  const ensemble = useStream((now) => now.ensemble);
   const verdict = ensemble?.standing.verdict;
   // If enough voters run, only the findings can say what to do.
   const isOut = verdict?.kind === 'unreachable' || (verdict?.kind === 'noQuorum' && lacksVoters(ensemble));
   // The banner above the page then says why no member answers, and what to do.
-  const isAnnounced = useLive(hasConnectionProblem) && verdict?.kind === 'unreachable';
+  const isAnnounced = useStream(hasConnectionProblem) && verdict?.kind === 'unreachable';
   const outline = useOutline();
   const all = useProblems();
   const problems = isOut ? all.filter(({ rule }) => !SILENCE_RULES.includes(rule)) : all;

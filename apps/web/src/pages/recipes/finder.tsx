@@ -2,7 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { lookEverywhere } from '../../shared/api/recipes.ts';
 import type { DetectedRecipes } from '../../shared/recipes/use-found.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Form } from '../../shared/ui/form.tsx';
@@ -20,7 +20,7 @@ interface FinderProps {
 
 /** The foot of a list of recipes: a field to open any other path, and how much of the tree was scanned. */
 export function Finder({ found: { list, fault }, tRecipe, ...field }: FinderProps) {
-  const total = useLive(({ ensemble }) =>
+  const total = useStream(({ ensemble }) =>
     Math.max(0, ...(ensemble?.members ?? []).map(({ nodeCount }) => nodeCount ?? 0)),
   );
   return (

@@ -1,6 +1,6 @@
 import type { EnsembleView } from '@vivarium/contract';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 
 /** Whether the ensemble has no leader or quorum, so that nobody can confirm that a lock is still held. */
@@ -24,9 +24,9 @@ export interface RecipeClock {
  * be outdated, it is `atMs`, the time of the last read. If the page shows the past, it is the time being viewed.
  */
 export function useMoment(atMs: number): RecipeClock {
-  const isLive = useLive((now) => now.link.state === 'live');
-  const unconfirmed = useLive((now) => isUnconfirmed(now.ensemble));
-  const hasSession = useLive((now) => now.ensemble?.client.state === 'connected');
+  const isLive = useStream((now) => now.link.state === 'live');
+  const unconfirmed = useStream((now) => isUnconfirmed(now.ensemble));
+  const hasSession = useStream((now) => now.ensemble?.client.state === 'connected');
   const past = usePastMoment();
   const nowMs = useServerNowMs();
   if (past !== null) return { nowMs: atMs, isOld: false, isUnconfirmed: false, isPast: true };

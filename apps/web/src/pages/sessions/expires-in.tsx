@@ -1,6 +1,6 @@
 import type { SessionView } from '@vivarium/contract';
 import { useOfNow } from '../../shared/stores/clock.ts';
-import { isLeaderless, useLive } from '../../shared/stores/live.ts';
+import { isLeaderless, useStream } from '../../shared/stores/stream-store.ts';
 import { expiresInS } from './answers.ts';
 import { useSessionTexts } from './en.ts';
 
@@ -12,7 +12,7 @@ export interface ExpiresInProps {
 /** Shows the seconds until a session expires; a dash if that is unknown or there is no leader to expire it. */
 export function ExpiresIn({ session, readAtMs }: ExpiresInProps) {
   const t = useSessionTexts();
-  const hasNoLeader = useLive(isLeaderless);
+  const hasNoLeader = useStream(isLeaderless);
   const leftS = useOfNow((nowMs) => expiresInS(session, readAtMs, nowMs) ?? -1);
   if (leftS < 0 || hasNoLeader) return '—';
   return leftS === 0 ? t('expiring') : t('expiresIn', { s: leftS });

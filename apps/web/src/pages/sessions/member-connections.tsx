@@ -1,6 +1,6 @@
 import { clientCell } from '../../shared/member/use-client-column.tsx';
-import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { useSessionTexts } from './en.ts';
@@ -9,7 +9,7 @@ import { useSessionTexts } from './en.ts';
 export function MemberConnections() {
   const t = useSessionTexts();
   const nameOf = useMemberName();
-  const members = useLive((now) => now.ensemble?.members);
+  const members = useStream((now) => now.ensemble?.members);
   return (
     <Pane title={t('members.title')}>
       <Table

@@ -5,9 +5,9 @@ import { BlindList, BlockedLink } from '../../shared/four-letter/blind-list.tsx'
 import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { useCan } from '../../shared/stores/capabilities.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { isLeaderless, useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
+import { isLeaderless, useStream } from '../../shared/stores/stream-store.ts';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -39,7 +39,7 @@ export function SessionPane(props: SessionPaneProps) {
   const { alias, name, role, blast, fault, isEndProven, hasLink, onClose, onAgain, onBack } = props;
   const id = useSessionId()(alias);
   const t = useSessionTexts();
-  const hasNoLeader = useLive(isLeaderless);
+  const hasNoLeader = useStream(isLeaderless);
   return (
     <Details
       title={name ?? id}

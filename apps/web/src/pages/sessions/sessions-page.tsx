@@ -11,8 +11,8 @@ import { formatAge, formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
-import { isLeaderless, useLive } from '../../shared/stores/live.ts';
 import { storedChoice } from '../../shared/stores/stored-choice.ts';
+import { isLeaderless, useStream } from '../../shared/stores/stream-store.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { SearchField } from '../../shared/ui/field.tsx';
@@ -196,7 +196,7 @@ function noMatchText(
 /** Says how old or incomplete the list is. */
 function Notes({ list }: { readonly list: SessionPage }) {
   const t = useSessionTexts();
-  const hasNoLeader = useLive(isLeaderless);
+  const hasNoLeader = useStream(isLeaderless);
   const { owners, isLastKnown, readAtMs, blind } = list;
   const knownAtMs = isLastKnown ? readAtMs : owners?.state === 'stale' ? owners.readAtMs : null;
   return (

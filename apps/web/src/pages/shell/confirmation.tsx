@@ -1,7 +1,7 @@
 import type { Fault } from '@vivarium/contract';
 import { type MouseEvent, type ReactNode, useState } from 'react';
 import { useFaultText, useTranslate } from '../../shared/i18n/language.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button, type ButtonProps } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
@@ -155,7 +155,7 @@ function Prefix({ entry, prefix }: EntryProps & { readonly prefix: string }) {
 /** Asks for the reason and the ticket that each write to this ensemble needs. */
 function Why({ entry }: EntryProps) {
   const t = useShellTexts();
-  const unlock = useLive((now) => now.guard?.unlock);
+  const unlock = useStream((now) => now.guard?.unlock);
   const [reason, setReason] = useState(unlock?.reason ?? '');
   const [ticket, setTicket] = useState(unlock?.ticket ?? '');
   return (

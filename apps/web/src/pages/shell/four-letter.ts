@@ -1,6 +1,6 @@
 import { type BlindSpot, type ShellLine, WORDS, type Word } from '@vivarium/contract';
 import { fetchWord } from '../../shared/api/members.ts';
-import { live } from '../../shared/stores/live.ts';
+import { streamStore } from '../../shared/stores/stream-store.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 
 /** Returns the four-letter command that a line consists of. `stat` alone is one too, because zkCli's needs a path. */
@@ -10,7 +10,7 @@ export function wordOf(line: string): Word | undefined {
 
 /** Sends a four-letter command to each member. Returns their answers below their names, and why others gave none. */
 export async function askMembers(word: Word): Promise<{ lines: ShellLine[]; blind: BlindSpot[] }> {
-  const asked = (live.get().ensemble?.members ?? []).map(async ({ id, name }) => {
+  const asked = (streamStore.get().ensemble?.members ?? []).map(async ({ id, name }) => {
     try {
       return [{ name, ...(await fetchWord(id, word)) }];
     } catch (error) {

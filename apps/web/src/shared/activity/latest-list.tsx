@@ -2,7 +2,7 @@ import type { LatestQuery } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
 import { memo } from 'react';
 import { formatMonthDay, formatStamp, formatTime } from '../i18n/format.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 import { useTableTexts } from '../ui/table/en.ts';
 import { Table } from '../ui/table/table.tsx';
 import { ZnodeLink } from '../ui/znode-link.tsx';
@@ -25,7 +25,7 @@ export const LatestList = memo(function LatestList({
   const { at } = useEntryTexts();
   const t = useTableTexts();
   const { data, error } = useLatest(query);
-  const isWhole = useLive(({ ensemble }) => ensemble?.treeMeans === 'recursive watch');
+  const isWhole = useStream(({ ensemble }) => ensemble?.treeMeans === 'recursive watch');
   const none = query.level === 'important' ? 'none.important' : isWhole ? 'none.any' : 'none.open';
   return (
     <Table<SingleEntry>

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { ensemblesQuery } from '../api/ensembles.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 import css from '../ui/banner.module.css';
 import { Button } from '../ui/button.tsx';
 import { Form } from '../ui/form.tsx';
@@ -12,8 +12,8 @@ import { useSavedHere } from './use-saved.ts';
 /** Note on every page while the only known address does not serve. It hands the other members to the Connect form. */
 export function OtherMembersNote() {
   const t = useSharedTexts();
-  const name = useLive(({ ensemble }) => ensemble?.members[0]?.address ?? '');
-  const label = useLive(({ ensemble }) => ensemble?.label ?? '');
+  const name = useStream(({ ensemble }) => ensemble?.members[0]?.address ?? '');
+  const label = useStream(({ ensemble }) => ensemble?.label ?? '');
   const canAdd = useQuery(ensemblesQuery).data?.canAdd === true;
   const saved = useSavedHere();
   const [others, setOthers] = useState('');

@@ -7,8 +7,8 @@ import { reachMutation } from '../api/connection.ts';
 import { ensemblesQuery, isLoginPending } from '../api/ensembles.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { useExplain } from '../i18n/language.ts';
-import { useLive } from '../stores/live.ts';
 import { useShorten } from '../stores/member-names.ts';
+import { useStream } from '../stores/stream-store.ts';
 import css from '../ui/banner.module.css';
 import { Button } from '../ui/button.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
@@ -22,7 +22,7 @@ import { WithheldLogin } from './withheld-login.tsx';
 /** Note on every page while the ensemble cannot be reached or read. It says why, and what to do. */
 export function ProblemNote() {
   const t = useProblemTexts();
-  const problem = useLive((now) => now.ensemble?.client.problem);
+  const problem = useStream((now) => now.ensemble?.client.problem);
   const shorten = useShorten();
   if (problem === undefined) return null;
   const isAboutName =

@@ -1,7 +1,7 @@
 import { TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../i18n/language.ts';
 import { createTexts } from '../i18n/texts.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 import css from '../ui/banner.module.css';
 import { en } from './shared-en.ts';
 
@@ -11,10 +11,10 @@ export const useSharedTexts = createTexts(en, async () => (await import('./share
 export function SharedNote() {
   const t = useSharedTexts();
   const between = useTranslate()('between.items');
-  const names = useLive(({ ensemble }) =>
+  const names = useStream(({ ensemble }) =>
     (ensemble?.members ?? []).flatMap(({ name, isShared }) => (isShared ? [name] : [])).join(between),
   );
-  const isStandalone = useLive(({ ensemble }) =>
+  const isStandalone = useStream(({ ensemble }) =>
     ensemble?.members.some(({ isShared, mode }) => isShared && mode === 'standalone'),
   );
   if (isStandalone)

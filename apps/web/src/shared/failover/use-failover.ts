@@ -3,18 +3,18 @@ import { useEffect } from 'react';
 import { failoverQuery } from '../api/failover.ts';
 import { rereadQuery } from '../api/query-client.ts';
 import { useFollowedQuery } from '../stores/followed-query.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 
 /** Fetches the record of an election. Refetches it when new events are recorded. */
 export function useFailover(id: number | null) {
   const queries = useQueryClient();
-  const summary = useLive((now) => now.ensemble?.failovers.find((each) => each.id === id));
+  const summary = useStream((now) => now.ensemble?.failovers.find((each) => each.id === id));
   const query = useQuery(failoverQuery(id));
   useFollowedQuery(failoverQuery(id), {
     isOutdatedBy: (change) => change.kind === 'failoverMarks' && change.id === id,
   });
   // A member's lane can change without a new event.
-  const states = useLive(({ ensemble }) =>
+  const states = useStream(({ ensemble }) =>
     summary?.state === 'running'
       ? ensemble?.members.map(({ condition, mode }) => `${condition.reason} ${mode}`).join()
       : '',

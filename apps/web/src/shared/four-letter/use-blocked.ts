@@ -3,7 +3,7 @@ import type { BlindSpot, ConnectionView, Word } from '@vivarium/contract';
 import { isAnswering } from '@vivarium/timeline';
 import { connectionQuery } from '../api/connection.ts';
 import { watchesQuery } from '../api/watches.ts';
-import { type StreamState, useLive } from '../stores/live.ts';
+import { type StreamState, useStream } from '../stores/stream-store.ts';
 import { useSummaryView } from '../stores/summary-view.ts';
 
 /** The stream does not report refused commands, so they are fetched at most at this interval, ms. */
@@ -17,7 +17,7 @@ export const isBlocked = ({ line }: BlindSpot): boolean => line !== null;
 
 /** Returns a function that says whether no member has answered a command, and at least one has blocked it. */
 export function useIsWithheld(): (blind: readonly BlindSpot[], word: string) => boolean {
-  const asked = useLive(askedCount);
+  const asked = useStream(askedCount);
   return (blind, word) => {
     const spots = blind.filter((each) => each.word === word);
     return spots.some(isBlocked) && new Set(spots.map(({ member }) => member)).size >= asked;
@@ -32,8 +32,8 @@ export function blockedIn({ whitelist, refusedWords }: ConnectionView): { id: nu
 
 /** Polls the connection for its blocked commands. This sends nothing to the members. Embedded members block none. */
 export function useBlocked() {
-  const enabled = useLive(({ ensemble }) => ensemble?.embedded === false);
-  const members = useLive((now) => now.ensemble?.members);
+  const enabled = useStream(({ ensemble }) => ensemble?.embedded === false);
+  const members = useStream((now) => now.ensemble?.members);
   const { data, isLoading } = useQuery({ ...connectionQuery, enabled });
   useSummaryView(connectionQuery, enabled ? { intervalMs: REFETCH_MS } : null);
   const blocked = data === undefined ? [] : blockedIn(data);

@@ -1,7 +1,7 @@
 import { Eye, Lock, LockOpen } from 'lucide-react';
 import { useState } from 'react';
 import { useOfNow } from '../stores/clock.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 import { Button } from '../ui/button.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
 import { Part } from '../ui/part.tsx';
@@ -16,7 +16,7 @@ const ICONS = { open: LockOpen, review: Eye, locked: Lock } as const;
 /** Button that shows the ensemble's write protection mode and opens the dialog to change it. */
 export function GuardButton() {
   const t = useGuardTexts();
-  const guard = useLive((now) => now.guard);
+  const guard = useStream((now) => now.guard);
   // Only a lock can count down. Otherwise do not render every second.
   const isTimed = guard !== null && (guard.mode === 'locked' || guard.unlockedUntilMs !== null);
   const nowMs = useOfNow((ms) => (isTimed ? ms : 0));

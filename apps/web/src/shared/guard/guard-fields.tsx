@@ -2,7 +2,7 @@ import type { Right, WriteGuard } from '@vivarium/contract';
 import { useState } from 'react';
 import { escapeInvisible } from '../path.ts';
 import { useWriteDisabledReason } from '../stores/disabled-reason.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 import { Button } from '../ui/button.tsx';
 import { Field } from '../ui/field.tsx';
 import { useGuardTexts } from './en.ts';
@@ -52,9 +52,9 @@ export function useGuardDraftFor(
 ): GuardDraft {
   const disabledReason = useWriteDisabledReason(right, ...about);
   const hold = useHold(right, ...about);
-  const prefixes = useLive((now) => now.guard?.prefixes);
-  const needsReason = useLive((now) => now.guard?.needsReason === true);
-  const unlock = useLive((now) => now.guard?.unlock);
+  const prefixes = useStream((now) => now.guard?.prefixes);
+  const needsReason = useStream((now) => now.guard?.needsReason === true);
+  const unlock = useStream((now) => now.guard?.unlock);
   const [changed, setTyped] = useState<Partial<GuardInput>>({});
   // Prefill the reason and ticket that the user gave when unlocking writes, because they usually apply here too.
   const typed: GuardInput = {

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { formatTime } from '../i18n/format.ts';
 import { escapeInvisible } from '../path.ts';
 import { useNowMs } from '../stores/clock.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
@@ -25,7 +25,7 @@ export interface UnlockDialogProps {
 export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) {
   const t = useGuardTexts();
   const nowMs = useNowMs();
-  const clients = useLive(({ ensemble }) =>
+  const clients = useStream(({ ensemble }) =>
     ensemble?.members.reduce((sum, { connections }) => sum + (connections ?? 0), 0),
   );
   const [typed, setTyped] = useState({ reason: '', ticket: '', name: '' });

@@ -1,7 +1,7 @@
 import type { Right } from '@vivarium/contract';
 import { createStore } from '../store.ts';
 import { writeDisabledReason } from '../stores/disabled-reason.ts';
-import { type StreamState, useLive } from '../stores/live.ts';
+import { type StreamState, useStream } from '../stores/stream-store.ts';
 
 /** Action to run after the unlock dialog succeeds; null while the dialog is closed. */
 export const unlockStep = createStore<{ readonly next: () => void } | null>(null);
@@ -19,5 +19,5 @@ export function useHold(
   right: Right = 'edit',
   ...paths: readonly string[]
 ): ((next: () => void) => void) | null {
-  return useLive((now) => isHeld(now, right, paths)) ? (next) => unlockStep.set({ next }) : null;
+  return useStream((now) => isHeld(now, right, paths)) ? (next) => unlockStep.set({ next }) : null;
 }

@@ -1,6 +1,6 @@
 import type { CountName, Fault, JobView } from '@vivarium/contract';
 import { fetchJob, fetchJobItems } from '../api/jobs.ts';
-import { live, noteJob } from '../stores/live.ts';
+import { noteJob, streamStore } from '../stores/stream-store.ts';
 
 const UNCERTAIN_CODES: readonly string[] = [
   'UNKNOWN_OUTCOME',
@@ -47,19 +47,19 @@ export async function endOf(id: string): Promise<JobView | null> {
     if (ended !== undefined) return ended;
     const result = await fetchJob(id).catch(() => null);
     if (result !== null) noteJob(result.job);
-  } while (live.get().jobs.some((job) => job.id === id));
+  } while (streamStore.get().jobs.some((job) => job.id === id));
   return null;
 }
 
 function untilEndedOrUnlisted(id: string): Promise<JobView | undefined> {
   return new Promise((resolve) => {
     const check = (): void => {
-      const job = live.get().jobs.find((each) => each.id === id);
+      const job = streamStore.get().jobs.find((each) => each.id === id);
       if (job?.endedAtMs === null) return;
       unsubscribe();
       resolve(job);
     };
-    const unsubscribe = live.subscribe(check);
+    const unsubscribe = streamStore.subscribe(check);
     check();
   });
 }

@@ -1,7 +1,7 @@
 import type { EnsembleView, Finding, HealthVerdict } from '@vivarium/contract';
 import { isAnswering } from '@vivarium/timeline';
 import { useMemo } from 'react';
-import { type StreamState, useLive } from '../stores/live.ts';
+import { type StreamState, useStream } from '../stores/stream-store.ts';
 
 /** `unconfirmed`: the checks found nothing, but the page knows something that forbids the word "healthy". */
 export type ShownState = HealthVerdict['state'] | 'unconfirmed';
@@ -10,7 +10,7 @@ const NONE: readonly Finding[] = [];
 
 /** Returns all findings, worst first, including advice, muted ones and symptoms. */
 export function useFindings(): readonly Finding[] {
-  return useLive(({ health }) => health?.findings ?? NONE);
+  return useStream(({ health }) => health?.findings ?? NONE);
 }
 
 export const needsAction = ({ level, mute }: Finding): boolean => level !== 'advice' && mute === null;

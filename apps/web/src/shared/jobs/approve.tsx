@@ -2,7 +2,7 @@ import { type JobPlan, type JobView, REASON_MIN } from '@vivarium/contract';
 import { useState } from 'react';
 import { approveJobMutation } from '../api/jobs.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
@@ -25,7 +25,7 @@ export interface ApproveProps {
 /** Buttons for a job that needs a second person's approval. In an emergency, an admin can skip the approval. */
 export function Approve({ job, plan }: ApproveProps) {
   const t = useJobTexts();
-  const isOwn = useLive(({ guard }) => guard?.access?.id === plan.authorId);
+  const isOwn = useStream(({ guard }) => guard?.access?.id === plan.authorId);
   const isAdmin = useRightDisabledReason('admin') === null;
   const lacking = useRightDisabledReason('edit', ...plan.paths);
   const disabledReason = isOwn ? t('approve.own') : lacking;

@@ -4,7 +4,7 @@ import { cancelJobMutation } from '../api/jobs.ts';
 import { formatBytes } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 import { Button } from '../ui/button.tsx';
 import { Part } from '../ui/part.tsx';
 import { Approve } from './approve.tsx';
@@ -36,7 +36,7 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
   const { undo } = job;
   const exportDisabled = useRightDisabledReason('export');
   const editDisabled = useRightDisabledReason('edit', ...neededPaths(job));
-  const isOwn = useLive(({ guard }) => guard?.access?.id === job.who);
+  const isOwn = useStream(({ guard }) => guard?.access?.id === job.who);
   const undone = useUndoState(job);
   const cancelling = useJobSubmit(cancelJobMutation);
   const file = useDownload();

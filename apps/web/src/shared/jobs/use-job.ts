@@ -5,19 +5,19 @@ import { fetchJobItems } from '../api/jobs.ts';
 import { undoneWrites } from '../api/undo.ts';
 import { type Submission, type SubmitOptions, useSubmit } from '../api/use-submit.ts';
 import { useStore } from '../store.ts';
-import { noteJob, useLive } from '../stores/live.ts';
+import { noteJob, useStream } from '../stores/stream-store.ts';
 import { isComplete } from './outcome.ts';
 import { sumOf } from './plan-counts.ts';
 
 /** Returns a job; undefined if it is unknown or no longer stored. */
 export function useJob(id: string | null): JobView | undefined {
-  return useLive(({ jobs }) => jobs.find((job) => job.id === id));
+  return useStream(({ jobs }) => jobs.find((job) => job.id === id));
 }
 
 /** Returns how far the writes of a job have been undone; null if not at all. */
 export function useUndoState({ undo }: JobView): 'undoing' | 'undone' | 'partlyUndone' | null {
   const isUndone = useStore(undoneWrites, (ids) => undo !== null && ids.includes(undo.id));
-  return useLive(({ jobs }) => {
+  return useStream(({ jobs }) => {
     const undos = jobs.filter(({ kind, query }) => kind === 'undo' && query === undo?.id);
     if (isUndone || undos.some(isComplete)) return 'undone';
     if (undos.some(({ endedAtMs }) => endedAtMs === null)) return 'undoing';

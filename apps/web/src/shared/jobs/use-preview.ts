@@ -2,7 +2,7 @@ import { hashKey } from '@tanstack/react-query';
 import type { Fault, JobResult, JobView } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
 import { cancelJob } from '../api/jobs.ts';
-import { live, noteJob } from '../stores/live.ts';
+import { noteJob, streamStore } from '../stores/stream-store.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useJob } from './use-job.ts';
 
@@ -85,7 +85,7 @@ export function usePreview<Request>(
 
 /** Cancels a preview that nobody waits for. */
 export function abandon(id: string): void {
-  const isRunning = live.get().jobs.some((job) => job.id === id && job.endedAtMs === null);
+  const isRunning = streamStore.get().jobs.some((job) => job.id === id && job.endedAtMs === null);
   // The job may end before the request arrives. It only reads, so a failure to cancel it does no harm.
   if (isRunning) cancelJob(id).catch(() => undefined);
 }

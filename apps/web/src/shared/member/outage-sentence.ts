@@ -6,7 +6,7 @@ import { lastedText } from '../failover/outage-text.ts';
 import { type Translate, useTranslate } from '../i18n/language.ts';
 import { createStore, useStore } from '../store.ts';
 import { useOfNow } from '../stores/clock.ts';
-import { isLeaderless, useLive } from '../stores/live.ts';
+import { isLeaderless, useStream } from '../stores/stream-store.ts';
 import { glyphOf, nameOfMember } from './appearance.ts';
 
 type Fault = Exclude<StateName, 'serving' | 'unknown'> | 'isolated';
@@ -51,7 +51,7 @@ function absenceText(
 /** Returns a sentence that names every member that takes no part in an ensemble that serves; null if all do. */
 export function useAbsenceSentence(): string | null {
   const t = useTranslate();
-  return useLive(({ ensemble, link }) => {
+  return useStream(({ ensemble, link }) => {
     if (ensemble === null || link.state !== 'live' || ensemble.members.length < 2) return null;
     if (!('inStep' in ensemble.standing.verdict)) return null;
     const leader = silentLeaderOf(ensemble);
@@ -103,7 +103,7 @@ export function outageSentence(ensemble: EnsembleView, took: string | null, t: T
 /** Returns the sentence about the present outage, with its length so far; null if there is none. */
 export function useOutageSentence(): string | null {
   const t = useTranslate();
-  const ensemble = useLive((now) => {
+  const ensemble = useStream((now) => {
     if (now.ensemble === null || now.link.state !== 'live') return null;
     const { standing, members } = now.ensemble;
     return isLeaderless(now) || isDownUnlessRestarted(standing.verdict, members) ? now.ensemble : null;

@@ -1,5 +1,5 @@
 import { useTranslate } from '../i18n/language.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 import { SightLink } from '../ui/sight-link.tsx';
 import { isUnobserved, nameOfMember } from './appearance.ts';
 import { useMemberTexts } from './en.ts';
@@ -9,7 +9,7 @@ import css from './unobserved-note.module.css';
 export function UnobservedNote() {
   const t = useTranslate();
   const tMember = useMemberTexts();
-  const ensemble = useLive((now) => now.ensemble);
+  const ensemble = useStream((now) => now.ensemble);
   if (ensemble === null) return null;
   const { members, standing } = ensemble;
   const names = members.filter(isUnobserved).map(({ id }) => nameOfMember(ensemble, id));

@@ -6,7 +6,7 @@ import { sessionCountsQuery } from '../api/sessions.ts';
 import { formatCount } from '../i18n/format.ts';
 import { useCan } from '../stores/capabilities.ts';
 import { useOfNow } from '../stores/clock.ts';
-import { live } from '../stores/live.ts';
+import { streamStore } from '../stores/stream-store.ts';
 import { type Column, Unknown } from '../ui/table/table.tsx';
 import { useMemberTexts } from './en.ts';
 
@@ -52,7 +52,7 @@ function useClientCounts(members: readonly MemberView[]): ReadonlyMap<number, nu
   const enabled = connections > 0 && connections <= MANY_SESSIONS;
   const states = members.map(({ state, mode }) => `${state} ${mode}`).join();
   const [changed, setChanged] = useState({ states, atMs: 0 });
-  if (changed.states !== states) setChanged({ states, atMs: Date.now() + live.get().skewMs });
+  if (changed.states !== states) setChanged({ states, atMs: Date.now() + streamStore.get().skewMs });
   const everyMs = useOfNow((nowMs) => EVERY_MS[nowMs - changed.atMs < MOVING_MS ? 'moving' : cost]);
   const { data, isError } = useQuery({
     ...sessionCountsQuery(everyMs, states),

@@ -1,7 +1,7 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { hasQuorum, isInDoubt } from '@vivarium/timeline';
 import { useTranslate } from '../i18n/language.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 import { nameOfMember, roleOf } from './appearance.ts';
 import { useMemberTexts } from './en.ts';
 import { silentLeaderOf } from './outage-sentence.ts';
@@ -29,7 +29,7 @@ export function useServingSentence(): string | null {
       ? tMember('serve.led', { count, name: nameOfMember(ensemble, verdict.leader) })
       : tMember('serve.leaderUnseen', { count });
   };
-  return useLive(({ ensemble, link }) => {
+  return useStream(({ ensemble, link }) => {
     const sentence = ensemble && sentenceOf(ensemble);
     return sentence === null || link.state === 'live' ? sentence : t('verdict.stale', { sentence });
   });

@@ -1,5 +1,5 @@
 import type { Capability, EnsembleView } from '@vivarium/contract';
-import { useLive } from './live.ts';
+import { useStream } from './stream-store.ts';
 
 /** Whether an ensemble has a capability; false until the server has described the ensemble. */
 export function can(ensemble: EnsembleView | null, capability: Capability): boolean {
@@ -8,5 +8,5 @@ export function can(ensemble: EnsembleView | null, capability: Capability): bool
 
 /** Whether the ensemble of this page has a capability. */
 export function useCan(capability: Capability): boolean {
-  return useLive(({ ensemble }) => can(ensemble, capability));
+  return useStream(({ ensemble }) => can(ensemble, capability));
 }

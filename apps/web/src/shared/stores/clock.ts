@@ -1,6 +1,6 @@
 import { createStore, useStore } from '../store.ts';
-import { live, useLive } from './live.ts';
 import { FIGURES_MS, isMotionPaused } from './motion.ts';
+import { streamStore, useStream } from './stream-store.ts';
 import { everyWhileSeen } from './while-seen.ts';
 
 /** Shared clock for all relative times on the page ("5 s ago"), so that they update together. */
@@ -14,7 +14,7 @@ let stopTicking = () => {};
  */
 function tick(): void {
   const nowMs = Date.now();
-  const isSlow = isMotionPaused() && live.get().link.state === 'live';
+  const isSlow = isMotionPaused() && streamStore.get().link.state === 'live';
   // Subtract 500 ms, so that a timer that fires slightly early still advances the clock.
   if (isSlow && nowMs - clock.get() < FIGURES_MS.paused - 500) return;
   clock.set(nowMs);
@@ -51,6 +51,6 @@ export function useServerNowMs(): number {
  * Calls `tell` with the server's time on every clock tick and returns its result. Re-renders only if the result changes.
  */
 export function useOfNow<T>(tell: (nowMs: number) => T): T {
-  const skewMs = useLive((now) => now.skewMs);
+  const skewMs = useStream((now) => now.skewMs);
   return useStore(ticking, (nowMs) => tell(nowMs + skewMs));
 }

@@ -2,7 +2,7 @@ import { type AccessHere, type EnsembleView, LOWEST_ROLE, type Right } from '@vi
 import { isPartlySeen } from '@vivarium/timeline';
 import { type MessageKey, type Translate, useTranslate } from '../i18n/language.ts';
 import { escapeInvisible, isWithin } from '../path.ts';
-import { type StreamState, useLive } from './live.ts';
+import { type StreamState, useStream } from './stream-store.ts';
 
 type DisabledReason = Extract<MessageKey, `write.${string}`>;
 
@@ -84,8 +84,8 @@ export function useRightDisabledReason(right: Right, ...paths: readonly string[]
 
 function useReasonText(right: Right, reasonOf: (now: StreamState) => DisabledReason | null): string | null {
   const t: Translate = useTranslate();
-  const reason = useLive(reasonOf);
-  const below = useLive(
+  const reason = useStream(reasonOf);
+  const below = useStream(
     ({ guard }) => guard?.access?.below.map(escapeInvisible).join(t('between.items')) ?? '',
   );
   if (reason === null) return null;

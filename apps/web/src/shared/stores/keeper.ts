@@ -1,5 +1,5 @@
 import { keeperReleaseOf, type MemberView } from '@vivarium/contract';
-import { useLive } from './live.ts';
+import { useStream } from './stream-store.ts';
 
 /**
  * Returns the release of a ClickHouse Keeper, for example "ClickHouse Keeper v23.8.9.54". Returns null if the member is
@@ -16,5 +16,5 @@ export function useIsKeeper(): boolean {
 
 /** Returns the release number of the members, such as `25.8.10.7`, if they are ClickHouse Keepers; otherwise null. */
 export function useKeeperRelease(): string | null {
-  return useLive(({ ensemble }) => keeperReleaseOf(ensemble?.members ?? []));
+  return useStream(({ ensemble }) => keeperReleaseOf(ensemble?.members ?? []));
 }

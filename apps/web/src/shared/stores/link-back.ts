@@ -1,4 +1,4 @@
-import { live } from './live.ts';
+import { streamStore } from './stream-store.ts';
 
 /**
  * Calls the listener whenever the page's link to the server becomes live, or the server's session with ZooKeeper
@@ -7,8 +7,8 @@ import { live } from './live.ts';
 export function onLinkBack(listener: () => void): () => void {
   let wasLive = false;
   let wasConnected = false;
-  return live.subscribe(() => {
-    const { link, ensemble } = live.get();
+  return streamStore.subscribe(() => {
+    const { link, ensemble } = streamStore.get();
     const isLive = link.state === 'live';
     const isConnected = ensemble?.client.state === 'connected';
     const isBack = (isLive && !wasLive) || (isConnected && !wasConnected);

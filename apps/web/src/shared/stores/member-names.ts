@@ -1,16 +1,16 @@
 import { useMemo } from 'react';
 import { type Shorten, shortenerOf, shortNameIn } from '../short-names.ts';
-import { useLive } from './live.ts';
+import { useStream } from './stream-store.ts';
 
 /** Returns a function that gives the short name of a member by its id. */
 export function useMemberName(): (id: number) => string {
-  const members = useLive((now) => now.ensemble?.members);
+  const members = useStream((now) => now.ensemble?.members);
   return (id) => shortNameIn(members ?? [], id);
 }
 
 /** Returns a function that shortens the members' names in a text. Commands and znode data must not pass through it. */
 export function useShorten(): Shorten {
   // One string, so that a poll that renames nobody renders nothing.
-  const names = useLive((now) => now.ensemble?.members.map(({ name }) => name).join('\n') ?? '');
+  const names = useStream((now) => now.ensemble?.members.map(({ name }) => name).join('\n') ?? '');
   return useMemo(() => shortenerOf(names.split('\n')), [names]);
 }

@@ -3,8 +3,8 @@ import { HEARTBEAT_MS } from '@vivarium/contract';
 import { fetchTicket, probeForTicket, streamAddress } from '../api/sign-in.ts';
 import { ApiFault } from '../wire/fault.ts';
 import { changes } from './changes.ts';
-import { foldMessage, live } from './live.ts';
 import { FIGURES_MS, isMotionPaused, onMotion } from './motion.ts';
+import { foldMessage, streamStore } from './stream-store.ts';
 import { lookOf, type Subscription } from './subscription.ts';
 import { shownByView } from './znode-view.ts';
 
@@ -60,7 +60,7 @@ export class StreamSession {
     this.#closed = false;
     this.#entered = new BroadcastChannel('vivarium-entered');
     this.#entered.onmessage = () => {
-      if (live.get().link.state === 'refused') this.retryNow();
+      if (streamStore.get().link.state === 'refused') this.retryNow();
     };
     addEventListener('online', this.retryNow);
     document.addEventListener('visibilitychange', this.#woken);
@@ -117,7 +117,7 @@ export class StreamSession {
       this.#unopened = 0;
       if (!(error instanceof ApiFault)) return this.#lost();
       if (error.isTransient) return this.#lost(error.fault.code === 'STARTING');
-      return live.set({ ...live.get(), link: { state: 'refused', fault: error.fault } });
+      return streamStore.set({ ...streamStore.get(), link: { state: 'refused', fault: error.fault } });
     }
     if (!this.#needsSocket) return early?.close();
     this.#entered?.postMessage(null);
@@ -165,7 +165,9 @@ export class StreamSession {
     }
     this.#watch();
     const ageMs = Math.abs(nowMs - this.#currentAtMs);
-    live.set(foldMessage(live.get(), message, nowMs, ageMs < BEHIND_MS ? null : this.#currentAtMs));
+    streamStore.set(
+      foldMessage(streamStore.get(), message, nowMs, ageMs < BEHIND_MS ? null : this.#currentAtMs),
+    );
     if (message.type === 'refused') return;
     if (this.#untold !== null) this.#lookSoon();
     if (this.#pingedAtMs === null && ageMs >= PING_MS) {
@@ -190,7 +192,7 @@ export class StreamSession {
     const waitMs = pauseMs * (0.8 + Math.random() * 0.4);
     const isBlocked = this.#unopened >= BLOCKED_AFTER;
     const retryAtMs = Date.now() + waitMs;
-    live.set({ ...live.get(), link: { state: 'lost', retryAtMs, isBlocked, isStarting } });
+    streamStore.set({ ...streamStore.get(), link: { state: 'lost', retryAtMs, isBlocked, isStarting } });
     this.#retry = setTimeout(() => void this.#connect(), waitMs);
   }
 
@@ -199,7 +201,7 @@ export class StreamSession {
     const heardAtMs = Date.now();
     this.#watchdog = setTimeout(
       () => {
-        live.set({ ...live.get(), link: { state: 'stale' }, heardAtMs: this.#currentAtMs });
+        streamStore.set({ ...streamStore.get(), link: { state: 'stale' }, heardAtMs: this.#currentAtMs });
         const leftMs = Math.max(HEARTBEAT_MS, heardAtMs + DEAD_MS - Date.now());
         this.#watchdog = setTimeout(() => this.#replaceSocket(), leftMs);
       },

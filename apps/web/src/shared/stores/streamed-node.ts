@@ -2,7 +2,7 @@ import type { NodeView } from '@vivarium/contract';
 import { useMemo, useRef } from 'react';
 import { base64OfBytes, bytesOfText } from '../wire/bytes.ts';
 import { faultOf } from '../wire/fault.ts';
-import { live, treeAsOfMs, useLive } from './live.ts';
+import { streamStore, treeAsOfMs, useStream } from './stream-store.ts';
 import type { NodeResult } from './use-node.ts';
 import { useZnode, wholeText } from './znodes.ts';
 
@@ -21,14 +21,14 @@ export function useEarliestNode(path: string | null, { data, error }: NodeResult
 
 /** Returns a znode whose whole value the stream has sent, as it does for the rows of a table. The ACL is missing. */
 function useStreamedNode(path: string | null): NodeView | undefined {
-  const isCurrent = useLive((now) => treeAsOfMs(now) === null);
+  const isCurrent = useStream((now) => treeAsOfMs(now) === null);
   const state = useZnode(isCurrent ? path : null);
   return useMemo(() => {
     if (path === null || !state?.isLive || state.stat === null || state.isDenied) return undefined;
     const text = wholeText(state.text, state.stat.dataLength);
     // An empty text does not tell an empty value from a missing one.
     if (!text) return undefined;
-    const readAtMs = Date.now() + live.get().skewMs;
+    const readAtMs = Date.now() + streamStore.get().skewMs;
     return {
       path,
       stat: state.stat,

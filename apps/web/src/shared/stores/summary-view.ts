@@ -3,7 +3,7 @@ import type { Change } from '@vivarium/contract';
 import { useEffect, useEffectEvent } from 'react';
 import { cachedQuery, hashOf, type KeyedQuery } from '../api/query-client.ts';
 import { changes } from './changes.ts';
-import { live } from './live.ts';
+import { streamStore } from './stream-store.ts';
 import { ZnodeView } from './znode-view.ts';
 
 /** The messages after which any summary may be outdated. */
@@ -25,7 +25,7 @@ export interface SummaryNeed {
 }
 
 /** Whether the stream reports the changes of all znodes, and not only of those in view. */
-const areAllChangesReported = (): boolean => live.get().ensemble?.treeMeans === 'recursive watch';
+const areAllChangesReported = (): boolean => streamStore.get().ensemble?.treeMeans === 'recursive watch';
 
 /** The view of a summary whose znodes the page cannot name, such as the list of applications. Its readers share it. */
 export class SummaryView {

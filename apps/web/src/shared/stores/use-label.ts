@@ -1,5 +1,5 @@
 import { useTranslate } from '../i18n/language.ts';
-import { useLive } from './live.ts';
+import { useStream } from './stream-store.ts';
 
 /**
  * Returns the display name of this page's ensemble; undefined while connecting. The name is translated if the ensemble
@@ -7,7 +7,7 @@ import { useLive } from './live.ts';
  */
 export function useLabel(): string | undefined {
   const t = useTranslate();
-  const label = useLive((now) => now.ensemble?.label);
-  const size = useLive((now) => now.ensemble?.embeddedSize);
+  const label = useStream((now) => now.ensemble?.label);
+  const size = useStream((now) => now.ensemble?.embeddedSize);
   return size === undefined ? label : t('label.embedded', size);
 }

@@ -3,7 +3,7 @@ import { useSyncExternalStore } from 'react';
 import { bytesOfText } from '../wire/bytes.ts';
 import { isNewerStat } from '../zxid.ts';
 import { changes } from './changes.ts';
-import { live } from './live.ts';
+import { streamStore } from './stream-store.ts';
 import { shownByView, type ZnodeNews } from './znode-view.ts';
 
 /** Znodes that have left the view are kept up to this number, so that a row that scrolls back shows no older value. */
@@ -243,7 +243,7 @@ function advanceNode(node: NodeView, { stat, data }: ZnodeState): NodeView | nul
     ...(data !== undefined && { data, isNull: false }),
     // Only a read of the whole znode tells a container or a TTL node from a persistent one.
     stat: { ...stat, ephemeralOwner: node.stat.ephemeralOwner },
-    readAtMs: Date.now() + live.get().skewMs,
+    readAtMs: Date.now() + streamStore.get().skewMs,
   };
 }
 

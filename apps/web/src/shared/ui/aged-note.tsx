@@ -2,7 +2,7 @@ import { formatAge, formatTime } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { useOfNow, useServerNowMs } from '../stores/clock.ts';
 import { isReadingOff } from '../stores/disabled-reason.ts';
-import { useLive } from '../stores/live.ts';
+import { useStream } from '../stores/stream-store.ts';
 import css from './aged-note.module.css';
 
 /** A shorter gap, such as that of an election, gets no note, because the note moves the rows below it, ms. */
@@ -10,8 +10,8 @@ const NOTED_MS = 5_000;
 
 /** Says how old the displayed data is, while there is no quorum or the watch is behind. */
 export function AgedNote({ readAtMs }: { readonly readAtMs: number | null }) {
-  const isOff = useLive(isReadingOff);
-  const sinceMs = useLive(({ link, ensemble }) =>
+  const isOff = useStream(isReadingOff);
+  const sinceMs = useStream(({ link, ensemble }) =>
     link.state === 'live' ? ensemble?.client.behindSinceMs : undefined,
   );
   const isLate = useOfNow((nowMs) => nowMs - (sinceMs ?? nowMs) >= NOTED_MS);

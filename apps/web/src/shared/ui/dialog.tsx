@@ -1,6 +1,6 @@
 import { type ReactNode, type SyntheticEvent, useEffect, useLayoutEffect, useRef } from 'react';
 import { useTranslate } from '../i18n/language.ts';
-import { LOUD_TAG, useLive } from '../stores/live.ts';
+import { LOUD_TAG, useStream } from '../stores/stream-store.ts';
 import { Button } from './button.tsx';
 import css from './dialog.module.css';
 import { useFocusReturn } from './focus-return.ts';
@@ -100,8 +100,8 @@ export function DialogActions({ autoFocus = false, children, ...exit }: DialogAc
  * which are marked by `data-writes`.
  */
 function DialogBand() {
-  const tag = useLive((now) => now.guard?.tag);
-  const label = useLive((now) => now.ensemble?.label);
+  const tag = useStream((now) => now.guard?.tag);
+  const label = useStream((now) => now.ensemble?.label);
   if (tag !== LOUD_TAG) return null;
   return (
     <div className={css.band} data-band="true">

@@ -2,7 +2,7 @@ import type { Fault } from '@vivarium/contract';
 import { CircleAlert, Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useFaultText, useTranslate } from '../i18n/language.ts';
-import { isLeaderless, useLive } from '../stores/live.ts';
+import { isLeaderless, useStream } from '../stores/stream-store.ts';
 import { whyAddress } from '../url/access-search.ts';
 import { pageAddress } from '../wire/address.ts';
 import { faultOf, isSignedOut } from '../wire/fault.ts';
@@ -18,8 +18,8 @@ export interface FaultNoteProps {
 /** Shows an error, if there is one. It is only a short note while the top bar or a banner names the cause. */
 export function FaultNote({ fault, cause = null }: FaultNoteProps) {
   const t = useTranslate();
-  const isOutage = useLive(isLeaderless);
-  const asksToSignIn = useLive(({ link }) => link.state === 'refused' && isSignedOut(link.fault));
+  const isOutage = useStream(isLeaderless);
+  const asksToSignIn = useStream(({ link }) => link.state === 'refused' && isSignedOut(link.fault));
   const textOf = useFaultText();
   if (fault === null) return null;
   if (fault.code === 'WRITE_CANCELED')

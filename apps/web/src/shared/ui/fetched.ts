@@ -1,5 +1,5 @@
 import { withWords } from '../i18n/language.ts';
-import { live } from '../stores/live.ts';
+import { streamStore } from '../stores/stream-store.ts';
 import { isNewerServed } from '../stores/version.ts';
 
 /** Pause between two attempts to load a module, ms. */
@@ -16,7 +16,7 @@ export async function fetched<T>(load: () => Promise<T>, againMs = AGAIN_MS): Pr
     try {
       return await withWords(load());
     } catch (cause) {
-      const { state } = live.get().link;
+      const { state } = streamStore.get().link;
       if (state !== 'lost' && state !== 'stale') tries += 1;
       // Do not rethrow the browser's import error: the router would reload the page and lose unsaved input.
       if (tries > TRIES || (await isNewerServed()))

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { sourceHas } from '../source.ts';
 import { useStore } from '../store.ts';
-import { isWhole, useLive } from '../stores/live.ts';
+import { isWhole, useStream } from '../stores/stream-store.ts';
 import { pageName } from './page-title.ts';
 
 export interface PageHeadingProps {
@@ -13,7 +13,7 @@ export interface PageHeadingProps {
 /** Heads a page about a running ensemble with its summary, or else with its name. */
 export function PageHeading({ answer, caption }: PageHeadingProps) {
   const name = useStore(pageName, (now) => now);
-  const isComplete = useLive(({ ensemble }) => isWhole(ensemble?.standing.verdict));
+  const isComplete = useStream(({ ensemble }) => isWhole(ensemble?.standing.verdict));
   if (!sourceHas('status')) return null;
   return (
     <div className="heading">

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { createStore, useStore } from '../store.ts';
-import { isQuorumLost, LOUD_TAG, urgentCountOf, useLive } from '../stores/live.ts';
+import { isQuorumLost, LOUD_TAG, urgentCountOf, useStream } from '../stores/stream-store.ts';
 import { useLabel } from '../stores/use-label.ts';
 
 /** News that precedes the title for a while, such as the name of a new leader. */
@@ -14,10 +14,10 @@ export const pageName = createStore('Vivarium');
 export function usePageTitle(what: string): void {
   const t = useTranslate();
   const label = useLabel();
-  const isLost = useLive(isQuorumLost);
-  const n = useLive(urgentCountOf);
+  const isLost = useStream(isQuorumLost);
+  const n = useStream(urgentCountOf);
   const news = useStore(titleNews, (now) => now);
-  const tag = useLive((now) => now.guard?.tag);
+  const tag = useStream((now) => now.guard?.tag);
   const parts = isLost
     ? [t('title.noQuorum'), label, what]
     : [news ?? (n > 0 && t('title.problems', { n })), what, t('page.title')];

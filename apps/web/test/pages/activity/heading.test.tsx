@@ -5,10 +5,10 @@ import type { ActivityPage, EnsembleView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Heading } from '../../../src/pages/activity/heading.tsx';
-import { live } from '../../../src/shared/stores/live.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { pageName } from '../../../src/shared/ui/page-title.ts';
 
-const before = live.get();
+const before = streamStore.get();
 
 const render = (heading: ReactNode) =>
   renderBare(<QueryClientProvider client={new QueryClient()}>{heading}</QueryClientProvider>);
@@ -17,12 +17,12 @@ beforeEach(() => void vi.stubGlobal('fetch', () => new Promise(() => {})));
 afterEach(() => {
   cleanup();
   vi.unstubAllGlobals();
-  live.set(before);
+  streamStore.set(before);
 });
 
 it('replaces the heading of Activity while the quorum is lost', () => {
   const verdict = { kind: 'noQuorum', answering: 1, voters: 3, needed: 2 };
-  live.set({ ...before, ensemble: { members: [], standing: { verdict } } as unknown as EnsembleView });
+  streamStore.set({ ...before, ensemble: { members: [], standing: { verdict } } as unknown as EnsembleView });
   render(<Heading page={undefined} isLive isFiltered={false} />);
   expect(screen.getByRole('heading').textContent).toBe(pageName.get());
 });
@@ -52,7 +52,7 @@ it.each<[Partial<ActivityPage>, object, RegExp]>([
 
 it('does not call Activity quiet while all members run without a leader', () => {
   const verdict = { kind: 'electing', answering: 3, voters: 3, needed: 2 };
-  live.set({ ...before, ensemble: { members: [], standing: { verdict } } as unknown as EnsembleView });
+  streamStore.set({ ...before, ensemble: { members: [], standing: { verdict } } as unknown as EnsembleView });
   render(<Heading page={quiet} isLive isFiltered={false} />);
   expect(screen.getByRole('heading').textContent).toBe(pageName.get());
 });

@@ -7,7 +7,7 @@ import { EnsemblePage } from '../../../src/pages/ensemble/ensemble-page.tsx';
 import { askedControls } from '../../../src/shared/control/ask-control.ts';
 import { ControlDialog } from '../../../src/shared/control/control-dialog.tsx';
 import { verdictSentence } from '../../../src/shared/member/verdict.ts';
-import { isLeaderless, isQuorumLost, live } from '../../../src/shared/stores/live.ts';
+import { isLeaderless, isQuorumLost, streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { titleNews } from '../../../src/shared/ui/page-title.ts';
 import { english } from '../../english.ts';
 import { button, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
@@ -225,7 +225,7 @@ it.each<[string, boolean, boolean, VerdictView]>([
   ['no running member', true, true, { kind: 'unreachable', silent: [] }],
   ['no member in sight', false, false, { kind: 'unreachable', silent: [], isUncertain: true }],
 ])('with %s, warns of no leader: %s, and of no quorum: %s', (_, hasNoLeader, hasNoQuorum, verdict) => {
-  const now = { ...live.get(), ensemble: ensemble({ standing: { ...lost().standing, verdict } }) };
+  const now = { ...streamStore.get(), ensemble: ensemble({ standing: { ...lost().standing, verdict } }) };
   expect([isLeaderless(now), isQuorumLost(now)]).toEqual([hasNoLeader, hasNoQuorum]);
 });
 

@@ -9,14 +9,14 @@ import { isUnreadable, treeStateOf } from '../../../src/pages/overview/tree-stat
 import { useDrawnApplications } from '../../../src/shared/applications/use-applications.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { changes } from '../../../src/shared/stores/changes.ts';
-import { live } from '../../../src/shared/stores/live.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { PageBench } from '../../page-bench.tsx';
 
-const before = live.get();
+const before = streamStore.get();
 
 afterEach(() => {
   cleanup();
-  live.set(before);
+  streamStore.set(before);
 });
 
 const ensembleOf = (verdict: object, more: object = {}) =>

@@ -2,12 +2,12 @@
 import { QueryClient } from '@tanstack/react-query';
 import { afterEach, expect, it, vi } from 'vitest';
 import { LiveDrawing } from '../../../src/pages/overview/drawing/live-drawing.ts';
-import { live } from '../../../src/shared/stores/live.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 
-const before = live.get();
+const before = streamStore.get();
 afterEach(() => {
   vi.unstubAllGlobals();
-  live.set(before);
+  streamStore.set(before);
 });
 
 function serve(name: string, readAtMs: number): void {
@@ -39,7 +39,7 @@ it('a drawing that could not be read again keeps its time for the next visit', a
   const hide = drawing.show(() => false);
   await drawing.tree.fit({ size: { width: 900, height: 600 }, cards: new Map(), preferred: [] });
   hide();
-  live.set({ ...before, link: { state: 'live' } });
+  streamStore.set({ ...before, link: { state: 'live' } });
   vi.stubGlobal('fetch', () => Promise.reject(new Error('failed')));
   const hideAgain = drawing.show(() => false);
   await new Promise<void>((resolve) => drawing.asOfMs.subscribe(resolve));

@@ -3,13 +3,13 @@ import { cleanup, render, screen } from '@testing-library/react';
 import type { EnsembleView, SessionPage } from '@vivarium/contract';
 import { afterEach, expect, it } from 'vitest';
 import { SessionsHeading } from '../../../src/pages/sessions/sessions-heading.tsx';
-import { live } from '../../../src/shared/stores/live.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 
 afterEach(cleanup);
 
 function headingOf(clients: number, blind: readonly object[]): string | null {
   const ensemble = { standing: { verdict: { kind: 'standalone' } } } as EnsembleView;
-  live.set({ ...live.get(), ensemble });
+  streamStore.set({ ...streamStore.get(), ensemble });
   const counts = { all: clients + 1, own: 1, late: 0, withExpiry: clients, hosts: 1 };
   const list = { hasSource: true, timeoutsCount: true, counts, blind, sources: [] } as unknown as SessionPage;
   render(<SessionsHeading list={list} />);

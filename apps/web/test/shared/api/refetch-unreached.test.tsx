@@ -4,20 +4,24 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createQueryClient } from '../../../src/shared/api/query-client.ts';
 import { refetchUnreached } from '../../../src/shared/api/refetch-unreached.ts';
 import { onLinkBack } from '../../../src/shared/stores/link-back.ts';
-import { live } from '../../../src/shared/stores/live.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { ApiFault } from '../../../src/shared/wire/fault.ts';
 
 const settle = () => new Promise((resolve) => setTimeout(resolve));
 
 function setLost(lost: 'link' | 'session' | null): void {
   const ensemble = { client: { state: lost === 'session' ? 'connecting' : 'connected' } } as EnsembleView;
-  live.set({ ...live.get(), link: { state: lost === 'link' ? 'connecting' : 'live' }, ensemble });
+  streamStore.set({
+    ...streamStore.get(),
+    link: { state: lost === 'link' ? 'connecting' : 'live' },
+    ensemble,
+  });
 }
 
 /** Starts a read during a loss. It hangs until `fail`, and later ones succeed. */
 function readDuring(lost: 'link' | 'session', initialData: string | undefined) {
-  const before = live.get();
-  onTestFinished(() => live.set(before));
+  const before = streamStore.get();
+  onTestFinished(() => streamStore.set(before));
   const queries = createQueryClient();
   onTestFinished(onLinkBack(() => refetchUnreached(queries)));
   setLost(lost);

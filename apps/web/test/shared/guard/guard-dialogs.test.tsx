@@ -9,7 +9,7 @@ import { GuardFields, useGuardDraft } from '../../../src/shared/guard/guard-fiel
 import { UnlockDialog } from '../../../src/shared/guard/unlock-dialog.tsx';
 import { unlockStep } from '../../../src/shared/guard/unlock-step.ts';
 import { WriteButton } from '../../../src/shared/guard/write-button.tsx';
-import { live } from '../../../src/shared/stores/live.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { button, fill, OPEN, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
 
 const LOCKED: GuardView = { ...OPEN, mode: 'locked' };
@@ -63,7 +63,7 @@ it('unlocks writes only with a reason and the name of the connection', async () 
   expect(bench.posts).toEqual([
     ['/guard', { action: 'unlock', reason: 'a rollback', ticket: '', name: 'local' }],
   ]);
-  expect([onUnlocked.mock.calls.length, live.get().guard?.unlockedUntilMs]).toEqual([1, 9]);
+  expect([onUnlocked.mock.calls.length, streamStore.get().guard?.unlockedUntilMs]).toEqual([1, 9]);
 });
 
 it('keeps a lock that the stream reports before the answer to the unlock arrives', async () => {
@@ -76,7 +76,7 @@ it('keeps a lock that the stream reports before the answer to the unlock arrives
   fill('Reason, kept in the audit log; at least 10 characters', 'a rollback');
   fill('Type local to confirm', 'local');
   await press('Unlock for 15 minutes');
-  expect([bench.posts.length, live.get().guard]).toEqual([1, LOCKED]);
+  expect([bench.posts.length, streamStore.get().guard]).toEqual([1, LOCKED]);
 });
 
 it.each([
@@ -93,7 +93,7 @@ it.each([
     replies[at]?.(at === 0 ? OPEN : LOCKED);
     await settle();
   }
-  expect(live.get().guard).toEqual(LOCKED);
+  expect(streamStore.get().guard).toEqual(LOCKED);
 });
 
 it('changes the safe mode, and adds or removes one protected path without losing the others', async () => {

@@ -1,7 +1,7 @@
 import type { JobView } from '@vivarium/contract';
 import { afterEach, expect, it, vi } from 'vitest';
 import { endOf, failedItemsOf, wroteNothing } from '../../../src/shared/guard/write-outcome.ts';
-import { live } from '../../../src/shared/stores/live.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 
 const failedJob = (counts: JobView['counts']): JobView =>
   ({ state: 'failed', undo: null, fault: null, counts }) as JobView;
@@ -13,7 +13,7 @@ it('rules out a write only if no znode has an unknown outcome', () => {
 
 const RUNNING = { id: 'save', startedAtMs: 1, endedAtMs: null } as JobView;
 const ENDED: JobView = { ...RUNNING, endedAtMs: 2 };
-const listJobs = (...jobs: JobView[]): void => live.set({ ...live.get(), jobs });
+const listJobs = (...jobs: JobView[]): void => streamStore.set({ ...streamStore.get(), jobs });
 const respond = (status: number, body: object = {}): void =>
   void vi.stubGlobal('fetch', async () => Response.json(body, { status }));
 
@@ -40,7 +40,7 @@ it('waits for a running job that is not listed yet', async () => {
   respond(200, { job: RUNNING });
   listJobs();
   const end = endOf(RUNNING.id);
-  await expect.poll(() => live.get().jobs).toEqual([RUNNING]);
+  await expect.poll(() => streamStore.get().jobs).toEqual([RUNNING]);
   listJobs(ENDED);
   expect(await end).toBe(ENDED);
 });

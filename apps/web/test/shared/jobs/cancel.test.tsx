@@ -4,17 +4,17 @@ import { cleanup, render, screen } from '@testing-library/react';
 import type { AccessHere } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { JobProgress } from '../../../src/shared/jobs/job-progress.tsx';
-import { live } from '../../../src/shared/stores/live.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { heldJob } from './held-job.ts';
 
-const initial = live.get();
+const initial = streamStore.get();
 beforeEach(() => {
   // The request for the rows of the plan stays pending.
   vi.stubGlobal('fetch', () => new Promise(() => undefined));
 });
 afterEach(() => {
   cleanup();
-  live.set(initial);
+  streamStore.set(initial);
   vi.unstubAllGlobals();
 });
 
@@ -24,7 +24,7 @@ it.each([
   ['bob', '/other', true],
 ])('Cancel of ada’s job, for %s who may write below %s, is disabled: %s', (id, below, isDisabled) => {
   const access: AccessHere = { id, role: 'operator', rights: ['view', 'edit', 'audit'], below: [below] };
-  live.set({
+  streamStore.set({
     ...initial,
     guard: { connection: '', mode: 'open', unlockedUntilMs: null, prefixes: [], access },
   });

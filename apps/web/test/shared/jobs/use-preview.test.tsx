@@ -3,11 +3,11 @@ import { act, cleanup, renderHook } from '@testing-library/react';
 import type { JobResult, JobView } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { usePreview } from '../../../src/shared/jobs/use-preview.ts';
-import { live } from '../../../src/shared/stores/live.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { heldJob } from './held-job.ts';
 
 const DELAY_MS = 400;
-const initial = live.get();
+const initial = streamStore.get();
 /** The started previews by their request. Each stays pending until it is answered. */
 let started: Map<string, (result: JobResult) => void>;
 let cancelled: string[];
@@ -23,7 +23,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   cleanup();
-  live.set(initial);
+  streamStore.set(initial);
   vi.useRealTimers();
   vi.unstubAllGlobals();
 });

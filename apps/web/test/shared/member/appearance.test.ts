@@ -6,7 +6,7 @@ import { translate } from '../../../src/shared/i18n/message.ts';
 import { glyphOf, isInQuorum, leads, modeLine, statusText } from '../../../src/shared/member/appearance.ts';
 import { outageSentence } from '../../../src/shared/member/outage-sentence.ts';
 import { verdictSentence } from '../../../src/shared/member/verdict.ts';
-import { hasConnectionProblem, type StreamState } from '../../../src/shared/stores/live.ts';
+import { hasConnectionProblem, type StreamState } from '../../../src/shared/stores/stream-store.ts';
 import { english } from '../../english.ts';
 import { ensemble, lost, member } from '../../pages/ensemble/members.ts';
 

@@ -1,7 +1,7 @@
 import type { AccessHere, GuardView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { writeDisabledReason } from '../../../src/shared/stores/disabled-reason.ts';
-import type { StreamState } from '../../../src/shared/stores/live.ts';
+import type { StreamState } from '../../../src/shared/stores/stream-store.ts';
 import { ensemble, lost } from '../../pages/ensemble/members.ts';
 
 const live = (facts: Partial<StreamState>): StreamState => ({

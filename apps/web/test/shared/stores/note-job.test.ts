@@ -1,6 +1,6 @@
 import type { JobView } from '@vivarium/contract';
 import { afterEach, expect, it } from 'vitest';
-import { live, noteJob } from '../../../src/shared/stores/live.ts';
+import { noteJob, streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { heldJob } from '../jobs/held-job.ts';
 
 const { plan: _plan, ...unplanned } = heldJob;
@@ -17,13 +17,13 @@ const LIFE: readonly JobView[] = [
   { ...heldJob, done: 0, startedAtMs: resumed.startedAtMs },
 ];
 
-const initial = live.get();
-afterEach(() => live.set(initial));
+const initial = streamStore.get();
+afterEach(() => streamStore.set(initial));
 
 function jobsAfter(streamed: readonly JobView[], answered: JobView): readonly JobView[] {
-  live.set({ ...initial, jobs: streamed });
+  streamStore.set({ ...initial, jobs: streamed });
   noteJob(answered);
-  return live.get().jobs;
+  return streamStore.get().jobs;
 }
 
 it('never replaces a view from the stream with an answer that it has overtaken', () => {

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { HEARTBEAT_MS, type PageMessage, type ServerMessage } from '@vivarium/contract';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { live } from '../../../src/shared/stores/live.ts';
 import { StreamSession } from '../../../src/shared/stores/session.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { ZnodeView } from '../../../src/shared/stores/znode-view.ts';
 import { get } from '../../../src/shared/wire/call.ts';
 import { ensemble } from '../../pages/ensemble/members.ts';
@@ -41,7 +41,7 @@ const RESET: ServerMessage = {
 };
 
 beforeEach(async () => {
-  const before = live.get();
+  const before = streamStore.get();
   sockets = [];
   vi.useFakeTimers();
   vi.stubGlobal('WebSocket', FakeSocket);
@@ -53,7 +53,7 @@ beforeEach(async () => {
   receive(RESET);
   return () => {
     session.stop();
-    live.set(before);
+    streamStore.set(before);
     vi.useRealTimers();
     vi.unstubAllGlobals();
   };
@@ -62,7 +62,7 @@ beforeEach(async () => {
 it('reconnects after a closed socket, and asks for the changes since the last message', async () => {
   receive({ type: 'batch', seq: 7, nowMs: 0, changes: [] });
   sockets[0]?.close();
-  expect(live.get().link.state).toBe('lost');
+  expect(streamStore.get().link.state).toBe('lost');
   await vi.advanceTimersByTimeAsync(1_200);
   expect(sockets[1]?.sent.slice(0, 2)).toMatchObject([
     { type: 'hello', ticket: 't', since: { stream: 's', seq: 7 } },
@@ -94,15 +94,15 @@ it('stays live while its pings are answered', async () => {
     receive({ type: 'pong', seq: 3, nowMs: 0 });
     await vi.advanceTimersByTimeAsync(HEARTBEAT_MS - 100);
     receive({ type: 'alive', seq: 3, nowMs: 0 });
-    expect(live.get().link.state).toBe('live');
+    expect(streamStore.get().link.state).toBe('live');
   }
 });
 
 it('is stale without an answer to its ping, even if messages arrive, and replaces a silent socket', async () => {
   await vi.advanceTimersByTimeAsync(2 * HEARTBEAT_MS);
-  expect(live.get().link.state).toBe('stale');
+  expect(streamStore.get().link.state).toBe('stale');
   receive({ type: 'alive', seq: 3, nowMs: 0 });
-  expect([live.get().link.state, sockets.length]).toEqual(['stale', 1]);
+  expect([streamStore.get().link.state, sockets.length]).toEqual(['stale', 1]);
   await vi.advanceTimersByTimeAsync(3 * HEARTBEAT_MS + 1_300);
   expect(sockets).toHaveLength(2);
 });
@@ -155,5 +155,5 @@ it.each(Object.entries(FAILURES))('stays live if an overtaken ticket request end
   await vi.advanceTimersByTimeAsync(0);
   receive(RESET);
   await vi.advanceTimersByTimeAsync(2_000);
-  expect([live.get().link.state, sockets.length]).toEqual(['live', 2]);
+  expect([streamStore.get().link.state, sockets.length]).toEqual(['live', 2]);
 });

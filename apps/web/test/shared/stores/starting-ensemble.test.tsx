@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, it, onTestFinished, vi } from 'vitest';
 import * as signInApi from '../../../src/shared/api/sign-in.ts';
-import { live } from '../../../src/shared/stores/live.ts';
 import { StreamSession } from '../../../src/shared/stores/session.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { ApiFault, callFault } from '../../../src/shared/wire/fault.ts';
 
 class Mute {
@@ -16,7 +16,7 @@ it.each([
   { code: 'NOT_FOUND', status: 404, refusals: 99, attempts: 1 },
   { code: 'NO_RIGHT', status: 403, refusals: 99, attempts: 1 },
 ] as const)('asks for a ticket $attempts times if $refusals answers are $code', async (given) => {
-  const before = live.get();
+  const before = streamStore.get();
   vi.useFakeTimers();
   vi.stubGlobal('WebSocket', Mute);
   vi.stubGlobal('BroadcastChannel', Mute);
@@ -30,7 +30,7 @@ it.each([
   const session = new StreamSession();
   onTestFinished(() => {
     session.stop();
-    live.set(before);
+    streamStore.set(before);
     vi.useRealTimers();
     vi.unstubAllGlobals();
     vi.restoreAllMocks();

@@ -2,14 +2,15 @@
 import type { EnsembleView, EventView } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { changes } from '../../../src/shared/stores/changes.ts';
-import { live } from '../../../src/shared/stores/live.ts';
+import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { SummaryView } from '../../../src/shared/stores/summary-view.ts';
 
 const read = vi.fn(async () => {});
 let stops: (() => void)[];
 
 const write = (path: string) => changes.tell({ kind: 'event', event: { path } as EventView });
-const watchWith = (treeMeans: string) => live.set({ ...live.get(), ensemble: { treeMeans } as EnsembleView });
+const watchWith = (treeMeans: string) =>
+  streamStore.set({ ...streamStore.get(), ensemble: { treeMeans } as EnsembleView });
 
 async function readsIn(seconds: number, eachSecond = () => {}): Promise<number> {
   read.mockClear();

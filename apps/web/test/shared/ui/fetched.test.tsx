@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { afterEach, describe, expect, it } from 'vitest';
-import { live, type StreamLink } from '../../../src/shared/stores/live.ts';
+import { type StreamLink, streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { fetched } from '../../../src/shared/ui/fetched.ts';
 
-const before = live.get();
-afterEach(() => live.set(before));
+const before = streamStore.get();
+afterEach(() => streamStore.set(before));
 
 /** Returns a loader that fails `times` times before it succeeds. */
 function failing(times: number): { readonly load: () => Promise<string>; calls: number } {
@@ -20,7 +20,7 @@ function failing(times: number): { readonly load: () => Promise<string>; calls: 
 }
 
 function linkIs(link: StreamLink): void {
-  live.set({ ...live.get(), link });
+  streamStore.set({ ...streamStore.get(), link });
 }
 
 describe('loading code of the page', () => {

@@ -1,5 +1,5 @@
-import { useLive } from '../../../shared/stores/live.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { SightLink } from '../../../shared/ui/sight-link.tsx';
 import type { EnsembleSearch } from '../../../shared/url/page-search.ts';
@@ -21,8 +21,8 @@ export interface RestartsProps {
 /** Tracks a rolling restart: marks the members that have restarted, and the next one once all are in sync. */
 export function Restarts({ addresses, extraVoter, states: { views, inSync }, since, onGo }: RestartsProps) {
   const t = useMembersTexts();
-  const skewMs = useLive((now) => now.skewMs);
-  const members = useLive((now) => now.ensemble?.members);
+  const skewMs = useStream((now) => now.skewMs);
+  const members = useStream((now) => now.ensemble?.members);
   const shorten = useShorten();
   if (since === undefined)
     return (

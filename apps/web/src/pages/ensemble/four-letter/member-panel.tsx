@@ -4,8 +4,8 @@ import { useEffect, useRef } from 'react';
 import { useWordTexts } from '../../../shared/four-letter/en.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../../shared/i18n/language.ts';
-import { useLive } from '../../../shared/stores/live.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import { Choice, IconButton } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
@@ -73,7 +73,7 @@ function MemberEvents({ name }: { readonly name: string }) {
   const t = useTranslate();
   const tWord = useWordTexts();
   const explain = useExplain();
-  const events = useLive((now) => now.events);
+  const events = useStream((now) => now.events);
   return (
     <Table
       label={tWord('panel.log')}

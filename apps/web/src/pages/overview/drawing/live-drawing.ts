@@ -1,7 +1,7 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { createStore } from '../../../shared/store.ts';
 import { isReadingOff } from '../../../shared/stores/disabled-reason.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { TreeStore } from '../../../shared/stores/tree-store.ts';
 import { DrawnTree } from './drawn-tree.ts';
 
@@ -45,7 +45,7 @@ export class LiveDrawing {
     if (this.#hiddenAtMs === null) return true;
     // A reading ahead is drawn without its age, so it must be recent.
     const retentionMs = this.asOfMs.get() === null ? AHEAD_MS : RETENTION_MS;
-    return Date.now() - this.#hiddenAtMs < retentionMs && !isReadingOff(live.get());
+    return Date.now() - this.#hiddenAtMs < retentionMs && !isReadingOff(streamStore.get());
   }
 
   /** Follows the stream, and reads again what was drawn without it. Returns a function that stops following. */
@@ -79,7 +79,7 @@ export class LiveDrawing {
       unsubscribe();
       store.stop();
       this.#hiddenAtMs = Date.now();
-      const now = live.get();
+      const now = streamStore.get();
       const wasLive = now.link.state === 'live' && !isReadingOff(now) && store.readAtMs.get() !== null;
       const followedUntilMs = wasLive ? Date.now() + now.skewMs : store.readAtMs.get();
       this.asOfMs.set(

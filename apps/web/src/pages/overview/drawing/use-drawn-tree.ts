@@ -5,7 +5,7 @@ import { flushSync } from 'react-dom';
 import { lineageOf } from '../../../shared/path.ts';
 import { createStore, useStore } from '../../../shared/store.ts';
 import { changes } from '../../../shared/stores/changes.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { TreeStore } from '../../../shared/stores/tree-store.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import { groupIdOf } from './branches.ts';
@@ -73,7 +73,7 @@ export function useDrawnTree(
     };
     // Follow the pace of the stream, so that branches and cards change in one frame.
     let frame = 0;
-    const unfollow = live.subscribe(() => {
+    const unfollow = streamStore.subscribe(() => {
       cancelAnimationFrame(frame);
       frame = requestAnimationFrame(update);
     });

@@ -6,7 +6,7 @@ import { compareMutation } from '../../../shared/api/transfer.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { useJob, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
-import { useLive } from '../../../shared/stores/live.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Details, ListPage } from '../../../shared/ui/list-page.tsx';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
@@ -39,7 +39,7 @@ export function ComparePage() {
     );
   };
   // A link names a comparison without a job, or with one that the server has dropped or that is somebody else's.
-  const isKnown = useLive((now) => now.ensemble !== null);
+  const isKnown = useStream((now) => now.ensemble !== null);
   const followed = useRef('');
   useEffect(() => {
     const key = JSON.stringify(compared);

@@ -7,8 +7,8 @@ import { ownerKind } from '../../../shared/owner-kind.ts';
 import { displayPath, nameOf, visibleName } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useServerNowMs } from '../../../shared/stores/clock.ts';
-import { useLive } from '../../../shared/stores/live.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import { useNodeTexts } from '../en.ts';
 import { PathBar } from '../workbench/path-bar.tsx';
 import css from './node-head.module.css';
@@ -94,12 +94,12 @@ function mayBeBehind(member: MemberView | undefined): boolean {
 export function ReadFrom({ node: { readFrom, server }, namesSource }: NodeFactsProps) {
   const t = useNodeTexts();
   const shorten = useShorten();
-  const member = useLive(({ ensemble }) => {
+  const member = useStream(({ ensemble }) => {
     const at = (address?: string) => ensemble?.members.find((member) => member.address === address);
     // A host name can stand for several members, so the address that it resolved to comes first.
     return at(server?.resolved) ?? at(server?.address);
   });
-  const isReadOnly = useLive(({ ensemble }) => ensemble?.client.isReadOnly === true);
+  const isReadOnly = useStream(({ ensemble }) => ensemble?.client.isReadOnly === true);
   if (readFrom === 'replica')
     return (
       <span data-testid="read-from" title={t('read.copyHint')}>

@@ -9,7 +9,7 @@ import {
   useWriteDisabledReason,
   writeDisabledReason,
 } from '../../../shared/stores/disabled-reason.ts';
-import { useLive } from '../../../shared/stores/live.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import { useEarliestNode } from '../../../shared/stores/streamed-node.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
 import { AgedNote } from '../../../shared/ui/aged-note.tsx';
@@ -102,7 +102,7 @@ export function NodePane({ onCreate }: NodePaneProps) {
 /** Says why the person's role cannot write here. The tooltips of disabled buttons reach neither touch nor keyboard. */
 function RoleNote({ path }: { readonly path: string }) {
   const t = useNodeTexts();
-  const kind = useLive((now) => writeDisabledReason(now, 'edit', [path]));
+  const kind = useStream((now) => writeDisabledReason(now, 'edit', [path]));
   const disabledReason = useWriteDisabledReason('edit', path);
   const isLacking = useRightDisabledReason('edit', path) !== null;
   if (!isLacking && kind !== 'write.lockedForRole') return null;

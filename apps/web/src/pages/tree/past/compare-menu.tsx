@@ -5,7 +5,7 @@ import { momentQuery } from '../../../shared/api/past.ts';
 import { formatInputTime, formatTime } from '../../../shared/i18n/format.ts';
 import { momentOf } from '../../../shared/past/moment-of.ts';
 import { useLoggedSpan } from '../../../shared/past/use-logged-span.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { Menu } from '../../../shared/ui/menu.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
@@ -41,7 +41,7 @@ export function CompareMenu({ moment, later }: MomentPair) {
   // Without a recorded history, a backup can only be compared with the present.
   const hasHistory =
     useQuery({ ...momentQuery('0'), enabled: moment.backup !== undefined }).data?.from != null;
-  const nowMs = useLoggedSpan()?.toMs ?? Date.now() + live.get().skewMs;
+  const nowMs = useLoggedSpan()?.toMs ?? Date.now() + streamStore.get().skewMs;
   const compareWith = (ms: number | undefined): void => {
     setAsking(false);
     void go({ with: ms === undefined ? undefined : String(ms) });

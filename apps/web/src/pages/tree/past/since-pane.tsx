@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import type { PastChanges } from '@vivarium/contract';
 import { pastChangesQuery } from '../../../shared/api/past.ts';
 import { escapeInvisible, lineageOf } from '../../../shared/path.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { Name } from '../../../shared/ui/name.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
@@ -26,7 +26,7 @@ export function SincePane({ moment, later }: MomentPair) {
   const { atMs } = moment;
   const activity: ActivitySearch = {
     ...(top === '/' ? {} : { path: top }),
-    ...(atMs === null ? {} : searchOfTime(atMs, later?.atMs ?? Date.now() + live.get().skewMs)),
+    ...(atMs === null ? {} : searchOfTime(atMs, later?.atMs ?? Date.now() + streamStore.get().skewMs)),
   };
   const { data, error } = useQuery(pastChangesQuery(moment.at, later?.at ?? null, top));
   const more = (data?.list.length ?? 0) - LISTED;

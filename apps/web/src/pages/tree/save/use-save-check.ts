@@ -7,7 +7,7 @@ import { protectingPrefix } from '../../../shared/guard/protecting.ts';
 import { PLAN_WARNINGS, sumOf } from '../../../shared/jobs/plan-counts.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { changes as stream } from '../../../shared/stores/changes.ts';
-import { useLive } from '../../../shared/stores/live.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import { znodes } from '../../../shared/stores/znodes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import type { PreparedChange, ValueWrite } from './prepare-change.ts';
@@ -68,7 +68,7 @@ function useLatestCheck(changes: readonly PreparedChange[]): SaveCheck {
 }
 
 function useTransactionCheck(edits: ValueWrite[]): SaveCheck {
-  const prefixes = useLive(({ guard }) => guard?.prefixes) ?? [];
+  const prefixes = useStream(({ guard }) => guard?.prefixes) ?? [];
   const split = splitReasonOf(edits, prefixes);
   const preview = usePreview(planEdit, edits.length > 0 && split === null ? { edits } : null);
   const { id, counts = [] } = preview.plan ?? {};

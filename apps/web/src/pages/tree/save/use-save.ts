@@ -5,7 +5,7 @@ import { type GuardDraft, useGuardDraft } from '../../../shared/guard/guard-fiel
 import { type MeaningGuard, useMeaningCheck, useNameGuard } from '../../../shared/meaning/use-meaning.ts';
 import { useStore } from '../../../shared/store.ts';
 import { type DraftMap, useDrafts } from '../../../shared/stores/drafts.ts';
-import { useLive } from '../../../shared/stores/live.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { useConflictCount } from './conflicts.ts';
 import { useSaveTexts } from './en.ts';
@@ -35,7 +35,7 @@ export interface SaveFlow {
 export function useSave(): SaveFlow {
   const t = useSaveTexts();
   const showsReview = useStore(saveRequest, (now) => now === 'review');
-  const isDirectMode = useLive(({ guard }) => guard?.mode === 'open');
+  const isDirectMode = useStream(({ guard }) => guard?.mode === 'open');
   const [isSending, setSending] = useState(false);
   const [isQueued, setQueued] = useState(!showsReview);
   const [failure, setFailure] = useState<SaveFailure | null>(null);

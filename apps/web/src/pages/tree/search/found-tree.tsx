@@ -9,7 +9,7 @@ import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { displayPath, lineageOf, parentOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
-import { useLive } from '../../../shared/stores/live.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -120,7 +120,7 @@ function ByValue({ search }: { readonly search: SearchBody }) {
   const t = useSearchTexts();
   const { job, fault, submit } = useJobSubmit(searchMutation);
   const onAgain = (): void => void submit(search);
-  const isConnected = useLive((now) => now.heardAtMs !== null);
+  const isConnected = useStream((now) => now.heardAtMs !== null);
   const start = useEffectEvent(onAgain);
   useEffect(() => (isConnected ? start() : undefined), [isConnected]);
   // If this request fails, the job stays listed under Jobs, where it can be stopped.

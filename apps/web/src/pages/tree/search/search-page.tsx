@@ -3,7 +3,7 @@ import type { SearchBody, SizesBody } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
 import { searchMutation } from '../../../shared/api/jobs.ts';
 import { useJob, useJobSubmit } from '../../../shared/jobs/use-job.ts';
-import { useLive } from '../../../shared/stores/live.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { UnseenHeading } from '../../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
@@ -88,8 +88,8 @@ function bodyOf(asked: SearchSearch): SearchBody | SizesBody {
  * still has.
  */
 function useFollowLink(search: SearchSearch, start: (asked: SearchSearch) => void): void {
-  const isKnown = useLive((now) => now.heardAtMs !== null);
-  const retained = useLive(({ jobs }) => jobs.some(({ id }) => id === search.job));
+  const isKnown = useStream((now) => now.heardAtMs !== null);
+  const retained = useStream(({ jobs }) => jobs.some(({ id }) => id === search.job));
   const followed = useRef('');
   useEffect(() => {
     const { job, ...asked } = search;

@@ -5,7 +5,7 @@ import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
 import { changes } from '../../../shared/stores/changes.ts';
 import { edited } from '../../../shared/stores/drafts.ts';
-import { useLive } from '../../../shared/stores/live.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import type { Hit } from './hit.ts';
 import { EVERY_NAME, searchBodyOf } from './search-body.ts';
 import { useMatches } from './use-matches.ts';
@@ -55,7 +55,7 @@ export function useHits({ job, search, inView, onAgain }: HitsOptions): Hits {
     () => [...new Map<string, Hit | null>([...found, ...matches]).values()].filter((hit) => hit !== null),
     [found, matches],
   );
-  const isUnannounced = useLive(
+  const isUnannounced = useStream(
     ({ ensemble }) => ensemble !== null && ensemble.treeMeans !== 'recursive watch',
   );
   // `checks` is current between renders too, and one message may bring both the gap and the end of a job.

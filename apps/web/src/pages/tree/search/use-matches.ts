@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useReducer, useState } from 'react';
 import { fetchMatches } from '../../../shared/api/tree.ts';
 import { isWithin } from '../../../shared/path.ts';
 import { changes } from '../../../shared/stores/changes.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
 import { ZnodeStore, znodes } from '../../../shared/stores/znodes.ts';
 import { type Hit, hitOf, isTested, type MatchResult, recordMatches } from './hit.ts';
@@ -147,7 +147,7 @@ export function useMatches({
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each search.
   useEffect(() => {
     // The job began before the page followed it.
-    for (const event of live.get().events) if (event.path !== null) onEvent(event);
+    for (const event of streamStore.get().events) if (event.path !== null) onEvent(event);
     return changes.on('event', ({ event }) => onEvent(event));
   }, [key]);
   const unread = search === null ? '' : inView.filter(isUnread).join('\n');

@@ -3,7 +3,7 @@ import { withoutLineEnd } from '../../../shared/line-end.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useWriteDisabledReason, writeDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { drafts, edited } from '../../../shared/stores/drafts.ts';
-import { live } from '../../../shared/stores/live.ts';
+import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { isAltCharacter } from '../../../shared/ui/is-typing.ts';
 import { takesLetters } from '../../../shared/ui/letter-keys.ts';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
@@ -66,7 +66,7 @@ export function useCells(
   const outsideRoleReason = useWriteDisabledReason('edit', '/');
   const indexOf = (path = ''): number => rows?.indexOf?.(path) ?? -1;
   const canWrite = ({ path }: SheetRow): boolean =>
-    isWritable && writeDisabledReason(live.get(), 'edit', [path]) === null;
+    isWritable && writeDisabledReason(streamStore.get(), 'edit', [path]) === null;
   const open = (row: SheetRow, typed?: string): boolean => {
     const opened = cellDraftOf(row);
     if (typeof opened === 'string' || !canWrite(row)) return false;

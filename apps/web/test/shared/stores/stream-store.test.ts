@@ -7,7 +7,7 @@ import {
   type ServerMessage,
 } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { foldMessage, type StreamState, treeAsOfMs } from '../../../src/shared/stores/live.ts';
+import { foldMessage, type StreamState, treeAsOfMs } from '../../../src/shared/stores/stream-store.ts';
 import * as samples from '../../pages/ensemble/members.ts';
 import { summary } from '../../pages/failover/failovers.ts';
 import { heldJob } from '../jobs/held-job.ts';

@@ -72,11 +72,11 @@ const SKEW_KEPT_MS = 50;
 /** Ensembles with this tag are highlighted on every page. */
 export const LOUD_TAG = 'PROD';
 
-export const live = createStore<StreamState>(BEFORE_FIRST);
+export const streamStore = createStore<StreamState>(BEFORE_FIRST);
 
 /** Selects from the state that the WebSocket reports. `select` must not create a new object. */
-export function useLive<S>(select: (state: StreamState) => S): S {
-  return useStore(live, select);
+export function useStream<S>(select: (state: StreamState) => S): S {
+  return useStore(streamStore, select);
 }
 
 /** Returns the time of the znodes on the page while they are not live, by the server's clock; otherwise null. */
@@ -246,10 +246,10 @@ function withFailover(ensemble: EnsembleView, failover: FailoverSummary): Ensemb
  * updates it, because an answer can arrive after newer messages.
  */
 export function noteJob(job: JobView): void {
-  const now = live.get();
+  const now = streamStore.get();
   const known = now.jobs.find(({ id }) => id === job.id);
   if (known !== undefined && known.startedAtMs >= job.startedAtMs) return;
-  live.set({ ...now, jobs: withJob(now.jobs, job) });
+  streamStore.set({ ...now, jobs: withJob(now.jobs, job) });
 }
 
 let guardRequests = 0;
@@ -260,14 +260,14 @@ let lastGuardAnswer: { readonly request: number; readonly guard: GuardView } | u
  * a later request has meanwhile reported a state, because that can be newer.
  */
 export async function noteGuard(send: () => Promise<GuardView>): Promise<GuardView> {
-  const before = live.get().guard;
+  const before = streamStore.get().guard;
   const request = ++guardRequests;
   const guard = await send();
-  const now = live.get();
+  const now = streamStore.get();
   const showsEarlierAnswer = now.guard === lastGuardAnswer?.guard && lastGuardAnswer.request < request;
   if (now.guard === before || showsEarlierAnswer) {
     lastGuardAnswer = { request, guard };
-    live.set({ ...now, guard });
+    streamStore.set({ ...now, guard });
   }
   return guard;
 }
