@@ -7,7 +7,7 @@ import { readSubtree, STATS_ONLY, type SubtreeNode, sourceNodeOf } from '../jobs
 import { selectedTops } from '../jobs/selection.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
 import { systemPathOf } from '../jobs/sides.ts';
-import { liveReaderOf } from '../plans/live-node.ts';
+import { currentReaderOf } from '../plans/current-node.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { everythingOf } from '../plans/step.ts';
 import { StepChecks } from '../plans/step-checks.ts';
@@ -35,7 +35,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   report.names('create', 'skipped', 'failed');
   const hides = (path: string): boolean => context.hides(job.author, path);
   const checks = await StepChecks.open(job, context, target, ...(kind === 'move' ? [from] : []));
-  const read = liveReaderOf(job, context);
+  const read = currentReaderOf(job, context);
   const side = context.sides.sourceOf(job.spec);
   const isForeign = side !== context.sides.here;
   const planner = new TargetPlanner(draft, { kind: 'copy', read, hides, checks, isExact: false, isForeign });

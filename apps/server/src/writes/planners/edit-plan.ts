@@ -3,8 +3,8 @@ import type { EditPlanBody } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
+import { type CurrentNodeResult, currentReaderOf } from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
-import { type CurrentNodeResult, liveReaderOf } from '../plans/live-node.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { type ChangeStep, contentOf, mismatch } from '../plans/step.ts';
 import { StepChecks, warned } from '../plans/step-checks.ts';
@@ -21,7 +21,7 @@ export async function planEdit({ job, context, draft }: PlannerContext<'editPlan
   draft.report.names('change', 'failed');
   await catchUp(job, context);
   const checks = await StepChecks.open(job, context, job.spec.path);
-  const read = liveReaderOf(job, context);
+  const read = currentReaderOf(job, context);
   const { hides } = context.sides.here.rules();
   const requests: number[] = [];
   for (let from = 0; from < edits.length; from += CHUNK) {

@@ -3,7 +3,7 @@ import { movedPath } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
-import { liveReaderOf } from '../plans/live-node.ts';
+import { currentReaderOf } from '../plans/current-node.ts';
 import type { PlanDraft, PlannerContext } from '../plans/plan-draft.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import type { WantedNode } from '../plans/wanted-node.ts';
@@ -28,7 +28,7 @@ export async function planImport({
   const planner = new TargetPlanner(draft, {
     kind: 'import',
     isForeign: true,
-    read: liveReaderOf(job, context),
+    read: currentReaderOf(job, context),
     hides: (path) => context.hides(job.author, path),
     checks: await StepChecks.open(job, context, target),
     // Only Vivarium's own export format distinguishes null data from empty data.

@@ -22,9 +22,9 @@ export async function withLostParents(
   for (const step of [...emptied.values(), ...steps]) if (step.op === 'create') acls.set(step.path, step.acl);
   const provide = async (path: string, below: Acl): Promise<void> => {
     if (acls.has(path)) return;
-    const live = await tree.acl(path);
-    acls.set(path, orNull(live)?.acl ?? null);
-    if (live !== 'NONODE' || path === '/') return;
+    const current = await tree.acl(path);
+    acls.set(path, orNull(current)?.acl ?? null);
+    if (current !== 'NONODE' || path === '/') return;
     await provide(parentOf(path), below);
     const acl = [...aclBetween(acls.get(parentOf(path)) ?? null, below)];
     acls.set(path, acl);

@@ -7,7 +7,7 @@ import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { markedBy } from '../jobs/selection.ts';
-import { cheapStat } from '../plans/live-node.ts';
+import { cheapStat } from '../plans/current-node.ts';
 
 const IN_FLIGHT = 256;
 

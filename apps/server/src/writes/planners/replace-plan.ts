@@ -5,8 +5,8 @@ import { type Bytes, isJson, type ReplacedText, replaceText } from '@vivarium/va
 import { apiError } from '../../base/faults.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { systemPathOf } from '../jobs/sides.ts';
+import { type CurrentNodeResult, currentReaderOf, isSameData } from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
-import { type CurrentNodeResult, isSameData, liveReaderOf } from '../plans/live-node.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { base64, contentOf } from '../plans/step.ts';
 import { StepChecks, warned } from '../plans/step-checks.ts';
@@ -37,7 +37,7 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
   draft.report.add('masked', paths.length - open.length);
   await catchUp(job, context);
   const checks = await StepChecks.open(job, context, job.spec.path);
-  const read = liveReaderOf(job, context);
+  const read = currentReaderOf(job, context);
   job.expect(open.length);
   for (let from = 0; from < open.length; from += CHUNK) {
     const chunk = open.slice(from, from + CHUNK);

@@ -6,7 +6,7 @@ import { apiError } from '../../base/faults.ts';
 import type { Replica } from '../../tree/replica.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { catchUp, upToDate } from '../jobs/read-subtree.ts';
-import { type CurrentNodeResult, liveReaderOf, readLive, readReplica } from '../plans/live-node.ts';
+import { type CurrentNodeResult, currentReaderOf, readCurrent, readReplica } from '../plans/current-node.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
 import { PlanDraft, type PlannerContext, PlanTally } from '../plans/plan-draft.ts';
 import { isCheck, type LeftOut, type PlannedStep } from '../plans/step.ts';
@@ -33,7 +33,7 @@ export function presentOf(
   replica: Replica | null,
   ensemble: Pick<JobContext, 'tree' | 'kindOf'>,
 ): (path: string) => Promise<CurrentNodeResult> {
-  return (path) => (replica === null ? readLive(ensemble, path) : readReplica(replica, path));
+  return (path) => (replica === null ? readCurrent(ensemble, path) : readReplica(replica, path));
 }
 
 /** Plans resetting znodes to an earlier state. Ephemeral nodes are skipped, and znodes created since then stay. */
@@ -51,7 +51,7 @@ export async function planRestore({
     past,
     path,
     below,
-    read: replica === null ? liveReaderOf(job, context) : (each) => job.withRetry(() => present(each)),
+    read: replica === null ? currentReaderOf(job, context) : (each) => job.withRetry(() => present(each)),
     hides: (each) => context.hides(job.author, each),
   };
   const checks = await StepChecks.open(job, context, path);

@@ -2,7 +2,7 @@ import { type AclView, type PlanWarning, UNDO_WARNINGS, type UndoWarning } from 
 import { Perms, parentOf } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import type { Sources } from '../jobs/read-subtree.ts';
-import { readLive } from '../plans/live-node.ts';
+import { readCurrent } from '../plans/current-node.ts';
 import { type JobCheckContext, type Retrier, StepChecks } from '../plans/step-checks.ts';
 import { toUndoChange, toUndoCreate } from '../plans/undo-needs.ts';
 import { judgeDeletes } from './delete-warnings.ts';
@@ -25,7 +25,7 @@ export async function singleWriteWarnings(
   const { path } = write;
   const [checks, now] = await Promise.all([
     StepChecks.open(ONCE, context, path),
-    readLive(context, write.op === 'create' ? parentOf(path) : path, false),
+    readCurrent(context, write.op === 'create' ? parentOf(path) : path, false),
   ]);
   if (now === null || now === 'NOAUTH') return [];
   const { stat, made, acl } = now;

@@ -5,8 +5,8 @@ import { Perms, parentOf, parentOrNull } from '@vivarium/jute';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { isOpenAcl, isWider } from '../acl/acl-rules.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
+import type { CurrentNode, CurrentNodeResult } from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
-import type { CurrentNodeResult, LiveNode } from '../plans/live-node.ts';
 import type { PlanDraft } from '../plans/plan-draft.ts';
 import { base64, contentOf, type ExpectedStat, type LeftOut } from '../plans/step.ts';
 import { type StepChecks, warned } from '../plans/step-checks.ts';
@@ -32,7 +32,7 @@ export interface TargetOptions {
   readonly isForeign?: boolean;
   readonly keepsAcls?: boolean;
   /** Returns whether a change is left out, because the user has not seen it. */
-  readonly isUnseen?: (now: LiveNode, isWider: boolean) => boolean;
+  readonly isUnseen?: (now: CurrentNode, isWider: boolean) => boolean;
   /** Is told each znode of the source, and what is at its path. */
   readonly onCompared?: (node: WantedNode, now: CurrentNodeResult) => void;
 }
@@ -134,7 +134,7 @@ export class TargetPlanner {
     return this.#change(node, now, isSame);
   }
 
-  async #create(node: WantedNode, now: LiveNode | null): Promise<Parent> {
+  async #create(node: WantedNode, now: CurrentNode | null): Promise<Parent> {
     const { path, data, kind, ttlMs, hasChildren, counter } = node;
     const { checks } = this.#options;
     const parent = this.#parents.get(parentOf(path));
@@ -178,7 +178,7 @@ export class TargetPlanner {
     return { state: now === null ? 'new' : 'existing', acl, bound: isOpener ? parent.bound : acl };
   }
 
-  async #change(node: WantedNode, now: LiveNode, isDataSame: boolean): Promise<Parent> {
+  async #change(node: WantedNode, now: CurrentNode, isDataSame: boolean): Promise<Parent> {
     const { path, data, hasChildren, counter } = node;
     const { checks, kind, keepsAcls, hides, isUnseen } = this.#options;
     const wanted = (keepsAcls === true ? null : node.acl) ?? (now.isUnfinished ? now.acl : null);
@@ -249,7 +249,7 @@ export class TargetPlanner {
   }
 }
 
-function existing(now: LiveNode | 'NOAUTH'): Parent {
+function existing(now: CurrentNode | 'NOAUTH'): Parent {
   if (now === 'NOAUTH') return { state: 'existing', acl: null, bound: null };
   const { acl, made, stat } = now;
   const state = made.kind === 'ephemeral' ? 'ephemeral' : 'existing';

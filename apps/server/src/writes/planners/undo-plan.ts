@@ -7,7 +7,7 @@ import { FaultError } from '../../base/faults.ts';
 import { orRefusal } from '../../tree/tree-reader.ts';
 import type { ZnodeReader } from '../../tree/znode-reader.ts';
 import { counterPlan, type LookUp, SequenceCounters } from '../jobs/sequence-counters.ts';
-import { lookUpIn } from '../plans/live-node.ts';
+import { lookUpIn } from '../plans/current-node.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import type { WriteStep } from '../plans/step.ts';
 import { type ReplacedContent, UndoSize } from '../plans/undo-size.ts';
@@ -60,15 +60,15 @@ async function emptiedSince(
   stored: ReadonlyMap<string, Recreation>,
   lookUp: LookUp,
 ): Promise<Map<string, Recreation>> {
-  const live = new Map(
+  const current = new Map(
     await inParallel([...stored.keys()], IN_FLIGHT, async (path) => [path, await lookUp(path)] as const),
   );
-  const empty = new Set([...live.keys()].filter((path) => live.get(path)?.stat.numChildren === 0));
-  const above = await emptiedAncestors(empty, async (path) => live.get(path) ?? null);
+  const empty = new Set([...current.keys()].filter((path) => current.get(path)?.stat.numChildren === 0));
+  const above = await emptiedAncestors(empty, async (path) => current.get(path) ?? null);
   return new Map(
     [...stored].filter(
       ([path, { write }]) =>
-        empty.has(path) || above.has(path) || live.get(path)?.stat.czxid !== Number(write?.czxid),
+        empty.has(path) || above.has(path) || current.get(path)?.stat.czxid !== Number(write?.czxid),
     ),
   );
 }

@@ -1,6 +1,6 @@
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import type { UploadNode } from '../transfer/upload-file.ts';
-import { isSameData, type LiveNode } from './live-node.ts';
+import { type CurrentNode, isSameData } from './current-node.ts';
 
 /** A znode to import, restore or copy, under the path that it has in the target. */
 export interface WantedNode extends UploadNode {
@@ -23,7 +23,7 @@ export function missingParent(path: string): WantedNode {
 }
 
 /** Whether both znodes have the same kind and TTL, which no write can change. An unknown kind counts as the same. */
-export function hasSameKind({ kind, kindKnown, ttlMs }: WantedNode, { made }: LiveNode): boolean {
+export function hasSameKind({ kind, kindKnown, ttlMs }: WantedNode, { made }: CurrentNode): boolean {
   if (made.kind === 'ephemeral') return false;
   return !kindKnown || !made.isKnown || (kind === made.kind && ttlMs === made.ttlMs);
 }
@@ -31,7 +31,7 @@ export function hasSameKind({ kind, kindKnown, ttlMs }: WantedNode, { made }: Li
 /** Whether both znodes have the same data. If `isExact`, null data and empty data count as different. */
 export function hasSameData(
   node: WantedNode,
-  { stat, data = null }: LiveNode,
+  { stat, data = null }: CurrentNode,
   { hides, isExact }: { readonly hides: MaskPredicate; readonly isExact: boolean },
 ): boolean {
   // Everybody sees the stat, so it is no secret that a value is empty or was not written since.

@@ -3,7 +3,7 @@ import type { WritingJob } from '@vivarium/contract';
 import { joinPath, parentOf, type Stat } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
-import type { LiveNode } from '../plans/live-node.ts';
+import type { CurrentNode } from '../plans/current-node.ts';
 import { type DeleteStep, mismatch } from '../plans/step.ts';
 import type { JobWrite } from './job-writes.ts';
 import type { Obstacle } from './judge-step.ts';
@@ -70,7 +70,7 @@ export class BusySubtree {
  * without a pause, and its final undo step has the value that it read last. After `RACE_MS` it deletes any version,
  * as zkCli.sh does, right behind a last read.
  */
-export function racingDelete(path: string, first: LiveNode): JobWrite<Stat> {
+export function racingDelete(path: string, first: CurrentNode): JobWrite<Stat> {
   const { intent, requestBytes, checkOutcome } = deleteWrite(path, first, false);
   const { czxid, aversion } = first.stat;
   let last = first;

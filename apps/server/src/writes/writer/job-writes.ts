@@ -8,7 +8,7 @@ import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
 import { afterLostReply } from '../guard/lost-reply.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { cheapStat } from '../plans/live-node.ts';
+import { cheapStat } from '../plans/current-node.ts';
 import { type ExpectedStat, mismatch } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import type { UndoStep } from '../undo/undo-step.ts';

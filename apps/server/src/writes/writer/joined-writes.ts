@@ -2,7 +2,7 @@ import { type Transaction, type ZooKeeper, ZooKeeperError } from '@vivarium/clie
 import { ErrorCode, type Stat, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { isTransient } from '../../base/faults.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
-import { cheapStat } from '../plans/live-node.ts';
+import { cheapStat } from '../plans/current-node.ts';
 
 /** Far below the default `jute.maxbuffer`, because a server does not report its limit. */
 const MULTI_BYTES_MAX = 16_384;

@@ -2,7 +2,7 @@ import type { AclView } from '@vivarium/contract';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { isStoredAs } from '../acl/acl-rules.ts';
 import { proven, type SessionIdentities } from '../acl/lock-out.ts';
-import { type CurrentNodeResult, isSameData, type LiveNode } from '../plans/live-node.ts';
+import { type CurrentNode, type CurrentNodeResult, isSameData } from '../plans/current-node.ts';
 import {
   bytesOf,
   type ChangeStep,
@@ -50,17 +50,17 @@ export function judgeStep(
 }
 
 /** Whether a znode has an ACL, or will have it once its temporary entry is removed. */
-export function hasAcl(now: LiveNode, acl: readonly AclView[], us: SessionIdentities): boolean {
+export function hasAcl(now: CurrentNode, acl: readonly AclView[], us: SessionIdentities): boolean {
   return now.acl !== null && isStoredAs(now.acl, acl, proven(us));
 }
 
-function hasData({ data }: LiveNode, stored: string | null, mayCompare: boolean): boolean {
+function hasData({ data }: CurrentNode, stored: string | null, mayCompare: boolean): boolean {
   return data !== undefined && (mayCompare || !data?.length) && isSameData(data, bytesOf(stored));
 }
 
 function judgeExisting(
   step: CreateStep,
-  now: LiveNode,
+  now: CurrentNode,
   mayCompare: boolean,
   us: SessionIdentities,
 ): StepVerdict {
@@ -74,7 +74,7 @@ function judgeExisting(
 
 function judgeChange(
   step: ChangeStep,
-  now: LiveNode,
+  now: CurrentNode,
   mayCompare: boolean,
   us: SessionIdentities,
 ): StepVerdict {
@@ -103,7 +103,7 @@ function judgeChange(
   return data || acl ? { is: 'due', data, acl } : { is: 'same' };
 }
 
-function judgeDelete({ expects, unheard }: DeleteStep, now: LiveNode): StepVerdict {
+function judgeDelete({ expects, unheard }: DeleteStep, now: CurrentNode): StepVerdict {
   if (unheard !== undefined) {
     if (now.data === undefined) return failed('NOAUTH');
     if (!isUnheard(unheard, now.data, now.stat)) return { is: 'same' };

@@ -6,7 +6,7 @@ import { FaultError } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import type { LookUp, Shortfall } from '../jobs/sequence-counters.ts';
-import { lookUpIn } from '../plans/live-node.ts';
+import { lookUpIn } from '../plans/current-node.ts';
 import type { CounterStep } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import { type JobWrite, WRITES_AT_ONCE, writeAll } from './job-writes.ts';

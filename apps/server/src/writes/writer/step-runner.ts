@@ -7,7 +7,7 @@ import { orNull } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
-import type { CurrentNodeResult, LiveNode } from '../plans/live-node.ts';
+import type { CurrentNode, CurrentNodeResult } from '../plans/current-node.ts';
 import { overwrites, readSinceMs } from '../plans/plan-of-job.ts';
 import {
   type ChangeStep,
@@ -44,7 +44,7 @@ interface StepWithNode<Step extends WriteStep = WriteStep> {
 /** A change or a delete that is due. */
 interface DueStep<Step extends WriteStep> {
   readonly step: Step;
-  readonly now: LiveNode;
+  readonly now: CurrentNode;
   readonly data?: boolean;
   readonly acl?: boolean;
 }

@@ -8,7 +8,7 @@ import { isOpenAcl, isStoredAs, isWider, withoutSecrets } from '../acl/acl-rules
 import type { SessionIdentities } from '../acl/lock-out.ts';
 import { hasMark, withoutMark } from '../acl/unfinished-mark.ts';
 import { NO_STAT } from '../jobs/read-subtree.ts';
-import { isSameData, type LiveNode } from '../plans/live-node.ts';
+import { type CurrentNode, isSameData } from '../plans/current-node.ts';
 import {
   base64,
   bytesOf,
@@ -67,7 +67,7 @@ export function createWrite(step: CreateStep, acl: readonly AclView[]): JobWrite
   };
 }
 
-export function dataWrite({ path, data: change, isAtomic }: ChangeStep, now: LiveNode): JobWrite<Stat> {
+export function dataWrite({ path, data: change, isAtomic }: ChangeStep, now: CurrentNode): JobWrite<Stat> {
   const stored = change?.after ?? null;
   const { version, czxid, aversion } = now.stat;
   const data = bytesOf(stored);
@@ -154,7 +154,7 @@ export function aclWrite(
 }
 
 /** @param isLeaf whether the plan expects that no child has come and gone */
-export function deleteWrite(path: string, now: LiveNode, isLeaf: boolean): JobWrite<Stat> {
+export function deleteWrite(path: string, now: CurrentNode, isLeaf: boolean): JobWrite<Stat> {
   const { stat, data } = now;
   const { version, czxid, aversion, cversion } = stat;
   const oldSha256 = data === undefined ? null : sha256(data ?? '');
@@ -184,7 +184,7 @@ export function sendDelete(client: ZooKeeper, path: string, version: number): Pr
 }
 
 /** Returns the undo step for a delete; null if the znode is ephemeral, or if its data or its whole ACL is unknown. */
-export function recreationOf(path: string, { stat, made, data, acl }: LiveNode): Recreation | null {
+export function recreationOf(path: string, { stat, made, data, acl }: CurrentNode): Recreation | null {
   const { kind, ttlMs } = made;
   if (kind === 'ephemeral' || data === undefined || acl === null || isMaskedAcl(acl)) return null;
   const write = { czxid: hex64(stat.czxid), version: stat.version, aversion: stat.aversion };
@@ -201,7 +201,7 @@ export function recreationOf(path: string, { stat, made, data, acl }: LiveNode):
 }
 
 /** Whether a step would destroy something that cannot be read. Ephemerals do not count: no undo brings them back. */
-export function isIrreversible(step: WriteStep, { made, data, acl }: LiveNode): boolean {
+export function isIrreversible(step: WriteStep, { made, data, acl }: CurrentNode): boolean {
   const isAclHidden = acl === null || isMaskedAcl(acl);
   if (step.op === 'delete') return made.kind !== 'ephemeral' && (isAclHidden || data === undefined);
   return step.op === 'change' && step.acl !== undefined && isAclHidden;

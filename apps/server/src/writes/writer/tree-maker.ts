@@ -11,13 +11,13 @@ import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import type { LookUp } from '../jobs/sequence-counters.ts';
 import {
+  type CurrentNode,
   type CurrentNodeResult,
   cheapStat,
-  type LiveNode,
   lookUpIn,
   readBeforeDelete,
-  readLive,
-} from '../plans/live-node.ts';
+  readCurrent,
+} from '../plans/current-node.ts';
 import type { ChangeStep, CounterStep, CreateStep, ParentFacts, WriteStep } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import { type JobWrite, WRITES_AT_ONCE, writeAll } from './job-writes.ts';
@@ -163,7 +163,7 @@ export class TreeMaker {
 
   /** Replaces the ACLs of existing nodes. */
   async setAcls(
-    all: readonly { readonly step: ChangeStep; readonly now: LiveNode }[],
+    all: readonly { readonly step: ChangeStep; readonly now: CurrentNode }[],
   ): Promise<JobWritten<Stat>[]> {
     const acls = await this.#aclsForNow(all.map(({ step }) => [step.acl?.after ?? [], step]));
     const results = await this.send(
@@ -226,7 +226,7 @@ export class TreeMaker {
 
   #read(path: string, withData: boolean): Promise<CurrentNodeResult> {
     return this.#job.withRetry(() =>
-      readLive({ tree: this.#tree, kindOf: this.#context.kindOf }, path, withData),
+      readCurrent({ tree: this.#tree, kindOf: this.#context.kindOf }, path, withData),
     );
   }
 

@@ -5,7 +5,7 @@ import { sha256 } from '../../../src/storage/audit/audit-log.ts';
 import { nodeKind } from '../../../src/tree/node-kind.ts';
 import { NO_STAT } from '../../../src/writes/jobs/read-subtree.ts';
 import { stepOf } from '../../../src/writes/planners/undo-plan.ts';
-import type { LiveNode } from '../../../src/writes/plans/live-node.ts';
+import type { CurrentNode } from '../../../src/writes/plans/current-node.ts';
 import type { CreateStep } from '../../../src/writes/plans/step.ts';
 import { type NodeInverse, unheardCreate } from '../../../src/writes/undo/undo-step.ts';
 import { judgeStep } from '../../../src/writes/writer/judge-step.ts';
@@ -24,7 +24,7 @@ const [OLD, MINE, THEIRS] = [Buffer.from('old'), Buffer.from('mine'), Buffer.fro
 const [path, czxid, data] = ['/a', '0x8', OLD.toString('base64')];
 
 /** Returns the znode as a job has left it, with later changes. */
-function node(stat: Partial<Stat> = {}, facts: Partial<LiveNode> = {}): LiveNode {
+function node(stat: Partial<Stat> = {}, facts: Partial<CurrentNode> = {}): CurrentNode {
   return {
     stat: { ...NO_STAT, czxid: 8 as Zxid, version: 3, aversion: 2, ...stat },
     made: nodeKind(0n),
@@ -49,7 +49,7 @@ const UNDOS = {
 } satisfies Record<string, NodeInverse>;
 const [RESTORED, ANEW] = [{ data: OLD, acl: OLD_ACL }, { czxid: 9 as Zxid }];
 
-it.each<[keyof typeof UNDOS, string, string, LiveNode | null]>([
+it.each<[keyof typeof UNDOS, string, string, CurrentNode | null]>([
   ['set', 'is unchanged', 'due', node()],
   ['set', 'was deleted', 'NONODE', null],
   ['set', 'was created again', 'RECREATED', node(ANEW)],

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { kindsOf } from '../../../src/tree/node-kind.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import { NO_STAT } from '../../../src/writes/jobs/read-subtree.ts';
-import { readBeforeDelete, readLive } from '../../../src/writes/plans/live-node.ts';
+import { readBeforeDelete, readCurrent } from '../../../src/writes/plans/current-node.ts';
 import { entriesOf, RESTRICTED } from './trees.ts';
 
 const PLANNED: Stat = { ...NO_STAT, czxid: 5 as Zxid, aversion: 1 };
@@ -13,7 +13,7 @@ const CHANGES: [string, Stat][] = [
   ['is replaced', { ...PLANNED, czxid: 6 as Zxid }],
 ];
 
-function sourcesWith(ofData: Stat, ofAcl: Stat): Parameters<typeof readLive>[0] {
+function sourcesWith(ofData: Stat, ofAcl: Stat): Parameters<typeof readCurrent>[0] {
   const tree: TreeReader = {
     stat: async () => ofData,
     data: async () => ({ data: null, stat: ofData }),
@@ -24,8 +24,8 @@ function sourcesWith(ofData: Stat, ofAcl: Stat): Parameters<typeof readLive>[0] 
 }
 
 it.each(CHANGES)('returns the older stat of a znode that %s between its two reads', async (_, later) => {
-  expect(await readLive(sourcesWith(PLANNED, later), '/a')).toMatchObject({ stat: PLANNED });
-  expect(await readLive(sourcesWith(later, PLANNED), '/a')).toMatchObject({ stat: PLANNED });
+  expect(await readCurrent(sourcesWith(PLANNED, later), '/a')).toMatchObject({ stat: PLANNED });
+  expect(await readCurrent(sourcesWith(later, PLANNED), '/a')).toMatchObject({ stat: PLANNED });
 });
 
 it.each(CHANGES)("trusts a plan's open ACL until the znode %s", async (_, later) => {

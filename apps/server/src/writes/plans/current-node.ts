@@ -15,7 +15,7 @@ import type { DeleteStep } from './step.ts';
 const SMALL_VALUE_BYTES = 512;
 
 /** A znode as it is now. */
-export interface LiveNode {
+export interface CurrentNode {
   readonly stat: Stat;
   readonly made: NodeKind;
   /** Undefined if it was not requested, or may not be read. */
@@ -27,10 +27,10 @@ export interface LiveNode {
 }
 
 /** A znode; null if it is missing, and `NOAUTH` if the server refuses even its stat. */
-export type CurrentNodeResult = LiveNode | 'NOAUTH' | null;
+export type CurrentNodeResult = CurrentNode | 'NOAUTH' | null;
 
 /** Reads a znode from the ensemble. */
-export async function readLive(
+export async function readCurrent(
   { tree, kindOf }: Pick<Sources, 'tree' | 'kindOf'>,
   path: string,
   withData = true,
@@ -49,14 +49,14 @@ export async function readLive(
   }
 }
 
-/** Like `readLive`, but saves the request for the ACL if the stat proves that it is still the open one. */
+/** Like `readCurrent`, but saves the request for the ACL if the stat proves that it is still the open one. */
 export async function readBeforeDelete(
   sources: Pick<Sources, 'tree' | 'kindOf'>,
   { path, expects, openAversion }: DeleteStep,
 ): Promise<CurrentNodeResult> {
   const read = openAversion === undefined ? null : orNull(await sources.tree.data(path));
   if (read === null || read.stat.czxid !== expects.czxid || read.stat.aversion !== openAversion)
-    return readLive(sources, path);
+    return readCurrent(sources, path);
   const { stat, data } = read;
   return { stat, made: await sources.kindOf(path, stat), data, acl: OPEN_ACL, isUnfinished: false };
 }
@@ -75,13 +75,13 @@ function olderOf(ofData: Stat | undefined, ofAcl: Stat | undefined): Stat | unde
   return (ofAcl.czxid - ofData.czxid || ofAcl.aversion - ofData.aversion) < 0 ? ofAcl : ofData;
 }
 
-/** Returns `readLive` for the many znodes of a plan: it reads in batches, and waits through a lost connection. */
-export function liveReaderOf(
+/** Returns `readCurrent` for the many znodes of a plan: it reads in batches, and waits through a lost connection. */
+export function currentReaderOf(
   job: Job,
   { tree, kindOf }: Sources,
 ): (path: string) => Promise<CurrentNodeResult> {
   const sources = { tree: inBulk(tree, job.reading()), kindOf };
-  return (path) => job.withRetry(() => readLive(sources, path));
+  return (path) => job.withRetry(() => readCurrent(sources, path));
 }
 
 /** Reads the replica itself, because a `TreeReader` would mask the digest ids that a plan compares. */
@@ -92,7 +92,7 @@ export async function readReplica(replica: Replica, path: string): Promise<Curre
   return nodeOf(node.stat, kindIn(replica, path, node.stat), data, replica.acl(path));
 }
 
-function nodeOf(stat: Stat, made: NodeKind, data: LiveNode['data'], acl: LiveNode['acl']): LiveNode {
+function nodeOf(stat: Stat, made: NodeKind, data: CurrentNode['data'], acl: CurrentNode['acl']): CurrentNode {
   return { stat, made, data, acl: acl && withoutMark(acl), isUnfinished: acl !== null && hasMark(acl) };
 }
 
