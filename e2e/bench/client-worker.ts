@@ -30,12 +30,12 @@ export type ClientMessage =
 const DATA = Buffer.alloc(100, 'x');
 const MEMORY_WARM_UP = 2_000;
 
-function tell(message: ClientMessage): void {
+function emit(message: ClientMessage): void {
   process.send?.(message);
 }
 
 function fail(error: unknown): void {
-  tell({ type: 'failed', reason: error instanceof Error ? (error.stack ?? error.message) : String(error) });
+  emit({ type: 'failed', reason: error instanceof Error ? (error.stack ?? error.message) : String(error) });
 }
 
 function afterMs(ms: number): Promise<void> {
@@ -79,7 +79,7 @@ async function measureMemory(job: ClientJob): Promise<number> {
     for (let made = 0; made < MEMORY_WARM_UP; made++) driver.get(job.path);
   });
   const stopped = new Promise((resolve) => process.once('message', resolve));
-  tell({ type: 'connected' });
+  emit({ type: 'connected' });
   await stopped;
   wanted += job.requests + job.further;
   const residentBytes = () => {
@@ -98,5 +98,5 @@ async function measureMemory(job: ClientJob): Promise<number> {
 
 process.once('message', (job: ClientJob) => {
   const measured = job.cell === 'memory' ? measureMemory(job) : measureSpeed(job);
-  measured.then((value) => tell({ type: 'measured', value }), fail);
+  measured.then((value) => emit({ type: 'measured', value }), fail);
 });

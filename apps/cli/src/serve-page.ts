@@ -48,9 +48,9 @@ export async function servePage(
   start: (signal: AbortSignal) => Promise<Pick<Dashboard, 'newUrl' | 'close'>>,
   opensBrowser: boolean,
 ): Promise<number> {
-  const told = new Promise<void>(onStopOrHangUp);
+  const stopRequested = new Promise<void>(onStopOrHangUp);
   const stop = new AbortController();
-  void told.then(() => stop.abort());
+  void stopRequested.then(() => stop.abort());
   // Ignore write errors, so that the ensemble survives a closed pipe, as in `vivarium up | head -2`.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const dashboard = await start(stop.signal);
@@ -59,7 +59,7 @@ export async function servePage(
     openPage(dashboard.newUrl(), (program) =>
       printLine(`--open: ${program} could not open a browser; use the address above`),
     );
-  await told;
+  await stopRequested;
   // Exit even if something still keeps the process alive. The next start recovers the data as after a crash.
   let code = 1;
   setTimeout(() => process.exit(code), STOP_MS).unref();

@@ -71,7 +71,7 @@ export class PageBench {
       cleanup();
       this.queries.clear();
       // With no view left, this empties the store of znodes.
-      changes.tell({ kind: 'reread' });
+      changes.emit({ kind: 'reread' });
       savingDrafts.set(new Map());
       streamStore.set(initial);
       toast.set(null);

@@ -24,12 +24,12 @@ const OPEN_LOOP_WINDOW = 65_536;
 
 let held: LoadConnection[] = [];
 
-function tell(message: Message): void {
+function emit(message: Message): void {
   process.send?.(message);
 }
 
 function done(operations: number, elapsedMs: number, histogram = new Histogram()): void {
-  tell({
+  emit({
     type: 'done',
     operations,
     elapsedMs,
@@ -46,7 +46,7 @@ function afterMs(ms: number): Promise<void> {
  * Reports readiness to the parent process and waits for its start signal, so that all load generators start together.
  */
 function begin(): Promise<void> {
-  tell({ type: 'ready' });
+  emit({ type: 'ready' });
   return new Promise((resolve) => process.once('message', () => resolve()));
 }
 
@@ -71,7 +71,7 @@ async function openAll(
 function failOnTrouble(connections: readonly LoadConnection[]): void {
   for (const connection of connections) {
     connection.onFailure = (reason) => {
-      tell({ type: 'failed', reason });
+      emit({ type: 'failed', reason });
       process.exit(1);
     };
   }
@@ -188,7 +188,7 @@ async function watch(job: WatchJob): Promise<void> {
   });
   await Promise.all(held.map((connection) => connection.ask(frame)));
   failOnTrouble(held);
-  tell({ type: 'armed' });
+  emit({ type: 'armed' });
   await all;
   done(told, 0);
 }
@@ -251,7 +251,7 @@ async function perform(job: Job): Promise<void> {
 process.on('message', (job: Job | 'begin') => {
   if (job === 'begin') return;
   perform(job).catch((error: unknown) => {
-    tell({ type: 'failed', reason: error instanceof Error ? (error.stack ?? error.message) : String(error) });
+    emit({ type: 'failed', reason: error instanceof Error ? (error.stack ?? error.message) : String(error) });
   });
 });
 process.on('disconnect', () => process.exit(0));

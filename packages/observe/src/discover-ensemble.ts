@@ -34,8 +34,8 @@ const HERE: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '::1']);
 export async function discoverEnsemble({ targets, ask, config }: DiscoveryOptions): Promise<Discovery> {
   const answers = await Promise.all(targets.map((target) => ask(target, 'conf')));
   const texts = answers.map((answer) => (answer.outcome === 'text' ? answer.text : ''));
-  const told = texts.find((text) => /^server\.\d+=/m.test(text));
-  const { members } = readConfiguration(told ?? (await config()) ?? '');
+  const reported = texts.find((text) => /^server\.\d+=/m.test(text));
+  const { members } = readConfiguration(reported ?? (await config()) ?? '');
   const list = [...members.values()];
   const sids = targets.map(
     (target, at) => sidOf(texts[at] ?? '') ?? bySocket(list, target) ?? byHost(list, targets, target),
@@ -68,9 +68,9 @@ export async function reachableMembers(
   const reachable = new Map<number, MemberAddress>();
   for (const [sid, member] of members) {
     const isNowhere = EVERYWHERE.has(member.host);
-    const told = targets[sids.indexOf(sid)]?.host;
-    if (told !== undefined && (isNowhere || !(await resolves(member.host))))
-      reachable.set(sid, { ...member, host: told });
+    const reported = targets[sids.indexOf(sid)]?.host;
+    if (reported !== undefined && (isNowhere || !(await resolves(member.host))))
+      reachable.set(sid, { ...member, host: reported });
     else if (!isNowhere) reachable.set(sid, member);
   }
   return reachable;

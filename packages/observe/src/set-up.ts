@@ -26,8 +26,8 @@ const LISTED = /^server\.\d+=/m;
  *
  * @param config the text of /zookeeper/config; null if it is not available
  */
-export function setUpFaults(told: readonly ToldList[], config: string | null): SetUpFault[] {
-  const lists = told.filter(({ text }) => LISTED.test(text));
+export function setUpFaults(reported: readonly ToldList[], config: string | null): SetUpFault[] {
+  const lists = reported.filter(({ text }) => LISTED.test(text));
   const common = mostCommon(lists);
   if (common === null) return config === null ? [] : evenIn(config, [], 'config');
   const { text, holders } = common;

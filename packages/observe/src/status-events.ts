@@ -83,9 +83,9 @@ export class StatusEvents {
     const text = answer.outcome === 'text' ? answer.text : answer.rest;
     if (this.options.tellsFaults === false || text === undefined) return;
     const faults = parseFaults(text);
-    const told = JSON.stringify(faults);
-    if (told === each.faults) return;
-    each.faults = told;
+    const reported = JSON.stringify(faults);
+    if (reported === each.faults) return;
+    each.faults = reported;
     this.emit(each.member.id, { type: 'faultsChanged', faults });
   }
 

@@ -356,8 +356,8 @@ export class Shell {
       if (event === this.lastEvent) return;
       this.lastEvent = event;
       if (event.type === 'lost' && event.cause === 'fell-behind') this.err(FELL_BEHIND);
-      const told = eventOfWatch(event);
-      if (told !== null) this.tell(told);
+      const reported = eventOfWatch(event);
+      if (reported !== null) this.tell(reported);
     };
   }
 

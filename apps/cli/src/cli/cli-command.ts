@@ -80,7 +80,7 @@ class CliSession {
   async run(): Promise<number> {
     const { command, output } = this.#args;
     this.#output.say(`Connecting to ${this.#connectString}`);
-    const telling = setInterval(() => this.#tellCause(), CAUSE_EVERY_MS);
+    const telling = setInterval(() => this.#reportCause(), CAUSE_EVERY_MS);
     try {
       await this.#shell.connect();
       await this.#checkChroot();
@@ -106,7 +106,7 @@ class CliSession {
    * Prints why the client is not connected yet, because `connect` reports nothing until it times out. Each reason is
    * printed only once.
    */
-  #tellCause(): void {
+  #reportCause(): void {
     const { state } = this.#shell.zk;
     if (!('cause' in state) || state.cause === null || this.#causes.has(state.cause)) return;
     this.#causes.add(state.cause);

@@ -11,12 +11,12 @@ export async function runInForeground({ config, env }: ServerPaths): Promise<num
   const logger = stderrLogger();
   const zooConfig = readZooConfig(config, env);
   for (const warning of zooConfig.warnings) logger.warn(warning);
-  const told = new Promise<null>((resolve) => onStopSignal(() => resolve(null)));
+  const stopRequested = new Promise<null>((resolve) => onStopSignal(() => resolve(null)));
   const server = await startServer(zooConfig, { logger });
   // An IPC channel exists only if `vivarium server start` spawned this process. Ignore send errors, because that parent
   // process may have exited.
   if (process.connected) process.send?.('serving', undefined, undefined, () => {});
-  const fault = await Promise.race([told, server.failed]);
+  const fault = await Promise.race([stopRequested, server.failed]);
   if (fault === null) {
     logger.info('stopping');
     await server.stop();

@@ -93,20 +93,20 @@ async function status({ config, env }: ServerPaths): Promise<number> {
   const { lines, found } = findClientAddress(readConfig(config));
   for (const line of lines) process.stdout.write(`${line}\n`);
   if (found === null) {
-    tellFaults(null, config, env);
+    reportFaults(null, config, env);
     return 1;
   }
   const { host, port, secure } = found;
   process.stdout.write(`Client port found: ${port}. Client address: ${host}. Client SSL: ${secure}.\n`);
   const answer = await askWord(found, 'srvr', env);
   const mode = answer?.split('\n').find((line) => line.includes('Mode'));
-  tellFaults(answer, config, env);
+  reportFaults(answer, config, env);
   process.stdout.write(`${mode ?? 'Error contacting service. It is probably not running.'}\n`);
   return mode === undefined ? 1 : 0;
 }
 
 /** Prints the `Fault:` lines of the server's answer. If the server did not answer, prints any error in its zoo.cfg. */
-function tellFaults(answer: string | null, config: string, env: LauncherEnvironment): void {
+function reportFaults(answer: string | null, config: string, env: LauncherEnvironment): void {
   const lines = answer === null ? faultsOf(config, env) : answer.split('\n');
   for (const line of lines) if (line.startsWith('Fault: ')) process.stderr.write(`${line}\n`);
 }

@@ -46,10 +46,10 @@ export function GapNote() {
   const isRecent = useOfNow((nowMs) => nowMs - endedMs <= TOLD_MS);
   const [dismissed, setDismissed] = useState<number | null>(null);
   // These pages state the outage themselves, and the note would move them while they are watched.
-  const isTold = useLocation({
+  const isReported = useLocation({
     select: (at) => ['nav.overview', 'nav.failover'].includes(pageAt(at)?.name ?? ''),
   });
-  if (isTold) return null;
+  if (isReported) return null;
   if (last === undefined || !isRecent || last.id === dismissed || last.cause.kind === 'started') return null;
   const took = outageText(last, t);
   if (took === null) return null;

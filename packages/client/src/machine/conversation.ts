@@ -252,8 +252,8 @@ export class Conversation<R extends Request> {
   }
 
   /** Delivers a notice about the watch itself, such as `restored`, to its watchers. */
-  notice(told: { readonly notice: WatchNotice; readonly watchers: readonly Watcher[] } | null): void {
-    if (told !== null && told.watchers.length > 0) this.deliver({ type: 'watchNotice', ...told });
+  notice(reported: { readonly notice: WatchNotice; readonly watchers: readonly Watcher[] } | null): void {
+    if (reported !== null && reported.watchers.length > 0) this.deliver({ type: 'watchNotice', ...reported });
   }
 
   private deliver(delivery: Delivery<R>): void {

@@ -139,10 +139,10 @@ export class LinePosition {
   }
 
   /**
-   * Resolves when this node no longer has to wait for another node in the waiting line. Calls `told` with the path of
+   * Resolves when this node no longer has to wait for another node in the waiting line. Calls `reported` with the path of
    * each node that it has to wait for.
    */
-  async turn(term: Term, waitsFor: WaitsFor, told: (path: string) => void = () => {}): Promise<void> {
+  async turn(term: Term, waitsFor: WaitsFor, reported: (path: string) => void = () => {}): Promise<void> {
     const { client, line } = this;
     let before: string | null = null;
     for (;;) {
@@ -166,7 +166,7 @@ export class LinePosition {
         if (hasCode(error, ErrorCode.noNode)) continue;
         throw error;
       }
-      if (ahead !== before) told(ahead);
+      if (ahead !== before) reported(ahead);
       before = ahead;
       const event = await term.until(Promise.race([fired, this.lost]));
       if (event instanceof PlaceLostError) throw event;

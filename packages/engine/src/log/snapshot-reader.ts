@@ -285,8 +285,9 @@ export class SnapshotReader {
     const { reader } = this;
     const start = reader.offset;
     this.addToSum(start);
-    const told = reader.i64();
-    if (told !== this.sum) throw this.error('seal', `checksum ${told}, of the bytes ${this.sum}`, start);
+    const reported = reader.i64();
+    if (reported !== this.sum)
+      throw this.error('seal', `checksum ${reported}, of the bytes ${this.sum}`, start);
     if (reader.string() !== '/') throw this.error('seal', 'it does not end with "/"', start);
     return true;
   }

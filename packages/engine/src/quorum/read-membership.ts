@@ -28,8 +28,8 @@ export function readMembership(text: string): Membership {
     if (group !== null) groups.set(Number(group[1]), (group[2] ?? '').split(':').map(Number));
     const weight = WEIGHT.exec(line.trim());
     if (weight !== null) weights.set(Number(weight[1]), Number(weight[2]));
-    const told = VERSION.exec(line.trim());
-    if (told !== null) version = Number.parseInt(told[1] ?? '0', 16);
+    const reported = VERSION.exec(line.trim());
+    if (reported !== null) version = Number.parseInt(reported[1] ?? '0', 16);
   }
   return { members, version, groups: groups.size === 0 ? null : weighted(groups, weights) };
 }

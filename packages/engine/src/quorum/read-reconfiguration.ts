@@ -23,7 +23,7 @@ export function readConfiguration(data: Uint8Array): Membership | null {
 
 /** Parses the configuration in `text` if its version is higher than `version`; otherwise returns null. */
 export function laterConfiguration(text: string, version: number): Membership | null {
-  const told = VERSION.exec(text);
-  if (told === null || Number.parseInt(told[1] ?? '0', 16) <= version) return null;
+  const reported = VERSION.exec(text);
+  if (reported === null || Number.parseInt(reported[1] ?? '0', 16) <= version) return null;
   return readConfiguration(new TextEncoder().encode(text));
 }

@@ -98,9 +98,9 @@ function foldMembers(view: EnsembleView, event: DatedEvent): EnsembleView {
   }
   const before = found ?? unknownMember(event.member);
   const after = foldMember(before, event, view.epoch ?? 0);
-  const told = foldLearner(view, event);
-  if (found !== undefined && after === found && told === view) return view;
-  const members = [...told.members];
+  const reported = foldLearner(view, event);
+  if (found !== undefined && after === found && reported === view) return view;
+  const members = [...reported.members];
   members.splice(at < 0 ? members.length : at, found === undefined ? 0 : 1, after);
   const next = withMembers(view, members);
   // The vote of a member that has just won or started may have the epoch from before that election, or from after it.

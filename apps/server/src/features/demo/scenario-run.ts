@@ -4,7 +4,7 @@ import { factView } from './fact-view.ts';
 
 const DEADLINE_MS = 180_000;
 /** Shortest time between two updates to pages, ms. */
-const TELL_MS = 250;
+const NOTIFY_MS = 250;
 
 /** One run of a demo scenario. It works below its own znode, which is deleted at the end. */
 export class DemoScenarioRun {
@@ -89,6 +89,6 @@ export class DemoScenarioRun {
     this.#telling ??= setTimeout(() => {
       this.#telling = undefined;
       this.#onChange(this.view());
-    }, TELL_MS);
+    }, NOTIFY_MS);
   }
 }

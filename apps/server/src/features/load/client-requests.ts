@@ -41,15 +41,15 @@ export class ClientRequests {
     this.#isOwn = ({ session, timeoutMs }) => isOwn(session) || isOwnTimeout(timeoutMs);
   }
 
-  add(told: readonly Connections[]): void {
+  add(reported: readonly Connections[]): void {
     const spanOf = ({ member, atMs }: Connections): number =>
       atMs - (this.#before.get(member)?.atMs ?? Number.NEGATIVE_INFINITY);
     // A round that waited for its turn can bring answers that are older than the last ones.
-    if (told.some((each) => spanOf(each) < APART_MIN_MS && spanOf(each) > -STALE_MS)) return;
+    if (reported.some((each) => spanOf(each) < APART_MIN_MS && spanOf(each) > -STALE_MS)) return;
     const rows: ClientRate[] = [];
     const starts: number[] = [];
     let ownPerSecond = 0;
-    for (const answer of told) {
+    for (const answer of reported) {
       const { member, list, atMs } = answer;
       const before = spanOf(answer) > 0 && spanOf(answer) < STALE_MS ? this.#before.get(member) : undefined;
       this.#before.set(member, answer);
@@ -64,12 +64,12 @@ export class ClientRequests {
       this.#latest = null;
       return;
     }
-    const period = { fromMs: Math.max(...starts), toMs: Math.max(...told.map(({ atMs }) => atMs)) };
+    const period = { fromMs: Math.max(...starts), toMs: Math.max(...reported.map(({ atMs }) => atMs)) };
     const hosts = byHost(rows);
     this.#clients.add(period, new Map(rows.map(({ line, perSecond }) => [String(line.session), perSecond])));
     this.#hosts.add(period, new Map(hosts.map(([host, { perSecond }]) => [host, perSecond])));
     this.#own.add(period, new Map(), ownPerSecond);
-    const lines = told.flatMap(({ list }) => list);
+    const lines = reported.flatMap(({ list }) => list);
     const ownSessions = lines.filter(this.#isOwn).length;
     const unmeasured = lines.length - ownSessions - rows.length;
     this.#latest = {

@@ -69,13 +69,13 @@ export class RecipeReader {
     const kind = as ?? found?.kind ?? null;
     const facts =
       kind === null ? ({ kind: 'none' } as const) : await this.#facts(tree, kind, node, examined, memory);
-    const told = as !== null && as !== found?.kind;
+    const reported = as !== null && as !== found?.kind;
     return {
       path,
       atMs: this.#deps.wallMs(),
       as,
-      confidence: told ? 'told' : (found?.confidence ?? 'possible'),
-      evidence: told ? ['told'] : (found?.evidence ?? []),
+      confidence: reported ? 'told' : (found?.confidence ?? 'possible'),
+      evidence: reported ? ['told'] : (found?.evidence ?? []),
       facts,
     };
   }

@@ -148,21 +148,21 @@ export class SessionRegistry {
     for (const id of sessions.keys()) aliases.of(id);
     const facts = sessions.get(aliases.idOf(alias) ?? -1n);
     if (facts === undefined) throw apiError('NO_SUCH_SESSION');
-    const told = new Set<bigint>();
+    const notified = new Set<bigint>();
     const possible = new Set<bigint>();
     const vanishing = (facts.ephemerals ?? []).slice(0, SESSION_PATHS_MAX).map((path) => {
-      const ids = index?.toldOfEnd(path) ?? new Set();
+      const ids = index?.notifiedOfEnd(path) ?? new Set();
       // The ended session itself cannot be notified.
       ids.delete(facts.id);
-      for (const id of ids) told.add(id);
+      for (const id of ids) notified.add(id);
       for (const id of index?.possiblyWatching(path) ?? []) possible.add(id);
       return { path, watchedBy: [...ids].map((id) => aliases.of(id)) };
     });
     return {
       session: this.#view(facts, withIds),
       vanishing,
-      told: [...told].map((id) => aliases.of(id)),
-      possiblyTold: this.#others(possible, new Set([...told, facts.id])),
+      told: [...notified].map((id) => aliases.of(id)),
+      possiblyTold: this.#others(possible, new Set([...notified, facts.id])),
       watches: [...(facts.watches ?? [])].sort(compareNames).slice(0, SESSION_PATHS_MAX),
       blind: [...blind],
       ...(owners === null ? {} : { owners: owners.search }),
@@ -285,7 +285,7 @@ export class SessionRegistry {
       watchedBy: watchers?.map((id) => aliases.of(id)) ?? null,
       ...(index !== null && {
         possiblyWatchedBy: this.#others(index.possiblyWatching(path), index.watching(path)),
-        toldOfData: this.#others(index.toldOfData(path)),
+        toldOfData: this.#others(index.notifiedOfData(path)),
       }),
       blind,
     };

@@ -50,7 +50,7 @@ interface Alert extends Pick<AlertView, 'rule' | 'about'> {
   /** The last time at which another alert covered it as a symptom. */
   absorbedMs?: number;
   /** Whether a message has reported the failure itself, and not only that its subject is not observed. */
-  hasToldFailure?: boolean;
+  hasReportedFailure?: boolean;
 }
 
 /** The present facts for an alert's message. */
@@ -160,16 +160,16 @@ export class Notifier {
   #update(draft: AlertDraft, nowMs: number): AlertNews[] {
     const { alert, value, text, units, crowd, isPartial } = draft;
     const { rule, about, sent } = alert;
-    const told = new Set(sent?.units);
-    const added = units.filter((unit) => !told.has(unit));
-    const retained = isPartial ? [...told] : units.filter((unit) => told.has(unit));
+    const notified = new Set(sent?.units);
+    const added = units.filter((unit) => !notified.has(unit));
+    const retained = isPartial ? [...notified] : units.filter((unit) => notified.has(unit));
     const level = followLevel(draft, nowMs);
     const { sinceMs = nowMs } = sent?.alert ?? this.#cycle.courses.get(keyOf(alert)) ?? {};
     const view: AlertView = { rule, about, level, value, ...(text && { text }), sinceMs, endedMs: null };
     if (sent?.alert.spreads) view.spreads = sent.alert.spreads;
     // Whoever heard only of lost sight must hear once that the failure is real.
-    const isConfirmed = text === undefined && sent?.alert.text !== undefined && !alert.hasToldFailure;
-    alert.hasToldFailure ||= text === undefined;
+    const isConfirmed = text === undefined && sent?.alert.text !== undefined && !alert.hasReportedFailure;
+    alert.hasReportedFailure ||= text === undefined;
     if (sent !== undefined && !isConfirmed && !isRepeatDue(sent, level, added, crowd, nowMs)) {
       alert.sent = { ...sent, alert: view, units: retained };
       return [];
@@ -206,9 +206,9 @@ export class Notifier {
 /** Returns the level of an alert. It rises with that of its finding at once, and falls after `LOWER_MS`. */
 function followLevel({ alert, level }: AlertDraft, nowMs: number): FindingLevel {
   // Alerts of earlier releases were stored without a level.
-  const told = alert.sent?.alert.level ?? level;
-  alert.lowerSinceMs = isWorse(told, level) ? (alert.lowerSinceMs ?? nowMs) : undefined;
-  return alert.lowerSinceMs !== undefined && nowMs - alert.lowerSinceMs < LOWER_MS ? told : level;
+  const notified = alert.sent?.alert.level ?? level;
+  alert.lowerSinceMs = isWorse(notified, level) ? (alert.lowerSinceMs ?? nowMs) : undefined;
+  return alert.lowerSinceMs !== undefined && nowMs - alert.lowerSinceMs < LOWER_MS ? notified : level;
 }
 
 function isRepeatDue(

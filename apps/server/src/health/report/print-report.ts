@@ -139,10 +139,10 @@ export function printSummary(report: Report): string {
     .sort((a, b) => Number(b.rule === failingClient.id) - Number(a.rule === failingClient.id));
   const isDown = findings.some(({ rule }) => rule === 'no-leader');
   // The finding about the leader names the silent members itself.
-  const told = findings.filter(
+  const reported = findings.filter(
     ({ rule, symptomOf }) => rule !== 'member-silent' || symptomOf?.rule !== 'no-leader',
   );
-  const urgent = told.flatMap((each) => (each.level === 'advice' ? [] : findingLines(each, style, t)));
+  const urgent = reported.flatMap((each) => (each.level === 'advice' ? [] : findingLines(each, style, t)));
   const head = [
     style.title(`${t.title(report.ensemble)}, ${report.at}`),
     ...urgent,

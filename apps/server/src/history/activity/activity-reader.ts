@@ -127,16 +127,16 @@ export class ActivityReader {
     const isCounted = !isTapped && !isWatched && isPlain && isListed('writes');
     const marks = log.events.flatMap((event) => (event.kind === 'zxid' ? [event] : []));
     const latest = this.#deps.newest();
-    const told = isCounted
+    const reported = isCounted
       ? countFolds([...marks, ...(latest === null ? [] : [latest])], listed, fromMs, toMs)
       : isPlain
         ? joinEntries(list.end(), (session) => clients.view(session).role?.role ?? null)
         : list.end();
-    const shown = await withFirstDeletes(index, isNewest ? told.slice(-most) : told.slice(0, most));
+    const shown = await withFirstDeletes(index, isNewest ? reported.slice(-most) : reported.slice(0, most));
     const countOf = (about: ActivityKind): number =>
       events.reduce((sum, event) => sum + (event.about === about ? weightOf(event) : 0), 0);
     const counted = isCounted
-      ? told.reduce((sum, each) => sum + (each.kind === 'fold' ? each.writes : 0), 0)
+      ? reported.reduce((sum, each) => sum + (each.kind === 'fold' ? each.writes : 0), 0)
       : 0;
     return {
       fromMs,
@@ -154,7 +154,7 @@ export class ActivityReader {
       ...(failover === undefined ? {} : { election: this.#election(Number(failover), inRange) }),
       ...(countsOwn ? { ownChanges: events.filter(isOwn).length } : {}),
       entries: shown.map((each) => this.#entry(each)),
-      more: list.isCut || told.length > shown.length,
+      more: list.isCut || reported.length > shown.length,
     };
   }
 
@@ -280,14 +280,14 @@ export class ActivityReader {
     return { path: path === '/' ? undefined : path?.replace(/\/+$/, ''), session, client, who };
   }
 
-  #entry(told: ListItem): ActivityEntry {
-    switch (told.kind) {
+  #entry(content: ListItem): ActivityEntry {
+    switch (content.kind) {
       case 'write': {
-        const { reason, more, lastAtMs } = told;
-        return { kind: 'write', write: this.#write(told), reason, more, lastAtMs };
+        const { reason, more, lastAtMs } = content;
+        return { kind: 'write', write: this.#write(content), reason, more, lastAtMs };
       }
       case 'fold': {
-        const { fromMs, toMs, from, to, writes, clients, bars } = told;
+        const { fromMs, toMs, from, to, writes, clients, bars } = content;
         const rows = from < 0 ? null : { from: String(from), to: String(to) };
         return {
           kind: 'fold',
@@ -300,7 +300,7 @@ export class ActivityReader {
         };
       }
       default:
-        return told;
+        return content;
     }
   }
 

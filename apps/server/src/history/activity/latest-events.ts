@@ -27,8 +27,8 @@ export function latestEvents(
 }
 
 /** Each election breaks the watch for a moment. Of several such gaps in a row, the newest is enough. */
-function isNoFurtherBreak(told: EntryContent, at: number, all: readonly EntryContent[]): boolean {
-  return told.kind !== 'gap' || all[at - 1]?.kind !== 'gap' || told.atMs - told.fromMs >= WINDOW_MS;
+function isNoFurtherBreak(content: EntryContent, at: number, all: readonly EntryContent[]): boolean {
+  return content.kind !== 'gap' || all[at - 1]?.kind !== 'gap' || content.atMs - content.fromMs >= WINDOW_MS;
 }
 
 function levelOf({ level, about, told }: TimedEntry): EventLevel {
@@ -48,31 +48,32 @@ function levelOf({ level, about, told }: TimedEntry): EventLevel {
 }
 
 /** Returns what the repeats of an entry have in common; null if each is listed. */
-function repeatKeyOf(told: EntryContent): string | null {
-  if (told.kind === 'znode') return `znode ${told.isBelow ? 'below' : told.op} ${told.path}`;
-  if (told.kind === 'application') return `application ${told.application} ${told.what} ${told.text.en}`;
-  if (told.kind === 'alert') {
-    const { rule, about, text, endedMs } = told.alert;
+function repeatKeyOf(content: EntryContent): string | null {
+  if (content.kind === 'znode') return `znode ${content.isBelow ? 'below' : content.op} ${content.path}`;
+  if (content.kind === 'application')
+    return `application ${content.application} ${content.what} ${content.text.en}`;
+  if (content.kind === 'alert') {
+    const { rule, about, text, endedMs } = content.alert;
     return `alert ${rule} ${about} ${endedMs === null} ${text?.en}`;
   }
-  if (told.kind !== 'event') return null;
-  const { facts, who } = told;
+  if (content.kind !== 'event') return null;
+  const { facts, who } = content;
   const isFrequent = 'path' in facts || facts.what === 'memberBehind' || facts.what === 'memberCaughtUp';
   return isFrequent ? `${who} ${keyOfNotice(facts)}` : null;
 }
 
 function foldRepeats(entries: readonly EntryContent[]): EntryContent[] {
   const folded = new Map<unknown, EntryContent>();
-  for (const told of entries) {
-    const key = repeatKeyOf(told) ?? told;
+  for (const content of entries) {
+    const key = repeatKeyOf(content) ?? content;
     const newer = folded.get(key);
-    folded.set(key, newer === undefined ? told : withRepeat(newer, told));
+    folded.set(key, newer === undefined ? content : withRepeat(newer, content));
   }
   return [...folded.values()];
 }
 
 function withRepeat<Entry extends EntryContent>(newer: Entry, older: EntryContent): Entry {
-  const countOf = (told: EntryContent): number => ('count' in told ? (told.count ?? 1) : 1);
+  const countOf = (content: EntryContent): number => ('count' in content ? (content.count ?? 1) : 1);
   const firstAtMs = 'firstAtMs' in older ? (older.firstAtMs ?? older.atMs) : older.atMs;
   const isMixed = newer.kind === 'znode' && older.kind === 'znode' && newer.op !== older.op;
   return { ...newer, count: countOf(newer) + countOf(older), firstAtMs, ...(isMixed ? { op: null } : {}) };
@@ -81,19 +82,19 @@ function withRepeat<Entry extends EntryContent>(newer: Entry, older: EntryConten
 function foldBursts(entries: readonly EntryContent[]): EntryContent[] {
   const open = new Map<string, ZnodeEntry[]>();
   const bursts = new Map<EntryContent, ZnodeEntry[]>();
-  for (const told of entries) {
-    if (told.kind !== 'znode' || told.path === null) continue;
-    const top = told.path.split('/')[1] ?? '';
+  for (const content of entries) {
+    if (content.kind !== 'znode' || content.path === null) continue;
+    const top = content.path.split('/')[1] ?? '';
     const last = open.get(top);
-    const burst = last !== undefined && (last.at(-1)?.atMs ?? 0) - told.atMs <= BURST_MS ? last : [];
-    burst.push(told);
+    const burst = last !== undefined && (last.at(-1)?.atMs ?? 0) - content.atMs <= BURST_MS ? last : [];
+    burst.push(content);
     open.set(top, burst);
-    bursts.set(told, burst);
+    bursts.set(content, burst);
   }
-  return entries.flatMap((told): EntryContent[] => {
-    const burst = bursts.get(told) ?? [];
-    if (burst.length < BURST_MIN) return [told];
-    if (burst[0] !== told) return [];
+  return entries.flatMap((content): EntryContent[] => {
+    const burst = bursts.get(content) ?? [];
+    if (burst.length < BURST_MIN) return [content];
+    if (burst[0] !== content) return [];
     const path = burst.map((each) => each.path ?? '/').reduce(commonAncestor);
     return [{ ...burst.reduce((newer, older) => withRepeat(newer, older)), path, isBelow: true }];
   });

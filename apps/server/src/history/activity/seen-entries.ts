@@ -36,7 +36,7 @@ export function seenEntries(asked: SeenAsked): TimedEntry[] {
   const ofApplications = timesBy(
     events.flatMap((each) => (each.kind === 'application' ? [[each.root, each.atMs]] : [])),
   );
-  const isToldElsewhere = ({ facts, atMs }: Highlight): boolean => {
+  const isReportedElsewhere = ({ facts, atMs }: Highlight): boolean => {
     if (facts.what === 'subtreeDeleted') return isNear(own.get(facts.path), atMs);
     if (facts.what === 'configured')
       return isNear(own.get(facts.path), atMs) || isNear(seen.get(facts.path), atMs);
@@ -44,8 +44,8 @@ export function seenEntries(asked: SeenAsked): TimedEntry[] {
       ([root, times]) => isWithin(facts.path, root ?? '/') && isNear(times, atMs),
     );
   };
-  const told = highlights.filter((each) => !isToldElsewhere(each));
-  const subtrees = told.filter(({ facts }) => facts.what === 'subtreeDeleted');
+  const reported = highlights.filter((each) => !isReportedElsewhere(each));
+  const subtrees = reported.filter(({ facts }) => facts.what === 'subtreeDeleted');
   /** The number of changes whose paths may not be shown, by time. */
   const hidden = new Map<number, number>();
   const znodes = lines.flatMap(
@@ -70,7 +70,7 @@ export function seenEntries(asked: SeenAsked): TimedEntry[] {
       told: { kind: 'znode', op: null, path: null, isBelow: true, count, firstAtMs: atMs, atMs },
     }),
   );
-  return [...znodes, ...unnamed, ...told.map((each) => highlightOf(each, hidesBelow))];
+  return [...znodes, ...unnamed, ...reported.map((each) => highlightOf(each, hidesBelow))];
 }
 
 /** A later release may have logged events that this one cannot describe. */

@@ -195,11 +195,11 @@ export class MemberNotices {
 
   /** Whether a fault was reported in other words. Witnesses may show only later what a silence meant. */
   #corrects(key: string, { condition }: FaultNotice & { readonly what: 'memberDown' }): boolean {
-    const told = this.#failures.get(key);
-    if (told?.what !== 'memberDown' || !this.#isFiring(key)) return false;
-    if (told.condition === undefined || condition === undefined || condition.reason === 'noWitness')
+    const reported = this.#failures.get(key);
+    if (reported?.what !== 'memberDown' || !this.#isFiring(key)) return false;
+    if (reported.condition === undefined || condition === undefined || condition.reason === 'noWitness')
       return false;
-    return stateName(told.condition) !== stateName(condition);
+    return stateName(reported.condition) !== stateName(condition);
   }
 
   /**
@@ -307,11 +307,11 @@ export class MemberNotices {
     const { id, toLeader, toEpoch, fromLeader, isUnobserved } = failover;
     // Followers show a later epoch, but not who leads.
     if (toLeader === null && toEpoch === null) return;
-    const told = this.#elections.get(id);
-    if (told !== undefined && (told.hasWinner || toLeader === null)) return;
+    const reported = this.#elections.get(id);
+    if (reported !== undefined && (reported.hasWinner || toLeader === null)) return;
     // If the epoch and the leader are unchanged, the leader was only briefly unresponsive. Do not report an election.
     if (toEpoch === null && toLeader === fromLeader) return;
-    const atMs = told?.atMs ?? nowMs;
+    const atMs = reported?.atMs ?? nowMs;
     this.#elections.set(id, { atMs, hasWinner: toLeader !== null });
     const { nameOf } = this.#viewModel;
     const from = fromLeader === null ? null : nameOf(fromLeader);

@@ -31,7 +31,7 @@ export class ProblemWatch {
   readonly #options: ProblemWatchOptions;
   #timer: NodeJS.Timeout | undefined;
   readonly #leaveTunnel: (() => void) | undefined;
-  #told = 'null';
+  #reported = 'null';
   #isClosed = false;
   #isChecking = false;
   /** Whether the ZooKeeper client's state changed while a connection check was running. */
@@ -83,9 +83,9 @@ export class ProblemWatch {
       return;
     }
     const text = JSON.stringify(problem);
-    const isStruggling = text === this.#told && problem !== null && isOfHandshake(problem);
-    if (text !== this.#told) {
-      this.#told = text;
+    const isStruggling = text === this.#reported && problem !== null && isOfHandshake(problem);
+    if (text !== this.#reported) {
+      this.#reported = text;
       this.#options.onProblem(problem);
     }
     if (isStruggling) this.#plan(STRUGGLING_MS);

@@ -145,7 +145,7 @@ export class FourLetterClient {
     timing: CommandTiming = 'atOnce',
     members = this.members,
   ): Promise<MemberReplies<T>> {
-    const told: MemberReply<T>[] = [];
+    const replies: MemberReply<T>[] = [];
     const blind: BlindSpot[] = [];
     const costs: AnswerCost[] = [];
     const send = measured(this.#askList, costs);
@@ -156,14 +156,14 @@ export class FourLetterClient {
         const { answer, line, admin } = await this.#fallBack(member, word, heard, costs);
         const atMs = Date.now();
         if (answer.outcome === 'text')
-          told.push({ member: id, list: text(answer.text), atMs, source: 'fourLetter' });
+          replies.push({ member: id, list: text(answer.text), atMs, source: 'fourLetter' });
         else if (admin !== null)
-          told.push({ member: id, list: json(admin.json), atMs, source: 'adminServer' });
+          replies.push({ member: id, list: json(admin.json), atMs, source: 'adminServer' });
         else blind.push({ member: id, word, cause: answer.cause, reason: answer.reason, line });
       }),
     );
     return {
-      told: told.sort((a, b) => a.member - b.member),
+      told: replies.sort((a, b) => a.member - b.member),
       blind: blind.sort((a, b) => a.member - b.member),
       costs,
     };

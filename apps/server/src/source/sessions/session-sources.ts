@@ -178,7 +178,7 @@ export class SessionSources {
       });
     }
     const firing = own ?? (watches === null ? { index: null, blind: [] } : toldIndex(watches, this.#chroot));
-    const told = [...cons.told, ...dumps.told];
+    const reported = [...cons.told, ...dumps.told];
     return {
       sessions,
       index: firing.index,
@@ -186,7 +186,7 @@ export class SessionSources {
       sources: [
         ...(['fourLetter', 'adminServer'] as const).flatMap((name) => {
           const members = [
-            ...new Set(told.filter(({ source }) => source === name).map(({ member }) => member)),
+            ...new Set(reported.filter(({ source }) => source === name).map(({ member }) => member)),
           ];
           return members.length === 0 ? [] : [{ name, members }];
         }),
@@ -220,9 +220,9 @@ export class SessionSources {
     const blind: BlindSpot[] = [];
     await Promise.all(
       this.fourLetter.members.map(async ({ id }) => {
-        const told = await within(own(id), OWN_DEADLINE_MS);
-        if (told === null) blind.push({ member: id, word: 'wchc', ...STOPPED, line: null });
-        for (const { session, watches } of told ?? []) index.add(BigInt.asUintN(64, session), watches);
+        const reported = await within(own(id), OWN_DEADLINE_MS);
+        if (reported === null) blind.push({ member: id, word: 'wchc', ...STOPPED, line: null });
+        for (const { session, watches } of reported ?? []) index.add(BigInt.asUintN(64, session), watches);
       }),
     );
     return { index, blind };
@@ -250,8 +250,8 @@ export class SessionSources {
     return { told, blind: [...blind, ...unaskedOf(this.#members(), 'wchc')] };
   }
 
-  #watchesBelowChroot(told: ToldWatches): Map<bigint, string[]> | null {
-    return told.length === 0 ? null : pathsBelow(this.#chroot, mergeWatches(told));
+  #watchesBelowChroot(reported: ReportedWatches): Map<bigint, string[]> | null {
+    return reported.length === 0 ? null : pathsBelow(this.#chroot, mergeWatches(reported));
   }
 }
 
@@ -270,12 +270,12 @@ interface WatchCoverage {
   readonly blind: BlindSpot[];
 }
 
-type ToldWatches = readonly MemberReply<ReadonlyMap<bigint, readonly string[]>>[];
+type ReportedWatches = readonly MemberReply<ReadonlyMap<bigint, readonly string[]>>[];
 
-function toldIndex({ told }: { readonly told: ToldWatches }, chroot: string): WatchCoverage {
+function toldIndex({ told }: { readonly told: ReportedWatches }, chroot: string): WatchCoverage {
   if (told.length === 0) return { index: null, blind: [] };
   const index = new WatchIndex();
-  for (const [id, paths] of mergeWatches(told)) index.addTold(id, paths, chroot);
+  for (const [id, paths] of mergeWatches(told)) index.addReported(id, paths, chroot);
   return { index, blind: told.map(({ member }) => ({ member, word: 'wchc', ...INCOMPLETE, line: null })) };
 }
 
@@ -289,9 +289,9 @@ async function within<T>(answer: Promise<T>, ms: number): Promise<T | null> {
 }
 
 /** Merges the reports: each member knows the watches of its own connections. */
-function mergeWatches(told: ToldWatches): Map<bigint, string[]> {
+function mergeWatches(reported: ReportedWatches): Map<bigint, string[]> {
   const merged = new Map<bigint, string[]>();
-  for (const { list } of told) {
+  for (const { list } of reported) {
     for (const [id, paths] of list) merged.set(id, [...new Set([...(merged.get(id) ?? []), ...paths])]);
   }
   return merged;

@@ -32,11 +32,17 @@ export class WatchIndex {
    * Adds the watches that `wchc` lists, by their full paths. It lists one-time data watches, persistent watches and
    * recursive ones alike, so each covers its node, and may cover the children or all descendants.
    */
-  addTold(session: bigint, paths: readonly string[], chroot = ''): void {
-    const told = { session, ofNode: true, ofChildren: false, ofAllBelow: false, mayCoverMore: true } as const;
+  addReported(session: bigint, paths: readonly string[], chroot = ''): void {
+    const watcher = {
+      session,
+      ofNode: true,
+      ofChildren: false,
+      ofAllBelow: false,
+      mayCoverMore: true,
+    } as const;
     for (const path of paths) {
-      if (isWithin(path, chroot)) this.#hold({ ...told, path: withoutChroot(chroot, path) });
-      else if (isWithin(chroot, path)) this.#aboveRoot.push({ ...told, path });
+      if (isWithin(path, chroot)) this.#hold({ ...watcher, path: withoutChroot(chroot, path) });
+      else if (isWithin(chroot, path)) this.#aboveRoot.push({ ...watcher, path });
     }
   }
 
@@ -44,12 +50,12 @@ export class WatchIndex {
    * Returns the sessions that are notified when a node is deleted: those with a watch on the node, a child watch on its
    * parent, or a recursive watch on an ancestor.
    */
-  toldOfEnd(path: string): Set<bigint> {
+  notifiedOfEnd(path: string): Set<bigint> {
     return sessionsOf(this.#firedByEnd(path));
   }
 
   /** Returns the sessions that are notified when a node's data changes. A watch on its children does not fire then. */
-  toldOfData(path: string): Set<bigint> {
+  notifiedOfData(path: string): Set<bigint> {
     return sessionsOf([...this.#at(path).filter(({ ofNode }) => ofNode), ...this.#recursiveAbove(path)]);
   }
 

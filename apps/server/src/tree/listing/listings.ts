@@ -115,15 +115,15 @@ export class Listings {
     if (change.kind !== 'znode') return;
     if (change.change !== 'stat') this.#zxid = zxid;
     const { path } = change;
-    this.#tell(path, change, (folder) => folder.noteOwn(change));
+    this.#emit(path, change, (folder) => folder.noteOwn(change));
     if (path === '/') return;
     const parent = parentOf(path);
-    this.#tell(parent, change, (folder) => folder.noteChild(change));
+    this.#emit(parent, change, (folder) => folder.noteChild(change));
     if (parent !== '/' && (change.change === 'created' || change.change === 'deleted'))
-      this.#tell(parentOf(parent), change, (folder) => folder.touch(nameOf(parent)));
+      this.#emit(parentOf(parent), change, (folder) => folder.touch(nameOf(parent)));
   }
 
-  #tell(path: string, change: Change & { kind: 'znode' }, note: (folder: FollowedFolder) => void): void {
+  #emit(path: string, change: Change & { kind: 'znode' }, note: (folder: FollowedFolder) => void): void {
     const folder = this.#folders.get(path);
     if (folder !== undefined) note(folder);
     for (const [opening, of] of this.#opening) if (of === path) note(opening);

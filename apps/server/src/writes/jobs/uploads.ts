@@ -17,7 +17,7 @@ import { newId } from './job-runner.ts';
 
 const UPLOADS_KEPT = 20;
 /** Maximum number of problems reported in the upload response; the import plan lists all of them. */
-const FINDINGS_TOLD = 20;
+const FINDINGS_REPORTED = 20;
 const ID = /^[a-z0-9-]{1,40}$/;
 
 /** Uploaded files for imports. They are kept, so that an import can be planned, carried out and resumed. */
@@ -69,7 +69,7 @@ export class Uploads {
       const { format: _format, version: _version, source, notes, ...facts } = conversion;
       const failures = await this.#failures(id);
       await this.#makeRoom();
-      const findings = [...notes, ...failures].slice(0, FINDINGS_TOLD);
+      const findings = [...notes, ...failures].slice(0, FINDINGS_REPORTED);
       return { upload: id, bytes, ...facts, format: source, findings };
     } catch (error) {
       throw diskFault(error) ?? error;
@@ -139,7 +139,7 @@ export class Uploads {
   }
 
   async #failures(id: string) {
-    for await (const lines of this.nodes(id, FINDINGS_TOLD))
+    for await (const lines of this.nodes(id, FINDINGS_REPORTED))
       return lines.flatMap((line) => ('failure' in line ? [line.failure] : []));
     return [];
   }

@@ -78,12 +78,12 @@ describe('watch index', () => {
     index.add(1n, [{ ...nothing, path: '/', ofAllBelow: true }]);
     index.add(2n, [{ ...nothing, path: '/a', ofAllBelow: true }]);
     index.add(3n, [{ ...nothing, path: '/a/b', ofNode: true }]);
-    index.addTold(4n, ['/ab']);
-    expect(index.toldOfEnd('/ab/c')).toEqual(new Set([1n]));
+    index.addReported(4n, ['/ab']);
+    expect(index.notifiedOfEnd('/ab/c')).toEqual(new Set([1n]));
     expect(index.possiblyWatching('/ab/c')).toEqual(new Set([4n]));
     expect(index.possiblyWatching('/abc')).toEqual(new Set());
-    expect(index.toldOfEnd('/a/b/c')).toEqual(new Set([1n, 2n]));
-    expect(index.toldOfEnd('/a/b')).toEqual(new Set([1n, 2n, 3n]));
+    expect(index.notifiedOfEnd('/a/b/c')).toEqual(new Set([1n, 2n]));
+    expect(index.notifiedOfEnd('/a/b')).toEqual(new Set([1n, 2n, 3n]));
     expect(index.watching('/ab')).toEqual(new Set([1n, 4n]));
   });
 });

@@ -39,13 +39,13 @@ class Rig {
     },
   });
 
-  tell(member: number, body: EventBody): void {
+  emit(member: number, body: EventBody): void {
     const stamp = { seq: 0, atMs: this.clock.nowMs(), wallMs: this.clock.wallMs(), member };
     this.#view = foldEvent(this.#view, { ...stamp, ...body });
   }
 
   answers(member: number, given: MemberStatus): void {
-    this.tell(member, { type: 'statusPolled', status: given });
+    this.emit(member, { type: 'statusPolled', status: given });
   }
 
   figures(figures: Omit<MonitorFigures, 'atMs'>): Pick<MemberStatus, 'figures'> {
@@ -137,7 +137,7 @@ describe('Sampler', () => {
       ['connections', 'lag', 'latencyMs', 'leads', 'outstanding', 'znodes'].sort(),
     );
     expect(rig.valuesOf(1)).toMatchObject({ largestZnodeBytes: 9, dataBytes: 1 });
-    rig.tell(2, {
+    rig.emit(2, {
       type: 'statusUnavailable',
       kind: 'refused',
       ...because({ code: 'quoted', text: 'connection refused' }),

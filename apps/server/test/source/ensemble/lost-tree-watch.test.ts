@@ -18,7 +18,7 @@ function disconnected() {
   const watch = new LostTreeWatch(observer, check, () => {
     session.replacements += 1;
   });
-  const tell = (member: number, body: EventBody & { means?: 'observer-tap' }): void =>
+  const emit = (member: number, body: EventBody & { means?: 'observer-tap' }): void =>
     observer.accept({ seq: 0, atMs: performance.now(), wallMs: 0, member, ...body });
   const poll = (member: number, mode: Mode, zxid: number, answerMs = 0): void => {
     const status = {
@@ -29,12 +29,12 @@ function disconnected() {
       latencyMs: { min: 0, avg: 0, max: 0 },
       ...FIGURES,
     };
-    tell(member, { type: 'statusPolled', status });
+    emit(member, { type: 'statusPolled', status });
   };
   poll(1, 'follower', SEEN);
   poll(2, 'leader', SEEN);
   watch.update({ name: 'disconnected', cause: 'closed' }, { lastZxid: SEEN } as ZooKeeper);
-  return { observer, session, tell, poll };
+  return { observer, session, emit, poll };
 }
 
 describe('LostTreeWatch', () => {
@@ -46,9 +46,9 @@ describe('LostTreeWatch', () => {
   });
 
   it('polls faster while the session is disconnected and a member fails', () => {
-    const { observer, tell } = disconnected();
+    const { observer, emit } = disconnected();
     const hurry = vi.spyOn(observer, 'hurry');
-    tell(1, { type: 'statusUnavailable', kind: 'refused', ...because({ code: 'nothingListens', at: 'zk' }) });
+    emit(1, { type: 'statusUnavailable', kind: 'refused', ...because({ code: 'nothingListens', at: 'zk' }) });
     expect(hurry).toHaveBeenCalledOnce();
   });
 
@@ -67,18 +67,18 @@ describe('LostTreeWatch', () => {
 
 describe('the view of the ensemble', () => {
   it('takes the epoch of another tree, although it is lower', () => {
-    const { observer, tell } = disconnected();
-    tell(0, { type: 'treeDoubted', zxids: { expected: SEEN, found: EPOCH + 2 } });
+    const { observer, emit } = disconnected();
+    emit(0, { type: 'treeDoubted', zxids: { expected: SEEN, found: EPOCH + 2 } });
     expect(observer.view).toMatchObject({ epoch: 1, otherTree: { expected: SEEN }, failovers: [] });
-    tell(0, { type: 'treeDoubted', zxids: null });
+    emit(0, { type: 'treeDoubted', zxids: null });
     expect(observer.view.otherTree).toBeUndefined();
   });
 
   it('shows no lag for commits that the tap saw after the last poll', () => {
-    const { observer, tell, poll } = disconnected();
+    const { observer, emit, poll } = disconnected();
     const lags = () => observer.view.members.map((each) => memberForPage(each, observer.view, false).lagTxns);
     const commit = { zxid: SEEN + 94, session: '0x1', cxid: 1, op: 'setData', paths: ['/a'], bytes: 9 };
-    tell(2, { type: 'committed', means: 'observer-tap', ...commit });
+    emit(2, { type: 'committed', means: 'observer-tap', ...commit });
     expect(lags()).toEqual([0, 0]);
     poll(2, 'leader', SEEN + 94);
     expect(lags()).toEqual([94, 0]);

@@ -29,10 +29,10 @@ class Subject {
 
   constructor(...ids: number[]) {
     for (const id of ids)
-      this.tell(id, { type: 'memberListed', name: `zk-${id}`, address: `127.0.0.1:${id}` });
+      this.emit(id, { type: 'memberListed', name: `zk-${id}`, address: `127.0.0.1:${id}` });
   }
 
-  tell(member: number, body: EventBody): this {
+  emit(member: number, body: EventBody): this {
     this.seq += 1;
     const wallMs = 1_000 * this.seq;
     this.view = foldEvent(this.view, { seq: this.seq, atMs: wallMs, wallMs, member, ...body });
@@ -41,11 +41,11 @@ class Subject {
   }
 
   answers(member: number, told: MemberStatus): this {
-    return this.tell(member, { type: 'statusPolled', status: told });
+    return this.emit(member, { type: 'statusPolled', status: told });
   }
 
   falls(member: number): this {
-    return this.tell(member, {
+    return this.emit(member, {
       type: 'statusUnavailable',
       kind: 'refused',
       ...because({ code: 'quoted', text: 'connection refused' }),
@@ -71,7 +71,7 @@ describe('ensemble view', () => {
     expect(viewModel.standing().reasons).toEqual(concluded);
     viewModel.derive(structuredClone(concluded));
     expect(viewModel.changes()).toEqual([]);
-    subject.tell(2, { type: 'faultsChanged', faults: [even] });
+    subject.emit(2, { type: 'faultsChanged', faults: [even] });
     expect(viewModel.standing().reasons).toEqual([{ ...even, seenBy: [2], means: 'srvr' }]);
   });
 

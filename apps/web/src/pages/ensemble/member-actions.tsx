@@ -31,7 +31,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
     ...(can(ensemble, 'controls') ? actionsOf(member, hasCuts, t) : []),
   ];
   const [aimed, setAimed] = useState<string | null>(null);
-  const told = actions.find(({ key }) => key === aimed) ?? actions[0];
+  const reported = actions.find(({ key }) => key === aimed) ?? actions[0];
   const noteId = `consequence-${member.id}`;
   if (isLeader && !isVivariums(member))
     return <p className={css.consequence}>{tEnsemble('cannotHandOver')}</p>;
@@ -56,11 +56,11 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
       </div>
       <p id={noteId} className={css.consequence} data-testid="consequence">
         {disabledReason ??
-          (told === undefined
+          (reported === undefined
             ? null
             : tEnsemble('ifPressed', {
-                button: told.text,
-                effect: effectOf(ensemble, [told.control], t).text,
+                button: reported.text,
+                effect: effectOf(ensemble, [reported.control], t).text,
               }))}
       </p>
       <FaultNote fault={fault} />

@@ -84,9 +84,9 @@ function noticed(view: FailoverView, { t, tFailover }: Context): ElectionStep | 
     const role = changes[at - 1]?.state;
     const hasServed = role === 'leader' || role === 'follower';
     const isOut = gone.includes(id) || absent.some((each) => each.member === id);
-    const isTold = isPlanned ? changes.every(({ state }) => state !== 'observer') : hasServed && !isOut;
+    const isReported = isPlanned ? changes.every(({ state }) => state !== 'observer') : hasServed && !isOut;
     const tMs = changes[at]?.tMs;
-    return tMs !== undefined && isTold ? [{ id, tMs }] : [];
+    return tMs !== undefined && isReported ? [{ id, tMs }] : [];
   });
   if (voters.length === 0) return null;
   const names = listNames(

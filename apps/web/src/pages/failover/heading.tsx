@@ -9,7 +9,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
 import {
   useAbsenceSentence,
-  useHeadingTellsOutage,
+  useHeadingShowsOutage,
   useOutageSentence,
 } from '../../shared/member/outage-sentence.ts';
 import { useServingSentence } from '../../shared/member/use-serving-sentence.ts';
@@ -43,7 +43,7 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
     .join(t('between.sentences'));
   const present = useOutageSentence();
   const outage = isLive ? present : null;
-  useHeadingTellsOutage(outage !== null);
+  useHeadingShowsOutage(outage !== null);
   const isOld = useOfNow((nowMs) => nowMs - (view?.summary.endedAtMs ?? nowMs) > NEWS_MS);
   const isWell = useStream(
     ({ ensemble, link }) => link.state === 'live' && ensemble !== null && doAllServe(ensemble),
@@ -52,16 +52,16 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
     ({ ensemble }) => view !== undefined && isSuperseded(view.summary, ensemble?.standing.epoch ?? null),
   );
   const isOutdated = isOld || !isWell || hasLaterElection;
-  const told =
+  const reported =
     outage !== null || (isLive && (isOutdated || view?.summary.cause.kind === 'started')) ? undefined : view;
-  const what = told
-    ? t('failover.heading', { what: causeSentence(told.summary, namesOf(told), t) })
+  const what = reported
+    ? t('failover.heading', { what: causeSentence(reported.summary, namesOf(reported), t) })
     : (outage ?? serving);
-  const took = told === undefined ? null : (outageText(told.summary, t) ?? soFar);
+  const took = reported === undefined ? null : (outageText(reported.summary, t) ?? soFar);
   return (
     <div className={`heading ${css.heading}`}>
       <h1>
-        {told && isLive ? whenText(told, tFailover) : null}
+        {reported && isLive ? whenText(reported, tFailover) : null}
         <strong>{what}</strong>
         {took === null ? null : tFailover('heading.outage', { took })}
       </h1>

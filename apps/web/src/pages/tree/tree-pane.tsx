@@ -123,7 +123,7 @@ function TreeMenu() {
     ...expand,
     { id: 'collapse', text: tNode('tree.collapse'), run: collapse },
     ...(sourceHas('changes')
-      ? [{ id: 'refresh', text: tNode('tree.refresh'), run: () => changes.tell({ kind: 'reread' }) }]
+      ? [{ id: 'refresh', text: tNode('tree.refresh'), run: () => changes.emit({ kind: 'reread' }) }]
       : []),
     ...SORTS.map((sort) => ({
       id: sort,

@@ -30,14 +30,14 @@ function Step({
   const t = useConnectionTexts();
   const Icon = ok ? Check : X;
   // For srvr show only the version and the mode.
-  const told = text === null ? null : step === 'srvr' ? versionAndMode(text) : text;
+  const message = text === null ? null : step === 'srvr' ? versionAndMode(text) : text;
   return (
     <li data-ok={ok} data-step={step}>
       <Icon size={14} strokeWidth={2} aria-hidden="true" />
       <span>{t(`step.${step}`)}</span>
       <span className={`mono ${css.took}`}>{t('took', { ms: tookMs })}</span>
       {ok ? (
-        <span className={`mono ${css.told}`}>{told}</span>
+        <span className={`mono ${css.told}`}>{message}</span>
       ) : (
         <span className={css.told}>
           {problem === undefined ? (

@@ -41,15 +41,15 @@ export function effectOf(
   }
   if (last === null) return { text: '', stopsWrites: false };
   const { after, voters, needed, cutOff, clientsMove } = last;
-  const told = [
+  const sentences = [
     controlText('does', ensemble, controls, t),
     t(`outcome.${gravest}`, { after, voters, needed }),
   ];
   if (cutOff.length > 0 && gravest === 'quorumKept') {
-    told.push(t('cutOff', { names: cutOff.map((id) => nameOfMember(ensemble, id)).join(', ') }));
+    sentences.push(t('cutOff', { names: cutOff.map((id) => nameOfMember(ensemble, id)).join(', ') }));
   }
-  if (clientsMove > 0) told.push(t('clientsMove', { n: clientsMove }));
-  return { text: told.join(t('gap')), stopsWrites: gravest === 'quorumLost' || gravest === 'notInSync' };
+  if (clientsMove > 0) sentences.push(t('clientsMove', { n: clientsMove }));
+  return { text: sentences.join(t('gap')), stopsWrites: gravest === 'quorumLost' || gravest === 'notInSync' };
 }
 
 function judge(ensemble: EnsembleView, cuts: readonly CutLink[], control: ControlBody): ResolvedConsequence {

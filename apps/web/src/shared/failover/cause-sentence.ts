@@ -58,11 +58,11 @@ export function faultText(summary: FailoverSummary, nameOf: NameOf, t: Translate
     const before = join(clauses(rest, 'were'));
     return t('cause.silent', { what: before === '' ? what : t('cause.while', { what, before }) });
   }
-  const isTold =
+  const isReported =
     kind === 'quorumLost' || (kind === 'leaderLost' && absent.some((each) => each.member === member));
-  const others = absent.filter((each) => isTold || each.member !== member);
+  const others = absent.filter((each) => isReported || each.member !== member);
   const wereOut = others.filter((each) => each.tMs < -ALREADY_MS && each.member !== member);
-  const first = isTold ? [] : [actionText(summary, kind, nameOf, t)];
+  const first = isReported ? [] : [actionText(summary, kind, nameOf, t)];
   const events = [
     ...first,
     ...clauses(

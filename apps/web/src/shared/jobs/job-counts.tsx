@@ -1,7 +1,7 @@
 import type { CountName } from '@vivarium/contract';
 import { formatCount } from '../i18n/format.ts';
 import { useJobTexts } from './en.ts';
-import { countName, toldCounts } from './job-labels.ts';
+import { countName, reportedCounts } from './job-labels.ts';
 import css from './jobs.module.css';
 import { type Counts, isCount } from './plan-counts.ts';
 
@@ -16,11 +16,11 @@ interface JobCountsProps {
 /** Shows the counters of a job or a plan, such as the numbers of deleted and failed znodes. */
 export function JobCounts({ counts, isAtMost = false }: JobCountsProps) {
   const t = useJobTexts();
-  const told = toldCounts(counts);
-  if (told.length === 0) return null;
+  const reported = reportedCounts(counts);
+  if (reported.length === 0) return null;
   return (
     <ul className={css.counts} data-testid="job-counts">
-      {told.map(([name, n]) => (
+      {reported.map(([name, n]) => (
         <li key={name} data-count={name}>
           {isAtMost && isCount(name, ...WRITES) ? `${t('upTo')} ` : null}
           <span className="mono">{formatCount(n)}</span> {countName(name, t, n)}

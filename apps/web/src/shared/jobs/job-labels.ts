@@ -140,7 +140,7 @@ const IN_SENTENCES: readonly CountName[] = [
 ];
 
 /** Returns the counts that are above zero and have no sentence of their own. */
-export function toldCounts(counts: Counts): Counts {
+export function reportedCounts(counts: Counts): Counts {
   return counts.filter(([name, n]) => n > 0 && !isCount(name, ...IN_SENTENCES));
 }
 

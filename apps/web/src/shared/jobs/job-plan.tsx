@@ -5,7 +5,7 @@ import { useTranslate } from '../i18n/language.ts';
 import { escapeInvisible } from '../path.ts';
 import { aclText } from '../perms.ts';
 import { type TranslateJob, useJobTexts } from './en.ts';
-import { countName, sourceOf, toldCounts } from './job-labels.ts';
+import { countName, reportedCounts, sourceOf } from './job-labels.ts';
 import css from './jobs.module.css';
 import { shownCounts, sumOf } from './plan-counts.ts';
 import { useJob } from './use-job.ts';
@@ -16,7 +16,7 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
   const tCommon = useTranslate();
   const preview = useJob(plan.preview ?? null);
   const { acl, pastMs, reason, ticket } = plan;
-  const counts = toldCounts(shownCounts(plan.counts)).map(
+  const counts = reportedCounts(shownCounts(plan.counts)).map(
     ([name, n]) => `${formatCount(n)} ${countName(name, t, n)}`,
   );
   const isCopy = job.kind === 'copy' || job.kind === 'move';

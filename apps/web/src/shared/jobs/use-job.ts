@@ -39,15 +39,15 @@ export function useJobSubmit<Variables>(
 
 /** Calls `onEnd` once when a job has ended, even if this page never saw the job running. */
 export function useJobEnd(job: JobView | undefined, onEnd: (job: JobView) => void): void {
-  const told = useRef('');
+  const notified = useRef('');
   const end = useRef(onEnd);
   end.current = onEnd;
   useEffect(() => {
     if (job === undefined || job.endedAtMs === null) return;
     // Include the end time in the key, so that `onEnd` fires again when a resumed job ends.
     const key = `${job.id} ${job.endedAtMs}`;
-    if (told.current === key) return;
-    told.current = key;
+    if (notified.current === key) return;
+    notified.current = key;
     end.current(job);
   }, [job]);
 }

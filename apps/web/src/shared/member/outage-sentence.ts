@@ -26,7 +26,7 @@ const FAULTS = Object.keys(IS_ABSENT) as Fault[];
 const ABSENT = FAULTS.filter((each) => IS_ABSENT[each]);
 
 /** The verdict and the cut links can say more about a member than its own state. */
-function toldState(member: MemberView, { standing }: EnsembleView): StateName | 'isolated' {
+function reportedState(member: MemberView, { standing }: EnsembleView): StateName | 'isolated' {
   const glyph = glyphOf(member, standing);
   return glyph === 'isolated' || glyph === 'unknown' || glyph === 'notServing'
     ? glyph
@@ -41,7 +41,7 @@ function absenceText(
   t: Translate,
 ): string {
   const clauses = states.flatMap((state) => {
-    const ids = members.filter((each) => toldState(each, ensemble) === state).map(({ id }) => id);
+    const ids = members.filter((each) => reportedState(each, ensemble) === state).map(({ id }) => id);
     const names = listNames(ids, (id) => nameOfMember(ensemble, id), t);
     return ids.length === 0 ? [] : t(`members.are.${state}`, { names, n: ids.length });
   });
@@ -120,7 +120,7 @@ export function useOutageSentence(): string | null {
 const isInHeading = createStore(false);
 
 /** Declares that the page's heading tells the outage, so that the top bar does not repeat it. */
-export function useHeadingTellsOutage(tells: boolean): void {
+export function useHeadingShowsOutage(tells: boolean): void {
   useLayoutEffect(() => {
     isInHeading.set(tells);
     return () => isInHeading.set(false);

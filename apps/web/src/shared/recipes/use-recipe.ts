@@ -21,12 +21,12 @@ const followed = new Map<symbol, FollowedRecipe>();
 /** Subscribes to live updates of a recipe. Returns a function that unsubscribes. */
 function follow(session: StreamSession, recipe: FollowedRecipe): () => void {
   const own = Symbol(recipe.path);
-  const tell = () => session.look({ recipes: [...followed.values()] });
+  const subscribe = () => session.look({ recipes: [...followed.values()] });
   followed.set(own, recipe);
-  tell();
+  subscribe();
   return () => {
     followed.delete(own);
-    tell();
+    subscribe();
   };
 }
 

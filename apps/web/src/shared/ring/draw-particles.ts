@@ -22,7 +22,7 @@ export function drawParticles(
   box: Box,
 ): void {
   pen.clearRect(box.left, box.top, box.right - box.left, box.bottom - box.top);
-  let told: { particle: Particle; at: Point; away: number } | null = null;
+  let labeled: { particle: Particle; at: Point; away: number } | null = null;
   for (const particle of particles) {
     const from = bodies.get(particle.from);
     const to = bodies.get(particle.to);
@@ -37,11 +37,12 @@ export function drawParticles(
       drawArrow(pen, line.from, at, angle, palette.vote);
       pen.globalAlpha = 1;
       const away = pointer === null ? Number.POSITIVE_INFINITY : distanceToLine(pointer, line.from, at);
-      if (away < 14 && (told === null || away <= told.away)) told = { particle, at: pointer as Point, away };
+      if (away < 14 && (labeled === null || away <= labeled.away))
+        labeled = { particle, at: pointer as Point, away };
     } else SHAPES[particle.sign](pen, at, angle, palette);
   }
-  if (told !== null && told.particle.label !== null)
-    drawLabel(pen, told.particle.label, told.at, palette, box);
+  if (labeled !== null && labeled.particle.label !== null)
+    drawLabel(pen, labeled.particle.label, labeled.at, palette, box);
 }
 
 const SHAPES: Record<

@@ -108,13 +108,13 @@ function useMessages(field: ParticleField, members: readonly RingMember[]): void
       const nowMs = performance.now();
       for (const pair of links.pairs) {
         const { from, to } = pair;
-        const told = [
+        const labeled = [
           ['proposal', pair.proposals],
           ['ack', pair.acks],
           ['commit', pair.commits],
           ['inform', pair.informs],
         ] as const;
-        for (const [sign, count] of told) {
+        for (const [sign, count] of labeled) {
           if (count > 0) field.add({ sign, from, to, count, label: null }, nowMs, links.spanMs);
         }
       }

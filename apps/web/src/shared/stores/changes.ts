@@ -11,7 +11,7 @@ const listenersOfAll = new Set<(change: Change) => void>();
  * frequent changes do not re-render the page.
  */
 export const changes = {
-  tell(change: Change): void {
+  emit(change: Change): void {
     for (const listener of listeners.get(change.kind) ?? []) listener(change);
     for (const listener of listenersOfAll) listener(change);
   },

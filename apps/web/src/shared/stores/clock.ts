@@ -48,9 +48,9 @@ export function useServerNowMs(): number {
 }
 
 /**
- * Calls `tell` with the server's time on every clock tick and returns its result. Re-renders only if the result changes.
+ * Calls `derive` with the server's time on every clock tick and returns its result. Re-renders only if the result changes.
  */
-export function useOfNow<T>(tell: (nowMs: number) => T): T {
+export function useOfNow<T>(derive: (nowMs: number) => T): T {
   const skewMs = useStream((now) => now.skewMs);
-  return useStore(ticking, (nowMs) => tell(nowMs + skewMs));
+  return useStore(ticking, (nowMs) => derive(nowMs + skewMs));
 }

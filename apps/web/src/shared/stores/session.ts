@@ -45,7 +45,7 @@ export class StreamSession {
   /** Set while the server has not been told what the page shows, with the position at which that began. */
   #untold: { readonly seq: number | undefined } | null = null;
   #telling: ReturnType<typeof setTimeout> | undefined;
-  #toldAtMs = Number.NEGATIVE_INFINITY;
+  #reportedAtMs = Number.NEGATIVE_INFINITY;
   /** When the unanswered ping was sent; null if there is none. */
   #pingedAtMs: number | null = null;
   #currentAtMs = 0;
@@ -177,10 +177,10 @@ export class StreamSession {
     if (message.type === 'reset') this.#stream = message.stream;
     this.#since = { stream: this.#stream, seq: message.seq };
     this.#servedAt = null;
-    if (message.type === 'batch') for (const change of message.changes) changes.tell(change);
+    if (message.type === 'batch') for (const change of message.changes) changes.emit(change);
     if (message.type !== 'reset') return;
     if (message.missed === undefined) this.#untold &&= { seq: message.seq };
-    for (const change of message.missed ?? [{ kind: 'reread' }]) changes.tell(change);
+    for (const change of message.missed ?? [{ kind: 'reread' }]) changes.emit(change);
   }
 
   #lost(isStarting = false): void {
@@ -228,7 +228,7 @@ export class StreamSession {
         this.#telling = undefined;
         if (this.#pingedAtMs === null) this.#sendLook();
       },
-      Math.max(0, this.#toldAtMs + LOOK_MS - performance.now()),
+      Math.max(0, this.#reportedAtMs + LOOK_MS - performance.now()),
     );
   };
 
@@ -238,7 +238,7 @@ export class StreamSession {
     const hidden = document.visibilityState === 'hidden';
     const znodes = lookOf([...shownByView.get().values()], this.#untold.seq);
     this.#untold = null;
-    this.#toldAtMs = performance.now();
+    this.#reportedAtMs = performance.now();
     this.#send({ type: 'look', ...this.#topics, ...znodes, figuresMs, hidden });
     this.#ping();
   }

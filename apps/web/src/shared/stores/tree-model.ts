@@ -362,16 +362,16 @@ export class TreeModel {
   /** Marks the row of a single node as changed. */
   #redraw(node: LoadedNode): void {
     this.#redrawn.add(node);
-    this.#tell();
+    this.#emit();
   }
 
   #changed(): void {
     this.#rows = null;
-    this.#tell();
+    this.#emit();
   }
 
   /** Notifies listeners in a microtask, so that all changes from one server message cause a single notification. */
-  #tell(): void {
+  #emit(): void {
     if (this.#isTelling) return;
     this.#isTelling = true;
     queueMicrotask(() => {

@@ -281,7 +281,7 @@ describe('the page Failover', () => {
     }
     const mark = { n: 6, tMs: 333, member: 3, kind: 'established', epoch: 7 } as const;
     bench.answers['/ensemble/failover'] = () => ({ ...view, marks: [...view.marks, mark] });
-    act(() => changes.tell({ kind: 'failoverMarks', id: summary.id, marks: [mark] }));
+    act(() => changes.emit({ kind: 'failoverMarks', id: summary.id, marks: [mark] }));
     await settle();
     expect(rowsOf('What happened').at(-1)).toContain('+333 ms');
   });

@@ -77,7 +77,7 @@ it('fetches the applications again when brokers are drawn, but not when a lock c
       { path: '/locks', ephemerals: waiting },
     ];
     fetched.mockClear();
-    changes.tell({ kind: 'outline', outline: { applications } as OutlineView });
+    changes.emit({ kind: 'outline', outline: { applications } as OutlineView });
     await act(() => vi.advanceTimersByTimeAsync(2_000));
     return fetched.mock.calls.length;
   };

@@ -153,8 +153,8 @@ describe('the results', () => {
     return bench;
   }
 
-  async function tell(...news: Parameters<typeof changes.tell>[0][]): Promise<void> {
-    act(() => news.forEach(changes.tell));
+  async function emit(...news: Parameters<typeof changes.emit>[0][]): Promise<void> {
+    act(() => news.forEach(changes.emit));
     await settle();
   }
 
@@ -162,13 +162,13 @@ describe('the results', () => {
     const bench = await search();
     const added = { ...MATCH, path: '/app/new', detail: 'also old' };
     bench.answers['/tree/matches'] = () => ({ matches: [{ ...MATCH, detail: 'still old' }, added] });
-    await tell(
+    await emit(
       { kind: 'event', event: change(HIT.path, 1) },
       { kind: 'event', event: change(added.path, 2) },
     );
     expect(textOf('hits')).toMatch(/still old.*also old/);
     bench.answers['/tree/matches'] = () => ({ matches: [] });
-    await tell({ kind: 'znode', change: 'stat', path: HIT.path, stat: null });
+    await emit({ kind: 'znode', change: 'stat', path: HIT.path, stat: null });
     expect(textOf('hits')?.match(/\/app\/\w\w/g)).toEqual(['/app/ne']);
     expect([jobsOf(bench).length, screen.queryByText('Search again')]).toEqual([1, null]);
     // A plan covers only what a job has found.
@@ -178,10 +178,10 @@ describe('the results', () => {
 
   it('say that matches may be missing after a gap in the stream, and are renewed after a job that writes', async () => {
     const bench = await search();
-    await tell({ kind: 'reread' }, { kind: 'job', job: finished('other') });
+    await emit({ kind: 'reread' }, { kind: 'job', job: finished('other') });
     screen.getByText(/may be missing/);
     expect(jobsOf(bench)).toHaveLength(1);
-    await tell({ kind: 'job', job: finished('undo', { kind: 'undo' }) });
+    await emit({ kind: 'job', job: finished('undo', { kind: 'undo' }) });
     expect([jobsOf(bench).length, screen.queryByText('Search again')]).toEqual([2, null]);
   });
 

@@ -91,15 +91,15 @@ it('the table of children follows changed values, deleted znodes and new listing
       ['/a/b', 'newer'],
       ['/other/b', 'foreign'],
     ] as const)
-      changes.tell({ kind: 'znode', change: 'stat', path, stat, text });
-    changes.tell({ kind: 'znode', change: 'stat', path: '/a/c', stat: null });
+      changes.emit({ kind: 'znode', change: 'stat', path, stat, text });
+    changes.emit({ kind: 'znode', change: 'stat', path: '/a/c', stat: null });
   });
   expect([row('b')?.textContent, row('c')?.dataset.deleted]).toEqual([
     expect.stringMatching(/^bnewer5 \w+0/),
     'true',
   ]);
   list('l2', [rowOf('e', 'new')]);
-  changes.tell({ kind: 'listing', path: '/a' });
+  changes.emit({ kind: 'listing', path: '/a' });
   await settle();
   await settle();
   expect([textOf('children-count'), row('b'), row('e')?.textContent]).toEqual([
@@ -171,7 +171,7 @@ function edit(name: string, text: string): void {
 }
 
 const store = (path: string, text: string, version: number) =>
-  act(() => changes.tell({ kind: 'znode', change: 'stat', path, stat: nodeOf(text, version).stat, text }));
+  act(() => changes.emit({ kind: 'znode', change: 'stat', path, stat: nodeOf(text, version).stat, text }));
 
 async function save(): Promise<void> {
   bench.answers['/bulk/edit-plan'] = () => finishedJob('editPlan', { change: 2 });
@@ -251,7 +251,7 @@ it.each<[string, () => void, string]>([
     'a value is masked',
     () => {
       drafts.set('/a/d', OFF_SCREEN);
-      changes.tell({
+      changes.emit({
         kind: 'znode',
         change: 'stat',
         path: '/a/d',
@@ -366,7 +366,7 @@ it.each(
     const steps = ['on', 'one', 'ones'].map((text) => () => fill('Value of b', text));
     const stat = what === 'Changed' ? nodeOf('theirs', 4).stat : null;
     steps.splice(keys, 0, () =>
-      act(() => changes.tell({ kind: 'znode', change: 'stat', path: '/a/b', stat })),
+      act(() => changes.emit({ kind: 'znode', change: 'stat', path: '/a/b', stat })),
     );
     for (const step of steps) step();
     expect(textOf('edits')).toContain('1 conflict');
@@ -388,7 +388,7 @@ it('all matches are ticked in the versions that matched, beside the ticks of ano
 it('an edit outlasts its znode, and a discard can be taken back', async () => {
   await showTable();
   edit('b', 'mine');
-  act(() => changes.tell({ kind: 'znode', change: 'stat', path: '/a/b', stat: null }));
+  act(() => changes.emit({ kind: 'znode', change: 'stat', path: '/a/b', stat: null }));
   await press('Discard all');
   expect(textOf('edits')).toBeUndefined();
   act(() => toast.get()?.action?.run());

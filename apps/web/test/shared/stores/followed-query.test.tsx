@@ -35,7 +35,7 @@ it.each(ORDERS)('a followed query ends with the newest state after: %s, %s, %s',
     if (report === undefined) responses.pop()?.();
     else {
       state += 'x';
-      changes.tell(report(state));
+      changes.emit(report(state));
     }
     await settle();
   }

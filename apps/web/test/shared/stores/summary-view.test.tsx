@@ -8,7 +8,7 @@ import { SummaryView } from '../../../src/shared/stores/summary-view.ts';
 const read = vi.fn(async () => {});
 let stops: (() => void)[];
 
-const write = (path: string) => changes.tell({ kind: 'event', event: { path } as EventView });
+const write = (path: string) => changes.emit({ kind: 'event', event: { path } as EventView });
 const watchWith = (treeMeans: string) =>
   streamStore.set({ ...streamStore.get(), ensemble: { treeMeans } as EnsembleView });
 
@@ -47,7 +47,7 @@ it('reads a quiet summary once a minute for all its readers, and never after the
 it('reads a summary within a second of an urgent or a missed change, and at its interval after others', async () => {
   expect(await readsIn(60, () => write('/other'))).toBe(6);
   expect(await readsIn(1, () => write('/shown'))).toBe(1);
-  expect(await readsIn(1, () => changes.tell({ kind: 'reread' }))).toBe(1);
+  expect(await readsIn(1, () => changes.emit({ kind: 'reread' }))).toBe(1);
 });
 
 it.each([

@@ -81,7 +81,7 @@ class Server {
   }
 
   send(): void {
-    for (const news of this.#socket.splice(0)) changes.tell(news);
+    for (const news of this.#socket.splice(0)) changes.emit(news);
   }
 
   respond(): void {
@@ -173,7 +173,7 @@ it('ends with the stored tree, in whatever order events, stats and pages overtak
     } finally {
       store.stop();
       // The next tree is unrelated, so empty the store of znodes.
-      changes.tell({ kind: 'reread' });
+      changes.emit({ kind: 'reread' });
     }
   });
   await fc.assert(property, { numRuns: runs(300) });

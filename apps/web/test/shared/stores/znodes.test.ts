@@ -11,7 +11,7 @@ const old = nodeOf('old');
 const { stat, data } = nodeOf('new', 4);
 const view = new ZnodeView(() => ({}));
 const send = (news: Partial<ZnodeNews>): void =>
-  changes.tell({ kind: 'znode', change: 'stat', path: '/a', stat, ...news });
+  changes.emit({ kind: 'znode', change: 'stat', path: '/a', stat, ...news });
 const search = (requestedAt: number) =>
   recordMatches(
     znodes,
@@ -22,7 +22,7 @@ const search = (requestedAt: number) =>
 afterEach(() => {
   view.hide();
   znodes.releaseNode('/a');
-  changes.tell({ kind: 'reread' });
+  changes.emit({ kind: 'reread' });
 });
 
 it.each(['before', 'after'])(
@@ -54,7 +54,7 @@ it('does not revive a deleted znode with a late response', () => {
 it('accepts the lower version of a restored ensemble', () => {
   view.show({ focus: '/a' });
   send({ data });
-  changes.tell({ kind: 'reread' });
+  changes.emit({ kind: 'reread' });
   znodes.recordNode('/a', old, znodes.clock);
   expect([znodes.get('/a')?.stat, znodes.node('/a')]).toEqual([old.stat, old]);
 });

@@ -294,10 +294,10 @@ export class EnsembleChecks {
 
   /** Checks that a learner applies only transactions that its leader has committed. */
   private checkCommits(sid: number, committed: readonly Zxid[]): void {
-    const told = this.commits.get(sid) ?? 0;
+    const reported = this.commits.get(sid) ?? 0;
     for (const zxid of committed) {
       this.judge.looked('I10');
-      if (zxid <= told) continue;
+      if (zxid <= reported) continue;
       this.judge.report(
         'I10',
         `commitInconsistent: member ${sid} delivered ${hex64(zxid)} and was not told to`,

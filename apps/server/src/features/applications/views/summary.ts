@@ -20,12 +20,12 @@ export function summaryOf({ application, model, coverage }: ApplicationState): L
       if (live < all) return t.summary.some(live, all, process);
       return isComplete(coverage) ? t.summary.live(live, process) : t.summary.atLeast(live, process);
     };
-    const told = leaders.filter(
+    const reported = leaders.filter(
       ({ holder, level }) => holder.is !== 'vacant' || (level !== null && live > 0),
     );
     return t.sentences([
       sentence(),
-      ...told.map((each) => holderText(each, roles?.[each.role] ?? each.role, t)),
+      ...reported.map((each) => holderText(each, roles?.[each.role] ?? each.role, t)),
     ]);
   });
 }

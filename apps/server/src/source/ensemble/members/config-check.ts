@@ -37,15 +37,19 @@ export function watchSetUp({ members, ask, client, onReasons, onConf }: SetUpWat
   let isOver = false;
   let checks = 0;
   const check = async (): Promise<void> => {
-    const [told, config] = await Promise.all([listsOf(members, ask), configOf(client)]);
+    const [reported, config] = await Promise.all([listsOf(members, ask), configOf(client)]);
     if (isOver) return;
-    for (const { text } of told) onConf(text);
+    for (const { text } of reported) onConf(text);
     onReasons(
-      setUpFaults(told, config).map(({ fault, seenBy, means }) => ({ ...fault, seenBy: [...seenBy], means })),
+      setUpFaults(reported, config).map(({ fault, seenBy, means }) => ({
+        ...fault,
+        seenBy: [...seenBy],
+        means,
+      })),
     );
     checks += 1;
-    const isTold = told.length > 0 || config !== null || checks >= FIRST_CHECKS;
-    timer = setTimeout(() => void check(), isTold ? CHECK_MS : FIRST_CHECK_MS);
+    const isReported = reported.length > 0 || config !== null || checks >= FIRST_CHECKS;
+    timer = setTimeout(() => void check(), isReported ? CHECK_MS : FIRST_CHECK_MS);
   };
   void check();
   return () => {

@@ -27,7 +27,7 @@ export class LeaderConfig {
   readonly #reads = new Map<string, { readonly identity: ServerIdentity; readonly attempts: number }>();
   #last: { readonly own: string; readonly term: string; readonly text: string } | null = null;
   /** The followers' latest answer, which also holds while they are down. A term is an epoch with its leader. */
-  #told: { readonly term: string; readonly text: string } | null = null;
+  #reported: { readonly term: string; readonly text: string } | null = null;
   /** The term in which a follower has shown that the leader's lines are complete. */
   #confirmedTerm: string | null = null;
 
@@ -45,10 +45,10 @@ export class LeaderConfig {
     let text = (leader === null ? last?.text : read?.config) ?? own;
     const mayBeOutdated = addsMembers(own, text) || (leader !== null && !followers.some(hasSession));
     if (mayBeOutdated && this.#confirmedTerm !== term) {
-      const told = await this.#byFollowers(text, followers);
-      if (told === text && leader !== null) this.#confirmedTerm = term;
-      if (told !== null) this.#told = { term, text: told };
-      if (this.#told?.term === term) ({ text } = this.#told);
+      const reported = await this.#byFollowers(text, followers);
+      if (reported === text && leader !== null) this.#confirmedTerm = term;
+      if (reported !== null) this.#reported = { term, text: reported };
+      if (this.#reported?.term === term) ({ text } = this.#reported);
     } else if (read !== null) this.#confirmedTerm = term;
     this.#last = { own, term, text };
     return text;
@@ -60,14 +60,14 @@ export class LeaderConfig {
    */
   async #byFollowers(text: string, followers: readonly ServingMember[]): Promise<string | null> {
     const lines = readConfiguration(text).members;
-    let told: string | null = null;
+    let reported: string | null = null;
     for (const follower of followers) {
       const read = await this.#read(follower);
       if (read === null || serverIdOf(read.idByte, lines) === null) continue;
       if (!addsMembers(read.config, text)) return text;
-      told = read.config;
+      reported = read.config;
     }
-    return told;
+    return reported;
   }
 
   async #read({ sinceMs, ...where }: ServingMember): Promise<(ServerIdentity & { kind: 'member' }) | null> {

@@ -52,7 +52,7 @@ export function discoverMembers(search: PortSearch): () => void {
 
 async function seek(search: PortSearch, signal: AbortSignal): Promise<void> {
   const { membership, quorumObserver, wanted, report, clients } = search;
-  let told = '';
+  let reported = '';
   let isTapStarted = false;
   for (let tries = 1; !signal.aborted; tries += 1) {
     const failing = failingOf(search).join();
@@ -62,8 +62,8 @@ async function seek(search: PortSearch, signal: AbortSignal): Promise<void> {
     if (signal.aborted) return;
     const isNamed = found.reason === null;
     const state = found.reason === null ? null : stateWithout(found.reason, search);
-    if (state !== null && JSON.stringify(state) !== told) {
-      told = JSON.stringify(state);
+    if (state !== null && JSON.stringify(state) !== reported) {
+      reported = JSON.stringify(state);
       if (wanted.probe) report({ type: 'meansChanged', means: 'election-probe', state });
       if (wanted.tap && found.members.size === 0 && !isTapStarted)
         report({ type: 'meansChanged', means: 'observer-tap', state });

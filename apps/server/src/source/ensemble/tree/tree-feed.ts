@@ -18,7 +18,7 @@ const ROUND_MAX = 64;
 const DIRTY_MAX = 2_000;
 const REREAD_MS = 2_000;
 
-type ZnodeTold = Extract<TreeChange, { path: string }>;
+type ZnodeUpdate = Extract<TreeChange, { path: string }>;
 
 const CHANGES = {
   created: { change: 'created', what: 'znodeCreated' },
@@ -57,20 +57,20 @@ export class TreeFeed {
    * Publishes a znode change. Set `isRecursive` if the change comes from a recursive watch. Such a watch reports each
    * created or deleted child, so browsers need not read the list of children again.
    */
-  add(told: ZnodeTold, isRecursive: boolean): void {
-    const { path, zxid } = told;
+  add(update: ZnodeUpdate, isRecursive: boolean): void {
+    const { path, zxid } = update;
     this.#zxid = zxid;
-    if (told.type === 'children') {
+    if (update.type === 'children') {
       if (!isRecursive) this.#hub.publish({ kind: 'znode', change: 'children', path, stat: null });
       this.#markDirty([path]);
       return;
     }
-    const { change, what } = CHANGES[told.type];
+    const { change, what } = CHANGES[update.type];
     // The dashboard periodically writes to `CANARY_PATH` as a health check. Leave these writes out of the event list.
     if (path !== CANARY_PATH) this.#hub.addEvent(what, { path });
     this.#hub.publish({ kind: 'znode', change, path, stat: null }, zxid);
     // The read of a deleted znode follows any that is under way, and sets the one-shot watch for its return.
-    if (told.type !== 'deleted' || (this.#hub.isSeen(path) && this.#isNamed(path))) this.#markDirty([path]);
+    if (update.type !== 'deleted' || (this.#hub.isSeen(path) && this.#isNamed(path))) this.#markDirty([path]);
   }
 
   /** Asks the connected browsers to reload the znodes that they show, because changes may have been missed. */

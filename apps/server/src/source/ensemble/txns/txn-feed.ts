@@ -4,11 +4,11 @@ import { factsOf, type ReplicaReader, type TxnFacts, type TxnListener } from '@v
 import type { Hub } from '../../../stream/hub.ts';
 
 /**
- * Every `TELL_MS`, the browsers receive one message with at most `TOLD_AT_ONCE` transactions. Any further transactions
+ * Every `NOTIFY_MS`, the browsers receive one message with at most `REPORTED_AT_ONCE` transactions. Any further transactions
  * are only counted, because nobody could read them that fast.
  */
-const TELL_MS = 50;
-const TOLD_AT_ONCE = 20;
+const NOTIFY_MS = 50;
+const REPORTED_AT_ONCE = 20;
 /** Number of newest transactions kept in memory: the longest list, and one to tell that there are more. */
 const KEPT = TXNS_MAX + 1;
 const PATHS_MAX = 100;
@@ -76,9 +76,9 @@ export class TxnFeed implements TxnListener {
     const seen = { facts: factsOf(txn, bytes), visible: this.#visibleOf(this.#before) };
     this.#retained.push(seen);
     if (this.#retained.length > 2 * KEPT) this.#retained = this.#retained.slice(-KEPT);
-    if (this.#fresh.length < TOLD_AT_ONCE) this.#fresh.push(seen);
+    if (this.#fresh.length < REPORTED_AT_ONCE) this.#fresh.push(seen);
     else this.#left += 1;
-    this.#timer ??= setTimeout(() => this.#publish(), TELL_MS);
+    this.#timer ??= setTimeout(() => this.#publish(), NOTIFY_MS);
   }
 
   /** Returns the newest transactions, oldest first. */

@@ -85,8 +85,8 @@ export class EnsembleViewModel {
   view(): EnsembleForPage {
     const { label, embeddedSize, embedded, pollIntervalMs: intervalMs, txnBucketMs } = this.#options;
     const { members, failovers } = this.#view;
-    const isTold = members.length > 0 && members.every(({ sessions }) => sessions === null);
-    const commands = isTold ? ['srvr'] : ['srvr', 'mntr'];
+    const isReported = members.length > 0 && members.every(({ sessions }) => sessions === null);
+    const commands = isReported ? ['srvr'] : ['srvr', 'mntr'];
     return {
       label,
       ...(embeddedSize === undefined ? {} : { embeddedSize }),

@@ -3,7 +3,7 @@ import { useShortText } from '../../../shared/health/finding-parts.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import {
   useAbsenceSentence,
-  useHeadingTellsOutage,
+  useHeadingShowsOutage,
   useOutageSentence,
 } from '../../../shared/member/outage-sentence.ts';
 import { useServingSentence } from '../../../shared/member/use-serving-sentence.ts';
@@ -18,7 +18,7 @@ export function OverviewVerdict({ problems }: { readonly problems: readonly Find
   const serving = useServingSentence() ?? t('nav.overview');
   const urgent = problems.find(({ level }) => level === 'now');
   const outage = useOutageSentence();
-  useHeadingTellsOutage(outage !== null);
+  useHeadingShowsOutage(outage !== null);
   const absence = useAbsenceSentence();
   const members = absence === null ? serving : absence + t('between.sentences') + serving;
   // Such a finding names only one of the members.

@@ -31,7 +31,7 @@ export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
       { scheme, auth: isDigest ? `${user}:${secret}` : secret },
       {
         onSuccess: ({ identities }) => {
-          changes.tell({ kind: 'reread' });
+          changes.emit({ kind: 'reread' });
           const who = identities?.map(({ scheme: by, id }) => `${by}:${id}`).join(', ') ?? scheme;
           showToast(t('auth.done', { who }));
           onClose();

@@ -55,12 +55,12 @@ function Bars({ quota }: { readonly quota: QuotaView }) {
   ] as const;
   return rows.map(([what, used, soft, hard]) => {
     const top = Math.max(used, soft ?? 0, hard ?? 0, 1);
-    const told = (n: number) => (what === 'bytes' ? formatBytes(n, t) : formatCount(n));
+    const format = (n: number) => (what === 'bytes' ? formatBytes(n, t) : formatCount(n));
     const over = hard !== null && used > hard ? 'hard' : soft !== null && used > soft ? 'soft' : 'none';
     return (
       <div key={what} className={css.quota} data-over={over} data-testid={`quota-${what}`}>
         <span>
-          {tNode(`quota.${what}`)} <strong className="mono">{told(used)}</strong>
+          {tNode(`quota.${what}`)} <strong className="mono">{format(used)}</strong>
         </span>
         <span className={css.quotaBar} aria-hidden="true">
           <span className={css.used} style={{ width: `${(100 * used) / top}%` }} />
@@ -68,9 +68,9 @@ function Bars({ quota }: { readonly quota: QuotaView }) {
           {hard === null ? null : <i data-limit="hard" style={{ left: `${(100 * hard) / top}%` }} />}
         </span>
         <span className="label">
-          {soft === null ? '' : tNode('quota.soft', { n: told(soft) })}
+          {soft === null ? '' : tNode('quota.soft', { n: format(soft) })}
           {soft !== null && hard !== null ? ' · ' : ''}
-          {hard === null ? '' : tNode('quota.hard', { n: told(hard) })}
+          {hard === null ? '' : tNode('quota.hard', { n: format(hard) })}
           {soft === null && hard === null ? tNode('quota.free') : ''}
           {over === 'none' ? '' : ` · ${tNode(`quota.over.${over}`)}`}
         </span>

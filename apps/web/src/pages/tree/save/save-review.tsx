@@ -14,7 +14,7 @@ import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { ignoreStrayTyping } from '../../../shared/ui/stray-typing.ts';
 import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
-import { Told } from '../node/told.tsx';
+import { WatcherCount } from '../node/watcher-count.tsx';
 import { conflictOf } from './conflicts.ts';
 import { useSaveTexts } from './en.ts';
 import { ReviewRow } from './review-row.tsx';
@@ -81,7 +81,7 @@ export function SaveReview() {
         <Status flow={flow} />
         {changes.length === 1 && changes[0] && (
           <div className={css.watchers}>
-            <Told path={changes[0].path} />
+            <WatcherCount path={changes[0].path} />
           </div>
         )}
         <MeaningNote check={meaning} />

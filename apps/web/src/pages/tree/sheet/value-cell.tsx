@@ -104,13 +104,13 @@ function Value({ row, mark: query }: Pick<ValueCellProps, 'row' | 'mark'>) {
   const text = isMatch ? aroundMatch(row, mark, leadChars) : row.text;
   const { bytes = 0, children = 0 } = facts ?? {};
   const address = !isMatch && text && (facts?.owner || text.includes('"id":')) && addressInValue(text);
-  const told = registrationInName(nameOf(row.path))?.parameters.filter(([name]) =>
+  const registration = registrationInName(nameOf(row.path))?.parameters.filter(([name]) =>
     TOLD_PARAMETERS.test(name),
   );
   const size = lines ? t('value.lines', { n: lines }) : bytes > PREVIEW_BYTES && formatBytes(bytes, tCommon);
   const notes = isMatch
     ? [times > 1 && t('value.more', { n: times - 1 })]
-    : [size, ...(told ?? []).map((pair) => escapeInvisible(pair.join('=')))];
+    : [size, ...(registration ?? []).map((pair) => escapeInvisible(pair.join('=')))];
   return (
     <>
       {address ? <b className="mono">{escapeInvisible(address)}</b> : null}

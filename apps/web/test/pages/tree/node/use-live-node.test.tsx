@@ -33,7 +33,7 @@ it.each([
   ['says nothing new', { stat }, 'first'],
 ])('the open znode is current after a message that %s', async (_, sent, shown) => {
   await open(node('first'));
-  changes.tell({ kind: 'znode', change: 'stat', path: '/a', ...sent });
+  changes.emit({ kind: 'znode', change: 'stat', path: '/a', ...sent });
   await settle();
   expect(textOf('value')).toBe(shown);
 });
@@ -45,7 +45,7 @@ it('the open znode is read again if it is created while its first read is under 
       answer = resolve;
     }),
   );
-  changes.tell({ kind: 'znode', change: 'stat', path: '/a', stat });
+  changes.emit({ kind: 'znode', change: 'stat', path: '/a', stat });
   await settle();
   answer(refusal('NONODE'));
   await settle();

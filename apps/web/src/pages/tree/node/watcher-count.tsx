@@ -5,7 +5,7 @@ import { useIsKeeper } from '../../../shared/stores/keeper.ts';
 import { useNodeTexts } from '../en.ts';
 
 /** Says how many sessions are known to be notified of a write of a znode's data. It is empty if none is known. */
-export function Told({ path }: { readonly path: string }) {
+export function WatcherCount({ path }: { readonly path: string }) {
   const t = useTranslate();
   const tNode = useNodeTexts();
   const isKeeper = useIsKeeper();

@@ -3,14 +3,14 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, render } from '@testing-library/react';
 import type { BlindSpot, ZnodeSessions } from '@vivarium/contract';
 import { afterEach, expect, it } from 'vitest';
-import { Told } from '../../../src/pages/tree/node/told.tsx';
+import { WatcherCount } from '../../../src/pages/tree/node/watcher-count.tsx';
 import { freshNodeSessionsQuery } from '../../../src/shared/api/sessions.ts';
 
 afterEach(cleanup);
 
 const spot = (member: number, code: string, line: string | null = null): BlindSpot =>
   ({ member, word: 'wchc', cause: code, reason: { code }, line }) as BlindSpot;
-const LISTED = { watchedBy: [], toldOfData: [], possiblyWatchedBy: [] };
+const LISTED = { watchedBy: [], notifiedOfData: [], possiblyWatchedBy: [] };
 
 it.each<[string, Partial<ZnodeSessions>, string]>([
   ['no listed watch', { ...LISTED, blind: [spot(1, 'watchesIncomplete')] }, ''],
@@ -26,7 +26,7 @@ it.each<[string, Partial<ZnodeSessions>, string]>([
   client.setQueryData(freshNodeSessionsQuery('/a').queryKey, sessions);
   const { container } = render(
     <QueryClientProvider client={client}>
-      <Told path="/a" />
+      <WatcherCount path="/a" />
     </QueryClientProvider>,
   );
   expect(container.textContent).toBe(text);
