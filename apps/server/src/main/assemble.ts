@@ -65,8 +65,8 @@ export async function assemble(options: AssembleOptions, shared: SharedServices,
   const masks: Masks = new Masks(rules, declared);
   // A page that resumes the stream must not get changes that were read under the earlier masks.
   masks.onChange(() => hub.renew());
-  const unmasked = stack.use(await openLiveSource(watched, { hub, wallMs, port, hides: masks.hides }));
-  const source = maskedSource(unmasked, masks.hides);
+  const unmasked = stack.use(await openLiveSource(watched, { hub, wallMs, port, isMasked: masks.isMasked }));
+  const source = maskedSource(unmasked, masks.isMasked);
   const { status, writer } = source;
   const { viewModel } = status;
   const identity = { dataDir, state, connection, declaredApplications: applicationsIn(options) };

@@ -24,7 +24,7 @@ import {
 import { connectedWatch } from '../source/ensemble/settings/watch-settings.ts';
 import { openLiveSource } from '../source/live-source.ts';
 import { Hub } from '../stream/hub.ts';
-import { HIDES_NOTHING } from '../tree/masked-tree.ts';
+import { MASKS_NOTHING } from '../tree/masked-tree.ts';
 import { markOf, sourcesOf, withFlags } from './backup-services.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
 
@@ -109,7 +109,9 @@ async function make(
       stack.defer(release);
       watched = connectedWatch(withWatch(external, { probe: false, tap: true }), dir);
       const hub = stack.use(new Hub(wallMs));
-      live = stack.use(await openLiveSource(watched, { hub, wallMs, port: () => 0, hides: HIDES_NOTHING }));
+      live = stack.use(
+        await openLiveSource(watched, { hub, wallMs, port: () => 0, isMasked: MASKS_NOTHING }),
+      );
     }
     const all = sourcesOf(watched, clients, live, () => []);
     const sources = all.filter(({ name }) => source === null || name === source);

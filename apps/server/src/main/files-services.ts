@@ -63,7 +63,7 @@ export async function assembleCopy(
     aliasOf,
     wallMs,
     connection: name,
-    hides: () => false,
+    isMasked: () => false,
     showsHashes: () => true,
     pastAt: past.treeAt,
   };
@@ -97,7 +97,7 @@ function openTreeServices(
   { hub, masks, shared: { wallMs, aliases } }: { hub: Hub; masks: Masks; shared: SharedServices },
   stack: CloseStack,
 ) {
-  const { hides } = masks;
+  const { isMasked } = masks;
   const replica = () => copy.reader;
   const tree = replicaTree(() => {
     if (copy.reader === null) throw apiError('PAST_NOT_KEPT');
@@ -106,7 +106,7 @@ function openTreeServices(
   const known = new WeakMap<PastTree, PastReaders>();
   const readers = async (): Promise<TreeReaders> => {
     const last = await copy.present();
-    const found = known.get(last) ?? readersOf(snapshotSource(last), hides, (id) => aliases.of(id));
+    const found = known.get(last) ?? readersOf(snapshotSource(last), isMasked, (id) => aliases.of(id));
     known.set(last, found);
     return found;
   };
@@ -126,14 +126,14 @@ function openTreeServices(
     }),
   );
   const past = openPastReader({ trees, transactions: copy, masks, aliases });
-  const listings = stack.use(new Listings({ tree, replica, hides, wallMs }));
+  const listings = stack.use(new Listings({ tree, replica, isMasked, wallMs }));
   const names = new NameFinder(new TreeIndex({ tree, wallMs }), replica);
   const largest = new LargestNodesList({
     replica,
     counts: () => copy.last.value?.tree.counts ?? null,
     wallMs,
   });
-  const observation = stack.use(new Observation({ hub, transactions: copy, aliases, hides }));
+  const observation = stack.use(new Observation({ hub, transactions: copy, aliases, isMasked }));
   return {
     lastReaders: readers,
     past: {

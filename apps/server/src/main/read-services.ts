@@ -40,7 +40,7 @@ export function openReaders(context: EnsembleContext) {
       hub,
       transactions,
       aliases,
-      hides: masks.past.hides,
+      isMasked: masks.past.isMasked,
       catchUp: () => znodes.currentReplica(),
     }),
   );
@@ -90,7 +90,7 @@ function openListings({ stack, hub, source, masks, wallMs }: EnsembleContext): L
   const listings = new Listings({
     tree: source.writer.tree,
     replica: () => source.transactions.replica(),
-    hides: masks.hidesSince,
+    isMasked: masks.isMaskedSince,
     wallMs,
     live: {
       seesAll: () => source.status.viewModel.view().treeMeans !== 'watches on what is open',
@@ -176,9 +176,9 @@ export async function openOverview(
   const isNoted = ({ path, facts }: RecipeView): boolean =>
     facts.kind !== 'configuration' || !applications.lastOwned.some((root) => isWithin(path, root));
   const noted = () => recipes.latestBelow('/').filter(isNoted);
-  const { hidesBelow } = masks;
+  const { masksBelow } = masks;
   const notices = stack.use(
-    await Notices.open({ hub, members, log, dir: state.dir, recipes: noted, hidesBelow, departureOf }),
+    await Notices.open({ hub, members, log, dir: state.dir, recipes: noted, masksBelow, departureOf }),
   );
   // Report unfinished elections and outages while they can still be recorded.
   stack.defer(() => members.flush());

@@ -18,13 +18,13 @@ export interface LiveSourceDeps {
   /** Port of the dashboard itself, which is never asked as an AdminServer. */
   readonly port: () => number;
   /** Applies to the changes that the source publishes. For its readers, see `maskedSource`. */
-  readonly hides: MaskPredicate;
+  readonly isMasked: MaskPredicate;
 }
 
 /** Starts observing a running ensemble. Being embedded or not becomes a set of capabilities here. */
 export async function openLiveSource(
   watched: WatchedEnsemble,
-  { hub, wallMs, port, hides }: LiveSourceDeps,
+  { hub, wallMs, port, isMasked }: LiveSourceDeps,
 ): Promise<LiveSource & { close(): Promise<void> }> {
   const { adminPorts, members: named, ensemble, embedded } = watched;
   const clients = watched.clients ?? EnsembleClients.plain(named);
@@ -33,7 +33,7 @@ export async function openLiveSource(
   const hosts = new NamedHosts({ named, polled: () => polled, route, ownPorts: () => [port()] });
   const admin = adminPorts === undefined ? null : new AdminServers(hosts, adminPorts.zookeeper);
   const ask = admin === null ? clients.ask : askOrAdmin(clients.ask, admin);
-  const watch = await watchEnsemble(watched, hub, wallMs, ask, hides);
+  const watch = await watchEnsemble(watched, hub, wallMs, ask, isMasked);
   const { status, transactions, writer } = watch;
   polled = status.members;
   const memberOf = (id: number) => status.viewModel.current.members.find((each) => each.id === id);

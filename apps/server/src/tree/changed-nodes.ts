@@ -41,7 +41,7 @@ export type ChangedNodes = (
 export function changedNodes(
   source: ReplicaSource,
   ensemble: TreeReader,
-  hides: MaskPredicate,
+  isMasked: MaskPredicate,
 ): ChangedNodes {
   /** Znodes whose value was small when it was last read. They are read without asking for their size first. */
   const small = new Set<string>();
@@ -51,7 +51,7 @@ export function changedNodes(
       if (typeof stat === 'string') return REFUSED[stat];
       if (!wanted.text || stat.dataLength > DATA_MAX) return { stat: statViewOf(stat) };
     }
-    const read = await maskedTree(ensemble, hides).data(path);
+    const read = await maskedTree(ensemble, isMasked).data(path);
     if (read === 'NONODE') return REFUSED.NONODE;
     // ZooKeeper before 3.9.2 returns the stat even without the read permission.
     if (read === 'NOAUTH') return { ...(await fromEnsemble(path, {})), isDenied: true };
@@ -63,7 +63,7 @@ export function changedNodes(
     const replica = zxid !== null && (await source()?.reaches(zxid, TAP_WITHIN_MS)) ? source() : null;
     if (replica === null) return fromEnsemble(path, wanted);
     const copy = replicaTree(() => replica);
-    const read = await maskedTree(copy, hides).data(path);
+    const read = await maskedTree(copy, isMasked).data(path);
     if (read === 'NONODE') return REFUSED.NONODE;
     if (read === 'NOAUTH') return fromEnsemble(path, wanted);
     return withValue(statViewOf(read.stat, kindIn(replica, path, read.stat).owner), read, wanted);

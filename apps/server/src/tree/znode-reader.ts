@@ -16,7 +16,7 @@ import { counterOf, indexAfterName, joinPath, sortByName, ZERO_ZXID } from '@viv
 import type { TreeObserver } from '@vivarium/observe';
 import { apiError, isTransient } from '../base/faults.ts';
 import { isKeeperTop } from './client-tree.ts';
-import { HIDES_NOTHING, type MaskPredicate, maskedTree } from './masked-tree.ts';
+import { MASKS_NOTHING, type MaskPredicate, maskedTree } from './masked-tree.ts';
 import { type KindSource, kindIn, kindsOf, type NodeKind } from './node-kind.ts';
 import {
   type AgedReplica,
@@ -67,19 +67,19 @@ export interface ZnodeReaderDeps {
 /** Reads znodes in the form that the page shows. ZooKeeper has neither paging nor sorting, so both are done here. */
 export class ZnodeReader {
   readonly #deps: ZnodeReaderDeps;
-  readonly #hides: MaskPredicate;
+  readonly #isMasked: MaskPredicate;
   readonly kindOf: KindSource;
   readonly #lists = new Map<string, NameList>();
 
-  constructor(deps: ZnodeReaderDeps, hides = HIDES_NOTHING) {
-    this.#deps = { ...deps, tree: maskedTree(deps.tree, hides) };
-    this.#hides = hides;
+  constructor(deps: ZnodeReaderDeps, isMasked = MASKS_NOTHING) {
+    this.#deps = { ...deps, tree: maskedTree(deps.tree, isMasked) };
+    this.#isMasked = isMasked;
     this.kindOf = kindsOf(deps.replica);
   }
 
   /** Returns a reader of the same tree that withholds masked values. */
-  masked(hides: MaskPredicate): ZnodeReader {
-    return new ZnodeReader(this.#deps, hides);
+  masked(isMasked: MaskPredicate): ZnodeReader {
+    return new ZnodeReader(this.#deps, isMasked);
   }
 
   /** Returns a node for viewing. While no member answers, returns its last known state, without its ACL. */
@@ -90,7 +90,7 @@ export class ZnodeReader {
       const read = orThrow(
         await maskedTree(
           replicaTree(() => replica),
-          this.#hides,
+          this.#isMasked,
         ).data(path),
       );
       const content = contentOf(path, read, kindIn(replica, path, read.stat));
@@ -113,7 +113,7 @@ export class ZnodeReader {
 
   /** Returns the data of many small nodes as base64, from the replica if there is one; see `readDataResult`. */
   async dataOf(paths: readonly string[]): Promise<ReadDataResult> {
-    const tree = maskedTree(preferReplica(this.#deps.replica, this.#deps.tree), this.#hides);
+    const tree = maskedTree(preferReplica(this.#deps.replica, this.#deps.tree), this.#isMasked);
     const masked: string[] = [];
     const data = await inParallel(paths, VALUES_IN_FLIGHT, async (path) => {
       const read = orNull(await tree.data(path));

@@ -25,7 +25,7 @@ async function folder() {
       return value === undefined ? 'NONODE' : { data: Buffer.from(value), stat: stat() };
     },
   };
-  const listings = new Listings({ tree, replica: () => null, hides: () => false, wallMs: () => 0 });
+  const listings = new Listings({ tree, replica: () => null, isMasked: () => false, wallMs: () => 0 });
   onTestFinished(() => listings.close());
   const { id } = await listings.open('/f', false);
   await expect.poll(() => listings.progress(id).state).toBe('ready');
@@ -103,7 +103,7 @@ it('updates a listing from the ensemble after an event without a zxid, which the
   const listings = new Listings({
     tree: replicaTree(() => new ReplicaReader(ensemble, () => [])),
     replica: () => new ReplicaReader(replica, () => []),
-    hides: () => false,
+    isMasked: () => false,
     wallMs: () => 0,
   });
   onTestFinished(() => listings.close());

@@ -58,7 +58,7 @@ describe('a listing', () => {
       { name: 'secret', stat: made(6, 99, sized('secret')) },
     ],
     dataOf: (name) => Buffer.from(values[name] ?? ''),
-    hides: (path) => path === '/p/secret',
+    isMasked: (path) => path === '/p/secret',
   });
   const names = async (query: Parameters<ChildListing['rows']>[0]) =>
     (await listing.rows(query)).rows.map(({ name }) => name).join(' ');
@@ -80,7 +80,7 @@ describe('a listing', () => {
       stat: made(2, 2),
     })),
     dataOf: () => null,
-    hides: () => false,
+    isMasked: () => false,
   });
 
   it.each([
@@ -122,7 +122,7 @@ describe('a listing', () => {
       ...parent,
       children,
       dataOf: () => null,
-      hides: () => false,
+      isMasked: () => false,
     }).rows({
       sort,
     });

@@ -3,7 +3,7 @@ import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
-import { HIDES_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
+import { MASKS_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
 import { isMovedUnder, pastRules } from './past-rules.ts';
 import { recordReveal } from './record-reveal.ts';
 import type { EnsembleRules } from './rules.ts';
@@ -15,7 +15,7 @@ export interface MaskDeps {
   readonly connection: string;
 }
 
-export interface PastMasks extends Pick<Masks, 'hides' | 'hidesBelow'> {
+export interface PastMasks extends Pick<Masks, 'isMasked' | 'masksBelow'> {
   onChange(listener: () => void): void;
 }
 
@@ -49,23 +49,24 @@ export class Masks {
     return this.#declared()?.mask ?? [];
   }
 
-  readonly hides: MaskPredicate = (path) => this.#known.rules.hides(path) || this.#rules().hides(path);
+  readonly isMasked: MaskPredicate = (path) =>
+    this.#known.rules.isMasked(path) || this.#rules().isMasked(path);
 
-  /** Like `hides`, for a value that was read at `sinceMs`, and may have been moved below a mask since. */
-  readonly hidesSince = (path: string, sinceMs: number): boolean =>
+  /** Like `isMasked`, for a value that was read at `sinceMs`, and may have been moved below a mask since. */
+  readonly isMaskedSince = (path: string, sinceMs: number): boolean =>
     [this.#known.rules, this.#rules()].some(
-      (each) => each.hides(path) || isMovedUnder(each, 'hides', path, { sinceMs }),
+      (each) => each.isMasked(path) || isMovedUnder(each, 'isMasked', path, { sinceMs }),
     );
 
   /** Whether a name that was read from a value in the subtree at `path` must be hidden. */
-  readonly hidesBelow: MaskPredicate = (path) =>
-    this.#known.rules.hidesNamesBelow(path) || this.#rules().hidesNamesBelow(path);
+  readonly masksBelow: MaskPredicate = (path) =>
+    this.#known.rules.masksNamesBelow(path) || this.#rules().masksNamesBelow(path);
 
   /** The masks for earlier values, which follow moves. They also change with each move. */
   readonly past: PastMasks = {
-    hides: (path) => [this.#known.rules, this.#rules()].some((each) => pastRules(each).hides(path)),
-    hidesBelow: (path) =>
-      [this.#known.rules, this.#rules()].some((each) => pastRules(each).hidesNamesBelow(path)),
+    isMasked: (path) => [this.#known.rules, this.#rules()].some((each) => pastRules(each).isMasked(path)),
+    masksBelow: (path) =>
+      [this.#known.rules, this.#rules()].some((each) => pastRules(each).masksNamesBelow(path)),
     onChange: (listener) => {
       this.#listeners.push(listener);
       this.#pastListeners.push(listener);
@@ -74,7 +75,7 @@ export class Masks {
 
   /** Call it after a move has begun or was undone. */
   moved(): void {
-    if (this.#known.rules.hidesBelow('/')) for (const listener of this.#pastListeners) listener();
+    if (this.#known.rules.masksBelow('/')) for (const listener of this.#pastListeners) listener();
   }
 
   /**
@@ -94,7 +95,7 @@ export class Masks {
     this.#known = { text: textOf(declared), rules: this.#rules() };
     if (this.#known.text === before.text) return;
     const isAffected: MaskPredicate = (path) =>
-      before.rules.hidesBelow(path) || this.#rules().hidesBelow(path);
+      before.rules.masksBelow(path) || this.#rules().masksBelow(path);
     for (const listener of this.#listeners) listener(isAffected);
   }
 }
@@ -104,7 +105,7 @@ export function hiddenFrom(
   { rules, may }: Pick<MaskDeps, 'rules' | 'may'>,
   principal: Principal,
 ): MaskPredicate {
-  return may(principal, 'reveal') ? HIDES_NOTHING : rules().hides;
+  return may(principal, 'reveal') ? MASKS_NOTHING : rules().isMasked;
 }
 
 /**
@@ -114,7 +115,7 @@ export function hiddenFrom(
  * @throws NO_RIGHT, AUDIT_FAILED
  */
 export async function permitReveal(deps: MaskDeps, path: string, author: Author): Promise<boolean> {
-  if (!deps.rules().hides(path)) return false;
+  if (!deps.rules().isMasked(path)) return false;
   if (!deps.may(author, 'reveal')) throw apiError('NO_RIGHT', { about: 'reveal' });
   await recordReveal(deps, path, author);
   return true;
@@ -135,5 +136,5 @@ export function mayCopy(
   path: string,
   principal: Principal,
 ): boolean {
-  return !rules().hidesBelow(path) || may(principal, 'reveal');
+  return !rules().masksBelow(path) || may(principal, 'reveal');
 }

@@ -10,7 +10,7 @@ export interface MoveFilter {
 /** Returns the other paths to which moves may have taken a znode, or parts of a subtree; null if there are too many. */
 export type LaterPaths = (path: string, isSubtree: boolean, since: MoveFilter) => readonly string[] | null;
 
-type Mask = 'hides' | 'hidesBelow' | 'hidesNamesBelow';
+type Mask = 'isMasked' | 'masksBelow' | 'masksNamesBelow';
 
 /** Whether a move has taken values from `path` to a place for which `mask` holds. */
 export function isMovedUnder(
@@ -20,7 +20,7 @@ export function isMovedUnder(
   since: MoveFilter = {},
 ): boolean {
   return (
-    rules.hidesBelow('/') && (rules.laterPaths(path, mask !== 'hides', since)?.some(rules[mask]) ?? true)
+    rules.masksBelow('/') && (rules.laterPaths(path, mask !== 'isMasked', since)?.some(rules[mask]) ?? true)
   );
 }
 
@@ -33,9 +33,9 @@ export function pastRules(rules: EnsembleRules, since?: MoveFilter): EnsembleRul
     rules[mask](path) || isMovedUnder(rules, mask, path, since);
   return {
     ...rules,
-    hides: followed('hides'),
-    hidesBelow: followed('hidesBelow'),
-    hidesNamesBelow: followed('hidesNamesBelow'),
+    isMasked: followed('isMasked'),
+    masksBelow: followed('masksBelow'),
+    masksNamesBelow: followed('masksNamesBelow'),
   };
 }
 

@@ -18,11 +18,11 @@ export interface EnsembleRules {
   /** Whether an API token is refused as the second person. */
   readonly isApproverPerson: boolean;
   /** Whether the value of the znode at `path` is hidden from users. */
-  readonly hides: (path: string) => boolean;
+  readonly isMasked: (path: string) => boolean;
   /** Whether the subtree at `path` can contain a znode whose value is hidden from users. */
-  readonly hidesBelow: (path: string) => boolean;
-  /** Like `hidesBelow`, without the secrets of applications, from which no name is ever read. */
-  readonly hidesNamesBelow: (path: string) => boolean;
+  readonly masksBelow: (path: string) => boolean;
+  /** Like `masksBelow`, without the secrets of applications, from which no name is ever read. */
+  readonly masksNamesBelow: (path: string) => boolean;
   /** The three tests above are for the current tree. `pastRules` extends them to earlier values with this function. */
   readonly laterPaths: LaterPaths;
 }
@@ -45,9 +45,9 @@ export function rulesOfOne(written: string | null): EnsembleRules {
     isReasonRequired: false,
     needsApproval: false,
     isApproverPerson: false,
-    hides: () => false,
-    hidesBelow: () => false,
-    hidesNamesBelow: () => false,
+    isMasked: () => false,
+    masksBelow: () => false,
+    masksNamesBelow: () => false,
     laterPaths: () => [],
   };
 }
@@ -58,7 +58,7 @@ export function rulesOf(declared: DeclaredEnsemble, isSecret: IsSecret = () => f
   const tag = usualTag(declared.tag);
   const isMasked = (path: string): boolean =>
     mask.some((top) => isWithin(path, top) || isWithin(wholePath(declared, path), top));
-  const hidesNamesBelow = (path: string): boolean =>
+  const masksNamesBelow = (path: string): boolean =>
     isMasked(path) || mask.some((top) => isWithin(top, path) || isWithin(top, wholePath(declared, path)));
   return {
     tag,
@@ -67,10 +67,10 @@ export function rulesOf(declared: DeclaredEnsemble, isSecret: IsSecret = () => f
     isReasonRequired: writes.isReasonRequired,
     needsApproval: writes.approval === 'subtree',
     isApproverPerson: writes.approver === 'person',
-    hides: (path) => isMasked(path) || (maskSecrets && isSecret(wholePath(declared, path))),
+    isMasked: (path) => isMasked(path) || (maskSecrets && isSecret(wholePath(declared, path))),
     // An application can be at any path, so any subtree can hold a secret.
-    hidesBelow: (path) => maskSecrets || hidesNamesBelow(path),
-    hidesNamesBelow,
+    masksBelow: (path) => maskSecrets || masksNamesBelow(path),
+    masksNamesBelow,
     laterPaths: () => [],
   };
 }

@@ -34,7 +34,7 @@ export interface ApplicationRegistryDeps {
   };
   /** The applications that `vivarium.yaml` declares. */
   readonly declared: readonly ApplicationInstance[];
-  readonly masks: Pick<Masks, 'hidesBelow'>;
+  readonly masks: Pick<Masks, 'masksBelow'>;
   readonly aliasOf: (session: bigint) => string;
   readonly wallMs: () => number;
 }
@@ -62,7 +62,7 @@ export class ApplicationRegistry {
     const { index, live, masks } = deps;
     this.#deps = deps;
     this.#retirement = new Retirement(live?.dir ?? null);
-    this.#clients = new KnownClients(masks.hidesBelow);
+    this.#clients = new KnownClients(masks.masksBelow);
     this.#search = new ApplicationSearch(index);
   }
 

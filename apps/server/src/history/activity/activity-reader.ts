@@ -36,7 +36,7 @@ import { WINDOW_MS } from './seen-changes.ts';
 import { seenEntries } from './seen-entries.ts';
 
 const BARS_MAX = 40;
-const NO_MASKS = { hides: () => false, hidesBelow: () => false };
+const NO_MASKS = { isMasked: () => false, masksBelow: () => false };
 
 export interface ActivityReaderDeps {
   readonly index: TxnIndex;
@@ -50,7 +50,7 @@ export interface ActivityReaderDeps {
   /** Returns a reader for the local copy of the tree; null if the dashboard does not observe transactions. */
   readonly replica: () => Pick<ReplicaReader, 'maySee'> | null;
   /** Absent if no applications are followed. */
-  readonly masks?: Pick<Masks, 'hides' | 'hidesBelow'>;
+  readonly masks?: Pick<Masks, 'isMasked' | 'masksBelow'>;
   /** Returns the events that the log does not have: those that are not written yet, and those of an earlier format. */
   readonly unlogged?: () => readonly LoggedEvent[];
   /** Returns the time since the watch was lost; null while there is one. */
@@ -212,12 +212,12 @@ export class ActivityReader {
     const events = [...log.events, ...(unlogged?.() ?? [])].filter(
       (each) => each.atMs >= fromMs && (each.kind === 'znode' ? each.firstAtMs : each.atMs) <= toMs,
     );
-    const hidesBelow = (below: string): boolean => masks.hidesBelow(below);
+    const masksBelow = (below: string): boolean => masks.masksBelow(below);
     // Only the tap's copy of the tree has the ACLs.
     const replica = this.#deps.replica();
     const maySee = (at: string): boolean => replica?.maySee(at) ?? true;
     return [
-      ...seenEntries({ events, actions, path, hidesBelow, maySee }),
+      ...seenEntries({ events, actions, path, masksBelow, maySee }),
       ...gapEntries(this.#gaps(), fromMs, toMs),
     ];
   }

@@ -18,7 +18,7 @@ type Change = LoggedChange & { readonly atMs: number };
 
 export interface ChangesAsked extends Pick<ActivityQuery, 'application' | 'failover'> {
   readonly filters: Filters;
-  readonly masks: Pick<Masks, 'hides' | 'hidesBelow'>;
+  readonly masks: Pick<Masks, 'isMasked' | 'masksBelow'>;
   readonly aliasOf: (session: bigint) => string;
   readonly addressOf: (session: bigint) => string | null;
 }
@@ -87,7 +87,7 @@ function foldBursts(changes: readonly Change[]): Change[] {
 
 function entryOf(change: Change, { masks, aliasOf }: ChangesAsked): ApplicationEntry {
   const { atMs, application, name, what, how, more, masked, session } = change;
-  const isMasked = masked !== undefined && (masked.isBelow ? masks.hidesBelow : masks.hides)(masked.path);
+  const isMasked = masked !== undefined && (masked.isBelow ? masks.masksBelow : masks.isMasked)(masked.path);
   const text = localize((t, language) =>
     [
       (isMasked ? masked.text : change.text)[language],

@@ -46,7 +46,7 @@ export interface ActivityDeps extends EventSources {
   /** Audit logs of the members, which name the addresses of their clients. */
   readonly auditLogs: readonly string[];
   readonly applications: ApplicationRegistry;
-  readonly masks: Pick<Masks, 'hides' | 'hidesBelow'>;
+  readonly masks: Pick<Masks, 'isMasked' | 'masksBelow'>;
   readonly aliases: SessionAliases;
   readonly audit: AuditLog;
   readonly wallMs: () => number;

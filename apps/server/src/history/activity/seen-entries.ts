@@ -15,7 +15,7 @@ export interface SeenAsked {
   readonly actions: readonly PersonAction[];
   readonly path: string | undefined;
   /** Whether the subtree at a path can contain a masked value. */
-  readonly hidesBelow: (path: string) => boolean;
+  readonly masksBelow: (path: string) => boolean;
   /** Whether the dashboard's identity may see a path. Default: it may. */
   readonly maySee?: (path: string) => boolean;
 }
@@ -26,7 +26,7 @@ type Highlight = Extract<LoggedEvent, { kind: 'highlight' }> & {
 
 /** Returns the entries for what other clients did to the tree. Each change is told once, in the best words for it. */
 export function seenEntries(asked: SeenAsked): TimedEntry[] {
-  const { events, actions, path = '/', hidesBelow, maySee = () => true } = asked;
+  const { events, actions, path = '/', masksBelow, maySee = () => true } = asked;
   const lines = events.filter((event) => event.kind === 'znode');
   const highlights = events
     .filter(isOfOthers)
@@ -70,7 +70,7 @@ export function seenEntries(asked: SeenAsked): TimedEntry[] {
       told: { kind: 'znode', op: null, path: null, isBelow: true, count, firstAtMs: atMs, atMs },
     }),
   );
-  return [...znodes, ...unnamed, ...reported.map((each) => highlightOf(each, hidesBelow))];
+  return [...znodes, ...unnamed, ...reported.map((each) => highlightOf(each, masksBelow))];
 }
 
 /** A later release may have logged events that this one cannot describe. */
@@ -80,10 +80,10 @@ function isOfOthers(event: LoggedEvent): event is Highlight {
 
 function highlightOf(
   { facts: stored, atMs, count = 1, firstAtMs = atMs }: Highlight,
-  hidesBelow: SeenAsked['hidesBelow'],
+  masksBelow: SeenAsked['masksBelow'],
 ): TimedEntry {
   // The name of an election's winner is a znode's data, and may have been stored before the mask was set.
-  const isHidden = stored.what === 'roleTaken' && hidesBelow(stored.path);
+  const isHidden = stored.what === 'roleTaken' && masksBelow(stored.path);
   const facts = isHidden ? { ...stored, name: '', isMasked: true as const } : stored;
   const isCalm = facts.what === 'joined' || (facts.what === 'left' && facts.how === 'closed');
   const about = facts.what === 'configured' || facts.what === 'subtreeDeleted' ? 'writes' : 'applications';

@@ -30,7 +30,7 @@ export interface NoticesDeps {
   readonly dir: string;
   readonly recipes: () => readonly RecipeView[];
   /** Whether the subtree at a path can contain a masked value. */
-  readonly hidesBelow: (path: string) => boolean;
+  readonly masksBelow: (path: string) => boolean;
   readonly departureOf?: DepartureOf;
 }
 
@@ -103,7 +103,7 @@ export class Notices {
   /** Masks the name of an election's winner. It is a znode's data, and may have been stored before the mask was set. */
   #masked(notice: NoticeView): NoticeView {
     const { facts } = notice;
-    if (facts.what !== 'roleTaken' || !this.#deps.hidesBelow(facts.path)) return notice;
+    if (facts.what !== 'roleTaken' || !this.#deps.masksBelow(facts.path)) return notice;
     return { ...notice, facts: { ...facts, name: '', isMasked: true } };
   }
 

@@ -35,12 +35,12 @@ interface PastComparison {
 /** Compares a past state of the tree with a later state or with the current tree. */
 export class Comparisons {
   readonly #transactions: Pick<Transactions, 'tree' | 'reader'>;
-  readonly #hides: MaskPredicate;
+  readonly #isMasked: MaskPredicate;
   readonly #compared = new WeakMap<PastTree, PastComparison>();
 
-  constructor(transactions: Pick<Transactions, 'tree' | 'reader'>, hides: MaskPredicate) {
+  constructor(transactions: Pick<Transactions, 'tree' | 'reader'>, isMasked: MaskPredicate) {
     this.#transactions = transactions;
-    this.#hides = hides;
+    this.#isMasked = isMasked;
   }
 
   /** Returns the current tree from the local replica. @throws PAST_NOT_KEPT if the dashboard has no replica */
@@ -68,10 +68,10 @@ export class Comparisons {
     return {
       path,
       stat: statViewOf(statOf(then, later, path)),
-      since: sinceOf(path, comparedNode(then.tree, later.tree, path, ids, this.#hides)),
+      since: sinceOf(path, comparedNode(then.tree, later.tree, path, ids, this.#isMasked)),
       total: all.length,
       rows: names.map((name) => {
-        const child = comparedNode(then.tree, later.tree, joinPath(path, name), ids, this.#hides);
+        const child = comparedNode(then.tree, later.tree, joinPath(path, name), ids, this.#isMasked);
         const stat = child.before ?? child.after;
         return {
           name,
@@ -87,7 +87,7 @@ export class Comparisons {
 
   async changes({ then, later }: TreePair, path: string): Promise<PastChanges> {
     const difference = await this.#of(then, later);
-    const { what } = comparedNode(then.tree, later.tree, path, then.reader.identities, this.#hides);
+    const { what } = comparedNode(then.tree, later.tree, path, then.reader.identities, this.#isMasked);
     const inside = difference.list.filter((each) => isWithin(each.path, path));
     // Include differences recorded at ancestors, because an added or removed subtree is listed only once, at its root.
     const around = difference.list.filter(
@@ -109,8 +109,8 @@ export class Comparisons {
     const ids = then.reader.identities;
     const difference =
       (then.origin ?? origin) === undefined
-        ? Promise.resolve(new TreeDifference(then.tree, then.zxid, tree, ids, this.#hides))
-        : TreeDifference.ofUnrelated(then.tree, tree, ids, this.#hides);
+        ? Promise.resolve(new TreeDifference(then.tree, then.zxid, tree, ids, this.#isMasked))
+        : TreeDifference.ofUnrelated(then.tree, tree, ids, this.#isMasked);
     const compared = { tree, zxid, difference, untilMs: Number.POSITIVE_INFINITY };
     this.#compared.set(then, compared);
     return difference.finally(() => {

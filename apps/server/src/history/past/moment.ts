@@ -34,11 +34,11 @@ export interface PastReaders extends TreeReaders {
 /** Creates the same readers that serve the live tree, for a tree that never changes. */
 export function readersOf(
   source: SnapshotSource,
-  hides: MaskPredicate,
+  isMasked: MaskPredicate,
   aliasOf: (session: bigint) => string,
   declared: readonly ApplicationInstance[] = [],
 ): PastReaders {
-  const { tree, znodes: reader, snapshot } = maskedSource(source, hides);
+  const { tree, znodes: reader, snapshot } = maskedSource(source, isMasked);
   const { reader: replica, counts, timeMs } = snapshot;
   const deps = { tree, replica: () => replica, wallMs: () => timeMs ?? 0 };
   const index = new TreeIndex(deps);
@@ -47,7 +47,7 @@ export function readersOf(
     index,
     declared,
     aliasOf,
-    masks: { hidesBelow: hides },
+    masks: { masksBelow: isMasked },
   });
   const recipes = new PastRecipes({ ...deps, aliasOf, endOf: () => null }, () => applications.owned());
   const outline = async (): Promise<OutlineView> => {

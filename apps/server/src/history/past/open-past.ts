@@ -56,11 +56,11 @@ export interface PastTreeReader {
    */
   steps(at: string, path: string): Promise<PastSteps>;
   /**
-   * Returns the writes needed to restore a znode or, if `isWhole`, its whole subtree. `hides` returns which values
+   * Returns the writes needed to restore a znode or, if `isWhole`, its whole subtree. `isMasked` returns which values
    * must not be compared for the person who asks.
    * @throws PAST_NOT_KEPT, NONODE
    */
-  restorePlan(at: string, path: string, isWhole: boolean, hides: MaskPredicate): Promise<RestorePlan>;
+  restorePlan(at: string, path: string, isWhole: boolean, isMasked: MaskPredicate): Promise<RestorePlan>;
 }
 
 /** The part of `PastTreeReader` that needs no running ensemble. */
@@ -89,7 +89,7 @@ export function openPast(deps: PastDeps): PastTreeReader {
       // The recorded leaders may be those of another ensemble with the same epochs.
       return membersThen(tree, tree.origin === undefined ? events() : [], status.viewModel.current.members);
     },
-    async restorePlan(at, path, isWhole, hides) {
+    async restorePlan(at, path, isWhole, isMasked) {
       const past = await reader.treeAt(at);
       // Sync and let the replica catch up, so that the restore plan accounts for every acknowledged write.
       const client = writer.client();
@@ -98,7 +98,7 @@ export function openPast(deps: PastDeps): PastTreeReader {
       const isCurrent = (await replica?.reaches(client.lastZxid, CATCH_UP_MS)) === true;
       const ensemble = { tree: writer.tree, kindOf: kindsOf(() => transactions.replica()) };
       const read = presentOf(isCurrent ? replica : null, ensemble);
-      return countRestore({ past, path, below: isWhole, read, hides });
+      return countRestore({ past, path, below: isWhole, read, isMasked });
     },
   };
 }
@@ -106,10 +106,10 @@ export function openPast(deps: PastDeps): PastTreeReader {
 export function openPastReader(deps: PastReaderDeps): PastReader {
   const { transactions, masks, aliases } = deps;
   let readers = new WeakMap<PastTree, PastReaders>();
-  let comparisons = new Comparisons(transactions, masks.hides);
+  let comparisons = new Comparisons(transactions, masks.isMasked);
   masks.onChange(() => {
     readers = new WeakMap();
-    comparisons = new Comparisons(transactions, masks.hides);
+    comparisons = new Comparisons(transactions, masks.isMasked);
   });
   const moments = new MomentResolver(deps, (tree) => readers.delete(tree));
 
@@ -118,7 +118,7 @@ export function openPastReader(deps: PastReaderDeps): PastReader {
       readers.get(tree) ??
       readersOf(
         snapshotSource(tree),
-        masks.hides,
+        masks.isMasked,
         (session) => aliases.of(session),
         deps.declaredApplications,
       );

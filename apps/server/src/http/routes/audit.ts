@@ -33,18 +33,21 @@ export const auditRoutes = (deps: AuditRouteDeps): Routes =>
           ...(deps.undo.isUndone(record.job ?? undoId(record.seq)) && { isUndone: true }),
         }),
       );
-      const hidesOf = ({ at }: AuditRecord): MaskPredicate =>
+      const maskPredicateOf = ({ at }: AuditRecord): MaskPredicate =>
         hiddenFrom(forPast(deps, { sinceMs: Date.parse(at) }), principal);
-      return { ...page, records: records.map((record) => withoutMaskedHashes(record, hidesOf(record))) };
+      return {
+        ...page,
+        records: records.map((record) => withoutMaskedHashes(record, maskPredicateOf(record))),
+      };
     },
     'GET /api/audit/check': async () => checkAudit(deps.audit.path, await deps.audit.syncEnd()),
   });
 
 /** Removes the hashes of a masked value. They are not salted, so guesses could be tested against them. */
-function withoutMaskedHashes(record: AuditRecord, hides: MaskPredicate): AuditRecord {
+function withoutMaskedHashes(record: AuditRecord, isMasked: MaskPredicate): AuditRecord {
   const { op, path, oldSha256, newSha256 } = record;
   const hasDataHash = op !== 'setACL' && (oldSha256 !== null || newSha256 !== null);
-  if (!hasDataHash || path === null || !hides(path)) return record;
+  if (!hasDataHash || path === null || !isMasked(path)) return record;
   return { ...record, oldSha256: null, newSha256: null, isMasked: true };
 }
 

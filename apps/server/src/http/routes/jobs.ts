@@ -51,8 +51,8 @@ const jobReading = (deps: JobReadingDeps) =>
       permitResults(deps, principal, id);
       const page = await deps.jobs.items(id, Number(from));
       // A search has found masked values if the mask was set after it.
-      const hides = hiddenFrom(forPast(deps, sinceOf(deps, id)), principal);
-      if (page.items.some(({ what, path }) => what === 'data' && hides(path)))
+      const isMasked = hiddenFrom(forPast(deps, sinceOf(deps, id)), principal);
+      if (page.items.some(({ what, path }) => what === 'data' && isMasked(path)))
         throw apiError('NO_RIGHT', { about: 'reveal' });
       return page;
     },
@@ -64,11 +64,11 @@ const jobReading = (deps: JobReadingDeps) =>
         throw apiError('NO_RIGHT', { about: 'edit' });
       const { path, size } = await wholeExport(deps.jobs.folder(id), deps.jobs.view(id));
       const rules = pastRules(deps.rules(), sinceOf(deps, id));
-      const mayContain = rules.hidesBelow(root) && !deps.may(principal, 'reveal');
-      const [format, { hides }] = [exportFormatOf(deps.jobs.view(id)), rules];
+      const mayContain = rules.masksBelow(root) && !deps.may(principal, 'reveal');
+      const [format, { isMasked }] = [exportFormatOf(deps.jobs.view(id)), rules];
       if (
         mayContain &&
-        (await (format === 'zip' ? zipContainsMasked(path, root, hides) : containsMasked(path, hides)))
+        (await (format === 'zip' ? zipContainsMasked(path, root, isMasked) : containsMasked(path, isMasked)))
       )
         throw apiError('NO_RIGHT', { about: 'reveal' });
       // Znode data may be malicious, so browsers must download it, never render it.
@@ -106,14 +106,14 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
         kind === 'restore' && backupOfMoment(moment ?? '') !== null && !deps.may(principal, 'backup');
       // A masked value is shown only on a request for it, which is audited.
       const since = sinceOf(deps, query.id);
-      const { hides } = pastRules(deps.rules(), since);
+      const { isMasked } = pastRules(deps.rules(), since);
       const steps = await storedPlanOf(deps.jobs, query.id);
       // An undo may bring back values that only the login of somebody's shell could read.
       const us = kind === 'undo' ? await deps.identity.standing().catch(() => NO_LOGIN) : null;
       return planRows(
         steps,
         query,
-        (path) => isClosed || hides(path),
+        (path) => isClosed || isMasked(path),
         deps.sides.masksOfSource(steps.spec, since),
         (acl) => us === null || permits(acl, Perms.read, proven(us)),
       );

@@ -43,7 +43,7 @@ const treeReading = (deps: TreeReadingDeps) =>
       const { at } = body;
       const { unmasked } = await readersAt(deps, at);
       const now = at === undefined ? deps : forPast(deps);
-      const masks = { unsearched: hiddenFrom(now, principal), unshown: now.rules().hides };
+      const masks = { unsearched: hiddenFrom(now, principal), unshown: now.rules().isMasked };
       // Testing a masked value reveals something about it, whether or not it matches.
       for (const path of body.in.includes('data') ? body.paths : [])
         if (!masks.unsearched(path)) await permitReveal(now, path, authorOf(request));

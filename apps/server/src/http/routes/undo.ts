@@ -73,7 +73,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const times = steps.map(({ write }) => write?.atMs ?? 0);
       const then = forPast(deps, { sinceMs: Math.min(...times) });
       const isRevealed = reveal === 'true' && (await permitReveal(then, path, authorOf(request)));
-      return changedValues(deps, steps, !isRevealed && then.rules().hides(path));
+      return changedValues(deps, steps, !isRevealed && then.rules().isMasked(path));
     },
     'POST /api/undo': async (request) => {
       const { body } = request;

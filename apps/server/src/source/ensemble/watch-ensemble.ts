@@ -1,7 +1,7 @@
 import type { Identity } from '@vivarium/client';
 import type { Ask } from '@vivarium/observe';
 import type { Hub } from '../../stream/hub.ts';
-import { HIDES_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
+import { MASKS_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
 import { preferReplica } from '../../tree/replica-tree.ts';
 import { EnsembleClients } from '../connection/ensemble-clients.ts';
 import type { LiveSource } from '../source.ts';
@@ -41,7 +41,7 @@ export async function watchEnsemble(
   hub: Hub,
   wallMs: () => number,
   ask?: Ask,
-  hides: MaskPredicate = HIDES_NOTHING,
+  isMasked: MaskPredicate = MASKS_NOTHING,
 ): Promise<EnsembleWatch> {
   const { pollIntervalMs, ensemble, embedded } = watched;
   const members = [...watched.members];
@@ -95,7 +95,7 @@ export async function watchEnsemble(
   const tree = watchTree(clients, viewModel, hub, wallMs, {
     replica: () => quorumObserver.replica(),
     lastKnown: () => quorumObserver.lastKnown(),
-    hides,
+    isMasked,
     onState: (state, client) => {
       proven.session = client;
       lostTree.update(state, client);

@@ -40,7 +40,7 @@ export interface ListingParts {
   readonly readAtMs: number;
   /** Returns the value of a child that has no `value`; null if it is unknown. It need not apply masks. */
   readonly dataOf: (name: string) => Uint8Array | null;
-  readonly hides: MaskPredicate;
+  readonly isMasked: MaskPredicate;
 }
 
 type FilterResult = Omit<ListingRows, 'rows' | 'matches'> & { readonly found: readonly ListingEntry[] };
@@ -218,7 +218,7 @@ export class ChildListing {
   }
 
   #isMasked(name: string): boolean {
-    return this.#parts.hides(joinPath(this.path, name));
+    return this.#parts.isMasked(joinPath(this.path, name));
   }
 
   #row(child: ListingEntry, value: Buffer | null): ListingRow {

@@ -38,7 +38,7 @@ export interface ListingsDeps {
   readonly tree: TreeReader;
   readonly replica: ReplicaSource;
   /** Whether the value that was read from `path` at `readAtMs` is masked. */
-  readonly hides: (path: string, readAtMs: number) => boolean;
+  readonly isMasked: (path: string, readAtMs: number) => boolean;
   readonly wallMs: () => number;
   /** Not needed for a tree that never changes. */
   readonly live?: {
@@ -189,8 +189,8 @@ export class Listings {
     this.#folders.set(path, folder);
     const entry: Entry = { path, view, folder, usedAtMs: readAtMs, valueBytes: 0 };
     const finish = (read: Read): void => {
-      const hides = (child: string): boolean => this.#deps.hides(child, readAtMs);
-      entry.listing = new ChildListing({ ...read, path, parent, readAtMs, hides });
+      const isMasked = (child: string): boolean => this.#deps.isMasked(child, readAtMs);
+      entry.listing = new ChildListing({ ...read, path, parent, readAtMs, isMasked });
       folder.latest = entry.listing;
       Object.assign(view, { state: 'ready', total: read.children.length, done: read.children.length });
       this.#makeRoom();
@@ -215,13 +215,13 @@ export class Listings {
     if (replica === null || page === null || page.total > LISTING_MAX) return this.open(path, false);
     const { stat: parent, rows: children, total } = page;
     const readAtMs = this.#deps.wallMs();
-    const hides = (child: string): boolean => this.#deps.hides(child, readAtMs);
+    const isMasked = (child: string): boolean => this.#deps.isMasked(child, readAtMs);
     const listing = new ChildListing({
       path,
       parent,
       children,
       readAtMs,
-      hides,
+      isMasked,
       dataOf: valuesIn(replica, path),
     });
     const [done, { cversion }] = [children.length, parent];

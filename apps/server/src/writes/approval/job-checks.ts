@@ -67,10 +67,10 @@ export class JobChecks implements JobGate {
     const { may, pastAt } = this.#options;
     if ((kind !== 'restore' && kind !== 'restorePlan') || may(author, 'reveal')) return;
     const rules = this.#options.rules();
-    if (!isMovedUnder(rules, 'hidesBelow', path)) return;
+    if (!isMovedUnder(rules, 'masksBelow', path)) return;
     const { at, below } = body;
     for await (const nodes of pastNodes(await pastAt(at), path, below))
-      if (nodes.some((node) => !rules.hides(node.path) && isMovedUnder(rules, 'hides', node.path)))
+      if (nodes.some((node) => !rules.isMasked(node.path) && isMovedUnder(rules, 'isMasked', node.path)))
         throw apiError('NO_RIGHT', { about: 'reveal' });
   }
 
@@ -111,7 +111,7 @@ export class JobChecks implements JobGate {
       : REVEALING_KINDS.includes(kind)
         ? path
         : null;
-    if (read === null || !rules().hidesBelow(read) || !may(author, 'reveal')) return false;
+    if (read === null || !rules().masksBelow(read) || !may(author, 'reveal')) return false;
     await recordReveal(side, read, author);
     return true;
   }

@@ -91,8 +91,8 @@ async function permitMasked(
   author: Author,
 ): Promise<void> {
   const source = movedPath(path, compared.path, compared.otherPath);
-  const { hides, hidesBelow } = other.rules();
-  if (!(what === 'onlyOther' ? hidesBelow(source) : hides(source))) return;
+  const { isMasked, masksBelow } = other.rules();
+  if (!(what === 'onlyOther' ? masksBelow(source) : isMasked(source))) return;
   permitCopy(other, source, author);
   await recordReveal(other, source, author);
 }

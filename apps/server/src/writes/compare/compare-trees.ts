@@ -30,8 +30,8 @@ export async function compareTrees(job: Job<'compare'>, sides: Sides): Promise<v
   const [here, other] = [sides.here, sides.other(body, author)];
   const toOther = (path: string): string => movedPath(path, body.path, body.otherPath);
   job.names('differs', 'onlyHere', 'onlyOther', 'uncompared', 'equal', 'skipped');
-  const hidesHere = await begin(job, here, body.path);
-  const hidesOther = await begin(job, other, body.otherPath);
+  const isMaskedHere = await begin(job, here, body.path);
+  const isMaskedInOther = await begin(job, other, body.otherPath);
   job.digest([here, other].map(({ client }) => hex64(client().lastZxid)).join(' '));
   const forWalk = (side: Side): Side => ({ ...side, tree: inBulk(side.tree, job.reading()) });
   const [ours, theirs] = [forWalk(here), forWalk(other)];
@@ -65,7 +65,7 @@ export async function compareTrees(job: Job<'compare'>, sides: Sides): Promise<v
         if ([a, b].every((node) => node === null || node.made.kind === 'ephemeral')) job.add('skipped');
         else if (a === null || b === null) job.add(missing.add(a === null ? 'onlyOther' : 'onlyHere', path));
         else {
-          const { what, detail } = nodeDifference(a, b, hidesHere(path) || hidesOther(toOther(path)));
+          const { what, detail } = nodeDifference(a, b, isMaskedHere(path) || isMaskedInOther(toOther(path)));
           job.add(what);
           if (what !== 'equal') job.item(what, path, { detail });
         }
@@ -80,11 +80,11 @@ export async function compareTrees(job: Job<'compare'>, sides: Sides): Promise<v
 
 /** Prepares one side, and returns the test for values that stay masked. */
 async function begin(job: Job<'compare'>, side: Side, root: string): Promise<(path: string) => boolean> {
-  const reveals = side.rules().hidesBelow(root) && side.may(job.author, 'reveal');
+  const reveals = side.rules().masksBelow(root) && side.may(job.author, 'reveal');
   if (reveals) await recordReveal(side, root, job.author);
   await catchUp(job, side);
   // A mask that is set while the job runs holds for everybody, because no reveal was recorded.
-  return (path) => (reveals ? hiddenFrom(side, job.author)(path) : side.rules().hides(path));
+  return (path) => (reveals ? hiddenFrom(side, job.author)(path) : side.rules().isMasked(path));
 }
 
 async function read(side: Side, path: string): ReturnType<typeof readNode> {

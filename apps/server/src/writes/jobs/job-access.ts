@@ -79,7 +79,7 @@ export function maySeeRows(deps: JobAccessDeps, principal: Principal, job: JobVi
 }
 
 function hasMasksFor({ may, rules }: JobAccessDeps, principal: Principal): boolean {
-  return rules().hidesBelow('/') && !may(principal, 'reveal');
+  return rules().masksBelow('/') && !may(principal, 'reveal');
 }
 
 /** Shows data that a shell's own logins have read only to their owner and to the job's approvers. */

@@ -36,9 +36,9 @@ export interface JobContext extends Required<Sources> {
   readonly connection: string;
   readonly wallMs: () => number;
   /** Whether the value at a path is hidden from the author of a job. */
-  readonly hides: (author: Author, path: string) => boolean;
+  readonly isMasked: (author: Author, path: string) => boolean;
   /** The same for a value of an earlier moment. */
-  readonly hidesPast: (author: Author, path: string) => boolean;
+  readonly masksPast: (author: Author, path: string) => boolean;
   /** Whether the author of a job may see the password hashes in the ACL at a path. */
   readonly showsHashes: (author: Author, path: string) => boolean;
   /** Returns the alias that the page shows in place of a session id. */
@@ -48,7 +48,7 @@ export interface JobContext extends Required<Sources> {
 }
 
 /** Dependencies of the jobs that only read. A tree that never changes has no `client`, and opened files no `writes`. */
-export type ReadJobContext = Partial<Pick<JobContext, 'client' | 'writes' | 'hidesPast'>> &
+export type ReadJobContext = Partial<Pick<JobContext, 'client' | 'writes' | 'masksPast'>> &
   Pick<
     JobContext,
     | 'tree'
@@ -58,7 +58,7 @@ export type ReadJobContext = Partial<Pick<JobContext, 'client' | 'writes' | 'hid
     | 'pastAt'
     | 'connection'
     | 'wallMs'
-    | 'hides'
+    | 'isMasked'
     | 'showsHashes'
     | 'aliasOf'
   > & {

@@ -27,7 +27,10 @@ export function readsPast(spec: JobSpec): boolean {
 export async function jobContextAt(job: Job, context: ReadJobContext): Promise<ReadJobContext> {
   const at = momentOf(job.spec);
   if (at === undefined) return context;
-  return fixedJobContext({ ...context, hides: context.hidesPast ?? context.hides }, await context.pastAt(at));
+  return fixedJobContext(
+    { ...context, isMasked: context.masksPast ?? context.isMasked },
+    await context.pastAt(at),
+  );
 }
 
 /** Returns the tools with which a job reads a tree that never changes. */

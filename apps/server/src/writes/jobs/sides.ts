@@ -46,7 +46,7 @@ export class Sides {
   masksOfSource(spec: JobSpec, since: MoveFilter): MaskPredicate {
     const ensemble = sourceEnsembleOf(spec);
     const side = ensemble === null ? this.here : this.#served.get(ensemble);
-    return side === undefined ? () => true : pastRules(side.rules(), since).hides;
+    return side === undefined ? () => true : pastRules(side.rules(), since).isMasked;
   }
 }
 

@@ -33,12 +33,19 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   report.names('nodes', 'kindUnknown');
   if (target === undefined) return examineSource(planning);
   report.names('create', 'skipped', 'failed');
-  const hides = (path: string): boolean => context.hides(job.author, path);
+  const isMasked = (path: string): boolean => context.isMasked(job.author, path);
   const checks = await StepChecks.open(job, context, target, ...(kind === 'move' ? [from] : []));
   const read = currentReaderOf(job, context);
   const side = context.sides.sourceOf(job.spec);
   const isForeign = side !== context.sides.here;
-  const planner = new TargetPlanner(draft, { kind: 'copy', read, hides, checks, isExact: false, isForeign });
+  const planner = new TargetPlanner(draft, {
+    kind: 'copy',
+    read,
+    isMasked,
+    checks,
+    isExact: false,
+    isForeign,
+  });
   const containers = new LikelyContainers();
   const except = [systemPathOf(side), ...(isForeign ? [] : [target])];
   const compared = body.selection && !body.selection.asListed ? { path: from } : body;
@@ -52,8 +59,8 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
     selected === undefined ? [from].filter(only) : await placeSelection(planning, planner, selected, target);
   const source: NodeToDelete[] = [];
   for await (const chunk of readSubtree(job, side, from, { data: true, acl: true, except, tops, only })) {
-    const hidesSource = hiddenFrom(side, job.author);
-    if (chunk.some(({ path }) => hidesSource(path))) throw apiError('NO_RIGHT', { about: 'reveal' });
+    const isSourceMasked = hiddenFrom(side, job.author);
+    if (chunk.some(({ path }) => isSourceMasked(path))) throw apiError('NO_RIGHT', { about: 'reveal' });
     for (const node of chunk) {
       const { path, stat, made, acl, fault } = node;
       if (node.hasStat && hasChanged(path, stat)) throw apiError('SUBTREE_CHANGED');

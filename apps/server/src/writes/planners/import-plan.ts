@@ -29,7 +29,7 @@ export async function planImport({
     kind: 'import',
     isForeign: true,
     read: currentReaderOf(job, context),
-    hides: (path) => context.hides(job.author, path),
+    isMasked: (path) => context.isMasked(job.author, path),
     checks: await StepChecks.open(job, context, target),
     // Only Vivarium's own export format distinguishes null data from empty data.
     isExact: source === 'vivarium',

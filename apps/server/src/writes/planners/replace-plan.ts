@@ -32,8 +32,8 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
   for (const [why, path] of kept) draft.leaveOut('kept', path, why);
   const paths = job.spec.body.paths.filter((path) => isTicked({ op: 'change', path }));
   // The plan could not show the differences of a masked value, and its row would say that the value has the text.
-  const { hides } = context.sides.here.rules();
-  const open = paths.filter((path) => !hides(path));
+  const { isMasked } = context.sides.here.rules();
+  const open = paths.filter((path) => !isMasked(path));
   draft.report.add('masked', paths.length - open.length);
   await catchUp(job, context);
   const checks = await StepChecks.open(job, context, job.spec.path);

@@ -22,7 +22,7 @@ const LEFT_OUT: Partial<Record<LeftOut['what'], RestoreStep>> = {
 };
 
 /** The subject of a restore: a past znode and, if `below`, its whole subtree. */
-interface Restore extends Pick<TargetOptions, 'read' | 'hides'> {
+interface Restore extends Pick<TargetOptions, 'read' | 'isMasked'> {
   readonly past: PastTree;
   readonly path: string;
   readonly below: boolean;
@@ -52,7 +52,7 @@ export async function planRestore({
     path,
     below,
     read: replica === null ? currentReaderOf(job, context) : (each) => job.withRetry(() => present(each)),
-    hides: (each) => context.hides(job.author, each),
+    isMasked: (each) => context.isMasked(job.author, each),
   };
   const checks = await StepChecks.open(job, context, path);
   const found = await addSteps(draft, restore, checks, (nodes) => job.advance(nodes));
@@ -96,7 +96,7 @@ export async function countRestore(restore: Restore): Promise<RestorePlan> {
 /** Adds the steps of a restore, and returns a digest of the znodes' current state. */
 async function addSteps(
   draft: PlanDraft,
-  { past, path, below, read, hides }: Restore,
+  { past, path, below, read, isMasked }: Restore,
   checks: StepChecks | null,
   onPlanned?: (nodes: number) => void,
 ): Promise<string> {
@@ -105,7 +105,7 @@ async function addSteps(
   const planner = new TargetPlanner(draft, {
     kind: 'restore',
     read,
-    hides,
+    isMasked,
     checks,
     isExact: true,
     onCompared(node, now) {

@@ -21,7 +21,7 @@ export interface TargetOptions {
   /** Reads a znode of the target. */
   readonly read: (path: string) => Promise<CurrentNodeResult>;
   /** Whether a value is masked for the author, so that comparing it would confirm a guess. */
-  readonly hides: MaskPredicate;
+  readonly isMasked: MaskPredicate;
   /** Null for a plan that is only counted. */
   readonly checks: StepChecks | null;
   /** A copy overwrites nothing. A restore is not held to the limits of new paths, because any client may exceed them. */
@@ -180,7 +180,7 @@ export class TargetPlanner {
 
   async #change(node: WantedNode, now: CurrentNode, isDataSame: boolean): Promise<Parent> {
     const { path, data, hasChildren, counter } = node;
-    const { checks, kind, keepsAcls, hides, isUnseen } = this.#options;
+    const { checks, kind, keepsAcls, isMasked, isUnseen } = this.#options;
     const wanted = (keepsAcls === true ? null : node.acl) ?? (now.isUnfinished ? now.acl : null);
     const acl = wanted === null ? null : this.#storable(wanted, now.acl);
     const isAclSame =
@@ -205,7 +205,7 @@ export class TargetPlanner {
     const undo = toUndoChange(path, isDataSame ? undefined : bytes, after);
     const warnings =
       (await checks?.warningsOf({ path, perms, of: now.acl, acl: after, bytes: growth, undo })) ?? [];
-    const before = hides(path) ? { bytes, at: 0, excerpt: null } : oldValueOf(now.data ?? null, data);
+    const before = isMasked(path) ? { bytes, at: 0, excerpt: null } : oldValueOf(now.data ?? null, data);
     this.#draft.add({
       op: 'change',
       path,
@@ -215,7 +215,7 @@ export class TargetPlanner {
       ...warned(widens ? ['wider', ...warnings] : warnings),
     });
     const aspects = isDataSame ? 'acl' : isAclSame ? 'data' : 'data acl';
-    this.#list('change', node, hides(path) && !isDataSame ? 'MASKED' : aspects);
+    this.#list('change', node, isMasked(path) && !isDataSame ? 'MASKED' : aspects);
     if (after === undefined) return existing(now);
     // The user may still choose not to overwrite, so children are judged by the narrower ACL.
     const narrower = widens ? now.acl : after;

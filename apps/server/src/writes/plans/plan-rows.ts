@@ -18,12 +18,12 @@ const CHECK = '"isCheck":true';
 /** A page ends once its whole values have this many characters. */
 const WHOLE_CHARS_MAX = 1_048_576;
 
-/** Returns a page of a plan as a preview shows it. `hidesSource` has the masks of a copy's source. */
+/** Returns a page of a plan as a preview shows it. `isSourceMasked` has the masks of a copy's source. */
 export async function planRows(
   { plan, spec }: JobSteps,
   query: PlanRowsQuery,
-  hides: MaskPredicate,
-  hidesSource: MaskPredicate,
+  isMasked: MaskPredicate,
+  isSourceMasked: MaskPredicate,
   isReadable: (acl: readonly AclView[]) => boolean = () => true,
 ): Promise<PlanRows> {
   const { only } = query;
@@ -40,13 +40,17 @@ export async function planRows(
         only === undefined || (only === 'none' ? step.op === only : step.warnings?.includes(only));
       if (!isWanted || (only !== undefined && seen++ < from)) continue;
       if (rows.length === PLAN_ROWS_PAGE || chars >= WHOLE_CHARS_MAX) return { from, rows, more: true };
-      const whole = query.whole && !hides(step.path) ? valuesOf(step) : undefined;
+      const whole = query.whole && !isMasked(step.path) ? valuesOf(step) : undefined;
       if (whole) chars += whole.before.length + whole.after.length;
       rows.push({
         ...rowOf(spec, step),
         ...(whole && { whole }),
         warnings: [...(step.warnings ?? [])],
-        ...factsOf(step, step.op === 'create' && !isReadable(step.acl) ? () => true : hides, hidesSource),
+        ...factsOf(
+          step,
+          step.op === 'create' && !isReadable(step.acl) ? () => true : isMasked,
+          isSourceMasked,
+        ),
       });
     }
   return { from, rows, more: false };
@@ -58,12 +62,16 @@ function valuesOf(step: PlannedStep): PlanRow['whole'] {
   return before === null ? undefined : { before, after: data?.after ?? '' };
 }
 
-function factsOf(step: PlannedStep, hides: MaskPredicate, hidesSource: MaskPredicate): Partial<PlanRow> {
+function factsOf(
+  step: PlannedStep,
+  isMaskedPath: MaskPredicate,
+  isSourceMasked: MaskPredicate,
+): Partial<PlanRow> {
   switch (step.op) {
     case 'create': {
       const { path, from = path, kind, ttlMs, isMissingParent, inheritsAcl } = step;
       return {
-        data: { before: null, after: showNew(step.data, 0, hides(path) || hidesSource(from)) },
+        data: { before: null, after: showNew(step.data, 0, isMaskedPath(path) || isSourceMasked(from)) },
         acl: { before: null, after: withoutSecrets(step.acl) },
         kind,
         ...(ttlMs === null ? {} : { ttlMs }),
@@ -73,7 +81,7 @@ function factsOf(step: PlannedStep, hides: MaskPredicate, hidesSource: MaskPredi
     }
     case 'change': {
       const { path, data, acl, replacements } = step;
-      const isMasked = hides(path);
+      const isMasked = isMaskedPath(path);
       return {
         expects: shown(step.expects),
         ...(data && {

@@ -32,9 +32,10 @@ export function hasSameKind({ kind, kindKnown, ttlMs }: WantedNode, { made }: Cu
 export function hasSameData(
   node: WantedNode,
   { stat, data = null }: CurrentNode,
-  { hides, isExact }: { readonly hides: MaskPredicate; readonly isExact: boolean },
+  { isMasked, isExact }: { readonly isMasked: MaskPredicate; readonly isExact: boolean },
 ): boolean {
   // Everybody sees the stat, so it is no secret that a value is empty or was not written since.
-  if (hides(node.path) && stat.dataLength > 0) return node.mzxid === stat.mzxid && node.mtime === stat.mtime;
+  if (isMasked(node.path) && stat.dataLength > 0)
+    return node.mzxid === stat.mzxid && node.mtime === stat.mtime;
   return isSameData(data, node.data) && (!isExact || (data === null) === (node.data === null));
 }

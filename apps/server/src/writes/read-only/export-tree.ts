@@ -57,7 +57,7 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
       const nodes: ExportLine[] = [];
       for (const read of chunk) {
         const node = withShownAcl(job, context, read);
-        const isHidden = context.hides(job.author, node.path);
+        const isHidden = context.isMasked(job.author, node.path);
         const line = isHidden ? null : version === 1 ? lineOf(node, context) : textLineOf(node, context);
         if (line === null) miss(node.path, isHidden ? 'MASKED' : (node.fault ?? 'NOAUTH'));
         else nodes.push(line);
@@ -90,13 +90,13 @@ function withShownAcl(job: Job<'export'>, context: ReadJobContext, node: Subtree
 }
 
 /** Whether an export file contains a masked value. It does if the mask was set after the export. */
-export async function containsMasked(file: string, hides: MaskPredicate): Promise<boolean> {
+export async function containsMasked(file: string, isMasked: MaskPredicate): Promise<boolean> {
   const input = createReadStream(file);
   try {
     for await (const line of createInterface({ input })) {
       // Each node's line begins with its path. The rest is not parsed, because the last line may be incomplete.
       const quoted = /^\{"path":("(?:[^"\\]|\\.)*")/.exec(line)?.[1];
-      if (quoted !== undefined && hides(JSON.parse(quoted))) return true;
+      if (quoted !== undefined && isMasked(JSON.parse(quoted))) return true;
     }
     return false;
   } finally {

@@ -112,7 +112,11 @@ async function writeArchive(
 }
 
 /** Whether the ZIP export of `root` contains a masked value. It does if the mask was set after the export. */
-export async function zipContainsMasked(file: string, root: string, hides: MaskPredicate): Promise<boolean> {
+export async function zipContainsMasked(
+  file: string,
+  root: string,
+  isMasked: MaskPredicate,
+): Promise<boolean> {
   const zip = await ZipArchive.open(file);
   try {
     const { entries } = await zip.list();
@@ -120,7 +124,7 @@ export async function zipContainsMasked(file: string, root: string, hides: MaskP
       const parts = name.split('/').slice(1);
       return (
         type === 'file' &&
-        hides(parts.filter((part) => part !== DATA_FILE).reduce((up, part) => joinPath(up, part), root))
+        isMasked(parts.filter((part) => part !== DATA_FILE).reduce((up, part) => joinPath(up, part), root))
       );
     });
   } finally {

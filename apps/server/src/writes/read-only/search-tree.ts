@@ -18,7 +18,7 @@ export async function searchTree(job: Job<'search'>, context: ReadJobContext): P
   const wants = { data: body.in.includes('data'), acl: false, stat: isNamed, mayUseReplica: true };
   job.names('looked', 'names', 'data', 'hidden');
   const replica = isForReplica(body) ? await upToDate(job, context, body.under) : null;
-  const isHidden = (path: string): boolean => context.hides(job.author, path);
+  const isHidden = (path: string): boolean => context.isMasked(job.author, path);
   if (replica !== null) return searchReplica(job, replica, body, isHidden);
   for await (const chunk of readSubtree(job, context, body.under, wants)) {
     for (const node of chunk) {

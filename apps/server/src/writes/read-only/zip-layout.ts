@@ -67,7 +67,7 @@ export class ZipLayout {
 
   /** Returns the bytes to store; null if they are masked or cannot be read. */
   #dataOf({ path, data, acl, made, fault }: SubtreeNode): Uint8Array | null {
-    const isMasked = this.#context.hides(this.#job.author, path);
+    const isMasked = this.#context.isMasked(this.#job.author, path);
     if (isMasked || data === undefined) {
       this.list('missed', path, isMasked ? 'MASKED' : (fault ?? 'NOAUTH'));
       return null;

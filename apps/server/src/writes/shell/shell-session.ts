@@ -41,7 +41,7 @@ interface ShellDeps {
   readonly clients: EnsembleClients;
   readonly sessionOn: SessionOpener;
   /** Whether the value of a znode is masked. */
-  readonly hides: (path: string) => boolean;
+  readonly isMasked: (path: string) => boolean;
 }
 
 /** Result of a shell command: its output lines and, if they were truncated, the reason. */
@@ -70,7 +70,7 @@ export class ShellSession {
   readonly #turns = new SerialQueue();
   #onLine: (() => void) | null = null;
 
-  constructor(owner: string, timeZone: string, { clients, sessionOn, hides }: ShellDeps) {
+  constructor(owner: string, timeZone: string, { clients, sessionOn, isMasked }: ShellDeps) {
     this.owner = owner;
     this.#client = clients.openShell();
     this.session = sessionOn(this.#client);
@@ -81,7 +81,7 @@ export class ShellSession {
       print: (line) => this.#print(line),
       version: FULL_VERSION,
       timeZone,
-      hides,
+      hides: isMasked,
       writer: () => {
         if (this.#writer === null) throw apiError('NO_RIGHT', { about: 'edit' });
         return this.#writer;

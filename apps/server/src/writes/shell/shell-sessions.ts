@@ -113,8 +113,8 @@ export class ShellSessions {
     if (this.#sessions.size >= SESSIONS_MAX) this.#makeRoom();
     const fresh = randomBytes(16).toString('hex');
     const { clients, sessionOn } = this.#options;
-    const hides = (path: string): boolean => this.#options.rules().hides(path);
-    const shell = new ShellSession(owner, knownZone(timeZone), { clients, sessionOn, hides });
+    const isMasked = (path: string): boolean => this.#options.rules().isMasked(path);
+    const shell = new ShellSession(owner, knownZone(timeZone), { clients, sessionOn, isMasked });
     this.#sessions.set(fresh, shell);
     const timer = setTimeout(() => void this.#end(fresh), IDLE_MS);
     timer.unref();

@@ -17,8 +17,8 @@ export function permitUndo(deps: MaskDeps, steps: readonly UndoStep[], principal
     .some(
       ({ op, path, write }) =>
         (op === 'create' || op === 'setData') &&
-        !rules.hides(path) &&
-        isMovedUnder(rules, 'hides', path, { sinceMs: write?.atMs }),
+        !rules.isMasked(path) &&
+        isMovedUnder(rules, 'isMasked', path, { sinceMs: write?.atMs }),
     );
   if (reveals && !deps.may(principal, 'reveal')) throw apiError('NO_RIGHT', { about: 'reveal' });
   return reveals;

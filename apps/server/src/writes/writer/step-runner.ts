@@ -116,8 +116,8 @@ export class StepRunner {
     const { id, author, spec } = this.#job;
     // Since the plan was made, the author may have lost a right at the source, or the source may have been masked.
     const since = { sinceMs: readSinceMs(id, spec), exceptJob: id };
-    const hides = hiddenFrom(forPast(this.#context.sides.sourceOf(spec), since), author);
-    if (steps.some((step) => step.op === 'create' && step.from && hides(step.from)))
+    const isMasked = hiddenFrom(forPast(this.#context.sides.sourceOf(spec), since), author);
+    if (steps.some((step) => step.op === 'create' && step.from && isMasked(step.from)))
       throw apiError('NO_RIGHT', { about: 'reveal' });
     await this.#maker.learnIdentities(steps);
     await catchUp(this.#job, this.#maker);
@@ -165,7 +165,7 @@ export class StepRunner {
       return changed('NONODE');
     // A resumed job may compare what it has written itself, and an undo compares no value of the user's.
     const isOwn = now !== null && now !== 'NOAUTH' && this.#ledger.wroteEarlier(step.path, now.stat.version);
-    const mayCompare = isOwn || spec.kind === 'undo' || !this.#context.hides(author, step.path);
+    const mayCompare = isOwn || spec.kind === 'undo' || !this.#context.isMasked(author, step.path);
     const verdict = judgeStep(step, now, mayCompare, this.#maker.us);
     if (verdict.is !== 'due' || now === null || now === 'NOAUTH') return verdict;
     // An undo destroys only what its job wrote.

@@ -36,13 +36,13 @@ interface SessionOpenerOptions {
   readonly writes: GuardedWrites;
   readonly undo: UndoStore;
   readonly replica: ReplicaSource;
-  readonly hides: MaskPredicate;
+  readonly isMasked: MaskPredicate;
   readonly chroot: string;
   readonly wallMs: () => number;
 }
 
 export function sessionOpener(options: SessionOpenerOptions): SessionOpener {
-  const { usual, writes, undo, replica, hides, chroot, wallMs } = options;
+  const { usual, writes, undo, replica, isMasked, chroot, wallMs } = options;
   return (own) => {
     const client = (): ZooKeeper => {
       if (!['closed', 'expired', 'auth-failed'].includes(own.state.name)) return own;
@@ -63,7 +63,7 @@ export function sessionOpener(options: SessionOpenerOptions): SessionOpener {
       identity: {
         standing: async () => ({ identities: await identitiesOf(client()), digestIds: own.digestIds }),
       },
-      writer: new ZnodeWriter({ client, reader, shown: reader.masked(hides), writes, undo }),
+      writer: new ZnodeWriter({ client, reader, shown: reader.masked(isMasked), writes, undo }),
       quotas: new Quotas(client, writes, undo, chroot !== ''),
     };
   };

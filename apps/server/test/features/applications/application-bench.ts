@@ -87,7 +87,7 @@ export class ApplicationBench {
       index,
       live: { dir, isConnected },
       declared: [],
-      masks: { hidesBelow: () => false },
+      masks: { masksBelow: () => false },
       aliasOf: (session) => `s-${session}`,
       wallMs,
     });

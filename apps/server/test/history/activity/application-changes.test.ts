@@ -11,7 +11,7 @@ import { EventLog } from '../../../src/history/activity/event-log.ts';
 import { ChangeRecorder } from '../../../src/history/activity/record-changes.ts';
 
 const SOLR = 'solr:/solr';
-const NO_MASKS = { hides: () => false, hidesBelow: () => false };
+const NO_MASKS = { isMasked: () => false, masksBelow: () => false };
 
 /** Records the changes of a Solr whose sessions have a timeout of 10 s. Session 1 expired, and 7 was closed. */
 async function recording() {
@@ -123,7 +123,7 @@ describe('the changes of an application', () => {
     recorder.add([change(100, 'left', 2), change(101, 'leader', 3, { path: '/solr/overseer_elect/leader' })]);
     recorder.flush();
     expect(lines()).toEqual(['node 2 left', 'node 3 leader']);
-    expect(lines({ masks: { hides: () => true, hidesBelow: () => true } })).toEqual([
+    expect(lines({ masks: { isMasked: () => true, masksBelow: () => true } })).toEqual([
       'node 2 left',
       'node leader',
     ]);

@@ -31,7 +31,7 @@ function recording() {
 
 function listOf(events: readonly LoggedEvent[], level: EventLevel, path?: string): string[] {
   const { entries } = latestEvents(
-    seenEntries({ events, actions: [], path, hidesBelow: () => false }),
+    seenEntries({ events, actions: [], path, masksBelow: () => false }),
     level,
   );
   return entries.map((each) =>
@@ -130,7 +130,7 @@ it('keeps the changes of other clients across a restart, with the time between a
   });
   nowMs = 500_000;
   const events = await run(() => {});
-  const listed = seenEntries({ events, actions: [], path: '/', hidesBelow: () => false });
+  const listed = seenEntries({ events, actions: [], path: '/', masksBelow: () => false });
   expect(listed.map(({ told }) => told)).toEqual([
     {
       kind: 'znode',

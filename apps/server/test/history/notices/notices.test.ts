@@ -142,7 +142,7 @@ describe('the list of important events', () => {
       log,
       dir: dataDir,
       recipes: () => [],
-      hidesBelow: () => false,
+      masksBelow: () => false,
     });
     ends.push(() => hub.close());
     const latest = (): readonly NoticeView[] => {

@@ -67,7 +67,7 @@ export async function write(
 
 const isLocked = async ({ admin, api }: Users) => (await write(admin, api, '/team')) === 'LOCKED';
 
-const hides =
+const isMasked =
   (path: string) =>
   async ({ editor, api }: Users) =>
     (await editor.get(`${api}/tree/node?path=${path}`)).json<NodeView>().data === '';
@@ -103,13 +103,13 @@ export const GUARDS: readonly Guard[] = [
     key: 'ensembles.0.mask',
     ...spelledPath('/pay/keys'),
     named: /mask(?!_?secrets)/i,
-    holds: hides('/keys'),
+    holds: isMasked('/keys'),
   },
   {
     key: 'ensembles.0.maskSecrets',
     ...spelled('true'),
     named: /mask_?secrets/i,
-    holds: hides('/security.json'),
+    holds: isMasked('/security.json'),
   },
   {
     key: 'ensembles.0.writes.protect',

@@ -27,9 +27,9 @@ for (const [path, data] of [...SEARCHED, ...MORE]) {
   const { zxid, entry } = entries.create(path, data);
   tree.apply(zxid, entry);
 }
-const context: Pick<ReadJobContext, 'replica' | 'hides'> = {
+const context: Pick<ReadJobContext, 'replica' | 'isMasked'> = {
   replica: () => new ReplicaReader(tree, () => []),
-  hides: (_, path) => path === MASKED,
+  isMasked: (_, path) => path === MASKED,
 };
 
 async function search(under: string, asked: Partial<SearchBody>): Promise<Job> {

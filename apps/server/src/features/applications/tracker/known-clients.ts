@@ -14,13 +14,13 @@ export type StoreClient = (session: string, client: KnownClient) => void;
 
 /** The role and name of each session of an application, such as a Kafka broker. They remain after a session ends. */
 export class KnownClients {
-  readonly #hidesBelow: (path: string) => boolean;
+  readonly #masksBelow: (path: string) => boolean;
   /** By session alias. The least recently seen client comes first. */
   readonly #clients = new Map<string, KnownClient>();
   #store: StoreClient | null = null;
 
-  constructor(hidesBelow: (path: string) => boolean) {
-    this.#hidesBelow = hidesBelow;
+  constructor(masksBelow: (path: string) => boolean) {
+    this.#masksBelow = masksBelow;
   }
 
   /**
@@ -41,7 +41,7 @@ export class KnownClients {
     const existing = this.#clients.get(session);
     if (existing === undefined) return null;
     const { path = '/', ...client } = existing;
-    return NAMED_BY_DATA.has(client.role) && this.#hidesBelow(path) ? { ...client, name: '' } : client;
+    return NAMED_BY_DATA.has(client.role) && this.#masksBelow(path) ? { ...client, name: '' } : client;
   }
 
   keep(clients: ReadonlyMap<string, KnownClient>): void {

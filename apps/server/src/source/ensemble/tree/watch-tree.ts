@@ -34,7 +34,7 @@ export interface TreeDeps {
   readonly replica: ReplicaSource;
   readonly lastKnown: LastKnownSource;
   /** Whether a znode's data must not be sent with its changes. */
-  readonly hides: MaskPredicate;
+  readonly isMasked: MaskPredicate;
   readonly onState: (state: ClientState, client: ZooKeeper) => void;
   readonly onIdentities: (identities: readonly Identity[]) => void;
   /** Called when the connection closes: the member may have stopped or lost its leader. */
@@ -47,7 +47,7 @@ export function watchTree(
   viewModel: EnsembleViewModel,
   hub: Hub,
   wallMs: () => number,
-  { replica, lastKnown, hides, onState, onIdentities, onLost }: TreeDeps,
+  { replica, lastKnown, isMasked, onState, onIdentities, onLost }: TreeDeps,
 ): WatchedTree {
   const tree = new TreeObserver({
     open: () =>
@@ -76,7 +76,7 @@ export function watchTree(
     server,
     seenZxid: (): Zxid => Math.max(tree.session.lastZxid, feed.zxid ?? 0) as Zxid,
   });
-  const readChanged = changedNodes(replica, ensembleTree, hides);
+  const readChanged = changedNodes(replica, ensembleTree, isMasked);
   const unreadable = new UnreadableChildren({
     client,
     isOpen: (path) => hub.shown.some((page) => page.lists(path) || page.focus === path),

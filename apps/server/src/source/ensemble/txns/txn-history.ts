@@ -14,7 +14,7 @@ export interface ObservationOptions {
   readonly hub: Hub;
   readonly transactions: RecordedHistory & Partial<Pick<Transactions, 'listen'>>;
   readonly aliases: SessionAliases;
-  readonly hides: MaskPredicate;
+  readonly isMasked: MaskPredicate;
   /** Waits a moment for the writes that a page may know of. Not needed for a history that never grows. */
   readonly catchUp?: () => Promise<unknown>;
 }
@@ -82,7 +82,7 @@ export class Observation {
       reader.isReadableNow(path),
       VERSIONS_MAX,
     );
-    const isMasked = !isRevealed && this.#options.hides(path);
+    const isMasked = !isRevealed && this.#options.isMasked(path);
     let left = VERSION_BYTES_MAX;
     const versions: NodeHistory['versions'] = [];
     for (const change of changes.toReversed()) {
