@@ -83,7 +83,7 @@ describe('a cause', () => {
     const views = [
       viewOf(FULL_DISK, ['member-fault zk-1']),
       viewOf([symptom, { ...cause, isGuess: true }]),
-      viewOf([symptom, { ...cause, holdMs: 5_000 }]),
+      viewOf([symptom, { ...cause, pendingMs: 5_000 }]),
     ];
     for (const { findings } of views)
       expect(findings[0]).toMatchObject({ rule: 'not-serving', copy: 'restart' });
@@ -235,7 +235,7 @@ describe('a run of doctor', () => {
   });
 
   it('exits with 3 while a suspicion is open', () => {
-    expect(exitCodeOf(reportAfter({ found: [staged('slow-disk', 1, { holdMs: 60_000 })] }))).toBe(3);
+    expect(exitCodeOf(reportAfter({ found: [staged('slow-disk', 1, { pendingMs: 60_000 })] }))).toBe(3);
   });
 
   it('counts a member that keeps going down, although it is up at the end', () => {

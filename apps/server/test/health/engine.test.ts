@@ -31,7 +31,10 @@ const fact: Collector<number> = {
   cost: 'commands',
   open: () => ({ everyMs: 0, read: () => ({}) }),
 };
-const ruleOf = (check: () => RuleOutcome, more: Partial<Pick<Rule, 'holdMs' | 'isOutage' | 'level'>> = {}) =>
+const ruleOf = (
+  check: () => RuleOutcome,
+  more: Partial<Pick<Rule, 'pendingMs' | 'isOutage' | 'level'>> = {},
+) =>
   defineRule({ id: 'rule', level: 'now', title: plain('Title'), when: '', needs: { fact }, check, ...more });
 
 /** Returns the health at each of the times. */
@@ -71,13 +74,13 @@ describe('the verdict', () => {
         pending,
       )[0]?.verdict.state,
     ).toBe('checking');
-    const outage = ruleOf(() => problem('/a'), { holdMs: 5_000, isOutage: true });
+    const outage = ruleOf(() => problem('/a'), { pendingMs: 5_000, isOutage: true });
     const states = healthAt(outage, [0, 4_999, 5_000]).map(({ verdict }) => verdict.state);
     expect(states).toEqual(['checking', 'checking', 'now']);
   });
 
   it('waits less for a problem in a short check-up', () => {
-    const slow = ruleOf(() => problem('/a'), { holdMs: 60_000 });
+    const slow = ruleOf(() => problem('/a'), { pendingMs: 60_000 });
     expect(healthAt(slow, [0, 7_500], undefined, 7_500).map(({ findings }) => findings.length)).toEqual([
       0, 1,
     ]);

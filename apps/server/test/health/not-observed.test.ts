@@ -137,12 +137,12 @@ it.each([
 it.each([
   [5_000, { state: 'down', reason: 'leftOut', sinceMs: 0 }],
   [15_000, { state: 'silent', reason: 'noAnswer', sinceMs: 0 }],
-] as const)('reports a frozen member after %i ms if it is %o', (holdMs, condition) => {
+] as const)('reports a frozen member after %i ms if it is %o', (pendingMs, condition) => {
   const frozen = member(3, { condition, ...because({ code: 'noAnswer', at: 'zk:2181', withinMs: 5_000 }) });
   const value: unknown = statusOf([member(1), member(2), frozen]);
   const latest = <T>({ name }: Collector<T>): Reading<T> => (name === 'status' ? { value: value as T } : {});
   const checks = new Checks([settingOf(memberSilent)]);
-  const found = [0, holdMs - 1, holdMs].map((nowMs) => {
+  const found = [0, pendingMs - 1, pendingMs].map((nowMs) => {
     const results = checks.step(latest, nowMs);
     return healthOf({ results, muteOf: () => null, isUnreachable: false }).findings.length;
   });

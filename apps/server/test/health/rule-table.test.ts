@@ -19,7 +19,7 @@ it('lists the rules in docs/reference/health-rules.md; renew it with --update', 
       rule.level,
       rule.when,
       rule.limit ?? '',
-      after(rule.holdMs),
+      after(rule.pendingMs),
       name === rule.id ? alert : `${alert}, as \`${name}\``,
     ];
   });

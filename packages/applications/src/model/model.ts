@@ -74,7 +74,7 @@ export interface Unit {
   /** How many working copies it needs to accept writes, if it lacks a copy. `copies` is null if the setting is hidden. */
   readonly minimum?: { readonly copies: number | null; readonly isDefault: boolean };
   /** How long its problem must last if routine work looks the same, ms. */
-  readonly holdMs?: number;
+  readonly pendingMs?: number;
   /** Shown beside the state, such as "being deleted". */
   readonly note?: LocalText;
   readonly cells?: Cells;
@@ -123,7 +123,7 @@ export interface OwnProblem {
   /** The keys of the problems that it replaces without refuting them. Their findings stay. */
   readonly hides?: readonly string[];
   /** How long it must last, ms. Default: as long as a failover may take. */
-  readonly holdMs?: number;
+  readonly pendingMs?: number;
 }
 
 /** The state of one application, as far as its znodes show it. */

@@ -21,7 +21,7 @@ export type FailedCheck = {
   /** The same for as long as it is the same thing. */
   readonly key: string;
   /** How long it must last to be more than routine, ms. */
-  readonly holdMs: number;
+  readonly pendingMs: number;
   /** The time of the first model that showed it. */
   readonly sinceMs: number;
 } & (
@@ -63,12 +63,12 @@ export function failedChecksOf(
   sinceMs: number,
 ): FailedCheck[] {
   const { processes, leaders = [], units = [], problems = [] } = model;
-  const timing = { holdMs: FAILOVER_MS, sinceMs };
+  const timing = { pendingMs: FAILOVER_MS, sinceMs };
   const own = problems.map(
     (problem): FailedCheck => ({
       kind: 'own',
       key: `own ${problem.key}`,
-      holdMs: problem.holdMs ?? FAILOVER_MS,
+      pendingMs: problem.pendingMs ?? FAILOVER_MS,
       sinceMs,
       problem,
     }),
@@ -86,7 +86,7 @@ export function failedChecksOf(
     if (kind === undefined) continue;
     const key = `${kind}\n${unit.name}\n${unit.part ?? ''}`;
     if (kind !== 'copiesMissing') {
-      failed.push({ kind, key, holdMs: unit.holdMs ?? FAILOVER_MS, sinceMs, unit, status });
+      failed.push({ kind, key, pendingMs: unit.pendingMs ?? FAILOVER_MS, sinceMs, unit, status });
       continue;
     }
     // In a rolling restart another copy is missing each time, and each starts its own clock.
@@ -95,7 +95,7 @@ export function failedChecksOf(
       failed.push({
         kind,
         key: `${key}\n${process}`,
-        holdMs: unit.holdMs ?? RESTART_MS,
+        pendingMs: unit.pendingMs ?? RESTART_MS,
         sinceMs,
         unit,
         status,
@@ -127,6 +127,6 @@ export function backlogCheck(
   sinceMs: number,
   perSecond = 0,
 ): FailedCheck {
-  const holdMs = reason === 'long' ? BURST_MS : FAILOVER_MS;
-  return { kind: 'backlog', key: `backlog ${backlog.name}`, holdMs, sinceMs, backlog, reason, perSecond };
+  const pendingMs = reason === 'long' ? BURST_MS : FAILOVER_MS;
+  return { kind: 'backlog', key: `backlog ${backlog.name}`, pendingMs, sinceMs, backlog, reason, perSecond };
 }

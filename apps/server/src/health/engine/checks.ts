@@ -199,8 +199,8 @@ function unitChecksOf(
   const about = aboutOf(found);
   // Whatever has sent an alert is a finding too.
   const alertMs = sendsAlerts(setting, found.level ?? rule.level) ? alertAfterMs : null;
-  const holdMs = found.holdMs ?? rule.holdMs ?? 0;
-  const forMs = rule.isOrdinaryAtFirst ? holdMs : Math.min(waitMs(holdMs), alertMs ?? Infinity);
+  const pendingMs = found.pendingMs ?? rule.pendingMs ?? 0;
+  const forMs = rule.isOrdinaryAtFirst ? pendingMs : Math.min(waitMs(pendingMs), alertMs ?? Infinity);
   // The outage of a silent member is reported as such, and its log can still be read.
   const needsAnswer = !rule.isOutage && !Object.values(rule.needs).includes(serverLogs);
   const witness = needsAnswer ? found.subject.label : undefined;

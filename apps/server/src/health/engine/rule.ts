@@ -42,12 +42,12 @@ export interface FindingDraft {
   readonly value?: number;
   /** When the problem began, if the facts say so. Default: when the rule first found it. */
   readonly sinceMs?: number;
-  /** Set if the facts prove that it has lasted since `sinceMs`, which then counts towards `holdMs`. */
+  /** Set if the facts prove that it has lasted since `sinceMs`, which then counts towards `pendingMs`. */
   readonly isDated?: boolean;
   /** Estimated time at which a limit is reached. */
   readonly dueMs?: number;
-  /** Replaces the rule's `holdMs`. */
-  readonly holdMs?: number;
+  /** Replaces the rule's `pendingMs`. */
+  readonly pendingMs?: number;
 }
 
 /** One broken subject or unit, which has a life cycle of its own. Those with the same `about` are one finding. */
@@ -109,9 +109,9 @@ interface Declaration {
   /** Default of a limit that `vivarium.yaml` can change. */
   readonly limit?: number;
   /** How long a problem must last before it is a finding, ms. Default: 0. */
-  readonly holdMs?: number;
+  readonly pendingMs?: number;
   /**
-   * Marks a rule whose finds are ordinary until they have lasted, as a held lock is. Nothing shortens its `holdMs`, it
+   * Marks a rule whose finds are ordinary until they have lasted, as a held lock is. Nothing shortens its `pendingMs`, it
    * raises no suspicion meanwhile, and another `sinceMs` starts the wait again.
    */
   readonly isOrdinaryAtFirst?: boolean;

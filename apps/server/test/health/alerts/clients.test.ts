@@ -16,7 +16,7 @@ import { sessionExpired } from '../../../src/health/rules/clients/session-expire
 import { settingOf, statusOf } from '../rule-bench.ts';
 
 /** Judges expired sessions. A host is given by the end of its address. */
-async function expiries(holdMs = 0) {
+async function expiries(pendingMs = 0) {
   const dir = await mkdtemp(join(tmpdir(), 'vivarium-clients-'));
   const audit = { beginControl: async () => 1, end: async () => undefined };
   const mutes = await Mutes.open({ dir, audit, connection: 'test', wallMs: () => 0 });
@@ -24,7 +24,7 @@ async function expiries(holdMs = 0) {
     await mutes.close();
     await rm(dir, { recursive: true });
   });
-  const checks = new Checks([{ ...settingOf({ ...sessionExpired, holdMs }), alertAfterMs: holdMs }]);
+  const checks = new Checks([{ ...settingOf({ ...sessionExpired, pendingMs }), alertAfterMs: pendingMs }]);
   const notifier = new Notifier();
   const alerts: AlertView[] = [];
   let nowMs = 0;

@@ -197,7 +197,7 @@ describe('a member that falls silent', () => {
       const readings = [{}, silence, {}].map(
         (own) => new Map([[status, statusOf([member(1, own), member(2, silence)])]]),
       );
-      expect(course({ ...rule, holdMs: 0, check }, ...readings)).toEqual(['found', 'kept', 'ended']);
+      expect(course({ ...rule, pendingMs: 0, check }, ...readings)).toEqual(['found', 'kept', 'ended']);
     }
   });
 

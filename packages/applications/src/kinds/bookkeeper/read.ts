@@ -95,7 +95,7 @@ function bookieDown({ name, path }: Process, isRecovered: boolean): OwnProblem {
     path,
     texts: localize((t) => t.bookieDown(name, isRecovered)),
     copy: LIST_UNDER_REPLICATED,
-    holdMs: RESTART_MS,
+    pendingMs: RESTART_MS,
   };
 }
 

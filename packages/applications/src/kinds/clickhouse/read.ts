@@ -109,7 +109,7 @@ function awaitingDrops(tables: readonly Table[], lives: ProcessStates): Unit[] {
     const isNamesake = server !== null && names.has(server.name) && !addresses.has(server.address);
     const down = unit.copies.filter(({ state }) => state === 'down');
     const mayBeDropped = down.length > 0 && down.every(({ process }) => lives?.get(process) === 'live');
-    return mayBeDropped && !isNamesake ? { ...unit, holdMs: DROP_MS } : unit;
+    return mayBeDropped && !isNamesake ? { ...unit, pendingMs: DROP_MS } : unit;
   });
 }
 

@@ -22,7 +22,7 @@ const localize = createLocalizer({ en: enTexts, zh: zhTexts });
 
 /** Checkpoints in a row that must have been started without one completing. Savepoints use up ids too. */
 const FAILED_CHECKPOINTS = 10;
-const FAILING_HOLD_MS = 300_000;
+const FAILING_PENDING_MS = 300_000;
 
 /** The paths of one generation of Flink, relative to the root. */
 interface Layout {
@@ -191,7 +191,7 @@ async function readJobs(
         path,
         texts: localize((t) => t.checkpointsFail(name, lastId, failed)),
         ...(restUrl === null ? {} : { copy: checkpointsOf(restUrl, name) }),
-        holdMs: FAILING_HOLD_MS,
+        pendingMs: FAILING_PENDING_MS,
       });
     return { ...unit, copies: [{ process: leader, state: 'working' }], needs: 'copy' };
   });

@@ -122,7 +122,7 @@ function problemsOf(
   config: ZnodeJson,
   sync: ZnodeJson,
 ): OwnProblem[] {
-  const common = { level: 'soon', holdMs: RESTART_MS, copy: patronictl('list', root) } as const;
+  const common = { level: 'soon', pendingMs: RESTART_MS, copy: patronictl('list', root) } as const;
   const isSynchronous = isOn(config.synchronous_mode) || config.synchronous_mode === 'quorum';
   const lacksStandby = isSynchronous && !config.standby_cluster && 'leader' in sync && !sync.sync_standby;
   const down = processes.filter(({ state }) => state === 'gone' || state === 'disabled');

@@ -66,7 +66,7 @@ export class ModelHistory {
     const holders = new Set(reign.terms.map(({ by }) => by)).size;
     if (changes - holders < REPEATED_TERMS) return [];
     const key = `leaderChanges ${leader.role}`;
-    return [{ kind: 'leaderChanges', key, holdMs: 0, sinceMs: nowMs, leader, changes }];
+    return [{ kind: 'leaderChanges', key, pendingMs: 0, sinceMs: nowMs, leader, changes }];
   }
 }
 

@@ -14,7 +14,7 @@ export const growingQueue = defineRule({
   title: localize((t) => t.growingQueue.title),
   when: 'a queue with at least as many items as the limit keeps growing',
   limit: 50,
-  holdMs: GROWS_FOR_MS,
+  pendingMs: GROWS_FOR_MS,
   isOrdinaryAtFirst: true,
   needs: { queues },
   check({ queues }, { limit, watchedMs }) {

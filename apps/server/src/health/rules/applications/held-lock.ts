@@ -14,7 +14,7 @@ export const heldLock = defineRule({
   level: 'now',
   title: localize((t) => t.heldLock.title),
   when: 'clients wait for a lock that is held ten times longer than before; advice unless it was seen to change hands regularly',
-  holdMs: HELD_MS,
+  pendingMs: HELD_MS,
   isOrdinaryAtFirst: true,
   needs: { heldLocks },
   check: ({ heldLocks }) => ({
@@ -30,7 +30,7 @@ export const heldLock = defineRule({
           level: isRegular ? 'now' : 'advice',
           sinceMs,
           isDated: true,
-          holdMs: Math.max(HELD_MS, UNUSUAL * usualMs),
+          pendingMs: Math.max(HELD_MS, UNUSUAL * usualMs),
           texts: localize((t) =>
             t.heldLock[isRegular ? 'found' : 'unclear']({ path, name: holder.name, waiting }),
           ),

@@ -30,7 +30,7 @@ export function isHidden(check: FailedCheck, comparison: Comparison): boolean {
   const [worst] = now.failedChecks;
   // An application without processes shows nothing else. In a crash loop, its pending checks continue afterwards.
   if (worst?.kind === 'gone' && before.failedChecks[0]?.kind !== 'gone')
-    return now.readAtMs - worst.sinceMs < (isFiring ? RETIRED_MS : worst.holdMs);
+    return now.readAtMs - worst.sinceMs < (isFiring ? RETIRED_MS : worst.pendingMs);
   return (isFiring && hasWorsened(check, comparison)) || isUnreadable(check, comparison);
 }
 

@@ -33,6 +33,6 @@ export function failedQueues(
     if (backlog.cells?.replica === undefined) return check === undefined ? [] : [check];
     // The rule's limit replaces the application's.
     if ((backlog.waiting ?? 0) < limit) return check === undefined || check.reason === 'long' ? [] : [check];
-    return [{ ...backlogCheck(backlog, check?.reason ?? 'long', readAtMs), holdMs: 0 }];
+    return [{ ...backlogCheck(backlog, check?.reason ?? 'long', readAtMs), pendingMs: 0 }];
   });
 }

@@ -17,12 +17,12 @@ export const shrunkIsr = defineRule({
   when: 'replicas of Kafka partitions are out of sync for 5 min',
   needs: { applicationStates },
   check({ applicationStates: all }, context) {
-    const holdMsOf = (check: FailedCheck, { lives }: ApplicationState): number => {
+    const pendingMsOf = (check: FailedCheck, { lives }: ApplicationState): number => {
       const isLag =
         'unit' in check && check.unit.copies.every(({ process }) => lives?.get(process) === 'live');
-      return Math.max(isLag ? LAG_MIN_MS : 0, context.waitMs(check.holdMs));
+      return Math.max(isLag ? LAG_MIN_MS : 0, context.waitMs(check.pendingMs));
     };
     const amend = (found: FindingDraft): FindingDraft => ({ ...found, level: 'now' });
-    return checkApplications(all, { id: ID, kind: 'copiesMissing', holdMsOf, amend }, context);
+    return checkApplications(all, { id: ID, kind: 'copiesMissing', pendingMsOf, amend }, context);
   },
 });

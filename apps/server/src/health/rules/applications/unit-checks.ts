@@ -47,7 +47,7 @@ interface ApplicationRule {
   readonly kind: CheckKind;
   /** Default: the failed checks of `kind`. */
   readonly failedIn?: (state: ApplicationState) => readonly FailedCheck[];
-  readonly holdMsOf?: (check: FailedCheck, state: ApplicationState) => number;
+  readonly pendingMsOf?: (check: FailedCheck, state: ApplicationState) => number;
   /** Adds the rule's own details to a finding. */
   readonly amend?: (found: FindingDraft, state: ApplicationState) => FindingDraft;
 }
@@ -55,7 +55,7 @@ interface ApplicationRule {
 /** Says which subjects and units of the applications are broken, and which are unknown. */
 export function checkApplications(
   all: readonly ApplicationState[],
-  { id: rule, kind, holdMsOf, amend = (found) => found, ...own }: ApplicationRule,
+  { id: rule, kind, pendingMsOf, amend = (found) => found, ...own }: ApplicationRule,
   { nowMs, waitMs }: RuleContext,
 ): RuleOutcome {
   const { failedIn = ({ failedChecks }) => failedChecks.filter((each) => each.kind === kind) } = own;
@@ -81,8 +81,8 @@ export function checkApplications(
       };
       return failedIn(state).flatMap((check): ApplicationCheck | ApplicationCheck[] => {
         // A unit's own time rules out routine work, so a check-up must not shorten it.
-        const ownHoldMs = 'unit' in check ? check.unit.holdMs : undefined;
-        const holdMs = ownHoldMs ?? holdMsOf?.(check, state) ?? waitMs(check.holdMs);
+        const ownPendingMs = 'unit' in check ? check.unit.pendingMs : undefined;
+        const pendingMs = ownPendingMs ?? pendingMsOf?.(check, state) ?? waitMs(check.pendingMs);
         const key =
           'leader' in check ? check.leader.role : 'problem' in check ? check.problem.key : undefined;
         const failure = {
@@ -90,7 +90,7 @@ export function checkApplications(
           about: aboutOf(state, kind, key),
           unit: kind === 'gone' && state.isLeftover ? root : unitOf(check),
           // The time since the last read was not observed.
-          forMs: holdMs + nowMs - state.readAtMs,
+          forMs: pendingMs + nowMs - state.readAtMs,
           calmMs: kind === 'noLeader' ? SETTLE_MS : 0,
           datedMs: dateOf(check),
           state,

@@ -22,7 +22,7 @@ export const failedWrites = defineRule({
   when: 'more writes fail in a second than the limit, and they are most writes of a client or of the ensemble, and not spread over sessions of a moderate pace; without `cons` and `mntr`, as many transactions change no znode',
   limit: 10,
   hasSpikes: true,
-  holdMs: STORM_MS,
+  pendingMs: STORM_MS,
   command: 'echo cons | nc HOST PORT',
   needs: { status },
   uses: { traffic, mntr, processNames, writeErrors, emptyTxns },

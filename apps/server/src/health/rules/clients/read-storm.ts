@@ -29,7 +29,7 @@ export const readStorm = defineRule({
   when: 'a host sends more reads a second than the limit, and ten times as many as the median client',
   limit: 200,
   hasSpikes: true,
-  holdMs: STORM_MS,
+  pendingMs: STORM_MS,
   command: 'echo cons | nc HOST PORT',
   needs: { traffic },
   uses: { mntr, processNames },

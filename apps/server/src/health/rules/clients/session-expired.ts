@@ -113,7 +113,7 @@ export const sessionExpired = defineRule({
         level: 'advice',
         value,
         texts,
-        holdMs: OWN_NOTICED_MS,
+        pendingMs: OWN_NOTICED_MS,
         ...SEARCH,
       });
     }

@@ -14,7 +14,7 @@ export const laterZxid = defineRule({
   level: 'now',
   title: localize((t) => t.laterZxid.title),
   when: "a member's log says that it keeps refusing a client that has seen a later zxid than the member has",
-  holdMs: 10_000,
+  pendingMs: 10_000,
   command: inServerLog('Refusing session'),
   needs: { status, serverLogs },
   check(facts, { nowMs }) {

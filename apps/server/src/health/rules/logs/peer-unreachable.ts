@@ -61,7 +61,7 @@ export const peerUnreachable = defineRule({
   title: localize((t) => t.peerUnreachable.title),
   when: 'a member runs without serving for 10 s, and its log says that it cannot connect to other members, or theirs that they cannot connect to it',
   // Members that start together log this until the last one listens.
-  holdMs: 10_000,
+  pendingMs: 10_000,
   command: 'nc -z -v HOST PORT',
   needs: { status, serverLogs },
   check(facts, { nowMs }) {

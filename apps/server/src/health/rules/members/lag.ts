@@ -14,7 +14,7 @@ export const lag = defineRule({
   when: 'a member lacks more transactions than the limit, and more than 10 s of writes',
   limit: 500,
   hasSpikes: true,
-  holdMs: 30_000,
+  pendingMs: 30_000,
   command: 'iostat -x 1 5',
   needs: { status },
   check({ status: { members, standing, writesPerSecond } }, { limit }) {

@@ -15,7 +15,7 @@ export const memberSetUp = defineRule({
   level: 'soon',
   title: localize((t) => t.memberSetUp.title),
   when: 'members have different server lists, use one id twice, or refuse each other',
-  holdMs: 5_000,
+  pendingMs: 5_000,
   command: SERVER_LINES,
   procedure: 'restart',
   needs: { status },

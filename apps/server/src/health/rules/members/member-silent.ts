@@ -35,7 +35,7 @@ export const memberSilent = defineRule({
   title: localize((t) => t.memberSilent.title),
   when: 'a member is down or not reachable from here; 15 s if it accepts connections and the others have not left it out',
   // Enough for a member to restart or join.
-  holdMs: 5_000,
+  pendingMs: 5_000,
   alert: { forMs: 60_000, calmMs: 10_000 },
   isOutage: true,
   command: LAST_ERRORS,
@@ -77,7 +77,7 @@ function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): 
     ...aboutMember(member),
     texts,
     // A member that the others have left out is more than slow.
-    ...(reason?.code === 'noAnswer' && member.condition.reason !== 'leftOut' ? { holdMs: SLOW_MS } : {}),
+    ...(reason?.code === 'noAnswer' && member.condition.reason !== 'leftOut' ? { pendingMs: SLOW_MS } : {}),
     isUnobserved,
     level: isCounted ? 'soon' : 'now',
   };
@@ -99,5 +99,5 @@ function missingFollowers(fact: StatusFact): FindingDraft[] {
   if (unpolled.length === 0 || n <= 0) return [];
   const texts = localize((t) => t.memberSilent.missing(n, namesOf(unpolled)));
   const someOf = { names: unpolled.map((each) => aboutMember(each).subject.name), n };
-  return [{ ...aboutEnsemble(fact.members), someOf, texts, isUnobserved: true, holdMs: SLOW_MS }];
+  return [{ ...aboutEnsemble(fact.members), someOf, texts, isUnobserved: true, pendingMs: SLOW_MS }];
 }

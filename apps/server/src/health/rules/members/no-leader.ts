@@ -21,7 +21,7 @@ export const noLeader = defineRule({
   level: 'now',
   title: localize((t) => t.noLeader.title),
   when: 'there is no leader, or the ensemble is not observed',
-  holdMs: 5_000,
+  pendingMs: 5_000,
   alert: { forMs: 10_000, calmMs: 5_000 },
   isOutage: true,
   command: LAST_ERRORS,

@@ -10,7 +10,7 @@ export const noSession = defineRule({
   level: 'now',
   title: localize((t) => t.noSession.title),
   when: 'Vivarium cannot open a session, or read through it',
-  holdMs: 15_000,
+  pendingMs: 15_000,
   isOutage: true,
   command: LAST_ERRORS,
   needs: { status },

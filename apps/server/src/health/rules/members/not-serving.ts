@@ -13,7 +13,7 @@ export const notServing = defineRule({
   level: 'now',
   title: localize((t) => t.notServing.title),
   when: 'a member answers but does not serve, although there is a leader',
-  holdMs: 15_000,
+  pendingMs: 15_000,
   isOutage: true,
   command: LAST_ERRORS,
   needs: { status },

@@ -11,7 +11,7 @@ export const outstanding = defineRule({
   when: 'more requests wait at a member than the limit',
   limit: 10,
   hasSpikes: true,
-  holdMs: 30_000,
+  pendingMs: 30_000,
   command: 'echo cons | nc HOST PORT',
   needs: { status },
   check({ status: { members } }, { limit }) {

@@ -8,7 +8,7 @@ export const proxyDown = defineRule({
   level: 'now',
   title: localize((t) => t.proxyDown.title),
   when: 'the SOCKS proxy, the jump host or the Kubernetes cluster does not answer, or refuses Vivarium',
-  holdMs: 3_000,
+  pendingMs: 3_000,
   isOutage: true,
   needs: { proxy },
   check({ proxy }) {

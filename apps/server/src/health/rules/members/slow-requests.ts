@@ -17,7 +17,7 @@ export const slowRequests = defineRule({
   when: 'recent requests took more ms than the limit, at a member that does not report its fsync time; or one request took at least 4 s, at any member',
   limit: 300,
   hasSpikes: true,
-  holdMs: 5_000,
+  pendingMs: 5_000,
   needs: { polls },
   uses: { mntr, stalls },
   check({ polls, mntr = [], stalls: stalled }, { limit }) {

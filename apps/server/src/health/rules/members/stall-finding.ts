@@ -9,7 +9,7 @@ export function stallFinding(stall: Stall): FindingDraft {
     ...aboutMember(stall.member),
     ...(stall.withinMs === null ? { level: 'advice', isGuess: true } : { level: 'soon' }),
     value: stall.ms,
-    holdMs: 0,
+    pendingMs: 0,
     texts: localize((t) => t.stall({ ...stall, name: stall.member.name })),
   };
 }

@@ -11,7 +11,7 @@ export const twoLeaders = defineRule({
   title: localize((t) => t.twoLeaders.title),
   when: 'two members claim to be the leader',
   // Longer than syncLimit (10 s by default), after which a leader that is cut off from its followers steps down.
-  holdMs: 15_000,
+  pendingMs: 15_000,
   alert: { forMs: 15_000, calmMs: 15_000 },
   command: SERVER_LINES,
   procedure: 'restore',

@@ -28,7 +28,7 @@ export const joinLoop = defineRule({
   title: localize((t) => t.joinLoop.title),
   when: 'a member has failed twice in a row to join the leader, or has lost the same leader 3 times in 10 minutes',
   // During one election, a member can fail to join two candidates.
-  holdMs: 5_000,
+  pendingMs: 5_000,
   command: LAST_ERRORS,
   needs: { status },
   uses: { serverLogs, joinAttempts, mntr, conf },

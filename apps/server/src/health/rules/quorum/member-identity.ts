@@ -15,7 +15,7 @@ export const memberIdentity = defineRule({
   level: 'soon',
   title: localize((t) => t.memberIdentity.title),
   when: 'two members have the same myid, or a server line leads to another machine than the member with that id',
-  holdMs: 5_000,
+  pendingMs: 5_000,
   needs: { status },
   uses: { conf, serverLogs },
   check({ status: { members, standing }, conf: answers, serverLogs: logs }, { gapsOf }) {

@@ -20,7 +20,7 @@ export const nextElection = defineRule({
   level: 'soon',
   title: localize((t) => t.nextElection.title),
   when: 'a voter serves, but its peers cannot connect to its election port, or it could not open its quorum port',
-  holdMs: 5_000,
+  pendingMs: 5_000,
   needs: { status, electionPorts },
   uses: { serverLogs },
   check({ status: { members }, electionPorts: ports, serverLogs: logs }, { nowMs }) {

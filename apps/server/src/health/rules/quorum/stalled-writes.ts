@@ -15,7 +15,7 @@ export const stalledWrites = defineRule({
   level: 'now',
   title: localize((t) => t.stalledWrites.title),
   when: 'the members serve, but nothing is committed while requests pile up',
-  holdMs: STALL_MS,
+  pendingMs: STALL_MS,
   isOrdinaryAtFirst: true,
   command: 'iostat -x 1 5',
   needs: { status, stalledQueues },

@@ -18,7 +18,7 @@ const RECENT_MS = 600_000;
 /** A warning without a known meaning must have been logged this often. */
 const REPEATS_MIN = 3;
 /** Members that start together log warnings until the last one listens. */
-const WARNING_HOLD_MS = 10_000;
+const WARNING_PENDING_MS = 10_000;
 /** Problems for which another rule names the cause. */
 const CAUSES = [
   ...['cannot-load', 'epoch-files', 'epoch-ahead', 'oversized-transaction'],
@@ -160,7 +160,7 @@ function findingOf(
           isSilent: candidates.some(isSilent),
         }),
       );
-      return { ...about, holdMs: WARNING_HOLD_MS, isGuess: meaning === null, texts };
+      return { ...about, pendingMs: WARNING_PENDING_MS, isGuess: meaning === null, texts };
     });
 }
 
