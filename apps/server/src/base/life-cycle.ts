@@ -5,7 +5,7 @@ export interface LifeCycleDelays {
   /** How long a subject must be broken before it fires, ms. */
   readonly forMs: number;
   /** How long it must be fine before it ends, ms. Default: 0. */
-  readonly calmMs?: number | undefined;
+  readonly resolveAfterMs?: number | undefined;
   /** When it broke, if the reading proves that, as the mtime of a znode can. */
   readonly datedMs?: number | undefined;
 }
@@ -63,8 +63,8 @@ export class LifeCycle<T> {
     for (const [key, course] of this.#courses) {
       if (this.#brokenInRound.has(key)) continue;
       setReading(course, isUnknown(course) ? 'unknown' : 'fine', nowMs);
-      const { calmMs = 0 } = this.#timingOf(course);
-      if (course.reading === 'unknown' || nowMs - course.readingSinceMs < calmMs) continue;
+      const { resolveAfterMs = 0 } = this.#timingOf(course);
+      if (course.reading === 'unknown' || nowMs - course.readingSinceMs < resolveAfterMs) continue;
       this.#courses.delete(key);
       ended.push(course);
     }

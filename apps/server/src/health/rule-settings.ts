@@ -9,7 +9,7 @@ export const NO_APPROVAL = 'no-approval';
 
 /** Returns the name of a rule in alert messages, and how long they wait. */
 export function alertOf({ id, alert }: Rule): Required<NonNullable<Rule['alert']>> {
-  return { name: id, forMs: MINUTE_MS, calmMs: MINUTE_MS, ...alert };
+  return { name: id, forMs: MINUTE_MS, resolveAfterMs: MINUTE_MS, ...alert };
 }
 
 const namesOf = (rule: Rule): string[] => [alertOf(rule).name, rule.id];

@@ -69,7 +69,10 @@ interface AlertDraft extends Pick<AlertView, 'value' | 'text'> {
 export class Notifier {
   readonly #cycle = new LifeCycle<Alert>(({ value: { rule, sent } }) => {
     const result = this.#results.get(rule);
-    return { forMs: result?.alertAfterMs ?? Infinity, calmMs: sent && result && alertOf(result.rule).calmMs };
+    return {
+      forMs: result?.alertAfterMs ?? Infinity,
+      resolveAfterMs: sent && result && alertOf(result.rule).resolveAfterMs,
+    };
   });
   #results: ReadonlyMap<string, RuleResult> = new Map();
   #findings: readonly Finding[] = [];

@@ -121,7 +121,7 @@ interface Declaration {
    * How long a problem must last before an alert is sent, and be gone before its end is sent; `name` replaces the id in
    * messages. Default: a minute each.
    */
-  readonly alert?: { readonly forMs: number; readonly calmMs: number; readonly name?: string };
+  readonly alert?: { readonly forMs: number; readonly resolveAfterMs: number; readonly name?: string };
   /** Marks a rule that says only that something does not answer or serve, which a wrong address would explain too. */
   readonly isOutage?: boolean;
   /** Marks a rule about the running dashboard, which `vivarium doctor` leaves out. */

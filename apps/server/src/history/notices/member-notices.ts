@@ -66,7 +66,7 @@ export class MemberNotices {
   #unobservedMs: number | undefined;
   readonly #outages = new LifeCycle<FaultNotice>(({ value, phase, sinceMs }) => ({
     forMs: leastMsOf(value),
-    calmMs: phase === 'firing' ? STEADY_MS : 0,
+    resolveAfterMs: phase === 'firing' ? STEADY_MS : 0,
     datedMs: this.#sinceMs.get(keyOfFault(value)) ?? sinceMs,
   }));
   readonly #timers = new Set<ReturnType<typeof setTimeout>>();

@@ -18,7 +18,7 @@ export interface Recurrence {
   /** Least number of occasions within an hour. */
   readonly least: number;
   /** It has stopped after this time without an entry, or after three of its usual pauses if that is longer. */
-  readonly calmMs: number;
+  readonly resolveAfterMs: number;
 }
 
 const OCCASION_MS = 1_500;
@@ -27,7 +27,7 @@ const WINDOW_MS = HOUR_MS;
 const MISSED_PAUSES = 3;
 /** The runs of a scheduled job are evenly spaced, to within this share of their interval. */
 const JITTER = 0.05;
-const OF_WARNINGS: Recurrence = { least: 5, calmMs: 30_000 };
+const OF_WARNINGS: Recurrence = { least: 5, resolveAfterMs: 30_000 };
 
 /** Adds an entry to the latest occasions, which are sorted oldest first. */
 export function withEntry(
@@ -56,12 +56,12 @@ export function occasionsOf(all: readonly Occasion[]): Occasion[] {
 export function rateOf(
   occasions: readonly Occasion[],
   nowMs: number,
-  { least, calmMs }: Recurrence = OF_WARNINGS,
+  { least, resolveAfterMs }: Recurrence = OF_WARNINGS,
 ): RecurrenceRate | null {
   const recent = occasions.filter(({ at }) => Math.abs(nowMs - at) < WINDOW_MS);
   if (recent.length < Math.max(1, least)) return null;
   const rate = measured(recent);
-  return silenceOf(recent, nowMs) > Math.max(calmMs, MISSED_PAUSES * rate.pauseMs) ? null : rate;
+  return silenceOf(recent, nowMs) > Math.max(resolveAfterMs, MISSED_PAUSES * rate.pauseMs) ? null : rate;
 }
 
 /** Like `rateOf`, for a job that fails in each run, however rare. The purge runs at most once an hour. */

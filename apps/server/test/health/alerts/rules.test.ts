@@ -109,12 +109,15 @@ describe.each<[AlertRule, string, Moment, Moment, number, number]>([
   ['fsync', 'zk-2', { figures: { fsyncMs: 91 } }, { figures: { fsyncMs: 90 } }, 5 * MIN, 5 * MIN],
   ['open-files', 'zk-2', { figures: { openFiles: 86 } }, { figures: { openFiles: 85 } }, MIN, 5 * MIN],
   ['audit', '', { canAudit: false }, {}, 0, MIN],
-])('the rule %s', (rule, about, bad, good, forMs, calmMs) => {
+])('the rule %s', (rule, about, bad, good, forMs, resolveAfterMs) => {
   const name = about === '' ? rule : `${rule} ${about}`;
 
   it('reports a problem that lasts, and its end', () => {
     const told = run(20 * MIN, during(MIN, 10 * MIN, bad, good));
-    expect(told).toEqual([`${(MIN + forMs) / S} ${name} begins`, `${(10 * MIN + calmMs) / S} ${name} ends`]);
+    expect(told).toEqual([
+      `${(MIN + forMs) / S} ${name} begins`,
+      `${(10 * MIN + resolveAfterMs) / S} ${name} ends`,
+    ]);
   });
 
   it('ignores a shorter one', () => {

@@ -49,7 +49,7 @@ function sharedRule(kind: CheckKind, level: FindingLevel, when: string): Rule {
     title: localize((t) => t.titles[kind]),
     when,
     // The finding has lasted already.
-    alert: { forMs: 0, calmMs: 60_000 },
+    alert: { forMs: 0, resolveAfterMs: 60_000 },
     needs: { applicationStates },
     uses: { ensemblePast },
     check({ applicationStates: all, ensemblePast: past }, context) {

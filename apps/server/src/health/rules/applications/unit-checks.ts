@@ -91,7 +91,7 @@ export function checkApplications(
           unit: kind === 'gone' && state.isLeftover ? root : unitOf(check),
           // The time since the last read was not observed.
           forMs: pendingMs + nowMs - state.readAtMs,
-          calmMs: kind === 'noLeader' ? SETTLE_MS : 0,
+          resolveAfterMs: kind === 'noLeader' ? SETTLE_MS : 0,
           datedMs: dateOf(check),
           state,
           check,

@@ -17,7 +17,7 @@ export interface Cuts {
   readonly paths: readonly string[];
 }
 
-const LOGGED = { least: 3, calmMs: MINUTE_MS };
+const LOGGED = { least: 3, resolveAfterMs: MINUTE_MS };
 const LOGGED_WITHIN_MS = 15 * MINUTE_MS;
 /** Clients need a few seconds to reconnect, so later ones belong to another cut. */
 const APART_MS = 10_000;

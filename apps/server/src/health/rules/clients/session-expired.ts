@@ -42,7 +42,7 @@ export const sessionExpired = defineRule({
   level: 'soon',
   title: localize((t) => t.sessionExpired.title),
   when: 'the session of a client that stayed connected while it was silent expired in the last 10 minutes, or those of one host keep expiring, or sessions keep expiring whose clients did not close their connections, or the logs show that a host came back too late twice, or an ephemeral znode came back with another session 4 times; advice for other expiries; sessions without a connection and without ephemeral znodes are advice only if 15 expire in 80 s',
-  alert: { forMs: 0, calmMs: 60_000 },
+  alert: { forMs: 0, resolveAfterMs: 60_000 },
   needs: { sessionEnds, status },
   uses: { sessions, mntr, processNames, serverLogs, ownerChanges },
   check(

@@ -21,7 +21,7 @@ import {
 const RECENT_MS = 600_000;
 /** Health checks send HTTP or text to the client port, and a scanner sends TLS once. Only a client keeps sending it. */
 const TLS_OCCASIONS_MIN = 5;
-const TLS_CALM_MS = 60_000;
+const TLS_RESOLVE_AFTER_MS = 60_000;
 const KINDS: readonly Warning[] = [
   'digest-mismatch',
   'snapshot-skipped',
@@ -60,7 +60,8 @@ export const logWarnings = defineRule({
         (each) => each.isPasted || (!each.isOver && isRecent(each, nowMs, RECENT_MS)),
       );
       const tls = all.filter(
-        (each) => rate && isTls(each) && isRecent(each, nowMs, lifetimeOf(repeats, kind, TLS_CALM_MS)),
+        (each) =>
+          rate && isTls(each) && isRecent(each, nowMs, lifetimeOf(repeats, kind, TLS_RESOLVE_AFTER_MS)),
       );
       if (tls.some((each) => isRecent(each, nowMs, RECENT_MS, TLS_OCCASIONS_MIN)))
         return tlsOnPlainPort(facts, tls, rate);

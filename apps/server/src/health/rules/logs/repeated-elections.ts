@@ -7,7 +7,7 @@ import { isServing, status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 import { outcome } from './logged.ts';
 
-const CALM_MS = 600_000;
+const RESOLVE_AFTER_MS = 600_000;
 
 /** Unlike `leader-changes`, it sees the elections before Vivarium started. Without logs, only that rule is listed. */
 export const repeatedElections = defineRule({
@@ -26,7 +26,10 @@ export const repeatedElections = defineRule({
     const logs = members.filter(isServing).flatMap(({ id }) => newestLogOf(facts.serverLogs, id) ?? []);
     if (logs.every(({ member }) => member?.mode === 'standalone')) return { isUnused: true };
     const found = logs.flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
-      const rate = rateOf(trouble?.elections ?? [], nowMs - lagMs, { least: limit, calmMs: CALM_MS });
+      const rate = rateOf(trouble?.elections ?? [], nowMs - lagMs, {
+        least: limit,
+        resolveAfterMs: RESOLVE_AFTER_MS,
+      });
       if (rate === null) return [];
       const texts = localize((t) => t.repeatedElections.found(member?.name ?? path, path, rate));
       return [{ ...aboutEnsemble(members), value: rate.count, texts }];

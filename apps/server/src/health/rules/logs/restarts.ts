@@ -7,7 +7,7 @@ import { localize } from './localize.ts';
 import { aboutLog, outcome } from './logged.ts';
 
 /** Kubernetes waits up to five minutes before it starts a container again. */
-const CALM_MS = 600_000;
+const RESOLVE_AFTER_MS = 600_000;
 
 export const restarts = defineRule({
   id: 'restarts',
@@ -19,7 +19,10 @@ export const restarts = defineRule({
   needs: { status, serverLogs },
   check(facts, { nowMs, limit }) {
     const found = (facts.serverLogs ?? []).flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
-      const rate = rateOf(trouble?.starts ?? [], nowMs - lagMs, { least: limit, calmMs: CALM_MS });
+      const rate = rateOf(trouble?.starts ?? [], nowMs - lagMs, {
+        least: limit,
+        resolveAfterMs: RESOLVE_AFTER_MS,
+      });
       if (rate === null) return [];
       const texts = localize((t) => t.restarts.found(member?.name ?? path, path, rate));
       return [{ ...aboutLog(facts.status, path, member), value: rate.count, texts }];

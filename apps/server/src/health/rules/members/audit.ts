@@ -7,7 +7,7 @@ export const audit = defineRule({
   level: 'now',
   title: localize((t) => t.audit.title),
   when: 'the dashboard’s audit log cannot be written',
-  alert: { forMs: 0, calmMs: 60_000 },
+  alert: { forMs: 0, resolveAfterMs: 60_000 },
   isAboutDashboard: true,
   needs: { canAudit },
   check: ({ canAudit }) => ({

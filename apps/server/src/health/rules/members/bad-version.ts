@@ -13,7 +13,7 @@ export const badVersion = defineRule({
   level: 'soon',
   title: localize((t) => t.badVersion.title),
   when: `a member runs ${LOSES_DATA}, or an older release line than another; as advice, its release is unsupported, vulnerable or behind (list of ${LISTED_IN})`,
-  alert: { forMs: HOUR_MS, calmMs: 60_000 },
+  alert: { forMs: HOUR_MS, resolveAfterMs: 60_000 },
   command: 'https://zookeeper.apache.org/releases.html',
   procedure: 'restart',
   needs: { status },

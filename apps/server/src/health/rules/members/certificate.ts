@@ -12,7 +12,7 @@ export const certificate = defineRule({
   title: localize((t) => t.certificate.title),
   when: 'the TLS certificate of a server, or the dashboard’s own, has fewer days left than the limit',
   limit: 14,
-  alert: { forMs: 0, calmMs: 0 },
+  alert: { forMs: 0, resolveAfterMs: 0 },
   command: 'keytool -list -v -keystore FILE',
   needs: { certificates },
   check({ certificates }, { nowMs, limit }) {

@@ -16,7 +16,7 @@ export const leaderChanges = defineRule({
   title: localize((t) => t.leaderChanges.title),
   when: 'more leader changes in 10 min than the limit, apart from those caused through Vivarium; only soon if members that were stopped explain them',
   limit: 2,
-  alert: { forMs: 0, calmMs: 60_000 },
+  alert: { forMs: 0, resolveAfterMs: 60_000 },
   command: LAST_ERRORS,
   needs: { status },
   check({ status: { members, failovers } }, { nowMs, limit, watchedMs }) {

@@ -36,7 +36,7 @@ export const memberSilent = defineRule({
   when: 'a member is down or not reachable from here; 15 s if it accepts connections and the others have not left it out',
   // Enough for a member to restart or join.
   pendingMs: 5_000,
-  alert: { forMs: 60_000, calmMs: 10_000 },
+  alert: { forMs: 60_000, resolveAfterMs: 10_000 },
   isOutage: true,
   command: LAST_ERRORS,
   needs: { status },

@@ -22,7 +22,7 @@ export const noLeader = defineRule({
   title: localize((t) => t.noLeader.title),
   when: 'there is no leader, or the ensemble is not observed',
   pendingMs: 5_000,
-  alert: { forMs: 10_000, calmMs: 5_000 },
+  alert: { forMs: 10_000, resolveAfterMs: 5_000 },
   isOutage: true,
   command: LAST_ERRORS,
   needs: { status },

@@ -14,7 +14,7 @@ export const openFiles = defineRule({
   title: localize((t) => t.openFiles.title),
   when: 'a member uses a higher percentage of its file descriptors than the limit',
   limit: 85,
-  alert: { forMs: 60_000, calmMs: 300_000 },
+  alert: { forMs: 60_000, resolveAfterMs: 300_000 },
   command: "grep 'open files' /proc/$(pgrep -f QuorumPeerMain)/limits",
   procedure: 'restart',
   needs: { mntr },

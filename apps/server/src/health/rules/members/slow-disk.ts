@@ -21,7 +21,7 @@ export const slowDisk = defineRule({
   title: localize((t) => t.slowDisk.title),
   when: 'the average fsync of the last minute takes more ms than the limit, or one fsync took at least 4 s',
   limit: 90,
-  alert: { name: 'fsync', forMs: 300_000, calmMs: 300_000 },
+  alert: { name: 'fsync', forMs: 300_000, resolveAfterMs: 300_000 },
   needs: { mntr },
   uses: { stalls },
   check({ mntr, stalls: stalled }, { limit }) {

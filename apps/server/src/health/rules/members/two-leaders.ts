@@ -12,7 +12,7 @@ export const twoLeaders = defineRule({
   when: 'two members claim to be the leader',
   // Longer than syncLimit (10 s by default), after which a leader that is cut off from its followers steps down.
   pendingMs: 15_000,
-  alert: { forMs: 15_000, calmMs: 15_000 },
+  alert: { forMs: 15_000, resolveAfterMs: 15_000 },
   command: SERVER_LINES,
   procedure: 'restore',
   needs: { status },

@@ -11,7 +11,7 @@ export const dataLost = defineRule({
   level: 'now',
   title: localize((t) => t.dataLost.title),
   when: 'the servers hold another tree than the one that Vivarium saw before',
-  alert: { forMs: 0, calmMs: 0 },
+  alert: { forMs: 0, resolveAfterMs: 0 },
   procedure: 'restore',
   needs: { status },
   check({ status: { members, standing, client } }, { watchedMs }) {

@@ -15,7 +15,7 @@ export const znodes = defineRule({
   title: localize((t) => t.znodes.title),
   when: 'the number of znodes grows by a higher percentage in a day than the limit, from 50,000 znodes on',
   limit: 20,
-  alert: { forMs: 0, calmMs: HOUR_MS },
+  alert: { forMs: 0, resolveAfterMs: HOUR_MS },
   command: 'getAllChildrenNumber /',
   needs: { znodeCount, status },
   check({ znodeCount: { now, dayAgo }, status: { members } }, { limit }) {
