@@ -5,7 +5,7 @@ import type { Listings } from '../../tree/listing/listings.ts';
 import { countsOf } from '../../writes/jobs/job-counts.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { checkSelection } from '../../writes/jobs/selection.ts';
-import { tickedView } from '../../writes/plans/ticked-plan.ts';
+import { selectedView } from '../../writes/plans/selected-plan.ts';
 import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
 import { finishedPreview, startJob } from './start-job.ts';
 
@@ -54,7 +54,7 @@ export const childrenRoutes = (deps: ChildrenRouteDeps): Routes =>
       const preview = finishedPreview(deps.jobs, plan, 'cleanupPlan');
       const { path, query } = preview;
       const verify = async (): Promise<void> => {
-        const counted = countsOf(await tickedView(deps.jobs, preview, ticks));
+        const counted = countsOf(await selectedView(deps.jobs, preview, ticks));
         const name = path === '/' ? path : nameOf(path);
         if ((counted.get('delete') ?? 0) > TYPED_NAME_ABOVE && typedName !== name)
           throw apiError('WRONG_NAME', { about: name });

@@ -25,7 +25,7 @@ import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import type { Sides } from '../../writes/jobs/sides.ts';
 import { readSinceMs, storedPlanOf } from '../../writes/plans/plan-of-job.ts';
 import { planRows } from '../../writes/plans/plan-rows.ts';
-import { tickedView } from '../../writes/plans/ticked-plan.ts';
+import { selectedView } from '../../writes/plans/selected-plan.ts';
 import { containsMasked } from '../../writes/read-only/export-tree.ts';
 import { zipContainsMasked } from '../../writes/read-only/export-zip.ts';
 import type { UndoStore } from '../../writes/undo/undo-store.ts';
@@ -121,7 +121,7 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
     'POST /api/jobs/ticked': async ({ principal, body: { id, ticks } }) => {
       const job = jobWithRows(deps, principal, id);
       if (!isReadOnlyJob(job.kind) || job.state !== 'done') throw apiError('PLAN_NOT_READY');
-      return { job: await tickedView(deps.jobs, job, ticks) };
+      return { job: await selectedView(deps.jobs, job, ticks) };
     },
     'POST /api/jobs/approve': async (request) => {
       const { id, alone = null } = request.body;

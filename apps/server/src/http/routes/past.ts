@@ -7,7 +7,7 @@ import { oldTreeWarnings } from '../../features/applications/old-tree-warnings.t
 import type { PastReader, PastTreeReader } from '../../history/past/open-past.ts';
 import { countOf } from '../../writes/jobs/job-counts.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
-import { tickedView } from '../../writes/plans/ticked-plan.ts';
+import { selectedView } from '../../writes/plans/selected-plan.ts';
 import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
 import { finishedPreview, permitPreview, startJob } from './start-job.ts';
 
@@ -54,10 +54,10 @@ export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
       const previewed = async (id: string) => {
         const preview = finishedPreview(jobs, id, 'restorePlan', { path, at, below });
         permitPreview({ rules, may }, preview, principal);
-        const ticked = await tickedView(jobs, preview, body.ticks);
+        const checked = await selectedView(jobs, preview, body.ticks);
         return {
-          create: countOf(ticked, 'create'),
-          change: countOf(ticked, 'change'),
+          create: countOf(checked, 'create'),
+          change: countOf(checked, 'change'),
           digest: preview.digest,
         };
       };

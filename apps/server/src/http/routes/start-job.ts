@@ -7,7 +7,7 @@ import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { type JobRunner, timeOfId } from '../../writes/jobs/job-runner.ts';
 import type { JobBodies, JobSpec } from '../../writes/jobs/job-spec.ts';
-import { tickedRoots } from '../../writes/plans/ticked-plan.ts';
+import { selectedRoots } from '../../writes/plans/selected-plan.ts';
 import { authorOf } from './author-of.ts';
 
 type JobOptions = Partial<Pick<JobSpec, 'target' | 'query' | 'roots'>> & {
@@ -27,7 +27,7 @@ export async function startJob<Kind extends JobKind>(
 ): Promise<JobResult> {
   const author = authorOf(request, guard);
   const spec = { kind, path, target, query, body, author, roots } as JobSpec;
-  return { job: await jobs.start({ ...spec, roots: (await tickedRoots(jobs, spec)) ?? roots }, verify) };
+  return { job: await jobs.start({ ...spec, roots: (await selectedRoots(jobs, spec)) ?? roots }, verify) };
 }
 
 /**

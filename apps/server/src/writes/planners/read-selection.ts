@@ -50,11 +50,11 @@ export async function readSelection(
       Number(seen.czxid) !== czxid || seen.version !== version || (deletes && Number(seen.pzxid) !== pzxid)
     );
   };
-  const ticked = marks?.filter(({ isTicked }) => isTicked) ?? [];
-  if (ticked.length > 0) await catchUp(job, context);
+  const checked = marks?.filter(({ isTicked }) => isTicked) ?? [];
+  if (checked.length > 0) await catchUp(job, context);
   const tree = inBulk(context.tree, job.reading());
   const stats = new Map(
-    await inParallel([...ticked.entries()], IN_FLIGHT, async ([at, { path }]) => {
+    await inParallel([...checked.entries()], IN_FLIGHT, async ([at, { path }]) => {
       const known = listed?.[at]?.stat;
       return [
         path,

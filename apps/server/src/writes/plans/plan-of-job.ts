@@ -9,9 +9,9 @@ import { type JobRunner, timeOfId } from '../jobs/job-runner.ts';
 import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
 import { PlanDraft, type Planner, PlanTally } from './plan-draft.ts';
 import { PlanWriter, prunePlans, StoredPlan } from './plan-file.ts';
+import { storeSelected } from './selected-plan.ts';
 import type { PlannedStep } from './step.ts';
 import { StepSizes, withSizeWarnings } from './step-sizes.ts';
-import { storeTicked } from './ticked-plan.ts';
 
 /** The plan of a job that writes. */
 export interface JobSteps {
@@ -82,7 +82,7 @@ export function planOfJob(job: Job, context: JobContext, planner: Planner): Prom
     const ticks = ticksOf(spec);
     if (ticks !== undefined) {
       if (preview === undefined) throw apiError('PLAN_NOT_READY');
-      return { plan: await storeTicked(context.jobs, preview, ticks, dir), spec, isResumed: false };
+      return { plan: await storeSelected(context.jobs, preview, ticks, dir), spec, isResumed: false };
     }
     const shown = preview === undefined ? null : await StoredPlan.open(context.jobs.folder(preview));
     return { plan: await (shown?.shareWith(dir) ?? makePlan(job, context, planner)), spec, isResumed: false };

@@ -10,8 +10,8 @@ import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { withoutSecrets } from '../acl/acl-rules.ts';
 import { showNew, showOld, wholeOld } from './excerpt.ts';
 import { type JobSteps, stepFor } from './plan-of-job.ts';
+import { rowOf } from './selected-plan.ts';
 import type { ExpectedStat, PlannedStep } from './step.ts';
-import { rowOf } from './ticked-plan.ts';
 
 /** Marks the line of a check, which is no row. No path or value can contain it, because JSON escapes their quotes. */
 const CHECK = '"isCheck":true';

@@ -18,8 +18,8 @@ export async function exportedNodes(
 ): Promise<AsyncGenerator<SubtreeNode[]>> {
   const { path: root } = job.spec;
   const isChosen = await chosenPaths(job, context);
-  const isTicked = markedBy(job.spec.body.marks);
-  const only = (path: string): boolean => isChosen?.(path) !== false && isTicked({ op: 'create', path });
+  const isChecked = markedBy(job.spec.body.marks);
+  const only = (path: string): boolean => isChosen?.(path) !== false && isChecked({ op: 'create', path });
   const except = root === '/' ? [systemPathOf(context)] : [];
   for (const path of except) if (only(path)) onProtected(path);
   return readSubtree(job, context, root, { data: true, acl: true, except, only });

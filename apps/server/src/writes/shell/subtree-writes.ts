@@ -8,7 +8,7 @@ import { idOf } from '../../base/principal.ts';
 import { countOf } from '../jobs/job-counts.ts';
 import type { JobBodies } from '../jobs/job-spec.ts';
 import { checkDeleteIntent } from '../planners/delete-plan.ts';
-import { tickedView } from '../plans/ticked-plan.ts';
+import { selectedView } from '../plans/selected-plan.ts';
 import { ConfirmationRequiredError, type LineContext } from './line-context.ts';
 import { stepsLeftByZkCli } from './refused-deletes.ts';
 import { confirmLockOut } from './znode-writes.ts';
@@ -32,14 +32,14 @@ type SubtreeRequest<Kind extends JobKind> = JobBodies[Kind] & { readonly path: s
  */
 export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll' | 'setAclBelow'> {
   const { consent, jobs } = context;
-  const ticked = consent?.ticks && { ticks: consent.ticks };
+  const checked = consent?.ticks && { ticks: consent.ticks };
   return {
     async deleteAll(path, batch) {
       if (consent !== undefined) {
         if (path === '/') throw apiError('ROOT_UNDELETABLE');
         const plan = await reviewed(context, 'deletePlan', { path });
-        checkDeleteIntent(await tickedView(jobs, plan, consent.ticks), consent);
-        await carryOut(context, 'delete', { path, plan: plan.id, digest: plan.digest ?? '', ...ticked });
+        checkDeleteIntent(await selectedView(jobs, plan, consent.ticks), consent);
+        await carryOut(context, 'delete', { path, plan: plan.id, digest: plan.digest ?? '', ...checked });
         return true;
       }
       const plan = await planned(context, 'deletePlan', { path, isUnseen: true });
@@ -60,8 +60,8 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
         consent === undefined
           ? await planned(context, 'aclPlan', { ...asked, setsEqual: true })
           : await reviewed(context, 'aclPlan', asked);
-      const job = await carryOut(context, 'acl', { ...asked, plan: plan.id, ...ticked });
-      if (consent !== undefined) return countOf(await tickedView(jobs, plan, consent.ticks), 'change');
+      const job = await carryOut(context, 'acl', { ...asked, plan: plan.id, ...checked });
+      if (consent !== undefined) return countOf(await selectedView(jobs, plan, consent.ticks), 'change');
       const left = (await jobs.allItems(job.id)).filter(({ what }) => what === 'failed');
       const unlisted = (await jobs.allItems(plan.id)).find(
         ({ detail }) => detail === 'CHILDREN_UNREADABLE' || detail === 'NOAUTH',

@@ -79,7 +79,7 @@ export function allWorks(context: JobContext): JobHandlers {
     import: write,
     async move(job) {
       const steps = await planFor(job, context);
-      await moving(job, () => carryOut(job, context, steps), await tickedSources(steps));
+      await moving(job, () => carryOut(job, context, steps), await selectedSources(steps));
     },
     replace: write,
     restore: write,
@@ -95,7 +95,7 @@ export function allWorks(context: JobContext): JobHandlers {
 }
 
 /** Returns the subtrees that the ticked rows of a move delete; undefined if it has all rows. */
-async function tickedSources({ plan, spec }: JobSteps): Promise<string[] | undefined> {
+async function selectedSources({ plan, spec }: JobSteps): Promise<string[] | undefined> {
   if (ticksOf(spec) === undefined) return undefined;
   const paths: string[] = [];
   for await (const { op, path } of plan.steps()) if (op === 'delete') paths.push(path);

@@ -5,9 +5,9 @@ import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
 import { stepOf } from '../planners/undo-plan.ts';
 import { StoredPlan } from '../plans/plan-file.ts';
 import { stepFor } from '../plans/plan-of-job.ts';
+import { rowOf } from '../plans/selected-plan.ts';
 import type { PlannedStep } from '../plans/step.ts';
 import { StepSizes } from '../plans/step-sizes.ts';
-import { rowOf } from '../plans/ticked-plan.ts';
 
 /**
  * Returns the members that cannot be asked now whether they accept the large writes of a job that is about to start.
@@ -46,7 +46,7 @@ async function* plannedSteps(
     id === undefined ? null : StoredPlan.open(jobs.folder(id));
   const plan = (await planOf(resumedId)) ?? (await planOf(previewOf(spec)));
   if (plan === null || plan.summary.hasLargeWrites === false) return;
-  const isTicked = tickedBy(ticksOf(spec) ?? {});
+  const isChecked = tickedBy(ticksOf(spec) ?? {});
   for await (const lines of plan.lines())
-    yield lines.map((line) => stepFor(spec, plan.parse(line))).filter((step) => isTicked(rowOf(spec, step)));
+    yield lines.map((line) => stepFor(spec, plan.parse(line))).filter((step) => isChecked(rowOf(spec, step)));
 }

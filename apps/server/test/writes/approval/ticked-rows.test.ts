@@ -34,14 +34,14 @@ it.each([0b0001, 0b0111, 0b1000, 0b1011])(
     const asked = { under: '/app', query: 'secret', in: ['data'], as: 'text', matchCase: true };
     const { id: search } = await editor.run('/api/bulk/search', asked);
     const { id: plan } = await editor.run('/api/bulk/replace-plan', { search, replacement: 'new' });
-    const ticked = PATHS.filter((_, at) => bits & (1 << at));
-    const subtrees = ['/app', ...PATHS].map((path) => ({ path, isTicked: ticked.includes(path) }));
+    const checked = PATHS.filter((_, at) => bits & (1 << at));
+    const subtrees = ['/app', ...PATHS].map((path) => ({ path, isTicked: checked.includes(path) }));
     const request = { plan, ticks: { subtrees }, guard };
-    if (ticked.includes('/app/other'))
+    if (checked.includes('/app/other'))
       expect((await editor.post('/api/bulk/replace', request)).json()).toMatchObject({ code: 'NO_RIGHT' });
     else {
       const { id } = await editor.run('/api/bulk/replace', request);
-      expect(await values()).toEqual(PATHS.map((path) => (ticked.includes(path) ? 'new' : 'secret')));
+      expect(await values()).toEqual(PATHS.map((path) => (checked.includes(path) ? 'new' : 'secret')));
       const { job } = (await editor.post('/api/undo', { id, guard })).json<UndoResult>();
       if (job) await editor.until(job);
     }

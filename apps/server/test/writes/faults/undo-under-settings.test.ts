@@ -257,7 +257,7 @@ it('warns of a parent that cannot return only if the ticked rows empty it', asyn
   for (const path of ['/shared/ours', ...paths]) await zk.create(path);
   const plan = await asker.run('/api/bulk/cleanup-plan', { path: '/shared/ours', paths });
   const ticks = { subtrees: [{ path: paths[0], isTicked: false }] };
-  const ticked = await asker.start('/api/jobs/ticked', { id: plan.id, ticks });
+  const checked = await asker.start('/api/jobs/ticked', { id: plan.id, ticks });
   const move = await asker.run('/api/bulk/copy-plan', {
     kind: 'move',
     path: '/shared/ours',
@@ -265,7 +265,7 @@ it('warns of a parent that cannot return only if the ticked rows empty it', asyn
     target: '/shared/ours/old',
   });
   expect(
-    [plan, ticked, move].map((each) => [countOf(each, 'undoNeedsParent'), countOf(each, 'undoable')]),
+    [plan, checked, move].map((each) => [countOf(each, 'undoNeedsParent'), countOf(each, 'undoable')]),
   ).toEqual([
     [2, 0],
     [0, 1],

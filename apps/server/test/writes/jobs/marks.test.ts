@@ -75,13 +75,13 @@ it.each(['cleanup', 'copy', 'move', 'replace'])(
         [what, detail].includes('changedSince'),
       );
       expect(kept.map(({ path }) => path)).toEqual(changed);
-      const isTicked = (path: string): boolean =>
+      const isChecked = (path: string): boolean =>
         boxOf(marked.findLast((each) => isWithin(path, each))) === 'ticked';
       for (const path of all) {
         const subtree = all.filter((each) => isWithin(each, path));
-        const isDeleted = ['cleanup', 'move'].includes(kind) && subtree.every(isTicked);
-        const value = kind === 'replace' && isTicked(path) ? 'new' : 'old';
-        const isCopied = ['copy', 'move'].includes(kind) && subtree.some(isTicked);
+        const isDeleted = ['cleanup', 'move'].includes(kind) && subtree.every(isChecked);
+        const value = kind === 'replace' && isChecked(path) ? 'new' : 'old';
+        const isCopied = ['copy', 'move'].includes(kind) && subtree.some(isChecked);
         expect(
           [await valueAt(path), (await valueAt(path.replace(top, `${top}-copy`))) !== null],
           path,

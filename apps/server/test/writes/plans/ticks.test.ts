@@ -118,19 +118,19 @@ it.each(Object.entries(KINDS))(
         const rows = await asker.rows(plan.id);
         fc.pre(rows.length > 1);
         const ticks = clicked(rows, first, picks);
-        const ticked = rows.filter(tickedBy(ticks));
+        const checked = rows.filter(tickedBy(ticks));
         const counted = (await asker.post('/api/jobs/ticked', { id: plan.id, ticks })).json<JobResult>().job;
         expect([counted.total, countOf(counted, 'unticked')]).toEqual([
-          ticked.length,
-          rows.length - ticked.length,
+          checked.length,
+          rows.length - checked.length,
         ]);
 
         const job = await asker.run(route, { ...request, ticks });
         expect(job).toMatchObject({ state: 'done', fault: null });
         const after = await readTree(zk, root);
-        expect(writesBetween(before, after)).toEqual(named(ticked));
-        expect(named(await asker.rows(job.id))).toEqual(named(ticked));
-        for (const { op, path, movedTo } of ticked) {
+        expect(writesBetween(before, after)).toEqual(named(checked));
+        expect(named(await asker.rows(job.id))).toEqual(named(checked));
+        for (const { op, path, movedTo } of checked) {
           expect(isWithin(path, /^(copy|move)/.test(kind) && op === 'create' ? there : here), path).toBe(
             true,
           );

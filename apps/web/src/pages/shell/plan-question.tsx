@@ -5,8 +5,8 @@ import { countOf } from '../../shared/jobs/job-labels.ts';
 import { deletesOf } from '../../shared/jobs/plan-counts.ts';
 import { PlanReview } from '../../shared/jobs/plan-dialog.tsx';
 import { useJob } from '../../shared/jobs/use-job.ts';
+import { usePlanSelection } from '../../shared/jobs/use-plan-selection.ts';
 import { abandon } from '../../shared/jobs/use-preview.ts';
-import { useTicks } from '../../shared/jobs/use-ticks.ts';
 import { useShellTexts } from './en.ts';
 import { confirm, decline, type TranscriptEntry } from './shell-store.ts';
 
@@ -24,7 +24,7 @@ export function PlanQuestion({ entry, path, id }: PlanQuestionProps) {
   const guard = useGuardDraft(path);
   const job = useJob(id);
   const again = (): void => confirm(entry);
-  const preview = useTicks({
+  const preview = usePlanSelection({
     job,
     plan: job?.state === 'done' ? job : undefined,
     fault: null,

@@ -10,7 +10,7 @@ export type KeyAction = 'create' | 'delete' | 'copy' | 'rename' | 'undo';
 type TreeCommand = KeyAction | 'press' | 'pick' | 'open' | 'close' | 'edit' | 'more' | 'untick';
 
 /** Selects a row by its check box or with Ctrl, a range with Shift, or all rows like it. */
-export interface TickAct {
+export interface CheckAction {
   readonly act: 'tick';
   readonly by: 'box' | 'ctrl' | 'range' | 'all';
   readonly path: string;
@@ -19,7 +19,7 @@ export interface TickAct {
 /** Result of a key press, which the component carries out. */
 export type TreeAct =
   | { readonly act: 'go'; readonly path: string; readonly isRange?: true }
-  | TickAct
+  | CheckAction
   | { readonly act: TreeCommand; readonly path: string }
   | { readonly act: 'actions'; readonly path: string; readonly at?: PopupPosition }
   | { readonly act: 'openSiblings'; readonly paths: readonly string[] }
@@ -32,7 +32,7 @@ export interface KeyPress {
   /** Type-ahead text for finding a znode by name: the letters typed at most 1 s apart, including this key. */
   readonly typed: string;
   /** Whether znodes are selected. Del then deletes those. */
-  readonly hasTicks?: boolean;
+  readonly hasCheckboxes?: boolean;
   readonly pageRows: number;
 }
 
@@ -60,9 +60,9 @@ export function treeAct(rows: readonly Row[], cursor: string, press: KeyPress): 
   const row = nodes[at];
   const act = actionOfKey(press);
   // These keys need no row: the open znode may be hidden by a search, or in a closed folder.
-  if (act === 'undo' || (press.hasTicks && (act === 'delete' || act === 'copy')))
+  if (act === 'undo' || (press.hasCheckboxes && (act === 'delete' || act === 'copy')))
     return { act, path: cursor };
-  if (press.hasTicks && press.key === 'Escape') return { act: 'untick', path: cursor };
+  if (press.hasCheckboxes && press.key === 'Escape') return { act: 'untick', path: cursor };
   if (press.ctrl && press.key.toLowerCase() === 'a') return { act: 'tick', by: 'all', path: cursor };
   if (press.key === '/' && !press.ctrl) return { act: 'filter' };
   if (row === undefined) {

@@ -13,7 +13,7 @@ import { SiblingName } from '../../shared/ui/sibling-name.tsx';
 import { useNodeTexts } from './en.ts';
 import { selected } from './selection/selected.ts';
 import { hasPath } from './selection/selection.ts';
-import { isTickable } from './selection/use-ticks.ts';
+import { isTickable } from './selection/use-tree-selection.ts';
 import type { TreeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 
@@ -39,7 +39,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
   const t = useNodeTexts();
   const isParent = (row.stat?.numChildren ?? 0) > 0 || row.hit === null || !!row.hitsBelow;
   const isEphemeral = row.stat !== null && ownerKind(row.stat.ephemeralOwner) === 'session';
-  const isTicked = useStore(selected, (now) => hasPath(now, row.path));
+  const isChecked = useStore(selected, (now) => hasPath(now, row.path));
   // Only its table knows which rows such a selection has.
   const hasNoBox = useStore(selected, (now) => now.all !== undefined);
   const isPast = row.since !== undefined;
@@ -67,7 +67,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
       data-hit={row.hit === undefined ? undefined : row.hit !== null}
       data-path={row.path}
       style={{ '--depth': row.depth } as object}
-      data-ticked={isTicked || undefined}
+      data-ticked={isChecked || undefined}
       onMouseDown={(event) => beginsPick(event) && onAct({ act: 'press', path: row.path })}
       onClick={({ ctrlKey, metaKey, shiftKey }) =>
         shiftKey || ctrlKey || metaKey
@@ -100,7 +100,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
             onAct({ act: 'tick', by: event.shiftKey ? 'range' : 'box', path: row.path });
           }}
         >
-          <span>{isTicked ? <Check size={11} strokeWidth={3} /> : null}</span>
+          <span>{isChecked ? <Check size={11} strokeWidth={3} /> : null}</span>
         </span>
       )}
       {row.since === undefined || row.since.what === 'same' ? (
@@ -111,7 +111,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
         </span>
       )}
       <RowName row={row} />
-      {isTicked ? <span className="unseen">{t('tree.ticked')}</span> : null}
+      {isChecked ? <span className="unseen">{t('tree.ticked')}</span> : null}
       {isEphemeral ? <span className="unseen">{t('tree.ephemeral')}</span> : null}
       {hasDraft ? <Mark icon={PencilLine} text={t('tree.draft')} className={css.draft} /> : null}
       {isBookmarked ? <Mark icon={Star} text={t('tree.bookmarked')} /> : null}

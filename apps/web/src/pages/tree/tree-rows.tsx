@@ -64,8 +64,8 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
     startAt,
     onMore,
   });
-  const hasTicks = useStore(selected, (now) => now !== NOTHING);
-  useListedRows(useMemo(() => (hasTicks ? rows.flatMap(selectableOf) : []), [hasTicks, rows]));
+  const hasCheckboxes = useStore(selected, (now) => now !== NOTHING);
+  useListedRows(useMemo(() => (hasCheckboxes ? rows.flatMap(selectableOf) : []), [hasCheckboxes, rows]));
   const isCursorIdle = useStore(selected, (now) => isInCharge(now, cursor));
   // Scroll only when the cursor moves; new rows must not move what the user is reading.
   const cursorAt = useMemo(
@@ -100,7 +100,7 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
       ctrl,
       shift: event.shiftKey,
       typed: text,
-      hasTicks,
+      hasCheckboxes,
       pageRows,
     });
     if (act === null) return;
@@ -137,7 +137,7 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
         aria-activedescendant={isListed ? rowId(cursor) : undefined}
         title={t('tree.keys')}
         className={css.list}
-        data-selecting={hasTicks}
+        data-selecting={hasCheckboxes}
         data-cursor-idle={isCursorIdle}
         onKeyDown={onKeyDown}
       >

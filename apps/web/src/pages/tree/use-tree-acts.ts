@@ -11,7 +11,7 @@ import { rowMenu } from './actions/pending-action.ts';
 import { useActionKeys } from './actions/use-action-keys.ts';
 import { leaveSelection, selected, setSelection, steppedTo } from './selection/selected.ts';
 import { hasPath, isInCharge, NOTHING } from './selection/selection.ts';
-import { useTicks } from './selection/use-ticks.ts';
+import { useTreeSelection } from './selection/use-tree-selection.ts';
 import { factsOf } from './sheet/sheet-row.ts';
 import type { TreeAct } from './tree-keys.ts';
 import { rowId } from './tree-row.tsx';
@@ -25,7 +25,7 @@ export function useTreeActs(
   const queries = useQueryClient();
   const { search, path: cursor, go } = useTreeParams();
   const isPhone = useIsPhone();
-  const tick = useTicks(rows, cursor);
+  const tick = useTreeSelection(rows, cursor);
   const runKey = useActionKeys(cursor);
   const statOf = (path: string): StatView | undefined => {
     const row = rows.find((each) => each.path === path);

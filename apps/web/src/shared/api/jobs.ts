@@ -35,7 +35,7 @@ export const planRowsQuery = (id: string, only: PlanRowsQuery['only'] | null) =>
   });
 
 /** A finished preview with the counts of its ticked rows. */
-export const tickedPlanQuery = (id: string, ticks: PlanTicks) =>
+export const selectedPlanQuery = (id: string, ticks: PlanTicks) =>
   queryOptions({
     queryKey: ['ticked plan', id, ticks],
     queryFn: () => post('/api/jobs/ticked', { id, ticks }),

@@ -11,7 +11,7 @@ import css from './plan.module.css';
 import { isPlainlyOpen } from './plan-step.tsx';
 import { PlanTable } from './plan-table.tsx';
 import { useJobItems } from './use-job.ts';
-import type { PlanSelection } from './use-ticks.ts';
+import type { PlanSelection } from './use-plan-selection.ts';
 
 export type PlanRowFilter = NonNullable<PlanRowsQuery['only']>;
 

@@ -9,7 +9,7 @@ import { countOf } from './job-labels.ts';
 import css from './plan.module.css';
 import { hasWrites } from './plan-counts.ts';
 import { Step } from './plan-step.tsx';
-import type { PlanSelection } from './use-ticks.ts';
+import type { PlanSelection } from './use-plan-selection.ts';
 
 /** The next page is requested when so few rows are left below the rendered ones. */
 const AHEAD_ROWS = 30;
@@ -30,7 +30,7 @@ interface PlanTableProps {
 export function PlanTable({ rows, job, error = null, ticking, overwrite = true, onNearEnd }: PlanTableProps) {
   const t = useJobTexts();
   const isKept = ({ op }: PlanRow): boolean => op === 'change' && !overwrite;
-  const selection = useRowTicks(rows ?? [], ticking, (row) => row.op === 'none' || isKept(row));
+  const selection = useRowSelection(rows ?? [], ticking, (row) => row.op === 'none' || isKept(row));
   const table: CommonProps<PlanRow> = {
     label: t('rows.label'),
     testId: 'plan-rows',
@@ -79,7 +79,7 @@ export function PlanTable({ rows, job, error = null, ticking, overwrite = true, 
   );
 }
 
-function useRowTicks(
+function useRowSelection(
   rows: readonly PlanRow[],
   ticking: PlanSelection | undefined,
   isLocked: (row: PlanRow) => boolean,
@@ -87,23 +87,23 @@ function useRowTicks(
   const t = useJobTexts();
   if (ticking === undefined) return undefined;
   const { ticks, counted, set } = ticking;
-  const isTicked = tickedBy(ticks);
+  const isChecked = tickedBy(ticks);
   const open = rows.filter((row) => !isLocked(row));
   const tick = (some: readonly PlanRow[], isOn: boolean): void =>
     set(some.reduce((sofar, row) => (isLocked(row) ? sofar : withTick(sofar, row, isOn)), ticks));
-  const isAll = ticks.subtrees === undefined || (countOf(counted, 'unticked') === 0 && open.every(isTicked));
+  const isAll = ticks.subtrees === undefined || (countOf(counted, 'unticked') === 0 && open.every(isChecked));
   return {
-    all: isAll ? 'all' : open.some(isTicked) || hasWrites(counted) ? 'some' : 'none',
+    all: isAll ? 'all' : open.some(isChecked) || hasWrites(counted) ? 'some' : 'none',
     isByBoxOnly: true,
     allLabel: t('rows.tickAll'),
     label: ({ op, path }) => `${t(`op.${op}`)} ${escapeInvisible(path)}`,
-    has: (row) => !isLocked(row) && isTicked(row),
+    has: (row) => !isLocked(row) && isChecked(row),
     isLocked,
-    onToggle: (_at, row) => tick([row], !isTicked(row)),
+    onToggle: (_at, row) => tick([row], !isChecked(row)),
     onRange: (from, to) =>
       tick(
         rows.slice(Math.min(from, to), Math.max(from, to) + 1),
-        rows.slice(from, from + 1).every(isTicked),
+        rows.slice(from, from + 1).every(isChecked),
       ),
     onAll: (isOn) => set(isOn ? {} : { subtrees: [{ path: '/', isTicked: false }] }),
   };

@@ -10,7 +10,7 @@ import { isPreview, planCounts, shownCounts, sumOf } from './plan-counts.ts';
 import { PlanList, type PlanRowFilter } from './plan-list.tsx';
 import { PlanWarnings } from './plan-warnings.tsx';
 import { useJob, useJobItems } from './use-job.ts';
-import type { PlanSelection } from './use-ticks.ts';
+import type { PlanSelection } from './use-plan-selection.ts';
 
 /** Kinds of jobs that create no znodes unless they are undone. */
 const DELETING: readonly JobKind[] = ['deletePlan', 'delete', 'cleanupPlan', 'cleanup'];
@@ -39,7 +39,7 @@ export function PlanView({ job, overwrite = true, ticking, summary }: PlanViewPr
       {isTooLargeToUndo(counts, overwrite) ? <NoUndo /> : null}
       <PlanWarnings
         counts={planCounts(job)}
-        ticked={counts}
+        checked={counts}
         uncheckedMembers={job.uncheckedMembers ?? preview?.uncheckedMembers ?? []}
         isDeleting={isDeleting}
         only={only}

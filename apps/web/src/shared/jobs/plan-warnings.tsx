@@ -16,7 +16,7 @@ interface Sentence {
 export interface PlanWarningsProps {
   /** The counts of all rows, and of the ticked ones. */
   readonly counts: Counts;
-  readonly ticked: Counts;
+  readonly checked: Counts;
   readonly uncheckedMembers: readonly string[];
   /** A plan that deletes has a row with a warning for each unreadable znode, and leaves none out. */
   readonly isDeleting: boolean;
@@ -27,7 +27,7 @@ export interface PlanWarningsProps {
 /** Shows a sentence for each warning of a plan and for what it leaves out, each with a button that filters the rows. */
 export function PlanWarnings({
   counts,
-  ticked,
+  checked,
   uncheckedMembers,
   isDeleting,
   only,
@@ -36,7 +36,7 @@ export function PlanWarnings({
   const t = useJobTexts();
   const members = uncheckedMembers.join(', ');
   const sentences = PLAN_WARNINGS.flatMap((filter): Sentence[] => {
-    const n = sumOf(ticked, filter);
+    const n = sumOf(checked, filter);
     if (n > 0)
       return [
         { filter, level: widens(filter) ? 'danger' : 'warning', text: t(`warn.${filter}`, { n, members }) },

@@ -5,10 +5,10 @@ import { useJobTexts } from './en.ts';
 import { JobBar } from './job-status.tsx';
 import css from './plan.module.css';
 import { PlanView } from './plan-view.tsx';
-import type { TickedPreview } from './use-ticks.ts';
+import type { SelectedPreview } from './use-plan-selection.ts';
 
 export interface PreviewPartProps {
-  readonly preview: TickedPreview;
+  readonly preview: SelectedPreview;
   readonly summary: ReactNode;
   /** False for an import that will not make the changes of its plan. */
   readonly overwrite?: boolean;

@@ -5,12 +5,12 @@ import { type GuardDraft, useGuardDraftFor } from '../guard/guard-fields.tsx';
 import { useOfferUndo } from '../guard/offer-undo.ts';
 import { isComplete } from './outcome.ts';
 import { useJobEnd, useJobSubmit } from './use-job.ts';
+import { type SelectedPreview, usePlanSelection } from './use-plan-selection.ts';
 import type { Preview } from './use-preview.ts';
-import { type TickedPreview, useTicks } from './use-ticks.ts';
 
 /** A plan on its way from the preview to the end of its job. */
 export interface PlanJob {
-  readonly preview: TickedPreview;
+  readonly preview: SelectedPreview;
   readonly guard: GuardDraft;
   /** The job that writes, once it has been started. */
   readonly job?: JobView | undefined;
@@ -37,7 +37,7 @@ export function usePlanJob<Body extends { plan?: string; guard?: WriteGuard }>(
   { paths, doneText, onDone }: PlanJobOptions,
 ): PlanJob & { readonly start: (fields: Omit<Body, 'plan'>) => void } {
   const offerUndo = useOfferUndo();
-  const preview = useTicks(planned);
+  const preview = usePlanSelection(planned);
   // Only the server knows where all ticked rows write, so it checks the rights for them.
   const guard = useGuardDraftFor('edit', preview.chosen?.ticks ? [] : paths, paths);
   const { submit, job, fault, isPending, reset } = useJobSubmit(mutation);

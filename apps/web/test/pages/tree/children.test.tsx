@@ -22,7 +22,7 @@ import { base64, nodeOf } from './node/nodes.ts';
 
 const { czxid, pzxid } = nodeOf('').stat;
 const revision = { czxid, pzxid, version: 3 };
-const ticked = (path: string) => ({ path, isTicked: true, seen: revision });
+const checked = (path: string) => ({ path, isTicked: true, seen: revision });
 
 function rowOf(name: string, text: string, more: Partial<ListingRow['facts']> = {}): ListingRow {
   const times = { createdMs: 1, modifiedMs: 2, changedFromMs: 2, changedToMs: null };
@@ -119,7 +119,7 @@ it('the table of children asks to delete exactly the ticked rows', async () => {
   await press('Delete…');
   expect(asked.get()).toEqual({
     what: 'delete',
-    scope: { path: '/a', paths: ['/a/b', '/a/d'], marks: ['/a/b', '/a/d'].map(ticked) },
+    scope: { path: '/a', paths: ['/a/b', '/a/d'], marks: ['/a/b', '/a/d'].map(checked) },
   });
   await bench.go('tree?path=/a&has=x');
   expect(textOf('selection')).toBeUndefined();
@@ -137,7 +137,7 @@ it('a filtered table sends its filter with its order, and with a selection of ve
   });
   tick('b');
   await press('Delete…');
-  expect(asked.get()?.scope).toEqual({ path: '/a/b', marks: [ticked('/a/b')] });
+  expect(asked.get()?.scope).toEqual({ path: '/a/b', marks: [checked('/a/b')] });
   tick('all matches except ephemerals');
   await settle();
   tick('c');
@@ -382,7 +382,7 @@ it('all matches are ticked in the versions that matched, beside the ticks of ano
   tick('all matches except ephemerals');
   await settle();
   await press('Delete…');
-  expect(asked.get()?.scope.marks).toEqual(['/g/x', '/a/b', '/a/c'].map(ticked));
+  expect(asked.get()?.scope.marks).toEqual(['/g/x', '/a/b', '/a/c'].map(checked));
 });
 
 it('an edit outlasts its znode, and a discard can be taken back', async () => {

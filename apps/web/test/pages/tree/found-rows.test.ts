@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { foundRows } from '../../../src/pages/tree/search/found-rows.ts';
-import { isTickable } from '../../../src/pages/tree/selection/use-ticks.ts';
+import { isTickable } from '../../../src/pages/tree/selection/use-tree-selection.ts';
 import { lineageOf } from '../../../src/shared/path.ts';
 
 it('gives each match and each ancestor one row in the order of the tree, and lets only matches be ticked', () => {

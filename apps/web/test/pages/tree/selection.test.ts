@@ -26,13 +26,13 @@ it('ticks, counts and sends the same children after any clicks, with and without
   const all = { path: '/f', listing: 'listing', filter: {}, first };
   fc.assert(
     fc.property(fc.boolean(), clicksOn(rows), (isAll, steps) => {
-      const isTicked = new Map(rows.slice(0, 2).map((row) => [row, isAll]));
+      const isChecked = new Map(rows.slice(0, 2).map((row) => [row, isAll]));
       let selection: Selection = isAll ? { ...NOTHING, all } : NOTHING;
       for (const [clicked, isOn] of steps) {
         selection = withRows(selection, clicked, isOn);
-        for (const row of clicked) isTicked.set(row, isOn);
+        for (const row of clicked) isChecked.set(row, isOn);
       }
-      const wanted = rows.filter((row) => isTicked.get(row));
+      const wanted = rows.filter((row) => isChecked.get(row));
       expect(
         [...rows, { path: '/f/unreadable', facts: null }].filter((row) => hasRow(selection, row)),
       ).toEqual(wanted);

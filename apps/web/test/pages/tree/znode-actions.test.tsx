@@ -8,7 +8,7 @@ import { ZnodeActions } from '../../../src/pages/tree/actions/znode-actions.tsx'
 import { ZnodeMenu } from '../../../src/pages/tree/actions/znode-menu.tsx';
 import { leaveSelection, selected } from '../../../src/pages/tree/selection/selected.ts';
 import { NOTHING, withRows } from '../../../src/pages/tree/selection/selection.ts';
-import { useTicks } from '../../../src/pages/tree/selection/use-ticks.ts';
+import { useTreeSelection } from '../../../src/pages/tree/selection/use-tree-selection.ts';
 import { actionOfKey } from '../../../src/pages/tree/tree-keys.ts';
 import type { NodeRow } from '../../../src/shared/stores/loaded-node.ts';
 import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
@@ -60,7 +60,7 @@ describe('the keys of a row', () => {
       (path) =>
         ({ kind: 'node', path, depth: 1, stat: null, mark: path === '/c' ? 'deleted' : null }) as NodeRow,
     );
-    const tick = renderHook(() => useTicks(rows, '/a')).result.current;
+    const tick = renderHook(() => useTreeSelection(rows, '/a')).result.current;
     tick({ act: 'tick', by: 'box', path: '/b' });
     tick({ act: 'tick', by: 'range', path: '/d/e' });
     key('/a', { key: 'Delete' });

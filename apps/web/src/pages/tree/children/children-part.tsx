@@ -27,7 +27,7 @@ import { finishedWrites } from '../actions/pending-action.ts';
 import { selected, setSelection, useSelection } from '../selection/selected.ts';
 import { hasPath, NOTHING, withoutFilterable } from '../selection/selection.ts';
 import css from './children.module.css';
-import { ChildrenTable, isAllTicked, ticksIn } from './children-table.tsx';
+import { ChildrenTable, isAllChecked, ticksIn } from './children-table.tsx';
 import { useChildrenTexts } from './en.ts';
 import { filterOf } from './filter-bar.tsx';
 import { useHeldOrder } from './use-held-order.ts';
@@ -132,7 +132,7 @@ function Listed({ path, listing, state, inUse, onUse }: ListedProps) {
         <Gaps
           all={all}
           leftOut={
-            !hasPath(selection, path) && isAllTicked(selection, path, all)
+            !hasPath(selection, path) && isAllChecked(selection, path, all)
               ? all.ephemeral - ticksIn(selection, path, true)
               : 0
           }

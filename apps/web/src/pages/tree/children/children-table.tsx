@@ -59,7 +59,7 @@ export const ticksIn = ({ picked }: Selection, folder: string, isEphemeral: bool
     ({ path, facts }) => parentOf(path) === folder && !!facts?.owner === isEphemeral,
   ).length;
 
-export function isAllTicked(
+export function isAllChecked(
   selection: Selection,
   folder: string,
   { matches, ephemeral, unreadable }: ListingRows,
@@ -153,7 +153,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
       onOpen={(row) => void focusAfter(open(row))}
       onUse={props.onUse}
       picking={{
-        isAll: first !== undefined && isAllTicked(selection, path, first),
+        isAll: first !== undefined && isAllChecked(selection, path, first),
         allLabel: t('selectAll'),
         label: (row) => t('select', { name: displayPath(nameOf(row.path)) }),
         read,

@@ -4,7 +4,7 @@ import type { NodeRow, Row } from '../../../shared/stores/loaded-node.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { factsOf } from '../sheet/sheet-row.ts';
-import type { TickAct } from '../tree-keys.ts';
+import type { CheckAction } from '../tree-keys.ts';
 import { selected, useSelect } from './selected.ts';
 import { hasPath, NOTHING, type Selection, withRows } from './selection.ts';
 
@@ -20,7 +20,7 @@ interface Anchor {
 }
 
 /** Returns the function that selects rows of the tree. */
-export function useTicks(rows: readonly Row[], cursor: string): (act: TickAct) => void {
+export function useTreeSelection(rows: readonly Row[], cursor: string): (act: CheckAction) => void {
   const t = useNodeTexts();
   const select = useSelect();
   const anchor = useRef<Anchor | null>(null);

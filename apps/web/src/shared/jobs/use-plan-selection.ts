@@ -2,7 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type Fault, type JobView, type PlanTicks, tickedBy } from '@vivarium/contract';
 import { isWithin, movedPath } from '@vivarium/jute';
 import { useState } from 'react';
-import { tickedPlanQuery } from '../api/jobs.ts';
+import { selectedPlanQuery } from '../api/jobs.ts';
 import { faultOf } from '../wire/fault.ts';
 import { countOf } from './job-labels.ts';
 import type { Preview } from './use-preview.ts';
@@ -15,7 +15,7 @@ export interface PlanSelection {
 }
 
 /** A preview whose `plan` counts only the ticked rows, while its `job` counts all. */
-export interface TickedPreview extends Preview {
+export interface SelectedPreview extends Preview {
   readonly ticking: PlanSelection | undefined;
   /** The fields that name the plan in the request for its job; null until the counts are those of the current ticks. */
   readonly chosen: { readonly plan: string; readonly ticks?: PlanTicks } | null;
@@ -23,7 +23,7 @@ export interface TickedPreview extends Preview {
 }
 
 /** Holds the ticks of a preview. They outlast a change of the form, so that no row returns unnoticed. */
-export function useTicks(preview: Preview): TickedPreview {
+export function usePlanSelection(preview: Preview): SelectedPreview {
   const { plan: whole } = preview;
   const [held, setHeld] = useState<{ readonly target: string | null; readonly ticks: PlanTicks } | null>(
     null,
@@ -31,7 +31,7 @@ export function useTicks(preview: Preview): TickedPreview {
   const ticks =
     held === null || whole === undefined ? null : retargeted(held.ticks, held.target, whole.target);
   const { data, error, isPlaceholderData } = useQuery({
-    ...tickedPlanQuery(whole?.id ?? '', ticks ?? {}),
+    ...selectedPlanQuery(whole?.id ?? '', ticks ?? {}),
     enabled: ticks !== null,
     placeholderData: keepPreviousData,
   });
@@ -61,6 +61,9 @@ function retargeted(ticks: PlanTicks, from: string | null, to: string | null): P
       isWithin(mark.path, from) ? { ...mark, path: movedPath(mark.path, from, to) } : [],
     );
   // The new target has other ancestors, so the root takes over what the old one has inherited.
-  const isTicked = tickedBy({ subtrees: ticks.subtrees })({ op: 'change', path: from });
-  return { subtrees: [{ path: '/', isTicked }, ...moved(ticks.subtrees)], znodes: moved(ticks.znodes ?? []) };
+  const isChecked = tickedBy({ subtrees: ticks.subtrees })({ op: 'change', path: from });
+  return {
+    subtrees: [{ path: '/', isTicked: isChecked }, ...moved(ticks.subtrees)],
+    znodes: moved(ticks.znodes ?? []),
+  };
 }

@@ -25,7 +25,7 @@ export function rowOf({ path: from, target, body }: JobSpec, { op, path }: Plann
 }
 
 /** Returns a finished preview with the counts of its ticked rows. @throws PLAN_NOT_READY */
-export async function tickedView(
+export async function selectedView(
   jobs: JobRunner,
   preview: JobView,
   ticks: PlanTicks | undefined,
@@ -39,7 +39,7 @@ export async function tickedView(
  * Stores the ticked steps of a preview as a job's own plan. Its approval, its resumption and its undo then know no others.
  * @throws PLAN_NOT_READY, FILE_DAMAGED
  */
-export async function storeTicked(
+export async function storeSelected(
   jobs: JobRunner,
   preview: string,
   ticks: PlanTicks,
@@ -56,7 +56,7 @@ export async function storeTicked(
 }
 
 /** Returns the subtrees in which the ticked rows of a job's preview write; undefined if it has no such rows. */
-export async function tickedRoots(jobs: JobRunner, spec: JobSpec): Promise<string[] | undefined> {
+export async function selectedRoots(jobs: JobRunner, spec: JobSpec): Promise<string[] | undefined> {
   const preview = previewOf(spec);
   const ticks = ticksOf(spec);
   if (preview === undefined || ticks === undefined) return undefined;
@@ -80,11 +80,11 @@ async function narrow(
   const [spec, plan] = [jobs.spec(id), await StoredPlan.open(jobs.folder(id))];
   if (spec === null || plan === null) throw apiError('PLAN_NOT_READY');
   await plan.verify();
-  const isTicked = tickedBy(ticks);
+  const isChecked = tickedBy(ticks);
   const tally = new Tally(plan.summary);
   const stays = (step: PlannedStep): boolean =>
-    step.op === 'none' || isCheck(step) || tally.see(step, isTicked(rowOf(spec, step)));
-  const staying = await stayingParents(plan, (step) => isTicked(rowOf(spec, step)));
+    step.op === 'none' || isCheck(step) || tally.see(step, isChecked(rowOf(spec, step)));
+  const staying = await stayingParents(plan, (step) => isChecked(rowOf(spec, step)));
   let subtree: DeleteStep[] = [];
   for await (const lines of plan.lines()) {
     const groups: PlannedStep[][] = [];
@@ -103,12 +103,12 @@ async function narrow(
 /** Returns the ancestors of the unticked deletes, if the plan warns of a lost parent. */
 async function stayingParents(
   plan: StoredPlan,
-  isTicked: (step: PlannedStep) => boolean,
+  isChecked: (step: PlannedStep) => boolean,
 ): Promise<Set<string>> {
   const staying = new Set<string>();
   if (!plan.counted('undoNeedsParent')) return staying;
   for await (const step of plan.steps())
-    if (step.op === 'delete' && !isTicked(step))
+    if (step.op === 'delete' && !isChecked(step))
       for (let at = step.path; at !== '/' && !staying.has(at); at = parentOf(at)) staying.add(at);
   return staying;
 }
@@ -132,11 +132,11 @@ class Tally {
     this.#znodes = whole.znodes;
   }
 
-  /** Notes a step that writes, and returns `isTicked`. */
-  see(step: PlannedStep, isTicked: boolean): boolean {
-    if (!isTicked) this.#remove(step);
+  /** Notes a step that writes, and returns `isChecked`. */
+  see(step: PlannedStep, isChecked: boolean): boolean {
+    if (!isChecked) this.#remove(step);
     else if (step.op === 'delete' && step.owner !== undefined) this.#owners.add(step.owner);
-    return isTicked;
+    return isChecked;
   }
 
   /** Corrects the warnings of deletes whose ancestors stay: they need not return, but their ACLs hold for the undo. */
