@@ -5,9 +5,9 @@ import { speak, useLanguage, useTranslate } from '../shared/i18n/language.ts';
 import { initialsOf } from '../shared/initials.ts';
 import { sourceHas } from '../shared/source.ts';
 import { Button, Choice } from '../shared/ui/button.tsx';
+import { LazyBoundary } from '../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../shared/ui/lazy-part.tsx';
 import { manualAddress } from '../shared/ui/manual-link.tsx';
-import { Part } from '../shared/ui/part.tsx';
 import { Popup, usePopup } from '../shared/ui/popup.tsx';
 import { showToast } from '../shared/ui/toast.ts';
 import { canNotify, switchNotifications, useNotifications } from './notifications.ts';
@@ -65,9 +65,9 @@ export function Preferences() {
         <a href={manualAddress('start', language)} target="_blank" rel="noreferrer">
           {t('manual')}
         </a>
-        <Part fallback={null}>
+        <LazyBoundary fallback={null}>
           <SignOut />
-        </Part>
+        </LazyBoundary>
       </div>
     </div>
   );

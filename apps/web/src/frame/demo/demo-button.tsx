@@ -3,8 +3,8 @@ import { demo, presentDemoOf, usePauseDemo, usePresentDemo } from '../../shared/
 import { useDemoTexts } from '../../shared/demo/en.ts';
 import { useStore } from '../../shared/store.ts';
 import buttonCss from '../../shared/ui/button.module.css';
+import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
-import { Part } from '../../shared/ui/part.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
 import css from './demo-button.module.css';
 
@@ -54,9 +54,9 @@ export function DemoButton() {
       </span>
       {popup && (
         <Popup {...popup} label={t('menu')} className={css.menu}>
-          <Part fallback={null}>
+          <LazyBoundary fallback={null}>
             <LiveMenu onClose={popup.onClose} />
-          </Part>
+          </LazyBoundary>
         </Popup>
       )}
     </>

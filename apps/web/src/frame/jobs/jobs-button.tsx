@@ -2,8 +2,8 @@ import { ListChecks } from 'lucide-react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
-import { Part } from '../../shared/ui/part.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
 import css from './jobs-button.module.css';
 
@@ -35,9 +35,9 @@ export function JobsButton() {
       </Button>
       {popup && (
         <Popup {...popup} label={t('nav.jobs')} className={css.menu}>
-          <Part fallback={null}>
+          <LazyBoundary fallback={null}>
             <JobsMenu onClose={popup.onClose} />
-          </Part>
+          </LazyBoundary>
         </Popup>
       )}
     </>

@@ -3,9 +3,9 @@ import { useCallback, useLayoutEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { takesLetters } from '../../shared/ui/letter-keys.ts';
-import { Part } from '../../shared/ui/part.tsx';
 import { takeEarlyText } from './early-keys.ts';
 import { Palette } from './palette.tsx';
 import css from './palette-button.module.css';
@@ -59,10 +59,10 @@ export function PaletteButton() {
         <span className={css.word}>{t('nav.search')}</span>
         <kbd className={css.keys} />
       </Button>
-      <Part fallback={null}>
+      <LazyBoundary fallback={null}>
         {shown === 'palette' ? <Palette early={early} onClose={close} onHelp={help} /> : null}
         {shown === 'keys' ? <KeysHelp onClose={close} /> : null}
-      </Part>
+      </LazyBoundary>
     </>
   );
 }

@@ -2,8 +2,8 @@ import { useLocation } from '@tanstack/react-router';
 import { Menu } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
+import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
-import { Part } from '../../shared/ui/part.tsx';
 import { EntryLink, useCurrentEntry } from '../page-groups.tsx';
 import { MENU, nameOfEntry } from '../pages.ts';
 import css from './phone-tabs.module.css';
@@ -36,7 +36,9 @@ export function PhoneTabs() {
         <Menu size={20} />
         <span>{t('nav.more')}</span>
       </button>
-      <Part fallback={null}>{openOn === address ? <MorePages onClose={() => setOpenOn(null)} /> : null}</Part>
+      <LazyBoundary fallback={null}>
+        {openOn === address ? <MorePages onClose={() => setOpenOn(null)} /> : null}
+      </LazyBoundary>
     </nav>
   );
 }

@@ -8,8 +8,8 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { type StreamState, useStream } from '../../shared/stores/stream-store.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
-import { Part } from '../../shared/ui/part.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
 import { currentEnsemble, isHome } from '../../shared/wire/address.ts';
 import css from './switcher.module.css';
@@ -42,9 +42,9 @@ export function Switcher() {
       </Button>
       {popup && (
         <Popup {...popup} label={t('nav.ensembles')} className={css.list}>
-          <Part fallback={null} takesKeys>
+          <LazyBoundary fallback={null} takesKeys>
             <SwitcherList onClose={popup.onClose} />
-          </Part>
+          </LazyBoundary>
         </Popup>
       )}
     </div>

@@ -1,9 +1,9 @@
 import { useProblems } from '../../shared/health/findings.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { hasConnectionProblem, useStream } from '../../shared/stores/stream-store.ts';
+import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { Part } from '../../shared/ui/part.tsx';
 import { type PastMoment, usePastMoment } from '../../shared/url/past-moment.ts';
 import { ApplicationsPane } from './applications-pane.tsx';
 import { AttentionPane } from './attention/attention-pane.tsx';
@@ -38,9 +38,9 @@ function PastOverview({ moment }: { readonly moment: PastMoment }) {
     <div className={`page ${css.page}`}>
       <ApplicationsPane ensemble={null} outline={outline} error={error} troubles={[]} />
       <div className={css.side}>
-        <Part fallback={null}>
+        <LazyBoundary fallback={null}>
           <PastMembers moment={moment} />
-        </Part>
+        </LazyBoundary>
       </div>
     </div>
   );
@@ -65,9 +65,9 @@ function LiveOverview() {
         <div className={`${css.side} ${css.endsInEvents}`}>
           {/* The members come first, so that a new finding does not move them. */}
           {ensemble === null ? null : <EnsemblePane ensemble={ensemble} />}
-          <Part fallback={null}>
+          <LazyBoundary fallback={null}>
             {ensemble && isOut && !isAnnounced ? <OutagePane ensemble={ensemble} verdict={verdict} /> : null}
-          </Part>
+          </LazyBoundary>
           <AttentionPane problems={problems} />
           <EventsPane outline={outline} />
         </div>

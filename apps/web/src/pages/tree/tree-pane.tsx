@@ -12,10 +12,10 @@ import { useTree } from '../../shared/stores/tree-context.ts';
 import { treeLocation } from '../../shared/stores/tree-location.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
+import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { Menu } from '../../shared/ui/menu.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { Part } from '../../shared/ui/part.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { NO_SEARCH, SORTS } from '../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../shared/url/use-tree-params.ts';
@@ -67,9 +67,9 @@ export function TreePane() {
       {text === '' ? (
         <WholeTree />
       ) : (
-        <Part fallback={null}>
+        <LazyBoundary fallback={null}>
           <FoundTree text={text} />
-        </Part>
+        </LazyBoundary>
       )}
     </Pane>
   );

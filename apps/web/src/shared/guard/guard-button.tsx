@@ -3,8 +3,8 @@ import { useState } from 'react';
 import { useOfNow } from '../stores/clock.ts';
 import { useStream } from '../stores/stream-store.ts';
 import { Button } from '../ui/button.tsx';
+import { LazyBoundary } from '../ui/lazy-boundary.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
-import { Part } from '../ui/part.tsx';
 import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
@@ -24,9 +24,9 @@ export function GuardButton() {
   if (guard === null) return null;
   const { mode, unlockedUntilMs } = guard;
   const dialog = (
-    <Part fallback={null} takesKeys onCancel={() => setOpen(false)}>
+    <LazyBoundary fallback={null} takesKeys onCancel={() => setOpen(false)}>
       {isOpen ? <GuardDialog guard={guard} onClose={() => setOpen(false)} /> : null}
-    </Part>
+    </LazyBoundary>
   );
   if (guard.unlock !== undefined && mode === 'locked')
     return (

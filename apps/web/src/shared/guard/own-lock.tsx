@@ -4,8 +4,8 @@ import { useFaultText } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
 import { useRightDisabledReason, useWriteDisabledReason } from '../stores/disabled-reason.ts';
 import { Button } from '../ui/button.tsx';
+import { LazyBoundary } from '../ui/lazy-boundary.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
-import { Part } from '../ui/part.tsx';
 import { showToast } from '../ui/toast.ts';
 import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
@@ -69,7 +69,7 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
           </Button>
         )}
       </span>
-      <Part fallback={null}>
+      <LazyBoundary fallback={null}>
         {step === null ? null : (
           <UnlockDialog
             guard={guard}
@@ -80,7 +80,7 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
             }}
           />
         )}
-      </Part>
+      </LazyBoundary>
     </>
   );
 }

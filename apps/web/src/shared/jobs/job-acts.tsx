@@ -6,7 +6,7 @@ import { useTranslate } from '../i18n/language.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { useStream } from '../stores/stream-store.ts';
 import { Button } from '../ui/button.tsx';
-import { Part } from '../ui/part.tsx';
+import { LazyBoundary } from '../ui/lazy-boundary.tsx';
 import { Approve } from './approve.tsx';
 import { useJobTexts } from './en.ts';
 import { cancelSentence, neededPaths } from './job-labels.ts';
@@ -82,9 +82,9 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
         </Button>
       ) : null}
       {asked !== null && asked !== 'resume' ? (
-        <Part fallback={null}>
+        <LazyBoundary fallback={null}>
           <UndoDialog id={asked.undo} onClose={close} />
-        </Part>
+        </LazyBoundary>
       ) : null}
       {asked === 'resume' ? <ResumeDialog job={job} onClose={close} /> : null}
     </div>

@@ -1,6 +1,6 @@
 import { useStore } from '../store.ts';
+import { LazyBoundary } from '../ui/lazy-boundary.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
-import { Part } from '../ui/part.tsx';
 import { largeWritePrompt } from '../wire/large-write-prompt.ts';
 
 const LargeWriteDialog = lazyPart(async () => {
@@ -18,8 +18,8 @@ export function LargeWriteConfirmation() {
   const prompt = useStore(largeWritePrompt, (now) => now);
   if (prompt === null) return null;
   return (
-    <Part fallback={null}>
+    <LazyBoundary fallback={null}>
       <LargeWriteDialog {...prompt} />
-    </Part>
+    </LazyBoundary>
   );
 }

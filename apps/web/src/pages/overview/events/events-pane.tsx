@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { LatestList } from '../../../shared/activity/latest-list.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { Choice } from '../../../shared/ui/button.tsx';
+import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
-import { Part } from '../../../shared/ui/part.tsx';
 import { useEventTexts } from './en.ts';
 import css from './events.module.css';
 
@@ -29,7 +29,7 @@ export function EventsPane({ outline }: { readonly outline: OutlineView | null }
       className={css.pane}
       end={<Choice label={t('events.shown')} value={shown} onChoose={setShown} options={options} />}
     >
-      <Part key={shown} fallback={null}>
+      <LazyBoundary key={shown} fallback={null}>
         {shown === 'important' ? (
           <LatestList level="important" label={tEvent('list')} />
         ) : shown === 'busiest' && counts ? (
@@ -37,7 +37,7 @@ export function EventsPane({ outline }: { readonly outline: OutlineView | null }
         ) : (
           <LatestList level="routine" label={t('events.title')} />
         )}
-      </Part>
+      </LazyBoundary>
     </Pane>
   );
 }

@@ -4,8 +4,8 @@ import { absolute, isWithin, parentOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { changes } from '../../../shared/stores/changes.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
+import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
-import { Part } from '../../../shared/ui/part.tsx';
 import { leaveSelection, selected, setSelection, steppedTo } from '../selection/selected.ts';
 import { NOTHING, withRows } from '../selection/selection.ts';
 import { asked, finishWrite, type NodeAct, type PendingAction, rowMenu } from './pending-action.ts';
@@ -53,7 +53,7 @@ export function ZnodeActions(props: ZnodeActionsProps) {
   return (
     <>
       {menu && <ZnodeMenu {...menu} onClose={() => rowMenu.set(null)} />}
-      <Part
+      <LazyBoundary
         fallback={null}
         takesKeys
         onCancel={() => {
@@ -62,7 +62,7 @@ export function ZnodeActions(props: ZnodeActionsProps) {
         }}
       >
         {action && <ActionDialog {...props} {...action} />}
-      </Part>
+      </LazyBoundary>
     </>
   );
 }

@@ -17,8 +17,8 @@ import { useStore } from '../../../shared/store.ts';
 import { useOfNow } from '../../../shared/stores/clock.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
+import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
-import { Part } from '../../../shared/ui/part.tsx';
 import { Loading } from '../../../shared/ui/table/table.tsx';
 import { NO_FILTER, type TreeSearch } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
@@ -58,7 +58,7 @@ export function ChildrenPart({ node }: { readonly node: NodeView }) {
           {error === null ? <Unlisted listing={listing} onRead={state.readAll} /> : <Failed error={error} />}
         </>
       )}
-      <Part fallback={null}>
+      <LazyBoundary fallback={null}>
         {search.cleanup !== undefined && sourceHas('writes') ? (
           <CleanupDialog
             path={path}
@@ -66,7 +66,7 @@ export function ChildrenPart({ node }: { readonly node: NodeView }) {
             onClose={() => void go({ cleanup: undefined }, true)}
           />
         ) : null}
-      </Part>
+      </LazyBoundary>
     </div>
   );
 }

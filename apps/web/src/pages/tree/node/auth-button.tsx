@@ -3,8 +3,8 @@ import { KeyRound } from 'lucide-react';
 import { useState } from 'react';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
+import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
-import { Part } from '../../../shared/ui/part.tsx';
 import { useNodeTexts } from '../en.ts';
 
 const AuthDialog = lazyPart(async () => (await import('./auth-dialog.tsx')).AuthDialog);
@@ -21,7 +21,9 @@ export function AuthButton({ acl }: { readonly acl: readonly AclView[] }) {
         <KeyRound size={14} />
         {t('auth.open')}
       </Button>
-      <Part fallback={null}>{isOpen ? <AuthDialog user={user} onClose={() => setOpen(false)} /> : null}</Part>
+      <LazyBoundary fallback={null}>
+        {isOpen ? <AuthDialog user={user} onClose={() => setOpen(false)} /> : null}
+      </LazyBoundary>
     </>
   );
 }

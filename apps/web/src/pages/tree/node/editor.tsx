@@ -12,7 +12,7 @@ import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useReducer, us
 import { useHold } from '../../../shared/guard/unlock-step.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { Part } from '../../../shared/ui/part.tsx';
+import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { useNodeTexts } from '../en.ts';
 import { isSaveKey } from '../sheet/cell-input.tsx';
 import { CodeArea } from './code/lazy-code-area.ts';
@@ -129,7 +129,7 @@ export function Editor(props: EditorProps) {
         />
       ) : null}
       {/* A text area needs long to lay out a large text. */}
-      <Part
+      <LazyBoundary
         fallback={
           isLarge && (isFormatted || isHex || area.text.length > WRITE_BYTES_MAX) ? (
             <div className={css.code} />
@@ -147,7 +147,7 @@ export function Editor(props: EditorProps) {
           find={beganClean ? props.find : undefined}
           hint={t('node.empty')}
         />
-      </Part>
+      </LazyBoundary>
       <Notes {...{ editing, props }} isPlain={isLarge && !isFormatted && !isHex} />
       <Footer {...{ editing, props }} />
     </div>

@@ -7,8 +7,8 @@ import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
-import { Part } from '../../../shared/ui/part.tsx';
 import { Tabs } from '../../../shared/ui/tabs.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
@@ -99,9 +99,9 @@ function ExportButton({ path, at }: { readonly path: string; readonly at: string
       <Button disabledReason={disabledReason} onClick={() => setOpen(true)}>
         {t('more.export')}
       </Button>
-      <Part fallback={null} takesKeys>
+      <LazyBoundary fallback={null} takesKeys>
         {isOpen ? <ExportDialog path={path} at={at} onClose={() => setOpen(false)} /> : null}
-      </Part>
+      </LazyBoundary>
     </>
   );
 }

@@ -4,8 +4,8 @@ import { escapeInvisible, nameOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { TreeContext, useTree } from '../../../shared/stores/tree-context.ts';
 import { TreeStore } from '../../../shared/stores/tree-store.ts';
+import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
-import { Part } from '../../../shared/ui/part.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useLiveNode } from '../node/use-live-node.ts';
@@ -59,11 +59,11 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
           </div>
         }
       />
-      <Part fallback={null} takesKeys>
+      <LazyBoundary fallback={null} takesKeys>
         {restoring === null ? null : (
           <RestoreDialog {...restoring} moment={moment} onClose={cancelled} onDone={restored} />
         )}
-      </Part>
+      </LazyBoundary>
     </TreeContext>
   );
 }

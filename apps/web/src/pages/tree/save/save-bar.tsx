@@ -7,8 +7,8 @@ import { type DraftMap, drafts, edited, useDrafts } from '../../../shared/stores
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
 import { znodes } from '../../../shared/stores/znodes.ts';
 import { Button } from '../../../shared/ui/button.tsx';
+import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
-import { Part } from '../../../shared/ui/part.tsx';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useChildrenTexts } from '../children/en.ts';
@@ -52,9 +52,9 @@ export function SaveBar() {
     <>
       <Bar all={all} />
       {request !== null && (
-        <Part fallback={null}>
+        <LazyBoundary fallback={null}>
           <SaveReview />
-        </Part>
+        </LazyBoundary>
       )}
     </>
   );

@@ -15,7 +15,7 @@ import { type ReactNode, useMemo, useRef } from 'react';
 import { formatBytes } from '../../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../../../shared/path.ts';
-import { Part } from '../../../../shared/ui/part.tsx';
+import { LazyBoundary } from '../../../../shared/ui/lazy-boundary.tsx';
 import { useNodeTexts } from '../../en.ts';
 import { CodeArea } from '../code/lazy-code-area.ts';
 import css from '../node.module.css';
@@ -66,7 +66,7 @@ function Code({ text, kind }: { readonly text: string; readonly kind: 'json' | '
   const caret = useRef(null);
   return (
     <div className={css.editor} data-testid={kind}>
-      <Part fallback={<div className={css.code} />}>
+      <LazyBoundary fallback={<div className={css.code} />}>
         <CodeArea
           {...{ text, caret }}
           lineBreak={'\n'}
@@ -77,7 +77,7 @@ function Code({ text, kind }: { readonly text: string; readonly kind: 'json' | '
           hint={t('node.empty')}
           onChange={() => undefined}
         />
-      </Part>
+      </LazyBoundary>
     </div>
   );
 }

@@ -14,7 +14,7 @@ export interface LazyBoundaryProps {
 }
 
 /** Loading and error boundary for a lazily loaded component. If loading fails, the rest of the page keeps working. */
-export function Part({ fallback, takesKeys = false, onCancel, children }: LazyBoundaryProps) {
+export function LazyBoundary({ fallback, takesKeys = false, onCancel, children }: LazyBoundaryProps) {
   return (
     <Catch fallback={<Missing>{fallback}</Missing>}>
       <Suspense fallback={takesKeys ? <TypedAhead onCancel={onCancel} /> : fallback}>{children}</Suspense>
