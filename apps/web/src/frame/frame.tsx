@@ -11,7 +11,7 @@ import {
   LOUD_TAG,
   useStream,
 } from '../shared/stores/stream-store.ts';
-import { lazyPart } from '../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../shared/ui/lazy-component.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
 import { useAt } from '../shared/url/moment-search.ts';
 import { ControlPrompt } from './control-prompt.tsx';
@@ -34,20 +34,26 @@ import { TimelineBar } from './timeline/timeline-bar.tsx';
 import { VersionNote } from './version-note.tsx';
 
 /** Loaded lazily, because its texts are only needed when something is wrong. */
-const ProblemNote = lazyPart(async () => (await import('../shared/connection/problem-note.tsx')).ProblemNote);
+const ProblemNote = lazyComponent(
+  async () => (await import('../shared/connection/problem-note.tsx')).ProblemNote,
+);
 
-const SharedNote = lazyPart(async () => (await import('../shared/connection/shared-note.tsx')).SharedNote);
-const OtherMembersNote = lazyPart(
+const SharedNote = lazyComponent(
+  async () => (await import('../shared/connection/shared-note.tsx')).SharedNote,
+);
+const OtherMembersNote = lazyComponent(
   async () => (await import('../shared/connection/other-members-note.tsx')).OtherMembersNote,
 );
 
-const FileProblems = lazyPart(async () => (await import('./file-problems/file-problems.tsx')).FileProblems);
+const FileProblems = lazyComponent(
+  async () => (await import('./file-problems/file-problems.tsx')).FileProblems,
+);
 
-const GuardWarnings = lazyPart(
+const GuardWarnings = lazyComponent(
   async () => (await import('../shared/guard/guard-warnings.tsx')).GuardWarnings,
 );
 
-const PastView = lazyPart(async () => (await import('../shared/past/past-view.tsx')).PastView);
+const PastView = lazyComponent(async () => (await import('../shared/past/past-view.tsx')).PastView);
 
 /** Layout around every page of an ensemble: navigation, top bar, transaction timeline and banners. */
 export function Frame() {

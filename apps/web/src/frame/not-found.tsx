@@ -4,13 +4,15 @@ import { useSavedConnections } from '../shared/connection/use-saved.ts';
 import { useEnsembles, worstFirst } from '../shared/ensembles/use-ensembles.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { escapeInvisible } from '../shared/path.ts';
-import { lazyPart } from '../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../shared/ui/lazy-component.tsx';
 import { usePageTitle } from '../shared/ui/page-title.ts';
 import { Pane } from '../shared/ui/pane.tsx';
 import { currentEnsemble, isHome, pageAddress } from '../shared/wire/address.ts';
 import css from './not-found.module.css';
 
-const ClosedConnection = lazyPart(async () => (await import('./closed-connection.tsx')).ClosedConnection);
+const ClosedConnection = lazyComponent(
+  async () => (await import('./closed-connection.tsx')).ClosedConnection,
+);
 
 const MAIN_PAGES = [
   { to: '/c/$conn', name: 'nav.overview' },

@@ -3,14 +3,14 @@ import { Suspense, useEffect, useState } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { besideTabs } from '../shared/ui/beside-tabs.tsx';
 import buttonCss from '../shared/ui/button.module.css';
-import { lazyPart } from '../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../shared/ui/lazy-component.tsx';
 import { linkBack } from './link-back.ts';
 import { Count } from './page-groups.tsx';
 import css from './page-tabs.module.css';
 import { entryOf, linkTo, type MenuEntry, nameOfEntry, type Page, pageAt } from './pages.ts';
 import { useEmptyPages } from './use-empty-pages.ts';
 
-const ApplicationTabs = lazyPart(async () => (await import('./application-tabs.tsx')).ApplicationTabs);
+const ApplicationTabs = lazyComponent(async () => (await import('./application-tabs.tsx')).ApplicationTabs);
 
 /** Tabs for the pages of the current menu entry; nothing if it has only one page. */
 export function PageTabs() {

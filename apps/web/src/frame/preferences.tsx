@@ -6,7 +6,7 @@ import { initialsOf } from '../shared/initials.ts';
 import { sourceHas } from '../shared/source.ts';
 import { Button, Choice } from '../shared/ui/button.tsx';
 import { LazyBoundary } from '../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../shared/ui/lazy-component.tsx';
 import { manualAddress } from '../shared/ui/manual-link.tsx';
 import { Popup, usePopup } from '../shared/ui/popup.tsx';
 import { showToast } from '../shared/ui/toast.ts';
@@ -14,7 +14,7 @@ import { canNotify, switchNotifications, useNotifications } from './notification
 import css from './preferences.module.css';
 import { chooseTheme, THEMES, useTheme } from './theme.ts';
 
-const SignOut = lazyPart(async () => (await import('./sign-out.tsx')).SignOut);
+const SignOut = lazyComponent(async () => (await import('./sign-out.tsx')).SignOut);
 
 /** Button in the top bar that opens the preferences. It shows the initials of the person who is signed in. */
 export function PreferencesMenu() {

@@ -4,11 +4,11 @@ import { useDemoTexts } from '../../shared/demo/en.ts';
 import { useStore } from '../../shared/store.ts';
 import buttonCss from '../../shared/ui/button.module.css';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
 import css from './demo-button.module.css';
 
-const DemoMenu = lazyPart(async () => (await import('./demo-menu.tsx')).DemoMenu);
+const DemoMenu = lazyComponent(async () => (await import('./demo-menu.tsx')).DemoMenu);
 
 function LiveMenu({ onClose }: { readonly onClose: () => void }) {
   const view = usePresentDemo();

@@ -3,11 +3,11 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
 import css from './jobs-button.module.css';
 
-const JobsMenu = lazyPart(async () => (await import('./jobs-menu.tsx')).JobsMenu);
+const JobsMenu = lazyComponent(async () => (await import('./jobs-menu.tsx')).JobsMenu);
 
 /** Button in the top bar that counts the unfinished jobs, and opens the list of the latest ones. */
 export function JobsButton() {

@@ -4,13 +4,13 @@ import { flushSync } from 'react-dom';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
 import { takesLetters } from '../../shared/ui/letter-keys.ts';
 import { takeEarlyText } from './early-keys.ts';
 import { Palette } from './palette.tsx';
 import css from './palette-button.module.css';
 
-const KeysHelp = lazyPart(async () => (await import('./keys-help.tsx')).KeysHelp);
+const KeysHelp = lazyComponent(async () => (await import('./keys-help.tsx')).KeysHelp);
 
 /** Button that opens the command palette. Also handles Ctrl+K for the palette and `?` for the list of shortcuts. */
 export function PaletteButton() {

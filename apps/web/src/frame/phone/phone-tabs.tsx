@@ -3,12 +3,12 @@ import { Menu } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
 import { EntryLink, useCurrentEntry } from '../page-groups.tsx';
 import { MENU, nameOfEntry } from '../pages.ts';
 import css from './phone-tabs.module.css';
 
-const MorePages = lazyPart(async () => (await import('./more-pages.tsx')).MorePages);
+const MorePages = lazyComponent(async () => (await import('./more-pages.tsx')).MorePages);
 
 const TABS = MENU.filter(({ isOnPhone }) => isOnPhone);
 const CLASSES = { entry: css.tab, count: css.count };

@@ -9,12 +9,12 @@ import { type StreamState, useStream } from '../../shared/stores/stream-store.ts
 import { useLabel } from '../../shared/stores/use-label.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
 import { currentEnsemble, isHome } from '../../shared/wire/address.ts';
 import css from './switcher.module.css';
 
-const SwitcherList = lazyPart(async () => (await import('./switcher-list.tsx')).SwitcherList);
+const SwitcherList = lazyComponent(async () => (await import('./switcher-list.tsx')).SwitcherList);
 
 /** Button that shows the current ensemble's name and opens the list of ensembles. */
 export function Switcher() {

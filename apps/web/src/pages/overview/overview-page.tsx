@@ -2,7 +2,7 @@ import { useProblems } from '../../shared/health/findings.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { hasConnectionProblem, useStream } from '../../shared/stores/stream-store.ts';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { type PastMoment, usePastMoment } from '../../shared/url/past-moment.ts';
 import { ApplicationsPane } from './applications-pane.tsx';
@@ -15,8 +15,10 @@ import css from './overview.module.css';
 import { useOutline, usePastOutline } from './use-outline.ts';
 import { useTroubles } from './use-troubles.ts';
 
-const PastMembers = lazyPart(async () => (await import('../../shared/past/past-members.tsx')).PastMembers);
-const OutagePane = lazyPart(async () => (await import('./attention/outage-pane.tsx')).OutagePane);
+const PastMembers = lazyComponent(
+  async () => (await import('../../shared/past/past-members.tsx')).PastMembers,
+);
+const OutagePane = lazyComponent(async () => (await import('./attention/outage-pane.tsx')).OutagePane);
 
 const SILENCE_RULES = ['no-leader', 'member-silent'];
 

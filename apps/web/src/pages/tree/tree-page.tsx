@@ -5,7 +5,7 @@ import { sourceHas } from '../../shared/source.ts';
 import { lastTreeLocation } from '../../shared/stores/last-tree-location.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { useNode } from '../../shared/stores/use-node.ts';
-import { lazyPart } from '../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
@@ -21,7 +21,7 @@ import { TreePane } from './tree-pane.tsx';
 import { TreeEvents } from './workbench/tree-events.tsx';
 import { resultsSlot, Workbench } from './workbench/workbench.tsx';
 
-const PastTreePage = lazyPart(async () => (await import('./past/past-tree-page.tsx')).PastTreePage);
+const PastTreePage = lazyComponent(async () => (await import('./past/past-tree-page.tsx')).PastTreePage);
 
 const NO_COPY = { copy: undefined, source: undefined, target: undefined };
 

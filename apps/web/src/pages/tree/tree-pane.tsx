@@ -13,7 +13,7 @@ import { treeLocation } from '../../shared/stores/tree-location.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
 import { Menu } from '../../shared/ui/menu.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
@@ -31,7 +31,7 @@ import { BookmarkMenu } from './workbench/bookmark-menu.tsx';
 /** This many open branches survive a reload. */
 const KEPT_OPEN_MAX = 500;
 
-const FoundTree = lazyPart(async () => (await import('./search/found-tree.tsx')).FoundTree);
+const FoundTree = lazyComponent(async () => (await import('./search/found-tree.tsx')).FoundTree);
 
 /** Shows the live znode tree, or the part of it that matches the search above it. */
 export function TreePane() {

@@ -4,13 +4,13 @@ import { useOfNow } from '../stores/clock.ts';
 import { useStream } from '../stores/stream-store.ts';
 import { Button } from '../ui/button.tsx';
 import { LazyBoundary } from '../ui/lazy-boundary.tsx';
-import { lazyPart } from '../ui/lazy-part.tsx';
+import { lazyComponent } from '../ui/lazy-component.tsx';
 import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
 import { OwnLock } from './own-lock.tsx';
 
-const GuardDialog = lazyPart(async () => (await import('./guard-dialog.tsx')).GuardDialog);
+const GuardDialog = lazyComponent(async () => (await import('./guard-dialog.tsx')).GuardDialog);
 const ICONS = { open: LockOpen, review: Eye, locked: Lock } as const;
 
 /** Button that shows the ensemble's write protection mode and opens the dialog to change it. */

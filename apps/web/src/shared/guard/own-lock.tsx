@@ -5,7 +5,7 @@ import { useStore } from '../store.ts';
 import { useRightDisabledReason, useWriteDisabledReason } from '../stores/disabled-reason.ts';
 import { Button } from '../ui/button.tsx';
 import { LazyBoundary } from '../ui/lazy-boundary.tsx';
-import { lazyPart } from '../ui/lazy-part.tsx';
+import { lazyComponent } from '../ui/lazy-component.tsx';
 import { showToast } from '../ui/toast.ts';
 import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
@@ -13,7 +13,7 @@ import css from './guard.module.css';
 import { unlockStep } from './unlock-step.ts';
 import { useGuardChange } from './use-guard-change.ts';
 
-const UnlockDialog = lazyPart(async () => (await import('./unlock-dialog.tsx')).UnlockDialog);
+const UnlockDialog = lazyComponent(async () => (await import('./unlock-dialog.tsx')).UnlockDialog);
 /** Offer a 15-minute extension when writes will be locked again in less than this time, ms. */
 const SOON_MS = 120_000;
 

@@ -1,7 +1,7 @@
-import { lazyPart } from '../ui/lazy-part.tsx';
+import { lazyComponent } from '../ui/lazy-component.tsx';
 import { JobStatus, type JobStatusProps } from './job-status.tsx';
 
-export const LazyUndoDialog = lazyPart(async () => (await import('./undo-dialog.tsx')).UndoDialog);
+export const LazyUndoDialog = lazyComponent(async () => (await import('./undo-dialog.tsx')).UndoDialog);
 
 /** A `JobStatus` that loads the dialog of its undo on demand. */
 export function JobProgress(props: Omit<JobStatusProps, 'UndoDialog'>) {

@@ -1,9 +1,9 @@
 import { useStore } from '../store.ts';
 import { LazyBoundary } from '../ui/lazy-boundary.tsx';
-import { lazyPart } from '../ui/lazy-part.tsx';
+import { lazyComponent } from '../ui/lazy-component.tsx';
 import { largeWritePrompt } from '../wire/large-write-prompt.ts';
 
-const LargeWriteDialog = lazyPart(async () => {
+const LargeWriteDialog = lazyComponent(async () => {
   try {
     return (await import('./large-write-dialog.tsx')).LargeWriteDialog;
   } catch (error) {

@@ -4,14 +4,14 @@ import { Suspense } from 'react';
 import { useFindingTexts } from '../../../shared/health/en.ts';
 import { Level, Subject, useShortText } from '../../../shared/health/finding-parts.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { currentEnsemble } from '../../../shared/wire/address.ts';
 import css from './attention.module.css';
 import { useAttentionTexts } from './en.ts';
 
 /** Loaded lazily, because it is only needed when something is wrong. */
-const Fix = lazyPart(async () => (await import('../../../shared/health/fix-steps.tsx')).Fix);
+const Fix = lazyComponent(async () => (await import('../../../shared/health/fix-steps.tsx')).Fix);
 
 /** The Health page lists the others. */
 const SHOWN_MAX = 10;

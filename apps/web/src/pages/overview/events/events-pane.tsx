@@ -4,12 +4,12 @@ import { LatestList } from '../../../shared/activity/latest-list.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { Choice } from '../../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { useEventTexts } from './en.ts';
 import css from './events.module.css';
 
-const BusiestPaths = lazyPart(async () => (await import('./busiest-paths.tsx')).BusiestPaths);
+const BusiestPaths = lazyComponent(async () => (await import('./busiest-paths.tsx')).BusiestPaths);
 
 /** Lists the important events, all of them, or the busiest paths. */
 export function EventsPane({ outline }: { readonly outline: OutlineView | null }) {

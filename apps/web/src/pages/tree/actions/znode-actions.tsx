@@ -5,18 +5,18 @@ import { useStore } from '../../../shared/store.ts';
 import { changes } from '../../../shared/stores/changes.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { leaveSelection, selected, setSelection, steppedTo } from '../selection/selected.ts';
 import { NOTHING, withRows } from '../selection/selection.ts';
 import { asked, finishWrite, type NodeAct, type PendingAction, rowMenu } from './pending-action.ts';
 import { ZnodeMenu } from './znode-menu.tsx';
 
 // Dialogs load on first use.
-const CreateDialog = lazyPart(async () => (await import('../node/create-dialog.tsx')).CreateDialog);
-const DeleteDialog = lazyPart(async () => (await import('../node/delete-dialog.tsx')).DeleteDialog);
-const CopyDialog = lazyPart(async () => (await import('../node/copy-dialog.tsx')).CopyDialog);
-const ExportDialog = lazyPart(async () => (await import('../transfer/export-dialog.tsx')).ExportDialog);
-const ImportDialog = lazyPart(async () => (await import('../transfer/import-dialog.tsx')).ImportDialog);
+const CreateDialog = lazyComponent(async () => (await import('../node/create-dialog.tsx')).CreateDialog);
+const DeleteDialog = lazyComponent(async () => (await import('../node/delete-dialog.tsx')).DeleteDialog);
+const CopyDialog = lazyComponent(async () => (await import('../node/copy-dialog.tsx')).CopyDialog);
+const ExportDialog = lazyComponent(async () => (await import('../transfer/export-dialog.tsx')).ExportDialog);
+const ImportDialog = lazyComponent(async () => (await import('../transfer/import-dialog.tsx')).ImportDialog);
 
 interface ZnodeActionsProps {
   /** The znode that the page has open. */

@@ -18,7 +18,7 @@ import { useOfNow } from '../../../shared/stores/clock.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { Loading } from '../../../shared/ui/table/table.tsx';
 import { NO_FILTER, type TreeSearch } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
@@ -33,7 +33,7 @@ import { filterOf } from './filter-bar.tsx';
 import { useHeldOrder } from './use-held-order.ts';
 import { type ListingState, useListing } from './use-listing.ts';
 
-const CleanupDialog = lazyPart(async () => (await import('./cleanup-dialog.tsx')).CleanupDialog);
+const CleanupDialog = lazyComponent(async () => (await import('./cleanup-dialog.tsx')).CleanupDialog);
 
 /** The children of a znode as a table that the server filters and sorts. */
 export function ChildrenPart({ node }: { readonly node: NodeView }) {

@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { useNodeTexts } from '../en.ts';
 
-const AuthDialog = lazyPart(async () => (await import('./auth-dialog.tsx')).AuthDialog);
+const AuthDialog = lazyComponent(async () => (await import('./auth-dialog.tsx')).AuthDialog);
 
 /** Button that opens the authentication dialog, filled with the first user in the ACL. */
 export function AuthButton({ acl }: { readonly acl: readonly AclView[] }) {

@@ -8,7 +8,7 @@ import { useZnodeView } from '../../../shared/stores/znode-view.ts';
 import { znodes } from '../../../shared/stores/znodes.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
-import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useChildrenTexts } from '../children/en.ts';
@@ -23,7 +23,7 @@ import css from './save.module.css';
 import { saveRequest, savingDrafts } from './save-state.ts';
 import { useDiscard } from './use-discard.ts';
 
-const SaveReview = lazyPart(async () => (await import('./save-review.tsx')).SaveReview);
+const SaveReview = lazyComponent(async () => (await import('./save-review.tsx')).SaveReview);
 
 /** Counts the unsaved changes of all cells and of the editor, and saves them together. */
 export function SaveBar() {

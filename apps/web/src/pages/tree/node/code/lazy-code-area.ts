@@ -1,8 +1,8 @@
 import { withWords } from '../../../../shared/i18n/language.ts';
-import { lazyPart } from '../../../../shared/ui/lazy-part.tsx';
+import { lazyComponent } from '../../../../shared/ui/lazy-component.tsx';
 import { untilLeft } from '../plain-area.tsx';
 
-export const CodeArea = lazyPart(async () => {
+export const CodeArea = lazyComponent(async () => {
   const { CodeArea, prepareEditor } = await withWords(import('./code-area.tsx'));
   prepareEditor();
   await untilLeft();

@@ -5,7 +5,7 @@ import { fetched } from './fetched.ts';
  * Returns a component whose code and texts load at its first render, or at `preload`. With `lazy` alone it would
  * suspend once even if its code had arrived, and React then keeps the fallback for 300 ms.
  */
-export function lazyPart<Props extends object>(
+export function lazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
 ): ComponentType<Props> & { readonly preload: () => void } {
   let loaded: ComponentType<Props> | undefined;
@@ -14,10 +14,10 @@ export function lazyPart<Props extends object>(
     return { default: loaded };
   };
   const Lazy: ComponentType<Props> = lazy(remember);
-  function LazyPart(props: Props) {
+  function LazyComponent(props: Props) {
     const [Component] = useState(() => loaded ?? Lazy);
     return <Component {...props} />;
   }
   // A failure is reported when the component is needed.
-  return Object.assign(LazyPart, { preload: () => void remember().catch(() => undefined) });
+  return Object.assign(LazyComponent, { preload: () => void remember().catch(() => undefined) });
 }
