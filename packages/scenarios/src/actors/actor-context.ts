@@ -19,7 +19,7 @@ export interface ActorContext {
 }
 
 /** Runs until the signal aborts or its work is done; rejects with SessionLostError if its session ends. */
-export type Actor = (part: ActorContext) => Promise<void>;
+export type Actor = (context: ActorContext) => Promise<void>;
 
 /** Resolves when the signal aborts. Rejects if `lost` rejects first. */
 export function untilAborted(signal: AbortSignal, lost: Promise<never>): Promise<void> {

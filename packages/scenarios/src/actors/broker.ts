@@ -32,8 +32,8 @@ interface PartitionState {
  * be the controller, which elects the leader of each partition among the registered brokers.
  */
 export function broker(root: string, id: number): Actor {
-  return async (part) => {
-    const { client, signal } = part;
+  return async (context) => {
+    const { client, signal } = context;
     await layOut(client, root);
     const endpoint = `PLAINTEXT://broker-${id}.example:9092`;
     const payload = { version: 5, host: `broker-${id}.example`, port: 9092, endpoints: [endpoint] };
@@ -41,21 +41,21 @@ export function broker(root: string, id: number): Actor {
     const throne = new Membership(client, root, 'controller', JSON.stringify({ version: 2, brokerid: id }));
     const ids = new Group(client, `${root}/brokers/ids`);
     const lost = new Promise<never>((_resolve, reject) => {
-      const settle = settling(part, root, ids, reject);
+      const settle = settling(context, root, ids, reject);
       ids.subscribe(settle);
       seat.subscribe((state) => {
-        if (state.name === 'joined') part.tell('joined', { path: seat.path, zxid: state.czxid });
+        if (state.name === 'joined') context.tell('joined', { path: seat.path, zxid: state.czxid });
         else if (state.name === 'lost') reject(state.error);
       });
       throne.subscribe((state) => {
-        if (state.name === 'joined') part.tell('leads', { path: throne.path, zxid: state.czxid });
+        if (state.name === 'joined') context.tell('leads', { path: throne.path, zxid: state.czxid });
         if (state.name === 'joined') settle.reign();
         else settle.abdicate();
       });
     });
     lost.catch(() => undefined);
     await untilAborted(signal, lost);
-    part.tell('left', { path: seat.path });
+    context.tell('left', { path: seat.path });
     await ids.close();
     await throne.leave();
     await seat.leave();
@@ -66,7 +66,7 @@ export function broker(root: string, id: number): Actor {
  * Returns a function that re-elects the partition leaders if this broker is the controller. Re-elections never overlap:
  * a call during a re-election starts another one after it has finished.
  */
-function settling(part: ActorContext, root: string, ids: Group, fail: (error: unknown) => void) {
+function settling(context: ActorContext, root: string, ids: Group, fail: (error: unknown) => void) {
   let epoch: number | null = null;
   let isWanted = false;
   let isRunning = false;
@@ -75,26 +75,26 @@ function settling(part: ActorContext, root: string, ids: Group, fail: (error: un
     if (isRunning) return;
     isRunning = true;
     try {
-      while (isWanted && epoch !== null && !part.signal.aborted) {
+      while (isWanted && epoch !== null && !context.signal.aborted) {
         isWanted = false;
         const alive = ids.members.map(({ id }) => Number(id));
-        await electLeaders(part, root, alive, epoch);
+        await electLeaders(context, root, alive, epoch);
       }
     } catch (error) {
-      if (!isOutcomeUnknown(error) && !part.signal.aborted) fail(error);
+      if (!isOutcomeUnknown(error) && !context.signal.aborted) fail(error);
     } finally {
       isRunning = false;
     }
   };
   return Object.assign(() => void run(), {
     reign(): void {
-      nextEpoch(part.client, root).then(
+      nextEpoch(context.client, root).then(
         (next) => {
           epoch = next;
           return run();
         },
         (error) => {
-          if (!isOutcomeUnknown(error) && !part.signal.aborted) fail(error);
+          if (!isOutcomeUnknown(error) && !context.signal.aborted) fail(error);
         },
       );
     },
@@ -133,16 +133,16 @@ async function nextEpoch(client: ZooKeeper, root: string): Promise<number> {
  * of in-sync replicas stays unchanged.
  */
 async function electLeaders(
-  part: ActorContext,
+  context: ActorContext,
   root: string,
   alive: readonly number[],
   epoch: number,
 ): Promise<void> {
   for (const [topic, partitions] of Object.entries(TOPICS)) {
     for (const [at, replicas] of partitions.entries()) {
-      if (part.signal.aborted) return;
+      if (context.signal.aborted) return;
       const path = `${root}/brokers/topics/${topic}/partitions/${at}/state`;
-      const before = await stateOf(part.client, path);
+      const before = await stateOf(context.client, path);
       const inSync = replicas.filter((id) => alive.includes(id));
       const isr = inSync.length === 0 ? (before?.isr ?? replicas) : inSync;
       const leader = inSync[0] ?? -1;
@@ -150,9 +150,9 @@ async function electLeaders(
       const leader_epoch = before === null ? 0 : before.leader_epoch + (before.leader === leader ? 0 : 1);
       const state: PartitionState = { controller_epoch: epoch, leader, version: 1, leader_epoch, isr };
       const text = JSON.stringify(state);
-      if (before === null) await part.client.create(path, text);
-      else await part.client.setData(path, text);
-      part.tell('published', { path, about: `leader ${leader}` });
+      if (before === null) await context.client.create(path, text);
+      else await context.client.setData(path, text);
+      context.tell('published', { path, about: `leader ${leader}` });
     }
   }
 }

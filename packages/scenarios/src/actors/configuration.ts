@@ -18,19 +18,19 @@ export interface PublisherOptions {
 
 /** Creates an actor that publishes successive versions of a configuration. It repeats a write whose reply is lost. */
 export function publisher(work: PublisherOptions): Actor {
-  return (part) => unlessAborted(part.signal, publishAll(part, work));
+  return (context) => unlessAborted(context.signal, publishAll(context, work));
 }
 
 async function publishAll(
-  part: ActorContext,
+  context: ActorContext,
   { path, everyMs, versions, text }: PublisherOptions,
 ): Promise<void> {
-  const { client, stage, signal } = part;
+  const { client, stage, signal } = context;
   const configuration = new Configuration(client, path);
   for (let count = 1; count <= versions && !signal.aborted; ) {
     try {
       const version = await configuration.publish(text(count), { signal });
-      part.tell('published', { path, about: String(version) });
+      context.tell('published', { path, about: String(version) });
       count += 1;
     } catch (error) {
       if (!isOutcomeUnknown(error)) throw error;
@@ -42,35 +42,35 @@ async function publishAll(
 
 /** Follows a configuration and reports each version that it receives. */
 export function subscriber(path: string): Actor {
-  return async (part) => {
-    const configuration = new Configuration(part.client, path);
-    const lost = lossOf(part);
+  return async (context) => {
+    const configuration = new Configuration(context.client, path);
+    const lost = lossOf(context);
     const stop = await Promise.race([
       lost,
       configuration.follow((version) => {
         if (version === null) return;
-        part.tell('told', { path, zxid: version.mzxid, about: String(version.version) });
+        context.tell('told', { path, zxid: version.mzxid, about: String(version.version) });
       }),
     ]);
-    await untilAborted(part.signal, lost);
+    await untilAborted(context.signal, lost);
     await stop();
   };
 }
 
 /** Like `subscriber`, but first creates the configuration with `text` if it does not exist. */
 export function subscriberWithDefault(path: string, text: string): Actor {
-  return async (part) => {
+  return async (context) => {
     for (let end = path.indexOf('/', 1); end !== -1; end = path.indexOf('/', end + 1))
-      await createUnlessThere(part.client, path.slice(0, end));
-    await createUnlessThere(part.client, path, text);
-    await subscriber(path)(part);
+      await createUnlessThere(context.client, path.slice(0, end));
+    await createUnlessThere(context.client, path, text);
+    await subscriber(path)(context);
   };
 }
 
 /** Returns a promise that rejects when the actor's session ends. */
-export function lossOf(part: ActorContext): Promise<never> {
+export function lossOf(context: ActorContext): Promise<never> {
   const lost = new Promise<never>((_resolve, reject) => {
-    part.client.subscribe((state) => {
+    context.client.subscribe((state) => {
       if (state.name === 'expired' || state.name === 'auth-failed') reject(new SessionLostError(state.name));
     });
   });

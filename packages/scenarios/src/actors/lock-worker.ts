@@ -11,24 +11,24 @@ export interface LockWork {
 
 /** Repeatedly acquires a lock, holds it for a while, releases it, and rests. */
 export function lockWorker(work: LockWork): Actor {
-  return (part) => unlessAborted(part.signal, compete(part, work));
+  return (context) => unlessAborted(context.signal, compete(context, work));
 }
 
-async function compete(part: ActorContext, { path, holdMs, restMs, rounds }: LockWork): Promise<void> {
-  const { client, stage, signal } = part;
+async function compete(context: ActorContext, { path, holdMs, restMs, rounds }: LockWork): Promise<void> {
+  const { client, stage, signal } = context;
   const lock = new Lock(client, path);
   for (let round = 0; round < rounds && !signal.aborted; round += 1) {
     try {
       const lease = await lock.acquire({
         signal,
-        data: part.name,
-        onWait: (mine, ahead) => part.tell('waits', { path: mine, about: ahead }),
+        data: context.name,
+        onWait: (mine, ahead) => context.tell('waits', { path: mine, about: ahead }),
       });
-      part.tell('holds', { path: lease.path, zxid: lease.token });
+      context.tell('holds', { path: lease.path, zxid: lease.token });
       await stage.wait(holdMs * (0.5 + stage.random()), AbortSignal.any([signal, lease.signal]));
       // Report this before releasing: the next worker may report the lock as held before our release is confirmed.
       if (lease.state === 'held' || lease.state === 'unconfirmed')
-        part.tell('released', { path: lease.path });
+        context.tell('released', { path: lease.path });
       await lease.release();
     } catch (error) {
       if (!isTransient(error)) throw error;

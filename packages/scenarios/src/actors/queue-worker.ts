@@ -18,12 +18,12 @@ export interface ProducerOptions {
 
 /** Adds items to a queue. If a reply was lost, it adds the item again: a duplicate is better than a lost item. */
 export function producer(work: ProducerOptions): Actor {
-  return (part) => unlessAborted(part.signal, produce(part, work));
+  return (context) => unlessAborted(context.signal, produce(context, work));
 }
 
-async function produce(part: ActorContext, work: ProducerOptions): Promise<void> {
+async function produce(context: ActorContext, work: ProducerOptions): Promise<void> {
   const { path, everyMs, items, waitingMax = Number.POSITIVE_INFINITY, text } = work;
-  const { client, stage, signal } = part;
+  const { client, stage, signal } = context;
   const queue = new WorkQueue(client, path);
   for (let count = 1; count <= items && !signal.aborted; ) {
     try {
@@ -31,7 +31,7 @@ async function produce(part: ActorContext, work: ProducerOptions): Promise<void>
         await stage.wait(everyMs, signal);
       }
       const item = await queue.put(text(count), { signal });
-      part.tell('put', { path: item, about: text(count) });
+      context.tell('put', { path: item, about: text(count) });
       count += 1;
     } catch (error) {
       if (!isOutcomeUnknown(error)) throw error;
@@ -43,24 +43,24 @@ async function produce(part: ActorContext, work: ProducerOptions): Promise<void>
 
 /** Claims one item after the other, works on it, and then removes it from the queue. */
 export function consumer(path: string, workMs: number): Actor {
-  return (part) => unlessAborted(part.signal, consume(part, path, workMs));
+  return (context) => unlessAborted(context.signal, consume(context, path, workMs));
 }
 
-async function consume(part: ActorContext, path: string, workMs: number): Promise<void> {
-  const { client, stage, signal } = part;
+async function consume(context: ActorContext, path: string, workMs: number): Promise<void> {
+  const { client, stage, signal } = context;
   const queue = new WorkQueue(client, path);
   while (!signal.aborted) {
     try {
       const item = await queue.claim({ signal });
       const about = new TextDecoder().decode(item.data);
-      part.tell('claimed', { path: item.path, zxid: item.token, about });
+      context.tell('claimed', { path: item.path, zxid: item.token, about });
       await stage.wait(workMs * (0.5 + stage.random()), signal);
       if (signal.aborted) {
         await item.giveBack();
         return;
       }
       await item.finish({ signal });
-      part.tell('finished', { path: item.path, zxid: item.token, about });
+      context.tell('finished', { path: item.path, zxid: item.token, about });
     } catch (error) {
       if (!isTransient(error)) throw error;
     }

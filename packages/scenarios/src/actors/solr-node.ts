@@ -73,7 +73,7 @@ export function solrNodes(layout: SolrLayout): Role[] {
   // The large layout is declared at every start but seldom runs, so compute a node's znodes only when it starts.
   return numbers(layout.nodes, 1).map((node) => ({
     id: `solr-${node}`,
-    actor: (part) => actorOf(node)(part),
+    actor: (context) => actorOf(node)(context),
   }));
 }
 

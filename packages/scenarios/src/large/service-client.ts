@@ -26,23 +26,23 @@ export function serviceClient(tree: LargeTree, duties: ServiceDuties): Actor {
   const { root } = tree;
   const { owns, role, standby, seats = [] } = duties;
   const own = standby === undefined ? owns : [standby, ...owns];
-  return async (part) => {
-    await tree.ensure(part.client);
-    await register(part, root, own);
-    part.tell('joined', { path: `${root}${own[0]?.[0] ?? ''}` });
-    const seat = role === undefined ? null : seatOf(part, root, role);
-    const others = seats.map((each) => seatOf(part, root, each));
+  return async (context) => {
+    await tree.ensure(context.client);
+    await register(context, root, own);
+    context.tell('joined', { path: `${root}${own[0]?.[0] ?? ''}` });
+    const seat = role === undefined ? null : seatOf(context, root, role);
+    const others = seats.map((each) => seatOf(context, root, each));
     const lost = new Promise<never>((_resolve, reject) => {
       seat?.subscribe((state) => {
         if (state.name === 'lost') reject(state.error);
         if (state.name !== 'joined') return;
-        part.tell('leads', { path: seat.path, zxid: state.czxid });
-        if (standby !== undefined) part.client.delete(`${root}${standby[0]}`).catch(() => undefined);
+        context.tell('leads', { path: seat.path, zxid: state.czxid });
+        if (standby !== undefined) context.client.delete(`${root}${standby[0]}`).catch(() => undefined);
       });
-      work(part, root, duties).catch(reject);
+      work(context, root, duties).catch(reject);
     });
     lost.catch(() => undefined);
-    await untilAborted(part.signal, lost);
+    await untilAborted(context.signal, lost);
     await Promise.all([seat, ...others].map((each) => each?.leave()));
   };
 }
@@ -67,8 +67,8 @@ async function register({ client, stage, signal }: ActorContext, root: string, o
   }
 }
 
-async function work(part: ActorContext, root: string, { everyMs, write }: ServiceDuties): Promise<void> {
-  const { client, stage, signal } = part;
+async function work(context: ActorContext, root: string, { everyMs, write }: ServiceDuties): Promise<void> {
+  const { client, stage, signal } = context;
   for (let count = Math.floor(stage.random() * 1_000); ; count += 1) {
     await stage.wait(everyMs * (0.5 + stage.random()), signal);
     if (signal.aborted) return;
