@@ -18,7 +18,7 @@ import { maskedSource } from '../source/masked-source.ts';
 import { capabilitiesOf } from '../source/source.ts';
 import { folderMeter } from '../storage/files/folder-use.ts';
 import type { EnsembleStorage } from '../storage/state/ensemble-state.ts';
-import type { TreeSight } from '../storage/state/tree-facts.ts';
+import type { TreeObservation } from '../storage/state/tree-facts.ts';
 import { Hub, type PageState } from '../stream/hub.ts';
 import { Moves } from '../writes/jobs/moves.ts';
 import { ShellSessions } from '../writes/shell/shell-sessions.ts';
@@ -34,7 +34,7 @@ import { openGuard, openJobs, type WriteServiceOptions } from './write-services.
  * Creates separate stored state for a different ensemble that now answers at the configured addresses. Returns a
  * function that switches the dashboard to that state; call it only after the HTTP response has been sent.
  */
-export type StateSeparator = (tree: TreeSight) => Promise<() => void>;
+export type StateSeparator = (tree: TreeObservation) => Promise<() => void>;
 
 export interface AssembleOptions extends WriteServiceOptions, HistoryOptions, HealthOptions, BackupOptions {
   readonly dataDir: string;

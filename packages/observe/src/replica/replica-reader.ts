@@ -130,19 +130,19 @@ export class ReplicaReader {
   async subtreeSize(path: string, signal?: AbortSignal) {
     const top = this.readableAt(path);
     const { tree } = this;
-    const sight = new AclVisibility(tree, top, this.ids());
+    const visibility = new AclVisibility(tree, top, this.ids());
     const tally: Tally = { nodes: 0, ephemerals: 0, dataBytes: 0, nameBytes: 0, closed: 0 };
     let left = COUNTED_AT_ONCE;
     let node = top;
     for (; node !== NO_NODE && left > 0; node = tree.nextBelow(node, top), left--)
-      count(tree, node, sight, tally);
+      count(tree, node, visibility, tally);
     if (node === NO_NODE) return { ...tally, isBlurred: false };
     const from = this.replica.zxid;
     for (const key of Object.keys(tally) as (keyof Tally)[]) tally[key] = 0;
     const isWhole = await inSlices(
       () => tree.slotLimit,
       (slot) => {
-        if (tree.isLive(slot)) count(tree, slot, sight, tally);
+        if (tree.isLive(slot)) count(tree, slot, visibility, tally);
         return true;
       },
       signal,
@@ -162,7 +162,7 @@ export class ReplicaReader {
   ) {
     const top = this.readableAt(wanted.under);
     const { tree } = this;
-    const sight = new AclVisibility(tree, top, this.ids());
+    const visibility = new AclVisibility(tree, top, this.ids());
     const pattern = new BytePattern(wanted.text, wanted.isCaseSensitive);
     const { names } = wanted;
     const clues = names?.clues.map((clue) => new BytePattern(clue, false)) ?? [pattern];
@@ -175,16 +175,17 @@ export class ReplicaReader {
     let hits = 0;
     const { decoder } = wanted;
     const encoded: NodeId[] = [];
-    const isOpen = (node: NodeId): boolean => sight.isReadable(node) && !wanted.isMasked?.(tree.path(node));
+    const isOpen = (node: NodeId): boolean =>
+      visibility.isReadable(node) && !wanted.isMasked?.(tree.path(node));
     const look = (node: NodeId): boolean => {
-      if (!tree.isLive(node) || !sight.sees(node)) return true;
+      if (!tree.isLive(node) || !visibility.sees(node)) return true;
       searched += 1;
       const inName = isInNames && node !== ROOT && isNamed(node);
       const isEncoded =
         isInData && tree.dataLength(node) > 0 && decoder?.accepts(tree.dataView(node) as Uint8Array);
       if (isEncoded) encoded.push(node);
       const inData = isInData && !isEncoded ? tree.findInData(node, pattern) : -1;
-      if ((!inName && inData < 0) || !sight.confirms(node)) return true;
+      if ((!inName && inData < 0) || !visibility.confirms(node)) return true;
       if (inName) {
         hits += 1;
         onHit(nameHit(tree, node));
@@ -198,7 +199,8 @@ export class ReplicaReader {
     const lookInside = (at: number): boolean => {
       const node = encoded[at] as NodeId;
       // The slot may hold another znode by now.
-      if (!tree.isLive(node) || !sight.sees(node) || !sight.confirms(node) || !isOpen(node)) return true;
+      if (!tree.isLive(node) || !visibility.sees(node) || !visibility.confirms(node) || !isOpen(node))
+        return true;
       const excerpt = decoder?.find(tree.data(node) ?? new Uint8Array(0)) ?? null;
       if (excerpt === null) return true;
       hits += 1;
@@ -224,7 +226,7 @@ export class ReplicaReader {
   async biggest(path: string, most: number, signal?: AbortSignal) {
     const top = this.readableAt(path);
     const { tree } = this;
-    const sight = new AclVisibility(tree, top, this.ids());
+    const visibility = new AclVisibility(tree, top, this.ids());
     const found: { readonly path: string; readonly dataBytes: number }[] = [];
     await inSlices(
       () => tree.slotLimit,
@@ -232,7 +234,11 @@ export class ReplicaReader {
         if (!tree.isLive(node)) return true;
         const dataBytes = tree.dataLength(node);
         const least = found.at(-1)?.dataBytes ?? -1;
-        if ((found.length >= most && dataBytes <= least) || !sight.confirms(node) || !sight.isReadable(node))
+        if (
+          (found.length >= most && dataBytes <= least) ||
+          !visibility.confirms(node) ||
+          !visibility.isReadable(node)
+        )
           return true;
         const at = found.findIndex((each) => each.dataBytes < dataBytes);
         found.splice(at < 0 ? found.length : at, 0, { path: tree.path(node), dataBytes });
@@ -335,11 +341,11 @@ export class ReplicaReader {
   }
 }
 
-function count(tree: DataTree, node: NodeId, sight: AclVisibility, tally: Tally): void {
-  if (!sight.sees(node)) return;
+function count(tree: DataTree, node: NodeId, visibility: AclVisibility, tally: Tally): void {
+  if (!visibility.sees(node)) return;
   tally.nodes += 1;
   tally.nameBytes += tree.nameLength(node);
-  if (!sight.isReadable(node)) {
+  if (!visibility.isReadable(node)) {
     tally.closed += 1;
     return;
   }

@@ -84,9 +84,9 @@ export class TreeDifference {
     isMasked: IsMasked,
   ): Promise<TreeDifference> {
     const difference = new TreeDifference(then, null, now, ids, isMasked);
-    const sight = new AclVisibility(now, 0, ids);
+    const visibility = new AclVisibility(now, 0, ids);
     const step = (node: NodeId): boolean => {
-      if (!now.isLive(node) || !sight.sees(node) || !sight.confirms(node)) return true;
+      if (!now.isLive(node) || !visibility.sees(node) || !visibility.confirms(node)) return true;
       // An added subtree is counted once, at its top.
       if (node === 0 || then.find(now.path(now.parent(node))) !== NO_NODE) difference.#visit(node);
       return !difference.isCut;

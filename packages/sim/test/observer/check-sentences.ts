@@ -27,11 +27,14 @@ const lengthIn = (one: Span, other: Span): number =>
 export function checkSentences(
   { failovers, unobserved = [] }: EnsembleView,
   truth: Truth,
-  sight: Sight,
+  visibility: Sight,
   report: Report,
 ): void {
   for (const { fromMs, toMs } of truth.outages) {
-    const seen = { fromMs: Math.max(fromMs, sight.fromMs) + sight.slackMs, toMs: toMs - sight.slackMs };
+    const seen = {
+      fromMs: Math.max(fromMs, visibility.fromMs) + visibility.slackMs,
+      toMs: toMs - visibility.slackMs,
+    };
     if (seen.toMs <= seen.fromMs) continue;
     const records = failovers.filter((each) => lengthIn(stoppedIn(each), seen) > 0);
     const toldMs = records.reduce((sum, each) => sum + lengthIn(stoppedIn(each), seen), 0);
@@ -51,9 +54,9 @@ export function checkSentences(
       )
     )
       report('O18', `writes are said to have worked between ${fromMs} and ${toMs}`);
-    if (records.length > 0) checkCause(records, seen, truth, sight, report);
+    if (records.length > 0) checkCause(records, seen, truth, visibility, report);
   }
-  for (const record of failovers) checkElecting(record, truth, sight, report);
+  for (const record of failovers) checkElecting(record, truth, visibility, report);
 }
 
 /** Returns the time in which a record does not show writes as working. */
@@ -66,7 +69,7 @@ function checkCause(
   records: readonly FailoverRecord[],
   seen: Span,
   truth: Truth,
-  sight: Sight,
+  visibility: Sight,
   report: Report,
 ): void {
   const named = records.flatMap(({ cause }) => [
@@ -75,18 +78,18 @@ function checkCause(
     ...(cause.absent ?? []).map(({ member }) => member),
   ]);
   const kinds = records.map(({ cause }) => cause.kind);
-  const beganMs = seen.fromMs - sight.slackMs;
-  for (let id = 1; id <= sight.voters; id++) {
+  const beganMs = seen.fromMs - visibility.slackMs;
+  for (let id = 1; id <= visibility.voters; id++) {
     const own = ({ members }: Period) => members[id - 1];
     const wasGone = truth.between(seen.fromMs, seen.toMs).some((each) => own(each)?.answers === false);
     const before = truth.between(beganMs - 5_000, beganMs - 1);
-    const wasStuck = beganMs > sight.fromMs && before.every((each) => own(each)?.mode === 'looking');
+    const wasStuck = beganMs > visibility.fromMs && before.every((each) => own(each)?.mode === 'looking');
     if ((wasGone || wasStuck) && !named.includes(id))
       report('O19', `the cause (${kinds}) omits member ${id}`);
     const wasFine = truth
-      .between(beganMs - 5_000, seen.toMs + sight.slackMs)
+      .between(beganMs - 5_000, seen.toMs + visibility.slackMs)
       .every((each) => own(each)?.answers);
-    if (wasFine && !wasStuck && beganMs > sight.fromMs && named.includes(id))
+    if (wasFine && !wasStuck && beganMs > visibility.fromMs && named.includes(id))
       report('O19', `the cause (${kinds}) blames member ${id}`);
     if (wasGone && kinds.includes('leaderDeposed'))
       report('O19', `the loss of member ${id} is called a partition`);

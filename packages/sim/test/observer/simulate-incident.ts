@@ -44,14 +44,14 @@ export async function simulateIncident(
     place === 'embedded'
       ? await watchEmbedded(incident, stage, prng.fork())
       : await watchExternal(incident, stage, prng.fork(), violations);
-  const sight = { fromMs, slackMs, voters: stage.setUp.voters };
+  const visibility = { fromMs, slackMs, voters: stage.setUp.voters };
   const report: Report = (invariant, message) => {
     if (!violations.has(invariant)) violations.set(invariant, `${incident}, ${place}: ${message}`);
   };
   const causes = view.failovers.map(({ cause }) => seenCause(cause));
   if (incident === 'stoppedContainer' && causes[0] !== 'ended') report('O19', `the cause is ${causes}`);
-  checkSentences(view, stage.truth, sight, report);
-  checkDrawing(view, stage.truth, sight, END * 1_000, report);
+  checkSentences(view, stage.truth, visibility, report);
+  checkDrawing(view, stage.truth, visibility, END * 1_000, report);
   return { violations, records: view.failovers, faults: 1 };
 }
 

@@ -34,7 +34,7 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
     const samples = new Samples<Counts['value']>({ windowMs: WINDOW_MS });
     // At rest, the walk of the other rules can be half an hour older than the storm.
     let walker: FactReader<TreeWalk> | undefined;
-    let walked: { readonly atMs: number; readonly sight: TreeVisibility } | null = null;
+    let walked: { readonly atMs: number; readonly visibility: TreeVisibility } | null = null;
     let changes = 0;
     const stopEvents = hub.followEach((change) => {
       if (change.kind === 'reread') samples.forget();
@@ -66,11 +66,11 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
         if (perSecond <= ORDINARY_PER_CONNECTION * each * members.length) return { value: null };
         if (walked === null || round.nowMs - walked.atMs > WALK_AGAIN_MS) {
           walker ??= treeWalk.open(deps, follow);
-          const sight = demandAt(round, deps.index) && (await sightOf(walker, round));
-          walked = sight && { atMs: round.nowMs, sight };
+          const visibility = demandAt(round, deps.index) && (await visibilityOf(walker, round));
+          walked = visibility && { atMs: round.nowMs, visibility };
         }
-        if (walked === null || walked.sight === 'refused') return { value: null };
-        return { value: { perSecond, isWhole: walked.sight === 'whole' } };
+        if (walked === null || walked.visibility === 'refused') return { value: null };
+        return { value: { perSecond, isWhole: walked.visibility === 'whole' } };
       },
     };
   },
@@ -79,7 +79,7 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
 type TreeVisibility = 'whole' | 'sampled' | 'refused';
 
 /** Returns how much of the tree may be read; null if that is not known. */
-async function sightOf(
+async function visibilityOf(
   walker: FactReader<TreeWalk>,
   { nowMs }: CollectionRound,
 ): Promise<TreeVisibility | null> {

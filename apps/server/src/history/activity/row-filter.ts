@@ -36,7 +36,7 @@ export class RowFilter {
    * Caches whether paths may be shown: 0 unknown, 1 visible, 2 hidden. Indexed by the parent's path id, because only a
    * znode's ancestors decide whether it is visible.
    */
-  readonly #sight: Uint8Array;
+  readonly #visibility: Uint8Array;
 
   constructor(rows: TxnSegment, filters: Filters, deps: FilterDeps) {
     const { path, session, client, hasJoined = false } = filters;
@@ -49,7 +49,7 @@ export class RowFilter {
       session === undefined && client === undefined
         ? null
         : Uint8Array.from(rows.sessionIds, (id) => (this.#isWanted(id, session, client) ? 1 : 0));
-    this.#sight = new Uint8Array(rows.table.count);
+    this.#visibility = new Uint8Array(rows.table.count);
   }
 
   /** Whether it is certain that no row of the segment matches the filter. */
@@ -75,8 +75,8 @@ export class RowFilter {
     if (path === NO_PATH || ((flags[row] as number) & RowFlag.hidden) !== 0) return null;
     const parent = table.parentOf(path);
     const text = table.pathOf(path);
-    if (this.#sight[parent] === 0) this.#sight[parent] = this.#deps.maySee(text) ? 1 : 2;
-    return this.#sight[parent] === 1 ? text : null;
+    if (this.#visibility[parent] === 0) this.#visibility[parent] = this.#deps.maySee(text) ? 1 : 2;
+    return this.#visibility[parent] === 1 ? text : null;
   }
 
   #isWanted(id: bigint, session: string | undefined, client: string | undefined): boolean {

@@ -2,7 +2,7 @@ import type { GuardBody } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
-import type { TreeSight } from '../../storage/state/tree-facts.ts';
+import type { TreeObservation } from '../../storage/state/tree-facts.ts';
 import { auditedChange } from '../../writes/guard/audited-change.ts';
 import { type GuardViewDeps, guardFor } from '../guard-for.ts';
 import { authorOf } from './author-of.ts';
@@ -15,7 +15,7 @@ interface GuardRouteDeps extends GuardViewDeps {
    * Creates separate stored state for a different ensemble that now answers at this ensemble's addresses. Returns a
    * function that switches to that state, to be called after the response. Null if no other ensemble can appear.
    */
-  readonly separate: ((tree: TreeSight) => Promise<() => void>) | null;
+  readonly separate: ((tree: TreeObservation) => Promise<() => void>) | null;
 }
 
 export const guardRoutes = (deps: GuardRouteDeps): Routes =>

@@ -19,7 +19,7 @@ import { SharedList } from '../../storage/files/shared-list.ts';
 import { readableName } from '../../storage/state/ensemble-state.ts';
 import { KnownEnsembles } from '../../storage/state/known-ensembles.ts';
 import { nameConnection, type OpenedState } from '../../storage/state/open-state.ts';
-import type { TreeSight } from '../../storage/state/tree-facts.ts';
+import type { TreeObservation } from '../../storage/state/tree-facts.ts';
 import { openConnected, type PageOptions } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
 import { connectsAlike, defaultTitle, newRecipients, readForm, withKept } from './connection-form.ts';
@@ -249,7 +249,7 @@ export class AddedEnsembles {
   }
 
   /** Renames a connection whose addresses another ensemble took over, so that open pages and scripts do not write there. */
-  async #separate(formerName: string, hosts: readonly string[], tree: TreeSight): Promise<() => void> {
+  async #separate(formerName: string, hosts: readonly string[], tree: TreeObservation): Promise<() => void> {
     const saved = this.#find(formerName);
     const known = await KnownEnsembles.open(this.#page.dataDir, Date.now);
     const name = this.#freeName(saved.title);

@@ -8,7 +8,12 @@ import {
   readConfiguration,
   type Where,
 } from '@vivarium/observe';
-import { compareTrees, misfitOf, readTreeFacts, type TreeSight } from '../../storage/state/tree-facts.ts';
+import {
+  compareTrees,
+  misfitOf,
+  readTreeFacts,
+  type TreeObservation,
+} from '../../storage/state/tree-facts.ts';
 import type { TreeFingerprint } from '../../storage/state/tree-facts-schema.ts';
 import type { EnsembleClients } from './ensemble-clients.ts';
 
@@ -56,10 +61,10 @@ export async function identifyByRecord(
   try {
     await visitor.connect();
     const idByte = serverIdByte(visitor);
-    const sight = await readTreeFacts(visitor, record.tree.root);
+    const reading = await readTreeFacts(visitor, record.tree.root);
     if (idByte === null) return { kind: 'unknown' };
-    const kind = kindByRecord(record, sight);
-    return kind === 'member' ? { kind, idByte, config: sight.servers.join('\n') } : { kind };
+    const kind = kindByRecord(record, reading);
+    return kind === 'member' ? { kind, idByte, config: reading.servers.join('\n') } : { kind };
   } catch (error) {
     if (error instanceof ZooKeeperError) return { kind: 'unknown' };
     throw error;
@@ -69,13 +74,16 @@ export async function identifyByRecord(
 }
 
 /** A member has both the recorded tree and the recorded server lines. A copy has only one, and staging the other. */
-export function kindByRecord({ tree, config }: EnsembleRecord, sight: TreeSight): ServerIdentity['kind'] {
-  if (misfitOf(tree, sight) !== null) return 'foreign';
-  if (sight.servers.length === 0 && !sight.isComplete) return 'unknown';
-  if (!haveSameLines(config, sight.servers.join('\n'))) return 'foreign';
+export function kindByRecord(
+  { tree, config }: EnsembleRecord,
+  reading: TreeObservation,
+): ServerIdentity['kind'] {
+  if (misfitOf(tree, reading) !== null) return 'foreign';
+  if (reading.servers.length === 0 && !reading.isComplete) return 'unknown';
+  if (!haveSameLines(config, reading.servers.join('\n'))) return 'foreign';
   // An empty tree has no znode by which it could be recognised.
-  const wasEmpty = tree.isComplete && tree.nodes.length === 0 && sight.isComplete;
-  return wasEmpty || compareTrees(tree, sight) === 'same' ? 'member' : 'unknown';
+  const wasEmpty = tree.isComplete && tree.nodes.length === 0 && reading.isComplete;
+  return wasEmpty || compareTrees(tree, reading) === 'same' ? 'member' : 'unknown';
 }
 
 /** Returns the servers of the connect string that are proven to be in another ensemble than the first that serves. */

@@ -6,7 +6,7 @@ import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from '../files/json-file.ts';
 import { EMBEDDED_NAME, type EnsembleStorage, NAME, randomName, stateOf } from './ensemble-state.ts';
 import { firstGuard, GuardFile, mergeChoices } from './guard-file.ts';
-import { compareTrees, misfitOf, type TreeMatch, type TreeSight } from './tree-facts.ts';
+import { compareTrees, misfitOf, type TreeMatch, type TreeObservation } from './tree-facts.ts';
 import { type TreeFingerprint, treeFacts } from './tree-facts-schema.ts';
 
 const HOSTS_MAX = 64;
@@ -42,7 +42,7 @@ export interface EnsembleObservation {
   /** The chroot of the connection; `/` if there is no chroot. */
   readonly root: string;
   /** Fingerprint of the ensemble's tree: path, czxid and ctime of its top-level znodes. Null if no server answers. */
-  readonly tree: TreeSight | null;
+  readonly tree: TreeObservation | null;
   /** Name given by the user. If missing, the ensemble is identified by its hosts and tree. */
   readonly name?: string;
   /** The records of the saved connection that has this name on the page. */
@@ -156,7 +156,7 @@ export class KnownEnsembles {
   async register(
     wanted: string,
     hosts: readonly string[],
-    tree: TreeSight | null,
+    tree: TreeObservation | null,
     predecessors: readonly string[] = [],
   ): Promise<string> {
     const name = this.#known.has(wanted) ? randomName() : wanted;
@@ -174,7 +174,7 @@ export class KnownEnsembles {
   }
 
   /** Whether servers with this tree are the ensemble `name`, seen from the same chroot, and not a copy of it. */
-  isSame(name: string, hosts: readonly string[], tree: TreeSight): boolean {
+  isSame(name: string, hosts: readonly string[], tree: TreeObservation): boolean {
     const existing = this.#known.get(name);
     if (existing === undefined) return false;
     const sharesHost = hosts.some((host) => existing.hosts.includes(addressKey(host)));
@@ -222,7 +222,7 @@ export class KnownEnsembles {
    * Stores the fingerprint of an ensemble's tree (path, czxid and ctime of its top-level znodes), so that the ensemble
    * can be recognized later.
    */
-  async recordTree(name: string, tree: TreeSight): Promise<void> {
+  async recordTree(name: string, tree: TreeObservation): Promise<void> {
     await this.#update(name, [], tree);
   }
 
@@ -247,7 +247,7 @@ export class KnownEnsembles {
     return `${known.isIdLate ? `${name}~` : ''}${known.id}`;
   }
 
-  async #update(name: string, addresses: readonly string[], tree: TreeSight | null): Promise<void> {
+  async #update(name: string, addresses: readonly string[], tree: TreeObservation | null): Promise<void> {
     const existing = this.#known.get(name);
     if (existing === undefined) return;
     const { isSynced: _isSynced, ...facts } = tree ?? { isSynced: false };
@@ -314,7 +314,10 @@ export class KnownEnsembles {
   }
 }
 
-function fitOf({ trees }: KnownEnsemble, tree: TreeSight | null): { fit: TreeMatch; isSameSetUp: boolean } {
+function fitOf(
+  { trees }: KnownEnsemble,
+  tree: TreeObservation | null,
+): { fit: TreeMatch; isSameSetUp: boolean } {
   const earlier = trees.find(({ root }) => root === tree?.root) ?? trees[0];
   if (tree === null || earlier === undefined) return { fit: 'unknown', isSameSetUp: false };
   const isSameSetUp = earlier.servers.length > 0 && earlier.servers.join() === tree.servers.join();

@@ -7,7 +7,7 @@ import { moveFirstHistory, moveFirstLayout } from './first-layout.ts';
 import { isLockStored, storeLock } from './guard-file.ts';
 import { KnownEnsembles } from './known-ensembles.ts';
 import { TreeCheck } from './tree-check.ts';
-import { hasZnodeOf, readTreeFacts, type TreeSight } from './tree-facts.ts';
+import { hasZnodeOf, readTreeFacts, type TreeObservation } from './tree-facts.ts';
 import type { TreeFingerprint } from './tree-facts-schema.ts';
 
 /** Timeout for reading the tree at startup, ms. After it, the ensemble is recognized by its hosts alone. */
@@ -139,7 +139,7 @@ export async function twinFolders(
 export async function openSeparateState(
   { known }: Pick<OpenedState, 'known'>,
   hosts: readonly string[],
-  tree: TreeSight,
+  tree: TreeObservation,
 ): Promise<OpenedState> {
   const state = await known.separate({ hosts, root: tree.root, tree });
   return { state, known, check: checkOf(known, state) };
@@ -149,7 +149,7 @@ function checkOf(known: KnownEnsembles, state: EnsembleStorage): TreeCheck {
   return new TreeCheck({
     root: state.root,
     known: known.factsOf(state),
-    store: (sight) => known.recordTree(state.name, sight),
+    store: (reading) => known.recordTree(state.name, reading),
   });
 }
 
@@ -164,7 +164,7 @@ async function connectAndRead(
   clients: ClientFactory,
   root: string,
   timeoutMs = READ_TIMEOUT_MS,
-): Promise<TreeSight | null> {
+): Promise<TreeObservation | null> {
   const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: timeoutMs });
   // Stop waiting once every server has failed, so that the page can show the reason.
   const failed = new AbortController();

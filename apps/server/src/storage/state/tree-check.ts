@@ -3,7 +3,7 @@ import type { TreeDoubt } from '@vivarium/contract';
 import { ErrorCode, hex64, type Stat } from '@vivarium/jute';
 import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import { apiError, StoredFileError } from '../../base/faults.ts';
-import { misfitOf, readTreeFacts, type TreeSight } from './tree-facts.ts';
+import { misfitOf, readTreeFacts, type TreeObservation } from './tree-facts.ts';
 import type { TreeFingerprint } from './tree-facts-schema.ts';
 
 /** Interval between checks for added or removed top-level znodes, ms. */
@@ -17,7 +17,7 @@ export interface TreeCheckOptions {
   /** Fingerprint by which the tree is recognized, stored by an earlier check; null if there was no earlier check. */
   readonly known: TreeFingerprint | null;
   /** Stores the fingerprint that identifies the tree, so that the tree is recognized after a restart. */
-  readonly store: (sight: TreeSight) => Promise<void>;
+  readonly store: (reading: TreeObservation) => Promise<void>;
 }
 
 /** The part of the dashboard that polls the servers. */
@@ -30,7 +30,7 @@ export interface TreeWitness {
 
 interface Doubt {
   readonly view: TreeDoubt;
-  readonly sight: TreeSight;
+  readonly reading: TreeObservation;
   /** Id of the session that found the znode tree to be different from the one recorded earlier. */
   readonly session: string;
 }
@@ -119,11 +119,11 @@ export class TreeCheck {
    * @throws NOT_FOUND if there is no mismatch
    */
   async accept(): Promise<void> {
-    const { sight, session } = this.#doubted();
+    const { reading, session } = this.#doubted();
     // A newer session still needs its own check.
     this.#session = session === this.#latest ? session : null;
     this.#reached = 0;
-    await this.#learn(sight);
+    await this.#learn(reading);
     this.#settle(null);
   }
 
@@ -133,8 +133,8 @@ export class TreeCheck {
    *
    * @throws NOT_FOUND if there is no mismatch
    */
-  found(): TreeSight {
-    return this.#doubted().sight;
+  found(): TreeObservation {
+    return this.#doubted().reading;
   }
 
   #doubted(): Doubt {
@@ -151,17 +151,17 @@ export class TreeCheck {
 
   async #check(client: ZooKeeper, session: string): Promise<void> {
     try {
-      const sight = await readTreeFacts(client, this.#options.root);
-      const view = this.#misfitOf(sight);
+      const reading = await readTreeFacts(client, this.#options.root);
+      const view = this.#misfitOf(reading);
       const isExpected = view === null || (await this.#witness?.hasSeveralTrees()) === true;
       if (!isCurrent(client, session)) return;
       if (!isExpected) {
-        this.#settle({ view, sight, session });
+        this.#settle({ view, reading, session });
         return;
       }
       this.#session = session;
       this.#settle(null);
-      await this.#learn(sight);
+      await this.#learn(reading);
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
       // Do not retry if the connection broke again: reconnecting starts another check.
@@ -171,12 +171,12 @@ export class TreeCheck {
     }
   }
 
-  #misfitOf(sight: TreeSight): TreeDoubt | null {
-    const misfit = this.#known === null ? null : misfitOf(this.#known, sight);
+  #misfitOf(reading: TreeObservation): TreeDoubt | null {
+    const misfit = this.#known === null ? null : misfitOf(this.#known, reading);
     const zxid = hex64(Math.max(this.#reached, Number(this.#known?.zxid ?? 0)));
     if (misfit !== null) return { ...misfit, expected: { ...misfit.expected, zxid } };
-    const hasFallen = sight.isSynced && Number(sight.zxid) < this.#reached;
-    return hasFallen ? { expected: { zxid, node: null }, found: { zxid: sight.zxid, node: null } } : null;
+    const hasFallen = reading.isSynced && Number(reading.zxid) < this.#reached;
+    return hasFallen ? { expected: { zxid, node: null }, found: { zxid: reading.zxid, node: null } } : null;
   }
 
   /**
@@ -188,19 +188,19 @@ export class TreeCheck {
     try {
       const top = await client.exists('/');
       if (top?.pzxid === this.#top?.pzxid && top?.cversion === this.#top?.cversion) return;
-      const sight = await readTreeFacts(client, this.#options.root);
+      const reading = await readTreeFacts(client, this.#options.root);
       if (session !== this.#session || !isCurrent(client, session)) return;
       this.#top = top;
-      await this.#learn(sight);
+      await this.#learn(reading);
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
     }
   }
 
-  async #learn(sight: TreeSight): Promise<void> {
-    this.#known = sight;
+  async #learn(reading: TreeObservation): Promise<void> {
+    this.#known = reading;
     // If storing fails, the fingerprint stays in memory until this process ends.
-    await this.#options.store(sight).catch(nullIf(StoredFileError)).catch(nullIfSystemError);
+    await this.#options.store(reading).catch(nullIf(StoredFileError)).catch(nullIfSystemError);
   }
 
   #settle(doubt: Doubt | null): void {

@@ -11,7 +11,7 @@ const IN_FLIGHT = 32;
 type Fact = TreeFingerprint['nodes'][number];
 
 /** `TreeFingerprint` that were just read from the ensemble, as opposed to stored ones. */
-export interface TreeSight extends TreeFingerprint {
+export interface TreeObservation extends TreeFingerprint {
   /**
    * Whether the member synced with its leader before the read. If not, an older `zxid` may only mean that the member is
    * lagging.
@@ -32,7 +32,7 @@ export type TreeMatch = 'same' | 'rewound' | 'other' | 'unknown';
  * Reads the facts that identify the znode tree (see `treeFacts`).
  * @throws ZooKeeperError if there is no connection
  */
-export async function readTreeFacts(client: ZooKeeper, root: string): Promise<TreeSight> {
+export async function readTreeFacts(client: ZooKeeper, root: string): Promise<TreeObservation> {
   // A member without a quorum cannot sync. Read its tree anyway.
   const isSynced = await client.sync('/').then(
     () => true,
@@ -73,7 +73,7 @@ export async function hasZnodeOf(client: ZooKeeper, { nodes }: TreeFingerprint):
 }
 
 /** Checks whether the tree `now` can have developed from the tree `earlier`. */
-export function compareTrees(earlier: TreeFingerprint, now: TreeSight): TreeMatch {
+export function compareTrees(earlier: TreeFingerprint, now: TreeObservation): TreeMatch {
   const known = new Map(earlier.nodes.map((node) => [node.path, node]));
   const knownZxid = BigInt(earlier.zxid);
   const knowsAll = earlier.isComplete && earlier.root === now.root;
@@ -93,7 +93,7 @@ export function compareTrees(earlier: TreeFingerprint, now: TreeSight): TreeMatc
  * Checks whether `now` is still the tree that `earlier` describes, and returns null if it is. Returns the mismatch and
  * an example znode if the tree was replaced or rolled back, or if all znodes in `earlier` are gone.
  */
-export function misfitOf(earlier: TreeFingerprint, now: TreeSight): TreeDoubt | null {
+export function misfitOf(earlier: TreeFingerprint, now: TreeObservation): TreeDoubt | null {
   const fit = compareTrees(earlier, now);
   const isAllGone = fit === 'unknown' && now.isComplete && earlier.nodes.length > 0;
   if (fit === 'same' || (fit === 'unknown' && !isAllGone)) return null;

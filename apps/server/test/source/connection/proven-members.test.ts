@@ -9,7 +9,7 @@ import {
 import { type MemberList, MembersFile } from '../../../src/source/connection/members-file.ts';
 import { ProvenMembers } from '../../../src/source/connection/proven-members.ts';
 import { kindByRecord } from '../../../src/source/connection/same-ensemble.ts';
-import type { TreeSight } from '../../../src/storage/state/tree-facts.ts';
+import type { TreeObservation } from '../../../src/storage/state/tree-facts.ts';
 
 const linesOf = (...hosts: string[]): string[] =>
   hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888`);
@@ -69,7 +69,7 @@ it('does not save the members of another ensemble that answers at the given addr
 });
 
 const APP = { path: '/app', czxid: '0x5', ctimeMs: 1 };
-const TREE: TreeSight = {
+const TREE: TreeObservation = {
   root: '/',
   zxid: '0x10',
   nodes: [APP],
@@ -78,7 +78,7 @@ const TREE: TreeSight = {
   isSynced: true,
 };
 
-it.each<[string, string, Partial<TreeSight>, Partial<TreeSight>]>([
+it.each<[string, string, Partial<TreeObservation>, Partial<TreeObservation>]>([
   ['the same tree', 'member', {}, { zxid: '0x20' }],
   ['a tree that is still empty', 'member', { nodes: [] }, { nodes: [] }],
   ['staging with the same lines', 'foreign', {}, { nodes: [{ ...APP, ctimeMs: 2 }] }],

@@ -4,12 +4,16 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { GuardFile } from '../../../src/storage/state/guard-file.ts';
 import { KnownEnsembles } from '../../../src/storage/state/known-ensembles.ts';
-import { compareTrees, type TreeSight } from '../../../src/storage/state/tree-facts.ts';
+import { compareTrees, type TreeObservation } from '../../../src/storage/state/tree-facts.ts';
 
 const SERVERS = ['server.1=zk1:2888:3888:participant', 'server.2=zk2:2888:3888:participant'];
 
 /** Builds a fake tree. `nodes` maps the name of each top-level node to the zxid that created the node. */
-function tree(zxid: number, nodes: Record<string, number>, more: Partial<TreeSight> = {}): TreeSight {
+function tree(
+  zxid: number,
+  nodes: Record<string, number>,
+  more: Partial<TreeObservation> = {},
+): TreeObservation {
   return {
     root: '/',
     zxid: `0x${zxid.toString(16)}`,
@@ -63,7 +67,7 @@ describe('ensemble that runs elsewhere', () => {
   afterEach(() => rm(dataDir, { recursive: true }));
 
   /** Returns the name that a freshly started dashboard assigns to the ensemble with these hosts and the tree `now`. */
-  async function nameOf(hosts: string[], now: TreeSight | null, name?: string): Promise<string> {
+  async function nameOf(hosts: string[], now: TreeObservation | null, name?: string): Promise<string> {
     const known = await KnownEnsembles.open(dataDir, () => 1_000);
     const { state } = await known.recognise({
       hosts,

@@ -1,26 +1,30 @@
 import { describe, expect, it } from 'vitest';
-import { misfitOf, type TreeSight } from '../../../src/storage/state/tree-facts.ts';
+import { misfitOf, type TreeObservation } from '../../../src/storage/state/tree-facts.ts';
 
 const app = { path: '/app', czxid: '0x5', ctimeMs: 5 };
 const db = { path: '/db', czxid: '0x8', ctimeMs: 8 };
 
-function sight(zxid: string, nodes: TreeSight['nodes'], rest: Partial<TreeSight> = {}): TreeSight {
+function reading(
+  zxid: string,
+  nodes: TreeObservation['nodes'],
+  rest: Partial<TreeObservation> = {},
+): TreeObservation {
   return { root: '/', zxid, nodes, isComplete: true, servers: [], isSynced: true, ...rest };
 }
 
 describe('tree of a new session', () => {
-  const before = sight('0x10', [app, db]);
+  const before = reading('0x10', [app, db]);
 
   it.each([
-    ['was written on', sight('0x20', [app, db, { path: '/new', czxid: '0x11', ctimeMs: 20 }])],
-    ['lost a known znode', sight('0x20', [db])],
-    ['is read from a member that lags and has no leader', sight('0x9', [app], { isSynced: false })],
+    ['was written on', reading('0x20', [app, db, { path: '/new', czxid: '0x11', ctimeMs: 20 }])],
+    ['lost a known znode', reading('0x20', [db])],
+    ['is read from a member that lags and has no leader', reading('0x9', [app], { isSynced: false })],
   ])('matches the known tree if it %s', (_case, now) => {
     expect(misfitOf(before, now)).toBeNull();
   });
 
   it('is in doubt if it is older than before, for example after restoring a backup', () => {
-    const now = sight('0x9', [app]);
+    const now = reading('0x9', [app]);
     expect(misfitOf(before, now)).toEqual({
       expected: { zxid: '0x10', node: db },
       found: { zxid: '0x9', node: null },
@@ -29,19 +33,19 @@ describe('tree of a new session', () => {
 
   it('is in doubt if another transaction created a known znode', () => {
     const other = { ...app, czxid: '0x6' };
-    expect(misfitOf(sight('0x10', [app]), sight('0x20', [other]))).toMatchObject({
+    expect(misfitOf(reading('0x10', [app]), reading('0x20', [other]))).toMatchObject({
       expected: { node: app },
       found: { node: other },
     });
   });
 
   it('is in doubt if none of the known znodes exists', () => {
-    const now = sight('0x20', [{ path: '/other', czxid: '0x12', ctimeMs: 20 }]);
+    const now = reading('0x20', [{ path: '/other', czxid: '0x12', ctimeMs: 20 }]);
     expect(misfitOf(before, now)?.found).toEqual({ zxid: '0x20', node: null });
   });
 
   it('matches if only an older transaction was known', () => {
-    expect(misfitOf(sight('0x10', []), sight('0x20', [app]))).not.toBeNull();
-    expect(misfitOf(sight('0x4', []), sight('0x20', [app]))).toBeNull();
+    expect(misfitOf(reading('0x10', []), reading('0x20', [app]))).not.toBeNull();
+    expect(misfitOf(reading('0x4', []), reading('0x20', [app]))).toBeNull();
   });
 });

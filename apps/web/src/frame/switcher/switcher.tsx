@@ -22,7 +22,7 @@ export function Switcher() {
   const label = useLabel();
   const tag = useStream((now) => now.guard?.tag ?? null);
   const link = useStream((now) => now.link.state);
-  const sight = useStream(sightOf);
+  const visibility = useStream(visibilityOf);
   const { button, popup } = usePopup();
   const address = useLocation({ select: ({ href }) => href });
   useEffect(() => {
@@ -33,7 +33,11 @@ export function Switcher() {
   return (
     <div className={css.switcher}>
       <Button className={css.chip} data-link={isHome ? undefined : link} {...button}>
-        {isHome ? <Layers size={14} /> : <span className={css.dot} data-sight={sight} aria-hidden="true" />}
+        {isHome ? (
+          <Layers size={14} />
+        ) : (
+          <span className={css.dot} data-sight={visibility} aria-hidden="true" />
+        )}
         {isHome || tag === null ? null : <Tag tag={tag} />}
         <span className="cut">
           {titleOf(label, tag) ?? t(isHome || link === 'refused' ? 'nav.ensembles' : 'link.connecting')}
@@ -52,7 +56,7 @@ export function Switcher() {
 }
 
 /** Returns whether the ensemble serves and all polled members answer, or that is not so, or it is not known. */
-function sightOf({ ensemble }: StreamState): 'whole' | 'impaired' | 'unobserved' {
+function visibilityOf({ ensemble }: StreamState): 'whole' | 'impaired' | 'unobserved' {
   const verdict = ensemble?.standing.verdict ?? { kind: 'unknown' };
   const isServing = hasQuorum(verdict);
   if (isServing === null) return 'unobserved';

@@ -16,7 +16,7 @@ import { ListPage } from '../../shared/ui/list-page.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
-import { SightLink } from '../../shared/ui/sight-link.tsx';
+import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './activity.module.css';
@@ -104,12 +104,12 @@ export function ActivityPage() {
           {page?.writesBy === 'count' && !isOnlyChanges ? (
             <p className="note">
               {isKeeper ? t('noTap.keeper') : `${t('noTap')} ${t('noTap.failed')}`}{' '}
-              {hasMemberEvents || isKeeper ? null : <SightLink />}
+              {hasMemberEvents || isKeeper ? null : <VisibilityLink />}
             </p>
           ) : null}
           {page?.writesBy === 'watch' && isByAuthor ? (
             <p className="note">
-              <SightLink />
+              <VisibilityLink />
             </p>
           ) : null}
           {page?.writesBy === 'tap' && sourceHas('changes') ? <TapBehindNote /> : null}

@@ -6,7 +6,7 @@ import { escapeInvisible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { SightLink } from '../../shared/ui/sight-link.tsx';
+import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import css from './backups.module.css';
 import { useBackupTexts } from './en.ts';
 import { useBackupLabels } from './use-backup-labels.ts';
@@ -83,7 +83,7 @@ export function SourcesPane({ sources }: Pick<BackupsView, 'sources'>) {
               </span>
               <p className={css.soft}>
                 {t(`about.${source}`)} {note === null ? null : local(note)}{' '}
-                {source === 'tap' && isUsable === false ? <SightLink /> : null}
+                {source === 'tap' && isUsable === false ? <VisibilityLink /> : null}
               </p>
             </li>
           );

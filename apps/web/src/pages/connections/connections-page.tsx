@@ -19,8 +19,8 @@ import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import css from './connections.module.css';
 import { DataSourceList } from './data-source-list.tsx';
 import { ReachPane } from './reach-pane.tsx';
-import { SightPane } from './sight-pane.tsx';
 import { StoragePane } from './storage-pane.tsx';
+import { VisibilityPane } from './visibility-pane.tsx';
 
 /** Shows the connection and its safe mode. What it cannot see, its data sources and a test of servers are folded. */
 export function ConnectionsPage() {
@@ -41,7 +41,7 @@ export function ConnectionsPage() {
         )}
         {data === undefined ? null : (
           <>
-            <SightPane view={data} />
+            <VisibilityPane view={data} />
             <FoldedPane title={tConnection('sources')} className={css.wide}>
               <DataSourceList view={data} />
             </FoldedPane>

@@ -5,7 +5,7 @@ import { startText } from '../../shared/failover/start-text.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { SightLink } from '../../shared/ui/sight-link.tsx';
+import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
@@ -58,7 +58,7 @@ export function EventsPane({
       <LaneFigures view={view} />
       {view.marks.some((mark) => 'vote' in mark) ? null : (
         <p className="note">
-          {tFailover('noVotes')} <SightLink />
+          {tFailover('noVotes')} <VisibilityLink />
         </p>
       )}
     </Pane>

@@ -4,7 +4,7 @@ import { Copyable, useShortText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { FoldedPane } from '../../shared/ui/folded-pane.tsx';
-import { SightLink } from '../../shared/ui/sight-link.tsx';
+import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import { useHealthTexts } from './en.ts';
 import css from './health.module.css';
 import { groupUnchecked } from './unchecked-groups.ts';
@@ -26,7 +26,7 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
   const tHealth = useHealthTexts();
   const local = useShortText();
   if (rules.length === 0) return null;
-  const link = rules.some(({ setting }) => setting !== null) && <SightLink />;
+  const link = rules.some(({ setting }) => setting !== null) && <VisibilityLink />;
   return (
     <FoldedPane title={tHealth('unchecked')} caption={rules.length} end={link}>
       {groupUnchecked(rules).map(({ rules: group, reasons, isOnSettings, blocked }) => (

@@ -14,7 +14,7 @@ import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { useListKeys } from '../../shared/ui/list-keys.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { SightLink } from '../../shared/ui/sight-link.tsx';
+import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import { LOAD_SPANS, type LoadSearch } from '../../shared/url/page-search.ts';
 import { useClientName } from './client-label.tsx';
 import { useLoadTexts } from './en.ts';
@@ -44,7 +44,7 @@ export function LoadPage() {
       <>
         <PageHeading />
         <p className="note">
-          {t('unmeasured')} <SightLink />
+          {t('unmeasured')} <VisibilityLink />
         </p>
       </>
     );
@@ -57,7 +57,7 @@ export function LoadPage() {
     <>
       <BesideTabs>
         <div className={css.period}>
-          {view?.hasTap === false || view?.blind.some(isBlocked) ? <SightLink /> : null}
+          {view?.hasTap === false || view?.blind.some(isBlocked) ? <VisibilityLink /> : null}
           <span className={`label ${css.scale}`}>{t('scale')}</span>
           <Choice
             label={t('span')}

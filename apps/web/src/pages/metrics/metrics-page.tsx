@@ -11,7 +11,7 @@ import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { ManualLink } from '../../shared/ui/manual-link.tsx';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { SightLink } from '../../shared/ui/sight-link.tsx';
+import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import type { MetricRange, MetricsSearch } from '../../shared/url/metrics-search.ts';
 import { ChartPane } from './chart-pane.tsx';
 import { chartsOf } from './charts.ts';
@@ -107,7 +107,7 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
   const isYoung = sinceMs !== null && sinceMs > fromMs + EMPTY_SHARE * (toMs - fromMs);
   const caption = (
     <>
-      {isBlocked ? <SightLink /> : null}
+      {isBlocked ? <VisibilityLink /> : null}
       {isYoung ? (
         <span className="soft">{tMetrics('since', { time: momentText(sinceMs, window) })}</span>
       ) : null}

@@ -2,7 +2,7 @@ import type { BlindSpot } from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
 import { useExplain } from '../i18n/language.ts';
 import { useMemberName, useShorten } from '../stores/member-names.ts';
-import { SightLink } from '../ui/sight-link.tsx';
+import { VisibilityLink } from '../ui/visibility-link.tsx';
 import css from './blind-list.module.css';
 import { useWordTexts } from './en.ts';
 import { joinBlind } from './join-blind.ts';
@@ -40,7 +40,7 @@ export function BlindList({ blind, isBrief = false }: BlindListProps) {
         if (each.isBlocked)
           return (
             <li key={key} className="soft">
-              {t('refused', { member, word })} {each === linked ? <SightLink /> : null}
+              {t('refused', { member, word })} {each === linked ? <VisibilityLink /> : null}
             </li>
           );
         const sentence = sentenceOf(reason.code, {
@@ -65,5 +65,5 @@ export function BlindList({ blind, isBrief = false }: BlindListProps) {
 
 /** The one link of a page to what cannot be seen; nothing if no command is blocked. */
 export function BlockedLink({ blind }: Pick<BlindListProps, 'blind'>) {
-  return blind.some(isBlocked) ? <SightLink /> : null;
+  return blind.some(isBlocked) ? <VisibilityLink /> : null;
 }

@@ -1,6 +1,6 @@
 import type { BlindSpot, ZnodeSessions } from '@vivarium/contract';
 import { SessionName } from '../ui/links.tsx';
-import { SightLink } from '../ui/sight-link.tsx';
+import { VisibilityLink } from '../ui/visibility-link.tsx';
 import css from './blind-list.module.css';
 import { BlindList } from './blind-list.tsx';
 import { useWordTexts } from './en.ts';
@@ -33,7 +33,7 @@ export function WatchGaps({ of: { possiblyWatchedBy = [], blind }, hasLink = tru
       <BlindList blind={blind} isBrief />
       {hasLink && blind.some(isBlocked) ? (
         <p>
-          <SightLink />
+          <VisibilityLink />
         </p>
       ) : null}
     </>

@@ -1,6 +1,6 @@
 import { useTranslate } from '../i18n/language.ts';
 import { useStream } from '../stores/stream-store.ts';
-import { SightLink } from '../ui/sight-link.tsx';
+import { VisibilityLink } from '../ui/visibility-link.tsx';
 import { isUnobserved, nameOfMember } from './appearance.ts';
 import { useMemberTexts } from './en.ts';
 import css from './unobserved-note.module.css';
@@ -20,7 +20,7 @@ export function UnobservedNote() {
     <p className={css.note} data-testid="unobserved">
       <strong>{tMember('which', { names: names.join(t('between.items')) })}</strong>{' '}
       {verdict.kind === 'led' && n !== undefined ? tMember('inSync', { n, all: verdict.voters - 1 }) : null}{' '}
-      <SightLink />
+      <VisibilityLink />
     </p>
   );
 }

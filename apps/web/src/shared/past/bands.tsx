@@ -8,8 +8,8 @@ import { formatAge, formatTime } from '../i18n/format.ts';
 import { useLanguage, useTranslate } from '../i18n/language.ts';
 import { useServerNowMs } from '../stores/clock.ts';
 import { Button } from '../ui/button.tsx';
-import { SightLink } from '../ui/sight-link.tsx';
 import { BROWSING_MS, useDebounced } from '../ui/use-debounced.ts';
+import { VisibilityLink } from '../ui/visibility-link.tsx';
 import { useTravel } from '../url/moment-search.ts';
 import type { PastMoment } from '../url/past-moment.ts';
 import { currentEnsemble } from '../wire/address.ts';
@@ -161,7 +161,7 @@ export function NoTapBand({ onLive }: { readonly onLive: () => void }) {
   const t = usePastTexts();
   return (
     <Band title={t('noTap.title')} caption={t('noTap.why')} onLive={onLive}>
-      <SightLink />
+      <VisibilityLink />
       <Link to="/c/$conn/audit" params={{ conn: currentEnsemble }} className={css.link}>
         {t('noTap.audit')}
       </Link>

@@ -1,7 +1,7 @@
 import { useShorten } from '../../../shared/stores/member-names.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { SightLink } from '../../../shared/ui/sight-link.tsx';
+import { VisibilityLink } from '../../../shared/ui/visibility-link.tsx';
 import type { EnsembleSearch } from '../../../shared/url/page-search.ts';
 import { useMembersTexts } from './en.ts';
 import type { MemberStates } from './member-states.ts';
@@ -57,7 +57,7 @@ export function Restarts({ addresses, extraVoter, states: { views, inSync }, sin
       {unobserved.length === 0 ? null : <p>{t('unobserved', { ids: unobserved.join(', ') })}</p>}
       {blocked.length === 0 ? null : (
         <p>
-          {t('hand.blocked', { ids: blocked.join(', ') })} <SightLink />
+          {t('hand.blocked', { ids: blocked.join(', ') })} <VisibilityLink />
         </p>
       )}
     </div>

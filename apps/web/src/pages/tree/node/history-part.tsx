@@ -7,7 +7,7 @@ import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
-import { SightLink } from '../../../shared/ui/sight-link.tsx';
+import { VisibilityLink } from '../../../shared/ui/visibility-link.tsx';
 import { useNodeTexts } from '../en.ts';
 import { useHistoryTexts } from './history/en.ts';
 import { historyRows } from './history/history-rows.ts';
@@ -75,7 +75,7 @@ export function HistoryPart({ node, canWrite }: HistoryPartProps) {
         ]
           .filter(Boolean)
           .join(t('between.sentences'))}{' '}
-        {keptFrom === null ? <SightLink /> : null}
+        {keptFrom === null ? <VisibilityLink /> : null}
       </p>
     </Sheet>
   );

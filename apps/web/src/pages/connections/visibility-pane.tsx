@@ -11,7 +11,7 @@ import { isUnobserved } from '../../shared/member/appearance.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { FoldedPane } from '../../shared/ui/folded-pane.tsx';
-import { SIGHT_HASH } from '../../shared/ui/sight-link.tsx';
+import { VISIBILITY_HASH } from '../../shared/ui/visibility-link.tsx';
 import { useCheckGaps } from './check-gaps.tsx';
 import css from './connections.module.css';
 import type { VisibilityGap } from './gap.ts';
@@ -26,9 +26,9 @@ const ADDITIONS = [
 ] as const satisfies readonly (readonly [string, readonly Word[]])[];
 
 /** Lists what this connection cannot see, the greatest loss first. Other pages link here. */
-export function SightPane({ view }: { readonly view: ConnectionView }) {
+export function VisibilityPane({ view }: { readonly view: ConnectionView }) {
   const t = useConnectionTexts();
-  const isLinked = useLocation({ select: ({ hash }) => hash === SIGHT_HASH });
+  const isLinked = useLocation({ select: ({ hash }) => hash === VISIBILITY_HASH });
   const external = [...useMemberGaps(), ...useCommandGaps(view), ...useSourceGaps(view)];
   const gaps = [...(view.embedded ? [] : external), ...useCheckGaps()];
   if (gaps.length === 0 && !isLinked) return null;

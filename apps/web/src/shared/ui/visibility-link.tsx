@@ -5,17 +5,17 @@ import { currentEnsemble } from '../wire/address.ts';
 import css from './links.module.css';
 
 /** The fragment of the address of Settings that opens its list of what cannot be seen. */
-export const SIGHT_HASH = 'unseen';
+export const VISIBILITY_HASH = 'unseen';
 
 /** Links to the one place that says what this connection cannot see, and which change would help. */
-export function SightLink() {
+export function VisibilityLink() {
   const t = useTranslate();
   if (!sourceHas('status')) return null;
   return (
     <Link
       to="/c/$conn/connections"
       params={{ conn: currentEnsemble }}
-      hash={SIGHT_HASH}
+      hash={VISIBILITY_HASH}
       className={css.quiet}
     >
       {t('sight.link')}
