@@ -73,7 +73,7 @@ export interface BackupServiceDeps extends Omit<BackupDeps, 'storage'> {
 }
 
 /** The facts for the health rule. */
-export interface BackupStanding {
+export interface BackupHealth {
   readonly alertAfterMs: number;
   readonly store: string;
   /** Undefined until the store was listed. */
@@ -113,7 +113,7 @@ export class BackupService {
   #copyTimer: NodeJS.Timeout | undefined;
   #rebasedAtMs = Number.NEGATIVE_INFINITY;
   /** Derived from the list, because the health rule asks every second. */
-  #found: Pick<BackupStanding, 'treeChange' | 'damaged'> = { treeChange: null, damaged: [] };
+  #found: Pick<BackupHealth, 'treeChange' | 'damaged'> = { treeChange: null, damaged: [] };
   readonly #triedAtMs = new Map<string, number>();
   readonly #startedAtMs: number;
 
@@ -137,7 +137,7 @@ export class BackupService {
   }
 
   /** Null without a schedule. */
-  get standing(): BackupStanding | null {
+  get standing(): BackupHealth | null {
     if (this.#schedule === null) return null;
     const failure = this.#listFailure ?? this.#lastFailure();
     return {
@@ -429,7 +429,7 @@ export class BackupService {
 function findingsIn(
   backups: readonly StoredBackup[],
   spans: readonly Span[],
-): Pick<BackupStanding, 'treeChange' | 'damaged'> {
+): Pick<BackupHealth, 'treeChange' | 'damaged'> {
   const newest = backups.find(({ manifest }) => manifest.loaded !== null);
   const change = newest && treeChangesOf(backups).get(newest);
   const lossy = new Set(spans.filter(hasLoss).map(({ backup }) => backup.manifest.id));

@@ -10,8 +10,8 @@ import type { GlyphKind } from '../ui/glyph.tsx';
 export const ROLES: readonly GlyphKind[] = ['leader', 'follower', 'observer'];
 
 /** Returns whether this member is the leader. Only the leader is drawn in amber. */
-export function leads(member: MemberView, standing: StandingView): boolean {
-  return standing.verdict.kind === 'led' && standing.leader === member.id;
+export function leads(member: MemberView, status: StandingView): boolean {
+  return status.verdict.kind === 'led' && status.leader === member.id;
 }
 
 /** Returns whether the member is known only from the configuration. */
@@ -20,21 +20,21 @@ export function isUnobserved({ condition }: MemberView): boolean {
 }
 
 /** Returns the state by which every page draws and names a member. */
-export function glyphOf(member: MemberView, standing: StandingView, draw = drawnState): GlyphKind {
+export function glyphOf(member: MemberView, status: StandingView, draw = drawnState): GlyphKind {
   const drawn = draw({ ...member.condition, mode: member.mode, phase: member.phase });
-  const { kind } = standing.verdict;
+  const { kind } = status.verdict;
   if (member.isolated && drawn !== 'down' && drawn !== 'paused') return 'isolated';
   // A leader with leaderServes=no answers like a member that does not serve.
   if (drawn === 'notServing' && member.phase === null && kind === 'leaderUnseen') return 'unknown';
   // A leader without a quorum reports its old mode until the next tick.
-  if (drawn === 'leader' && !leads(member, standing) && kind !== 'split')
+  if (drawn === 'leader' && !leads(member, status) && kind !== 'split')
     return isStale(member) ? 'unknown' : 'notServing';
   return drawn === 'discovery' ? 'syncing' : drawn;
 }
 
 /** Returns the role in which a member serves, also if it is behind; undefined if it is not seen to serve. */
-export function roleOf(member: MemberView, standing: StandingView): GlyphKind | undefined {
-  const counted = glyphOf(member, standing, countedState);
+export function roleOf(member: MemberView, status: StandingView): GlyphKind | undefined {
+  const counted = glyphOf(member, status, countedState);
   return ROLES.find((role) => role === counted);
 }
 
@@ -54,8 +54,8 @@ export function modeLine(member: MemberView, t: Translate): string {
 }
 
 /** Returns the member's mode, or the word for its state. */
-export function roleWord(member: MemberView, standing: StandingView, t: Translate): string {
-  const kind = glyphOf(member, standing);
+export function roleWord(member: MemberView, status: StandingView, t: Translate): string {
+  const kind = glyphOf(member, status);
   if (kind === 'follower' && member.isShared) return t('member.shared');
   return t(`glyph.${kind}`);
 }

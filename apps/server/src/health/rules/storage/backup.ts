@@ -1,4 +1,4 @@
-import type { BackupStanding } from '../../../backups/backup-service.ts';
+import type { BackupHealth } from '../../../backups/backup-service.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { backups } from '../../facts/backups.ts';
 import { localize } from './localize.ts';
@@ -40,7 +40,7 @@ export const backup = defineRule({
 });
 
 /** Each finding has a key of its own, so that muting one leaves the others. */
-function aboutStored({ treeChange, damaged, damagedManifests, transactions, store }: BackupStanding) {
+function aboutStored({ treeChange, damaged, damagedManifests, transactions, store }: BackupHealth) {
   const found = [];
   if (treeChange !== null) {
     const texts = localize((t, language) => t.backup.changed(treeChange.problem.text[language], store));

@@ -19,7 +19,7 @@ import {
 import type { ConnectionAdvice } from '../members/membership.ts';
 import { TxnBuckets } from '../txns/txn-buckets.ts';
 import { failoverSummaryOf, failoverViewOf, markForPage, withdrawalOf } from './failover-views.ts';
-import { memberForPage, standingForPage } from './member-views.ts';
+import { memberForPage, statusForPage } from './member-views.ts';
 
 export interface ViewModelOptions {
   readonly label: string;
@@ -108,7 +108,7 @@ export class EnsembleViewModel {
   standing(): StandingView {
     const unobserved = [...this.#earlierSpans, ...(this.#view.unobserved ?? [])].slice(-SPANS_KEPT);
     return {
-      ...standingForPage(this.#view, this.#derived),
+      ...statusForPage(this.#view, this.#derived),
       ...(unobserved.length === 0 ? {} : { unobserved }),
       ...this.#advice,
     };
@@ -202,10 +202,10 @@ export class EnsembleViewModel {
     this.#published = now;
     this.#publishedDerived = this.#derived;
     this.#publishedAdvice = this.#advice;
-    const isStandingNew = isDerivedNew || !isSameStanding(before, now);
+    const hasStatusChanged = isDerivedNew || !isSameStatus(before, now);
     return [
       ...this.#memberChanges(before, now),
-      ...(isStandingNew ? [{ kind: 'standing', standing: this.standing() } as const] : []),
+      ...(hasStatusChanged ? [{ kind: 'standing', standing: this.standing() } as const] : []),
       ...failoverChanges(before, now),
     ];
   }
@@ -225,7 +225,7 @@ function zxidOfLeader({ members, verdict }: EnsembleView): number | null {
   return members.find(({ id }) => id === verdict.leader)?.zxid ?? null;
 }
 
-function isSameStanding(before: EnsembleView, now: EnsembleView): boolean {
+function isSameStatus(before: EnsembleView, now: EnsembleView): boolean {
   return (
     before.verdict === now.verdict &&
     before.epoch === now.epoch &&
