@@ -2,7 +2,7 @@ import type { Change, PageMessage } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
 
 type ZnodeSubscription = Pick<Extract<PageMessage, { type: 'look' }>, 'open' | 'focus' | 'inView'>;
-type TreeNews = Extract<Change, { kind: 'znode' | 'listing' }>;
+type TreeUpdates = Extract<Change, { kind: 'znode' | 'listing' }>;
 
 /** The znodes that one page shows. Decides which changes of the tree it receives. */
 export class ShownZnodes {
@@ -32,7 +32,7 @@ export class ShownZnodes {
     return this.#lists.has(path) || this.#open.has(path);
   }
 
-  concerns(change: TreeNews): boolean {
+  concerns(change: TreeUpdates): boolean {
     if (change.kind === 'listing') return change.path === this.focus && this.named.has(change.path);
     if (isOnlyForInView(change)) return this.named.has(change.path);
     return this.has(change.path) || this.#lists.has(changedList(change) ?? '');

@@ -70,7 +70,7 @@ export class Throttle {
 
   /** Checks whether a change must be sent to the page without waiting. Call it once for each change for this page. */
   note(change: Change): void {
-    this.#isUrgent = this.#hasNews(change) || this.#isUrgent;
+    this.#isUrgent = this.#hasChanges(change) || this.#isUrgent;
   }
 
   /** @param backlog number of the hub's changes since the last batch */
@@ -84,7 +84,7 @@ export class Throttle {
     this.#isUrgent = false;
   }
 
-  #hasNews(change: Change): boolean {
+  #hasChanges(change: Change): boolean {
     switch (change.kind) {
       case 'stratum':
       case 'txns':

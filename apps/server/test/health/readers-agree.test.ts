@@ -17,7 +17,7 @@ import { memberSilent } from '../../src/health/rules/members/member-silent.ts';
 import type { LoggedEvent } from '../../src/history/activity/event-log.ts';
 import { StateLog } from '../../src/history/activity/state-log.ts';
 import { membersThen } from '../../src/history/past/members-then.ts';
-import { MemberNews } from '../../src/source/ensemble/views/member-news.ts';
+import { MemberEventPublisher } from '../../src/source/ensemble/views/member-event-publisher.ts';
 import { memberForPage } from '../../src/source/ensemble/views/member-views.ts';
 import type { Hub } from '../../src/stream/hub.ts';
 import { judge, statusOf } from './rule-bench.ts';
@@ -39,7 +39,7 @@ it('lanes, events, findings, status and the past view tell a silent member alike
     const events = new Map<unknown, unknown>();
     const addEvent: Hub['addEvent'] = (_, { member, condition } = {}) =>
       void events.set(member, condition && stateName(condition));
-    const news = new MemberNews({ addEvent, nowMs: 0 } as Hub);
+    const news = new MemberEventPublisher({ addEvent, nowMs: 0 } as Hub);
     for (const [id, answer, ms] of steps) {
       const { view } =
         answer === 'serves'

@@ -10,7 +10,7 @@ import css from '../shared/ui/banner.module.css';
 import { base, currentEnsemble } from '../shared/wire/address.ts';
 import noQuorumIcon from './favicon-no-quorum.svg';
 import problemIcon from './favicon-problem.svg';
-import { useLeaderNews } from './leader-news.ts';
+import { useLeaderNotice } from './leader-notice.ts';
 import { pageAt } from './pages.ts';
 
 /** How long the note about the duration of an outage is shown, ms. */
@@ -26,7 +26,7 @@ export function useStandingSigns(): string {
   const isLost = showsNoQuorum(verdict);
   const isUrgent = useStream((now) => urgentCountOf(now) > 0);
   useIcon(isLost, isUrgent);
-  useLeaderNews(verdict);
+  useLeaderNotice(verdict);
   return verdict === undefined ? '' : verdictSentence(verdict, t);
 }
 

@@ -17,7 +17,7 @@ import { AlertChannel } from './channel.ts';
 import { deliveryOutcome } from './delivery-outcome.ts';
 import { localize } from './localize.ts';
 import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
-import { type AlertNews, Notifier } from './notifier.ts';
+import { type AlertChange, Notifier } from './notifier.ts';
 import type { AlertsFile, StoredAlerts } from './stored-alerts.ts';
 
 /** Interval of resending firing alerts to Alertmanager, which expects repeats and decides itself when to notify. */
@@ -134,12 +134,12 @@ export class AlertService implements Alerts {
     return { ensemble: names[0], title: connection, pageUrl: pageUrl() };
   }
 
-  #announce(news: readonly AlertNews[]): void {
-    for (const { alert, isRepeat } of news) {
+  #announce(changes: readonly AlertChange[]): void {
+    for (const { alert, isRepeat } of changes) {
       if (!isRepeat) for (const listener of this.#listeners) listener(alert);
       this.#notify(alert);
     }
-    if (news.length > 0) this.#save();
+    if (changes.length > 0) this.#save();
   }
 
   #sumUp(subjects: readonly string[], to: number): void {

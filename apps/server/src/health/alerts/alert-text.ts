@@ -57,13 +57,13 @@ export function alertDetails(
     ...units.slice(0, NAMED_MAX),
     ...(count > NAMED_MAX ? [t.moreSymptoms(count - NAMED_MAX)] : []),
   ];
-  const news = count === 0 ? [] : [t.labelled(t.newUnits, named.join(', '))];
-  if (cause === undefined) return { facts: news.map((text) => ({ text })), fix: [] };
+  const changes = count === 0 ? [] : [t.labelled(t.newUnits, named.join(', '))];
+  if (cause === undefined) return { facts: changes.map((text) => ({ text })), fix: [] };
   const names = localizeCommon(({ report }) => report)[language];
   const more = symptoms.length - NAMED_MAX;
   return {
     facts: [
-      ...(spreads === undefined ? [] : news),
+      ...(spreads === undefined ? [] : changes),
       `${names.evidence}: ${cause.evidence}`,
       ...symptoms
         .slice(0, NAMED_MAX)

@@ -34,7 +34,7 @@ const FIRING_MAX = 20;
 const OTHERS = '(others)';
 
 /** A message to send about an alert. */
-export interface AlertNews {
+export interface AlertChange {
   readonly alert: AlertView;
   /** Whether this is a reminder or an update of a problem that was already reported. */
   readonly isRepeat: boolean;
@@ -101,17 +101,17 @@ export class Notifier {
   step(
     results: readonly RuleResult[],
     { findings, checkedAtMs: nowMs }: Pick<HealthView, 'findings' | 'checkedAtMs'>,
-  ): AlertNews[] {
+  ): AlertChange[] {
     this.#results = new Map(results.map((each) => [alertOf(each.rule).name, each]));
     this.#findings = findings;
     const open = results.flatMap((result) =>
       result.checks.flatMap((check) => this.#note(result, check, nowMs)),
     );
     const due = withSymptoms(open, nowMs).filter(({ alert, isDue }) => isDue || alert.sent);
-    const news = [...grouped(due, ({ alert }) => alert.rule)]
+    const changes = [...grouped(due, ({ alert }) => alert.rule)]
       .flatMap(([rule, drafts]) => this.#limited(rule, drafts, nowMs))
       .flatMap((draft) => this.#update(draft, nowMs));
-    return [...news, ...this.#ends(nowMs)];
+    return [...changes, ...this.#ends(nowMs)];
   }
 
   #alertOf({ rule, about }: Alert): Alert {
@@ -160,7 +160,7 @@ export class Notifier {
   }
 
   /** Brings an alert up to date, and returns its message if one is due. */
-  #update(draft: AlertDraft, nowMs: number): AlertNews[] {
+  #update(draft: AlertDraft, nowMs: number): AlertChange[] {
     const { alert, value, text, units, crowd, isPartial } = draft;
     const { rule, about, sent } = alert;
     const notified = new Set(sent?.units);
@@ -184,7 +184,7 @@ export class Notifier {
     return [{ alert: added.length > 0 ? { ...view, newUnits } : view, isRepeat }];
   }
 
-  #ends(nowMs: number): AlertNews[] {
+  #ends(nowMs: number): AlertChange[] {
     const isOff = ({ rule }: Alert): boolean => this.#results.get(rule)?.alertAfterMs == null;
     const isUnknown = ({ rule, about, result: then }: Alert): boolean => {
       const { checks = [], gaps = [] } = this.#results.get(rule) ?? {};

@@ -99,13 +99,13 @@ class Comparer {
     if (this.isComparing) return;
     const { atMs, failures } = this.#last;
     const hasFound = (this.comparison?.differences.length ?? 0) > 0;
-    const isNews = isSuspected && !this.#last.isSuspected && !hasFound;
-    if (isNews || (!hasFound && !isSuspected && nowMs - atMs > VALID_MS)) this.comparison = null;
+    const hasChanged = isSuspected && !this.#last.isSuspected && !hasFound;
+    if (hasChanged || (!hasFound && !isSuspected && nowMs - atMs > VALID_MS)) this.comparison = null;
     const compared = this.comparison?.members ?? serving;
     const hasJoined = isEmbedded && serving.some(({ id }) => !compared.some((each) => each.id === id));
     const retryMs = failures > 0 ? RETRY_MS * 2 ** (failures - 1) : hasJoined ? RETRY_MS : Infinity;
     const waitMs = Math.min(AGAIN_MS[pace], retryMs);
-    if (!isNews && !((isSuspected || hasFound || isAsked) && nowMs - atMs >= waitMs)) return;
+    if (!hasChanged && !((isSuspected || hasFound || isAsked) && nowMs - atMs >= waitMs)) return;
     this.#last = { atMs: nowMs, isSuspected, failures };
     void this.#compare(serving, isSuspected || hasFound || isEmbedded ? BUDGET.suspected : BUDGET.otherwise);
   }

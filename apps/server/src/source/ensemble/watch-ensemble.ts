@@ -15,9 +15,9 @@ import { observeMembers } from './status/status-poll.ts';
 import { LostTreeWatch } from './tree/lost-tree-watch.ts';
 import { watchTree } from './tree/watch-tree.ts';
 import { connectionView, dataSourcesOf } from './views/connection-view.ts';
-import { connectedBy, DataSourceNews } from './views/data-source-news.ts';
+import { connectedBy, DataSourcePublisher } from './views/data-source-publisher.ts';
 import { fillTxnBuckets } from './views/fill-txn-buckets.ts';
-import { MemberNews } from './views/member-news.ts';
+import { MemberEventPublisher } from './views/member-event-publisher.ts';
 import { EnsembleViewModel } from './views/view-model.ts';
 import { openProvenMembers, watchMembers } from './watch-members.ts';
 
@@ -52,7 +52,7 @@ export async function watchEnsemble(
   const proven = await openProvenMembers(watched, clients);
   const viewModel = new EnsembleViewModel(watched, wallMs(), failovers.earlier, unobserved.earlier);
   const observer = observeMembers(watched, members, clients, ask ?? clients.ask, failovers.earlier);
-  const news = new MemberNews(hub);
+  const memberEvents = new MemberEventPublisher(hub);
   let identities: readonly Identity[] = [];
   const quorumObserver = new QuorumObserver(watched.quorumObserver ?? NOTHING_WANTED, {
     accept: (event) => observer.accept(event),
@@ -62,18 +62,18 @@ export async function watchEnsemble(
     wallMs,
   });
   const connected = connectedBy(watched);
-  const sourceNews = new DataSourceNews(hub, connected);
+  const sourcePublisher = new DataSourcePublisher(hub, connected);
   let due: NodeJS.Timeout | undefined;
   const publish = (): void => {
     due = undefined;
     for (const change of viewModel.changes()) hub.publish(change);
-    sourceNews.update(observer.view, quorumObserver.lag);
+    sourcePublisher.update(observer.view, quorumObserver.lag);
   };
   observer.subscribe((_entry, view) => {
     viewModel.update(view);
     failovers.update(view);
     unobserved.update(view);
-    news.update(view);
+    memberEvents.update(view);
     quorumObserver.update(view);
     due ??= setTimeout(publish, PUBLISH_MS).unref();
   });

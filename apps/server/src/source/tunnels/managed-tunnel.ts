@@ -205,10 +205,10 @@ export class ManagedTunnel implements Tunnel {
   #fail(failure: TunnelFailure): void {
     const lastedMs = performance.now() - this.#startedAtMs;
     if (this.#link !== null && lastedMs > STEADY_MS) this.#retryMs = 0;
-    const isNews = failure.reason.tunnel !== this.#failure?.reason.tunnel;
+    const hasChanged = failure.reason.tunnel !== this.#failure?.reason.tunnel;
     this.#failure = failure;
     this.#stop();
-    if (isNews) for (const listener of this.#listeners) listener();
+    if (hasChanged) for (const listener of this.#listeners) listener();
     if (this.#isRefused) return;
     const longestMs =
       isUnreachable(failure) || isLoginPending(failure) ? RETRY_MS.unreachable : RETRY_MS.other;

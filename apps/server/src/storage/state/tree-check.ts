@@ -205,9 +205,9 @@ export class TreeCheck {
 
   #settle(doubt: Doubt | null): void {
     if (this.#doubt === doubt) return;
-    const isNews = this.#doubt === null || doubt === null;
+    const hasChanged = this.#doubt === null || doubt === null;
     this.#doubt = doubt;
-    if (isNews) this.#witness?.onDoubt(this.doubt);
+    if (hasChanged) this.#witness?.onDoubt(this.doubt);
     this.#onChange();
   }
 }

@@ -80,7 +80,7 @@ export class Parts {
     return this.#swept.workers.size > 0;
   }
 
-  get hasNews(): boolean {
+  get hasChanges(): boolean {
     return this.#unused.size > 0;
   }
 

@@ -192,7 +192,7 @@ export class IndexView<T> {
     const holds = !isDue || (await own.verify(this.#terms));
     await parts.refresh(partsFromMs, patience);
     const invalidSinceMs = Math.min(this.#invalidSinceMs, this.#replacedSinceMs);
-    if (holds && !parts.hasNews && invalidSinceMs === NEVER) return;
+    if (holds && !parts.hasChanges && invalidSinceMs === NEVER) return;
     this.#replacedSinceMs = Math.min(invalidSinceMs, parts.age.staleSinceMs, nowMs);
     this.#invalidSinceMs = NEVER;
     await own.run(

@@ -5,7 +5,7 @@ import { inBulk, orThrow, type TreeReader } from '../tree-reader.ts';
 import type { ChildListing } from './listing.ts';
 import { keptBytesOf, readChildren } from './read-children.ts';
 
-type ZnodeNews = Extract<Change, { kind: 'znode' }>;
+type ZnodeChangeEvent = Extract<Change, { kind: 'znode' }>;
 
 /** A tree that has all changes reported so far, and the most children to read from it at once. */
 export interface UpdateSource {
@@ -49,7 +49,7 @@ export class FollowedFolder {
   }
 
   /** Notes a change of the folder's own znode. */
-  noteOwn({ change, stat }: ZnodeNews): void {
+  noteOwn({ change, stat }: ZnodeChangeEvent): void {
     if (change === 'deleted') this.noteGap();
     if (change === 'children') this.#needsNames = true;
     if (stat === null || this.latest === undefined || this.#hasNewNames || this.#isUpdating) return;
@@ -59,7 +59,7 @@ export class FollowedFolder {
     if (isMiscounted || stat.cversion > parent.cversion) this.#needsNames = true;
   }
 
-  noteChild({ change, path, stat, isDenied }: ZnodeNews): void {
+  noteChild({ change, path, stat, isDenied }: ZnodeChangeEvent): void {
     const name = nameOf(path);
     if (change === 'created' || change === 'deleted') this.#hasNewNames = true;
     if (change === 'deleted') {

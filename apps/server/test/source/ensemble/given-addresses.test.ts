@@ -60,7 +60,7 @@ function watch({ line, at }: SetUp, connect: readonly string[], running: Set<num
         : { outcome: 'text', text: SRVR },
     serverIdsOf: async (some) => some.map((each) => SIDS.find((sid) => sid === serverAt(each)) ?? null),
     savedSid: () => null,
-    onNews: () => {},
+    onUpdate: () => {},
   });
   const finder = new MemberFinder({ ...ports, hasSession: () => true });
   const given = () => addresses.match(lines, config);
@@ -209,7 +209,7 @@ it('asks for no port if enough given addresses have not shown their server ids, 
 
 it('takes an address that has never answered for no member only beside a standalone server', () => {
   const members = ['zk:2181', 'zk:2182'].map((name, at) => ({ id: at + 1, name, ...whereOf(name) }));
-  const addresses = new GivenAddresses(members, { onNews: () => {} } as GivenPorts);
+  const addresses = new GivenAddresses(members, { onUpdate: () => {} } as GivenPorts);
   const after = (port: number, mode: string | null): number[] => {
     const event =
       mode === null
@@ -228,7 +228,7 @@ it('takes an address that has never answered for no member only beside a standal
 
 it('keeps an address that has never answered while another server waits for its peers', () => {
   const members = ['a:1', 'b:1', 'c:1'].map((name, at) => ({ id: at + 1, name, ...whereOf(name) }));
-  const addresses = new GivenAddresses(members, { onNews: () => {} } as GivenPorts);
+  const addresses = new GivenAddresses(members, { onUpdate: () => {} } as GivenPorts);
   const events = {
     a: { type: 'statusPolled', status: { mode: 'standalone', version: '3.4.14' } },
     b: { type: 'statusUnavailable', kind: 'not-serving' },

@@ -8,7 +8,7 @@ import { Entries } from '../../../../../packages/observe/test/entries.ts';
 import { slowLeader } from '../../../../../packages/observe/test/tap/slow-leader.ts';
 import { QuorumObserver } from '../../../src/source/ensemble/quorum/quorum-observer.ts';
 import { connectionView } from '../../../src/source/ensemble/views/connection-view.ts';
-import { DataSourceNews } from '../../../src/source/ensemble/views/data-source-news.ts';
+import { DataSourcePublisher } from '../../../src/source/ensemble/views/data-source-publisher.ts';
 import { Hub } from '../../../src/stream/hub.ts';
 
 const CONNECTED = { label: '', embedded: false, pollIntervalMs: 1_000, off: {}, fed: false };
@@ -37,7 +37,7 @@ it('a tap that is behind says by how much, and its copy is not used until it has
   hub.followEach((change) => {
     if (change.kind === 'means') published = change.means.find(({ name }) => name === 'observer-tap');
   });
-  const news = new DataSourceNews(hub, CONNECTED);
+  const news = new DataSourcePublisher(hub, CONNECTED);
   const { host, port: quorumPort } = leader;
   const voter = (sid: number) =>
     [sid, { sid, host, quorumPort, electionPort: 0, role: 'participant', client: null }] as const;

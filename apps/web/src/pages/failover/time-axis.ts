@@ -34,7 +34,7 @@ export function timeAxis(views: readonly FailoverView[], showsVotes: boolean, no
   const times = views.flatMap((view) => [
     ...changeTimes(view),
     endOf(view, nowMs),
-    ...(showsVotes ? newsTimes(view.marks) : []),
+    ...(showsVotes ? eventTimes(view.marks) : []),
   ]);
   const fromTMs = Math.min(0, ...times);
   const toTMs = Math.max(SPAN_MIN_MS, ...times);
@@ -84,7 +84,7 @@ function endOf({ summary }: FailoverView, nowMs: number): number {
 }
 
 /** Returns the times of all events except repeated votes, which members send again and again during a long outage. */
-function newsTimes(marks: readonly FailoverMark[]): number[] {
+function eventTimes(marks: readonly FailoverMark[]): number[] {
   const known = new Set<string>();
   return inOrder(marks).flatMap((mark) => {
     if (mark.kind === 'voteSent' || mark.kind === 'voteReceived') {

@@ -34,7 +34,7 @@ export class SummaryView {
   #unsubscribe: (() => void)[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #readAtMs = Number.NEGATIVE_INFINITY;
-  #newsAtMs = 0;
+  #changedAtMs = 0;
   #urgentAtMs: number | null = null;
 
   /** @param read shows its own failure, and rejects then */
@@ -83,8 +83,8 @@ export class SummaryView {
   }
 
   #notice(isUrgent: boolean): void {
-    this.#newsAtMs = Date.now();
-    if (isUrgent) this.#urgentAtMs ??= this.#newsAtMs + GATHER_MS;
+    this.#changedAtMs = Date.now();
+    if (isUrgent) this.#urgentAtMs ??= this.#changedAtMs + GATHER_MS;
     this.#schedule();
   }
 
@@ -95,7 +95,7 @@ export class SummaryView {
     // If the clock was set back, the age of the last read is unknown, and an urgent one must not wait.
     if (this.#readAtMs > Date.now()) this.#readAtMs = Number.NEGATIVE_INFINITY;
     if (this.#urgentAtMs !== null) this.#urgentAtMs = Math.min(this.#urgentAtMs, Date.now() + GATHER_MS);
-    const isQuiet = areAllChangesReported() && this.#readAtMs >= this.#newsAtMs + SETTLE_MS;
+    const isQuiet = areAllChangesReported() && this.#readAtMs >= this.#changedAtMs + SETTLE_MS;
     const waits = needs.map(({ intervalMs, isPolled }) => (isQuiet && !isPolled ? QUIET_MS : intervalMs));
     const dueInMs = (this.#urgentAtMs ?? this.#readAtMs + Math.min(...waits)) - Date.now();
     this.#timer = setTimeout(() => void this.#view.reload(), Math.max(0, dueInMs));

@@ -277,11 +277,11 @@ export class TreeModel {
     }
   }
 
-  #place(parent: string, row: ChildRow, isNews: boolean, nowMs: number): LoadedNode {
+  #place(parent: string, row: ChildRow, hasChanged: boolean, nowMs: number): LoadedNode {
     const path = joinPath(parent, row.name);
     const loaded = this.#known.get(path);
     const node = loaded ?? blank(path, this.#znodes.entry(path));
-    if (isNews && loaded === undefined) this.#mark(node, 'created', nowMs);
+    if (hasChanged && loaded === undefined) this.#mark(node, 'created', nowMs);
     if (node.mark === 'deleted' && row.stat !== null) {
       node.mark = null;
       this.#marked.delete(node);

@@ -7,7 +7,7 @@ import { faultOf } from '../wire/fault.ts';
 import { statOf } from './loaded-node.ts';
 import { StreamSession } from './session.ts';
 import { type ChildrenOrder, TreeModel } from './tree-model.ts';
-import { type ZnodeNews, ZnodeView } from './znode-view.ts';
+import { type ZnodeChangeMessage, ZnodeView } from './znode-view.ts';
 import { ZnodeStore, znodes } from './znodes.ts';
 
 /** Query parameters that request each sort order from the server. */
@@ -294,9 +294,9 @@ export class TreeStore {
     for (const { path, missed } of this.#loads) if (path === parent) missed.push(change);
   }
 
-  #change(news: ZnodeNews): void {
-    const { change: kind, path } = news;
-    if (kind === 'stat') this.#stat(news);
+  #change(change: ZnodeChangeMessage): void {
+    const { change: kind, path } = change;
+    if (kind === 'stat') this.#stat(change);
     else {
       if (kind !== 'changed') this.#noteMissed({ kind, path });
       if (kind !== 'children') this.model[kind](path, Date.now());
@@ -306,9 +306,9 @@ export class TreeStore {
   }
 
   /** Reads a list again if a stat shows a change for which no event has come. */
-  #stat(news: ZnodeNews): void {
-    const { path, stat, isCheck } = news;
-    const isDenied = news.isDenied === true && stat === null;
+  #stat(change: ZnodeChangeMessage): void {
+    const { path, stat, isCheck } = change;
+    const isDenied = change.isDenied === true && stat === null;
     const node = this.model.node(path);
     if (node === undefined) return;
     const isAccessChanged = isDenied

@@ -4,7 +4,7 @@ import { createStore } from '../store.ts';
 import { changes } from './changes.ts';
 import { ReloadQueue } from './reload-queue.ts';
 
-export type ZnodeNews = Extract<Change, { kind: 'znode' }>;
+export type ZnodeChangeMessage = Extract<Change, { kind: 'znode' }>;
 
 /** The znodes that a view shows, most important first. The fields are those of the stream's `look` message. */
 export interface VisibleZnodes {
@@ -18,7 +18,7 @@ export interface VisibleZnodes {
 
 export interface ViewHandlers {
   /** Receives the changes of the znodes that any view shows. */
-  readonly onChange?: (change: ZnodeNews) => void;
+  readonly onChange?: (change: ZnodeChangeMessage) => void;
   /** Called if changes may have been missed. Default: `reload()`. */
   readonly onMissed?: () => void;
   /** Reads one part of the view again; see `ReloadQueue`. */

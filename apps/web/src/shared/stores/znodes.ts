@@ -4,14 +4,14 @@ import { bytesOfText } from '../wire/bytes.ts';
 import { isNewerStat } from '../zxid.ts';
 import { changes } from './changes.ts';
 import { streamStore } from './stream-store.ts';
-import { shownByView, type ZnodeNews } from './znode-view.ts';
+import { shownByView, type ZnodeChangeMessage } from './znode-view.ts';
 
 /** Znodes that have left the view are kept up to this number, so that a row that scrolls back shows no older value. */
 const UNFOLLOWED_MAX = 2_000;
 /** The server previews this many bytes of a value. */
 export const PREVIEW_BYTES = 200;
 
-export type ZnodeReport = Pick<ZnodeNews, 'stat' | 'text' | 'data' | 'isMasked' | 'isDenied'>;
+export type ZnodeReport = Pick<ZnodeChangeMessage, 'stat' | 'text' | 'data' | 'isMasked' | 'isDenied'>;
 
 /** The latest known state of a znode. `stat` is null if it is deleted, or if access is denied. */
 export interface ZnodeState extends ZnodeReport {
@@ -52,7 +52,7 @@ export class ZnodeStore {
   /** Returns a store that follows the stream. A view of the past uses one that does not. */
   static following(): ZnodeStore {
     const store = new ZnodeStore();
-    changes.on('znode', (news) => store.#receive(news));
+    changes.on('znode', (change) => store.#receive(change));
     changes.onMissed(() => store.#invalidate());
     shownByView.subscribe(() => {
       const views = [...shownByView.get().values()];
@@ -134,7 +134,7 @@ export class ZnodeStore {
     return this.#entries.get(path)?.deref();
   }
 
-  #receive({ kind: _kind, isCheck: _isCheck, change, path, ...report }: ZnodeNews): void {
+  #receive({ kind: _kind, isCheck: _isCheck, change, path, ...report }: ZnodeChangeMessage): void {
     // The other kinds of changes are followed by a stat.
     if (change !== 'stat' && !(change === 'deleted' && this.#entries.has(path))) return;
     this.#keep(path);

@@ -5,7 +5,7 @@ import { isQuorumLost, LOUD_TAG, urgentCountOf, useStream } from '../stores/stre
 import { useLabel } from '../stores/use-label.ts';
 
 /** News that precedes the title for a while, such as the name of a new leader. */
-export const titleNews = createStore<string | null>(null);
+export const titleNotice = createStore<string | null>(null);
 
 /** The name of the open page. */
 export const pageName = createStore('Vivarium');
@@ -16,11 +16,11 @@ export function usePageTitle(what: string): void {
   const label = useLabel();
   const isLost = useStream(isQuorumLost);
   const n = useStream(urgentCountOf);
-  const news = useStore(titleNews, (now) => now);
+  const change = useStore(titleNotice, (now) => now);
   const tag = useStream((now) => now.guard?.tag);
   const parts = isLost
     ? [t('title.noQuorum'), label, what]
-    : [news ?? (n > 0 && t('title.problems', { n })), what, t('page.title')];
+    : [change ?? (n > 0 && t('title.problems', { n })), what, t('page.title')];
   const title = [tag === LOUD_TAG && tag, ...parts].filter(Boolean).join(' · ');
   useLayoutEffect(() => pageName.set(what), [what]);
   useEffect(() => {

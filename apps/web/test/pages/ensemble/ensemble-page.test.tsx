@@ -2,13 +2,13 @@
 import { fireEvent, renderHook, screen } from '@testing-library/react';
 import type { EnsembleView, MemberView, VerdictView } from '@vivarium/contract';
 import { afterEach, describe, expect, it } from 'vitest';
-import { useLeaderNews } from '../../../src/frame/leader-news.ts';
+import { useLeaderNotice } from '../../../src/frame/leader-notice.ts';
 import { EnsemblePage } from '../../../src/pages/ensemble/ensemble-page.tsx';
 import { askedControls } from '../../../src/shared/control/ask-control.ts';
 import { ControlDialog } from '../../../src/shared/control/control-dialog.tsx';
 import { verdictSentence } from '../../../src/shared/member/verdict.ts';
 import { isLeaderless, isQuorumLost, streamStore } from '../../../src/shared/stores/stream-store.ts';
-import { titleNews } from '../../../src/shared/ui/page-title.ts';
+import { titleNotice } from '../../../src/shared/ui/page-title.ts';
 import { english } from '../../english.ts';
 import { button, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
 import { ensemble, lost, member } from './members.ts';
@@ -23,7 +23,7 @@ const withFirst = (facts: Partial<MemberView>): EnsembleView =>
 
 afterEach(() => {
   askedControls.set(null);
-  titleNews.set(null);
+  titleNotice.set(null);
 });
 
 describe('the page Ensemble', () => {
@@ -230,11 +230,11 @@ it.each<[string, boolean, boolean, VerdictView]>([
 });
 
 it('announces a new leader in the title of the tab, but not the first one', () => {
-  const { rerender, unmount } = renderHook(useLeaderNews, { initialProps: ledBy(2) });
+  const { rerender, unmount } = renderHook(useLeaderNotice, { initialProps: ledBy(2) });
   rerender(ledBy(2));
-  expect(titleNews.get()).toBeNull();
+  expect(titleNotice.get()).toBeNull();
   rerender(ledBy(3));
-  expect(titleNews.get()).toBe('New leader zk-3');
+  expect(titleNotice.get()).toBe('New leader zk-3');
   unmount();
 });
 

@@ -6,7 +6,7 @@ import * as treeApi from '../../../src/shared/api/tree.ts';
 import { nameOf, parentOf } from '../../../src/shared/path.ts';
 import { changes } from '../../../src/shared/stores/changes.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
-import type { ZnodeNews } from '../../../src/shared/stores/znode-view.ts';
+import type { ZnodeChangeMessage } from '../../../src/shared/stores/znode-view.ts';
 import { ApiFault } from '../../../src/shared/wire/fault.ts';
 
 const PATHS = ['/a', '/a/x', '/a/y', '/b', '/c', '/d'];
@@ -26,9 +26,9 @@ const childrenIn = (tree: Tree, path: string): string[] =>
 class Server {
   /** The tree after each transaction. */
   readonly #trees: Tree[] = [new Map([['/', statOf('0x0')]])];
-  readonly #events: ZnodeNews[] = [];
+  readonly #events: ZnodeChangeMessage[] = [];
   readonly #dirty = new Set<string>();
-  readonly #socket: ZnodeNews[] = [];
+  readonly #socket: ZnodeChangeMessage[] = [];
   readonly #responses: (() => void)[] = [];
   #tapped = 0;
 

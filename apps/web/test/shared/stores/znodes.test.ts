@@ -3,14 +3,14 @@ import { hitOf, recordMatches } from '../../../src/pages/tree/search/hit.ts';
 import { changes } from '../../../src/shared/stores/changes.ts';
 import { statOf } from '../../../src/shared/stores/loaded-node.ts';
 import { TreeModel } from '../../../src/shared/stores/tree-model.ts';
-import { type ZnodeNews, ZnodeView } from '../../../src/shared/stores/znode-view.ts';
+import { type ZnodeChangeMessage, ZnodeView } from '../../../src/shared/stores/znode-view.ts';
 import { znodes } from '../../../src/shared/stores/znodes.ts';
 import { nodeOf } from '../../pages/tree/node/nodes.ts';
 
 const old = nodeOf('old');
 const { stat, data } = nodeOf('new', 4);
 const view = new ZnodeView(() => ({}));
-const send = (news: Partial<ZnodeNews>): void =>
+const send = (news: Partial<ZnodeChangeMessage>): void =>
   changes.emit({ kind: 'znode', change: 'stat', path: '/a', stat, ...news });
 const search = (requestedAt: number) =>
   recordMatches(

@@ -24,7 +24,7 @@ export interface GivenPorts {
   readonly savedSid: (where: Where) => number | null;
   readonly identify: (where: Where) => Promise<ServerIdentity>;
   /** Called when an address has answered or failed in a way that can change the list of members. */
-  readonly onNews: () => void;
+  readonly onUpdate: () => void;
   readonly nowMs: () => number;
 }
 
@@ -312,7 +312,7 @@ export class GivenAddresses {
     const followers = mode === 'leader' ? figures?.followersInSync : undefined;
     if (followers === undefined || followers === this.#followers) return;
     this.#followers = followers;
-    if (this.#contacts.some(({ hasAnswered }) => !hasAnswered)) this.#ports.onNews();
+    if (this.#contacts.some(({ hasAnswered }) => !hasAnswered)) this.#ports.onUpdate();
   }
 
   #failed(contact: Contact, kind: FailureKind, { cause, reason }: Caused): void {
@@ -321,13 +321,13 @@ export class GivenAddresses {
   }
 
   #update(contact: Contact, state: Contact['state'], failure: Caused | null): void {
-    const isNews = state !== contact.state && contact.provenSid === null;
+    const hasChanged = state !== contact.state && contact.provenSid === null;
     if (state !== 'silent' && !contact.hasAnswered) contact.nextTryMs = 0;
     contact.hasAnswered ||= state !== 'silent';
     if (state === 'standalone' || state === 'serving') contact.wasStandalone = state === 'standalone';
     contact.state = state;
     contact.failure = failure;
-    if (isNews) this.#ports.onNews();
+    if (hasChanged) this.#ports.onUpdate();
   }
 
   #at(where: Where): Contact | undefined {

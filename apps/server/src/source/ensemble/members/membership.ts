@@ -95,7 +95,7 @@ export class MembershipTracker {
       serverIdsOf: async (some, config) => (await options.serverIds.of(some, config)).sids,
       savedSid: (where) => this.#savedSid(where),
       identify: (where) => this.#identify(where),
-      onNews: () =>
+      onUpdate: () =>
         this.#text === null ? queueMicrotask(() => this.#leaveOutUnheard()) : void this.refresh(),
       nowMs: () => performance.now(),
     });

@@ -31,9 +31,9 @@ export class UnobservedLog {
   /** Call after each event with the current view. A span is stored when it ends, and again when it is corrected. */
   update({ unobserved = this.#spans }: Pick<EnsembleView, 'unobserved'>): void {
     const last = unobserved.at(-1);
-    const isNews = last !== undefined && last.untilMs !== null && !this.#spans.includes(last);
+    const hasChanged = last !== undefined && last.untilMs !== null && !this.#spans.includes(last);
     this.#spans = unobserved;
-    if (isNews) void this.#file?.save({ spans: [...this.earlier, ...unobserved].slice(-SPANS_KEPT) });
+    if (hasChanged) void this.#file?.save({ spans: [...this.earlier, ...unobserved].slice(-SPANS_KEPT) });
   }
 
   /** Stores a span that still lasts as if it ended at `nowMs`. */

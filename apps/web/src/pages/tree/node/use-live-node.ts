@@ -15,12 +15,12 @@ export function useLiveNode(path: string): void {
   const cached = () => cachedQuery(queries, nodeQuery(path));
   useQuery(nodeQuery(path));
   const isCurrent = (): boolean => {
-    const [news, state] = [znodes.get(path), cached()?.state];
-    if (news === undefined || state === undefined || state.fetchStatus !== 'idle') return false;
+    const [change, state] = [znodes.get(path), cached()?.state];
+    if (change === undefined || state === undefined || state.fetchStatus !== 'idle') return false;
     if (state.error !== null)
       return (
-        (news.isDenied || news.stat === null) &&
-        faultOf(state.error).code === (news.isDenied ? 'NOAUTH' : 'NONODE')
+        (change.isDenied || change.stat === null) &&
+        faultOf(state.error).code === (change.isDenied ? 'NOAUTH' : 'NONODE')
       );
     return znodes.isNodeCurrent(path);
   };
@@ -28,8 +28,8 @@ export function useLiveNode(path: string): void {
     { focus: path },
     {
       pauseMs: PAUSE_MS,
-      onChange(news) {
-        if (news.path !== path || news.change !== 'stat') return;
+      onChange(change) {
+        if (change.path !== path || change.change !== 'stat') return;
         if (!isCurrent()) void view.reload('if outdated');
       },
       async read(part) {

@@ -18,7 +18,7 @@ import { invalidateNode } from '../../../../src/shared/api/tree.ts';
 import { changes } from '../../../../src/shared/stores/changes.ts';
 import { type Draft, drafts } from '../../../../src/shared/stores/drafts.ts';
 import { cacheNode, nodeQuery } from '../../../../src/shared/stores/node-query.ts';
-import { type ZnodeNews, ZnodeView } from '../../../../src/shared/stores/znode-view.ts';
+import { type ZnodeChangeMessage, ZnodeView } from '../../../../src/shared/stores/znode-view.ts';
 import { znodes } from '../../../../src/shared/stores/znodes.ts';
 import { toast } from '../../../../src/shared/ui/toast.ts';
 import {
@@ -105,7 +105,7 @@ async function expectUndo(sent: object = guard): Promise<void> {
 describe('a znode whose value a table has shown', () => {
   const { stat } = nodeOf('listed');
   const rows = new ZnodeView(() => ({}));
-  const send = (news: Partial<ZnodeNews>): void =>
+  const send = (news: Partial<ZnodeChangeMessage>): void =>
     changes.emit({ kind: 'znode', change: 'stat', path: '/a', stat, ...news });
 
   /** Opens it after `meanwhile`. Its own read stays unanswered. */

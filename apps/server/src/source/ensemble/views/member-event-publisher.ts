@@ -19,7 +19,7 @@ interface MemberSnapshot {
 }
 
 /** Adds an entry to the event list when a member goes up, down or out of reach, or changes its mode. */
-export class MemberNews {
+export class MemberEventPublisher {
   readonly #hub: Hub;
   readonly #known = new Map<number, MemberSnapshot>();
 

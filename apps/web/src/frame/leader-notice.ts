@@ -5,7 +5,7 @@ import { verdictSentence } from '../shared/member/verdict.ts';
 import { useStore } from '../shared/store.ts';
 import { useShorten } from '../shared/stores/member-names.ts';
 import { showsNoQuorum, streamStore } from '../shared/stores/stream-store.ts';
-import { titleNews } from '../shared/ui/page-title.ts';
+import { titleNotice } from '../shared/ui/page-title.ts';
 import { notify } from './notifications.ts';
 
 /** How long the tab title keeps announcing a new leader once the tab is visible, ms. */
@@ -15,12 +15,12 @@ const SEEN_MS = 15_000;
  * Shows a notification when the leader changes or the quorum is lost. A new leader is also announced in the tab title
  * until the user has seen the tab. The first leader after a page load is not announced.
  */
-export function useLeaderNews(verdict: VerdictView | undefined): void {
+export function useLeaderNotice(verdict: VerdictView | undefined): void {
   const t = useTranslate();
   const shorten = useShorten();
   const leader = useRef<string | null>(null);
   const wasLost = useRef(false);
-  const news = useStore(titleNews, (now) => now);
+  const notice = useStore(titleNotice, (now) => now);
   useEffect(() => {
     if (verdict === undefined || verdict.kind === 'unknown') return;
     const epoch = streamStore.get().ensemble?.standing.epoch;
@@ -32,17 +32,17 @@ export function useLeaderNews(verdict: VerdictView | undefined): void {
     const { leaderName } = verdict;
     if (leader.current !== null && leader.current !== leaderName) {
       const text = t('title.newLeader', { name: shorten(leaderName) });
-      titleNews.set(text);
+      titleNotice.set(text);
       notify(`leader ${leaderName} ${epoch}`, text, verdictSentence(verdict, t));
     }
     leader.current = leaderName;
   }, [verdict, t, shorten]);
   useEffect(() => {
-    if (news === null) return;
+    if (notice === null) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const follow = () => {
       clearTimeout(timer);
-      if (document.visibilityState === 'visible') timer = setTimeout(() => titleNews.set(null), SEEN_MS);
+      if (document.visibilityState === 'visible') timer = setTimeout(() => titleNotice.set(null), SEEN_MS);
     };
     document.addEventListener('visibilitychange', follow);
     follow();
@@ -50,5 +50,5 @@ export function useLeaderNews(verdict: VerdictView | undefined): void {
       clearTimeout(timer);
       document.removeEventListener('visibilitychange', follow);
     };
-  }, [news]);
+  }, [notice]);
 }

@@ -19,7 +19,7 @@ export function connectedBy(watched: WatchedEnsemble): ConnectionFacts {
 }
 
 /** Sends the state of the data sources to the connected browsers whenever that state changes. */
-export class DataSourceNews {
+export class DataSourcePublisher {
   readonly #hub: Hub;
   readonly #connected: ConnectionFacts;
   #published: EnsembleView | null = null;

@@ -1,14 +1,14 @@
 // @vitest-environment happy-dom
 import type { VerdictView } from '@vivarium/contract';
 import { expect, it, vi } from 'vitest';
-import { useLeaderNews } from '../../src/frame/leader-news.ts';
+import { useLeaderNotice } from '../../src/frame/leader-notice.ts';
 import { switchNotifications } from '../../src/frame/notifications.ts';
 import { useStream } from '../../src/shared/stores/stream-store.ts';
 import { PageBench, report } from '../page-bench.tsx';
 import { ensemble } from '../pages/ensemble/members.ts';
 
 function Tab(): null {
-  useLeaderNews(useStream((now) => now.ensemble?.standing.verdict));
+  useLeaderNotice(useStream((now) => now.ensemble?.standing.verdict));
   return null;
 }
 
