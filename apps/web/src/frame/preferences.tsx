@@ -4,7 +4,7 @@ import { meQuery } from '../shared/api/sign-in.ts';
 import { speak, useLanguage, useTranslate } from '../shared/i18n/language.ts';
 import { initialsOf } from '../shared/initials.ts';
 import { sourceHas } from '../shared/source.ts';
-import { Button, Choice } from '../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../shared/ui/button.tsx';
 import { LazyBoundary } from '../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../shared/ui/lazy-component.tsx';
 import { manualAddress } from '../shared/ui/manual-link.tsx';
@@ -44,14 +44,14 @@ export function Preferences() {
   return (
     <div className={css.preferences}>
       <span>{t('theme.label')}</span>
-      <Choice
+      <SegmentedControl
         label={t('theme.label')}
         value={theme}
         onChoose={chooseTheme}
         options={THEMES.map((value) => ({ value, text: t(`theme.${value}`) }))}
       />
       <span>{t('language.label')}</span>
-      <Choice
+      <SegmentedControl
         label={t('language.label')}
         value={language}
         onChoose={(next) => void speak(next, true)}

@@ -11,7 +11,7 @@ import { useLoggedSpan } from '../../shared/past/use-logged-span.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
-import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { ACTIVITY_KINDS, type ActivitySearch } from '../../shared/url/activity-search.ts';
 import { FilterBox } from './filter-box.tsx';
@@ -155,7 +155,7 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
         )}
       </div>
       <div className={css.filters} hidden={application !== undefined}>
-        <Choice
+        <SegmentedControl
           label={t('kind')}
           value={kind ?? 'all'}
           onChoose={(next) => onGo({ kind: next === 'all' ? undefined : next })}

@@ -5,7 +5,7 @@ import type { ApplicationAt } from '../../shared/api/application-page.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { escapeInvisible } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
-import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { LongTable } from '../../shared/ui/table/long-table.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
@@ -203,7 +203,7 @@ function UnitsPane({ details: { units }, search, go, rows, columns }: PaneProps<
         </Button>
       )}
       <Filter label={t('filter.units')} value={q} onText={(text) => go({ q: text })} />
-      <Choice
+      <SegmentedControl
         label={t('show')}
         value={only ?? 'all'}
         options={[

@@ -6,7 +6,7 @@ import { restoreWarningsQuery } from '../../shared/api/past.ts';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
@@ -34,7 +34,7 @@ export function RestoreChoice(props: WayProps) {
       onClose={props.onClose}
     >
       <div>
-        <Choice
+        <SegmentedControl
           label={t('restore.way')}
           value={way}
           options={WAYS.map((value) => ({ value, text: t(`restore.${value}`) }))}

@@ -3,7 +3,7 @@ import { HOUR_MS } from '@vivarium/timeline';
 import { useState } from 'react';
 import { useSavedHere } from '../../shared/connection/use-saved.ts';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
-import { Choice } from '../../shared/ui/button.tsx';
+import { SegmentedControl } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { INTERVALS, type Interval, scheduleSetting } from './commands.ts';
@@ -29,7 +29,7 @@ export function ScheduleDialog({ view, onClose }: ScheduleDialogProps) {
   return (
     <Dialog title={t('schedule.title')} onClose={onClose}>
       <div>
-        <Choice
+        <SegmentedControl
           label={t('schedule.every')}
           value={interval}
           options={INTERVALS.map((value) => ({ value, text: t(`interval.${value}`) }))}

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import type { AuditParams } from '../../shared/url/page-search.ts';
@@ -30,7 +30,7 @@ export function ChangesFilter({ search, onGo }: ChangesFilterProps) {
   return (
     <Form className={css.filter}>
       <FilterField label={t('path')} value={search.path} isMono onSet={(path) => onGo({ path })} />
-      <Choice
+      <SegmentedControl
         label={t('kind')}
         value={kind}
         onChoose={(next) => onGo({ kind: next === 'all' ? undefined : next })}

@@ -4,7 +4,7 @@ import { useWordTexts } from '../../shared/four-letter/en.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
-import { Choice } from '../../shared/ui/button.tsx';
+import { SegmentedControl } from '../../shared/ui/button.tsx';
 import { type MemberPanelName, PANELS } from '../../shared/url/page-search.ts';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
@@ -37,7 +37,7 @@ export function MemberDetails({ ensemble, member, panel, onPanel }: MemberDetail
     <div className={css.details} data-testid="member-details">
       {isPolled === false ? null : (
         <div className="row">
-          <Choice
+          <SegmentedControl
             label={tWord('panels')}
             value={panel}
             onChoose={onPanel}

@@ -8,7 +8,7 @@ import { useSubmit } from '../../shared/api/use-submit.ts';
 import { TunnelProblem } from '../../shared/connection/problem-note.tsx';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { useSavedTexts } from '../../shared/connection/saved-en.ts';
-import { Button, buttonClass, Choice } from '../../shared/ui/button.tsx';
+import { Button, buttonClass, SegmentedControl } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Checkbox } from '../../shared/ui/field.tsx';
@@ -58,7 +58,7 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
     <Pane title={t('how')} className={css.pane}>
       <Form className={css.form} onSubmit={() => save([])}>
         <div>
-          <Choice
+          <SegmentedControl
             label={t('field.route')}
             value={fields.route}
             onChoose={(route) => form.change({ route })}
@@ -91,7 +91,7 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
           <Line form={form} field="title" maxLength={80} />
           <div className={css.field}>
             <span className="label">{t('field.tag')}</span>
-            <Choice
+            <SegmentedControl
               label={t('field.tag')}
               value={fields.tag}
               onChoose={(tag) => form.change({ tag })}

@@ -3,7 +3,7 @@ import type { EnsembleCard } from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
 import type { RefObject } from 'react';
 import { needsAttention, tagOrder } from '../../shared/ensembles/use-ensembles.ts';
-import { Choice } from '../../shared/ui/button.tsx';
+import { SegmentedControl } from '../../shared/ui/button.tsx';
 import { SearchField } from '../../shared/ui/field.tsx';
 import type { EnsemblesSearch } from '../../shared/url/page-search.ts';
 import { useListTexts } from './en.ts';
@@ -34,7 +34,7 @@ export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
   return (
     <div className={css.tools}>
       {tags.length < 2 ? null : (
-        <Choice
+        <SegmentedControl
           label={t('tag')}
           value={search.tag ?? ''}
           onChoose={(tag) => show({ tag: tag || undefined })}

@@ -1,6 +1,6 @@
 import type { ComponentProps, InputHTMLAttributes, ReactNode } from 'react';
 import { useSavedTexts } from '../../shared/connection/saved-en.ts';
-import { Choice } from '../../shared/ui/button.tsx';
+import { SegmentedControl } from '../../shared/ui/button.tsx';
 import { Checkbox, Field } from '../../shared/ui/field.tsx';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
@@ -38,7 +38,7 @@ export function OptionGroups({ form }: { readonly form: FormState }) {
           <Line form={form} field="password" type="password" required={user !== ''} />
         </div>
         <div>
-          <Choice
+          <SegmentedControl
             label={t('field.scheme')}
             value={scheme}
             options={SCHEMES}

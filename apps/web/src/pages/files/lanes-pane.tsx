@@ -4,7 +4,7 @@ import { Check, ChevronDown, ChevronRight, History, ListTree, TriangleAlert } fr
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
-import { buttonClass, Choice } from '../../shared/ui/button.tsx';
+import { buttonClass, SegmentedControl } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
 import type { FilesSearch } from '../../shared/url/page-search.ts';
@@ -35,7 +35,7 @@ export function LanesPane({ verdict }: { readonly verdict: FilesVerdict }) {
     <>
       <Legend hasOthers={!isOne} />
       {near === null ? null : (
-        <Choice
+        <SegmentedControl
           label={t('zoom')}
           value={zoom ?? 'all'}
           options={(['all', 'damage'] as const).map((value) => ({ value, text: t(`zoom.${value}`) }))}

@@ -3,7 +3,7 @@ import type { Finding } from '@vivarium/contract';
 import { useRef, useState } from 'react';
 import { needsAction, useFindings } from '../../shared/health/findings.ts';
 import { MuteDialog } from '../../shared/health/mute-dialog.tsx';
-import { Choice } from '../../shared/ui/button.tsx';
+import { SegmentedControl } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { useListKeys } from '../../shared/ui/list-keys.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -40,7 +40,7 @@ export function FindingsPane() {
   useListKeys(list);
   const hasChoice = muted.length > 0 || show === 'muted';
   const choice = hasChoice && (
-    <Choice
+    <SegmentedControl
       label={t('show')}
       value={show}
       options={(['open', 'muted'] as const).map((value) => ({

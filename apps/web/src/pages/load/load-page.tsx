@@ -9,7 +9,7 @@ import { formatAge, formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { BesideTabs } from '../../shared/ui/beside-tabs.tsx';
-import { Choice } from '../../shared/ui/button.tsx';
+import { SegmentedControl } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { useListKeys } from '../../shared/ui/list-keys.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
@@ -59,7 +59,7 @@ export function LoadPage() {
         <div className={css.period}>
           {view?.hasTap === false || view?.blind.some(isBlocked) ? <VisibilityLink /> : null}
           <span className={`label ${css.scale}`}>{t('scale')}</span>
-          <Choice
+          <SegmentedControl
             label={t('span')}
             value={span}
             options={LOAD_SPANS.map((value) => ({ value, text: t(`span.${value}`) }))}

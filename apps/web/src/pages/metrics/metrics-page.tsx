@@ -6,7 +6,7 @@ import { useBlocked } from '../../shared/four-letter/use-blocked.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { ManualLink } from '../../shared/ui/manual-link.tsx';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
@@ -40,13 +40,13 @@ export function MetricsPage() {
   const toolbar = (
     <div className={css.tools}>
       {search.from === undefined ? null : <Button onClick={() => zoomOut(go)}>{t('zoomOut')}</Button>}
-      <Choice
+      <SegmentedControl
         label={t('lines')}
         value={search.by ?? 'member'}
         options={(['member', 'ensemble'] as const).map((value) => ({ value, text: t(`by.${value}`) }))}
         onChoose={(by) => go({ by: by === 'ensemble' ? by : undefined })}
       />
-      <Choice<MetricRange>
+      <SegmentedControl<MetricRange>
         label={t('range')}
         value={search.from === undefined ? (data?.shown ?? null) : null}
         options={(data?.offered ?? ['1h']).map((value) => ({ value, text: t(`range.${value}`) }))}

@@ -12,7 +12,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { takesLetters } from '../../shared/ui/letter-keys.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -81,7 +81,7 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
       className={css.applications}
       end={
         canSwitch ? (
-          <Choice
+          <SegmentedControl
             label={tOverview('view')}
             value={isList ? 'list' : 'drawing'}
             onChoose={switchTo}

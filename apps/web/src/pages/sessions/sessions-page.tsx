@@ -13,7 +13,7 @@ import { useStore } from '../../shared/store.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { storedChoice } from '../../shared/stores/stored-choice.ts';
 import { isLeaderless, useStream } from '../../shared/stores/stream-store.ts';
-import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { SearchField } from '../../shared/ui/field.tsx';
 import { ListPage } from '../../shared/ui/list-page.tsx';
@@ -105,7 +105,7 @@ export function SessionsPage() {
                 <span className={`label ${css.by}`} aria-hidden="true">
                   {t('by')}
                 </span>
-                <Choice
+                <SegmentedControl
                   label={t('by')}
                   value={by}
                   options={GROUPINGS.map((value) => ({ value, text: t(`by.${value}`) }))}

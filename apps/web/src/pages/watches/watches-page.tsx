@@ -9,7 +9,7 @@ import { useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
 import { formatAge, formatCount } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
-import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import { ListPage } from '../../shared/ui/list-page.tsx';
@@ -74,7 +74,7 @@ export function WatchesPage() {
             <div className={css.ask}>
               {by === null ? <p>{tWatch('unasked')}</p> : null}
               <div className={css.tools}>
-                <Choice
+                <SegmentedControl
                   label={tWatch('list')}
                   value={by}
                   onChoose={(next) => go({ by: next, ...(path === undefined ? {} : { path }) })}

@@ -5,7 +5,7 @@ import { useTranslate } from '../i18n/language.ts';
 import { escapeInvisible } from '../path.ts';
 import { useServerNowMs } from '../stores/clock.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
-import { Button, Choice, IconButton } from '../ui/button.tsx';
+import { Button, IconButton, SegmentedControl } from '../ui/button.tsx';
 import { Dialog, DialogActions } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Field } from '../ui/field.tsx';
@@ -35,7 +35,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
   return (
     <Dialog title={t('title')} onClose={onClose}>
       <div className={css.modes}>
-        <Choice
+        <SegmentedControl
           label={t('mode.label')}
           value={mode}
           disabledReason={disabledReason}

@@ -44,7 +44,7 @@ export function IconButton({ icon: Icon, label, ...rest }: IconButtonProps) {
   );
 }
 
-export interface ChoiceProps<T extends string> {
+export interface SegmentedControlProps<T extends string> {
   readonly label: string;
   /** Null if nothing is selected. */
   readonly value: T | null;
@@ -55,13 +55,13 @@ export interface ChoiceProps<T extends string> {
 }
 
 /** A group of exclusive options. */
-export function Choice<T extends string>({
+export function SegmentedControl<T extends string>({
   label,
   value,
   options,
   disabledReason = null,
   onChoose,
-}: ChoiceProps<T>) {
+}: SegmentedControlProps<T>) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as one control here.
     <div role="group" aria-label={label} className={css.group}>

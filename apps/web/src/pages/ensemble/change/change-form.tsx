@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Choice } from '../../../shared/ui/button.tsx';
+import { SegmentedControl } from '../../../shared/ui/button.tsx';
 import { Field, type FieldProps, Select } from '../../../shared/ui/field.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { type EnsembleSearch, MEMBER_CHANGES } from '../../../shared/url/page-search.ts';
@@ -29,7 +29,7 @@ export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
   return (
     <Pane title={t('plan')}>
       <div className={`fields ${css.form}`}>
-        <Choice
+        <SegmentedControl
           label={t('plan')}
           value={change ?? null}
           options={MEMBER_CHANGES.map((value) => ({ value, text: t(`change.${value}`) }))}

@@ -6,7 +6,7 @@ import { formatTime } from '../../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../../shared/i18n/language.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
-import { Choice, IconButton } from '../../../shared/ui/button.tsx';
+import { IconButton, SegmentedControl } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
 import { type MemberPanelName, PANELS } from '../../../shared/url/page-search.ts';
@@ -37,7 +37,7 @@ export function MemberPanel({ member, panel, word, isRaw, className, onGo }: Mem
         title={shorten(member.name)}
         end={
           <>
-            <Choice
+            <SegmentedControl
               label={t('panels')}
               value={panel}
               onChoose={(next) => onGo({ panel: next })}

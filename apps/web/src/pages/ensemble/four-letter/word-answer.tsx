@@ -9,7 +9,7 @@ import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useServerNowMs } from '../../../shared/stores/clock.ts';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
-import { Button, Choice } from '../../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../../shared/ui/button.tsx';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { SearchField } from '../../../shared/ui/field.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
@@ -56,7 +56,7 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
           </select>
         ) : null}
         {hasPairs ? (
-          <Choice
+          <SegmentedControl
             label={tWord('form')}
             value={isRaw ? 'raw' : 'parsed'}
             onChoose={(next) => onGo({ as: next === 'raw' ? 'raw' : undefined })}

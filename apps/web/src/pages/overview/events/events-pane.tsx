@@ -2,7 +2,7 @@ import type { OutlineView } from '@vivarium/contract';
 import { useState } from 'react';
 import { LatestList } from '../../../shared/activity/latest-list.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { Choice } from '../../../shared/ui/button.tsx';
+import { SegmentedControl } from '../../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -27,7 +27,7 @@ export function EventsPane({ outline }: { readonly outline: OutlineView | null }
       title={t('events.title')}
       caption={shown === 'busiest' ? null : t('events.order')}
       className={css.pane}
-      end={<Choice label={t('events.shown')} value={shown} onChoose={setShown} options={options} />}
+      end={<SegmentedControl label={t('events.shown')} value={shown} onChoose={setShown} options={options} />}
     >
       <LazyBoundary key={shown} fallback={null}>
         {shown === 'important' ? (

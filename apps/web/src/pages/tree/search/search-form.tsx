@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { absolute } from '../../../shared/path.ts';
-import { Button, Choice } from '../../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../../shared/ui/button.tsx';
 import { Checkbox, Field } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
 import type { SearchSearch } from '../../../shared/url/search-search.ts';
@@ -70,7 +70,7 @@ export function SearchForm({ search, onStart, onEdited }: SearchFormProps) {
           <Checkbox className={`check ${css.check}`} checked={matchCase} onCheck={setMatchCase}>
             {t('matchCase')}
           </Checkbox>
-          <Choice
+          <SegmentedControl
             label={t('as')}
             value={as}
             onChoose={setAs}
