@@ -1,17 +1,17 @@
 import { type MemberView, unknownMember } from '../model/ensemble-view.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import { isVoter } from '../model/quorum.ts';
 import { isUnanswered } from './member-facts.ts';
 
 /** Whether an event changes only which members are known, and so says nothing about their health. */
-export function isListing({ type }: DatedEvent): boolean {
+export function isListing({ type }: TimedEvent): boolean {
   return type === 'memberListed' || type === 'memberUnlisted' || type === 'membersConfigured';
 }
 
 /** Returns the members with their roles, groups and weights, and with the configured members that are not polled. */
 export function configured(
   members: readonly MemberView[],
-  event: DatedEvent & { type: 'membersConfigured' },
+  event: TimedEvent & { type: 'membersConfigured' },
 ): MemberView[] {
   const lined = event.members.flatMap(({ unpolled, ...seat }): MemberView[] => {
     const found = members.find(({ id }) => id === seat.id);

@@ -1,7 +1,7 @@
 import { type EnsembleView, isEmbedded, type MemberView, unknownMember } from '../model/ensemble-view.ts';
 import { epochOf } from '../model/epoch-of.ts';
 import type { FailureKind } from '../model/event.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import { NO_ROUND } from '../model/round.ts';
 import { configured, withDoubt, withKeeperModes } from './configuration.ts';
 import { foldMember } from './fold-member.ts';
@@ -11,7 +11,7 @@ import { foldRound, isClosedPort } from './fold-round.ts';
 export const POLLED_MODE = 'status poll';
 
 /** Notes what the event says, and when. It draws no conclusion. */
-export function foldFacts(view: EnsembleView, event: DatedEvent): EnsembleView {
+export function foldFacts(view: EnsembleView, event: TimedEvent): EnsembleView {
   const isSightLost = isProxyLost(event) || (event.type === 'suspended' && !isEmbedded(view));
   const next = foldStanding(view, event);
   return foldRound(view, isSightLost ? withoutStatus(next) : next, event);
@@ -24,7 +24,7 @@ const PASSING_FAILURES: readonly FailureKind[] = ['refused', 'unreachable'];
  * Whether the event should be ignored because an embedded member (one that runs in this process) reports the same facts
  * directly. Polls and other observations from outside arrive later and may be stale.
  */
-export function isToldBetter({ members }: EnsembleView, event: DatedEvent): boolean {
+export function isToldBetter({ members }: EnsembleView, event: TimedEvent): boolean {
   const member = members.find(({ id }) => id === event.member);
   if (member === undefined || member.thread === null || event.type === 'meansChanged') return false;
   if (event.type === 'modeChanged' && event.reason.code === 'statusPoll') return true;
@@ -34,7 +34,7 @@ export function isToldBetter({ members }: EnsembleView, event: DatedEvent): bool
   return event.means !== undefined && event.means !== 'status-poll';
 }
 
-function isProxyLost(event: DatedEvent): boolean {
+function isProxyLost(event: TimedEvent): boolean {
   if (event.type !== 'meansChanged' || event.means !== 'status-poll') return false;
   return event.state.name === 'failed' && event.state.reason.code === 'proxyFailed';
 }
@@ -46,7 +46,7 @@ function withoutStatus(view: EnsembleView): EnsembleView {
   return withMembers({ ...view, round: NO_ROUND }, members);
 }
 
-function foldStanding(view: EnsembleView, event: DatedEvent): EnsembleView {
+function foldStanding(view: EnsembleView, event: TimedEvent): EnsembleView {
   switch (event.type) {
     case 'meansChanged':
       if (event.member !== 0) return foldMembers(view, event);
@@ -78,7 +78,7 @@ function foldStanding(view: EnsembleView, event: DatedEvent): EnsembleView {
   }
 }
 
-function doubted(view: EnsembleView, { zxids, wallMs }: DatedEvent & { type: 'treeDoubted' }): EnsembleView {
+function doubted(view: EnsembleView, { zxids, wallMs }: TimedEvent & { type: 'treeDoubted' }): EnsembleView {
   const { otherTree, ...rest } = view;
   if (zxids === null) return otherTree === undefined ? view : rest;
   // Epochs start again with the other tree.
@@ -86,7 +86,7 @@ function doubted(view: EnsembleView, { zxids, wallMs }: DatedEvent & { type: 'tr
   return { ...rest, epoch, otherTree: { ...zxids, sinceMs: wallMs } };
 }
 
-function foldMembers(view: EnsembleView, event: DatedEvent): EnsembleView {
+function foldMembers(view: EnsembleView, event: TimedEvent): EnsembleView {
   const at = view.members.findIndex((member) => member.id >= event.member);
   const found = at >= 0 && view.members[at]?.id === event.member ? view.members[at] : undefined;
   if (event.type === 'memberUnlisted') {
@@ -114,7 +114,7 @@ function foldMembers(view: EnsembleView, event: DatedEvent): EnsembleView {
  * Returns the established epoch that an event reveals, or null. The epoch comes from an `epochEstablished` event, or
  * from a leader's vote or zxid.
  */
-function epochTold(event: DatedEvent): number | null {
+function epochTold(event: TimedEvent): number | null {
   if (event.type === 'epochEstablished') return event.epoch;
   if (event.type === 'voteSeen' && event.state === 'leading') return event.vote.peerEpoch;
   const isLeaders =
@@ -137,7 +137,7 @@ function withMembers(view: EnsembleView, given: readonly MemberView[]): Ensemble
 }
 
 /** Applies what a leader reports about a learner to the view of that learner. */
-function foldLearner(view: EnsembleView, event: DatedEvent): EnsembleView {
+function foldLearner(view: EnsembleView, event: TimedEvent): EnsembleView {
   if (event.type !== 'learnerSyncing' && event.type !== 'learnerSynced' && event.type !== 'learnerLost')
     return view;
   const members = view.members.map((member) => {

@@ -1,12 +1,12 @@
 import { type MemberView, unknownMember } from '../model/ensemble-view.ts';
 import { epochOf } from '../model/epoch-of.ts';
 import type { MemberStatus } from '../model/event.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import type { Reason } from '../reason/reason.ts';
 import { probed, tapped } from './probe.ts';
 
 /** Notes what an event says about its own member. */
-export function foldMember(member: MemberView, event: DatedEvent, latestEpoch: number): MemberView {
+export function foldMember(member: MemberView, event: TimedEvent, latestEpoch: number): MemberView {
   switch (event.type) {
     case 'memberListed': {
       // An id moves to another server when ids are replaced by server ids.
@@ -74,7 +74,7 @@ export function foldMember(member: MemberView, event: DatedEvent, latestEpoch: n
   }
 }
 
-function withSourceState(member: MemberView, event: DatedEvent & { type: 'meansChanged' }): MemberView {
+function withSourceState(member: MemberView, event: TimedEvent & { type: 'meansChanged' }): MemberView {
   const next = { ...member, means: { ...member.means, [event.means]: event.state } };
   // For an external member, the phase and vote are known only from probing its election port. Clear them when that
   // probe stops.
@@ -97,7 +97,7 @@ const NO_FIGURES = {
 
 function polled(
   member: MemberView,
-  event: DatedEvent & { type: 'statusPolled' },
+  event: TimedEvent & { type: 'statusPolled' },
   latestEpoch: number,
 ): MemberView {
   if (isStopped(member)) return member;
@@ -122,7 +122,7 @@ function polled(
  */
 function mayPredateVote(
   { phase, failure, votedAtMs = 0, votedEpoch = 0 }: MemberView,
-  { askedAtMs = 0, status }: DatedEvent & { type: 'statusPolled' },
+  { askedAtMs = 0, status }: TimedEvent & { type: 'statusPolled' },
   latestEpoch: number,
 ): boolean {
   const hasCrossed = phase === 'election' && askedAtMs <= votedAtMs;
@@ -136,7 +136,7 @@ function isStopped({ thread }: MemberView): boolean {
   return thread === 'killed' || thread === 'paused';
 }
 
-function foldThread(member: MemberView, event: DatedEvent & { type: 'threadChanged' }): MemberView {
+function foldThread(member: MemberView, event: TimedEvent & { type: 'threadChanged' }): MemberView {
   const { state, untilMs: pausedUntilMs, detail: cause, reason, wallMs: sinceMs } = event;
   const next = { ...member, thread: state, pausedUntilMs };
   if (state === 'paused') return { ...next, failure: { kind: 'paused', cause, reason, sinceMs } };
@@ -149,7 +149,7 @@ function foldThread(member: MemberView, event: DatedEvent & { type: 'threadChang
 }
 
 /** Applies the events that change a member's Zab phase or vote. */
-function foldPart(member: MemberView, event: DatedEvent): MemberView {
+function foldPart(member: MemberView, event: TimedEvent): MemberView {
   switch (event.type) {
     case 'electionStarted':
       return { ...member, phase: 'election', vote: null, sync: null };

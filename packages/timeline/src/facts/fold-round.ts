@@ -4,7 +4,7 @@ import {
   type MemberFailure,
   type MemberView,
 } from '../model/ensemble-view.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import { isVoter } from '../model/quorum.ts';
 import { type Contact, type LostLeader, NO_ROUND } from '../model/round.ts';
 import { hasQuorum } from '../model/verdict.ts';
@@ -29,7 +29,7 @@ export function isClosedPort({ kind, reason }: Pick<MemberFailure, 'kind' | 'rea
   return kind === 'refused' || reason.code === 'nothingListens' || reason.code === 'notForwarded';
 }
 
-export function foldRound(before: EnsembleView, after: EnsembleView, event: DatedEvent): EnsembleView {
+export function foldRound(before: EnsembleView, after: EnsembleView, event: TimedEvent): EnsembleView {
   if (isEmbedded(after)) {
     // A poll can precede the members' first own event. Its contacts would never be renewed.
     const { round, ...rest } = after;
@@ -52,7 +52,7 @@ export function foldRound(before: EnsembleView, after: EnsembleView, event: Date
 const follows = ({ mode }: MemberView): boolean => mode === 'follower' || mode === 'observer';
 const leads = ({ mode, failure }: MemberView): boolean => mode === 'leader' && failure === null;
 
-function leaderLostBy(event: DatedEvent, before: EnsembleView, after: EnsembleView): LostLeader | undefined {
+function leaderLostBy(event: TimedEvent, before: EnsembleView, after: EnsembleView): LostLeader | undefined {
   const [was, is] = [before, after].map(({ members }) => members.find(({ id }) => id === event.member));
   if (event.type === 'memberListed' || was === undefined || is === undefined) return undefined;
   if (!leads(was) || leads(is) || follows(is)) return undefined;
@@ -68,7 +68,7 @@ function stillFollowed(
   lost: LostLeader | undefined,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): LostLeader | undefined {
   if (lost === undefined) return undefined;
   // A follower's zxid can enter the epoch of the lost leader late, which proves no successor.
@@ -94,7 +94,7 @@ export function isSilentLeaderAlive({ members, evidence }: EnsembleView): boolea
 }
 
 /** Whether an id stops meaning the same server, as when ids are replaced by server ids. */
-function isOtherServer({ members }: EnsembleView, event: DatedEvent): boolean {
+function isOtherServer({ members }: EnsembleView, event: TimedEvent): boolean {
   if (event.type !== 'memberListed') return event.type === 'memberUnlisted';
   return members.some(
     ({ id, address, thread }) => id === event.member && address !== event.address && thread === null,
@@ -104,7 +104,7 @@ function isOtherServer({ members }: EnsembleView, event: DatedEvent): boolean {
 function contactAfter(
   known: Contact | undefined,
   view: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): Contact | undefined {
   const { wallMs, atMs } = event;
   const { askedMs, sinceMs, earliestMs } = event.times;
@@ -171,7 +171,7 @@ function contactAfter(
  * Whether a leader answered a read that was sent after our sessions at all other voters in sight had broken. The end of
  * its process cannot have made them leave, and its last answer does not prove that writes worked.
  */
-function hasOutlastedFollowers({ members, round }: EnsembleView, { member, times }: DatedEvent): boolean {
+function hasOutlastedFollowers({ members, round }: EnsembleView, { member, times }: TimedEvent): boolean {
   const others = members
     .filter((each) => each.id !== member && isVoter(each))
     .flatMap(({ id }) => round?.contacts[id] ?? [])
@@ -194,7 +194,7 @@ function wasTunnelClosed(member: number, view: EnsembleView): boolean {
   );
 }
 
-function pauseAfter(known: Contact | undefined, view: EnsembleView, event: DatedEvent): Contact['pause'] {
+function pauseAfter(known: Contact | undefined, view: EnsembleView, event: TimedEvent): Contact['pause'] {
   const { askedMs } = event.times;
   const broken = known?.broken;
   // A read that our session has waited for prompts the request, and dates the silence.
@@ -209,7 +209,7 @@ function pauseAfter(known: Contact | undefined, view: EnsembleView, event: Dated
   };
 }
 
-function stillAfter(known: Contact | undefined, view: EnsembleView, event: DatedEvent): Contact['still'] {
+function stillAfter(known: Contact | undefined, view: EnsembleView, event: TimedEvent): Contact['still'] {
   const member = view.members.find(({ id }) => id === event.member);
   if (member?.zxid == null || !lacksWrites(member, view)) return undefined;
   const { zxid } = member;

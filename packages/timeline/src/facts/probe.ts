@@ -1,8 +1,8 @@
 import type { MemberView } from '../model/ensemble-view.ts';
 import type { Mode, PeerState } from '../model/event.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 
-type VoteSeen = DatedEvent & { readonly type: 'voteSeen' };
+type VoteSeen = TimedEvent & { readonly type: 'voteSeen' };
 
 const MODES: Readonly<Record<PeerState, Mode>> = {
   looking: 'looking',
@@ -87,7 +87,7 @@ function withVote(member: MemberView, event: VoteSeen): MemberView {
  */
 export function tapped(
   member: MemberView,
-  { epoch, wallMs }: DatedEvent & { type: 'epochEstablished' },
+  { epoch, wallMs }: TimedEvent & { type: 'epochEstablished' },
 ): MemberView {
   // A null phase means that nothing polls the election port. Leave it null in that case, because only that polling
   // would update or clear the phase later.

@@ -1,6 +1,6 @@
 import { isMute, stateName } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
-import { clamp, type DatedEvent } from '../model/event-times.ts';
+import { clamp, type TimedEvent } from '../model/event-times.ts';
 import type { Contact } from '../model/round.ts';
 import type { ChangeTime, PhasedState, StateChange } from '../model/state-change.ts';
 import { BLIP_MS, READ_MS } from '../model/waiting-times.ts';
@@ -11,7 +11,7 @@ export function timeOf(
   last: StateChange | undefined,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): ChangeTime {
   const { wallMs, atMs, resolutionMs = 0 } = event;
   const { askedMs, sinceMs } = event.times;

@@ -1,7 +1,7 @@
 import type { ClientCount } from '../model/clients.ts';
 import { isOut, servesClients } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import { MINUTE_MS } from '../model/time-units.ts';
 
 /** Counts are kept for as long as the live lanes reach back. */
@@ -9,7 +9,7 @@ const KEPT_MS = 5 * MINUTE_MS;
 const COUNTS_MAX = 40;
 
 /** Adds to a member's list of counts whenever its number of clients changes. */
-export function foldClientCounts(before: EnsembleView, after: EnsembleView, event: DatedEvent): EnsembleView {
+export function foldClientCounts(before: EnsembleView, after: EnsembleView, event: TimedEvent): EnsembleView {
   if (before.members === after.members) return after;
   const members = after.members.map((member): MemberView => {
     const { clientCounts: known = [] } = member;
@@ -22,7 +22,7 @@ export function foldClientCounts(before: EnsembleView, after: EnsembleView, even
   return members.every((each, at) => each === after.members[at]) ? after : { ...after, members };
 }
 
-function nextCount(member: MemberView, event: DatedEvent): ClientCount | null {
+function nextCount(member: MemberView, event: TimedEvent): ClientCount | null {
   const { id, condition, isShared, clientCounts } = member;
   // A former leader that resumes still counts the connections that its clients have given up.
   if (condition.reason === 'earlierEpoch' && member.mode === 'leader') return null;

@@ -2,7 +2,7 @@ import { isDropped, isPodName } from '../facts/member-facts.ts';
 import { isOneOfUnknown } from '../judgement/stop-safety.ts';
 import { isMute, isSilent, stateName } from '../model/condition.ts';
 import { type EnsembleView, isEmbedded } from '../model/ensemble-view.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import type { AbsentVoter, FailoverCause, FailoverRecord, LanePhase } from '../model/failover.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
 import type { StateChange } from '../model/state-change.ts';
@@ -33,7 +33,7 @@ export function leaderOf({ verdict, evidence }: EnsembleView): number | null {
 }
 
 /** Returns the cause that the first event of a failover shows. */
-export function causeOf(before: EnsembleView, event: DatedEvent): FailoverCause {
+export function causeOf(before: EnsembleView, event: TimedEvent): FailoverCause {
   const { member } = event;
   if (isFirstSight(before) && event.type !== 'electionStarted' && event.type !== 'threadChanged')
     return BEFORE_START;

@@ -2,7 +2,7 @@ import { isElectionNew, isEpochNew } from '../facts/probe.ts';
 import { type EnsembleView, isEmbedded } from '../model/ensemble-view.ts';
 import { epochOf } from '../model/epoch-of.ts';
 import type { CutLink, VoteFacts } from '../model/event.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import {
   FAILOVER_MARKS_MAX,
   type FailoverMark,
@@ -33,7 +33,7 @@ export function addMark(record: FailoverRecord, mark: UnnumberedMark): FailoverR
 export function marksOf(
   record: FailoverRecord,
   before: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): readonly MarkFacts[] {
   switch (event.type) {
     case 'electionStarted':
@@ -85,7 +85,7 @@ export function marksOf(
  * Returns the timeline entries for a member's reply to a probe of its election port. One entry holds the vote. Further
  * entries record that the member has started electing, found a leader or entered a new epoch.
  */
-function seen(before: EnsembleView, event: DatedEvent & { type: 'voteSeen' }): MarkFacts[] {
+function seen(before: EnsembleView, event: TimedEvent & { type: 'voteSeen' }): MarkFacts[] {
   const { state, round, vote } = event;
   const member = before.members.find(({ id }) => id === event.member);
   const wasLooking = member?.phase === 'election';
@@ -104,7 +104,7 @@ function seen(before: EnsembleView, event: DatedEvent & { type: 'voteSeen' }): M
  * Returns a timeline entry if the event is the first commit of the new epoch. Only commits from the leader's
  * transaction stream (the observer tap) count, not those that members report themselves.
  */
-function firstCommit(record: FailoverRecord, event: DatedEvent & { type: 'committed' }): MarkFacts[] {
+function firstCommit(record: FailoverRecord, event: TimedEvent & { type: 'committed' }): MarkFacts[] {
   const { means, zxid } = event;
   const isLater = record.fromEpoch !== null && epochOf(zxid) > record.fromEpoch;
   if (means !== 'observer-tap' || !isLater) return [];
@@ -120,7 +120,7 @@ function firstExpiry({ marks }: FailoverRecord, session: string): MarkFacts[] {
 function received(
   record: FailoverRecord,
   before: EnsembleView,
-  event: DatedEvent & { type: 'voteReceived' },
+  event: TimedEvent & { type: 'voteReceived' },
 ): MarkFacts {
   const { from, round, state, vote } = event;
   const own = before.members.find((member) => member.id === event.member)?.vote ?? null;

@@ -1,7 +1,7 @@
 import { isClosedPort } from '../facts/fold-round.ts';
 import { isOneOfUnknown } from '../judgement/stop-safety.ts';
 import { type EnsembleView, type Gap, isEmbedded } from '../model/ensemble-view.ts';
-import { clamp, type DatedEvent } from '../model/event-times.ts';
+import { clamp, type TimedEvent } from '../model/event-times.ts';
 import type { FailoverRecord, LanePhase } from '../model/failover.ts';
 import { Quorum } from '../model/quorum.ts';
 import { BLIP_MS, CANARY_MS, READ_MS } from '../model/waiting-times.ts';
@@ -18,7 +18,7 @@ import { changesOf } from './state-changes.ts';
  * Without the canary nothing may be written, so the first sign of the next epoch ends the outage. Each such sign follows
  * a quorum's acknowledgement of NEWLEADER, from which on writes are accepted.
  */
-const GAP_ENDS: { readonly [T in DatedEvent['type']]?: FailoverRecord['gapBy'] } = {
+const GAP_ENDS: { readonly [T in TimedEvent['type']]?: FailoverRecord['gapBy'] } = {
   writeAcknowledged: 'canary',
   committed: 'commit',
   voteSeen: 'probe',
@@ -32,7 +32,7 @@ export function withOutage(
   record: FailoverRecord,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): FailoverRecord {
   const stalledMs = stallOf(after);
   if (before.gap === after.gap && stallOf(before) === stalledMs) return record;
@@ -58,7 +58,7 @@ function openingAt(record: FailoverRecord, tMs: number): FailoverRecord {
   };
 }
 
-function closed(record: FailoverRecord, before: EnsembleView, gap: Gap, event: DatedEvent): FailoverRecord {
+function closed(record: FailoverRecord, before: EnsembleView, gap: Gap, event: TimedEvent): FailoverRecord {
   const gapBy = GAP_ENDS[event.type] ?? 'poll';
   const noticedMs = gapStartMs(record, before, gap);
   // Sum the uncertainties of the outage's start and end. Events reported by members are exact (no `resolutionMs`).

@@ -1,6 +1,6 @@
 import { isMute } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import type { Silence } from '../model/evidence.ts';
 import type { FailoverRecord, Lane } from '../model/failover.ts';
 import { Quorum } from '../model/quorum.ts';
@@ -15,7 +15,7 @@ export function asUnobserved(
   begun: FailoverRecord,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): FailoverRecord {
   const spanMs = Math.max(0, event.wallMs - (before.evidence?.writableMs ?? event.wallMs));
   return {
@@ -52,7 +52,7 @@ export function asSilence(
   begun: FailoverRecord,
   { members, sinceMs, wasFlowing, roseMs }: Silence,
   view: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): FailoverRecord {
   const { fromLeader } = begun;
   const spanMs = event.wallMs - sinceMs;
@@ -77,7 +77,7 @@ export function asSilence(
   return addMark(opened, { kind: 'gapClosed', gapMs, tMs: gapMs, member: 0 });
 }
 
-function endedAfter(record: FailoverRecord, spanMs: number, { wallMs, atMs }: DatedEvent): FailoverRecord {
+function endedAfter(record: FailoverRecord, spanMs: number, { wallMs, atMs }: TimedEvent): FailoverRecord {
   return {
     ...record,
     state: 'ended',

@@ -1,13 +1,13 @@
 import { isStray } from '../facts/member-facts.ts';
 import { type EnsembleView, isEmbedded } from '../model/ensemble-view.ts';
 import { epochOf } from '../model/epoch-of.ts';
-import { clamp, type DatedEvent } from '../model/event-times.ts';
+import { clamp, type TimedEvent } from '../model/event-times.ts';
 import type { Evidence, MemberEvidence } from '../model/evidence.ts';
 import { hasQuorum } from '../model/verdict.ts';
 import { HUNG_MS, READ_MS, STEADY_MS } from '../model/waiting-times.ts';
 
 /** Adds what an event proves about external members. `after` is the view with the event applied to the members. */
-export function foldEvidence(before: EnsembleView, after: EnsembleView, event: DatedEvent): EnsembleView {
+export function foldEvidence(before: EnsembleView, after: EnsembleView, event: TimedEvent): EnsembleView {
   if (isEmbedded(after)) {
     const { evidence, unobserved: _unobserved, ...rest } = after;
     return evidence === undefined ? after : rest;
@@ -48,7 +48,7 @@ function withLeader(
   evidence: Evidence,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): Evidence {
   const { verdict, epoch } = after;
   // An id moves to another server when ids are replaced by server ids.
@@ -65,7 +65,7 @@ function withEvent(
   evidence: Evidence,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): Evidence {
   const { member: id } = event;
   const { askedMs, sinceMs } = event.times;
@@ -107,7 +107,7 @@ function withStatus(
   evidence: Evidence,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent & { type: 'statusPolled' },
+  event: TimedEvent & { type: 'statusPolled' },
 ): Evidence {
   const { member: id, status, wallMs } = event;
   const { askedMs, earliestMs } = event.times;

@@ -2,7 +2,7 @@ import { isUnobserved } from '../facts/member-facts.ts';
 import { isOut, isSilent, isStale } from '../model/condition.ts';
 import { type EnsembleView, isEmbedded, type MemberView } from '../model/ensemble-view.ts';
 import { epochOf } from '../model/epoch-of.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import { FAILOVERS_KEPT, type FailoverRecord, isElection } from '../model/failover.ts';
 import { isVoter } from '../model/quorum.ts';
 import { hasQuorum } from '../model/verdict.ts';
@@ -25,7 +25,7 @@ import { blameSuspension, withSuspension, withUnseenStart } from './fold-suspens
 export function foldFailovers(
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): readonly FailoverRecord[] {
   const last = after.failovers.at(-1);
   const next = last === undefined || last.isKept === true ? last : update(last, before, after, event);
@@ -73,7 +73,7 @@ function update(
   record: FailoverRecord,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): FailoverRecord {
   if (record.state === 'ended') return withFigures(completed(record, before, after, event), after);
   // A record holds one outage. If it only waits for stragglers, the next election ends it.
@@ -90,7 +90,7 @@ function completed(
   record: FailoverRecord,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): FailoverRecord {
   if (event.type === 'committed' && record.toEpoch === epochOf(event.zxid))
     return withMarks(record, before, event, event.atMs - record.startedAtMs);
@@ -118,7 +118,7 @@ function awaitsEpoch(record: FailoverRecord, { epoch, evidence }: EnsembleView):
   return isElection(record) || (gapMs !== null && isRecent);
 }
 
-function begins(before: EnsembleView, after: EnsembleView, event: DatedEvent): boolean {
+function begins(before: EnsembleView, after: EnsembleView, event: TimedEvent): boolean {
   // A standalone server holds no elections. It keeps its last mode while it is out of sight.
   const isAlone = before.members.length === 1 && (before.members[0]?.mode ?? 'standalone') === 'standalone';
   if (before.gap === null && after.gap !== null && !isAlone) return true;
@@ -130,7 +130,7 @@ function isVoterOf({ members }: EnsembleView, id: number): boolean {
   return member !== undefined && isVoter(member);
 }
 
-function begin(id: number, before: EnsembleView, { gap }: EnsembleView, event: DatedEvent): FailoverRecord {
+function begin(id: number, before: EnsembleView, { gap }: EnsembleView, event: TimedEvent): FailoverRecord {
   const isGapNew = before.gap === null && gap !== null;
   const startedMs = isGapNew ? gap.sinceMs : event.wallMs;
   return {
@@ -161,7 +161,7 @@ function advance(
   record: FailoverRecord,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): FailoverRecord {
   if (event.type === 'suspended') return withLanes(withSuspension(record, after, event), after);
   const tMs = event.atMs - record.startedAtMs;
@@ -173,7 +173,7 @@ function advance(
   return isOver(next, after, tMs) ? ended(next, after, event) : next;
 }
 
-function ended(record: FailoverRecord, view: EnsembleView, { wallMs }: DatedEvent): FailoverRecord {
+function ended(record: FailoverRecord, view: EnsembleView, { wallMs }: TimedEvent): FailoverRecord {
   const reached = { ...record, toEpoch: epochReached(record, view) };
   const narrowed = withLateRefusal(reached, view);
   return { ...narrowed, state: 'ended', endedMs: wallMs };
@@ -187,7 +187,7 @@ function epochReached({ fromEpoch, toEpoch }: FailoverRecord, { epoch }: Ensembl
 function withMarks(
   record: FailoverRecord,
   before: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
   tMs: number,
 ): FailoverRecord {
   const facts = marksOf(record, before, event);
@@ -200,7 +200,7 @@ function withMarks(
 function withFacts(
   record: FailoverRecord,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
   tMs: number,
 ): FailoverRecord {
   switch (event.type) {

@@ -1,7 +1,7 @@
 import { isListing } from '../facts/configuration.ts';
 import { type EnsembleView, type Gap, isEmbedded, type MemberView } from '../model/ensemble-view.ts';
 import { epochOf } from '../model/epoch-of.ts';
-import { clamp, type DatedEvent } from '../model/event-times.ts';
+import { clamp, type TimedEvent } from '../model/event-times.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
 import { hasQuorum, isPartlySeen } from '../model/verdict.ts';
 import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, PROMPT_MS, READ_MS, RESIGNED_MS } from '../model/waiting-times.ts';
@@ -14,7 +14,7 @@ import { changesOf } from './state-changes.ts';
  *
  * `before` is the view before the event; `after` is the view with the event applied to members and links.
  */
-export function foldGap(before: EnsembleView, after: EnsembleView, event: DatedEvent): EnsembleView {
+export function foldGap(before: EnsembleView, after: EnsembleView, event: TimedEvent): EnsembleView {
   // An outage may also come to light after a time without sight.
   const couldWrite = hasQuorum(before.verdict) ?? before.evidence !== undefined;
   const canWrite = isLed(after);
@@ -74,7 +74,7 @@ const FRESH_TXNS = 20;
 export function gapBeforeFirstLeader(
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): Gap | null {
   const { verdict, members } = after;
   // The leader can show its epoch before its followers have been asked again, and to the probe before it answers itself.
@@ -97,7 +97,7 @@ export function gapBeforeFirstLeader(
 }
 
 /** Returns the outage that the first answers show. It has lasted since the voters that may have served were no quorum. */
-function gapSinceFirstSight(view: EnsembleView, { wallMs, atMs }: DatedEvent): Gap {
+function gapSinceFirstSight(view: EnsembleView, { wallMs, atMs }: TimedEvent): Gap {
   const outSinceMs = ({ id }: MemberView): number => {
     const changes = changesOf(view, id).filter(({ state }) => state !== 'serving');
     const mayHaveServed = changes.findLastIndex(({ state }) => state !== 'down' && state !== 'notServing');
@@ -112,7 +112,7 @@ function gapSinceFirstSight(view: EnsembleView, { wallMs, atMs }: DatedEvent): G
  * Returns the start of a write outage. An outage that was detected by polling may have started before `event`. The
  * returned time is never earlier than the last write.
  */
-function beginningOf(event: DatedEvent, lastWriteAtMs: number | null): Gap {
+function beginningOf(event: TimedEvent, lastWriteAtMs: number | null): Gap {
   const { atMs, wallMs, resolutionMs } = event;
   const sinceAtMs = Math.max(event.sinceAtMs ?? atMs, Math.min(lastWriteAtMs ?? 0, atMs));
   const blur = resolutionMs === undefined ? {} : { resolutionMs };
@@ -123,7 +123,7 @@ function beginningOf(event: DatedEvent, lastWriteAtMs: number | null): Gap {
  * Moves the start of an outage back to when the leader or its followers fell silent, because the others notice that much
  * later. The start is never before a time at which the ensemble could still commit, or before the previous election.
  */
-export function withEvidence(gap: Gap, view: EnsembleView, { wallMs }: DatedEvent): Gap {
+export function withEvidence(gap: Gap, view: EnsembleView, { wallMs }: TimedEvent): Gap {
   if (view.evidence === undefined) return gap;
   const { leaderSilentMs, writableMs } = view.evidence;
   // The leader is read more often than its followers, so the end of its connection dates theirs more closely.
@@ -162,7 +162,7 @@ function goneSinceMs(view: EnsembleView, { id, condition }: MemberView, nowMs: n
  * Whether `event` is a failed poll which shows that the leader stopped before the recorded start of the outage. This
  * can happen because the other members may start an election before the poll of the dead leader fails.
  */
-function isEarlierEnd({ failovers, members }: EnsembleView, event: DatedEvent, gap: Gap): boolean {
+function isEarlierEnd({ failovers, members }: EnsembleView, event: TimedEvent, gap: Gap): boolean {
   const last = failovers.at(-1);
   const { sinceAtMs, resolutionMs = 0, member } = event;
   const isOfLeader = last?.state === 'running' && last.fromLeader === member;
@@ -181,7 +181,7 @@ function isLooking({ members }: EnsembleView, id: number): boolean {
 }
 
 /** Whether a write proves that the outage is over: it was sent after the outage began, or belongs to a later epoch. */
-function isNew(event: DatedEvent, { epoch }: EnsembleView, gap: Gap): boolean {
+function isNew(event: TimedEvent, { epoch }: EnsembleView, gap: Gap): boolean {
   if (event.type === 'writeAcknowledged') return event.sentAtMs >= gap.sinceAtMs;
   return event.type === 'committed' && epoch !== null && epochOf(event.zxid) > epoch;
 }
@@ -192,7 +192,7 @@ function isLed({ verdict, members }: EnsembleView): boolean {
 }
 
 /** Whether the view shows that writes have stopped. It does not if unobserved voters may go on without the others. */
-function isOutage({ verdict }: EnsembleView, event: DatedEvent): boolean {
+function isOutage({ verdict }: EnsembleView, event: TimedEvent): boolean {
   if (isListing(event) || (verdict.kind === 'split' && verdict.standalone.length > 0)) return false;
   return hasQuorum(verdict) === false;
 }

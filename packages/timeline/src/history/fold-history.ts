@@ -1,5 +1,5 @@
 import type { EnsembleView } from '../model/ensemble-view.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import { foldClientCounts } from './client-counts.ts';
 import { withClients } from './failover-clients.ts';
 import { foldEvidence } from './fold-evidence.ts';
@@ -11,7 +11,7 @@ import { foldUnobserved } from './fold-unobserved.ts';
 import { foldChanges, withPodNamed } from './state-changes.ts';
 
 /** Records the judged view. Each step writes its own part, and reads only the parts above it. */
-export function foldHistory(view: EnsembleView, judged: EnsembleView, event: DatedEvent): EnsembleView {
+export function foldHistory(view: EnsembleView, judged: EnsembleView, event: TimedEvent): EnsembleView {
   let next = foldChanges(view, withPodNamed(judged, event), event);
   next = foldClientCounts(view, next, event);
   next = foldEvidence(view, next, event);

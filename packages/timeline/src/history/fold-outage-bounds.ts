@@ -4,7 +4,7 @@ import { mayServeUnseen } from '../judgement/verdict.ts';
 import { answersOf, hasWitness } from '../judgement/witnesses.ts';
 import { isSilent } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import type { Evidence, OutageEvidence } from '../model/evidence.ts';
 import type { Bounds } from '../model/failover.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
@@ -21,7 +21,7 @@ import { withEvidence } from './fold-gap.ts';
 import { changesOf } from './state-changes.ts';
 
 /** Tracks between which times the write outage of `after` began, and until when it certainly lasted. */
-export function foldOutageBounds(before: EnsembleView, after: EnsembleView, event: DatedEvent): EnsembleView {
+export function foldOutageBounds(before: EnsembleView, after: EnsembleView, event: TimedEvent): EnsembleView {
   const { evidence, gap } = after;
   if (evidence === undefined) return after;
   if (gap === null && event.member === evidence.leader && isSuddenEnd(before, event)) {
@@ -41,7 +41,7 @@ export function foldOutageBounds(before: EnsembleView, after: EnsembleView, even
 }
 
 /** On a slow link the election can be over when a vote arrives, so a stall is proven only until the probe's previous question. */
-function provenBy({ type, wallMs, times }: DatedEvent, outage: OutageEvidence): OutageEvidence {
+function provenBy({ type, wallMs, times }: TimedEvent, outage: OutageEvidence): OutageEvidence {
   return type === 'voteSeen' && outage.stalledMs !== undefined
     ? { ...outage, provenMs: Math.max(times.earliestMs, wallMs - PROMPT_MS) }
     : outage;
@@ -95,7 +95,7 @@ export function boundsOf(outage: OutageEvidence, untilMs: number): Bounds {
  * On a slow link a whole election fits between two answers. If the member that shows a new epoch has just closed our
  * session, returns the view as it would have been during the outage. Returns null if the election was out of sight.
  */
-export function duringMissedOutage(before: EnsembleView, event: DatedEvent): EnsembleView | null {
+export function duringMissedOutage(before: EnsembleView, event: TimedEvent): EnsembleView | null {
   const { evidence, round } = before;
   const { wallMs, atMs, member } = event;
   const leftMs = round?.contacts[member]?.broken?.afterMs ?? 0;
@@ -111,7 +111,7 @@ export function duringMissedOutage(before: EnsembleView, event: DatedEvent): Ens
  * Whether the outage began because a process ended, so that writes worked until its last answer. A leader that falls
  * silent or resigns is different: it may have been without followers long before.
  */
-function isSuddenEnd(before: EnsembleView, event: DatedEvent): boolean {
+function isSuddenEnd(before: EnsembleView, event: TimedEvent): boolean {
   if (event.type !== 'statusUnavailable' || event.kind !== 'refused') return false;
   if (event.wallMs - event.times.earliestMs > PROMPT_MS) return false;
   const member = before.members.find(({ id }) => id === event.member);

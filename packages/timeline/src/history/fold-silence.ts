@@ -1,7 +1,7 @@
 import { hasAnsweredSince } from '../facts/fold-round.ts';
 import { isMute } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import type { Silence } from '../model/evidence.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
 import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, STALL_MS, STEADY_MS } from '../model/waiting-times.ts';
@@ -10,7 +10,7 @@ import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, STALL_MS, STEADY_MS } from '../model/wa
  * Tracks a time in which the leader, or the followers that it needs, are silent while the others still serve. That is
  * how a pause of less than syncLimit ticks looks. An outage that the members notice takes its place.
  */
-export function foldSilence(before: EnsembleView, after: EnsembleView, event: DatedEvent): EnsembleView {
+export function foldSilence(before: EnsembleView, after: EnsembleView, event: TimedEvent): EnsembleView {
   if (after.evidence === undefined) return after;
   const { silence: known, ...evidence } = after.evidence;
   const isUndisturbed = after.gap === null && after.epoch === before.epoch;

@@ -1,5 +1,5 @@
 import { type EnsembleView, type Gap, isEmbedded } from '../model/ensemble-view.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import type { FailoverRecord } from '../model/failover.ts';
 import { AFTERMATH_MS, HUNG_MS, PAUSE_MS } from '../model/waiting-times.ts';
 
@@ -17,7 +17,7 @@ export function blameSuspension(record: FailoverRecord, view: EnsembleView): Fai
 export function withUnseenStart(
   record: FailoverRecord,
   { suspension, evidence }: EnsembleView,
-  { wallMs }: DatedEvent,
+  { wallMs }: TimedEvent,
 ): FailoverRecord {
   if (suspension === undefined || evidence === undefined) return record;
   const wokeMs = suspension.sinceMs + suspension.forMs;
@@ -31,7 +31,7 @@ export function withUnseenStart(
 export function withSuspension(
   record: FailoverRecord,
   view: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): FailoverRecord {
   const { suspension } = view;
   if (suspension === undefined) return record;
@@ -52,7 +52,7 @@ export function gapStartMs({ suspension }: FailoverRecord, view: EnsembleView, g
 }
 
 /** Returns the length of the write outage that `event` ends, ms. */
-export function gapLengthMs(record: FailoverRecord, view: EnsembleView, gap: Gap, event: DatedEvent): number {
+export function gapLengthMs(record: FailoverRecord, view: EnsembleView, gap: Gap, event: TimedEvent): number {
   const untilAtMs = event.sinceAtMs ?? event.atMs;
   if (record.suspension === undefined) return Math.max(0, untilAtMs - gap.sinceAtMs);
   // The monotonic clock may have stood still, so use the wall clock.

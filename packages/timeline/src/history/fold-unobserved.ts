@@ -2,7 +2,7 @@ import { isListing } from '../facts/configuration.ts';
 import { hasAnsweredSince } from '../facts/fold-round.ts';
 import type { EnsembleView, UnobservedSpan } from '../model/ensemble-view.ts';
 import { epochOf } from '../model/epoch-of.ts';
-import { clamp, type DatedEvent } from '../model/event-times.ts';
+import { clamp, type TimedEvent } from '../model/event-times.ts';
 import { Quorum } from '../model/quorum.ts';
 import { hasQuorum } from '../model/verdict.ts';
 import { BLIP_MS } from '../model/waiting-times.ts';
@@ -11,7 +11,7 @@ import { endedSilence } from './fold-silence.ts';
 export const SPANS_KEPT = 20;
 
 /** Tracks the times in which it was unknown whether the ensemble served, and what was learned about them afterwards. */
-export function foldUnobserved(before: EnsembleView, after: EnsembleView, event: DatedEvent): EnsembleView {
+export function foldUnobserved(before: EnsembleView, after: EnsembleView, event: TimedEvent): EnsembleView {
   const { evidence, unobserved: spans = [] } = after;
   if (evidence === undefined) return after;
   const last = spans.at(-1);
@@ -52,7 +52,7 @@ function isExplained(
   return (after.gap !== null || after.epoch !== before.epoch) && new Quorum(after.members).holds(watched);
 }
 
-function losesSight(before: EnsembleView, after: EnsembleView, event: DatedEvent): boolean {
+function losesSight(before: EnsembleView, after: EnsembleView, event: TimedEvent): boolean {
   if (hasQuorum(after.verdict) !== null || isListing(event)) return false;
   return hasQuorum(before.verdict) !== null || after.verdict.kind === 'unreachable';
 }
@@ -61,7 +61,7 @@ function corrected(
   span: UnobservedSpan,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): UnobservedSpan {
   // A standalone server may have been paused until it answered.
   const seenMs = after.verdict.kind === 'standalone' ? event.wallMs : event.times.askedMs;

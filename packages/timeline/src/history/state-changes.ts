@@ -2,7 +2,7 @@ import { hasAnsweredSince, isClosedPort } from '../facts/fold-round.ts';
 import { isPodName } from '../facts/member-facts.ts';
 import { isMute, stateName } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
-import type { DatedEvent } from '../model/event-times.ts';
+import type { TimedEvent } from '../model/event-times.ts';
 import type { LanePhase } from '../model/failover.ts';
 import type { PhasedState, StateChange } from '../model/state-change.ts';
 import { BLIP_MS, ELECTION_MS, TIMED_OUT_MS } from '../model/waiting-times.ts';
@@ -51,14 +51,14 @@ export function formerAddressesOf(view: EnsembleView): { address: string; change
 }
 
 /** Hands the changes that were seen at an address to the pod that has turned out to answer there. */
-export function withPodNamed(view: EnsembleView, event: DatedEvent): EnsembleView {
+export function withPodNamed(view: EnsembleView, event: TimedEvent): EnsembleView {
   if (event.type !== 'memberListed' || !isPodName(event.name)) return view;
   const { [event.address]: seen, ...others } = view.changes ?? {};
   return seen === undefined ? view : { ...view, changes: { ...others, [event.name]: seen } };
 }
 
 /** Adds the changes between two judged views, and dates each member's condition by them. */
-export function foldChanges(before: EnsembleView, after: EnsembleView, event: DatedEvent): EnsembleView {
+export function foldChanges(before: EnsembleView, after: EnsembleView, event: TimedEvent): EnsembleView {
   if (before.members === after.members) return after;
   const lists = new Map<string, readonly StateChange[]>();
   const members = after.members.map((member) => {
@@ -84,7 +84,7 @@ function withState(
   member: MemberView,
   before: EnsembleView,
   after: EnsembleView,
-  event: DatedEvent,
+  event: TimedEvent,
 ): readonly StateChange[] {
   const last = known.at(-1);
   const state = stateFor(member);
@@ -131,7 +131,7 @@ function withState(
 }
 
 /** Whether a leader answers only after a long wait, in which it was replaced and its mode forgotten. */
-function isBackFromHang({ id, condition }: MemberView, before: EnsembleView, event: DatedEvent): boolean {
+function isBackFromHang({ id, condition }: MemberView, before: EnsembleView, event: TimedEvent): boolean {
   const wasForgotten = before.members.some((each) => each.id === id && each.condition.reason === 'notAsked');
   const isAnswer = event.member === id && ['serving', 'notServing'].includes(condition.state);
   return wasForgotten && isAnswer && event.wallMs - event.times.askedMs >= BLIP_MS;
@@ -158,7 +158,7 @@ function isSameState(one: PhasedState, other: PhasedState): boolean {
 }
 
 /** Whether the process of a member ends that has been out for a while. Until then it only did not answer. */
-function isLateEnd(last: StateChange, next: PhasedState, { wallMs }: DatedEvent): boolean {
+function isLateEnd(last: StateChange, next: PhasedState, { wallMs }: TimedEvent): boolean {
   if (stateName(last) !== 'silent' || stateName(next) !== 'down') return false;
   // A port that accepted a connection without answering belonged to a process that hung.
   const hasHung = last.failure?.reason.code === 'noAnswer' && next.reason === 'refused';

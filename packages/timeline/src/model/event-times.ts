@@ -11,9 +11,9 @@ interface EventTimes {
 }
 
 /** An event with its times, which all steps of the fold read. */
-export type DatedEvent = TimelineEvent & { readonly times: EventTimes };
+export type TimedEvent = TimelineEvent & { readonly times: EventTimes };
 
-export function dated(event: TimelineEvent, { suspension }: EnsembleView): DatedEvent {
+export function dated(event: TimelineEvent, { suspension }: EnsembleView): TimedEvent {
   const { atMs, wallMs, askedAtMs = atMs, sinceAtMs = atMs, resolutionMs = 0 } = event;
   const onWall = (thenAtMs: number): number => {
     const sleptMs = suspension?.hasSlept === true && thenAtMs < suspension.untilAtMs ? suspension.forMs : 0;

@@ -14,7 +14,6 @@ import { LifeCycle, type ProblemState } from '../../base/life-cycle.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
 import type { Hub } from '../../stream/hub.ts';
 import {
-  type DatedNotice,
   endOf,
   type FaultNotice,
   hasCaughtUp,
@@ -23,6 +22,7 @@ import {
   keysEndedBy,
   type OpenFault,
   openFaultsOf,
+  type TimedNotice,
 } from './open-faults.ts';
 
 const QUORUM = keyOfFault({ what: 'quorumLost' });
@@ -93,7 +93,7 @@ export class MemberNotices {
   }
 
   /** Takes over the faults that the events of earlier runs, oldest first, have left without an end. */
-  resume(events: readonly DatedNotice[]): void {
+  resume(events: readonly TimedNotice[]): void {
     for (const [key, open] of openFaultsOf(events)) this.#unended.set(key, open);
   }
 

@@ -21,7 +21,7 @@ export interface OpenFault {
   readonly isUnobserved?: true;
 }
 
-export interface DatedNotice {
+export interface TimedNotice {
   readonly facts: NoticeFacts;
   readonly atMs: number;
 }
@@ -31,7 +31,7 @@ export function keyOfFault({ what, name = '' }: { what: FaultNotice['what']; nam
 }
 
 /** Returns the faults that these events, oldest first, have left without an end. */
-export function openFaultsOf(events: readonly DatedNotice[]): Map<string, OpenFault> {
+export function openFaultsOf(events: readonly TimedNotice[]): Map<string, OpenFault> {
   const open = new Map<string, OpenFault>();
   for (const { facts, atMs } of events) {
     for (const key of keysEndedBy(facts)) {
@@ -70,7 +70,7 @@ export function endOf(
   { fault, sinceMs, answeredMs, ...unseen }: OpenFault,
   { members, verdict }: EnsembleView,
   earliestMs: number,
-): DatedNotice | null {
+): TimedNotice | null {
   if (fault.what === 'quorumLost')
     return hasQuorum(verdict) === true
       ? { facts: { what: 'quorumBack', ...unseen }, atMs: earliestMs }

@@ -66,8 +66,8 @@ export class JoinWatch {
   }
 
   report(toMs: (time: LogTime) => number): Joins {
-    const dated = ({ time, ...rest }: TimedLeaderLoss): LeaderLoss => ({ ...rest, atMs: time && toMs(time) });
-    return { failed: this.#failed.map(dated), dropped: this.#dropped.map(dated) };
+    const timed = ({ time, ...rest }: TimedLeaderLoss): LeaderLoss => ({ ...rest, atMs: time && toMs(time) });
+    return { failed: this.#failed.map(timed), dropped: this.#dropped.map(timed) };
   }
 
   #stageOf({ frames, exceptions }: LogEntry): LeaderLoss['stage'] {

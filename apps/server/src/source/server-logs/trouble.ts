@@ -159,7 +159,7 @@ export class TroubleWatch {
   }
 
   report(toMs: (time: LogTime) => number): MemberErrors {
-    const dated = ({ quote, meaning, count, time }: TimedComplaint): Complaint => ({
+    const timed = ({ quote, meaning, count, time }: TimedComplaint): Complaint => ({
       quote,
       meaning,
       count,
@@ -171,10 +171,10 @@ export class TroubleWatch {
       ? [{ quote: this.#portless.quote, meaning: 'no-client-port', count: 1, atMs: null }]
       : [];
     return {
-      fatal: fatal && { ...dated(fatal), exitCode: fatal.exitCode, isRestarted: fatal.isRestarted },
+      fatal: fatal && { ...timed(fatal), exitCode: fatal.exitCode, isRestarted: fatal.isRestarted },
       warnings: [...this.#warnings.values()]
         .filter(({ count, meaning, kind }) => count > 0 && (meaning !== null || kind === null))
-        .map(dated)
+        .map(timed)
         .concat(portless)
         .sort((a, b) => b.count - a.count),
       repeats: [...this.#warnings].map(([id, { quote, meaning, kind, occasions }]) => ({

@@ -159,11 +159,11 @@ export class Uploads {
 
   async #makeRoom(): Promise<void> {
     const names = (await readdir(this.#dir)).filter((name) => name.endsWith('.jsonl'));
-    const dated = await Promise.all(
+    const timed = await Promise.all(
       names.map(async (name) => ({ name, atMs: (await stat(join(this.#dir, name))).mtimeMs })),
     );
-    dated.sort((a, b) => b.atMs - a.atMs);
-    for (const { name } of dated.slice(UPLOADS_KEPT)) {
+    timed.sort((a, b) => b.atMs - a.atMs);
+    for (const { name } of timed.slice(UPLOADS_KEPT)) {
       this.origins.delete(basename(name, '.jsonl'));
       await rm(join(this.#dir, name), { force: true });
     }
