@@ -25,16 +25,16 @@ export function checkLimits(
   sid: number,
   { view, quorum, backlog }: Views,
   limits: Limits,
-  judge: InvariantChecker,
+  checker: InvariantChecker,
 ): void {
-  judge.looked('I32');
+  checker.looked('I32');
   const held: readonly [string, number, number][] = [
     ['requests', view.outstanding, limits.outstanding],
     ['connections', view.connections, limits.connections],
     ['syncs', quorum?.leading?.pendingSyncs ?? 0, limits.outstanding],
     ['inputs', backlog, limits.backlog],
   ];
-  reportAbove(sid, held, judge);
+  reportAbove(sid, held, checker);
 }
 
 /**
@@ -45,9 +45,9 @@ export function checkQuiet(
   sid: number,
   { view, quorum, backlog }: Views,
   guests: Guests,
-  judge: InvariantChecker,
+  checker: InvariantChecker,
 ): void {
-  judge.looked('I32');
+  checker.looked('I32');
   const held: readonly [string, number, number][] = [
     ['requests', view.outstanding, 0],
     ['connections', view.connections, guests.connections],
@@ -56,11 +56,15 @@ export function checkQuiet(
     ['syncs', quorum?.leading?.pendingSyncs ?? 0, 0],
     ['inputs', backlog, 0],
   ];
-  reportAbove(sid, held, judge);
+  reportAbove(sid, held, checker);
 }
 
-function reportAbove(sid: number, held: readonly [string, number, number][], judge: InvariantChecker): void {
+function reportAbove(
+  sid: number,
+  held: readonly [string, number, number][],
+  checker: InvariantChecker,
+): void {
   for (const [what, count, most] of held) {
-    if (count > most) judge.report('I32', `member ${sid} holds ${count} ${what}, but the limit is ${most}`);
+    if (count > most) checker.report('I32', `member ${sid} holds ${count} ${what}, but the limit is ${most}`);
   }
 }

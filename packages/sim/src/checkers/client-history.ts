@@ -34,21 +34,21 @@ export interface Searches {
 /** Runs all checks on the recorded client operations. Some of them compare the operations with the committed log. */
 export function checkClientHistory(
   { history, entries, sightings, isAlone }: RunEvidence,
-  judge: InvariantChecker,
+  checker: InvariantChecker,
 ): Searches {
   const { operations } = history;
-  const effects = witness({ operations, entries, sightings, judge });
-  checkRealTime(operations, isAlone, judge);
-  if (!isAlone) checkSyncedReads(operations, judge);
+  const effects = witness({ operations, entries, sightings, checker });
+  checkRealTime(operations, isAlone, checker);
+  if (!isAlone) checkSyncedReads(operations, checker);
   for (const session of history.sessions.values()) {
-    checkSessionOrder(session, judge);
-    checkWatches(session, effects, judge);
+    checkSessionOrder(session, checker);
+    checkWatches(session, effects, checker);
   }
-  checkCycles(operations, isAlone, judge);
-  return searchAll(operations, isAlone, judge);
+  checkCycles(operations, isAlone, checker);
+  return searchAll(operations, isAlone, checker);
 }
 
-function searchAll(operations: readonly Operation[], isAlone: boolean, judge: InvariantChecker): Searches {
+function searchAll(operations: readonly Operation[], isAlone: boolean, checker: InvariantChecker): Searches {
   const searched = isAlone
     ? operations
     : [...operations.filter(({ call }) => !isRead(call)), ...syncedReads(operations)];
@@ -56,9 +56,9 @@ function searchAll(operations: readonly Operation[], isAlone: boolean, judge: In
   let timeouts = 0;
   for (const [path, history] of histories) {
     const verdict = search(history, SEARCH_STEPS_MAX);
-    judge.looked('I19');
+    checker.looked('I19');
     if (verdict === 'timeout') timeouts++;
-    if (verdict === 'violation') judge.report('I19', `the history of ${path} is not that of a register`);
+    if (verdict === 'violation') checker.report('I19', `the history of ${path} is not that of a register`);
   }
   return { keys: histories.size, timeouts };
 }

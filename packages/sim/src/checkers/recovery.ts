@@ -13,16 +13,16 @@ export function checkRecovery(
   recovered: RecoveredDisk,
   durable: number,
   directory: SimDirectory,
-  judge: InvariantChecker,
+  checker: InvariantChecker,
 ): void {
-  judge.looked('I28');
+  checker.looked('I28');
   const { lastZxid } = recovered;
   if (lastZxid < durable) {
     const was = hex64(durable as Zxid);
-    judge.report('I28', `member ${sid} recovered ${hex64(lastZxid)}, ${was} was durable`);
+    checker.report('I28', `member ${sid} recovered ${hex64(lastZxid)}, ${was} was durable`);
   }
   if (!isSameState(recovered, recover(directory))) {
-    judge.report('I28', `member ${sid} recovered twice, and differently`);
+    checker.report('I28', `member ${sid} recovered twice, and differently`);
   }
 }
 
@@ -35,12 +35,12 @@ export function checkDamaged(
   after: RecoveredDisk | null,
   durable: number,
   damage: string,
-  judge: InvariantChecker,
+  checker: InvariantChecker,
 ): void {
-  judge.looked('I29');
+  checker.looked('I29');
   if (after === null || isSameState(before, after)) return;
   if (after.lastZxid < before.lastZxid && after.lastZxid >= durable) return;
-  judge.report(
+  checker.report(
     'I29',
     `${damage}, and recovery came to another state: zxid ${after.lastZxid} instead of ${before.lastZxid}`,
   );

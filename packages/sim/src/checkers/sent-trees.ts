@@ -17,11 +17,11 @@ interface SentTree {
  * own log on top of the snapshot.
  */
 export class SentTrees {
-  private readonly judge: InvariantChecker;
+  private readonly checker: InvariantChecker;
   private readonly trees = new Map<number, SentTree>();
 
-  constructor(judge: InvariantChecker) {
-    this.judge = judge;
+  constructor(checker: InvariantChecker) {
+    this.checker = checker;
   }
 
   /** Call when a member starts to store a snapshot from its leader while its own log ends at the zxid `held`. */
@@ -40,10 +40,10 @@ export class SentTrees {
     this.trees.delete(sid);
     if (tree === undefined || snapshot?.zxid !== tree.zxid) return false;
     if (directory.find(snapshot.name) === tree.earlier) return false;
-    this.judge.looked('I28');
+    this.checker.looked('I28');
     if (lastZxid === tree.zxid) return true;
     const where = hex64(tree.zxid);
-    this.judge.report('I28', `member ${sid} was sent a tree at ${where} and replayed its own log over it`);
+    this.checker.report('I28', `member ${sid} was sent a tree at ${where} and replayed its own log over it`);
     return false;
   }
 }

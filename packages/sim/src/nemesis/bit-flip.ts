@@ -16,7 +16,7 @@ export function flipAndLook(host: MemberHost, prng: SimPrng, report: (message: s
   const { directory } = host;
   const before = attempt(directory);
   if (before === null) return;
-  const judge = new InvariantChecker((_, message) => report(message));
+  const checker = new InvariantChecker((_, message) => report(message));
   for (let i = 0; i < FLIPS; i++) {
     const name = prng.pick(directory.names());
     const file = directory.file(name);
@@ -26,7 +26,7 @@ export function flipAndLook(host: MemberHost, prng: SimPrng, report: (message: s
     const after = attempt(directory);
     file.flip(bit);
     const damage = `bit ${bit & 7} of byte ${bit >>> 3} in ${name} of member ${host.sid} flipped`;
-    checkDamaged(before, after, host.flushedZxid, damage, judge);
+    checkDamaged(before, after, host.flushedZxid, damage, checker);
   }
 }
 

@@ -32,9 +32,9 @@ const BACKLOG_MAX = 100_000;
 /** Checks that have to run during the simulation, because the state that they examine is gone afterwards. */
 export class OnlineChecks implements HostObserver {
   readonly sightings: TreeHashSample[] = [];
-  readonly judge = new InvariantChecker((invariant, message) => this.world?.protest(invariant, message));
+  readonly checker = new InvariantChecker((invariant, message) => this.world?.protest(invariant, message));
   readonly ensemble: EnsembleChecks;
-  private readonly sentTrees = new SentTrees(this.judge);
+  private readonly sentTrees = new SentTrees(this.checker);
   world: World | null = null;
   nemesis: Nemesis | null = null;
   private readonly reader = new ByteReader();
@@ -45,7 +45,7 @@ export class OnlineChecks implements HostObserver {
 
   constructor(voters: number, isChanging = false) {
     this.ensemble = new EnsembleChecks(
-      this.judge,
+      this.checker,
       new Electorate(
         Array.from({ length: voters }, (_, at) => at + 1),
         isChanging,
@@ -85,7 +85,7 @@ export class OnlineChecks implements HostObserver {
     }
     // If a leader's snapshot replaced the log, the discarded entries no longer count as durable.
     if (this.sentTrees.recovered(host.sid, recovered, host.directory)) host.flushedZxid = lastZxid;
-    checkRecovery(host.sid, recovered, host.flushedZxid, host.directory, this.judge);
+    checkRecovery(host.sid, recovered, host.flushedZxid, host.directory, this.checker);
   }
 
   refused(host: MemberHost, error: LogError): void {
@@ -149,7 +149,7 @@ export class OnlineChecks implements HostObserver {
         backlog: host.backlogLength,
       };
       const sessions = world.actors.length;
-      checkQuiet(sid, held, { connections: guests.length, watches, sessions }, this.judge);
+      checkQuiet(sid, held, { connections: guests.length, watches, sessions }, this.checker);
     }
   }
 
@@ -171,7 +171,7 @@ export class OnlineChecks implements HostObserver {
       connections: CONNECTIONS_PER_CLIENT_MAX * world.actors.length,
       backlog: BACKLOG_MAX,
     };
-    checkLimits(sid, held, limits, this.judge);
+    checkLimits(sid, held, limits, this.checker);
   }
 
   truncated(host: MemberHost, recovered: RecoveredDisk): void {

@@ -85,7 +85,7 @@ export function simulate(options: RunOptions): RunResult {
   nemesis.start();
   const isOver = () => world.violations.all.some(({ invariant }) => until.includes(invariant));
   world.schedule.run(settings.minutes * MINUTE_US, isOver);
-  if (isOver()) return resultOf(world, nemesis, { keys: 0, timeouts: 0 }, checks.judge.looks);
+  if (isOver()) return resultOf(world, nemesis, { keys: 0, timeouts: 0 }, checks.checker.looks);
   nemesis.heal();
   operator?.stop();
   maintainer?.stop();
@@ -97,7 +97,7 @@ export function simulate(options: RunOptions): RunResult {
   }
   world.schedule.run(world.schedule.nowUs + SETTLE_US);
   const searches = checkAll(world, checks, hand);
-  return resultOf(world, nemesis, searches, checks.judge.looks);
+  return resultOf(world, nemesis, searches, checks.checker.looks);
 }
 
 function checkAll(world: World, checks: OnlineChecks, hand: RunOptions['hand']): Searches {
@@ -112,10 +112,10 @@ function checkAll(world: World, checks: OnlineChecks, hand: RunOptions['hand']):
     ? checks.sightings
     : checks.sightings.filter(({ sid, zxid }) => log.agrees(sid, zxid));
   const entries = isAlone ? logEntries(world.host(1).directory) : log.entries();
-  checkSessionEnds(history.sessions.values(), entries, checks.judge.report);
+  checkSessionEnds(history.sessions.values(), entries, checks.checker.report);
   const evidence = { history, entries, sightings, isAlone };
   hand?.(evidence);
-  return checkClientHistory(evidence, checks.judge);
+  return checkClientHistory(evidence, checks.checker);
 }
 
 /**

@@ -41,8 +41,8 @@ const zxid = (epoch: number, counter: number): Zxid => (epoch * 2 ** 32 + counte
 class Ensemble {
   readonly checks: EnsembleChecks;
 
-  constructor(judge: InvariantChecker) {
-    this.checks = new EnsembleChecks(judge, [1, 2, 3]);
+  constructor(checker: InvariantChecker) {
+    this.checks = new EnsembleChecks(checker, [1, 2, 3]);
   }
 
   step(sid: number, what: Partial<Omit<StepEffects, 'sid'>>): void {
@@ -101,8 +101,8 @@ const B = record(zxid(1, 2));
 const C = record(zxid(1, 3));
 const NEXT = record(zxid(2, 1));
 
-export function led(judge: InvariantChecker): Ensemble {
-  const ensemble = new Ensemble(judge);
+export function led(checker: InvariantChecker): Ensemble {
+  const ensemble = new Ensemble(checker);
   ensemble.serves(1, 1, 1);
   return ensemble;
 }
@@ -141,25 +141,25 @@ const ended = (at: number): TxnEntry => entry(at, 0, OpCode.closeSession, { path
 const OPENED = entry(1, 0, OpCode.createSession);
 
 function testify(
-  judge: InvariantChecker,
+  checker: InvariantChecker,
   seen: readonly Operation[],
   entries: readonly TxnEntry[],
   sightings: readonly TreeHashSample[] = [],
 ) {
-  witness({ operations: seen, entries: [OPENED, ...entries], sightings, judge });
+  witness({ operations: seen, entries: [OPENED, ...entries], sightings, checker });
 }
 
 /** Passes the checks a history in which a create of `/a` at zxid 2 gets the reply `result`, followed by `more`. */
-function created(judge: InvariantChecker, result: Result, ...more: Operation[]): void {
+function created(checker: InvariantChecker, result: Result, ...more: Operation[]): void {
   const made = operation(create('/a'), 2, result);
-  testify(judge, [made, ...more], [entry(2, made.xid, OpCode.create2)]);
+  testify(checker, [made, ...more], [entry(2, made.xid, OpCode.create2)]);
 }
 
-function session(judge: InvariantChecker, stream: StreamItem[]): void {
+function session(checker: InvariantChecker, stream: StreamItem[]): void {
   const times = { openedUs: 0, touchedUs: 0, timeoutMs: 4000 };
   const record = { id: SESSION, client: 1, isExpired: false, ...times, stream } as SessionRecord;
-  checkSessionOrder(record, judge);
-  checkWatches(record, new Effects(), judge);
+  checkSessionOrder(record, checker);
+  checkWatches(record, new Effects(), checker);
 }
 
 function replied(of: Operation): StreamItem {
@@ -184,7 +184,7 @@ class Deaf extends EnsembleMember {
   }
 }
 
-function multi(judge: InvariantChecker): void {
+function multi(checker: InvariantChecker): void {
   const stat = (at: number, version: number): Stat => statAt(at, { version });
   const set = (path: string) => ({ type: 'setData' as const, path, value: 'w', version: -1 });
   const results = ['/a', '/b'].map(() => ({
@@ -196,48 +196,48 @@ function multi(judge: InvariantChecker): void {
   const other = { session: 0x11n as SessionId };
   const after = operation(get('/a'), 5, { type: 'data', value: 'w', stat: stat(2, 1) }, other);
   const before = operation(get('/b'), 5, { type: 'data', value: 'v', stat: stat(2, 0) }, other);
-  checkCycles([both, after, before], false, judge);
+  checkCycles([both, after, before], false, checker);
 }
 
-export const BAD_RUNS: Readonly<Record<InvariantId, (judge: InvariantChecker) => void>> = {
-  I1: (judge) => led(judge).serves(2, 2, 1),
-  I2: (judge) => {
-    const ensemble = led(judge);
+export const BAD_RUNS: Readonly<Record<InvariantId, (checker: InvariantChecker) => void>> = {
+  I1: (checker) => led(checker).serves(2, 2, 1),
+  I2: (checker) => {
+    const ensemble = led(checker);
     ensemble.checks.ended(1);
     ensemble.serves(2, 2, 1);
   },
-  I3: (judge) => {
-    const ensemble = led(judge);
+  I3: (checker) => {
+    const ensemble = led(checker);
     ensemble.serves(2, 1, 1);
     ensemble.delivers(1, A);
     ensemble.delivers(2, record(zxid(1, 1), 8));
   },
-  I4: (judge) => {
-    const ensemble = led(judge);
+  I4: (checker) => {
+    const ensemble = led(checker);
     ensemble.serves(2, 1, 1);
     ensemble.delivers(2, A);
   },
-  I5: (judge) => {
-    const ensemble = led(judge);
+  I5: (checker) => {
+    const ensemble = led(checker);
     ensemble.serves(2, 1, 1);
     ensemble.delivers(1, A, B);
     ensemble.delivers(2, B);
   },
-  I6: (judge) => {
-    const ensemble = led(judge);
+  I6: (checker) => {
+    const ensemble = led(checker);
     ensemble.logs(1, A, B);
     for (const sid of [2, 3]) ensemble.serves(sid, 1, 1);
     ensemble.delivers(2, B);
     ensemble.delivers(3, A, B);
   },
-  I7: (judge) => {
-    const ensemble = led(judge);
+  I7: (checker) => {
+    const ensemble = led(checker);
     ensemble.logs(1, A, B, C);
     ensemble.serves(2, 1, 1);
     ensemble.delivers(2, A, C);
   },
-  I8: (judge) => {
-    const ensemble = led(judge);
+  I8: (checker) => {
+    const ensemble = led(checker);
     ensemble.logs(1, A);
     for (const sid of [2, 3]) ensemble.serves(sid, 1, 1);
     ensemble.checks.ended(1);
@@ -245,89 +245,89 @@ export const BAD_RUNS: Readonly<Record<InvariantId, (judge: InvariantChecker) =>
     ensemble.delivers(2, NEXT);
     ensemble.delivers(3, A);
   },
-  I9: (judge) => {
-    const ensemble = led(judge);
+  I9: (checker) => {
+    const ensemble = led(checker);
     ensemble.delivers(1, A);
     ensemble.checks.ended(1);
     ensemble.serves(2, 2, 2);
     ensemble.logs(2, NEXT);
   },
-  I10: (judge) => new Ensemble(judge).checks.link(2, 1).sent(false, packet(PacketType.upToDate, -1)),
-  I11: (judge) => {
-    const ensemble = led(judge);
+  I10: (checker) => new Ensemble(checker).checks.link(2, 1).sent(false, packet(PacketType.upToDate, -1)),
+  I11: (checker) => {
+    const ensemble = led(checker);
     ensemble.delivers(1, A, B);
     ensemble.step(1, { applied: zxid(1, 1) });
   },
-  I12: (judge) => {
-    const ensemble = led(judge);
+  I12: (checker) => {
+    const ensemble = led(checker);
     ensemble.logs(1, A);
     ensemble.logs(2, record(zxid(1, 1), 8));
     ensemble.serves(2, 1, 1);
   },
-  I13: (judge) => {
-    const ensemble = led(judge);
+  I13: (checker) => {
+    const ensemble = led(checker);
     ensemble.delivers(1, A);
     ensemble.serves(2, 2, 2);
   },
-  I14: (judge) => {
-    const ensemble = led(judge);
+  I14: (checker) => {
+    const ensemble = led(checker);
     ensemble.serves(2, 1, 1);
     ensemble.delivers(1, A);
     ensemble.delivers(2, A);
     ensemble.checks.truncated(2, 0 as Zxid);
   },
-  I15: (judge) => new Ensemble(judge).serves(1, 1, 3, { acceptedEpoch: 2 }),
-  I16: (judge) => testify(judge, [operation(create('/a'), 2, okay(2))], []),
-  I17: (judge) => {
+  I15: (checker) => new Ensemble(checker).serves(1, 1, 3, { acceptedEpoch: 2 }),
+  I16: (checker) => testify(checker, [operation(create('/a'), 2, okay(2))], []),
+  I17: (checker) => {
     const read = operation(get('/a'), 2, { type: 'data', value: 'nobody', stat: statAt(2) });
-    created(judge, okay(2), read);
+    created(checker, okay(2), read);
   },
-  I18: (judge) => {
+  I18: (checker) => {
     const first = operation(create('/a'), 5, okay(5));
     const second = operation(create('/b'), 4, okay(4));
-    checkRealTime([first, second], false, judge);
+    checkRealTime([first, second], false, checker);
   },
-  I19: (judge) => {
+  I19: (checker) => {
     const write = operation(create('/a'), 5, okay(5));
     const sync = operation({ type: 'sync', path: '/a' }, 5, NONE);
     const read = operation(get('/a'), 4, NONE);
-    checkSyncedReads([write, sync, read], judge);
+    checkSyncedReads([write, sync, read], checker);
   },
-  I20: (judge) => {
+  I20: (checker) => {
     const read = (at: number) => replied(operation(get('/a'), at, NONE));
-    session(judge, [read(5), read(4)]);
+    session(checker, [read(5), read(4)]);
   },
-  I21: (judge) => {
+  I21: (checker) => {
     const first = operation(get('/a'), 5, NONE);
-    session(judge, [replied(operation(get('/b'), 5, NONE)), replied(first)]);
+    session(checker, [replied(operation(get('/b'), 5, NONE)), replied(first)]);
   },
-  I22: (judge) => session(judge, [{ type: 'event', event: 3, path: '/a', zxid: 5 as Zxid }]),
-  I23: (judge) => testify(judge, [], [ended(2), ended(3)]),
-  I24: (judge) => created(judge, { type: 'created', path: '/b', stat: statAt(2) }),
+  I22: (checker) => session(checker, [{ type: 'event', event: 3, path: '/a', zxid: 5 as Zxid }]),
+  I23: (checker) => testify(checker, [], [ended(2), ended(3)]),
+  I24: (checker) => created(checker, { type: 'created', path: '/b', stat: statAt(2) }),
   I25: multi,
-  I26: (judge) => created(judge, { type: 'created', path: '/a', stat: statAt(2, { numChildren: 1 }) }),
-  I27: (judge) => testify(judge, [], [], [{ zxid: 1 as Zxid, hash: 'other', sid: 1, where: 'a tree' }]),
-  I28: (judge) => checkRecovery(1, recovered(4), 5, new SimDirectory(), judge),
-  I29: (judge) => checkDamaged(recovered(5), recovered(4), 5, 'a bit turned', judge),
-  I30: (judge) => {
+  I26: (checker) => created(checker, { type: 'created', path: '/a', stat: statAt(2, { numChildren: 1 }) }),
+  I27: (checker) => testify(checker, [], [], [{ zxid: 1 as Zxid, hash: 'other', sid: 1, where: 'a tree' }]),
+  I28: (checker) => checkRecovery(1, recovered(4), 5, new SimDirectory(), checker),
+  I29: (checker) => checkDamaged(recovered(5), recovered(4), 5, 'a bit turned', checker),
+  I30: (checker) => {
     const secret = operation({ ...create('/a'), access: 'mine' }, 2, okay(2));
     const read = operation(get('/a'), 2, { type: 'data', value: 'v', stat: statAt(2) }, { client: 2 });
-    testify(judge, [secret, read], [entry(2, secret.xid, OpCode.create2)]);
+    testify(checker, [secret, read], [entry(2, secret.xid, OpCode.create2)]);
   },
-  I31: (judge) => {
+  I31: (checker) => {
     const { violations } = simulate({ seed: 1, members: 3, observers: 0, minutes: 1, factory: deaf });
-    for (const { invariant, message } of violations) judge.report(invariant, message);
+    for (const { invariant, message } of violations) checker.report(invariant, message);
   },
-  I32: (judge) => {
+  I32: (checker) => {
     const view = { outstanding: 11, connections: 1 } as MemberView;
     const limits = { outstanding: 10, connections: 10, backlog: 10 };
-    checkLimits(1, { view, quorum: null, backlog: 0 }, limits, judge);
+    checkLimits(1, { view, quorum: null, backlog: 0 }, limits, checker);
   },
 };
 
 /** Creates a link on which a learner has connected, accepted the epoch, and received a history that ends at `last`. */
-function synced(judge: InvariantChecker, last: number) {
-  const ensemble = led(judge);
+function synced(checker: InvariantChecker, last: number) {
+  const ensemble = led(checker);
   const link = ensemble.checks.link(2, 1);
   const say = (isUp: boolean, ...args: Parameters<typeof packet>): void => {
     const bytes = packet(...args);
@@ -344,21 +344,21 @@ function synced(judge: InvariantChecker, last: number) {
 const { proposal, commit, newLeader, ack } = PacketType;
 
 /** One run for each way to violate invariant I10, which forbids unexpected Zab packets. */
-export const RAISED_FLAGS: Readonly<Record<string, (judge: InvariantChecker) => void>> = {
-  messageIllegal: (judge) => synced(judge, 0).say(false, PacketType.ping, 0),
-  proposalInconsistent: (judge) => {
-    const { ensemble, say } = synced(judge, 0);
+export const RAISED_FLAGS: Readonly<Record<string, (checker: InvariantChecker) => void>> = {
+  messageIllegal: (checker) => synced(checker, 0).say(false, PacketType.ping, 0),
+  proposalInconsistent: (checker) => {
+    const { ensemble, say } = synced(checker, 0);
     ensemble.logs(1, A, B);
     say(false, proposal, zxid(1, 2), B.slice(12, 32));
   },
-  commitInconsistent: (judge) => {
-    const { ensemble, say } = synced(judge, 0);
+  commitInconsistent: (checker) => {
+    const { ensemble, say } = synced(checker, 0);
     ensemble.logs(1, A, B);
     say(false, proposal, zxid(1, 1), A.slice(12, 32));
     say(false, commit, zxid(1, 2));
   },
-  ackInconsistent: (judge) => {
-    const { ensemble, say } = synced(judge, 0);
+  ackInconsistent: (checker) => {
+    const { ensemble, say } = synced(checker, 0);
     ensemble.logs(1, A);
     say(false, proposal, zxid(1, 1), A.slice(12, 32));
     say(false, commit, zxid(1, 1));
@@ -366,8 +366,8 @@ export const RAISED_FLAGS: Readonly<Record<string, (judge: InvariantChecker) => 
     // The learner acknowledges NEWLEADER although the proposal is not on its disk.
     say(true, ack, zxid(1, 0));
   },
-  stateInconsistent: (judge) => {
-    const { ensemble, say } = synced(judge, 0);
+  stateInconsistent: (checker) => {
+    const { ensemble, say } = synced(checker, 0);
     ensemble.step(2, { flushed: 1 as Zxid });
     say(false, newLeader, zxid(1, 0));
     ensemble.serves(2, 1, 1);
@@ -375,8 +375,8 @@ export const RAISED_FLAGS: Readonly<Record<string, (judge: InvariantChecker) => 
 };
 
 /** Sends a valid sequence of packets over a link. */
-export function soundLink(judge: InvariantChecker): void {
-  const ensemble = new Ensemble(judge);
+export function soundLink(checker: InvariantChecker): void {
+  const ensemble = new Ensemble(checker);
   const link = ensemble.checks.link(2, 1);
   const say = (isUp: boolean, ...args: Parameters<typeof packet>): void => {
     const bytes = packet(...args);

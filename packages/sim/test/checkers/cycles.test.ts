@@ -29,14 +29,14 @@ it('treats a version as new if its znode was created again within one multi', ()
   const outcomes = results.map((result) => ({ err: 0, result }));
   const set: SimCall = { type: 'setData', path, value: 'fourth', version: -1 };
   const reports: string[] = [];
-  const judge = new InvariantChecker((_, text) => reports.push(text));
+  const checker = new InvariantChecker((_, text) => reports.push(text));
   checkCycles(
     [
       operation(1, CREATED, { type: 'multi', ops }, { type: 'multi', results: outcomes }),
       operation(2, (CREATED + 1) as Zxid, set, { type: 'stat', stat: stat(1) }),
     ],
     true,
-    judge,
+    checker,
   );
   expect(reports).toEqual([]);
 });

@@ -8,7 +8,7 @@ function judged() {
   const found: string[] = [];
   return {
     found,
-    judge: new InvariantChecker((invariant, message) => found.push(`${invariant} ${message}`)),
+    checker: new InvariantChecker((invariant, message) => found.push(`${invariant} ${message}`)),
   };
 }
 
@@ -16,8 +16,8 @@ function judged() {
  * Simulates a learner that accepts epoch 1 while its disk holds the epoch `onDisk`. Returns the invariant violations.
  */
 function accepts(onDisk: number): string[] {
-  const { found, judge } = judged();
-  const link = new EnsembleChecks(judge, [1, 2, 3], () => onDisk).link(2, 1);
+  const { found, checker } = judged();
+  const link = new EnsembleChecks(checker, [1, 2, 3], () => onDisk).link(2, 1);
   const say = (isUp: boolean, type: number, zxid: number): void => {
     const bytes = packet(type, zxid);
     link.sent(isUp, bytes);
@@ -36,8 +36,8 @@ describe('the check of epochs', () => {
   });
 
   it('requires everything committed earlier to be on the disk of a member with a later epoch', () => {
-    const { found, judge } = judged();
-    const ensemble = led(judge);
+    const { found, checker } = judged();
+    const ensemble = led(checker);
     ensemble.delivers(1, A);
     ensemble.checks.mayLead(1, 2);
     ensemble.checks.mayLead(2, 1);
@@ -52,8 +52,8 @@ describe('the check of epochs', () => {
    * transactions.
    */
   function comesBack(deliveredIn: number, hasLed: boolean): string[] {
-    const { found, judge } = judged();
-    const ensemble = led(judge);
+    const { found, checker } = judged();
+    const ensemble = led(checker);
     ensemble.logs(1, A);
     if (hasLed) ensemble.serves(2, 2, 2);
     ensemble.serves(1, 1, deliveredIn);

@@ -124,9 +124,9 @@ function tampered(
 
 function testify({ operations, entries }: Witnessed): string[] {
   const found: string[] = [];
-  const judge = new InvariantChecker((invariant, message) => found.push(`${invariant} ${message}`));
-  witness({ operations, entries, sightings: [], judge });
-  checkRealTime(operations, true, judge);
+  const checker = new InvariantChecker((invariant, message) => found.push(`${invariant} ${message}`));
+  witness({ operations, entries, sightings: [], checker });
+  checkRealTime(operations, true, checker);
   return found;
 }
 

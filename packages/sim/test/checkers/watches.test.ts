@@ -31,8 +31,8 @@ function reportsOf(
   if (isCreatedAgain) effects.note([{ type: 'created', path: '/a', ownedBy }], 5 as Zxid);
   const stream = [watch('getData', 1), watch('exists', 3, ErrorCode.noNode), ...more];
   const reports: string[] = [];
-  const judge = new InvariantChecker((_, message) => reports.push(message));
-  checkWatches({ id: 1n, client: 1, stream } as SessionRecord, effects, judge);
+  const checker = new InvariantChecker((_, message) => reports.push(message));
+  checkWatches({ id: 1n, client: 1, stream } as SessionRecord, effects, checker);
   return reports;
 }
 

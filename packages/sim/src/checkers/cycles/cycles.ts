@@ -28,23 +28,23 @@ interface Version {
 export function checkCycles(
   operations: readonly Operation[],
   readsAreLinearizable: boolean,
-  judge: InvariantChecker,
+  checker: InvariantChecker,
 ): void {
-  new CycleCheck(operations, readsAreLinearizable, judge).run();
+  new CycleCheck(operations, readsAreLinearizable, checker).run();
 }
 
 class CycleCheck {
   private readonly operations: readonly Operation[];
   private readonly readsAreLinearizable: boolean;
-  private readonly judge: InvariantChecker;
+  private readonly checker: InvariantChecker;
   private readonly graph = new OrderGraph();
   /** Versions of each znode, keyed by path and czxid, so that a recreated znode starts a new list. */
   private readonly znodes = new Map<string, Version[]>();
 
-  constructor(operations: readonly Operation[], readsAreLinearizable: boolean, judge: InvariantChecker) {
+  constructor(operations: readonly Operation[], readsAreLinearizable: boolean, checker: InvariantChecker) {
     this.operations = operations.filter(({ reply }) => reply !== null);
     this.readsAreLinearizable = readsAreLinearizable;
-    this.judge = judge;
+    this.checker = checker;
   }
 
   run(): void {
@@ -52,12 +52,12 @@ class CycleCheck {
     for (const versions of this.znodes.values()) this.relate(versions);
     this.relateSessions();
     this.relateTimes();
-    this.judge.looked('I25', this.operations.length);
+    this.checker.looked('I25', this.operations.length);
     const cycle = this.graph.findCycle();
     if (cycle === null) return;
     const around = cycle.flatMap((node) => this.operations[node] ?? []);
     const hasMulti = around.some(({ call }) => call.type === 'multi');
-    this.judge.report(
+    this.checker.report(
       hasMulti ? 'I25' : 'I18',
       `no order has ${around.map(name).join(' before ')} before the first`,
     );
@@ -93,7 +93,7 @@ class CycleCheck {
   private wrote(version: Version, node: number, value: string): void {
     if (version.writer === node) return;
     if (version.writer !== null) {
-      this.judge.report('I18', `${this.nameOf(version.writer)} and ${this.nameOf(node)} made one version`);
+      this.checker.report('I18', `${this.nameOf(version.writer)} and ${this.nameOf(node)} made one version`);
     }
     if (version.value !== null && version.value !== value) this.differs(version, node, value);
     version.writer = node;
@@ -107,7 +107,7 @@ class CycleCheck {
   }
 
   private differs(version: Version, node: number, value: string): void {
-    this.judge.report('I17', `${this.nameOf(node)} has ${value} where others have ${version.value}`);
+    this.checker.report('I17', `${this.nameOf(node)} has ${value} where others have ${version.value}`);
   }
 
   private nameOf(node: number): string {

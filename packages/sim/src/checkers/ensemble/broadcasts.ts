@@ -10,33 +10,33 @@ interface EpochLeader {
 
 /** Records the proposals of primaries (established leaders) when they are made, not when others receive them. */
 export class Broadcasts {
-  private readonly judge: InvariantChecker;
+  private readonly checker: InvariantChecker;
   private readonly primaries = new Map<number, EpochLeader>();
   private readonly places = new Map<Zxid, number>();
   /** The newest epoch with a proposal. */
   newestEpoch = 0;
 
-  constructor(judge: InvariantChecker) {
-    this.judge = judge;
+  constructor(checker: InvariantChecker) {
+    this.checker = checker;
   }
 
   /** Records a proposal of an established leader. Returns true if it is the first in its epoch. */
   proposed(sid: number, logged: MemberLogEntry): boolean {
     const epoch = epochOf(logged.zxid);
     const primary = this.primaries.get(epoch);
-    this.judge.looked('I10');
+    this.checker.looked('I10');
     if (primary === undefined) {
       this.primaries.set(epoch, { sid, proposed: [logged] });
       this.places.set(logged.zxid, 0);
       this.newestEpoch = Math.max(this.newestEpoch, epoch);
       if (logged.zxid !== epochStart(epoch) + 1) {
-        this.judge.report('I10', `proposalInconsistent: epoch ${epoch} begins with ${hex64(logged.zxid)}`);
+        this.checker.report('I10', `proposalInconsistent: epoch ${epoch} begins with ${hex64(logged.zxid)}`);
       }
       return true;
     }
     const last = primary.proposed.at(-1) as MemberLogEntry;
     if (primary.sid !== sid || logged.zxid !== last.zxid + 1) {
-      this.judge.report(
+      this.checker.report(
         'I10',
         `proposalInconsistent: member ${sid} proposed ${hex64(logged.zxid)} after ${hex64(last.zxid)} of ${primary.sid}`,
       );

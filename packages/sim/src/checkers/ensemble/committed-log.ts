@@ -24,11 +24,11 @@ export class AgreedLog {
   /** For each entry of the committed `history`, the lowest epoch in which a member delivered (applied) it. */
   private readonly deliveredIn: number[] = [];
   private readonly places = new Map<Zxid, number>();
-  private readonly judge: InvariantChecker;
+  private readonly checker: InvariantChecker;
   private readonly broadcasts: Broadcasts;
 
-  constructor(judge: InvariantChecker, broadcasts: Broadcasts) {
-    this.judge = judge;
+  constructor(checker: InvariantChecker, broadcasts: Broadcasts) {
+    this.checker = checker;
     this.broadcasts = broadcasts;
   }
 
@@ -83,9 +83,9 @@ export class AgreedLog {
     if (delivered === applied) return;
     log.delivered = applied;
     if (delivered !== null) {
-      this.judge.looked('I11');
+      this.checker.looked('I11');
       if (applied < delivered) {
-        this.judge.report('I11', `member ${sid} went back from ${hex64(delivered)} to ${hex64(applied)}`);
+        this.checker.report('I11', `member ${sid} went back from ${hex64(delivered)} to ${hex64(applied)}`);
         return;
       }
       this.checkOrder(sid, delivered, order);
@@ -96,13 +96,13 @@ export class AgreedLog {
 
   /** Call when a snapshot from the leader has replaced the member's own tree. */
   replaced(sid: number, zxid: Zxid): void {
-    this.judge.looked('I14');
+    this.checker.looked('I14');
     const log = this.log(sid);
     for (let at = log.entries.length - 1; at >= 0; at--) {
       const each = log.entries[at] as MemberLogEntry;
       if (each.zxid <= zxid) break;
       if (!this.agrees(sid, each.zxid)) continue;
-      this.judge.report('I14', `member ${sid} was sent ${hex64(zxid)}, it had ${hex64(each.zxid)}`);
+      this.checker.report('I14', `member ${sid} was sent ${hex64(zxid)}, it had ${hex64(each.zxid)}`);
       break;
     }
     log.replaced(zxid);
@@ -136,20 +136,20 @@ export class AgreedLog {
     for (let at = this.history.length - 1; at >= 0; at--) {
       const each = this.history[at] as MemberLogEntry;
       if (epochOf(each.zxid) >= epoch || (this.deliveredIn[at] as number) > newest) continue;
-      this.judge.looked('I13');
+      this.checker.looked('I13');
       if (log.holds(each)) continue;
-      this.judge.report('I13', `member ${sid} ${how} epoch ${epoch} without ${hex64(each.zxid)}`);
+      this.checker.report('I13', `member ${sid} ${how} epoch ${epoch} without ${hex64(each.zxid)}`);
       return;
     }
   }
 
   /** Call as soon as a leader makes its first proposal of an epoch, even if no learner has received it yet. */
   broadcastBegan(sid: number, epoch: number): void {
-    this.judge.looked('I9');
+    this.checker.looked('I9');
     const { compared } = this.log(sid);
     const missing = this.history.findLast(({ zxid }) => epochOf(zxid) < epoch);
     if (missing === undefined || missing.zxid <= compared) return;
-    this.judge.report('I9', `member ${sid} broadcasts in epoch ${epoch} without ${hex64(missing.zxid)}`);
+    this.checker.report('I9', `member ${sid} broadcasts in epoch ${epoch} without ${hex64(missing.zxid)}`);
   }
 
   /**
@@ -164,12 +164,12 @@ export class AgreedLog {
     quorum: (logged: MemberLogEntry) => number,
     holders: (logged: MemberLogEntry) => number,
   ): void {
-    this.judge.looked('I14');
+    this.checker.looked('I14');
     for (let at = this.history.length - 1; at >= 0; at--) {
       const each = this.history[at] as MemberLogEntry;
       if (each.zxid <= zxid) return;
       if (!this.agrees(sid, each.zxid) || holders(each) >= quorum(each)) continue;
-      this.judge.report('I14', `member ${sid} was cut at ${hex64(zxid)}, ${hex64(each.zxid)} is committed`);
+      this.checker.report('I14', `member ${sid} was cut at ${hex64(zxid)}, ${hex64(each.zxid)} is committed`);
       return;
     }
   }
@@ -181,10 +181,10 @@ export class AgreedLog {
   checkHeld(quorum: (logged: MemberLogEntry) => number, holders: (logged: MemberLogEntry) => number): void {
     const { last } = this;
     if (last === undefined) return;
-    this.judge.looked('I11');
+    this.checker.looked('I11');
     const count = holders(last);
     if (count >= quorum(last)) return;
-    this.judge.report('I11', `${hex64(last.zxid)} was delivered and is left on ${count} disks of voters`);
+    this.checker.report('I11', `${hex64(last.zxid)} was delivered and is left on ${count} disks of voters`);
   }
 
   /** Checks the order in which a serving member applied transactions: zxids increase and none is repeated. */
@@ -194,7 +194,10 @@ export class AgreedLog {
       if (zxid <= before) {
         const [invariant, what] =
           epochOf(zxid) < epochOf(before) ? (['I8', 'of a lower epoch'] as const) : (['I7', ''] as const);
-        this.judge.report(invariant, `member ${sid} delivered ${hex64(zxid)} ${what} after ${hex64(before)}`);
+        this.checker.report(
+          invariant,
+          `member ${sid} delivered ${hex64(zxid)} ${what} after ${hex64(before)}`,
+        );
       }
       before = zxid;
     }
@@ -208,7 +211,7 @@ export class AgreedLog {
     if (this.has(base)) return;
     for (const each of this.broadcasts.upTo(base).filter(({ zxid }) => !this.has(zxid))) {
       if (each.zxid < (this.last?.zxid ?? 0)) {
-        this.judge.report('I6', `member ${sid} delivered ${hex64(each.zxid)}, which others passed over`);
+        this.checker.report('I6', `member ${sid} delivered ${hex64(each.zxid)}, which others passed over`);
         return;
       }
       this.extend(sid, each);
@@ -228,14 +231,14 @@ export class AgreedLog {
       const expected = history[place];
       if (expected === undefined) this.extend(sid, each);
       else if (expected.zxid !== each.zxid) {
-        this.judge.report('I6', `member ${sid} delivered ${hex64(each.zxid)}, which others passed over`);
+        this.checker.report('I6', `member ${sid} delivered ${hex64(each.zxid)}, which others passed over`);
         this.checkEpoch(sid, each);
         continue;
       } else if (expected.sum !== each.sum) {
-        this.judge.report('I3', `member ${sid} delivered another ${hex64(each.zxid)} than the others`);
+        this.checker.report('I3', `member ${sid} delivered another ${hex64(each.zxid)} than the others`);
       }
       deliveredIn[place] = Math.min(deliveredIn[place] ?? epoch, epoch);
-      this.judge.looked('I3');
+      this.checker.looked('I3');
       place++;
     }
     this.passOver(sid, place, (applied + 1) as Zxid);
@@ -246,28 +249,28 @@ export class AgreedLog {
   private passOver(sid: number, from: number, zxid: Zxid): number {
     let place = from;
     for (let each = this.history[place]; each !== undefined && each.zxid < zxid; ) {
-      this.judge.report('I5', `member ${sid} passed over ${hex64(each.zxid)}`);
+      this.checker.report('I5', `member ${sid} passed over ${hex64(each.zxid)}`);
       each = this.history[++place];
     }
-    this.judge.looked('I5');
-    this.judge.looked('I6');
+    this.checker.looked('I5');
+    this.checker.looked('I6');
     return place;
   }
 
   private checkProposed(sid: number, { zxid, sum }: MemberLogEntry): void {
-    this.judge.looked('I4');
+    this.checker.looked('I4');
     const proposal = this.broadcasts.find(zxid);
     if (proposal?.logged.sum === sum) return;
     const what = proposal === null ? 'which no primary proposed' : 'which is not what its primary proposed';
-    this.judge.report('I4', `member ${sid} delivered ${hex64(zxid)}, ${what}`);
+    this.checker.report('I4', `member ${sid} delivered ${hex64(zxid)}, ${what}`);
   }
 
   private checkEpoch(sid: number, { zxid }: MemberLogEntry): void {
-    this.judge.looked('I8');
+    this.checker.looked('I8');
     const { last, broadcasts } = this;
     const epoch = epochOf(zxid);
     if (last !== undefined && epoch < epochOf(last.zxid)) {
-      this.judge.report(
+      this.checker.report(
         'I8',
         `member ${sid} delivered ${hex64(zxid)}, others had ${hex64(last.zxid)} before`,
       );
@@ -275,7 +278,7 @@ export class AgreedLog {
     if (epoch < broadcasts.newestEpoch) {
       const { newestEpoch } = broadcasts;
       const primary = broadcasts.primaryOf(newestEpoch);
-      this.judge.report(
+      this.checker.report(
         'I9',
         `member ${sid} delivered ${hex64(zxid)}, which ${primary} had not when it broadcast in epoch ${newestEpoch}`,
       );
@@ -288,9 +291,9 @@ export class AgreedLog {
     const place = broadcasts.find(each.zxid)?.place ?? 0;
     const isSame = last !== undefined && epochOf(last.zxid) === epochOf(each.zxid);
     const before = isSame ? (broadcasts.find(last.zxid)?.place ?? -1) : -1;
-    this.judge.looked('I7');
+    this.checker.looked('I7');
     if (place !== before + 1) {
-      this.judge.report(
+      this.checker.report(
         'I7',
         `member ${sid} delivered ${hex64(each.zxid)}, proposal ${place} of its primary, after proposal ${before}`,
       );

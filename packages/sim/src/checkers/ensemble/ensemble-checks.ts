@@ -36,7 +36,7 @@ export class EnsembleChecks {
   readonly log: AgreedLog;
   /** Number of elections that led to an established leader. */
   established = 0;
-  private readonly judge: InvariantChecker;
+  private readonly checker: InvariantChecker;
   readonly electorate: Electorate;
   private readonly broadcasts: Broadcasts;
   private readonly parts = new Map<number, RoleSnapshot>();
@@ -58,16 +58,16 @@ export class EnsembleChecks {
    * store a snapshot from its leader.
    */
   constructor(
-    judge: InvariantChecker,
+    checker: InvariantChecker,
     voters: Electorate | readonly number[],
     acceptedOnDisk: (sid: number) => number = () => Number.POSITIVE_INFINITY,
     treeTaken: (sid: number, zxid: Zxid) => void = () => {},
   ) {
     this.treeTaken = treeTaken;
-    this.judge = judge;
+    this.checker = checker;
     this.electorate = voters instanceof Electorate ? voters : new Electorate(voters, false);
-    this.broadcasts = new Broadcasts(judge);
-    this.log = new AgreedLog(judge, this.broadcasts);
+    this.broadcasts = new Broadcasts(checker);
+    this.log = new AgreedLog(checker, this.broadcasts);
     this.around = {
       mayGreet: (sid, isObserver) =>
         this.electorate.isChanging || isObserver !== this.electorate.current.has(sid),
@@ -86,7 +86,7 @@ export class EnsembleChecks {
   }
 
   link(learner: number, leader: number): LinkWatch {
-    return new LinkWatch(learner, leader, this.judge, this.around);
+    return new LinkWatch(learner, leader, this.checker, this.around);
   }
 
   stepped(step: StepEffects): void {
@@ -177,7 +177,10 @@ export class EnsembleChecks {
     for (const records of appended) {
       for (const logged of readRecords(records)) {
         if (!log.append(logged)) {
-          this.judge.report('I10', `proposalInconsistent: member ${sid} logged ${hex64(logged.zxid)} again`);
+          this.checker.report(
+            'I10',
+            `proposalInconsistent: member ${sid} logged ${hex64(logged.zxid)} again`,
+          );
         }
         const epoch = epochOf(logged.zxid);
         const leads = (each: RoleSnapshot | undefined): boolean =>
@@ -194,7 +197,7 @@ export class EnsembleChecks {
   private checkFollows(sid: number, part: RoleSnapshot, logged: MemberLogEntry): void {
     const leader = this.leaderOfPart(part);
     if (leader === null) return;
-    this.judge.looked('I12');
+    this.checker.looked('I12');
     const own = this.log.log(sid);
     const its = this.log.log(leader);
     const from = Math.max(own.base, its.base);
@@ -203,7 +206,10 @@ export class EnsembleChecks {
     const beforeIts = its.entries[place - 1]?.zxid ?? 0;
     const isBehind = before === beforeIts || (before <= from && beforeIts <= from);
     if (its.entries[place]?.sum === logged.sum && isBehind) return;
-    this.judge.report('I12', `follower ${sid} logged ${hex64(logged.zxid)} otherwise than leader ${leader}`);
+    this.checker.report(
+      'I12',
+      `follower ${sid} logged ${hex64(logged.zxid)} otherwise than leader ${leader}`,
+    );
   }
 
   /** Returns the member's leader if that server still leads the member's epoch; otherwise null. */
@@ -215,7 +221,7 @@ export class EnsembleChecks {
 
   /** Checks that the logs of a synchronized follower and its leader are equal where both have entries. */
   private checkPrefix(sid: number, leader: number): void {
-    this.judge.looked('I12');
+    this.checker.looked('I12');
     const own = this.log.log(sid);
     const its = this.log.log(leader);
     const from = Math.max(own.base, its.base) as Zxid;
@@ -224,7 +230,7 @@ export class EnsembleChecks {
       const each = own.entries[at] as MemberLogEntry;
       const other = its.entries[place];
       if (other?.zxid === each.zxid && other.sum === each.sum) continue;
-      this.judge.report(
+      this.checker.report(
         'I12',
         `follower ${sid} has ${hex64(each.zxid)}, which leader ${leader} has not there`,
       );
@@ -241,7 +247,7 @@ export class EnsembleChecks {
       acceptedEpoch: view.acceptedEpoch,
       leader: view.leader,
     };
-    checkTypes(sid, view, before, this.judge);
+    checkTypes(sid, view, before, this.checker);
     this.parts.set(sid, part);
     if (!part.isServing) {
       this.log.stopped(sid);
@@ -252,13 +258,13 @@ export class EnsembleChecks {
   }
 
   private leads(sid: number, epoch: number): void {
-    this.judge.looked('I1');
-    this.judge.looked('I2');
+    this.checker.looked('I1');
+    this.checker.looked('I2');
     const other = this.leaderOf.get(epoch);
     if (other !== undefined && other !== sid) {
       const isNow = this.parts.get(other)?.isLeading === true && this.parts.get(other)?.epoch === epoch;
-      if (isNow) this.judge.report('I1', `members ${other} and ${sid} lead epoch ${hex64(epoch)}`);
-      this.judge.report('I2', `members ${other} and ${sid} have led epoch ${hex64(epoch)}`);
+      if (isNow) this.checker.report('I1', `members ${other} and ${sid} lead epoch ${hex64(epoch)}`);
+      this.checker.report('I2', `members ${other} and ${sid} have led epoch ${hex64(epoch)}`);
     }
     this.leaderOf.set(epoch, sid);
     this.established++;
@@ -268,12 +274,12 @@ export class EnsembleChecks {
   /** Checks a member that starts to serve: a leader needs a quorum, a learner needs UPTODATE. */
   private began(sid: number, part: RoleSnapshot): void {
     const { epoch, leader, isLeading } = part;
-    this.judge.looked('I10');
+    this.checker.looked('I10');
     const isEntitled = isLeading
       ? this.isEstablished(sid, epoch)
       : this.upToDate.get(sid) === `${leader} ${epoch}`;
     if (!isEntitled) {
-      this.judge.report('I10', `stateInconsistent: member ${sid} serves in epoch ${epoch} of ${leader}`);
+      this.checker.report('I10', `stateInconsistent: member ${sid} serves in epoch ${epoch} of ${leader}`);
     }
     const follows = isLeading ? null : this.leaderOfPart(part);
     if (follows !== null) this.checkPrefix(sid, follows);
@@ -283,10 +289,10 @@ export class EnsembleChecks {
   private checkQuorum(sid: number): void {
     const { last } = this.log;
     if (last === undefined) return;
-    this.judge.looked('I10');
+    this.checker.looked('I10');
     const count = this.holders(last, null);
     if (count >= this.quorumOf(last)) return;
-    this.judge.report(
+    this.checker.report(
       'I10',
       `commitInconsistent: member ${sid} delivered ${hex64(last.zxid)}, which is on ${count} disks of voters`,
     );
@@ -296,9 +302,9 @@ export class EnsembleChecks {
   private checkCommits(sid: number, committed: readonly Zxid[]): void {
     const reported = this.commits.get(sid) ?? 0;
     for (const zxid of committed) {
-      this.judge.looked('I10');
+      this.checker.looked('I10');
       if (zxid <= reported) continue;
-      this.judge.report(
+      this.checker.report(
         'I10',
         `commitInconsistent: member ${sid} delivered ${hex64(zxid)} and was not told to`,
       );

@@ -66,7 +66,7 @@ const NAMES = new Map<number, string>(Object.entries(PacketType).map(([name, typ
 export class LinkWatch {
   private readonly learner: number;
   private readonly leader: number;
-  private readonly judge: InvariantChecker;
+  private readonly checker: InvariantChecker;
   private readonly around: LinkContext;
   private readonly up = new Lane();
   private readonly down = new Lane();
@@ -87,10 +87,10 @@ export class LinkWatch {
   private configuration: Uint8Array | null = null;
   private readonly open = { pings: 0, revalidations: 0, requests: 0 };
 
-  constructor(learner: number, leader: number, judge: InvariantChecker, around: LinkContext) {
+  constructor(learner: number, leader: number, checker: InvariantChecker, around: LinkContext) {
     this.learner = learner;
     this.leader = leader;
-    this.judge = judge;
+    this.checker = checker;
     this.around = around;
   }
 
@@ -98,7 +98,7 @@ export class LinkWatch {
     const lane = isUp ? this.up : this.down;
     for (const sent of lane.packets.push(bytes)) {
       const packet = withoutLeader(sent);
-      this.judge.looked('I10');
+      this.checker.looked('I10');
       if (isUp) this.fromLearner(packet);
       else this.fromLeader(packet);
       lane.onTheWay.push({ ...packet, data: null });
@@ -292,7 +292,7 @@ export class LinkWatch {
 
   private flag(flag: Flag, { type, zxid }: Packet, why = 'in this phase'): void {
     const name = NAMES.get(type) ?? `packet ${type}`;
-    this.judge.report(
+    this.checker.report(
       'I10',
       `${flag}: ${name} ${zxid < 0 ? '' : hex64(zxid)} between learner ${this.learner} and leader ${this.leader}: ${why}`,
     );

@@ -16,9 +16,9 @@ export function checkTypes(
   sid: number,
   view: QuorumView,
   before: RoleSnapshot | undefined,
-  judge: InvariantChecker,
+  checker: InvariantChecker,
 ): void {
-  judge.looked('I15');
+  checker.looked('I15');
   const { state, phase, serving, epoch, acceptedEpoch, leader, leading } = view;
   const isLeading = state === 'leading';
   const broken = [
@@ -36,5 +36,5 @@ export function checkTypes(
       acceptedEpoch < before.acceptedEpoch &&
       `the epoch that it accepted fell from ${before.acceptedEpoch} to ${acceptedEpoch}`,
   ];
-  for (const each of broken) if (each !== false) judge.report('I15', `member ${sid}: ${each}`);
+  for (const each of broken) if (each !== false) checker.report('I15', `member ${sid}: ${each}`);
 }

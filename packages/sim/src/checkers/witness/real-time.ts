@@ -10,7 +10,7 @@ import type { InvariantChecker } from '../invariant-checker.ts';
 export function checkRealTime(
   operations: readonly Operation[],
   readsAreLinearizable: boolean,
-  judge: InvariantChecker,
+  checker: InvariantChecker,
 ): void {
   const answered = operations.filter((each) => each.reply !== null && each.reply.zxid > 0);
   const byReturn = [...answered].sort((a, b) => a.returnedUs - b.returnedUs);
@@ -22,16 +22,16 @@ export function checkRealTime(
       each = byReturn[++next];
     }
     const { zxid } = operation.reply as Reply;
-    if (isWrite(operation.call)) judge.looked('I18');
-    if (readsAreLinearizable && isRead(operation.call)) judge.looked('I19');
+    if (isWrite(operation.call)) checker.looked('I18');
+    if (readsAreLinearizable && isRead(operation.call)) checker.looked('I19');
     if (isWrite(operation.call) && zxid <= newest) {
-      judge.report(
+      checker.report(
         'I18',
         `${name(operation)} got ${hex64(zxid)} when ${hex64(newest)} had already been answered`,
       );
     }
     if (readsAreLinearizable && isRead(operation.call) && zxid < newest) {
-      judge.report(
+      checker.report(
         'I19',
         `${name(operation)} read ${hex64(zxid)} when ${hex64(newest)} had already been answered`,
       );

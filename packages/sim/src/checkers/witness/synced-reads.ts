@@ -8,7 +8,7 @@ import { name } from './real-time.ts';
  * Checks invariant I19 for ensembles. If a session syncs and then reads, the read must reflect everything that was
  * acknowledged to any client before the sync was requested.
  */
-export function checkSyncedReads(operations: readonly Operation[], judge: InvariantChecker): void {
+export function checkSyncedReads(operations: readonly Operation[], checker: InvariantChecker): void {
   const answered = operations.filter(({ reply }) => reply !== null);
   const byReturn = [...answered].sort((a, b) => a.returnedUs - b.returnedUs);
   /** For each session, the minimum zxid that its reads must show, as guaranteed by its latest successful sync. */
@@ -27,9 +27,9 @@ export function checkSyncedReads(operations: readonly Operation[], judge: Invari
     if (call.type === 'sync' && err === 0) promised.set(session, newest);
     const least = promised.get(session);
     if (least === undefined || !(isRead(call) || call.type === 'sync')) continue;
-    judge.looked('I19');
+    checker.looked('I19');
     if (zxid >= least) continue;
-    judge.report(
+    checker.report(
       'I19',
       `${name(operation)} shows ${hex64(zxid)}, behind a sync that had to reach ${hex64(least)}`,
     );

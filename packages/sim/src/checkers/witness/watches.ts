@@ -36,23 +36,23 @@ interface ArmedWatch {
  * watch must fire once, with the zxid of the first change after it was set. Its event must arrive before any reply that
  * shows a later state. After a reconnect, missed events must arrive before the watches are restored.
  */
-export function checkWatches(session: SessionRecord, effects: Effects, judge: InvariantChecker): void {
-  new WatchChecker(session, effects, judge).run();
+export function checkWatches(session: SessionRecord, effects: Effects, checker: InvariantChecker): void {
+  new WatchChecker(session, effects, checker).run();
 }
 
 class WatchChecker {
   private readonly session: SessionRecord;
   private readonly effects: Effects;
-  private readonly judge: InvariantChecker;
+  private readonly checker: InvariantChecker;
   private readonly armed = new Map<string, ArmedWatch>();
   private readonly standing: StandingWatches;
   /** Existing znodes whose missed changes the member has reported on the current connection. */
   private missedPaths: string[] = [];
 
-  constructor(session: SessionRecord, effects: Effects, judge: InvariantChecker) {
+  constructor(session: SessionRecord, effects: Effects, checker: InvariantChecker) {
     this.session = session;
     this.effects = effects;
-    this.judge = judge;
+    this.checker = checker;
     this.standing = new StandingWatches(session.client, effects, (message) => this.report(message));
   }
 
@@ -114,12 +114,12 @@ class WatchChecker {
     const kinds = type === EventType.nodeChildrenChanged ? (['children'] as const) : this.kindsOf(type);
     if (zxid === NO_ZXID && type !== EventType.nodeDeleted) this.missedPaths.push(path);
     let isAwaited = this.standing.told(type, path, zxid);
-    if (isAwaited) this.judge.looked('I22');
+    if (isAwaited) this.checker.looked('I22');
     for (const kind of kinds) {
       const armed = this.armed.get(`${kind} ${path}`);
       if (armed === undefined) continue;
       isAwaited = true;
-      this.judge.looked('I22');
+      this.checker.looked('I22');
       this.armed.delete(`${kind} ${path}`);
       if (armed.isInBothLists && !armed.isCurrent)
         this.armed.set(`${kind} ${path}`, { ...armed, isInBothLists: false, isSpent: true, isVague: true });
@@ -196,6 +196,6 @@ class WatchChecker {
   }
 
   private report(message: string): void {
-    this.judge.report('I22', `session ${hex64(this.session.id)}: ${message}`);
+    this.checker.report('I22', `session ${hex64(this.session.id)}: ${message}`);
   }
 }

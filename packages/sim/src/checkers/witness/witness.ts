@@ -31,7 +31,7 @@ export interface Testimony {
   /** The committed transaction log at the end of the run, in zxid order. */
   readonly entries: readonly TxnEntry[];
   readonly sightings: readonly TreeHashSample[];
-  readonly judge: InvariantChecker;
+  readonly checker: InvariantChecker;
 }
 
 /** Errors for requests that never became a transaction. */
@@ -225,11 +225,11 @@ class Witness {
   }
 
   private looked(invariant: InvariantId): void {
-    this.testimony.judge.looked(invariant);
+    this.testimony.checker.looked(invariant);
   }
 
   private report(invariant: InvariantId, message: string): void {
-    this.testimony.judge.report(invariant, message);
+    this.testimony.checker.report(invariant, message);
   }
 }
 
