@@ -21,7 +21,7 @@ export interface UnusedRule {
 }
 
 /** Decides which znodes are unused. Clean-up and the health rules share it, so that advice and action agree. */
-export class UnusedJudge {
+export class UsageEvaluator {
   readonly #rule: UnusedRule;
   readonly #times: ChangeTimes;
   readonly #readAtMs: number;

@@ -110,7 +110,7 @@ export class Checks {
     return this.#tracks.map((track): RuleResult => {
       const context = { nowMs, limit: track.setting.limit ?? 0, watchedMs, waitMs, gapsOf };
       try {
-        const result = this.#judge(track, latest, context, muteOf);
+        const result = this.#evaluate(track, latest, context, muteOf);
         if (isPatient) return { ...result, gaps: result.gaps.map(awaited) };
         // A check-up gives only one verdict, and a wait for the leader may be an outage.
         return Number.isFinite(this.#waitMaxMs) || track.setting.rule.isOutage
@@ -144,7 +144,7 @@ export class Checks {
     }
   }
 
-  #judge(track: Track, latest: FactLookup, context: RuleContext, muteOf: MuteOfUnit): RuleResult {
+  #evaluate(track: Track, latest: FactLookup, context: RuleContext, muteOf: MuteOfUnit): RuleResult {
     const { setting, cycle, ended } = track;
     const outcome = outcomeOf(setting.rule, latest, context);
     const { found = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;

@@ -218,20 +218,20 @@ export class MemberNotices {
   /** Records a failure or a recovery, and judges it again when it may have lasted. */
   #note(key: string, failure: FaultNotice | null, atMs: number): void {
     const hasChanged = this.#failures.has(key) !== (failure !== null);
-    if (hasChanged) this.#judge(atMs);
+    if (hasChanged) this.#evaluate(atMs);
     if (failure === null) this.#failures.delete(key);
     else this.#failures.set(key, failure);
     if (!hasChanged) return;
-    this.#judge(atMs);
+    this.#evaluate(atMs);
     const waitMs = failure === null ? STEADY_MS : leastMsOf(failure);
     const timer = setTimeout(() => {
       this.#timers.delete(timer);
-      this.#judge(atMs + waitMs);
+      this.#evaluate(atMs + waitMs);
     }, waitMs);
     this.#timers.add(timer);
   }
 
-  #judge(nowMs: number): void {
+  #evaluate(nowMs: number): void {
     for (const [key, failure] of this.#failures) {
       const before = this.#outages.courses.get(key)?.phase;
       const { phase, sinceMs } = this.#outages.broken(key, failure, nowMs);

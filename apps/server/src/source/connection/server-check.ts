@@ -156,7 +156,7 @@ class Greeting {
         reason: notForwardedReason(answer, this.#server),
       });
     else if ('code' in answer) await this.#fail(answer, options !== null);
-    else this.#judge(answer, options !== null);
+    else this.#evaluate(answer, options !== null);
   }
 
   /** Connects and sends `srvr`. Resolves with the server's reply, or with the reason why no reply arrived. */
@@ -225,7 +225,7 @@ class Greeting {
     });
   }
 
-  #judge(answer: Buffer, isTls: boolean): void {
+  #evaluate(answer: Buffer, isTls: boolean): void {
     if (isTls) this.#steps.passed('tls');
     if (!isTls && answer[0] === TLS_ALERT) {
       this.#steps.failed('srvr', 'wantsTls');

@@ -7,7 +7,7 @@ import { apiError, asFaultError } from '../../base/faults.ts';
 import { ChangeTimes } from '../../tree/listing/change-times.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import { orNull, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
-import { UnusedJudge, whyOwned } from '../../tree/unused.ts';
+import { UsageEvaluator, whyOwned } from '../../tree/unused.ts';
 import { collect, type Visit } from '../../tree/walk.ts';
 import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import type { Job } from '../jobs/job.ts';
@@ -100,7 +100,7 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandida
   const { anyDepth, withoutData } = rule;
   const top = job.spec.path;
   const times = new ChangeTimes();
-  const judge = new UnusedJudge(rule, times, context.wallMs());
+  const judge = new UsageEvaluator(rule, times, context.wallMs());
   const leaves: CleanupCandidate[] = [];
   const see = ({ path, stat, made, fault, hasStat }: SubtreeNode): void => {
     if (hasStat) times.see(stat);

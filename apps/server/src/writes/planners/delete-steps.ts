@@ -3,7 +3,7 @@ import { isOpenAcl } from '../acl/acl-rules.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import type { ExpectedStat } from '../plans/step.ts';
 import { type StepChecks, warned } from '../plans/step-checks.ts';
-import { judgeDeletes, type NodeToDelete } from './delete-warnings.ts';
+import { evaluateDeletes, type NodeToDelete } from './delete-warnings.ts';
 
 const CHUNK = 1_024;
 
@@ -18,7 +18,7 @@ export async function planDeletes(
   expectedOf: (stat: Stat) => ExpectedStat,
 ): Promise<void> {
   const all = groups.flat();
-  const { aclOf, warnings, lost } = await judgeDeletes(job, context, checks, all, {
+  const { aclOf, warnings, lost } = await evaluateDeletes(job, context, checks, all, {
     target: job.spec.target,
     mayEdit: (path) => context.writes.mayEdit(path, job.author),
   });

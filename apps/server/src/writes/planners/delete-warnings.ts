@@ -47,7 +47,7 @@ export interface JudgedDeletes {
 }
 
 /** Predicts which of these deletes the servers refuse, and which znodes an undo would not bring back. Children come first. */
-export async function judgeDeletes(
+export async function evaluateDeletes(
   job: Retrier,
   sources: Sources,
   checks: StepChecks,

@@ -5,7 +5,7 @@ import type { Sources } from '../jobs/read-subtree.ts';
 import { readCurrent } from '../plans/current-node.ts';
 import { type JobCheckContext, type Retrier, StepChecks } from '../plans/step-checks.ts';
 import { toUndoChange, toUndoCreate } from '../plans/undo-needs.ts';
-import { judgeDeletes } from './delete-warnings.ts';
+import { evaluateDeletes } from './delete-warnings.ts';
 
 /** A request is answered at once, so its reads are not repeated. */
 const ONCE: Retrier = { withRetry: (read) => read() };
@@ -30,7 +30,7 @@ export async function singleWriteWarnings(
   if (now === null || now === 'NOAUTH') return [];
   const { stat, made, acl } = now;
   if (write.op === 'delete') {
-    const { warnings } = await judgeDeletes(ONCE, context, checks, [{ path, stat, made }], {
+    const { warnings } = await evaluateDeletes(ONCE, context, checks, [{ path, stat, made }], {
       target: null,
       mayEdit: (each) => context.writes.mayEdit(each, author),
     });

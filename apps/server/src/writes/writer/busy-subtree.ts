@@ -5,8 +5,8 @@ import { apiError } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import type { CurrentNode } from '../plans/current-node.ts';
 import { type DeleteStep, mismatch } from '../plans/step.ts';
+import type { Obstacle } from './evaluate-step.ts';
 import type { JobWrite } from './job-writes.ts';
-import type { Obstacle } from './judge-step.ts';
 import { deleteWrite, recreationOf, sendDelete } from './step-writes.ts';
 
 /** How often a znode gets another turn. A client that creates children without a pause wins in the end. */

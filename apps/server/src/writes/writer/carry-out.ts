@@ -15,7 +15,7 @@ import {
   withoutChildren,
 } from '../plans/step.ts';
 import { UndoFull, type UndoLedger } from '../undo/undo-ledger.ts';
-import { changed, type Obstacle } from './judge-step.ts';
+import { changed, type Obstacle } from './evaluate-step.ts';
 import { StepResults } from './outcome.ts';
 import { StepBatch } from './step-batch.ts';
 import { StepRunner } from './step-runner.ts';

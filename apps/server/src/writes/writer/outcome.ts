@@ -4,7 +4,7 @@ import type { Job } from '../jobs/job.ts';
 import { RESULT_NAMES, type ResultNames } from '../jobs/job-counts.ts';
 import { isAboutZnode } from '../plans/plan-draft.ts';
 import { isCheck, type LeftOut, type WriteStep } from '../plans/step.ts';
-import { changed, failed, type Obstacle } from './judge-step.ts';
+import { changed, failed, type Obstacle } from './evaluate-step.ts';
 
 /** Counts and lists what became of a plan's steps, and decides how the job ends. */
 export class StepResults {

@@ -22,8 +22,8 @@ import type { UndoLedger } from '../undo/undo-ledger.ts';
 import { ROLLED_BACK } from './atomic-writes.ts';
 import { BusySubtree, racingDelete } from './busy-subtree.ts';
 import { EmptiedParents } from './emptied-parents.ts';
+import { changed, evaluateStep, failed, hasAcl, type Obstacle, type StepVerdict } from './evaluate-step.ts';
 import { WRITES_AT_ONCE } from './job-writes.ts';
-import { changed, failed, hasAcl, judgeStep, type Obstacle, type StepVerdict } from './judge-step.ts';
 import { NewParents } from './new-parents.ts';
 import type { StepResults } from './outcome.ts';
 import { ReapedParents } from './reaped-parents.ts';
@@ -106,13 +106,13 @@ export class StepRunner {
 
   /** Carries out a batch in which no path occurs twice. */
   async run(steps: readonly WriteStep[]): Promise<void> {
-    await this.#write(await this.#judge(steps));
+    await this.#write(await this.#evaluate(steps));
     await this.#emptied.store();
     const again = (await this.#busy?.takeSteps()) ?? [];
     while (again.length > 0) await this.run(again.splice(0, WRITES_AT_ONCE));
   }
 
-  async #judge(steps: readonly WriteStep[]): Promise<StepWithNode[]> {
+  async #evaluate(steps: readonly WriteStep[]): Promise<StepWithNode[]> {
     const { id, author, spec } = this.#job;
     // Since the plan was made, the author may have lost a right at the source, or the source may have been masked.
     const since = { sinceMs: readSinceMs(id, spec), exceptJob: id };
@@ -166,7 +166,7 @@ export class StepRunner {
     // A resumed job may compare what it has written itself, and an undo compares no value of the user's.
     const isOwn = now !== null && now !== 'NOAUTH' && this.#ledger.wroteEarlier(step.path, now.stat.version);
     const mayCompare = isOwn || spec.kind === 'undo' || !this.#context.isMasked(author, step.path);
-    const verdict = judgeStep(step, now, mayCompare, this.#maker.us);
+    const verdict = evaluateStep(step, now, mayCompare, this.#maker.us);
     if (verdict.is !== 'due' || now === null || now === 'NOAUTH') return verdict;
     // An undo destroys only what its job wrote.
     const isAccepted = spec.kind === 'undo' || step.warnings?.includes('noUndo') === true;

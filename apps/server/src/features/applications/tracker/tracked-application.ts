@@ -62,7 +62,7 @@ export class TrackedApplication {
     let changes: ApplicationChange[] = [];
     if (read !== this.#read || this.#state?.isOutdated) {
       this.#read = read;
-      changes = this.#judge(this.#memory.note(read.model, isComplete(read.coverage), nowMs), nowMs);
+      changes = this.#evaluate(this.#memory.note(read.model, isComplete(read.coverage), nowMs), nowMs);
     }
     this.#addTimed(nowMs, result);
     return [...changes, ...this.#unitChanges()];
@@ -88,14 +88,14 @@ export class TrackedApplication {
   /** Forgets processes that have left; see `ProcessMemory.forget`. */
   forget(name: string | undefined, nowMs: number): boolean {
     const isKnown = this.#memory.forget(name);
-    this.#judge(NO_MOVES, nowMs);
+    this.#evaluate(NO_MOVES, nowMs);
     this.#addTimed(nowMs, this.#view.latest);
     // Forgetting is no event of the application.
     this.#unitChanges();
     return isKnown;
   }
 
-  #judge(moves: ProcessChanges, nowMs: number): ApplicationChange[] {
+  #evaluate(moves: ProcessChanges, nowMs: number): ApplicationChange[] {
     if (this.#read === null) return [];
     const { coverage } = this.#read;
     const before = this.#state;

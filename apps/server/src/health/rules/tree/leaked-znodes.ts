@@ -2,7 +2,7 @@ import { dueIn, sequenceCounterOf } from '@vivarium/base';
 import { DAY_MS } from '@vivarium/timeline';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum/quorum-observer.ts';
 import { isSession } from '../../../tree/node-kind.ts';
-import { UnusedJudge } from '../../../tree/unused.ts';
+import { UsageEvaluator } from '../../../tree/unused.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { type FollowedNode, type TreeTrends, treeTrends } from '../../facts/tree-trends.ts';
@@ -88,9 +88,9 @@ interface Leak {
 function judgeOf(
   { stat, sample }: FollowedNode,
   { times, walkedAtMs }: TreeTrends,
-): { judge: UnusedJudge; weight: number } {
+): { judge: UsageEvaluator; weight: number } {
   const weight = stat.numChildren / sample.length;
-  const judge = new UnusedJudge({ days: IDLE_DAYS }, times, walkedAtMs);
+  const judge = new UsageEvaluator({ days: IDLE_DAYS }, times, walkedAtMs);
   for (const each of sample) judge.see(each, weight);
   return { judge, weight };
 }

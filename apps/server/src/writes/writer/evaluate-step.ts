@@ -37,16 +37,16 @@ export const failed = (code: string): Obstacle => ({ is: 'failed', code });
  * Compares a step with its znode.
  * @param mayCompare false for a masked value, whose equality would confirm a guess
  */
-export function judgeStep(
+export function evaluateStep(
   step: WriteStep,
   now: CurrentNodeResult,
   mayCompare: boolean,
   us: SessionIdentities,
 ): StepVerdict {
   if (now === 'NOAUTH') return failed(now);
-  if (step.op === 'create') return now === null ? { is: 'due' } : judgeExisting(step, now, mayCompare, us);
-  if (step.op === 'delete') return now === null ? { is: 'gone' } : judgeDelete(step, now);
-  return now === null ? changed('NONODE') : judgeChange(step, now, mayCompare, us);
+  if (step.op === 'create') return now === null ? { is: 'due' } : evaluateExisting(step, now, mayCompare, us);
+  if (step.op === 'delete') return now === null ? { is: 'gone' } : evaluateDelete(step, now);
+  return now === null ? changed('NONODE') : evaluateChange(step, now, mayCompare, us);
 }
 
 /** Whether a znode has an ACL, or will have it once its temporary entry is removed. */
@@ -58,7 +58,7 @@ function hasData({ data }: CurrentNode, stored: string | null, mayCompare: boole
   return data !== undefined && (mayCompare || !data?.length) && isSameData(data, bytesOf(stored));
 }
 
-function judgeExisting(
+function evaluateExisting(
   step: CreateStep,
   now: CurrentNode,
   mayCompare: boolean,
@@ -72,7 +72,7 @@ function judgeExisting(
   return isSame ? { is: 'same' } : changed('NODEEXISTS');
 }
 
-function judgeChange(
+function evaluateChange(
   step: ChangeStep,
   now: CurrentNode,
   mayCompare: boolean,
@@ -103,7 +103,7 @@ function judgeChange(
   return data || acl ? { is: 'due', data, acl } : { is: 'same' };
 }
 
-function judgeDelete({ expects, unheard }: DeleteStep, now: CurrentNode): StepVerdict {
+function evaluateDelete({ expects, unheard }: DeleteStep, now: CurrentNode): StepVerdict {
   if (unheard !== undefined) {
     if (now.data === undefined) return failed('NOAUTH');
     if (!isUnheard(unheard, now.data, now.stat)) return { is: 'same' };

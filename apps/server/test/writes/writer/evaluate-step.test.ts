@@ -8,7 +8,7 @@ import { stepOf } from '../../../src/writes/planners/undo-plan.ts';
 import type { CurrentNode } from '../../../src/writes/plans/current-node.ts';
 import type { CreateStep } from '../../../src/writes/plans/step.ts';
 import { type NodeInverse, unheardCreate } from '../../../src/writes/undo/undo-step.ts';
-import { judgeStep } from '../../../src/writes/writer/judge-step.ts';
+import { evaluateStep } from '../../../src/writes/writer/evaluate-step.ts';
 import {
   aclWrite,
   createWrite,
@@ -71,12 +71,15 @@ it.each<[keyof typeof UNDOS, string, string, CurrentNode | null]>([
   ['unconfirmed create', 'is another client’s', 'same', node({ version: 0, aversion: 0 }, { data: THEIRS })],
   ['unconfirmed create', 'has got another ACL', 'BADVERSION', node({ version: 0, aversion: 1 })],
 ])('judges the undo of the %s of a znode that %s as %s', (write, _, expected, now) => {
-  const verdict = judgeStep(stepOf(UNDOS[write], new Set()), now, true, US);
+  const verdict = evaluateStep(stepOf(UNDOS[write], new Set()), now, true, US);
   expect('code' in verdict ? verdict.code : verdict.is).toBe(expected);
 });
 
 it('does not confirm a guess of a masked value', () => {
-  expect(judgeStep(create, node(ANEW, RESTORED), false, US)).toEqual({ is: 'changed', code: 'NODEEXISTS' });
+  expect(evaluateStep(create, node(ANEW, RESTORED), false, US)).toEqual({
+    is: 'changed',
+    code: 'NODEEXISTS',
+  });
 });
 
 it('creates a deleted znode again with its kind, its TTL and no data', async () => {
