@@ -43,7 +43,7 @@ import { type Schedule, scheduleOf } from './schedule.ts';
 
 const DEFAULT_KEEP: BackupRetention = { allMs: 2 * DAY_MS, dailyMs: 7 * DAY_MS, weeklyMs: 28 * DAY_MS };
 /** Longest time between two lists of the store, ms. It also bounds the effect of a suspended machine on the timer. */
-const LOOK_MS = 300_000;
+const CHECK_INTERVAL_MS = 300_000;
 /** Delay after a failed backup, ms. It doubles with each failure in a row. */
 const RETRY_MS = 60_000;
 /** Time between two copies of the transactions, ms. */
@@ -232,7 +232,7 @@ export class BackupService {
   async #follow(schedule: Schedule | null): Promise<void> {
     const { wallMs } = this.#deps;
     const waitMs = () =>
-      schedule === null ? LOOK_MS : Math.min(LOOK_MS, this.#dueAtMs(schedule) - wallMs());
+      schedule === null ? CHECK_INTERVAL_MS : Math.min(CHECK_INTERVAL_MS, this.#dueAtMs(schedule) - wallMs());
     await this.#list();
     if (waitMs() <= 0) await this.#run('scheduled');
     if (schedule !== null) this.#checking = this.#checkStored(() => waitMs() > 0);

@@ -70,6 +70,6 @@ export const SERVER_LINES: DiagnosticCommand = "grep '^server' zoo.cfg*";
 export const HEAP_FLAGS: DiagnosticCommand = "pgrep -af QuorumPeerMain | grep -o -e '-Xmx[^ ]*'";
 
 /** Returns the `copy` of a finding. */
-export function lookAt(copy: DiagnosticCommand): { readonly copy: string } {
+export function diagnostic(copy: DiagnosticCommand): { readonly copy: string } {
   return { copy };
 }

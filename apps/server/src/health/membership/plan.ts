@@ -7,8 +7,8 @@ import {
   byHand,
   compareFiles,
   compareSaved,
+  diagnosticStep,
   expectGone,
-  look,
   restart,
   retire,
   save,
@@ -18,8 +18,8 @@ import {
 } from './steps.ts';
 import { hasPlainLines, type MembershipChange, type Turnover, turnoverOf } from './turnover.ts';
 
-const BEFORE = look(localize((t) => t.before));
-const AGAIN = look(localize((t) => t.again));
+const BEFORE = diagnosticStep(localize((t) => t.before));
+const AGAIN = diagnosticStep(localize((t) => t.again));
 const STOP_CLIENTS = byHand(
   'stopClients',
   localize((t) => t.stopClients),
@@ -59,7 +59,7 @@ export function planMembership(wish: MembershipChange, situation: MembershipCont
 }
 
 function blocked(reason: LocalText, copy: string | null = null): MembershipPlan {
-  return { steps: [look(reason, copy)], isBlocked: true, margins: null };
+  return { steps: [diagnosticStep(reason, copy)], isBlocked: true, margins: null };
 }
 
 /** Gives the members that stay another server list. They must all serve, and `witness` is one of them. */

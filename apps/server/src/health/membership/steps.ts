@@ -20,7 +20,7 @@ function translatorOf(members: Members, pick: (t: typeof en) => (names: string) 
 }
 
 /** Returns a step that changes nothing. */
-export function look(text: LocalText, copy: string | null = null): FixStep {
+export function diagnosticStep(text: LocalText, copy: string | null = null): FixStep {
   return step([], { kind: 'look' }, text, { copy });
 }
 

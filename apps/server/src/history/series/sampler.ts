@@ -5,7 +5,7 @@ import type { MemberSample, SampleValues } from './member-sample.ts';
 
 /** Time between two samples of a member, ms. */
 export const SAMPLE_MS = 10_000;
-const LOOK_MS = 1_000;
+const CHECK_INTERVAL_MS = 1_000;
 
 export type SampleClock = Pick<Clock, 'nowMs' | 'wallMs' | 'every'>;
 
@@ -27,7 +27,7 @@ export class Sampler {
 
   constructor(options: SamplerOptions) {
     this.#options = options;
-    this.#stop = options.clock.every(LOOK_MS, () => this.#update());
+    this.#stop = options.clock.every(CHECK_INTERVAL_MS, () => this.#update());
   }
 
   close(): void {

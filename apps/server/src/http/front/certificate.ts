@@ -13,7 +13,7 @@ interface Pair {
   readonly key: Buffer;
 }
 
-const LOOK_MS = 10_000;
+const CHECK_INTERVAL_MS = 10_000;
 
 /** The server's certificate and private key. They are read again when the files change. */
 export class Certificate {
@@ -38,7 +38,7 @@ export class Certificate {
   renewFor(
     server: Pick<Server, 'setSecureContext'>,
     report: (fault: string | null) => void,
-    everyMs = LOOK_MS,
+    everyMs = CHECK_INTERVAL_MS,
   ): void {
     let last: string | null = null;
     this.#looking = setInterval(() => {

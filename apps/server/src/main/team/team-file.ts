@@ -6,7 +6,7 @@ import type { TeamSettings } from '../../base/team-settings.ts';
 import { KNOWN_RULES } from '../../health/rule-settings.ts';
 
 /** Poll interval for the configuration file, ms. Kubernetes swaps symlinks, which a file watch would miss. */
-const LOOK_MS = 10_000;
+const CHECK_INTERVAL_MS = 10_000;
 /** Debounce delay, ms, so that a file that an editor is still writing is not loaded. */
 const SETTLE_MS = 200;
 
@@ -84,7 +84,7 @@ export class TeamFile implements TeamSettings {
   }
 
   /** Calls `act` after each change of the content. */
-  watch(act: () => void, everyMs = LOOK_MS): void {
+  watch(act: () => void, everyMs = CHECK_INTERVAL_MS): void {
     this.#looking = setInterval(async () => {
       const content = await contentOf(this.#source);
       if (content === this.#seen) return;

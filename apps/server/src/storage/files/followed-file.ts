@@ -4,7 +4,7 @@ import { encodingOf, HEAD_BYTES, isGzip, unpackedTail } from './packed-text.ts';
 const CHUNK = 262_144;
 /** An unterminated line is discarded once it exceeds this size. */
 const LINE_LENGTH_MAX = 1_048_576;
-export const LOOK_MS = 1_000;
+export const CHECK_INTERVAL_MS = 1_000;
 
 export interface FollowedFileOptions {
   readonly path: string;
@@ -69,7 +69,7 @@ export class FollowedFile {
     if (this.#isClosed) return;
     this.#timer = setTimeout(() => {
       this.#polling = this.#poll();
-    }, this.#options.lookMs ?? LOOK_MS);
+    }, this.#options.lookMs ?? CHECK_INTERVAL_MS);
   }
 
   async #follow(): Promise<void> {

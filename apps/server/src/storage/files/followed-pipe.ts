@@ -1,6 +1,6 @@
 import { constants, openSync, statSync } from 'node:fs';
 import { Socket } from 'node:net';
-import { type FollowedFileOptions, LOOK_MS, splitLines } from './followed-file.ts';
+import { CHECK_INTERVAL_MS, type FollowedFileOptions, splitLines } from './followed-file.ts';
 
 /** A writer that never pauses, or never writes, counts as having sent its backlog after this many intervals. */
 const BACKLOG_LOOKS = 10;
@@ -21,7 +21,10 @@ export class FollowedPipe {
     }
   }
 
-  private constructor(fd: number, { onText, onEnd, onFault, lookMs = LOOK_MS }: FollowedFileOptions) {
+  private constructor(
+    fd: number,
+    { onText, onEnd, onFault, lookMs = CHECK_INTERVAL_MS }: FollowedFileOptions,
+  ) {
     let rest = '';
     let modifiedMs = 0;
     let isIdle = true;

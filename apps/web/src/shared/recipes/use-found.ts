@@ -12,7 +12,7 @@ export interface DetectedRecipes {
 }
 
 /** Interval between two searches while a page lists recipes, ms. */
-const LOOK_MS = 10_000;
+const CHECK_INTERVAL_MS = 10_000;
 /** A page does not open with a list that is older than this, ms. */
 const CURRENT_MS = 120_000;
 
@@ -24,7 +24,10 @@ export function useFound(): DetectedRecipes {
     Math.abs(Date.now() - dataUpdatedAt) > CURRENT_MS ? dataUpdatedAt : null,
   );
   // No message announces the progress of the server's search, which the list of recipes shows.
-  useSummaryView(foundRecipesQuery(at), at === null ? { intervalMs: LOOK_MS, isPolled: true } : null);
+  useSummaryView(
+    foundRecipesQuery(at),
+    at === null ? { intervalMs: CHECK_INTERVAL_MS, isPolled: true } : null,
+  );
   // The tabs' counts keep the query, and with it the list and the error of an earlier visit. Mounting repeats that search.
   const isOutdated = at === null && dataUpdatedAt === outdatedAtMs;
   return { list: isOutdated ? null : data, fault: error && isFetchedAfterMount ? faultOf(error) : null };

@@ -12,7 +12,7 @@ const BACKOFF_MS = [1_000, 2_000, 4_000, 8_000, 16_000];
 /** One socket can fail because the server stopped right after it sent the ticket. */
 const BLOCKED_AFTER = 2;
 /** Shortest time between two reports of what the page shows, ms. The server limits the rate of messages. */
-const LOOK_MS = 80;
+const CHECK_INTERVAL_MS = 80;
 /** A message is answered with a ping if the last one is older than this, ms. A hidden tab's timers would be too slow. */
 const PING_MS = 2_000;
 /** The page is not live once it may lack changes that are older than this, ms. */
@@ -228,7 +228,7 @@ export class StreamSession {
         this.#telling = undefined;
         if (this.#pingedAtMs === null) this.#sendLook();
       },
-      Math.max(0, this.#reportedAtMs + LOOK_MS - performance.now()),
+      Math.max(0, this.#reportedAtMs + CHECK_INTERVAL_MS - performance.now()),
     );
   };
 

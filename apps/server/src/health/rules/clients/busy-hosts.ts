@@ -1,7 +1,7 @@
 import type { TimedSample } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import { type NamespaceRates, namespaceRates } from '../../../source/four-letter/load-rates.ts';
-import { lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic } from '../../engine/diagnostic-command.ts';
 import type { MemberIdentity } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import type { Metrics } from '../../facts/mntr.ts';
@@ -67,9 +67,11 @@ export function pathRates(answer: MemberAnswer<Metrics>): NamespaceRates | null 
 }
 
 /** Returns a command that lists, on the clients' host, the processes that are connected to their members. */
-export function processesOf(clients: readonly Pick<ClientTraffic, 'member'>[]): ReturnType<typeof lookAt> {
+export function processesOf(
+  clients: readonly Pick<ClientTraffic, 'member'>[],
+): ReturnType<typeof diagnostic> {
   const ports = new Set(clients.map(({ member }) => portOf(member)));
-  return lookAt(`ss -tnp '${[...ports].map((port) => `dport = :${port}`).join(' or ')}'`);
+  return diagnostic(`ss -tnp '${[...ports].map((port) => `dport = :${port}`).join(' or ')}'`);
 }
 
 /** Returns the client port of a member. */
@@ -88,5 +90,5 @@ export function namesOfClients(
 /** Returns the command that lists the members' connections that have just closed. */
 export function closedConnections(members: readonly MemberIdentity[]): { readonly copy: string } {
   const ports = [...new Set(members.map(portOf))].map((port) => `sport = :${port} or dport = :${port}`);
-  return lookAt(`ss -Htn state time-wait '${ports.join(' or ')}'`);
+  return diagnostic(`ss -Htn state time-wait '${ports.join(' or ')}'`);
 }

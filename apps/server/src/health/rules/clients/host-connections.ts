@@ -1,6 +1,6 @@
 import { count, plain } from '@vivarium/base';
 import { connectionsByHost } from '../../../source/sessions/connections-by-host.ts';
-import { inServerLog, lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic, inServerLog } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import type { MemberIdentity } from '../../engine/subjects.ts';
 import { aboutClient, aboutMember } from '../../engine/subjects.ts';
@@ -76,7 +76,12 @@ export const hostConnections = defineRule({
       if (isExplained || !(isRefusing || (facts.isBlocked && facts.connections >= USUAL_LIMIT))) continue;
       const texts = localize((t) => t.hostConnections.hint(facts));
       const level = !isRefusing ? 'advice' : facts.isBlocked ? 'now' : 'soon';
-      found.push({ ...aboutMember(member), level, texts, ...lookAt(`ss -Htn 'sport = :${portOf(member)}'`) });
+      found.push({
+        ...aboutMember(member),
+        level,
+        texts,
+        ...diagnostic(`ss -Htn 'sport = :${portOf(member)}'`),
+      });
     }
     const gaps = [...gapsOf(cons), ...gapsOf(conf), ...notReported('maxClientCnxns', unlimited)];
     return { found, gaps, summary: plain(count(most)) };
@@ -85,7 +90,7 @@ export const hostConnections = defineRule({
 
 function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
   const all = loggedRefusals(facts, nowMs);
-  const common = { level: 'now', ...lookAt(inServerLog('Too many connections')) } as const;
+  const common = { level: 'now', ...diagnostic(inServerLog('Too many connections')) } as const;
   const found = all
     .filter((each) => !locksUsOut(each))
     .map(({ event: { client: host, limit }, where: { name }, about }) => ({

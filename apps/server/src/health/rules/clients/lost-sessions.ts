@@ -1,5 +1,5 @@
 import { grouped } from '@vivarium/base';
-import { inServerLog, lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic, inServerLog } from '../../engine/diagnostic-command.ts';
 import type { FindingDraft, RuleContext, RuleOutcome } from '../../engine/rule.ts';
 import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
 import type { EphemeralRecreation } from '../../facts/owner-changes.ts';
@@ -43,7 +43,7 @@ export function lateClients(facts: LogFacts, nowMs: number): FindingDraft[] {
       level: Math.max(...times) - Math.min(...times) > SAME_PAUSE_MS ? 'soon' : 'advice',
       value: seen.n,
       texts: localize((t) => t.sessionExpired.late(seen)),
-      ...lookAt(inServerLog('Expiring session|Invalid session')),
+      ...diagnostic(inServerLog('Expiring session|Invalid session')),
     };
   });
 }
@@ -75,7 +75,7 @@ export function changingOwners(
     units: recurring.map(([each]) => each),
     value: seen.n,
     texts: localize((t) => t.sessionExpired.owners(seen)),
-    ...lookAt(inServerLog('Expiring session')),
+    ...diagnostic(inServerLog('Expiring session')),
   };
   return { found: [found], gaps: [] };
 }

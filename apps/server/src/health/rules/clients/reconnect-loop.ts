@@ -1,5 +1,5 @@
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum/quorum-observer.ts';
-import { lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { connects, pastConnects, steadily } from '../../facts/connects.ts';
@@ -18,7 +18,7 @@ import { countedCuts, loggedCuts, mayBeCut } from './repeated-cuts.ts';
 const CONNECTIONS = 4;
 /** Sessions that reconnect together count as a cut from this share of the limit on. */
 const CUT_SHARE = 0.3;
-const SEARCH = lookAt("grep -sE 'Len error|Unreasonable length|Packet len|Detected pause' *.out *.log");
+const SEARCH = diagnostic("grep -sE 'Len error|Unreasonable length|Packet len|Detected pause' *.out *.log");
 
 export const reconnectLoop = defineRule({
   id: 'reconnect-loop',

@@ -1,4 +1,4 @@
-import { inServerLog, lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic, inServerLog } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { type ConnectStep, connects, steadily } from '../../facts/connects.ts';
@@ -50,7 +50,7 @@ export const refusedClients = defineRule({
           texts: localize((t) =>
             t.refusedClients.found({ ...rate, names: namesOf(asked), hasLogs: hasLogs(serverLogs, asked) }),
           ),
-          ...lookAt(inServerLog('Refusing session')),
+          ...diagnostic(inServerLog('Refusing session')),
         },
       ],
     };

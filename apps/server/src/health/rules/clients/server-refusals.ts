@@ -1,7 +1,7 @@
 import type { FailoverSummary } from '@vivarium/contract';
 import { isElection } from '@vivarium/timeline';
 import { memoized } from '../../../base/memoized.ts';
-import { LAST_ERRORS, lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic, LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
@@ -17,7 +17,7 @@ const WINDOW_MS = 60_000;
 const LOGGED_MIN = 3;
 /** The entries of a log that stand for a counter. They name the client, and need no `mntr`. */
 const LOGGED = [['tls-failed', 'unsuccessful_handshake']] as const;
-const SEARCH = lookAt(LAST_ERRORS);
+const SEARCH = diagnostic(LAST_ERRORS);
 
 interface CounterIncrease {
   readonly counter: RefusalCounter;

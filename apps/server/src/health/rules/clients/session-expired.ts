@@ -1,7 +1,7 @@
 import { grouped } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import type { MissingData } from '../../engine/collector.ts';
-import { inServerLog, LAST_ERRORS, lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic, inServerLog, LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
@@ -35,7 +35,7 @@ const OWN_NOTICED_MS = 10_000;
 const RECURRING = { readings: 3, withinMs: 80_000 };
 /** Sessions that were only left behind are reported if this many expire within `RECURRING.withinMs`. */
 const LEAKED_MIN = 15;
-const SEARCH = lookAt(inServerLog('Expiring session'));
+const SEARCH = diagnostic(inServerLog('Expiring session'));
 
 export const sessionExpired = defineRule({
   id: 'session-expired',
@@ -99,7 +99,7 @@ export const sessionExpired = defineRule({
         key: 'closed-by-member',
         value,
         texts,
-        ...lookAt(LAST_ERRORS),
+        ...diagnostic(LAST_ERRORS),
       });
     }
     const isUnexplained =

@@ -1,4 +1,4 @@
-import { lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
@@ -14,7 +14,7 @@ import { traffic } from '../../facts/traffic.ts';
 import { localize } from './localize.ts';
 
 const LIMITS = ['maxSessionTimeout', 'minSessionTimeout'] as const;
-const SEARCH = lookAt("grep -sE 'sessionTimeout=|negotiated timeout' *.out *.log");
+const SEARCH = diagnostic("grep -sE 'sessionTimeout=|negotiated timeout' *.out *.log");
 
 export const timeoutCapped = defineRule({
   id: 'timeout-capped',

@@ -1,6 +1,6 @@
 import type { Procedure } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
-import { lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease } from '../../facts/releases.ts';
@@ -83,7 +83,7 @@ export const filesMissing = defineRule({
       ...aboutMember(member),
       level: 'soon' as const,
       texts: localize((t) => t.doubt(member.name, logBytes)),
-      ...lookAt('ls version-2/log.*'),
+      ...diagnostic('ls version-2/log.*'),
     }));
     const members = emptied.map(({ member }) => member);
     const [only, ...more] = members;

@@ -1,6 +1,6 @@
 import { STALL_MS } from '../../../source/server-logs/log-event.ts';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
-import { LAST_ERRORS, lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic, LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
@@ -76,7 +76,7 @@ export const logWarnings = defineRule({
           texts: localize((t) =>
             t.logWarnings.found(kind, { ...entry.where, name, ms: lengthOf(entry) }, rate),
           ),
-          ...(kind === 'purge-off' && { procedure: 'restart', ...lookAt("grep '^autopurge' zoo.cfg") }),
+          ...(kind === 'purge-off' && { procedure: 'restart', ...diagnostic("grep '^autopurge' zoo.cfg") }),
         }),
       );
     });

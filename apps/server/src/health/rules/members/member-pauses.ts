@@ -1,7 +1,7 @@
 import { count, plain } from '@vivarium/base';
 import { STALL_MS } from '../../../source/server-logs/log-event.ts';
 import type { MissingData } from '../../engine/collector.ts';
-import { lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft, type RuleOutcome } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
@@ -16,7 +16,7 @@ const PAUSES = 'jvm_pause_time_ms';
 const WINDOW_MS = 90_000;
 /** The monitor also adds up the many short delays of a busy machine. They count only beside a pause this long, ms. */
 const LONG_MS = 1_000;
-const COLLECTIONS = lookAt('jstat -gcutil $(pgrep -f QuorumPeerMain) 1000');
+const COLLECTIONS = diagnostic('jstat -gcutil $(pgrep -f QuorumPeerMain) 1000');
 /** `doctor` waits for a second stall for this many polls. */
 const AWAITED_POLLS = 20;
 

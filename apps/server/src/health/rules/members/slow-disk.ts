@@ -1,6 +1,6 @@
 import { plain } from '@vivarium/base';
 import type { MissingData } from '../../engine/collector.ts';
-import { lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { rise } from '../../facts/member-history.ts';
@@ -13,7 +13,7 @@ import { stallFinding } from './stall-finding.ts';
 const WINDOW_MS = 60_000;
 /** Syncs must take this many times the limit in all, so that one slow sync of a quiet member is no finding. */
 const EVIDENCE = 10;
-const DISK_LOAD = lookAt('iostat -x 1');
+const DISK_LOAD = diagnostic('iostat -x 1');
 
 export const slowDisk = defineRule({
   id: 'slow-disk',

@@ -1,4 +1,4 @@
-import { lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { mntr, summary } from '../../facts/mntr.ts';
@@ -27,14 +27,14 @@ export const slowRequests = defineRule({
       const stall = stallOf(stalled, each.member, 'request');
       // Most servers have had a slow request at some time. It is worth a line only if nothing names its cause.
       if (stall === undefined || (stall.withinMs === null && !others.includes(each))) return [];
-      return [{ ...stallFinding(stall), key: 'stall', ...lookAt('iostat -x 1') }];
+      return [{ ...stallFinding(stall), key: 'stall', ...diagnostic('iostat -x 1') }];
     });
     if (others.length === 0 && long.length === 0) return { isUnused: true };
     const found = others.flatMap(({ member, polls: recent }): FindingDraft[] => {
       const ms = member.isShared ? 0 : Math.round(recentLatency(recent));
       if (ms <= limit) return [];
       const texts = localize((t) => t.slowRequests.found(member.name, ms, limit));
-      return [{ ...aboutMember(member), value: ms, texts, ...lookAt('iostat -x 1') }];
+      return [{ ...aboutMember(member), value: ms, texts, ...diagnostic('iostat -x 1') }];
     });
     const silent = others.flatMap(({ member }) => (isServing(member) ? [] : member));
     return { found: [...found, ...long], gaps: unanswered('srvr', silent) };

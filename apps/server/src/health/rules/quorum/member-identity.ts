@@ -1,5 +1,5 @@
 import { hostOf, type MemberView } from '@vivarium/contract';
-import { lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
@@ -8,7 +8,7 @@ import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 
-const SERVER_LINES = lookAt("grep '^server\\.' zoo.cfg");
+const SERVER_LINES = diagnostic("grep '^server\\.' zoo.cfg");
 
 export const memberIdentity = defineRule({
   id: 'member-identity',

@@ -1,7 +1,7 @@
 import { hostOf, type MemberView } from '@vivarium/contract';
 import { hostOf as loggedHost } from '../../../source/server-logs/java-address.ts';
 import type { MissingData } from '../../engine/collector.ts';
-import { lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember, namesOf } from '../../engine/subjects.ts';
@@ -13,7 +13,7 @@ import { localize } from './localize.ts';
 const RECENT_MS = 600_000;
 /** After a member's start, its name may need this long to resolve everywhere, and clocks differ. */
 const SETTLING_MS = 60_000;
-const LISTENERS = lookAt('ss -ltnp');
+const LISTENERS = diagnostic('ss -ltnp');
 
 export const nextElection = defineRule({
   id: 'next-election',

@@ -1,4 +1,4 @@
-import { lookAt } from '../../engine/diagnostic-command.ts';
+import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
@@ -18,7 +18,7 @@ export const dataLost = defineRule({
     const { otherTree } = standing;
     if (otherTree !== undefined) {
       const texts = localize((t) => t.dataLost.found(otherTree.expectedZxid, otherTree.foundZxid));
-      const folders = lookAt("grep -E '^data(Log)?Dir' zoo.cfg");
+      const folders = diagnostic("grep -E '^data(Log)?Dir' zoo.cfg");
       return { found: [{ ...aboutEnsemble(members), sinceMs: otherTree.sinceMs, texts, ...folders }] };
     }
     // Trees are compared when a session is established.

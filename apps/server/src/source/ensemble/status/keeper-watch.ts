@@ -4,7 +4,7 @@ import type { NamedHosts } from '../../four-letter/named-hosts.ts';
 import type { Status } from '../../source.ts';
 import { type KeeperMember, keeperMembers } from './keeper-cluster.ts';
 
-const LOOK_MS = 5_000;
+const CHECK_INTERVAL_MS = 5_000;
 const CONTENT = '/dashboard/content';
 
 export interface KeeperWatchOptions {
@@ -32,7 +32,7 @@ export function watchKeepers(options: KeeperWatchOptions): () => void {
     void watch.poll().finally(() => {
       isBusy = false;
     });
-  }, LOOK_MS);
+  }, CHECK_INTERVAL_MS);
   return () => {
     clearInterval(timer);
     watch.isOver = true;

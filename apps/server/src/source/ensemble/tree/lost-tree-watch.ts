@@ -55,7 +55,7 @@ export class LostTreeWatch {
   async #hasSeveralTrees(): Promise<boolean> {
     const observer = this.#observer;
     await new Promise<void>((resolve) => {
-      const look = (): void => {
+      const check = (): void => {
         const polled = observer.view.members.filter(({ listed }) => listed);
         if (
           polled.length === 0 ||
@@ -65,8 +65,8 @@ export class LostTreeWatch {
         unsubscribe();
         resolve();
       };
-      const unsubscribe = observer.subscribe(look);
-      look();
+      const unsubscribe = observer.subscribe(check);
+      check();
     });
     const heard = observer.view.members.filter(({ mode }) => mode !== null);
     const isSeveral = heard.length > 1 || heard.some(({ isShared }) => isShared === true);
