@@ -204,11 +204,11 @@ export class PageSocket implements Subscriber {
       return;
     }
     if (message.type === 'ping') this.#owesPong = true;
-    else this.#look(message);
+    else this.#updateSubscription(message);
     this.flush();
   }
 
-  #look(message: PageMessage & { type: 'look' }): void {
+  #updateSubscription(message: PageMessage & { type: 'look' }): void {
     const { hub } = this.#options;
     const before = this.#znodes;
     this.#znodes = new ShownZnodes(message);

@@ -25,9 +25,9 @@ export function useOutline(): OutlineView | null {
     update: (change) => (change.kind === 'outline' ? change.outline : undefined),
   });
   useEffect(() => {
-    session.look({ outline: true });
+    session.setTopics({ outline: true });
     return () => {
-      session.look({ outline: false });
+      session.setTopics({ outline: false });
       // The next visit must not call the tree empty unless the server still does.
       forgetEmptyOutline(queries);
     };

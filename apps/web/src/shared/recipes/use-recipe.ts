@@ -21,7 +21,7 @@ const followed = new Map<symbol, FollowedRecipe>();
 /** Subscribes to live updates of a recipe. Returns a function that unsubscribes. */
 function follow(session: StreamSession, recipe: FollowedRecipe): () => void {
   const own = Symbol(recipe.path);
-  const subscribe = () => session.look({ recipes: [...followed.values()] });
+  const subscribe = () => session.setTopics({ recipes: [...followed.values()] });
   followed.set(own, recipe);
   subscribe();
   return () => {

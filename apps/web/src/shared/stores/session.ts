@@ -5,7 +5,7 @@ import { ApiFault } from '../wire/fault.ts';
 import { changes } from './changes.ts';
 import { FIGURES_MS, isMotionPaused, onMotion } from './motion.ts';
 import { foldMessage, streamStore } from './stream-store.ts';
-import { lookOf, type Subscription } from './subscription.ts';
+import { type Subscription, subscriptionOf } from './subscription.ts';
 import { shownByView } from './znode-view.ts';
 
 const BACKOFF_MS = [1_000, 2_000, 4_000, 8_000, 16_000];
@@ -64,7 +64,7 @@ export class StreamSession {
     };
     addEventListener('online', this.retryNow);
     document.addEventListener('visibilitychange', this.#woken);
-    this.#unsubscribe = [onMotion(this.#lookSoon), shownByView.subscribe(this.#lookSoon)];
+    this.#unsubscribe = [onMotion(this.#subscribeSoon), shownByView.subscribe(this.#subscribeSoon)];
     // The server has just served the page, so the socket need not wait until the ticket shows that it is reachable.
     void this.#connect(fetchTicket(AbortSignal.timeout(DEAD_MS)), new WebSocket(streamAddress()));
   }
@@ -81,9 +81,9 @@ export class StreamSession {
   }
 
   /** Reports to the server what the page displays, so that the server sends only the relevant changes. */
-  look(topics: Topics): void {
+  setTopics(topics: Topics): void {
     this.#topics = { ...this.#topics, ...topics };
-    this.#lookSoon();
+    this.#subscribeSoon();
   }
 
   retryNow = (): void => {
@@ -93,7 +93,7 @@ export class StreamSession {
   };
 
   #woken = (): void => {
-    this.#lookSoon();
+    this.#subscribeSoon();
     if (document.visibilityState === 'visible') this.retryNow();
   };
 
@@ -137,7 +137,7 @@ export class StreamSession {
       });
       this.#currentAtMs = Date.now();
       this.#untold ??= { seq: this.#seq };
-      this.#sendLook();
+      this.#sendSubscription();
       this.#watch();
     };
     if (socket.readyState === WebSocket.OPEN) greet();
@@ -169,10 +169,10 @@ export class StreamSession {
       foldMessage(streamStore.get(), message, nowMs, ageMs < BEHIND_MS ? null : this.#currentAtMs),
     );
     if (message.type === 'refused') return;
-    if (this.#untold !== null) this.#lookSoon();
+    if (this.#untold !== null) this.#subscribeSoon();
     if (this.#pingedAtMs === null && ageMs >= PING_MS) {
       if (this.#untold === null) this.#ping();
-      else this.#sendLook();
+      else this.#sendSubscription();
     }
     if (message.type === 'reset') this.#stream = message.stream;
     this.#since = { stream: this.#stream, seq: message.seq };
@@ -221,22 +221,22 @@ export class StreamSession {
   }
 
   /** Waits for the last ping's answer, so that messages cannot pile up in a stalled link and arrive all at once. */
-  #lookSoon = (): void => {
+  #subscribeSoon = (): void => {
     this.#untold ??= { seq: this.#seq };
     this.#telling ??= setTimeout(
       () => {
         this.#telling = undefined;
-        if (this.#pingedAtMs === null) this.#sendLook();
+        if (this.#pingedAtMs === null) this.#sendSubscription();
       },
       Math.max(0, this.#reportedAtMs + CHECK_INTERVAL_MS - performance.now()),
     );
   };
 
-  #sendLook(): void {
+  #sendSubscription(): void {
     if (this.#untold === null || this.#socket?.readyState !== WebSocket.OPEN) return;
     const figuresMs = FIGURES_MS[isMotionPaused() ? 'paused' : this.#topics.outline ? 'overview' : 'moving'];
     const hidden = document.visibilityState === 'hidden';
-    const znodes = lookOf([...shownByView.get().values()], this.#untold.seq);
+    const znodes = subscriptionOf([...shownByView.get().values()], this.#untold.seq);
     this.#untold = null;
     this.#reportedAtMs = performance.now();
     this.#send({ type: 'look', ...this.#topics, ...znodes, figuresMs, hidden });

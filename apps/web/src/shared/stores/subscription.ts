@@ -5,7 +5,7 @@ import type { VisibleZnodes } from './znode-view.ts';
 export type Subscription = Extract<PageMessage, { type: 'look' }>;
 
 /** Joins what all views show into the fields of a `look` message. `seq` is that of `inView`. */
-export function lookOf(
+export function subscriptionOf(
   views: readonly VisibleZnodes[],
   seq: number | undefined,
 ): Pick<Subscription, 'open' | 'focus' | 'inView'> {

@@ -102,7 +102,7 @@ export class TreeStore {
     this.#unsubscribe = znodes.subscribe((paths) => this.model.refresh(paths));
     this.model.refresh();
     this.#settle();
-    this.#look();
+    this.#updateSubscription();
   }
 
   stop(): void {
@@ -119,7 +119,7 @@ export class TreeStore {
     this.#inView = paths;
     this.#showing ??= setTimeout(() => {
       this.#showing = undefined;
-      this.#look();
+      this.#updateSubscription();
     }, SHOW_MS);
   }
 
@@ -155,7 +155,7 @@ export class TreeStore {
     this.model.open(path);
     if (!wasOpen) this.toggles.set(this.toggles.get() + 1);
     this.#current = new Set([path, ...this.#current]);
-    this.#look();
+    this.#updateSubscription();
     if (!isCurrent || this.model.needsPage(path)) await this.reload(path);
   }
 
@@ -193,7 +193,7 @@ export class TreeStore {
   close(...paths: readonly string[]): void {
     for (const path of paths) this.model.close(path);
     this.toggles.set(this.toggles.get() + 1);
-    this.#look();
+    this.#updateSubscription();
   }
 
   /**
@@ -227,7 +227,7 @@ export class TreeStore {
     this.#paging = new AbortController();
     const shown = [...this.#inView, parentOf(this.#revealed)].flatMap(lineageOf);
     this.#current = new Set(this.#follows === 'rows' ? shown : this.model.openPaths());
-    this.#look();
+    this.#updateSubscription();
     void Promise.all([...this.#current].map((path) => this.reload(path))).then(() => {
       for (const step of lineageOf(this.#revealed))
         if (this.model.isOpen(parentOf(step)) && this.model.isUnlisted(step)) void this.#pin(step);
@@ -330,7 +330,7 @@ export class TreeStore {
     });
   }
 
-  #look(): void {
+  #updateSubscription(): void {
     if (this.#follows === 'nothing') return;
     const isOpen = (path: string): boolean => this.model.isOpen(path);
     const stats = [...new Set(this.#inView.flatMap(lineageOf))];
