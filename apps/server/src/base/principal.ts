@@ -46,7 +46,7 @@ export type Authorizer = (
 ) => boolean;
 
 /** A `Authorizer` permission check that is bound to one ensemble, or to the server itself. */
-export type MayHere = (principal: Principal, right: Right, path?: string) => boolean;
+export type EnsembleAuthorizer = (principal: Principal, right: Right, path?: string) => boolean;
 
 /**
  * Maps a right to a broader right that includes it. This applies only to sessions opened with the URL that the server
@@ -69,5 +69,5 @@ export function isWrite(right: Right | 'open' | undefined): boolean {
 }
 
 /** Permission check that uses only the rights stored in the session. These rights apply to every ensemble and path. */
-export const mayBySession: Authorizer = ({ rights }, right) =>
+export const authorizerForSession: Authorizer = ({ rights }, right) =>
   rights.includes(right) || rights.includes(INCLUDED_IN[right] ?? right);

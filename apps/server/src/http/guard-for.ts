@@ -2,7 +2,7 @@ import type { AccessHere, GuardView, Role } from '@vivarium/contract';
 import { isAllowed, isOn, linesOf, writeLimits } from '../auth/access/lines.ts';
 import { grants, highest } from '../auth/access/roles.ts';
 import { seenFrom } from '../base/chroot.ts';
-import { type MayHere, type Person, type Principal, RIGHTS } from '../base/principal.ts';
+import { type EnsembleAuthorizer, type Person, type Principal, RIGHTS } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import type { UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
@@ -11,7 +11,7 @@ export interface GuardViewDeps {
   /** Name of the ensemble. */
   readonly name: string;
   readonly team: TeamSettings | null;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
   readonly writes: GuardedWrites;
   readonly unmatched: Pick<UnmatchedPaths, 'current'>;
   readonly configWarnings: readonly string[];

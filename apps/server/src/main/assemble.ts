@@ -5,7 +5,7 @@ import { TXN_BUCKETS_KEPT } from '@vivarium/contract';
 import { Masks } from '../auth/access/masks.ts';
 import { rulesNow } from '../auth/access/rules.ts';
 import { addressOf } from '../auth/public-address.ts';
-import type { MayHere } from '../base/principal.ts';
+import type { EnsembleAuthorizer } from '../base/principal.ts';
 import { DemoRunner } from '../features/demo/demo-runner.ts';
 import { EnsembleSummary } from '../health/ensemble-summary.ts';
 import { type HealthOptions, openHealth } from '../health/open-health.ts';
@@ -57,7 +57,7 @@ export async function assemble(options: AssembleOptions, shared: SharedServices,
   const connection = watched.label;
   // A team's rights refer to the name in its file, also after other servers got separate state under a generated name.
   const audit = await ensembleAudit(shared, shared.team === null ? state.name : name, connection, tag);
-  const may: MayHere = (principal, right, path) => shared.may(principal, right, name, path);
+  const may: EnsembleAuthorizer = (principal, right, path) => shared.may(principal, right, name, path);
   const moves = new Moves(state.recordsDir, () => masks.moved());
   const rules = () => ({ ...rulesNow(shared.team, name, tag, isSecret), laterPaths: moves.laterPaths });
   const hub = stack.use(new Hub(wallMs));

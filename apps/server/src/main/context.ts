@@ -2,7 +2,7 @@ import type { ApplicationInstance } from '@vivarium/applications';
 import type { CloseStack } from '@vivarium/base';
 import type { Masks } from '../auth/access/masks.ts';
 import type { EnsembleRules } from '../auth/access/rules.ts';
-import type { MayHere } from '../base/principal.ts';
+import type { EnsembleAuthorizer } from '../base/principal.ts';
 import type { LiveSource } from '../source/source.ts';
 import type { AuditLog } from '../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../storage/session-aliases.ts';
@@ -26,7 +26,7 @@ export interface EnsembleContext {
   /** The audit log, bound to this ensemble. */
   readonly audit: AuditLog;
   readonly aliases: SessionAliases;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
   /** Returns the current restrictions from the configuration file. */
   readonly rules: () => EnsembleRules;
   /** The applications that the configuration file declares. */

@@ -8,7 +8,7 @@ import { type PastTree, PastTrees } from '@vivarium/observe';
 import { Masks } from '../auth/access/masks.ts';
 import { rulesOfOne } from '../auth/access/rules.ts';
 import { apiError } from '../base/faults.ts';
-import type { MayHere } from '../base/principal.ts';
+import type { EnsembleAuthorizer } from '../base/principal.ts';
 import { openFilesActivity } from '../history/activity/files-activity.ts';
 import type { Activity } from '../history/activity/open-activity.ts';
 import { type PastReaders, readersOf, type TreeReaders } from '../history/past/moment.ts';
@@ -46,7 +46,7 @@ export async function assembleCopy(
   const hub = stack.use(new Hub(wallMs));
   const rules = () => rulesOfOne(null);
   const masks = new Masks(rules, () => undefined);
-  const may: MayHere = (principal, right, path) => shared.may(principal, right, name, path);
+  const may: EnsembleAuthorizer = (principal, right, path) => shared.may(principal, right, name, path);
   const aliasOf = (session: bigint) => aliases.of(session);
   const reading = openTreeServices(copy, { hub, masks, shared }, stack);
   const { past, listings } = reading;

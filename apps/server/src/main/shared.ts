@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { CloseStack } from '@vivarium/base';
-import { mayByLines } from '../auth/access/lines.ts';
+import { authorizerForLines } from '../auth/access/lines.ts';
 import { People } from '../auth/access/people.ts';
 import { newUrlPrinter } from '../auth/entry-url.ts';
 import { openTeamLogin, type TeamLogin } from '../auth/login/team-login.ts';
 import { type AddressSettings, addressOf } from '../auth/public-address.ts';
 import { Secrets } from '../auth/secrets.ts';
 import type { EventLogger } from '../base/log-event.ts';
-import { type Authorizer, mayBySession } from '../base/principal.ts';
+import { type Authorizer, authorizerForSession } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 import { AuditLog } from '../storage/audit/audit-log.ts';
 import { FileNotices } from '../storage/files/file-notices.ts';
@@ -71,7 +71,7 @@ export async function openShared(
     port,
     wallMs,
     secrets,
-    may: team === undefined || people === null ? mayBySession : mayByLines(team, people),
+    may: team === undefined || people === null ? authorizerForSession : authorizerForLines(team, people),
     team: team ?? null,
     login,
     people,

@@ -1,17 +1,17 @@
 import { type AclView, maskDigests } from '@vivarium/contract';
-import type { MayHere, Principal } from '../../base/principal.ts';
+import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 
 /**
  * Whether somebody may see the password hashes in the ACL of a znode. The hashes have no salt, and a guessed password
  * opens ZooKeeper past all roles and masks, so only people who may change that ACL get them.
  */
-export function maySeeHashes(may: MayHere, principal: Principal, path: string): boolean {
+export function maySeeHashes(may: EnsembleAuthorizer, principal: Principal, path: string): boolean {
   return may(principal, 'edit', path);
 }
 
 /** Returns a view of a znode with the ACL that this person may see. */
 export function withShownAcl<View extends { readonly path: string; readonly acl: AclView[] }>(
-  may: MayHere,
+  may: EnsembleAuthorizer,
   principal: Principal,
   view: View,
 ): View {

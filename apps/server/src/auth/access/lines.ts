@@ -3,7 +3,7 @@ import type { Right } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { seenFrom } from '../../base/chroot.ts';
 import type { Authorizer, Person } from '../../base/principal.ts';
-import { mayBySession } from '../../base/principal.ts';
+import { authorizerForSession } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { People } from './people.ts';
 import { grants } from './roles.ts';
@@ -77,10 +77,10 @@ export function reaches(
  * resources that belong to no ensemble. A user who signed in with a URL printed in the terminal has the rights of that
  * URL.
  */
-export function mayByLines(team: TeamSettings, people?: People): Authorizer {
+export function authorizerForLines(team: TeamSettings, people?: People): Authorizer {
   return (principal, right, ensemble, path) => {
     const { person } = principal;
-    if (person === undefined) return mayBySession(principal, right, ensemble);
+    if (person === undefined) return authorizerForSession(principal, right, ensemble);
     if (principal.isWelcome?.() === false) return false;
     people?.note(person);
     if (ensemble === null && right === 'view') return true;

@@ -1,7 +1,7 @@
 import type { DeclaredEnsemble } from '@vivarium/config';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
-import type { MayHere, Principal } from '../../base/principal.ts';
+import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { MASKS_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
 import { isMovedUnder, pastRules } from './past-rules.ts';
@@ -10,7 +10,7 @@ import type { EnsembleRules } from './rules.ts';
 
 export interface MaskDeps {
   readonly rules: () => EnsembleRules;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
   readonly audit: AuditLog;
   readonly connection: string;
 }

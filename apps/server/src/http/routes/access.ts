@@ -3,7 +3,7 @@ import { answer, rowsOf, whoIs } from '../../auth/access/explain.ts';
 import { isAllowed, linesOf } from '../../auth/access/lines.ts';
 import type { People } from '../../auth/access/people.ts';
 import { apiError } from '../../base/faults.ts';
-import type { MayHere, Person } from '../../base/principal.ts';
+import type { EnsembleAuthorizer, Person } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { searchAudit } from '../../storage/audit/audit-search.ts';
@@ -15,7 +15,7 @@ const NO_LINES: AccessPage = { who: null, rows: [], lines: [], answer: null, act
 interface AccessRouteDeps {
   readonly team: TeamSettings | null;
   readonly people: People | null;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
   readonly audit: AuditLog;
 }
 

@@ -1,4 +1,4 @@
-import type { MayHere } from '../../base/principal.ts';
+import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import type { Activity } from '../../history/activity/open-activity.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { implement, type Routes } from './implement.ts';
@@ -6,7 +6,7 @@ import { implement, type Routes } from './implement.ts';
 interface ActivityRouteDeps {
   readonly activity: Omit<Activity, 'events'>;
   readonly aliases: SessionAliases;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
 }
 
 export const activityRoutes = ({ activity, aliases, may }: ActivityRouteDeps): Routes =>

@@ -4,7 +4,7 @@ import { hiddenFrom } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { apiError } from '../../base/faults.ts';
-import type { MayHere, Principal } from '../../base/principal.ts';
+import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { type AuditSearch, checkAudit, searchAudit } from '../../storage/audit/audit-search.ts';
@@ -16,7 +16,7 @@ import { implement, type Routes } from './implement.ts';
 interface AuditRouteDeps {
   readonly audit: AuditLog;
   readonly undo: UndoStore;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
   readonly rules: () => EnsembleRules;
   readonly team: TeamSettings | null;
 }

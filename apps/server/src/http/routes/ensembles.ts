@@ -14,7 +14,7 @@ import type {
 import { MINUTE_MS } from '@vivarium/timeline';
 import type { FastifyRequest } from 'fastify';
 import { apiError } from '../../base/faults.ts';
-import type { MayHere, Principal } from '../../base/principal.ts';
+import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import { KIND_NAMES } from '../../features/applications/views/list.ts';
 import type { EnsembleSummary } from '../../health/ensemble-summary.ts';
@@ -26,7 +26,7 @@ import { implement, type Routes } from './implement.ts';
 interface ListedEnsemble {
   readonly summary: EnsembleSummary;
   readonly hub: Hub;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
 }
 
 interface AddedEnsembles {
@@ -49,7 +49,7 @@ interface EnsemblesRouteDeps {
   /** The ensembles that were added on the page; null if all come from a configuration file. */
   readonly added: () => AddedEnsembles | null;
   readonly team: TeamSettings | null;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
   readonly audit: AuditLog;
   readonly wallMs: () => number;
 }

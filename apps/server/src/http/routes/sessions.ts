@@ -3,7 +3,7 @@ import { hex64 } from '@vivarium/jute';
 import { permitCopy } from '../../auth/access/masks.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { apiError } from '../../base/faults.ts';
-import type { MayHere } from '../../base/principal.ts';
+import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import type { LoadMeter } from '../../features/load/load-meter.ts';
 import type { SessionPages } from '../../features/sessions/session-pages.ts';
 import type { SessionRegistry } from '../../features/sessions/session-registry.ts';
@@ -20,7 +20,7 @@ interface SessionRouteDeps {
   readonly load: LoadMeter;
   readonly fourLetter: FourLetterClient;
   readonly aliases: SessionAliases;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
   readonly rules: () => EnsembleRules;
   readonly wallMs: () => number;
 }

@@ -2,7 +2,7 @@ import type { Right } from '@vivarium/contract';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { checkedHost, originRefusal, ownOrigin } from '../../auth/public-address.ts';
 import { apiError } from '../../base/faults.ts';
-import { isWrite, type MayHere, type Principal } from '../../base/principal.ts';
+import { type EnsembleAuthorizer, isWrite, type Principal } from '../../base/principal.ts';
 import { apiTokenOf, type CallerDeps, callerOf } from './caller.ts';
 import { contentPolicy, HEADERS } from './policy.ts';
 import { RateLimit } from './rate-limit.ts';
@@ -31,7 +31,7 @@ declare module 'fastify' {
 
 export interface RequestGuardDeps extends CallerDeps {
   /** Checks a right on the request's ensemble, or on the server itself if the request names none. */
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
   readonly wallMs: () => number;
 }
 

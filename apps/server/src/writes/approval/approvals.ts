@@ -2,14 +2,14 @@ import { APPROVAL_MS, type JobPlan, writtenPaths } from '@vivarium/contract';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError, faultOf } from '../../base/faults.ts';
-import { idOf, isToken, type MayHere } from '../../base/principal.ts';
+import { type EnsembleAuthorizer, idOf, isToken } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobEffect } from './job-effect.ts';
 
 export interface ApprovalsOptions {
   readonly rules: () => EnsembleRules;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
   readonly audit: AuditLog;
   readonly connection: string;
   /** Fixes the job's plan, and returns what it will write. */

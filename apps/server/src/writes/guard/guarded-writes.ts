@@ -3,7 +3,7 @@ import { KEEPER_SYSTEM_PATH, type Right } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import { apiError, FaultError } from '../../base/faults.ts';
-import type { MayHere } from '../../base/principal.ts';
+import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import type { AuditLog, AuditOutcome, WriteIntent } from '../../storage/audit/audit-log.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
@@ -54,14 +54,14 @@ export class GuardedWrites {
   readonly safeMode: SafeModeGuard;
   readonly #audit: AuditLog;
   readonly #connection: string;
-  readonly #may: MayHere;
+  readonly #may: EnsembleAuthorizer;
   readonly #keeper: KeeperFacts | undefined;
 
   constructor(
     safeMode: SafeModeGuard,
     audit: AuditLog,
     connection: string,
-    may: MayHere,
+    may: EnsembleAuthorizer,
     keeper?: KeeperFacts,
   ) {
     this.safeMode = safeMode;

@@ -3,7 +3,7 @@ import { isWithin } from '@vivarium/jute';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { seenFrom } from '../../base/chroot.ts';
 import { apiError, FaultError, faultOf } from '../../base/faults.ts';
-import type { MayHere } from '../../base/principal.ts';
+import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import { strictest } from '../../base/strictest-mode.ts';
 import { type GuardChoice, GuardFile } from '../../storage/state/guard-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
@@ -38,7 +38,7 @@ export interface SafeModeOptions {
   /** Returns the current restrictions from a team's configuration file. Missing in single-user mode. */
   readonly rules?: () => EnsembleRules;
   /** Decides who may unlock. By default, everybody may. */
-  readonly may?: MayHere;
+  readonly may?: EnsembleAuthorizer;
   /** Locks the other connections to the same ensemble. After false, it is repeated at the next start. */
   readonly shareLock?: (() => Promise<boolean>) | undefined;
   readonly wallMs: () => number;

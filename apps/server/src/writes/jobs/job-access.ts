@@ -1,11 +1,11 @@
 import { isReadOnlyJob, type JobKind, type JobView, writtenPaths } from '@vivarium/contract';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
-import { idOf, type MayHere, type Principal } from '../../base/principal.ts';
+import { type EnsembleAuthorizer, idOf, type Principal } from '../../base/principal.ts';
 import type { JobRunner } from './job-runner.ts';
 
 export interface JobAccessDeps {
   readonly jobs: JobRunner;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
   readonly rules: () => EnsembleRules;
 }
 

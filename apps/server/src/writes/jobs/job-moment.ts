@@ -1,7 +1,7 @@
 import { backupOfMoment } from '@vivarium/contract';
 import type { PastTree } from '@vivarium/observe';
 import { apiError } from '../../base/faults.ts';
-import type { MayHere, Principal } from '../../base/principal.ts';
+import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import type { Job } from './job.ts';
@@ -12,7 +12,7 @@ import { type JobSpec, momentOf } from './job-spec.ts';
  * Checks the right to read the moments that a query or the body of a request names.
  * @throws NO_RIGHT if one is a backup and the user may not use backups
  */
-export function permitMoments(may: MayHere, principal: Principal, request: unknown): void {
+export function permitMoments(may: EnsembleAuthorizer, principal: Principal, request: unknown): void {
   const { at, with: later } = (request ?? {}) as { at?: unknown; with?: unknown };
   const hasBackup = [at, later].some((each) => typeof each === 'string' && backupOfMoment(each) !== null);
   if (hasBackup && !may(principal, 'backup')) throw apiError('NO_RIGHT', { about: 'backup' });

@@ -4,7 +4,7 @@ import type { Plan, TreeWriter } from '@vivarium/shell';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError, FaultError } from '../../base/faults.ts';
-import type { MayHere } from '../../base/principal.ts';
+import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import { sha256, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import type { GuardedWrites, WriteRight } from '../guard/guarded-writes.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
@@ -18,7 +18,7 @@ const CONFIG_PATH = '/zookeeper/config';
 export interface WritingDeps {
   readonly writes: GuardedWrites;
   readonly jobs: JobRunner;
-  readonly may: MayHere;
+  readonly may: EnsembleAuthorizer;
   /** Returns the restrictions that the configuration file currently puts on this ensemble, such as masked values. */
   readonly rules: () => EnsembleRules;
 }

@@ -1,6 +1,6 @@
 import { type Right, right } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { mayByLines } from '../../../src/auth/access/lines.ts';
+import { authorizerForLines } from '../../../src/auth/access/lines.ts';
 import { declared, line, signedIn, TestSettings } from './team.ts';
 
 const RIGHTS = right.anyOf.map((each) => each.const);
@@ -15,7 +15,7 @@ const settings = new TestSettings(
     line('admin', ['token:ci'], ['sandbox']),
   ],
 );
-const may = mayByLines(settings);
+const may = authorizerForLines(settings);
 const developer = signedIn('user:dev@example.com', 'developers');
 const rightsOf = (who: typeof developer, ensemble: string | null): Right[] =>
   RIGHTS.filter((each) => may(who, each, ensemble));
@@ -40,7 +40,7 @@ describe('access lines', () => {
   });
 
   it('match names in any letter case, but not signs that only look like letters', () => {
-    const mixed = mayByLines(
+    const mixed = authorizerForLines(
       new TestSettings(
         [declared('pay')],
         [line('viewer', ['group:kafka', 'group:Büro', 'user:Ada@example.com'], ['*'])],

@@ -1,7 +1,7 @@
 import { type Fault, pageMessage, type Right, right, UPLOAD_TYPE } from '@vivarium/contract';
 import Fastify from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { mayBySession } from '../../../src/base/principal.ts';
+import { authorizerForSession } from '../../../src/base/principal.ts';
 import { installGuard, type RequestGuardDeps } from '../../../src/http/session/request-guard.ts';
 import { enter, startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { send } from '../../send.ts';
@@ -95,7 +95,7 @@ describe('declared routes', () => {
 
   it.each(RIGHTS)('refuse sessions without the right to %s if they need it', async (wanted) => {
     const headers = await headersOf(
-      RIGHTS.filter((each) => !mayBySession({ who: 'page', rights: [each] }, wanted, null)),
+      RIGHTS.filter((each) => !authorizerForSession({ who: 'page', rights: [each] }, wanted, null)),
     );
     for (const { url, method, operation } of routes) {
       const isOurs = operation['x-right'] === wanted && !OTHERS.includes(url);

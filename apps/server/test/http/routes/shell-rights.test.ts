@@ -2,7 +2,7 @@ import { ZooKeeper } from '@vivarium/client';
 import type { Fault, Right } from '@vivarium/contract';
 import { COMMAND_LIST } from '@vivarium/shell';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { mayBySession } from '../../../src/base/principal.ts';
+import { authorizerForSession } from '../../../src/base/principal.ts';
 import { enter, startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { send } from '../../send.ts';
 import { SHELL_LINES } from './shell-lines.ts';
@@ -38,7 +38,7 @@ it.each<Right[][]>([[['view']], [['view', 'edit']], [['view', 'operate']]])(
     const cookie = await enter(page, new Set(rights));
     for (const [right, line] of Object.values(SHELL_LINES)) {
       // Skip writes that these rights allow; other tests cover them.
-      if (right !== 'view' && mayBySession({ who: 'page', rights }, right, null)) continue;
+      if (right !== 'view' && authorizerForSession({ who: 'page', rights }, right, null)) continue;
       const sent = await run(cookie, line);
       const refused = [403, 'NO_RIGHT', right];
       const { code, about } = sent.json<Partial<Fault>>();

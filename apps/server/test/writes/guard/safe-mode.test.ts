@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { rulesOfOne } from '../../../src/auth/access/rules.ts';
-import type { MayHere } from '../../../src/base/principal.ts';
+import type { EnsembleAuthorizer } from '../../../src/base/principal.ts';
 import type { AuditLog } from '../../../src/storage/audit/audit-log.ts';
 import type { TreeCheck } from '../../../src/storage/state/tree-check.ts';
 import { GuardedWrites } from '../../../src/writes/guard/guarded-writes.ts';
@@ -87,7 +87,7 @@ it('refuses writes while the servers hold another tree than before', async () =>
 });
 
 it('refuses writes outside the author’s paths and in Keeper’s system tree, also in the mode open', async () => {
-  const may: MayHere = (_author, _right, path) => path !== '/theirs';
+  const may: EnsembleAuthorizer = (_author, _right, path) => path !== '/theirs';
   const keeper = { release: () => '25.8', hasChroot: false };
   const writes = new GuardedWrites(await open(), {} as AuditLog, 'test', may, keeper);
   const author = { ...ada, from: '::1' };
