@@ -4,14 +4,14 @@ import Type, { type TSchema } from 'typebox';
 import { Value } from 'typebox/value';
 import { describe, expect, it } from 'vitest';
 import { fits } from '../../src/base/fits.ts';
-import { inverse } from '../../src/writes/undo/undo-step.ts';
+import { undoStep } from '../../src/writes/undo/undo-step.ts';
 
 const SAMPLES: readonly (readonly [TSchema, object])[] = [
   [pageMessage, { type: 'look', open: ['/a'], focus: null, plant: true }],
   [pageMessage, { type: 'hello', ticket: 'x', since: { stream: 's', seq: 3 } }],
-  [inverse, { op: 'delete', path: '/a', version: 0, czxid: null, madeAfter: '0x1', dataSha256: 'y' }],
+  [undoStep, { op: 'delete', path: '/a', version: 0, czxid: null, madeAfter: '0x1', dataSha256: 'y' }],
   [
-    inverse,
+    undoStep,
     {
       op: 'setACL',
       path: '/a',

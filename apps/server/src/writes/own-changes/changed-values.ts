@@ -5,7 +5,7 @@ import type { ZnodeReader } from '../../tree/znode-reader.ts';
 import { isStoredAs, withoutSecrets } from '../acl/acl-rules.ts';
 import type { SessionLogins } from '../acl/identity.ts';
 import { permits, proven } from '../acl/lock-out.ts';
-import { type NodeInverse, readersOf } from '../undo/undo-step.ts';
+import { type NodeUndoStep, readersOf } from '../undo/undo-step.ts';
 import type { UndoStore } from '../undo/undo-store.ts';
 import { CHANGE_OF, isUnconfirmed } from '../undo/znode-state.ts';
 
@@ -15,11 +15,11 @@ export interface ChangedValuesDeps {
   readonly identity: SessionLogins;
 }
 
-type DataStep = Exclude<NodeInverse, { op: 'setACL' }>;
+type DataStep = Exclude<NodeUndoStep, { op: 'setACL' }>;
 
 /** Returns the undo steps of the write or job `id` for one znode. */
-export async function stepsAt(undo: UndoStore, id: string, path: string): Promise<NodeInverse[]> {
-  const steps: NodeInverse[] = [];
+export async function stepsAt(undo: UndoStore, id: string, path: string): Promise<NodeUndoStep[]> {
+  const steps: NodeUndoStep[] = [];
   for await (const found of undo.find(new Set([path]), (each) => each === id)) steps.push(...found.steps);
   return steps;
 }
@@ -27,7 +27,7 @@ export async function stepsAt(undo: UndoStore, id: string, path: string): Promis
 /** Returns a znode's data and ACL before and after the writes of `stepsAt`. @throws CONNECTIONLOSS */
 export async function changedValues(
   deps: ChangedValuesDeps,
-  steps: readonly NodeInverse[],
+  steps: readonly NodeUndoStep[],
   isMasked: boolean,
 ): Promise<ChangedValues> {
   const data = steps.findLast((step) => step.op !== 'setACL');

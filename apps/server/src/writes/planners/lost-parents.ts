@@ -2,7 +2,7 @@ import { OPEN_ACL } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
 import { Perms, parentOf } from '@vivarium/jute';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
-import type { NodeInverse, Recreation } from '../undo/undo-step.ts';
+import type { NodeUndoStep, Recreation } from '../undo/undo-step.ts';
 import { inheritable } from './target-planner.ts';
 
 type Acl = readonly AclView[];
@@ -12,11 +12,11 @@ type Acl = readonly AclView[];
  * children, so without them a cut record would bring back nothing.
  */
 export async function withLostParents(
-  steps: readonly NodeInverse[],
+  steps: readonly NodeUndoStep[],
   emptied: ReadonlyMap<string, Recreation>,
   tree: TreeReader,
-): Promise<NodeInverse[]> {
-  const all: NodeInverse[] = [];
+): Promise<NodeUndoStep[]> {
+  const all: NodeUndoStep[] = [];
   /** The ACLs of znodes that exist or have a step; null if unreadable. */
   const acls = new Map<string, Acl | null>();
   for (const step of [...emptied.values(), ...steps]) if (step.op === 'create') acls.set(step.path, step.acl);

@@ -13,7 +13,7 @@ import type { WriteStep } from '../plans/step.ts';
 import { type ReplacedContent, UndoSize } from '../plans/undo-size.ts';
 import { emptiedAncestors, storedParents } from '../undo/emptied-ancestors.ts';
 import { rebased } from '../undo/rebase.ts';
-import type { NodeInverse, Recreation, UndoStep } from '../undo/undo-step.ts';
+import type { NodeUndoStep, Recreation, UndoStep } from '../undo/undo-step.ts';
 import { planCounters } from './counter-steps.ts';
 import { withLostParents } from './lost-parents.ts';
 
@@ -45,13 +45,13 @@ export async function planUndo({ job, context, draft }: PlannerContext<'undo'>):
     return isNew ? null : lookUp(path);
   });
   const lastCreate = all.findLast(({ op }) => op === 'create');
-  for (const [at, inverse] of all.entries()) {
+  for (const [at, undoStep] of all.entries()) {
     if (at % CHUNK === 0) await draft.flush();
-    const step = stepOf(inverse, parents);
-    draft.add(step, replacedBy(inverse));
+    const step = stepOf(undoStep, parents);
+    draft.add(step, replacedBy(undoStep));
     report.add(step.op);
-    if (inverse.op === 'create' && inverse.kindKnown === false) report.add('kindUnknown');
-    if (inverse === lastCreate) planCounters(draft, shortfalls);
+    if (undoStep.op === 'create' && undoStep.kindKnown === false) report.add('kindUnknown');
+    if (undoStep === lastCreate) planCounters(draft, shortfalls);
   }
 }
 
@@ -74,13 +74,13 @@ async function emptiedSince(
 }
 
 /** Moves the create of each parent before those of its children. `EmptiedParents` may have stored them out of order. */
-function parentsFirst(steps: readonly NodeInverse[]): NodeInverse[] {
+function parentsFirst(steps: readonly NodeUndoStep[]): NodeUndoStep[] {
   const paths = parentsIn(steps);
-  const parents = new Map<string | null, NodeInverse>();
+  const parents = new Map<string | null, NodeUndoStep>();
   for (const step of steps.toReversed())
     if (step.op === 'create' && paths.has(step.path)) parents.set(step.path, step);
-  const ordered = new Set<NodeInverse>();
-  const add = (step: NodeInverse): void => {
+  const ordered = new Set<NodeUndoStep>();
+  const add = (step: NodeUndoStep): void => {
     const parent = step.op === 'create' ? parents.get(parentOrNull(step.path)) : undefined;
     if (parent !== undefined && !ordered.has(parent)) add(parent);
     ordered.add(step);
@@ -90,50 +90,50 @@ function parentsFirst(steps: readonly NodeInverse[]): NodeInverse[] {
 }
 
 /** Returns the step that applies an entry of an undo record. */
-export function stepOf(inverse: NodeInverse, parents: ReadonlySet<string>): WriteStep {
-  const { path } = inverse;
-  if (inverse.op === 'create') {
-    const { data, acl, kind, ttlMs, counter, write } = inverse;
+export function stepOf(undoStep: NodeUndoStep, parents: ReadonlySet<string>): WriteStep {
+  const { path } = undoStep;
+  if (undoStep.op === 'create') {
+    const { data, acl, kind, ttlMs, counter, write } = undoStep;
     const survivor = write?.isUnconfirmed && write.czxid !== undefined ? Number(write.czxid) : undefined;
     return { op: 'create', path, data, acl, kind, ttlMs, counter, hasChildren: parents.has(path), survivor };
   }
-  const { version } = inverse;
-  if (inverse.czxid === null) {
-    const { write: _, ...unheard } = inverse;
-    return { op: 'delete', path, expects: { version }, bytes: inverse.sentBytes, unheard };
+  const { version } = undoStep;
+  if (undoStep.czxid === null) {
+    const { write: _, ...unheard } = undoStep;
+    return { op: 'delete', path, expects: { version }, bytes: undoStep.sentBytes, unheard };
   }
-  const czxid = Number(inverse.czxid);
-  switch (inverse.op) {
+  const czxid = Number(undoStep.czxid);
+  switch (undoStep.op) {
     case 'delete': {
-      const { aversion } = inverse;
+      const { aversion } = undoStep;
       return {
         op: 'delete',
         path,
         expects: { czxid, version, ...(aversion === undefined ? {} : { aversion }) },
-        bytes: inverse.sentBytes,
+        bytes: undoStep.sentBytes,
       };
     }
     case 'setData': {
-      const data = { before: null, after: inverse.data };
+      const data = { before: null, after: undoStep.data };
       return {
         op: 'change',
         path,
         expects: { czxid, version },
         data,
-        sentSha256: inverse.sentSha256,
-        isAtomic: inverse.isAtomic,
+        sentSha256: undoStep.sentSha256,
+        isAtomic: undoStep.isAtomic,
       };
     }
     case 'setACL': {
-      const acl = { before: null, after: inverse.acl };
-      const warnings = inverse.isWider === true ? (['wider'] as const) : [];
+      const acl = { before: null, after: undoStep.acl };
+      const warnings = undoStep.isWider === true ? (['wider'] as const) : [];
       return {
         op: 'change',
         path,
         expects: { czxid, aversion: version },
         acl,
         warnings,
-        sentAcl: inverse.sentAcl,
+        sentAcl: undoStep.sentAcl,
       };
     }
   }
@@ -151,8 +151,8 @@ export function needsJob(step: UndoStep): boolean {
   return 'sentSha256' in step || 'sentAcl' in step || (step.op === 'create' && step.counter !== undefined);
 }
 
-function replacedBy(inverse: NodeInverse): ReplacedContent {
-  return { bytes: 'sentBytes' in inverse ? inverse.sentBytes : 0 };
+function replacedBy(undoStep: NodeUndoStep): ReplacedContent {
+  return { bytes: 'sentBytes' in undoStep ? undoStep.sentBytes : 0 };
 }
 
 /** Whether an undo is too large to be undone in turn. */

@@ -1,4 +1,4 @@
-import type { NodeInverse, UndoStep } from './undo-step.ts';
+import type { NodeUndoStep, UndoStep } from './undo-step.ts';
 import type { FoundSteps, UndoStore } from './undo-store.ts';
 import { isUnconfirmed, stateAfter, stateBefore, type UndoZnodeState } from './znode-state.ts';
 
@@ -16,7 +16,7 @@ type RestoredRevisions = ReadonlyMap<string, Revision>;
 /** How far the clock may have been set back between two writes, ms. */
 const CLOCK_SLACK_MS = 86_400_000;
 
-const PARTS: Readonly<Record<NodeInverse['op'], readonly VersionedField[]>> = {
+const PARTS: Readonly<Record<NodeUndoStep['op'], readonly VersionedField[]>> = {
   setData: ['version'],
   setACL: ['aversion'],
   create: ['version', 'aversion'],

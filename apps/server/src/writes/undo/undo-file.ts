@@ -4,7 +4,7 @@ import { UNDO_BYTES_MAX } from '@vivarium/contract';
 import { fits } from '../../base/fits.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
 import { readOn } from '../../storage/files/whole-lines.ts';
-import { inverse, type UndoStep } from './undo-step.ts';
+import { type UndoStep, undoStep } from './undo-step.ts';
 
 /**
  * Maximum size of one undo file, bytes. It leaves room beyond what a plan promises, because each step also has facts for
@@ -15,13 +15,13 @@ export const UNDO_FILE_BYTES_MAX = 3 * UNDO_BYTES_MAX;
 const FORMAT = {
   header: 'vivarium-undo',
   version: 2,
-  schema: inverse,
+  schema: undoStep,
   maxBytes: UNDO_FILE_BYTES_MAX,
   isCounted: true,
 };
 const PATH = /"path":("(?:[^"\\]|\\.)*")/;
 
-export type UndoFile = JsonLines<typeof inverse>;
+export type UndoFile = JsonLines<typeof undoStep>;
 
 export function undoFile(file: string): UndoFile {
   return new JsonLines(file, FORMAT);
@@ -43,7 +43,7 @@ export async function stepsIn(file: string, hashes: ReadonlySet<number>): Promis
   const steps: UndoStep[] = [];
   await scan(file, (hash, line) => {
     const step = hashes.has(hash) ? parseObject(line) : null;
-    if (step !== null && fits(inverse, step)) steps.push(step);
+    if (step !== null && fits(undoStep, step)) steps.push(step);
   });
   return steps;
 }

@@ -49,38 +49,38 @@ export class UndoLedger {
   }
 
   /**
-   * Stores undo steps (`inverses`) before the job sends the writes that they would undo.
+   * Stores undo steps (`undoSteps`) before the job sends the writes that they would undo.
    * @throws UndoFull and the errors of the disk; the writes must not be sent then
    */
-  async plan(inverses: readonly UndoStep[]): Promise<void> {
-    if (this.#file === null || inverses.length === 0) return;
+  async plan(undoSteps: readonly UndoStep[]): Promise<void> {
+    if (this.#file === null || undoSteps.length === 0) return;
     this.#stamp = this.#file.stamp();
     const facts = this.#stamp && { ...this.#stamp, isUnconfirmed: true };
-    this.#planned = new Map(inverses.map((step) => [step, JSON.stringify(stamped(step, facts))]));
+    this.#planned = new Map(undoSteps.map((step) => [step, JSON.stringify(stamped(step, facts))]));
     const steps = new EncodedLines<UndoStep>();
     for (const line of this.#planned.values()) steps.pushJson(line);
     if (!(await this.#file.append(steps))) throw new UndoFull();
   }
 
-  /** Records that a write of the job has completed. `inverse` is the write that would undo it, if there is one. */
-  did(inverse: UndoStep | null): void {
-    if (this.#file === null || inverse === null) return;
-    const line = this.#planned.get(inverse);
-    if (line === undefined) this.#done.push(stamped(this.#withinBudget(inverse), this.#stamp));
+  /** Records that a write of the job has completed. `undoStep` is the write that would undo it, if there is one. */
+  did(undoStep: UndoStep | null): void {
+    if (this.#file === null || undoStep === null) return;
+    const line = this.#planned.get(undoStep);
+    if (line === undefined) this.#done.push(stamped(this.#withinBudget(undoStep), this.#stamp));
     else this.#done.pushJson(line.replace(UNCONFIRMED, ''));
   }
 
   /** Leaves out the data that the write has sent, once `WRITTEN_CHARS_MAX` is reached. */
-  #withinBudget(inverse: UndoStep): UndoStep {
-    const chars = this.#writtenChars + (inverse.write?.data?.length ?? 0);
-    if (chars > WRITTEN_CHARS_MAX) return withoutWritten(inverse);
+  #withinBudget(undoStep: UndoStep): UndoStep {
+    const chars = this.#writtenChars + (undoStep.write?.data?.length ?? 0);
+    if (chars > WRITTEN_CHARS_MAX) return withoutWritten(undoStep);
     this.#writtenChars = chars;
-    return inverse;
+    return undoStep;
   }
 
   /** Like `did`, for a write whose outcome is unknown. */
-  mayHaveDone(inverse: UndoStep | null): void {
-    this.did(inverse && withFacts(inverse, { isUnconfirmed: true }));
+  mayHaveDone(undoStep: UndoStep | null): void {
+    this.did(undoStep && withFacts(undoStep, { isUnconfirmed: true }));
   }
 
   /** Whether an earlier run of the job wrote this version of a znode's data. */

@@ -49,7 +49,7 @@ const recreation = Type.Object({
 export type Recreation = Static<typeof recreation>;
 
 /** A write that undoes an earlier write. It applies only if the znode is still as the earlier write left it. */
-export const inverse = Type.Union([
+export const undoStep = Type.Union([
   Type.Object({
     ...recreation.properties,
     /** Ancestors that the servers may remove once they are empty. An undo creates those that are missing. */
@@ -122,11 +122,11 @@ export const inverse = Type.Union([
     left: Type.Union([quotaLimits, Type.Null()]),
   }),
 ]);
-export type UndoStep = Static<typeof inverse>;
+export type UndoStep = Static<typeof undoStep>;
 /** The undo step for a create whose reply has not arrived. Without the reply, the znode's czxid is unknown. */
 export type UnheardCreate = Extract<UndoStep, { czxid: null }>;
 /** Undo steps that write a single znode. Excludes `setQuota`, which needs several writes. */
-export type NodeInverse = Exclude<UndoStep, { op: 'setQuota' }>;
+export type NodeUndoStep = Exclude<UndoStep, { op: 'setQuota' }>;
 
 /** Returns the optional fields of the step that creates a deleted znode again. */
 export function traitsOf(stat: Counted, { isKnown }: NodeKind): { counter?: number; kindKnown?: false } {

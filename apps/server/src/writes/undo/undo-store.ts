@@ -11,7 +11,7 @@ import { inheritParents } from './emptied-ancestors.ts';
 import { LastRecord } from './last-record.ts';
 import { pathHash, pathHashesIn, stepsIn, type UndoFile, undoFile } from './undo-file.ts';
 import { UndoLedger } from './undo-ledger.ts';
-import type { NodeInverse, UndoStep, WriteFacts } from './undo-step.ts';
+import type { NodeUndoStep, UndoStep, WriteFacts } from './undo-step.ts';
 
 /** Maximum total size of the stored undo steps, bytes. Above it, the oldest are deleted first. */
 export const STORE_BYTES_MAX = 268_435_456;
@@ -34,7 +34,7 @@ export interface FoundSteps {
   readonly isUndone: boolean;
   /** When the record was stored. */
   readonly atMs: number;
-  readonly steps: readonly NodeInverse[];
+  readonly steps: readonly NodeUndoStep[];
 }
 
 export interface UndoRecord {
@@ -121,10 +121,10 @@ export class UndoStore {
    * Stores the undo steps of a job or a single write. Pass them in the order of the original writes. Returns null if
    * there are no steps.
    */
-  async keep(id: string, inverses: readonly UndoStep[]): Promise<UndoOffer | null> {
+  async keep(id: string, undoSteps: readonly UndoStep[]): Promise<UndoOffer | null> {
     const file = this.#file(id);
     if (this.has(id)) await file.read();
-    return this.#replace(id, file, inverses);
+    return this.#replace(id, file, undoSteps);
   }
 
   /**

@@ -1,4 +1,4 @@
-import type { NodeInverse } from './undo-step.ts';
+import type { NodeUndoStep } from './undo-step.ts';
 
 /** A state of an existing znode. A field is undefined if the undo step does not have it. */
 export interface UndoZnodeState {
@@ -8,7 +8,7 @@ export interface UndoZnodeState {
 }
 
 /** Returns the state that the write of an undo step found; null if the znode did not exist. */
-export function stateBefore(step: NodeInverse): UndoZnodeState | null {
+export function stateBefore(step: NodeUndoStep): UndoZnodeState | null {
   const { czxid, version, aversion } = step.write ?? {};
   switch (step.op) {
     case 'delete':
@@ -23,7 +23,7 @@ export function stateBefore(step: NodeInverse): UndoZnodeState | null {
 }
 
 /** Returns the state that the write of an undo step left; null if it deleted the znode. */
-export function stateAfter(step: NodeInverse): UndoZnodeState | null {
+export function stateAfter(step: NodeUndoStep): UndoZnodeState | null {
   switch (step.op) {
     case 'create':
       return null;
@@ -39,7 +39,7 @@ export function stateAfter(step: NodeInverse): UndoZnodeState | null {
 }
 
 /** Whether the write of an undo step may not have happened. */
-export function isUnconfirmed(step: NodeInverse): boolean {
+export function isUnconfirmed(step: NodeUndoStep): boolean {
   return (
     step.write?.isUnconfirmed === true || 'sentSha256' in step || 'sentAcl' in step || 'madeAfter' in step
   );

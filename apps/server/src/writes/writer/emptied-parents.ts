@@ -40,8 +40,8 @@ export class EmptiedParents {
     await inParallel(parents, IN_FLIGHT, async (step) => {
       const now = await maker.read(step);
       if (now === null || now === 'NOAUTH' || !mayBeReaped(now)) return;
-      const inverse = recreationOf(step.path, now);
-      if (inverse !== null) this.#parents.set(step.path, { inverse, hasLostChild: false });
+      const undoStep = recreationOf(step.path, now);
+      if (undoStep !== null) this.#parents.set(step.path, { inverse: undoStep, hasLostChild: false });
     });
   }
 

@@ -73,7 +73,7 @@ export function dataWrite({ path, data: change, isAtomic }: ChangeStep, now: Cur
   const data = bytesOf(stored);
   const sent = sha256(data ?? '');
   const old = base64(now.data ?? null);
-  const inverse = {
+  const undoStep = {
     op: 'setData',
     path,
     data: old,
@@ -93,11 +93,11 @@ export function dataWrite({ path, data: change, isAtomic }: ChangeStep, now: Cur
     },
     expects: { czxid, aversion },
     oldBytes: now.stat.dataLength,
-    requestBytes: setRequestBytes(path, inverse.sentBytes),
+    requestBytes: setRequestBytes(path, undoStep.sentBytes),
     write: (client) => client.setData(path, data, { version }),
     atomic: isAtomic && { addTo: (multi) => multi.setData(path, data, { version }), result: (stat) => stat },
-    back: () => ({ ...inverse, sentSha256: sent }),
-    undo: () => withFacts(inverse, { data: stored }),
+    back: () => ({ ...undoStep, sentSha256: sent }),
+    undo: () => withFacts(undoStep, { data: stored }),
     checkOutcome: (client) => ifHolds(client, path, data, { czxid, version: version + 1 }),
   };
 }
@@ -117,7 +117,7 @@ export function aclWrite(
   us: SessionIdentities,
 ): JobWrite<Stat> {
   const wanted = withoutMark(acl);
-  const inverse: UndoStep | null =
+  const undoStep: UndoStep | null =
     before === null || isMaskedAcl(before)
       ? null
       : {
@@ -140,8 +140,8 @@ export function aclWrite(
     expects: { czxid },
     requestBytes: createRequestBytes(path, 0, acl),
     write: (client) => client.setACL(path, acl, { version: aversion }),
-    back: () => inverse && { ...inverse, sentAcl: withoutSecrets(wanted) },
-    undo: ({ version }) => inverse && withFacts(inverse, { version, acl: withoutSecrets(wanted) }),
+    back: () => undoStep && { ...undoStep, sentAcl: withoutSecrets(wanted) },
+    undo: ({ version }) => undoStep && withFacts(undoStep, { version, acl: withoutSecrets(wanted) }),
     checkOutcome: async (client) => {
       const tree = clientTree(() => client);
       const list = orNull(await tree.acl(path));
@@ -158,7 +158,7 @@ export function deleteWrite(path: string, now: CurrentNode, isLeaf: boolean): Jo
   const { stat, data } = now;
   const { version, czxid, aversion, cversion } = stat;
   const oldSha256 = data === undefined ? null : sha256(data ?? '');
-  const inverse = recreationOf(path, now);
+  const undoStep = recreationOf(path, now);
   const operation: MultiWrite<Stat> = {
     path,
     bytes: 0,
@@ -172,8 +172,8 @@ export function deleteWrite(path: string, now: CurrentNode, isLeaf: boolean): Jo
     operation,
     requestBytes: setRequestBytes(path, 0),
     write: (client) => sendDelete(client, path, version).then(() => stat),
-    back: () => inverse,
-    undo: () => inverse,
+    back: () => undoStep,
+    undo: () => undoStep,
     checkOutcome: async (client) => ((await client.exists(path))?.czxid === czxid ? null : { value: stat }),
   };
 }

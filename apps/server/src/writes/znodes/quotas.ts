@@ -17,7 +17,7 @@ const ROOT = '/zookeeper/quota';
 const LIMITS = 'zookeeper_limits';
 const STATS = 'zookeeper_stats';
 
-type QuotaInverse = Extract<UndoStep, { op: 'setQuota' }>;
+type QuotaUndoStep = Extract<UndoStep, { op: 'setQuota' }>;
 
 /**
  * Stores quotas like Apache's `setquota`: as two nodes below /zookeeper/quota. Source: SetQuotaCommand,
@@ -100,18 +100,18 @@ export class Quotas {
       },
       write: () => (text === null ? remove(client, path) : put(client, path, text)),
     } as const;
-    const inverse: QuotaInverse = {
+    const undoStep: QuotaUndoStep = {
       op: 'setQuota',
       path,
       ...(before === null ? { limits: null } : { limits: limitsOf(before), text: before }),
       left: text === null ? null : limitsOf(text),
     };
-    const { seq } = await undoableWrite(this.#writes, this.#undo, planned, inverse, author);
+    const { seq } = await undoableWrite(this.#writes, this.#undo, planned, undoStep, author);
     return this.#undo.has(undoId(seq)) ? this.#undo.offer(undoId(seq), 1) : undefined;
   }
 
   /** Undoes a quota change by restoring the previous limits. @throws NOT_UNDOABLE if the quota has changed since */
-  async undo({ path, limits, text, left }: QuotaInverse, author: Author): Promise<UndoOffer | undefined> {
+  async undo({ path, limits, text, left }: QuotaUndoStep, author: Author): Promise<UndoOffer | undefined> {
     // The step of a quota does not say whether its write was confirmed.
     const now = await afterLostReply(this.#client(), () => this.read(path));
     const own = now.at === path ? now.limits : null;

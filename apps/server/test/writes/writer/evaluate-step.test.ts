@@ -7,7 +7,7 @@ import { NO_STAT } from '../../../src/writes/jobs/read-subtree.ts';
 import { stepOf } from '../../../src/writes/planners/undo-plan.ts';
 import type { CurrentNode } from '../../../src/writes/plans/current-node.ts';
 import type { CreateStep } from '../../../src/writes/plans/step.ts';
-import { type NodeInverse, unheardCreate } from '../../../src/writes/undo/undo-step.ts';
+import { type NodeUndoStep, unheardCreate } from '../../../src/writes/undo/undo-step.ts';
 import { evaluateStep } from '../../../src/writes/writer/evaluate-step.ts';
 import {
   aclWrite,
@@ -46,7 +46,7 @@ const UNDOS = {
   delete: create,
   'unconfirmed delete': { ...create, write: { isUnconfirmed: true, czxid } },
   'unconfirmed create': { ...unheardCreate(path, MINE, 7), aversion: 0 },
-} satisfies Record<string, NodeInverse>;
+} satisfies Record<string, NodeUndoStep>;
 const [RESTORED, ANEW] = [{ data: OLD, acl: OLD_ACL }, { czxid: 9 as Zxid }];
 
 it.each<[keyof typeof UNDOS, string, string, CurrentNode | null]>([
@@ -84,8 +84,8 @@ it('does not confirm a guess of a masked value', () => {
 
 it('creates a deleted znode again with its kind, its TTL and no data', async () => {
   const made = { ...nodeKind(0n), kind: 'ttl', ttlMs: 60_000, isKnown: true } as const;
-  const inverse = recreationOf(path, node({}, { made, data: null })) as NodeInverse;
-  const step = stepOf(inverse, new Set()) as CreateStep;
+  const undoStep = recreationOf(path, node({}, { made, data: null })) as NodeUndoStep;
+  const step = stepOf(undoStep, new Set()) as CreateStep;
   const sent = vi.fn(async () => ({ path, stat: NO_STAT }));
   await createWrite(step, step.acl).write({ create: sent } as unknown as ZooKeeper);
   expect(sent).toHaveBeenCalledWith(path, null, { mode: 'persistentWithTTL', ttlMs: 60_000, acl: MY_ACL });
@@ -96,8 +96,8 @@ it('stores the sequence counter of a znode that a job deletes', () => {
 });
 
 it('warns that an undo widens an ACL that a job has narrowed', () => {
-  const inverse = aclWrite({ ...node().stat, path, before: OLD_ACL }, MY_ACL, US).back(0) as NodeInverse;
-  expect(stepOf(inverse, new Set()).warnings).toEqual(['wider']);
+  const undoStep = aclWrite({ ...node().stat, path, before: OLD_ACL }, MY_ACL, US).back(0) as NodeUndoStep;
+  expect(stepOf(undoStep, new Set()).warnings).toEqual(['wider']);
 });
 
 it('stores that a znode had no data before a job set it', () => {

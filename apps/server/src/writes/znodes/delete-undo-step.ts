@@ -7,7 +7,7 @@ import { ancestorsToStore } from '../undo/emptied-ancestors.ts';
 import { type Recreation, traitsOf, type UndoStep } from '../undo/undo-step.ts';
 
 /** Returns the step that undoes a delete, with the ancestors that the servers may remove; null if there is none. */
-export async function inverseOfDelete(
+export async function undoStepForDelete(
   client: ZooKeeper,
   reader: ZnodeReader,
   node: NodeWithKind,

@@ -9,7 +9,7 @@ import { sessionHash, type UnheardCreate, unheardCreate } from '../undo/undo-ste
 const COUNTER_DIGITS = 10;
 
 /** Returns the step that undoes a create which is about to be sent. @throws CONNECTIONLOSS */
-export async function inverseOfCreate(
+export async function undoStepForCreate(
   client: ZooKeeper,
   { path, kind }: CreateBody,
   data: Uint8Array | null,
