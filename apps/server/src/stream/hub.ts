@@ -150,7 +150,7 @@ export class Hub {
   }
 
   /** Sends the next batch at once, so that a value does not wait a whole interval behind the event that announced it. */
-  hurry(): void {
+  sendNow(): void {
     if (this.#batch === undefined || performance.now() - this.#hurriedAtMs < HURRY_MS) return;
     this.#hurriedAtMs = performance.now();
     this.#flush();

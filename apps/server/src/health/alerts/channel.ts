@@ -84,7 +84,7 @@ export class AlertChannel {
     const oldest = this.#queue.length >= WAITING_MAX ? this.#queue.shift() : undefined;
     if (oldest !== undefined) this.#dropped.add(oldest.subject);
     oldest?.report({ state: 'failed', ...deliveryOutcome({ code: 'queueFull' }) });
-    this.#hurry((each) => each.subject === subject);
+    this.#sendNow((each) => each.subject === subject);
     this.#queue.push({ body, report, subject, failures: 0, dueMs: this.#dueAfter(0), isEarly: false });
     this.#sending ??= this.#sendAll();
   }
@@ -105,7 +105,7 @@ export class AlertChannel {
       const { fault, pauseMs = 0 } = await postOnce(request, { chat, secret, stopped: this.#stop.signal });
       this.#fault = fault;
       this.#pausedUntilMs = performance.now() + Math.min(pauseMs, PAUSE_MAX_MS);
-      if (fault === null) this.#hurry(() => true);
+      if (fault === null) this.#sendNow(() => true);
     } catch (error) {
       this.#fault = { code: 'badAddress', place: this.destination.place, error: (error as Error).message };
     }
@@ -120,7 +120,7 @@ export class AlertChannel {
   }
 
   /** Ends the wait of the chosen messages that have failed before. */
-  #hurry(isChosen: (message: Message) => boolean): void {
+  #sendNow(isChosen: (message: Message) => boolean): void {
     for (const message of this.#queue) message.isEarly ||= message.failures > 0 && isChosen(message);
     this.#wake.abort();
   }

@@ -30,7 +30,7 @@ export function PlanQuestion({ entry, path, id }: PlanQuestionProps) {
     fault: null,
     isPending: job === undefined || job.endedAtMs === null,
     again,
-    hurry: () => {},
+    flush: () => {},
   });
   const { plan, chosen } = preview;
   const isDelete = job?.kind === 'deletePlan';

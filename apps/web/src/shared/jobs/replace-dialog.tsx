@@ -60,7 +60,7 @@ export function ReplaceDialog({ search, matchCase, marks, onClose, onDone }: Rep
       isWide
       of={replacing}
       form={form}
-      onEnter={() => (replacement === null ? setReplacement('') : preview.hurry())}
+      onEnter={() => (replacement === null ? setReplacement('') : preview.flush())}
       action={n > 0 ? t('replace.in', { n }) : t('replace.start')}
       onStart={() => replacing.start({})}
       onClose={onClose}

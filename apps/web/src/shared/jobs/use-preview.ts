@@ -21,7 +21,7 @@ export interface Preview {
   /** Discards the plan, and makes another one for the same request. */
   readonly again: () => void;
   /** Starts the job now if it is still being delayed. */
-  readonly hurry: () => void;
+  readonly flush: () => void;
 }
 
 interface Answer {
@@ -79,7 +79,7 @@ export function usePreview<Request>(
     fault: current?.fault ?? null,
     isPending: request !== null && (current === null || job?.endedAtMs === null),
     again: () => setRound(round + 1),
-    hurry: () => delayed.current?.(),
+    flush: () => delayed.current?.(),
   };
 }
 

@@ -66,7 +66,7 @@ async function votesStay(ensemble: Ensemble, onlooker: Onlooker): Promise<void> 
   const before = await onlooker.looks();
   const { verdict, epoch } = onlooker.view;
   for (let turn = 0; turn < 20; turn += 1) {
-    onlooker.watch.transactions.hurry();
+    onlooker.watch.transactions.pollFaster();
     await delay(100);
   }
   const after = await onlooker.looks();

@@ -234,7 +234,7 @@ export class QuorumObserver {
   }
 
   /** Temporarily polls the members' election ports for their votes more often. */
-  hurry(): void {
+  pollFaster(): void {
     this.#probe?.hurry();
   }
 

@@ -129,7 +129,7 @@ export class TreeFeed {
           this.reread(false);
         }
         await Promise.all([...this.#nextRound()].map((path) => this.#readStat(path)));
-        if (this.#dirty.size === 0) this.#hub.hurry();
+        if (this.#dirty.size === 0) this.#hub.sendNow();
         const leftMs = Math.max(0, untilMs - performance.now());
         if (this.#dirty.size > 0) await delay(leftMs, undefined, { ref: false });
       }

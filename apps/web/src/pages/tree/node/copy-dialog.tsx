@@ -152,7 +152,7 @@ function suggestion(way: CopyDialogProps['way'], path: string, isElsewhere: bool
 }
 
 /** Lets Enter count before the preview is ready, if the plan then holds nothing beyond the operation that was shown. */
-function useEarlyEnter({ isPending, plan, hurry }: Preview, send: () => void) {
+function useEarlyEnter({ isPending, plan, flush }: Preview, send: () => void) {
   const [isEntered, setEntered] = useState(false);
   useEffect(() => {
     if (!isEntered || isPending) return;
@@ -160,7 +160,7 @@ function useEarlyEnter({ isPending, plan, hurry }: Preview, send: () => void) {
     if (plan !== undefined && isPlainSingle(plan)) send();
   });
   const enter = (): void => {
-    hurry();
+    flush();
     if (isPending) setEntered(true);
     else send();
   };

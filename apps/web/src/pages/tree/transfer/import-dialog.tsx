@@ -88,7 +88,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const enter = (): void => {
     if (writes > 0 && changes === 0) start();
     else if (target === null) setTyped(withSlash(path));
-    else preview.hurry();
+    else preview.flush();
   };
   const form = (
     <>
