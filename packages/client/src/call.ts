@@ -98,26 +98,26 @@ export class Call<T = unknown> implements Request {
   }
 
   /** Settles the promise. Called once, when the connection state machine has finished the request. */
-  settle(turn: ReplyOrder): void {
+  settle(order: ReplyOrder): void {
     this.detach();
     const { shape, err } = this;
     if (err === ErrorCode.noNode && shape.whenAbsent !== undefined) {
-      turn.fulfil(this.resolve, shape.whenAbsent);
+      order.fulfil(this.resolve, shape.whenAbsent);
     } else if (err !== ErrorCode.ok) {
-      turn.reject(this.resolve, this.failure());
+      order.reject(this.resolve, this.failure());
     } else {
       try {
-        turn.fulfil(this.resolve, shape.finish(this.body as never, turn.strip, turn.statOf));
+        order.fulfil(this.resolve, shape.finish(this.body as never, order.strip, order.statOf));
       } catch (error) {
-        turn.reject(this.resolve, error);
+        order.reject(this.resolve, error);
       }
     }
   }
 
   /** Rejects the promise. Called instead of `settle` when the caller stops waiting. */
-  fail(turn: ReplyOrder, error: unknown): void {
+  fail(order: ReplyOrder, error: unknown): void {
     this.detach();
-    turn.reject(this.resolve, error);
+    order.reject(this.resolve, error);
   }
 
   /** Removes listeners when the call ends; a plain call has none. */

@@ -229,7 +229,7 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
     });
   }
 
-  installSnapshot(turn: StepContext): void {
+  installSnapshot(step: StepContext): void {
     if (this.received === null) throw new Error('no snapshot was received');
     const held = this.lastLogged;
     const { lastZxid: zxid } = this.received;
@@ -237,8 +237,8 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
     this.installing = held > zxid ? { zxid, inPlaceOf: held } : { zxid };
     this.received = null;
     // Start a new log file: the snapshot leaves a gap in the logged zxids, and gaps are allowed only between files.
-    turn.outbox.diskOrders.push({ type: 'roll' });
-    this.storeTree(turn);
+    step.outbox.diskOrders.push({ type: 'roll' });
+    this.storeTree(step);
   }
 
   recovered(state: RecoveredState): void {
@@ -299,12 +299,12 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
     this.service.step(inPlaceOf === undefined ? wanted : { ...wanted, inPlaceOf }, outbox);
   }
 
-  private noteInstalled(zxid: Zxid, turn: StepContext): void {
+  private noteInstalled(zxid: Zxid, step: StepContext): void {
     // React only when the leader's snapshot is stored. An older snapshot of our previous tree may finish late.
     if (this.installing?.zxid !== zxid) return;
     this.installing = null;
     this.installAgainMs = null;
-    this.peer.snapshotInstalled(turn);
+    this.peer.snapshotInstalled(step);
   }
 
   /** Replaces the tree. Clients of the old one have to reconnect. */
@@ -339,14 +339,14 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
   }
 
   private proposed(entry: LoggedEntry): void {
-    const turn = this.running();
-    this.peer.propose(entry, turn);
+    const step = this.running();
+    this.peer.propose(entry, step);
     if (counterOf(entry.zxid) >= this.counterLimit) this.peer.stepDown({ code: 'epochUsedUp' });
   }
 
   private askLeader(id: SessionId, timeoutMs: number): void {
-    const turn = this.running();
-    if (this.peer.state === 'leading') this.revalidated(id, this.touch(id, timeoutMs, turn), turn);
+    const step = this.running();
+    if (this.peer.state === 'leading') this.revalidated(id, this.touch(id, timeoutMs, step), step);
     else this.peer.revalidate(id, timeoutMs);
   }
 

@@ -23,24 +23,24 @@ export interface ZabReplica {
   readonly lastApplied: Zxid;
 
   /** Logs a leader's proposal unchanged and keeps it until it is committed. */
-  log(proposal: LoggedEntry, turn: StepContext): void;
+  log(proposal: LoggedEntry, step: StepContext): void;
   /** Returns the logged transactions that are not applied yet, oldest first. */
   uncommitted(): Iterable<LoggedEntry>;
   /** Applies logged transactions up to this zxid. */
-  commit(upTo: Zxid, turn: StepContext): void;
+  commit(upTo: Zxid, step: StepContext): void;
   /** Drops unapplied transactions after this zxid. */
   forgetAfter(zxid: Zxid): void;
   /** Proposes a learner's request. */
-  propose(request: ForwardedRequest, turn: StepContext): void;
+  propose(request: ForwardedRequest, step: StepContext): void;
   /** Sets the last zxid to that of NEWLEADER, so that our next proposal is the first of the new epoch. */
   startEpoch(newLeaderZxid: Zxid): void;
 
   /** Extends a session that a learner reported as active. Returns false if there is no such session. */
-  touch(session: SessionId, timeoutMs: number, turn: StepContext): boolean;
+  touch(session: SessionId, timeoutMs: number, step: StepContext): boolean;
   /** Returns the sessions that were active on this member since the last call, to report them to the leader. */
   takeTouched(): Iterable<{ readonly sessionId: SessionId; readonly timeoutMs: number }>;
   /** Handles the leader's answer to whether a client may keep its session. */
-  revalidated(session: SessionId, valid: boolean, turn: StepContext): void;
+  revalidated(session: SessionId, valid: boolean, step: StepContext): void;
   /** Called when the leader has confirmed the oldest pending `sync` request of our clients. */
-  synced(turn: StepContext): void;
+  synced(step: StepContext): void;
 }

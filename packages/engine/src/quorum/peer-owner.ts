@@ -68,17 +68,17 @@ export function candidateOf(
 /** Callbacks through which a `Peer` (the quorum protocol) controls the member that owns it. */
 export interface PeerOwner {
   /** Lets clients connect: this member has a role and is in sync. */
-  startServing(as: Exclude<PeerState, 'looking'>, turn: StepContext): void;
+  startServing(as: Exclude<PeerState, 'looking'>, step: StepContext): void;
   /** Disconnects all clients. Pending requests get no reply. */
-  stopServing(reason: Reason, turn: StepContext): void;
+  stopServing(reason: Reason, step: StepContext): void;
   /** Keeps the clients connected until the next leader serves, then sends their requests to that leader. */
-  awaitLeader(reason: Reason, turn: StepContext): void;
+  awaitLeader(reason: Reason, step: StepContext): void;
   /** If `isHeld` is true, starts queuing our clients' writes. If it is false, sends the queued writes to the leader. */
-  holdWrites(isHeld: boolean, turn: StepContext): void;
+  holdWrites(isHeld: boolean, step: StepContext): void;
   streamSnapshot(): SnapshotStream;
   receiveSnapshot(zxid: Zxid): SnapshotSink;
   /** Switches to the tree from the leader's snapshot. `Peer.snapshotInstalled` is called once it is on disk. */
-  installSnapshot(turn: StepContext): void;
+  installSnapshot(step: StepContext): void;
   /**
    * Replaces the tree with the state recovered from disk. Called when a log truncation has removed transactions that
    * were already applied.

@@ -127,21 +127,21 @@ export class Peer {
   }
 
   /** Starts the first election. */
-  start(turn: StepContext): void {
-    this.turn = turn;
+  start(step: StepContext): void {
+    this.turn = step;
     this.faults.begin();
-    this.look({ code: 'started' }, turn.at);
+    this.look({ code: 'started' }, step.at);
   }
 
-  step(input: QuorumInput | Extract<MemberInput, { type: 'tick' | 'flushed' }>, turn: StepContext): void {
-    this.turn = turn;
+  step(input: QuorumInput | Extract<MemberInput, { type: 'tick' | 'flushed' }>, step: StepContext): void {
+    this.turn = step;
     if (this.stopped) return;
     switch (input.type) {
       case 'tick':
         this.tick(input.at);
         break;
       case 'flushed':
-        this.leader?.flushed(input.zxid, turn);
+        this.leader?.flushed(input.zxid, step);
         this.learner?.flushed(input.zxid);
         break;
       case 'linkAccepted':
@@ -178,17 +178,17 @@ export class Peer {
   }
 
   /** Call when the received snapshot is on disk. */
-  snapshotInstalled(turn: StepContext): void {
-    this.turn = turn;
+  snapshotInstalled(step: StepContext): void {
+    this.turn = step;
     if (this.change.installed()) this.changed();
     this.settle();
   }
 
   /** Broadcasts a proposal that this leader has appended to its own log. Only for the leader. */
-  propose(entry: LoggedEntry, turn: StepContext): void {
+  propose(entry: LoggedEntry, step: StepContext): void {
     if (this.leader === null) throw new Error('a proposal of a member that does not lead');
     this.counts.proposals++;
-    this.leader.propose(entry, turn);
+    this.leader.propose(entry, step);
   }
 
   /** Sends a client's request to the leader. Only for learners. */
@@ -212,8 +212,8 @@ export class Peer {
   }
 
   /** Starts a leader hand-over to server `to` (null: any voter). Returns an error code if that is not possible. */
-  handOver(to: number | null, turn: StepContext): ErrorCode {
-    return this.leader?.handOver.begin(to, turn) ?? ErrorCode.newConfigNoQuorum;
+  handOver(to: number | null, step: StepContext): ErrorCode {
+    return this.leader?.handOver.begin(to, step) ?? ErrorCode.newConfigNoQuorum;
   }
 
   /** Gives up leadership, which starts a new election. */
@@ -222,9 +222,9 @@ export class Peer {
   }
 
   /** Leaves the ensemble for good. Later messages are ignored. */
-  stop(reason: Reason, turn: StepContext): void {
-    this.turn = turn;
-    this.endRole(reason, turn);
+  stop(reason: Reason, step: StepContext): void {
+    this.turn = step;
+    this.endRole(reason, step);
     this.stopped = true;
   }
 
@@ -387,7 +387,7 @@ export class Peer {
     this.learner?.giveUp(reason);
   }
 
-  private endRole(reason: Reason, turn: StepContext): void {
+  private endRole(reason: Reason, step: StepContext): void {
     for (const link of this.packets.all()) this.orders.close(link, reason);
     this.packets.clear();
     if (this.dialler.link !== null) this.orders.close(this.dialler.link, reason);
@@ -398,29 +398,29 @@ export class Peer {
     this.leader = null;
     this.learner = null;
     this.following = null;
-    this.succession.roleEnded(this.serving, reason, turn);
+    this.succession.roleEnded(this.serving, reason, step);
     this.serving = false;
   }
 
   private elected(outcome: ElectionOutcome | null): void {
     if (outcome === null) return;
-    const turn = this.running();
+    const step = this.running();
     const { round, leader: elected, zxid, peerEpoch, by } = outcome;
-    this.counts.elected(turn.at.monotonicMs);
+    this.counts.elected(step.at.monotonicMs);
     this.owner.note({ type: 'elected', round, vote: { leader: elected, zxid, peerEpoch }, by });
     if (outcome.state === 'leading') {
       this.orders.listen(true);
-      this.leader = new Leader(this.ports(), this.replica, this.history, turn);
+      this.leader = new Leader(this.ports(), this.replica, this.history, step);
       return;
     }
     this.following = outcome.leader;
     const leader = this.configuration.members.get(outcome.leader);
     if (leader === undefined) {
-      this.look({ code: 'leaderUnknown', leader: outcome.leader }, turn.at);
+      this.look({ code: 'leaderUnknown', leader: outcome.leader }, step.at);
       return;
     }
     const { initLimitTicks, tickTimeMs } = this.identity.times;
-    this.dialler.start(leader, turn.at.monotonicMs + initLimitTicks * tickTimeMs);
+    this.dialler.start(leader, step.at.monotonicMs + initLimitTicks * tickTimeMs);
   }
 
   private candidate(): Candidate {

@@ -53,9 +53,9 @@ export class Succession {
   }
 
   /** Disconnects the clients if no new leader is serving within syncLimit after a hand-over. */
-  tick(turn: StepContext): void {
-    if (this.untilMs !== null && turn.at.monotonicMs >= this.untilMs)
-      this.dismiss({ code: 'noLeaderFound' }, turn);
+  tick(step: StepContext): void {
+    if (this.untilMs !== null && step.at.monotonicMs >= this.untilMs)
+      this.dismiss({ code: 'noLeaderFound' }, step);
   }
 
   /** Call when this member starts serving again. */
@@ -64,17 +64,17 @@ export class Succession {
   }
 
   /** Call when this member stops leading or following. Clients stay connected only during a leader hand-over. */
-  roleEnded(wasServing: boolean, reason: Reason, turn: StepContext): void {
+  roleEnded(wasServing: boolean, reason: Reason, step: StepContext): void {
     const { reason: succession } = this;
     this.reason = null;
     if (wasServing && succession !== null) {
-      this.untilMs = turn.at.monotonicMs + this.patienceMs;
-      this.owner.awaitLeader(succession, turn);
-    } else if (wasServing || this.untilMs !== null) this.dismiss(reason, turn);
+      this.untilMs = step.at.monotonicMs + this.patienceMs;
+      this.owner.awaitLeader(succession, step);
+    } else if (wasServing || this.untilMs !== null) this.dismiss(reason, step);
   }
 
-  private dismiss(reason: Reason, turn: StepContext): void {
+  private dismiss(reason: Reason, step: StepContext): void {
     this.untilMs = null;
-    this.owner.stopServing(reason, turn);
+    this.owner.stopServing(reason, step);
   }
 }

@@ -50,9 +50,9 @@ class ListReplica implements ZabReplica {
     return this.applied === 0 ? this.base : (this.logged[this.applied - 1] as LoggedEntry).zxid;
   }
 
-  log(proposal: LoggedEntry, turn: StepContext): void {
+  log(proposal: LoggedEntry, step: StepContext): void {
     this.logged.push(proposal);
-    turn.outbox.append(proposal.zxid, proposal.entry);
+    step.outbox.append(proposal.zxid, proposal.entry);
   }
 
   commit(upTo: Zxid): void {

@@ -17,7 +17,7 @@ import { Leader } from '../../src/quorum/zab/leader.ts';
 import { encoded, PROTOCOL_VERSION, packet, packetName } from '../../src/quorum/zab/packets.ts';
 import type { RolePorts } from '../../src/quorum/zab/role-ports.ts';
 
-const turn: StepContext = { at: { monotonicMs: 0, wallMs: 0 }, outbox: new Outbox() };
+const context: StepContext = { at: { monotonicMs: 0, wallMs: 0 }, outbox: new Outbox() };
 const epoch = 1;
 
 /** Test fixture: server 1 leads servers 2 and 3. Records the commits and syncs that it sends to server 2. */
@@ -71,7 +71,7 @@ export class Led {
       succeededBy: (leader, isTold) => this.said.push(`${leader} ${isTold ? 'leads' : 'is to be elected'}`),
       note: () => undefined,
     };
-    this.leader = new Leader(ports, this.replica(), new CommittedLog(), turn);
+    this.leader = new Leader(ports, this.replica(), new CommittedLog(), context);
     for (const sid of [2, 3]) this.join(sid);
     const steps = [
       [() => this.ownDisk(1), () => this.acceptEpoch(2), () => this.acceptEpoch(3)],
@@ -84,7 +84,7 @@ export class Led {
   }
 
   receive(sid: number, each: QuorumPacket): void {
-    this.leader.received(sid, each, turn);
+    this.leader.received(sid, each, context);
   }
 
   ask(sid: number, op: number, cxid: number): void {
@@ -102,7 +102,7 @@ export class Led {
 
   /** Tells the leader that its log is durable up to the zxid with this counter. */
   flushed(counter: number): void {
-    this.leader.flushed(makeZxid(epoch, counter), turn);
+    this.leader.flushed(makeZxid(epoch, counter), context);
   }
 
   lose(sid: number): void {
@@ -124,7 +124,7 @@ export class Led {
    * Returns the id of the leader's latest disk request, so that a test can complete that read.
    */
   comeBackWith(link: number, sid: number, lastZxid: Zxid): number {
-    this.leader.linkAccepted(link, turn);
+    this.leader.linkAccepted(link, context);
     const info = encoded(learnerInfo, { sid, protocolVersion: this.version, configVersion: 0 });
     this.receive(link, packet(PacketType.followerInfo, makeZxid(epoch, 0), info));
     const body = new ByteWriter(4);
@@ -141,7 +141,7 @@ export class Led {
 
   private ownDisk(ticket: number): void {
     this.beginning.push('our disk is done');
-    this.leader.diskDone(ticket, turn);
+    this.leader.diskDone(ticket, context);
   }
 
   private ackNewLeader(sid: number): void {
@@ -155,7 +155,7 @@ export class Led {
   }
 
   private join(sid: number): void {
-    this.leader.linkAccepted(sid, turn);
+    this.leader.linkAccepted(sid, context);
     const info = encoded(learnerInfo, { sid, protocolVersion: this.version, configVersion: 0 });
     this.receive(sid, packet(PacketType.followerInfo, 0 as Zxid, info));
   }
@@ -181,7 +181,7 @@ export class Led {
       forgetAfter: () => undefined,
       propose: (request: ForwardedRequest) => {
         this.next = (this.next + 1) as Zxid;
-        this.leader.propose({ zxid: this.next, entry: new Uint8Array([request.cxid]) }, turn);
+        this.leader.propose({ zxid: this.next, entry: new Uint8Array([request.cxid]) }, context);
       },
       startEpoch: () => undefined,
       touch: () => true,

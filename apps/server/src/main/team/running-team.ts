@@ -22,7 +22,7 @@ export class RunningTeam {
   readonly #ensembles: TeamEnsembles;
   readonly #monitor: MonitorPort | null;
   /** Promise chain that applies changes of the configuration file one at a time. */
-  #turn: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
   #isStarted = false;
 
   private constructor(
@@ -65,7 +65,7 @@ export class RunningTeam {
 
   /** Reloads the configuration file. If it is invalid, reports the error and keeps the current settings. */
   reload(): Promise<void> {
-    this.#turn = this.#turn.then(async () => {
+    this.#queue = this.#queue.then(async () => {
       try {
         const { needsRestart } = await this.#settings.reload((team) => this.#ensembles.check(team));
         await this.#ensembles.follow(this.#settings.current());
@@ -74,14 +74,14 @@ export class RunningTeam {
         this.#logEvent('reload-refused', { fault: (error as Error).message });
       }
     });
-    return this.#turn;
+    return this.#queue;
   }
 
   async close(): Promise<void> {
     this.#isStarted = false;
     this.#logEvent('stopping', {});
     this.#settings.close();
-    await this.#turn;
+    await this.#queue;
     // Stop the server first, so that /readyz reports the shutdown while it lasts.
     await this.#server.close();
     this.#monitor?.close();

@@ -33,7 +33,7 @@ export class TreeIndex {
   readonly #store: EntryStore;
   /** The `retentionMs` of each view. */
   readonly #views = new Map<IndexView<unknown>, number>();
-  readonly #turns = new Set<SpotCheckGroup>();
+  readonly #spotCheckGroups = new Set<SpotCheckGroup>();
   #tendedAtMs: number;
 
   constructor(deps: TreeIndexDeps) {
@@ -64,11 +64,11 @@ export class TreeIndex {
       admits: (demand) => this.#admits(demand),
       onClose: () => {
         this.#views.delete(view);
-        for (const turn of turns) this.#turns.delete(turn);
+        for (const group of spotCheckGroups) this.#spotCheckGroups.delete(group);
       },
     });
-    const turns = KINDS.map((kind) => ({ view, kind, checked: 0 }));
-    for (const turn of turns) this.#turns.add(turn);
+    const spotCheckGroups = KINDS.map((kind) => ({ view, kind, checked: 0 }));
+    for (const group of spotCheckGroups) this.#spotCheckGroups.add(group);
     this.#views.set(view, keptMs);
     return view;
   }
@@ -117,12 +117,12 @@ export class TreeIndex {
   }
 
   #nextToCheck(): { view: IndexView<unknown>; entry: IndexEntry } | null {
-    for (const turn of [...this.#turns]) {
-      const { view, kind, checked } = turn;
-      this.#turns.delete(turn);
-      this.#turns.add(turn);
+    for (const group of [...this.#spotCheckGroups]) {
+      const { view, kind, checked } = group;
+      this.#spotCheckGroups.delete(group);
+      this.#spotCheckGroups.add(group);
       const entry = itemAt(view.entries(kind), checked);
-      turn.checked = entry === undefined ? 0 : checked + 1;
+      group.checked = entry === undefined ? 0 : checked + 1;
       if (entry !== undefined && entry.revision > 0) return { view, entry };
     }
     return null;

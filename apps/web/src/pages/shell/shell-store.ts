@@ -51,7 +51,7 @@ export const shell = createStore<ShellState>({ ...stored(), entries: [] });
 export const typedText = createStore('');
 let nextId = 1;
 /** Queue that sends command lines one at a time. The first command opens the session that later commands use. */
-let turn: Promise<void> = Promise.resolve();
+let queue: Promise<void> = Promise.resolve();
 
 /** Whether the command was not sent, because it cuts its value or may harm an application, and is not confirmed. */
 export function isHeld({
@@ -83,7 +83,7 @@ function runEach(lines: readonly string[], run: (id: number, line: string) => Pr
   if (first === undefined) return;
   // Show the first line at once, even while earlier lines are running.
   let id = begin(first);
-  turn = turn.then(async () => {
+  queue = queue.then(async () => {
     for (const [at, line] of lines.entries()) {
       if (at > 0) id = begin(line);
       if (await run(id, line)) continue;
@@ -102,7 +102,7 @@ export function confirm(entry: TranscriptEntry, guard: WriteGuard = {}, consent:
   const id = begin(line);
   // A later question still needs the effects, unless the user has just accepted them.
   if (meaning !== undefined && !isHeld(entry)) change(id, { meaning });
-  turn = turn.then(async () => {
+  queue = queue.then(async () => {
     await send(id, line, { ...entry.guard, ...guard }, { ...entry.consent, ...consent });
     change(id, { notRun });
   });

@@ -8,7 +8,7 @@ import type { CommittedLog } from './committed-log.ts';
  *
  * Also adds the transactions to `history`, which is used later to synchronize learners and so must have no gap.
  */
-export function commitAll(replica: ZabReplica, history: CommittedLog, turn: StepContext): void {
+export function commitAll(replica: ZabReplica, history: CommittedLog, step: StepContext): void {
   for (const { zxid, entry } of replica.uncommitted()) history.add(zxid, entry);
-  replica.commit(replica.lastLogged, turn);
+  replica.commit(replica.lastLogged, step);
 }

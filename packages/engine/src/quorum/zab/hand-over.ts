@@ -44,7 +44,7 @@ export class HandOver {
   }
 
   /** Starts a leader hand-over to server `to` (null: any voter). Returns an error code if that is not possible. */
-  begin(to: number | null, turn: StepContext): ErrorCode {
+  begin(to: number | null, step: StepContext): ErrorCode {
     const { phase, ports, handlers, lastProposed } = this.leader;
     const { sid, voters, times } = ports.identity;
     if (phase !== 'broadcast' || to === sid) return ErrorCode.newConfigNoQuorum;
@@ -52,7 +52,7 @@ export class HandOver {
     const found = successorsAmong(handlers.values(), voters, to);
     if (found.length === 0) return ErrorCode.newConfigNoQuorum;
     this.isRunning = true;
-    this.untilMs = turn.at.monotonicMs + times.syncLimitTicks * times.tickTimeMs;
+    this.untilMs = step.at.monotonicMs + times.syncLimitTicks * times.tickTimeMs;
     for (const each of found) {
       each.ping(lastProposed);
       this.pings.set(each, each.pingsSent);
@@ -61,15 +61,15 @@ export class HandOver {
   }
 
   /** Aborts the hand-over and resumes writes if the hand-over has timed out or the successor is no longer eligible. */
-  tick(turn: StepContext): void {
-    if (!this.isRunning || (turn.at.monotonicMs < this.untilMs && this.isPossible)) return;
+  tick(step: StepContext): void {
+    if (!this.isRunning || (step.at.monotonicMs < this.untilMs && this.isPossible)) return;
     const { ports, requests } = this.leader;
     this.isRunning = false;
     this.successor = null;
     this.pings.clear();
     requests.isHeld = false;
     ports.holdWrites(false);
-    requests.takeWaiting(turn);
+    requests.takeWaiting(step);
   }
 
   /** Advances the hand-over if possible. The successor is announced only after all commits have been sent. */

@@ -72,13 +72,13 @@ export class Leader {
   /** Why this server stopped leading; null while it leads. Once this is set, `Peer` starts a new election. */
   over: Reason | null = null;
 
-  constructor(ports: RolePorts, replica: ZabReplica, history: CommittedLog, turn: StepContext) {
+  constructor(ports: RolePorts, replica: ZabReplica, history: CommittedLog, step: StepContext) {
     this.ports = ports;
     this.replica = replica;
     this.history = history;
     this.proposals = new Proposals(ports.identity.verifier);
     this.requests = new LearnerRequests(this.handlers, replica, (reached) => this.confirm(reached));
-    this.startedMs = turn.at.monotonicMs;
+    this.startedMs = step.at.monotonicMs;
     this.pingAtMs = this.startedMs;
     this.acceptedEpochs.set(ports.identity.sid, ports.epochs.accepted);
     this.considerEpoch();
@@ -94,12 +94,12 @@ export class Leader {
     return [...this.handlers.values()].filter(({ sid }) => sid !== -1).map((handler) => handler.traffic());
   }
 
-  linkAccepted(link: LinkId, turn: StepContext): void {
+  linkAccepted(link: LinkId, step: StepContext): void {
     const silent = [...this.handlers.values()].filter((each) => each.phase === 'silent');
     const oldest = silent[0];
     if (oldest !== undefined && silent.length >= SILENT_LINKS_MAX)
       this.drop(oldest, { code: 'tooManySilentLinks' });
-    this.handlers.set(link, new LearnerHandler(link, turn.at, this.ports));
+    this.handlers.set(link, new LearnerHandler(link, step.at, this.ports));
   }
 
   linkClosed(link: LinkId, reason: Reason): void {
@@ -115,41 +115,41 @@ export class Leader {
     this.handlers.get(link)?.snapshotTaken(nowMs, SNAPSHOT_END, this.newLeader());
   }
 
-  received(link: LinkId, each: QuorumPacket, turn: StepContext): void {
+  received(link: LinkId, each: QuorumPacket, step: StepContext): void {
     const handler = this.handlers.get(link);
     if (handler === undefined) return;
-    handler.heard(each, turn.at.monotonicMs);
+    handler.heard(each, step.at.monotonicMs);
     switch (handler.phase) {
       case 'silent':
         this.greeted(handler, each);
         break;
       case 'informed':
-        this.acknowledgedEpoch(handler, each, turn);
+        this.acknowledgedEpoch(handler, each, step);
         break;
       case 'syncing':
-        this.acknowledgedSync(handler, each, turn);
+        this.acknowledgedSync(handler, each, step);
         break;
       case 'synced':
       case 'active':
-        this.stream(handler, each, turn);
+        this.stream(handler, each, step);
         break;
       default:
         this.drop(handler, { code: 'packetWhile', packet: packetName(each.type), phase: handler.phase });
     }
   }
 
-  diskDone(ticket: Ticket, turn: StepContext): void {
+  diskDone(ticket: Ticket, step: StepContext): void {
     if (ticket !== this.ticket) return;
     this.ticket = null;
     if (this.phase === 'accepting') {
       this.phase = 'acknowledging';
       this.ports.note({ type: 'epochAccepted', epoch: this.epoch });
       this.epochAcks.add(this.ports.identity.sid);
-      this.considerEpochAcks(turn);
+      this.considerEpochAcks(step);
     } else if (this.phase === 'storing') {
       this.phase = 'synchronization';
       this.newLeaderAcks.add(this.ports.identity.sid);
-      this.considerServing(turn);
+      this.considerServing(step);
     }
   }
 
@@ -164,15 +164,15 @@ export class Leader {
   }
 
   /** Call when our own log is durable up to this zxid. */
-  flushed(zxid: Zxid, turn: StepContext): void {
+  flushed(zxid: Zxid, step: StepContext): void {
     this.proposals.ackUpTo(this.ports.identity.sid, zxid);
-    this.commitWhatStands(turn);
+    this.commitWhatStands(step);
   }
 
   /** Sends our proposal to all followers, in parallel with the write to our own disk. */
-  propose(entry: LoggedEntry, turn: StepContext): void {
+  propose(entry: LoggedEntry, step: StepContext): void {
     this.lastProposed = entry.zxid;
-    this.proposals.add(entry, turn.at.monotonicMs);
+    this.proposals.add(entry, step.at.monotonicMs);
     const proposal = packet(PacketType.proposal, entry.zxid, entry.entry);
     for (const handler of this.handlers.values()) {
       handler.proposed(proposal);
@@ -197,10 +197,10 @@ export class Leader {
     for (const handler of this.handlers.values()) handler.end();
   }
 
-  tick(turn: StepContext): void {
+  tick(step: StepContext): void {
     const { tickTimeMs, initLimitTicks } = this.ports.identity.times;
-    const nowMs = turn.at.monotonicMs;
-    this.handOver.tick(turn);
+    const nowMs = step.at.monotonicMs;
+    this.handOver.tick(step);
     if (this.phase !== 'broadcast') {
       if (nowMs - this.startedMs > initLimitTicks * tickTimeMs)
         this.giveUp({ code: 'noQuorumInSync', ticks: initLimitTicks, phase: this.phase });
@@ -264,7 +264,7 @@ export class Leader {
     handler.phase = 'informed';
   }
 
-  private acknowledgedEpoch(handler: LearnerHandler, each: QuorumPacket, turn: StepContext): void {
+  private acknowledgedEpoch(handler: LearnerHandler, each: QuorumPacket, step: StepContext): void {
     if (each.type !== PacketType.ackEpoch || each.data === null) {
       this.drop(handler, { code: 'wrongPacket', packet: packetName(each.type), expected: 'ACKEPOCH' });
       return;
@@ -281,15 +281,15 @@ export class Leader {
         return;
       }
       this.epochAcks.add(handler.sid);
-      this.considerEpochAcks(turn);
+      this.considerEpochAcks(step);
     } else if (!isBefore) this.synchronize(handler);
   }
 
   /** Once a quorum has accepted the epoch, our whole log counts as committed. */
-  private considerEpochAcks(turn: StepContext): void {
+  private considerEpochAcks(step: StepContext): void {
     if (this.phase !== 'acknowledging' || !this.ports.identity.verifier.isQuorum(this.epochAcks)) return;
     this.phase = 'storing';
-    commitAll(this.replica, this.history, turn);
+    commitAll(this.replica, this.history, step);
     this.lastCommitted = this.replica.lastLogged;
     this.lastProposed = makeZxid(this.epoch, 0);
     this.ports.reconfiguration?.establish(this.epoch);
@@ -331,7 +331,7 @@ export class Leader {
     handler.sendHistory(plan.type, plan.zxid, entries, this.newLeader());
   }
 
-  private acknowledgedSync(handler: LearnerHandler, each: QuorumPacket, turn: StepContext): void {
+  private acknowledgedSync(handler: LearnerHandler, each: QuorumPacket, step: StepContext): void {
     if (each.type === PacketType.ping) return;
     if (each.type !== PacketType.ack) {
       this.drop(handler, { code: 'wrongPacket', packet: packetName(each.type), expected: 'newLeaderAck' });
@@ -346,15 +346,15 @@ export class Leader {
     this.ports.note({ type: 'learnerSynced', learner: handler.sid });
     this.newLeaderAcks.add(handler.sid);
     if (this.phase === 'broadcast') this.activate(handler);
-    else this.considerServing(turn);
+    else this.considerServing(step);
   }
 
-  private considerServing(turn: StepContext): void {
+  private considerServing(step: StepContext): void {
     if (this.phase !== 'synchronization' || !this.ports.identity.verifier.isQuorum(this.newLeaderAcks))
       return;
     this.phase = 'broadcast';
-    this.servingSinceMs = turn.at.monotonicMs;
-    this.pingAtMs = turn.at.monotonicMs;
+    this.servingSinceMs = step.at.monotonicMs;
+    this.pingAtMs = step.at.monotonicMs;
     this.replica.startEpoch(makeZxid(this.epoch, 0));
     this.ports.note({ type: 'epochEstablished', epoch: this.epoch });
     for (const handler of this.handlers.values()) if (handler.phase === 'synced') this.activate(handler);
@@ -367,40 +367,40 @@ export class Leader {
     this.barriers.joined(handler, this.lastProposed);
   }
 
-  private stream(handler: LearnerHandler, each: QuorumPacket, turn: StepContext): void {
+  private stream(handler: LearnerHandler, each: QuorumPacket, step: StepContext): void {
     switch (each.type) {
       case PacketType.ack:
         if (handler.isObserver || this.ackers.get(handler.sid) !== handler) return;
         handler.acknowledged(each.zxid);
         this.proposals.ack(handler.sid, each.zxid);
-        this.commitWhatStands(turn);
+        this.commitWhatStands(step);
         return;
       case PacketType.ping:
-        this.pinged(handler, each.data, turn);
+        this.pinged(handler, each.data, step);
         return;
       case PacketType.request:
         // Drop a learner that forwards a request before UPTODATE: the epoch may not be established yet.
         if (handler.phase !== 'active') break;
-        this.requests.take(handler, each, turn);
+        this.requests.take(handler, each, step);
         if (handler.waitingBytes > HELD_BYTES_MAX) this.drop(handler, { code: 'syncBacklog' });
         return;
       case PacketType.revalidate:
-        this.requests.revalidate(handler, each.data, turn);
+        this.requests.revalidate(handler, each.data, step);
         return;
     }
     this.drop(handler, { code: 'packetFromLearner', packet: packetName(each.type), phase: handler.phase });
   }
 
-  private pinged(handler: LearnerHandler, data: Uint8Array | null, turn: StepContext): void {
+  private pinged(handler: LearnerHandler, data: Uint8Array | null, step: StepContext): void {
     // Do not count a ping reply that we did not ask for; it would be mistaken for the reply to a later ping.
     if (handler.pingsAnswered < handler.pingsSent) handler.pingsAnswered++;
-    this.requests.touched(data, turn);
+    this.requests.touched(data, step);
     this.considerBarriers();
-    this.requests.takeWaiting(turn);
+    this.requests.takeWaiting(step);
     this.handOver.consider();
   }
 
-  private commitWhatStands(turn: StepContext): void {
+  private commitWhatStands(step: StepContext): void {
     const { proposals } = this;
     for (let next = proposals.takeCommittable(); next !== null; next = proposals.takeCommittable()) {
       const { zxid, entry } = next;
@@ -416,7 +416,7 @@ export class Leader {
         handler.committed(commit, inform);
         if (handler.heldBytes > HELD_BYTES_MAX) this.drop(handler, { code: 'learnerTooFarBehind' });
       }
-      this.replica.commit(zxid, turn);
+      this.replica.commit(zxid, step);
       if (configuration !== null) {
         noteLeaving(this.handlers.values(), this.ports.identity.voters, configuration);
         this.ports.reconfiguration?.activate(configuration, leader);
@@ -425,7 +425,7 @@ export class Leader {
       if (leader !== null && leader !== this.ports.identity.sid) return;
     }
     this.considerBarriers();
-    this.requests.takeWaiting(turn);
+    this.requests.takeWaiting(step);
     this.handOver.consider();
   }
 

@@ -40,39 +40,39 @@ export class LearnerRequests {
    * must keep the order of the requests. While a learner's sync is unanswered, its other requests therefore wait,
    * unless they are syncs too. Source: Apache's CommitProcessor, queuedWriteRequests.
    */
-  take(handler: LearnerHandler, each: QuorumPacket, turn: StepContext): void {
+  take(handler: LearnerHandler, each: QuorumPacket, step: StepContext): void {
     if (this.isHeld || handler.waits(isSync(each))) handler.wait(each);
-    else this.begin(handler, each, turn);
+    else this.begin(handler, each, step);
   }
 
   /** Starts each learner's queued requests in order, until one of them has to keep waiting. */
-  takeWaiting(turn: StepContext): void {
+  takeWaiting(step: StepContext): void {
     if (this.isHeld) return;
     for (const handler of this.handlers.values()) {
       for (let next = handler.takeWaiting(isSync); next !== null; next = handler.takeWaiting(isSync)) {
-        this.begin(handler, next, turn);
+        this.begin(handler, next, step);
       }
     }
   }
 
   /** Restarts the timeout of each session that a learner lists as active in its ping reply. */
-  touched(data: Uint8Array | null, turn: StepContext): void {
+  touched(data: Uint8Array | null, step: StepContext): void {
     const reader = new ByteReader(data ?? NO_BYTES);
     while (reader.remaining() > 0) {
       const { sessionId, timeoutMs } = touchedSession.read(reader);
-      this.replica.touch(sessionId, timeoutMs, turn);
+      this.replica.touch(sessionId, timeoutMs, step);
     }
   }
 
-  revalidate(handler: LearnerHandler, data: Uint8Array | null, turn: StepContext): void {
+  revalidate(handler: LearnerHandler, data: Uint8Array | null, step: StepContext): void {
     const { sessionId, timeoutMs } = touchedSession.read(new ByteReader(data ?? NO_BYTES));
     const answer = new ByteWriter(9);
     answer.i64Big(sessionId);
-    answer.bool(this.replica.touch(sessionId, timeoutMs, turn));
+    answer.bool(this.replica.touch(sessionId, timeoutMs, step));
     handler.send(packet(PacketType.revalidate, NO_ZXID, answer.copy()));
   }
 
-  private begin(handler: LearnerHandler, each: QuorumPacket, turn: StepContext): void {
+  private begin(handler: LearnerHandler, each: QuorumPacket, step: StepContext): void {
     const reader = new ByteReader(each.data ?? NO_BYTES);
     const { sessionId, cxid, type } = forwardedRequest.read(reader);
     if (type === OpCode.sync) {
@@ -84,7 +84,7 @@ export class LearnerRequests {
       return;
     }
     const body = reader.bytes.subarray(reader.offset, reader.end);
-    this.replica.propose({ sessionId, cxid, op: type, body, ids: each.authinfo ?? [] }, turn);
+    this.replica.propose({ sessionId, cxid, op: type, body, ids: each.authinfo ?? [] }, step);
   }
 }
 

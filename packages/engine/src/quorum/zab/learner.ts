@@ -124,14 +124,14 @@ export class Learner {
     ports: LearnerPorts,
     replica: ZabReplica,
     history: CommittedLog,
-    turn: StepContext,
+    step: StepContext,
   ) {
     this.link = link;
     this.isObserver = isObserver;
     this.ports = ports;
     this.replica = replica;
     this.history = history;
-    this.heardMs = turn.at.monotonicMs;
+    this.heardMs = step.at.monotonicMs;
     const { sid, configVersion } = ports.identity;
     const info = encoded(learnerInfo, { sid, protocolVersion: ports.learnerVersion, configVersion });
     const type = isObserver ? PacketType.observerInfo : PacketType.followerInfo;
@@ -149,8 +149,8 @@ export class Learner {
   }
 
   /** Consumes snapshot bytes. Returns the bytes after the snapshot's end, or null if the snapshot is incomplete. */
-  receivedRaw(bytes: Uint8Array, turn: StepContext): Uint8Array | null {
-    this.heardMs = turn.at.monotonicMs;
+  receivedRaw(bytes: Uint8Array, step: StepContext): Uint8Array | null {
+    this.heardMs = step.at.monotonicMs;
     const rest = this.snapshot === null ? bytes : this.snapshot.push(bytes);
     if (rest === null) return null;
     this.snapshot = null;
@@ -160,17 +160,17 @@ export class Learner {
     return rest;
   }
 
-  received(each: QuorumPacket, turn: StepContext): void {
-    this.heardMs = turn.at.monotonicMs;
+  received(each: QuorumPacket, step: StepContext): void {
+    this.heardMs = step.at.monotonicMs;
     if (this.phase === 'greeting') this.informed(each);
-    else if (this.phase === 'choosing') this.chosen(each, turn);
-    else this.stream(each, turn);
+    else if (this.phase === 'choosing') this.chosen(each, step);
+    else this.stream(each, step);
   }
 
-  diskDone(ticket: Ticket, turn: StepContext): void {
+  diskDone(ticket: Ticket, step: StepContext): void {
     if (!this.awaited.delete(ticket) || this.awaited.size > 0) return;
     if (this.phase === 'accepting') this.acknowledgeEpoch();
-    else if (this.phase === 'truncating' || this.phase === 'installing') this.replaced(turn);
+    else if (this.phase === 'truncating' || this.phase === 'installing') this.replaced(step);
     else if (this.phase === 'storing') this.stored();
   }
 
@@ -180,13 +180,13 @@ export class Learner {
     if (this.phase === 'serving') this.acknowledge();
   }
 
-  tick(turn: StepContext): void {
+  tick(step: StepContext): void {
     const { tickTimeMs, initLimitTicks, syncLimitTicks } = this.ports.identity.times;
     // Time spent waiting for our own disk must not count as silence of the leader.
-    if (this.isBusy) this.heardMs = turn.at.monotonicMs;
+    if (this.isBusy) this.heardMs = step.at.monotonicMs;
     const isSettled = this.phase === 'waiting' || this.phase === 'serving';
     const ticks = isSettled ? syncLimitTicks : initLimitTicks;
-    if (turn.at.monotonicMs - this.heardMs > ticks * tickTimeMs) {
+    if (step.at.monotonicMs - this.heardMs > ticks * tickTimeMs) {
       this.giveUp({ code: 'leaderSilent', limit: isSettled ? 'syncLimit' : 'initLimit', ticks });
     }
   }
@@ -250,12 +250,12 @@ export class Learner {
     return this.ackEpochBody === -1 && this.ports.change.treeWantedIn === this.epoch;
   }
 
-  private chosen(each: QuorumPacket, turn: StepContext): void {
+  private chosen(each: QuorumPacket, step: StepContext): void {
     if (this.wantsTree && each.type !== PacketType.snap) {
       this.giveUp({ code: 'wrongPacket', packet: packetName(each.type), expected: 'neededSnap' });
     } else if (each.type === PacketType.diff) {
       // DIFF means that our whole log is part of the leader's history.
-      commitAll(this.replica, this.history, turn);
+      commitAll(this.replica, this.history, step);
       this.phase = 'syncing';
     } else if (each.type === PacketType.trunc) {
       if (!(each.zxid >= 0 && each.zxid <= this.replica.lastLogged)) {
@@ -284,37 +284,37 @@ export class Learner {
    * Called after a truncation or snapshot installation. If our files did not reach back to `cutAt`, the log was not
    * truncated and this learner stops following. Apache's learner exits the process in that case.
    */
-  private replaced(turn: StepContext): void {
+  private replaced(step: StepContext): void {
     const { lastLogged } = this.replica;
     if (lastLogged > this.cutAt) {
       this.ports.change.treeWantedIn = this.epoch;
       this.giveUp({ code: 'cannotTruncate', to: hex64(this.cutAt), end: hex64(lastLogged) });
       return;
     }
-    commitAll(this.replica, this.history, turn);
+    commitAll(this.replica, this.history, step);
     this.phase = 'syncing';
   }
 
-  private stream(each: QuorumPacket, turn: StepContext): void {
+  private stream(each: QuorumPacket, step: StepContext): void {
     switch (each.type) {
       case PacketType.proposal:
-        this.proposed(each, turn);
+        this.proposed(each, step);
         return;
       case PacketType.commit:
-        this.committed(each.zxid, turn);
+        this.committed(each.zxid, step);
         return;
       case PacketType.commitAndActivate:
-        this.reconfigured(each.zxid, this.uncommitted.peek()?.entry ?? NO_BYTES, each.data, turn);
+        this.reconfigured(each.zxid, this.uncommitted.peek()?.entry ?? NO_BYTES, each.data, step);
         return;
       case PacketType.informAndActivate: {
         const data = each.data?.subarray(DESIGNATED_BYTES) ?? NO_BYTES;
-        this.proposed({ ...each, data }, turn);
-        this.reconfigured(each.zxid, data, each.data, turn);
+        this.proposed({ ...each, data }, step);
+        this.reconfigured(each.zxid, data, each.data, step);
         return;
       }
       case PacketType.inform:
-        this.proposed(each, turn);
-        this.committed(each.zxid, turn);
+        this.proposed(each, step);
+        this.committed(each.zxid, step);
         return;
       case PacketType.ping:
         if (this.phase === 'serving') this.answerPing(each.zxid);
@@ -326,10 +326,10 @@ export class Learner {
         this.upToDate();
         return;
       case PacketType.revalidate:
-        this.revalidated(each, turn);
+        this.revalidated(each, step);
         return;
       case PacketType.sync:
-        this.replica.synced(turn);
+        this.replica.synced(step);
         return;
       case PacketType.handOver:
         if (this.phase === 'serving')
@@ -341,7 +341,7 @@ export class Learner {
     }
   }
 
-  private proposed({ zxid, data }: QuorumPacket, turn: StepContext): void {
+  private proposed({ zxid, data }: QuorumPacket, step: StepContext): void {
     const last = this.replica.lastLogged;
     const follows = zxid === last + 1 || (epochOf(zxid) > epochOf(last) && counterOf(zxid) === 1);
     if (data === null || !follows || epochOf(zxid) > this.epoch) {
@@ -352,12 +352,12 @@ export class Learner {
     const entry = { zxid, entry: data };
     const next = reconfigurationIn(data);
     if (next !== null) this.ports.reconfiguration?.propose(next);
-    this.replica.log(entry, turn);
+    this.replica.log(entry, step);
     this.uncommitted.push(entry);
     if (!this.isObserver && this.phase !== 'syncing') this.unacknowledged.push(zxid);
   }
 
-  private committed(zxid: Zxid, turn: StepContext): void {
+  private committed(zxid: Zxid, step: StepContext): void {
     if (this.over !== null || zxid <= this.replica.lastApplied) return;
     const next = this.uncommitted.shift();
     if (next?.zxid !== zxid) {
@@ -366,19 +366,14 @@ export class Learner {
       return;
     }
     this.history.add(zxid, next.entry);
-    this.replica.commit(zxid, turn);
+    this.replica.commit(zxid, step);
   }
 
-  /** Commits a new configuration. The first 8 bytes of `designated` hold the server id of the next leader. */
-  private reconfigured(
-    zxid: Zxid,
-    entry: Uint8Array,
-    designated: Uint8Array | null,
-    turn: StepContext,
-  ): void {
+  /** Commits a new configuration. The first 8 bytes of `newLeader` hold the server id of the next leader. */
+  private reconfigured(zxid: Zxid, entry: Uint8Array, newLeader: Uint8Array | null, step: StepContext): void {
     const next = zxid <= this.replica.lastApplied ? null : reconfigurationIn(entry);
-    const leader = new ByteReader(designated ?? NO_BYTES).i64();
-    this.committed(zxid, turn);
+    const leader = new ByteReader(newLeader ?? NO_BYTES).i64();
+    this.committed(zxid, step);
     if (next !== null && this.over === null) this.ports.reconfiguration?.activate(next, leader);
   }
 
@@ -431,10 +426,10 @@ export class Learner {
     this.send(packet(PacketType.ping, zxid, touched.copy()));
   }
 
-  private revalidated(each: QuorumPacket, turn: StepContext): void {
+  private revalidated(each: QuorumPacket, step: StepContext): void {
     const reader = new ByteReader(each.data ?? NO_BYTES);
     const sessionId = reader.i64Big() as SessionId;
-    this.replica.revalidated(sessionId, reader.bool(), turn);
+    this.replica.revalidated(sessionId, reader.bool(), step);
   }
 
   private send(each: QuorumPacket): void {

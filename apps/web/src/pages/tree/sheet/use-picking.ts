@@ -32,14 +32,14 @@ export function usePicking(
   /** The start of a range, the selection without that range, and the one with it. */
   const anchor = useRef<{ at: number; path?: string; base: Selection; result: Selection } | null>(null);
   const [reads, setReads] = useState(0);
-  const turn = useRef(0);
+  const requestId = useRef(0);
   const pick = async (made: () => Promise<Selection>): Promise<void> => {
     if (isBusy) return;
-    const mine = ++turn.current;
+    const mine = ++requestId.current;
     setReads((n) => n + 1);
     const next = await made().catch((error: unknown) => void showToast(faultText(faultOf(error)).meaning));
     setReads((n) => n - 1);
-    if (next === undefined || turn.current !== mine) return;
+    if (next === undefined || requestId.current !== mine) return;
     select(next);
     if (anchor.current) anchor.current.result = selected.get();
   };
@@ -51,7 +51,7 @@ export function usePicking(
     isLocked,
     onToggle(at, row) {
       if (isBusy || isLocked(row)) return;
-      turn.current += 1;
+      requestId.current += 1;
       select(withRows(selection, [row], !hasRow(selection, row)));
       anchor.current = { at, path: row.path, base: selected.get(), result: selected.get() };
     },

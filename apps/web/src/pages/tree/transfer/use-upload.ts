@@ -19,11 +19,11 @@ export function useUpload(): UploadState & {
   readonly clear: () => void;
 } {
   const [state, setState] = useState<UploadState>({ picked: null, choice: {} });
-  const turns = useRef(0);
+  const lastRequestId = useRef(0);
   const send = async (picked: PickedSource, choice: UploadFormat): Promise<void> => {
-    const turn = ++turns.current;
+    const requestId = ++lastRequestId.current;
     const show = (next: Partial<UploadState>): void => {
-      if (turn === turns.current) setState({ picked, choice, ...next });
+      if (requestId === lastRequestId.current) setState({ picked, choice, ...next });
     };
     show({ share: 0 });
     const file = picked instanceof File ? picked : await packFolder(picked);
@@ -36,7 +36,7 @@ export function useUpload(): UploadState & {
     );
   };
   const clear = (): void => {
-    turns.current += 1;
+    lastRequestId.current += 1;
     setState({ picked: null, choice: {} });
   };
   return { ...state, send, clear };

@@ -31,9 +31,9 @@ export function PathBar() {
   const open = async (text: string): Promise<void> => {
     const pasted = pastedPath(text);
     if (pasted === null) return;
-    const turn = ++asked.current;
+    const requestId = ++asked.current;
     const next = await resolvePath(pasted, (each) => nodeExists(each, at));
-    if (turn === asked.current) await jump(next);
+    if (requestId === asked.current) await jump(next);
   };
   const copy = () => copyText(path, t('path.copied'));
   return (
