@@ -61,7 +61,7 @@ export class DashboardServer {
   readonly #failed = new Set<string>();
   #port = 0;
   /** Ensembles start and stop one at a time. */
-  readonly #turns = new SerialQueue();
+  readonly #queue = new SerialQueue();
   #isClosed = false;
 
   private constructor(
@@ -156,7 +156,7 @@ export class DashboardServer {
 
   /** Starts serving the dashboard of an ensemble. Its members need not be running yet. */
   add(options: EnsembleOptions): Promise<ServedEnsemble> {
-    return this.#turns.run(() => this.#add(options));
+    return this.#queue.run(() => this.#add(options));
   }
 
   /** Notes whether the last start of an ensemble of the configuration has failed. */
@@ -176,12 +176,12 @@ export class DashboardServer {
   /** Stops serving an ensemble. From this call on, no request reaches it. */
   remove(name: string): Promise<void> {
     this.#front.remove(name);
-    return this.#turns.run(() => this.#remove(name));
+    return this.#queue.run(() => this.#remove(name));
   }
 
   /** Replaces the served ensemble `name` with the one in `options`. Rejects once the server is closed. */
   replace(name: string, options: EnsembleOptions): Promise<ServedEnsemble> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       if (this.#isClosed) throw new Error('the server is closed');
       this.#front.remove(name);
       await this.#running.get(name)?.close();
@@ -232,7 +232,7 @@ export class DashboardServer {
   }
 
   #removeAll(): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       // In parallel, because each ensemble may need seconds to copy its last transactions.
       const removals = [...this.#running.keys()].map((name) => this.#remove(name));
       for (const result of await Promise.allSettled(removals))

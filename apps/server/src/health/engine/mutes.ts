@@ -34,7 +34,7 @@ export interface MutesDeps {
 export class Mutes {
   readonly #deps: MutesDeps;
   readonly #file: JsonFile<typeof schema>;
-  readonly #turns = new SerialQueue();
+  readonly #queue = new SerialQueue();
   /** Newest first. A finding can have several, for different units. */
   #mutes: readonly Mute[];
 
@@ -67,7 +67,7 @@ export class Mutes {
     if (hasRisen || known.units === undefined) {
       known.units ??= new Set(units);
       if (hasRisen) this.#mutes = this.#mutes.filter((each) => each !== known);
-      void this.#turns.run(() => this.#file.save(contentOf(this.#running)));
+      void this.#queue.run(() => this.#file.save(contentOf(this.#running)));
     }
     return !hasRisen && units.every((unit) => this.ofUnit(id, unit)) ? known.mute : null;
   };
@@ -90,7 +90,7 @@ export class Mutes {
   }
 
   async close(): Promise<void> {
-    await this.#turns.settled();
+    await this.#queue.settled();
   }
 
   get #running(): Mute[] {
@@ -107,7 +107,7 @@ export class Mutes {
       next === null
         ? ({ op: 'unmute', forMs: null } as const)
         : ({ op: 'mute', forMs: next.mute.untilMs - next.mute.atMs, reason: next.mute.reason } as const);
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       const record = await audit.beginControl({ who, from, connection, about: id, members: [], ...what });
       const isReplaced = ({ units = new Set() }: Mute): boolean =>
         next === null || [...units].every((unit) => next.units?.has(unit));

@@ -50,7 +50,7 @@ export class AddedEnsembles {
   readonly #server: DashboardServer;
   readonly #page: PageOptions;
   readonly #file: SharedList<typeof storedConnection>;
-  readonly #turns = new SerialQueue();
+  readonly #queue = new SerialQueue();
   /** Names of the dashboards that run. */
   readonly #opened = new Set<string>();
   /** Why a dashboard cannot start, by name. */
@@ -78,7 +78,7 @@ export class AddedEnsembles {
 
   close(): Promise<void> {
     this.#isClosed = true;
-    return this.#turns.run(async () => clearInterval(this.#retrying));
+    return this.#queue.run(async () => clearInterval(this.#retrying));
   }
 
   get names(): string[] {
@@ -137,16 +137,16 @@ export class AddedEnsembles {
   readonly kubeLogins: typeof kubeLogins = kubeLogins;
 
   add(form: AddEnsembleBody): Promise<AddEnsembleResult> {
-    return this.#turns.run(async () => this.#tryAndSave(await readForm(form), null)).catch(asMistake);
+    return this.#queue.run(async () => this.#tryAndSave(await readForm(form), null)).catch(asMistake);
   }
 
   edit(form: EditEnsembleBody): Promise<AddEnsembleResult> {
-    return this.#turns.run(() => this.#edit(form)).catch(asMistake);
+    return this.#queue.run(() => this.#edit(form)).catch(asMistake);
   }
 
   /** Turns the connection or one of its options on or off. */
   switch({ name, part, isOn }: SwitchEnsembleBody): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       const saved = this.#find(name);
       const change =
         part === 'connection' ? { isDisconnected: !isOn } : { options: { ...saved.options, [part]: isOn } };
@@ -156,7 +156,7 @@ export class AddedEnsembles {
 
   /** Closes a connection and deletes its settings. The ensemble's records stay in the data folder. */
   remove(name: string): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       this.#find(name);
       await this.#file.change((entries) => entries.filter((each) => each.name !== name));
       await this.#stop(name);
@@ -203,7 +203,7 @@ export class AddedEnsembles {
   }
 
   #openMissing(): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       const missing = this.#entries.filter(({ name }) => !this.#opened.has(name));
       // Open them in parallel, because an unreachable ensemble takes seconds.
       await Promise.all(missing.map((each) => this.#apply(each, 'unattended')));
@@ -239,7 +239,7 @@ export class AddedEnsembles {
       ...this.#page,
       configWarnings: warning === null ? [] : [warning],
       isRestart: this.#opened.has(name),
-      separate: (tree) => this.#turns.run(() => this.#separate(name, external.clients.addresses, tree)),
+      separate: (tree) => this.#queue.run(() => this.#separate(name, external.clients.addresses, tree)),
     });
     this.#opened.add(name);
   }

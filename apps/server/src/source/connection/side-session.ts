@@ -18,7 +18,7 @@ export class SideSession {
     acl: (path) => this.#read((tree) => tree.acl(path)),
   };
   readonly #writer: Pick<Writer, 'client' | 'clients'>;
-  readonly #turns = new SerialQueue();
+  readonly #queue = new SerialQueue();
   #session: ZooKeeper | null = null;
   #idle: NodeJS.Timeout | undefined;
   /** The state of the first session when a second one was refused, for example by `maxClientCnxns`. */
@@ -35,7 +35,7 @@ export class SideSession {
   }
 
   #read<T>(read: (tree: TreeReader) => Promise<T>): Promise<T> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       const session = await this.#synced(this.#writer.client());
       try {
         return await read(clientTree(() => session));

@@ -25,7 +25,7 @@ const SUGGESTED: readonly Word[] = WORDS.filter((word) => !['stat', 'gtmk', 'wch
 /** The versions that lack a command. They take it for the length of a huge request, and log a warning. */
 const UNKNOWN_IN: Partial<Record<Word, RegExp>> = { hash: /^3\.[0-5]\./, dirs: /^3\.([0-4]\.|5\.0\b)/ };
 
-/** `inTurn` waits to replace a status poll, which can take a minute but adds no line to the member's log. */
+/** `enqueue` waits to replace a status poll, which can take a minute but adds no line to the member's log. */
 export type CommandTiming = 'atOnce' | 'inTurn';
 
 /** The answers of all members to one command. */
@@ -93,7 +93,7 @@ export class FourLetterClient {
   readonly #whitelist = new Set(SUGGESTED);
   /** By member, the commands that it last refused and that its AdminServer did not answer either. */
   readonly #blocked = new Map<number, Set<Word>>();
-  readonly #inTurn: FourLetterClientOptions['inTurn'];
+  readonly #enqueue: FourLetterClientOptions['inTurn'];
   /** The line that the last refusal of a ClickHouse Keeper suggested. */
   #keeperLine: string | null = null;
   #hasProbed = false;
@@ -115,7 +115,7 @@ export class FourLetterClient {
     inTurn,
   }: FourLetterClientOptions) {
     this.members = members;
-    this.#inTurn = inTurn;
+    this.#enqueue = inTurn;
     this.#admin = admin;
     this.#ask = fourLetterWord(LIMITS, route);
     this.#askList = fourLetterWord(LIST_LIMITS, route);
@@ -224,7 +224,7 @@ export class FourLetterClient {
     if (cached !== undefined && performance.now() < cached.untilMs) return cached.heard;
     const instead = this.#unlessAnswering(member) ?? (await this.#unlessKnown(member, word));
     if (instead !== null) return { answer: instead, line: null };
-    const inTurn = timing === 'inTurn' ? this.#inTurn : undefined;
+    const inTurn = timing === 'inTurn' ? this.#enqueue : undefined;
     const ask: Ask = inTurn === undefined ? send : (_, each) => inTurn(member, each, send);
     const heard = await this.#hear(ask, member, word);
     if (heard.answer.outcome === 'text') this.#whitelist.add(word);

@@ -258,7 +258,7 @@ class AuditWriter {
   readonly #listeners = new Set<(action: AuditedAction) => void>();
   readonly #followers = new Set<WriteListener>();
   /** Promise chain that runs appends one at a time, because each line contains the hash of the previous line. */
-  readonly #turns = new SerialQueue();
+  readonly #queue = new SerialQueue();
 
   private constructor(
     path: string,
@@ -300,7 +300,7 @@ class AuditWriter {
 
   /** Checks that records can be written, without writing one. */
   check(): Promise<void> {
-    return this.#turns.run(async () => (await this.#ready()).append(''));
+    return this.#queue.run(async () => (await this.#ready()).append(''));
   }
 
   /**
@@ -315,7 +315,7 @@ class AuditWriter {
         for (const follow of this.#followers) follow(begun, true);
       if (action !== undefined && outcome === 'ok') for (const listener of this.#listeners) listener(action);
     }
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       const lines = this.#chain(
         outcomes.map(([of, outcome, path]) => ({ kind: 'outcome', of, outcome, path })),
       );
@@ -333,7 +333,7 @@ class AuditWriter {
     clearTimeout(this.#endTimer);
     const isDue = this.#endTimer !== undefined;
     this.#endTimer = undefined;
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       const file = this.#file;
       if (file === null || !isDue) return this.#end;
       try {
@@ -351,14 +351,14 @@ class AuditWriter {
   }
 
   async close(): Promise<void> {
-    await this.#turns.settled();
+    await this.#queue.settled();
     await this.syncEnd();
     await this.#endFile.settled();
     await this.#file?.close();
   }
 
   append(entries: readonly AuditedAction[]): Promise<number> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       const file = await this.#ready();
       const first = this.#seq + 1;
       const lines = this.#chain(entries);

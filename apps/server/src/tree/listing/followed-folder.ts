@@ -19,7 +19,7 @@ const isSame = (known: Stat, now: StatView): boolean =>
 /** Collects what has changed among the children of a znode since its latest listing, and makes the next one from that. */
 export class FollowedFolder {
   /** Updates run one at a time. */
-  readonly turns = new SerialQueue();
+  readonly queue = new SerialQueue();
   /** Undefined while the first listing is read. */
   latest: ChildListing | undefined;
   /** Time up to which the latest listing has every change. */

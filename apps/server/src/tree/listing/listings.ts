@@ -135,7 +135,7 @@ export class Listings {
   async update(path: string, shown: string, evenMany: boolean): Promise<ListingView> {
     if (this.#entries.has(shown)) this.#use(shown);
     const folder = this.#folders.get(path);
-    const view = await folder?.turns.run(() => this.#update(folder));
+    const view = await folder?.queue.run(() => this.#update(folder));
     return view ?? this.open(path, evenMany);
   }
 

@@ -7,11 +7,11 @@ import { SafeModeGuard, type SafeModeOptions } from './safe-mode.ts';
 export class SharedLocks {
   readonly #running = new Map<SafeModeGuard, string>();
   /** A connection must not start between the reading and the writing of its file. */
-  readonly #turns = new SerialQueue();
+  readonly #queue = new SerialQueue();
 
   /** Opens the safe mode that is stored in `dir`, until `stack` is closed. */
   open(dir: string, stack: CloseStack, options: Omit<SafeModeOptions, 'file'>): Promise<SafeModeGuard> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       const safeMode = stack.use(await SafeModeGuard.open({ ...options, file: guardPathIn(dir) }));
       this.#running.set(safeMode, dir);
       stack.defer(() => void this.#running.delete(safeMode));
@@ -21,7 +21,7 @@ export class SharedLocks {
 
   /** Locks the connections with these folders. */
   lock(dirs: readonly string[]): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       const running = [...this.#running].filter(([, dir]) => dirs.includes(dir));
       const stopped = dirs.filter((dir) => !running.some(([, each]) => each === dir));
       await Promise.all([...running.map(([safeMode]) => safeMode.followLock()), ...stopped.map(storeLock)]);

@@ -67,7 +67,7 @@ export class ShellSession {
   #watches = false;
   #connected: Promise<void> | null = null;
   /** Promise chain that runs command lines one at a time. */
-  readonly #turns = new SerialQueue();
+  readonly #queue = new SerialQueue();
   #onLine: (() => void) | null = null;
 
   constructor(owner: string, timeZone: string, { clients, sessionOn, isMasked }: ShellDeps) {
@@ -109,7 +109,7 @@ export class ShellSession {
    * @throws BAD_REQUEST, and ZooKeeperError if no session could be opened; the refusals of the writer
    */
   run(line: string, plan: Plan | null, writerOf?: (signal: AbortSignal) => TreeWriter): Promise<ShellReply> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       await this.#connect();
       const now = this.#shell.plan(line);
       if (now !== null && now.right !== 'view' && !isSame(now, plan)) throw apiError('BAD_REQUEST');

@@ -21,7 +21,7 @@ export type ConversionResult =
   | { readonly bug: string };
 
 /** Conversions run one at a time, so that their memory does not add up. */
-const turns = new SerialQueue();
+const queue = new SerialQueue();
 
 /**
  * Runs `convertUpload` in a process of its own, with the same heap limit as this one. So no file can block or end the
@@ -30,7 +30,7 @@ const turns = new SerialQueue();
  * @throws the errors of `convertUpload`; disk errors such as DISK_FULL; TOO_LARGE if memory or time run out
  */
 export function convertApart(from: string, to: string, choice: UploadChoice = {}): Promise<Conversion> {
-  return turns.run(() => run(from, to, choice).finally(() => rm(`${to}.scratch`, { force: true })));
+  return queue.run(() => run(from, to, choice).finally(() => rm(`${to}.scratch`, { force: true })));
 }
 
 function run(from: string, to: string, choice: UploadChoice): Promise<Conversion> {
