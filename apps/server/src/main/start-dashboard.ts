@@ -223,15 +223,15 @@ async function openEmbedded(
  */
 export async function listen(
   server: DashboardServer,
-  { port: asked, isPublishedOnLoopback = false }: DashboardOptions,
+  { port: requested, isPublishedOnLoopback = false }: DashboardOptions,
   taken: number[],
 ): Promise<void> {
-  for (let port = asked ?? DEFAULT_PORT; ; port += 1) {
+  for (let port = requested ?? DEFAULT_PORT; ; port += 1) {
     try {
       return await server.listen(port, isPublishedOnLoopback ? '0.0.0.0' : '127.0.0.1');
     } catch (error) {
       const isTaken = isPortTaken(error);
-      if (asked !== undefined || !isTaken || port >= DEFAULT_PORT + PORTS_TRIED) throw error;
+      if (requested !== undefined || !isTaken || port >= DEFAULT_PORT + PORTS_TRIED) throw error;
       taken.push(port);
     }
   }

@@ -64,12 +64,12 @@ export function answer(
   question: Question,
   known: AccessContext,
 ): AccessAnswer {
-  const asked = { ...question, path: pathOf(question) };
-  const isYes = isAllowed(team, person, asked.right, asked.ensemble, asked.path);
+  const request = { ...question, path: pathOf(question) };
+  const isYes = isAllowed(team, person, request.right, request.ensemble, request.path);
   return {
     isAllowed: isYes,
-    steps: explain(team, person, asked),
-    helpers: isYes ? [] : helpersFor(team, asked, known),
+    steps: explain(team, person, request),
+    helpers: isYes ? [] : helpersFor(team, request, known),
   };
 }
 

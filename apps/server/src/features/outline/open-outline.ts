@@ -4,7 +4,7 @@ import type { Hub } from '../../stream/hub.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { ApplicationRegistry } from '../applications/application-registry.ts';
 import type { RecipeRegistry } from '../recipes/recipe-registry.ts';
-import { askedSource } from './asked-source.ts';
+import { countSource } from './count-source.ts';
 import { countedSource } from './counted-source.ts';
 import { Outline } from './outline.ts';
 
@@ -34,7 +34,7 @@ export function openOutline(
     const counts = viewModel.current.members.flatMap(({ nodeCount: count }) => count ?? []);
     return counts.length === 0 ? null : Math.max(...counts);
   };
-  const asked = askedSource({
+  const requested = countSource({
     count: (path) => client().getAllChildrenNumber(path).catch(nullIfRefused),
     mayCount: () => (nodeCount() ?? Number.POSITIVE_INFINITY) <= COUNTED_MAX,
     wallMs,
@@ -52,7 +52,7 @@ export function openOutline(
         await counts.ready();
         return countedSource(counts);
       }
-      return asked(known);
+      return requested(known);
     },
     areWritesReported: () => viewModel.view().treeMeans === 'recursive watch',
     isApplication: (path) => roots.has(path),

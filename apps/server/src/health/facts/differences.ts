@@ -62,9 +62,15 @@ export const differences: Collector<Differences> = {
           members.some(isAwaited) || digests().gaps?.some(({ isPending }) => isPending) === true;
         const isEmbedded = serving.every(({ embedded }) => Boolean(embedded));
         const isWanted = pace === 'hurried' || (pace === 'watched' && isEmbedded);
-        const isAsked = isWanted && !isEarly && agreeing.length < serving.length;
+        const isRequested = isWanted && !isEarly && agreeing.length < serving.length;
         if (serving.length > 1 && (pace !== 'rest' || index.readsInBackground))
-          comparer.step(serving, { nowMs, pace, isSuspected: signs.length > 0, isAsked, isEmbedded });
+          comparer.step(serving, {
+            nowMs,
+            pace,
+            isSuspected: signs.length > 0,
+            isAsked: isRequested,
+            isEmbedded,
+          });
         const { comparison, isComparing, error } = comparer;
         const value = { signs, agreeing, comparison, isComparing, error };
         if (comparison === null) return { value };

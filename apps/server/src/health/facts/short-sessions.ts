@@ -62,10 +62,13 @@ export const shortSessions: Collector<ShortSessions> = {
 
 function shortIn(steps: readonly ConnectStep[]): number {
   const sum = (of: (step: ConnectStep) => number): number => steps.reduce((all, step) => all + of(step), 0);
-  const asked = sum(({ requests, resumed }) => requests - resumed);
+  const requested = sum(({ requests, resumed }) => requests - resumed);
   const isCounted = steps.some(({ closed }) => closed !== null);
   // Opening and closing a session are two writes.
-  return Math.min(asked, isCounted ? sum(({ closed }) => closed ?? 0) : sum(({ updates }) => updates) >> 1);
+  return Math.min(
+    requested,
+    isCounted ? sum(({ closed }) => closed ?? 0) : sum(({ updates }) => updates) >> 1,
+  );
 }
 
 /** Returns the host of each session that is neither in `earlier` nor in the last sample. */

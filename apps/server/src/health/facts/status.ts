@@ -98,15 +98,15 @@ export function unanswered(
   word: string,
   members: readonly Pick<MemberView, 'name' | 'isPolled'>[],
 ): MissingData[] {
-  return [true, false].flatMap((isAsked) => {
-    const some = members.filter(({ isPolled }) => (isPolled !== false) === isAsked);
+  return [true, false].flatMap((isRequested) => {
+    const some = members.filter(({ isPolled }) => (isPolled !== false) === isRequested);
     if (some.length === 0) return [];
     const reason = localizeCommon((t) =>
-      isAsked ? t.unanswered(word, namesOf(some)) : t.notPolled(namesOf(some)),
+      isRequested ? t.unanswered(word, namesOf(some)) : t.notPolled(namesOf(some)),
     );
     return [
       {
-        code: isAsked ? 'unanswered' : 'notPolled',
+        code: isRequested ? 'unanswered' : 'notPolled',
         about: word,
         reason,
         members: some.map(({ name }) => name),

@@ -83,7 +83,7 @@ export class ActivityReader {
     const actions = await this.#deps.actions.between(fromMs, toMs);
     const aliasOf = (id: bigint): string => this.#deps.aliases.of(id);
     const addressOf = (id: bigint): string | null => clients.addressOf(id);
-    const asked = { ...this.#deps, aliasOf, addressOf, actions, isTapped, fromMs, toMs, filters };
+    const request = { ...this.#deps, aliasOf, addressOf, actions, isTapped, fromMs, toMs, filters };
     const inRange = log.events.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
     const changes = applicationEntries(inRange, {
       ...query,
@@ -98,7 +98,7 @@ export class ActivityReader {
     // The tap has the same changes, with their authors.
     const untappedMs = isTapped ? Math.min(toMs, (index.fromMs ?? 0) - 1) : toMs;
     const seen = wantsSeen ? this.#seen(fromMs, untappedMs, filters, actions) : [];
-    const events = [...(isOnlyChanges ? [] : listedEvents(asked)), ...changes, ...seen].sort(
+    const events = [...(isOnlyChanges ? [] : listedEvents(request)), ...changes, ...seen].sort(
       (a, b) => a.atMs - b.atMs,
     );
     const isWatched = wantsSeen && this.#isWatched(fromMs, toMs);

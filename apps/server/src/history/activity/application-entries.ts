@@ -16,7 +16,7 @@ const BURST_MIN = 4;
 
 type Change = LoggedChange & { readonly atMs: number };
 
-export interface ChangesAsked extends Pick<ActivityQuery, 'application' | 'failover'> {
+export interface ChangesRequest extends Pick<ActivityQuery, 'application' | 'failover'> {
   readonly filters: Filters;
   readonly masks: Pick<Masks, 'isMasked' | 'masksBelow'>;
   readonly aliasOf: (session: bigint) => string;
@@ -40,19 +40,19 @@ const localize = createLocalizer({
 });
 
 /** Returns the activity entries for the changes of applications among `events`, oldest first. */
-export function applicationEntries(events: readonly LoggedEvent[], asked: ChangesAsked): TimedEntry[] {
+export function applicationEntries(events: readonly LoggedEvent[], request: ChangesRequest): TimedEntry[] {
   const all = events.flatMap((event) => (event.kind === 'application' ? [event] : []));
-  const changes = (asked.failover === undefined ? all : costOf(Number(asked.failover), all))
-    .filter((change) => isWanted(change, asked))
+  const changes = (request.failover === undefined ? all : costOf(Number(request.failover), all))
+    .filter((change) => isWanted(change, request))
     .sort((a, b) => a.atMs - b.atMs);
-  return (asked.failover === undefined ? foldBursts(changes) : changes).map((change) => ({
+  return (request.failover === undefined ? foldBursts(changes) : changes).map((change) => ({
     atMs: change.atMs,
     about: 'applications',
-    told: entryOf(change, asked),
+    told: entryOf(change, request),
   }));
 }
 
-function isWanted(change: Change, { application, filters, aliasOf, addressOf }: ChangesAsked): boolean {
+function isWanted(change: Change, { application, filters, aliasOf, addressOf }: ChangesRequest): boolean {
   const { path, session, client, who } = filters;
   const id = change.session === null ? null : BigInt(change.session);
   if (who !== undefined || (application !== undefined && application !== change.application)) return false;
@@ -85,7 +85,7 @@ function foldBursts(changes: readonly Change[]): Change[] {
     .sort((a, b) => a.atMs - b.atMs);
 }
 
-function entryOf(change: Change, { masks, aliasOf }: ChangesAsked): ApplicationEntry {
+function entryOf(change: Change, { masks, aliasOf }: ChangesRequest): ApplicationEntry {
   const { atMs, application, name, what, how, more, masked, session } = change;
   const isMasked = masked !== undefined && (masked.isBelow ? masks.masksBelow : masks.isMasked)(masked.path);
   const text = localize((t, language) =>

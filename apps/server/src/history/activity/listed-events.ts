@@ -8,7 +8,7 @@ import type { ListedWrite, TimedEntry } from './list-parts.ts';
 import type { PersonAction } from './person-actions.ts';
 import type { Filters } from './row-filter.ts';
 
-export interface EventsAsked {
+export interface EventsRequest {
   readonly log: EventLog;
   readonly actions: readonly PersonAction[];
   readonly nameOf: (member: number) => string;
@@ -22,17 +22,20 @@ export interface EventsAsked {
 }
 
 /** Returns the activity entries for member events and for users' actions in Vivarium, oldest first. */
-export function listedEvents(asked: EventsAsked): TimedEntry[] {
-  const { log, actions, fromMs, toMs } = asked;
+export function listedEvents(request: EventsRequest): TimedEntry[] {
+  const { log, actions, fromMs, toMs } = request;
   const isWanted = ({ atMs }: { readonly atMs: number }): boolean => atMs >= fromMs && atMs <= toMs;
   const events = [
-    ...log.events.filter(isWanted).flatMap((event) => loggedOf(event, asked)),
-    ...actions.filter(isWanted).flatMap((action) => doneOf(action, asked)),
+    ...log.events.filter(isWanted).flatMap((event) => loggedOf(event, request)),
+    ...actions.filter(isWanted).flatMap((action) => doneOf(action, request)),
   ];
   return joinOutages(events.sort((a, b) => a.atMs - b.atMs));
 }
 
-function loggedOf(event: LoggedEvent, { filters, isTapped, aliasOf, addressOf }: EventsAsked): TimedEntry[] {
+function loggedOf(
+  event: LoggedEvent,
+  { filters, isTapped, aliasOf, addressOf }: EventsRequest,
+): TimedEntry[] {
   const { path, session, client, who } = filters;
   if (path !== undefined || who !== undefined) return [];
   const { atMs } = event;
@@ -79,7 +82,7 @@ function endOf(session: bigint, atMs: number, isUnasked: boolean): ListedWrite {
   };
 }
 
-function doneOf(action: PersonAction, { nameOf, isTapped, filters }: EventsAsked): TimedEntry[] {
+function doneOf(action: PersonAction, { nameOf, isTapped, filters }: EventsRequest): TimedEntry[] {
   const { path, session, client, who } = filters;
   const facts = factsOf(action, nameOf, isTapped);
   if (facts === null || session !== undefined || client !== undefined) return [];

@@ -9,7 +9,7 @@ import { WINDOW_MS } from './seen-changes.ts';
 const SAME_MS = WINDOW_MS + 15_000;
 const OF_OTHERS: readonly unknown[] = ['configured', 'subtreeDeleted', 'roleTaken', 'joined', 'left'];
 
-export interface SeenAsked {
+export interface SeenRequest {
   /** The events of the time range. */
   readonly events: readonly LoggedEvent[];
   readonly actions: readonly PersonAction[];
@@ -25,8 +25,8 @@ type Highlight = Extract<LoggedEvent, { kind: 'highlight' }> & {
 };
 
 /** Returns the entries for what other clients did to the tree. Each change is told once, in the best words for it. */
-export function seenEntries(asked: SeenAsked): TimedEntry[] {
-  const { events, actions, path = '/', masksBelow, maySee = () => true } = asked;
+export function seenEntries(request: SeenRequest): TimedEntry[] {
+  const { events, actions, path = '/', masksBelow, maySee = () => true } = request;
   const lines = events.filter((event) => event.kind === 'znode');
   const highlights = events
     .filter(isOfOthers)
@@ -80,7 +80,7 @@ function isOfOthers(event: LoggedEvent): event is Highlight {
 
 function highlightOf(
   { facts: stored, atMs, count = 1, firstAtMs = atMs }: Highlight,
-  masksBelow: SeenAsked['masksBelow'],
+  masksBelow: SeenRequest['masksBelow'],
 ): TimedEntry {
   // The name of an election's winner is a znode's data, and may have been stored before the mask was set.
   const isHidden = stored.what === 'roleTaken' && masksBelow(stored.path);

@@ -33,9 +33,9 @@ export class MomentResolver {
   }
 
   async zxidOf(at: string): Promise<number | null> {
-    const asked = readMoment(at);
-    if ('zxid' in asked) return asked.zxid;
-    return (await this.#deps.transactions.history?.txnAtTime(asked.timeMs))?.zxid ?? null;
+    const requested = readMoment(at);
+    if ('zxid' in requested) return requested.zxid;
+    return (await this.#deps.transactions.history?.txnAtTime(requested.timeMs))?.zxid ?? null;
   }
 
   /** @throws PAST_NOT_KEPT; for a backup NOT_FOUND, BACKUP_DAMAGED */

@@ -126,13 +126,13 @@ export function openPastReader(deps: PastReaderDeps): PastReader {
     return known;
   };
   /** `later` is null if a backup is compared with an ensemble that cannot be read. */
-  const bothOf = async (asked: ComparedMoments): Promise<{ then: PastTree; later: LaterTree | null }> => {
-    const then = await moments.keptAt(asked.at);
-    if (asked.with === undefined) {
+  const bothOf = async (requested: ComparedMoments): Promise<{ then: PastTree; later: LaterTree | null }> => {
+    const then = await moments.keptAt(requested.at);
+    if (requested.with === undefined) {
       const later = moments.isWalked(then) ? await moments.liveTree(then) : comparisons.present();
       return { then, later };
     }
-    const later = await moments.keptAt(asked.with);
+    const later = await moments.keptAt(requested.with);
     // If `with` is earlier than `at`, compare `at` with itself, so that nothing differs.
     const isEarlier = (then.origin ?? later.origin) === undefined && later.zxid < then.zxid;
     return { then, later: isEarlier ? then : later };
@@ -142,13 +142,13 @@ export function openPastReader(deps: PastReaderDeps): PastReader {
     moment: (at) => moments.view(at),
     treeAt: (at) => moments.keptAt(at),
     readersAt: async (at) => readersOfTree(await moments.keptAt(at)),
-    async children(asked, path, after) {
-      const { then, later } = await bothOf(asked);
+    async children(requested, path, after) {
+      const { then, later } = await bothOf(requested);
       if (later !== null) return comparisons.children({ then, later }, path, after);
       return readersOfTree(then).reader.children(path, after, { order: 'name', isDescending: false });
     },
-    async changes(asked, path) {
-      const { then, later } = await bothOf(asked);
+    async changes(requested, path) {
+      const { then, later } = await bothOf(requested);
       if (later === null) throw moments.whyNotCompared(then);
       return comparisons.changes({ then, later }, path);
     },

@@ -28,18 +28,18 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
       const isAdmin = may(principal, 'admin');
       if (query.who !== undefined && query.who !== reader?.id && !isAdmin)
         throw apiError('NO_RIGHT', { about: 'admin' });
-      const asked: Person | undefined =
+      const requested: Person | undefined =
         query.who === undefined || query.who === reader?.id
           ? reader
           : (people.all.find(({ id }) => id === query.who) ?? unknown(query.who));
       const others = isAdmin ? people.all.map(({ id, name }) => ({ id, name })) : [];
-      if (asked === undefined) return { ...NO_LINES, people: others };
+      if (requested === undefined) return { ...NO_LINES, people: others };
       const mayView = (name: string): boolean =>
         reader === undefined || isAllowed(now, reader, 'view', name, undefined);
       // Search only the newest part of the audit log, so that the request stays fast.
       const { records } = await searchAudit(
         audit.path,
-        { who: asked.id, partial: 'true', shows: (line) => audit.ensemblesOf(line).every(mayView) },
+        { who: requested.id, partial: 'true', shows: (line) => audit.ensemblesOf(line).every(mayView) },
         () => false,
       );
       const { right, on, at } = query;
@@ -50,9 +50,9 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
         showsSeen: reader === undefined || isAllowed(now, reader, 'operate', ensemble ?? null, undefined),
       };
       return {
-        who: whoIs(now, asked),
-        rows: rowsOf(now, asked),
-        lines: linesOf(now, asked).map(({ to, on: ensembles, below, ...rest }) => ({
+        who: whoIs(now, requested),
+        rows: rowsOf(now, requested),
+        lines: linesOf(now, requested).map(({ to, on: ensembles, below, ...rest }) => ({
           ...rest,
           to: [...to],
           on: [...ensembles],
@@ -61,7 +61,7 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
         answer:
           right === undefined || ensemble === undefined
             ? null
-            : answer(now, asked, { right, ensemble, path: at }, known),
+            : answer(now, requested, { right, ensemble, path: at }, known),
         actions: records.slice(0, ACTIONS_MAX),
         people: others,
       };

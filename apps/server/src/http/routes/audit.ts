@@ -24,8 +24,8 @@ interface AuditRouteDeps {
 export const auditRoutes = (deps: AuditRouteDeps): Routes =>
   implement('audit', {
     'GET /api/audit': async ({ query, principal }) => {
-      const asked = { ...query, ...limitsOf(deps, principal, query) };
-      const page = await searchAudit(deps.audit.path, asked, (id) => deps.undo.has(id));
+      const request = { ...query, ...limitsOf(deps, principal, query) };
+      const page = await searchAudit(deps.audit.path, request, (id) => deps.undo.has(id));
       const records = page.records.map(
         (record): AuditRecord => ({
           ...record,

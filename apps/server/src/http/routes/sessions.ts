@@ -59,9 +59,9 @@ export const sessionRoutes = ({
         throw apiError('NO_RIGHT', { about: 'inspect' });
       // The digest of the tree is a sum of checksums of all znodes, so it could confirm a guess of a masked value.
       if (word === 'hash') permitCopy({ rules, may }, '/', principal);
-      const asked = await fourLetter.ask(member, word);
-      if (asked === null) throw apiError('NO_SUCH_MEMBER');
-      const { answer, admin, line } = asked;
+      const reply = await fourLetter.ask(member, word);
+      if (reply === null) throw apiError('NO_SUCH_MEMBER');
+      const { answer, admin, line } = reply;
       const base = { member, word, readAtMs: wallMs(), line };
       // Real session ids are shown only to users who may end sessions. Other users see aliases.
       const isWhole = may(principal, 'operate');

@@ -31,13 +31,13 @@ export async function startJob<Kind extends JobKind>(
 }
 
 /**
- * Returns the preview that a request names, which must be finished and have been started with the values in `asked`.
+ * Returns the preview that a request names, which must be finished and have been started with the values in `request`.
  * @throws NOT_FOUND, PLAN_NOT_READY
  */
-export function finishedPreview(jobs: JobRunner, id: string, kind: JobKind, asked: object = {}): JobView {
+export function finishedPreview(jobs: JobRunner, id: string, kind: JobKind, request: object = {}): JobView {
   const view = jobs.view(id);
   const body: Record<string, unknown> = { ...jobs.spec(id)?.body };
-  const isSame = Object.entries(asked).every(([name, value]) => isDeepStrictEqual(body[name], value));
+  const isSame = Object.entries(request).every(([name, value]) => isDeepStrictEqual(body[name], value));
   if (view.kind !== kind || view.state !== 'done' || !isSame) throw apiError('PLAN_NOT_READY');
   return view;
 }

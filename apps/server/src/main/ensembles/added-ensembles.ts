@@ -211,12 +211,12 @@ export class AddedEnsembles {
   }
 
   /** Starts, restarts or stops the dashboard of a connection. A failure becomes its status. */
-  async #apply(stored: StoredConnection, asker: TunnelCaller): Promise<void> {
+  async #apply(stored: StoredConnection, caller: TunnelCaller): Promise<void> {
     const { name, formerName, title, isDisconnected = false } = stored;
     if (this.#isClosed || this.#given.includes(name)) return;
     this.#server.setFailed(name, false);
     try {
-      await (isDisconnected ? this.#stop(name) : this.#open(stored, asker));
+      await (isDisconnected ? this.#stop(name) : this.#open(stored, caller));
       this.#faults.delete(name);
     } catch (error) {
       const { message } = error as Error;
@@ -228,13 +228,13 @@ export class AddedEnsembles {
     if (formerName !== undefined) await this.#stop(formerName);
   }
 
-  async #open(stored: StoredConnection, asker: TunnelCaller): Promise<void> {
+  async #open(stored: StoredConnection, caller: TunnelCaller): Promise<void> {
     const { name } = stored;
     const description = await describeSaved(stored, [this.#server.port]);
     if (description === null) throw new ConfigError(`${stored.connect} has no address that may be used`);
     const warning = tagWarning(stored.tag);
     if (warning !== null) this.#page.print(`Warning: ${stored.title}: ${warning}`);
-    const external = await declaredEnsemble({ ...description, name: recordsNameOf(stored) }, asker);
+    const external = await declaredEnsemble({ ...description, name: recordsNameOf(stored) }, caller);
     await openConnected(this.#server, external, {
       ...this.#page,
       configWarnings: warning === null ? [] : [warning],

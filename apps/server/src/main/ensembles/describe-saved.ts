@@ -55,8 +55,8 @@ function tlsOptions(
   return {
     ...certificates,
     // Members often share one certificate, so accept it also for any name that the user typed.
-    checkServerIdentity: (asked, certificate) => {
-      const names = [asked, ...servers.map(({ host }) => host)];
+    checkServerIdentity: (requested, certificate) => {
+      const names = [requested, ...servers.map(({ host }) => host)];
       const faults = names.map((name) => checkServerIdentity(name, certificate));
       return faults.includes(undefined) ? undefined : faults[0];
     },

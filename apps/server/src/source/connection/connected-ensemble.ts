@@ -68,7 +68,7 @@ export async function connectedEnsemble(
  */
 export async function declaredEnsemble(
   { tunnel, ...ensemble }: ConnectionDescription,
-  asker: TunnelCaller = 'unattended',
+  caller: TunnelCaller = 'unattended',
   signal?: AbortSignal,
 ): Promise<ConnectedEnsemble> {
   const { name, tag, watch, writes, clientOptions = {}, ownPorts = [], networks = [] } = ensemble;
@@ -80,7 +80,8 @@ export async function declaredEnsemble(
   const pace = maxReadsPerSecond === null ? {} : { beforeRead: readBudget(maxReadsPerSecond) };
   const merged = withOptions<EnsembleClientOptions['options']>(options, clientOptions);
   const routed =
-    tunnel && (await openTunnel(tunnel, { connectString, isTls: merged.tls !== undefined, asker, signal }));
+    tunnel &&
+    (await openTunnel(tunnel, { connectString, isTls: merged.tls !== undefined, asker: caller, signal }));
   const isUnlisted = routed?.tunnel.kind === 'kube' && routed.tunnel.servers === undefined;
   const tls = isUnlisted && merged.tls !== undefined ? { tls: acceptingPods(merged.tls, routed.tunnel) } : {};
   const clients = new EnsembleClients({

@@ -61,8 +61,8 @@ export class CheckSteps {
     this.done.push({ step, ok: true, tookMs: this.#tookMs(), text });
   }
 
-  failed(step: ConnectionStep, kind: ProblemKind, about: string | null = null, asked?: string): void {
-    const problem = { kind, about, ...(asked === undefined ? {} : { asked }) };
+  failed(step: ConnectionStep, kind: ProblemKind, about: string | null = null, requested?: string): void {
+    const problem = { kind, about, ...(requested === undefined ? {} : { asked: requested }) };
     this.done.push({ step, ok: false, tookMs: this.#tookMs(), text: null, problem });
   }
 

@@ -75,9 +75,9 @@ function withoutSecondTimeout(ask: Ask): Ask {
   const open = new Map<string, Promise<Answer>>();
   return async (where, word) => {
     const key = `${word} ${formatEndpoint(where)}`;
-    const asked = open.get(key) ?? ask(where, word);
-    open.set(key, asked);
-    const answer = await asked;
+    const reply = open.get(key) ?? ask(where, word);
+    open.set(key, reply);
+    const answer = await reply;
     // A host that is powered off on the local network fails with EHOSTUNREACH after three seconds.
     const isSilent =
       answer.outcome === 'timeout' || ('cause' in answer && answer.cause.includes('EHOSTUNREACH'));

@@ -198,15 +198,15 @@ export class FourLetterClient {
     { answer, line }: CommandReply,
     costs?: AnswerCost[],
   ): Promise<CommandReply & { readonly admin: AdminAnswer | null }> {
-    const isAsked = isRefusal(answer) && !this.#isKeeper(member.id);
-    const admin = isAsked ? ((await this.#admin?.ask(member, word, costs)) ?? null) : null;
-    const late = isAsked && admin === null ? this.#admin?.lateAnswer(member, word) : null;
+    const isRequested = isRefusal(answer) && !this.#isKeeper(member.id);
+    const admin = isRequested ? ((await this.#admin?.ask(member, word, costs)) ?? null) : null;
+    const late = isRequested && admin === null ? this.#admin?.lateAnswer(member, word) : null;
     if (late) return { answer: late, line: null, admin };
     const blocked = this.#blocked.get(member.id) ?? new Set();
     if (line !== null && admin === null) {
       this.#blocked.set(member.id, blocked.add(word));
       this.#whitelist.add(word);
-      return { answer, line: isAsked ? this.lineFor(member.id) : line, admin };
+      return { answer, line: isRequested ? this.lineFor(member.id) : line, admin };
     }
     // The member has another configuration, so its other refusals are outdated too.
     if (blocked.has(word) && (answer.outcome === 'text' || admin !== null)) blocked.clear();

@@ -29,10 +29,10 @@ export class DumpReader {
 
   async read(timing: CommandTiming): Promise<MemberReplies<Dump>> {
     const ask = (members: readonly PolledMember[]) => this.#fourLetter.askAll(this.#reader, timing, members);
-    const asked = this.#mayBeLarge ? this.#leaderFirst().slice(0, 1) : [];
-    const first = await ask(asked);
+    const queried = this.#mayBeLarge ? this.#leaderFirst().slice(0, 1) : [];
+    const first = await ask(queried);
     // Sort again, because at the start the leader may become known only during the first answer.
-    const others = this.#leaderFirst().filter(({ id }) => id !== asked[0]?.id);
+    const others = this.#leaderFirst().filter(({ id }) => id !== queried[0]?.id);
     const rounds = [first];
     if (isLarge(first) && !this.#isSplit()) {
       for (const other of others) {

@@ -12,15 +12,18 @@ import { resetKubeTunnels } from './tunnels.ts';
 const ALL_MS = 45_000;
 
 /** Lists what the form offers: the user's contexts, the namespaces of one, and the ZooKeepers of a namespace. */
-export async function kubeChoices({ retryLogin = true, ...asked }: KubeChoicesBody): Promise<KubeChoices> {
-  const choices: KubeChoices = { contexts: [], namespaces: [], names: [], failure: null, ...asked };
+export async function kubeChoices({
+  retryLogin = true,
+  ...requested
+}: KubeChoicesBody): Promise<KubeChoices> {
+  const choices: KubeChoices = { contexts: [], namespaces: [], names: [], failure: null, ...requested };
   try {
     const config = await readKubeConfig('Kubernetes');
     choices.contexts = config.contexts?.map(({ name }) => name) ?? [];
     choices.context ||= config['current-context'] || (choices.contexts[0] ?? '');
     const context = findContext(config, choices.context, choices.context || 'Kubernetes');
     choices.namespace ||= context.namespace;
-    if (asked.context === '' || !isKubeName(choices.namespace)) return choices;
+    if (requested.context === '' || !isKubeName(choices.namespace)) return choices;
     if (retryLogin) {
       kubeLogins.allowRetry(context);
       resetKubeTunnels(context.name);

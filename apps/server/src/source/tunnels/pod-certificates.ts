@@ -15,10 +15,10 @@ export function acceptingPods(
     if (servername !== undefined) return options;
     return {
       ...options,
-      checkServerIdentity: (asked, certificate) =>
+      checkServerIdentity: (requested, certificate) =>
         tunnel.servers?.some(({ host }) => check(host, certificate) === undefined)
           ? undefined
-          : check(asked, certificate),
+          : check(requested, certificate),
     };
   };
 }

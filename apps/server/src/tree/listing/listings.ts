@@ -210,8 +210,8 @@ export class Listings {
   /** Lists a little more than one page of children from the replica. Without it, does the same as `open`. */
   async openFirst(path: string): Promise<ListingView> {
     const replica = this.#deps.replica();
-    const asked = { after: null, limit: LISTING_PAGE + 1, order: 'name', isDescending: false } as const;
-    const page = replica && orNull(await orRefusal(() => replica.children(path, asked)));
+    const request = { after: null, limit: LISTING_PAGE + 1, order: 'name', isDescending: false } as const;
+    const page = replica && orNull(await orRefusal(() => replica.children(path, request)));
     if (replica === null || page === null || page.total > LISTING_MAX) return this.open(path, false);
     const { stat: parent, rows: children, total } = page;
     const readAtMs = this.#deps.wallMs();

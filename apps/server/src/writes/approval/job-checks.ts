@@ -47,8 +47,8 @@ export class JobChecks implements JobGate {
     const written = writtenPaths(spec);
     if (!written.every((each) => may(author, 'edit', each))) throw apiError('NO_RIGHT', { about: 'edit' });
     // A request confirms one protected path. An undo skips the znodes below any other, and can be repeated for them.
-    const asked = kind === 'edit' ? written : writtenPaths({ kind, path, target });
-    const confirmed = kind === 'undo' ? written.slice(0, 1) : asked;
+    const requested = kind === 'edit' ? written : writtenPaths({ kind, path, target });
+    const confirmed = kind === 'undo' ? written.slice(0, 1) : requested;
     for (const each of confirmed) writes.permitPath(each, author);
     // The preview of a copy stores the data of its source.
     const plansCopy = kind === 'copyPlan' && target !== null;

@@ -119,10 +119,10 @@ export class SafeModeGuard {
     return this.viewFor(undefined);
   }
 
-  /** Returns the state as `asker` sees it, because an unlock may apply to one person only. */
-  viewFor(asker: Requester): GuardView {
+  /** Returns the state as `caller` sees it, because an unlock may apply to one person only. */
+  viewFor(caller: Requester): GuardView {
     const doubt = this.check?.doubt ?? null;
-    const unlock = this.#unlocks.of(asker);
+    const unlock = this.#unlocks.of(caller);
     const rules = this.#options.rules?.();
     return {
       connection: this.#options.connection,
@@ -140,10 +140,10 @@ export class SafeModeGuard {
     };
   }
 
-  /** Checks whether `asker` may write at all, regardless of the path. @throws OTHER_TREE, LOCKED */
-  accept(asker?: Requester): void {
+  /** Checks whether `caller` may write at all, regardless of the path. @throws OTHER_TREE, LOCKED */
+  accept(caller?: Requester): void {
     if ((this.check?.doubt ?? null) !== null) throw apiError('OTHER_TREE');
-    if (this.#isLocked(asker)) throw this.#lockedFor(asker);
+    if (this.#isLocked(caller)) throw this.#lockedFor(caller);
   }
 
   /**
@@ -152,8 +152,8 @@ export class SafeModeGuard {
    * @param path null for a change that is not about a path
    * @throws OTHER_TREE, LOCKED, REVIEW_NEEDED, REASON_NEEDED, PROTECTED
    */
-  permit(path: string | null, guard: WriteGuard = {}, asker?: Requester): void {
-    this.accept(asker);
+  permit(path: string | null, guard: WriteGuard = {}, caller?: Requester): void {
+    this.accept(caller);
     if (this.#mode !== 'open' && guard.reviewed !== true) throw apiError('REVIEW_NEEDED');
     const isExplained = Boolean(guard.reason?.trim() && guard.ticket?.trim());
     if (this.#options.rules?.().isReasonRequired === true && !isExplained) throw apiError('REASON_NEEDED');
@@ -170,11 +170,11 @@ export class SafeModeGuard {
   /**
    * Sets the mode.
    *
-   * @throws LOCKED if `mode` is not `locked` and the connection is currently locked for `asker`
+   * @throws LOCKED if `mode` is not `locked` and the connection is currently locked for `caller`
    * @throws SET_AT_START if `mode` is looser than a flag, the configuration or the tag allows
    */
-  async choose(mode: Mode, asker?: Requester): Promise<void> {
-    if (mode !== 'locked' && this.#isLocked(asker)) throw this.#lockedFor(asker);
+  async choose(mode: Mode, caller?: Requester): Promise<void> {
+    if (mode !== 'locked' && this.#isLocked(caller)) throw this.#lockedFor(caller);
     const { least } = this.decided;
     if (least !== null && strictest([mode, least.mode]) !== mode)
       throw apiError('SET_AT_START', { about: least.setting });
@@ -213,26 +213,26 @@ export class SafeModeGuard {
    */
   async unlock(
     name: string,
-    asker?: Requester,
+    caller?: Requester,
     { reason = '', ticket = '' }: WriteGuard = {},
     forMs?: number,
   ): Promise<void> {
     const { connection, otherName, rules } = this.#options;
     if (name !== connection && name !== otherName) throw apiError('WRONG_NAME', { about: connection });
     if (rules?.().isPersonal === true && reason.trim().length < REASON_MIN) throw apiError('REASON_SHORT');
-    this.#unlocks.begin(asker, reason.trim(), ticket.trim(), forMs);
+    this.#unlocks.begin(caller, reason.trim(), ticket.trim(), forMs);
     await this.#changed();
   }
 
-  async lock(asker?: Requester): Promise<void> {
-    this.#unlocks.end(asker);
+  async lock(caller?: Requester): Promise<void> {
+    this.#unlocks.end(caller);
     await this.#changed();
   }
 
   /** Replaces the protected paths. @throws LOCKED, and BAD_REQUEST for an invalid path */
-  async protect(prefixes: readonly string[], asker?: Requester): Promise<void> {
+  async protect(prefixes: readonly string[], caller?: Requester): Promise<void> {
     if (prefixes.some((prefix) => !/^\/(?:.*[^/])?$/s.test(prefix))) throw apiError('BAD_REQUEST');
-    if (this.#isLocked(asker)) throw this.#lockedFor(asker);
+    if (this.#isLocked(caller)) throw this.#lockedFor(caller);
     const { root } = this.#options;
     const elsewhere = this.#choice.prefixes.filter((prefix) => seenFrom(root, prefix).length === 0);
     const here = prefixes.map((prefix) => (root === '/' ? prefix : prefix === '/' ? root : root + prefix));
@@ -245,12 +245,12 @@ export class SafeModeGuard {
     await this.#file.settled();
   }
 
-  #isLocked(asker: Requester): boolean {
-    return this.#mode === 'locked' && this.#unlocks.of(asker) === null;
+  #isLocked(caller: Requester): boolean {
+    return this.#mode === 'locked' && this.#unlocks.of(caller) === null;
   }
 
-  #lockedFor(asker: Requester): FaultError {
-    if (asker === undefined || this.#options.may?.(asker, 'unlock') !== false) return apiError('LOCKED');
+  #lockedFor(caller: Requester): FaultError {
+    if (caller === undefined || this.#options.may?.(caller, 'unlock') !== false) return apiError('LOCKED');
     return new FaultError({ ...faultOf('LOCKED', { about: 'unlock' }), next: WITHOUT_UNLOCK });
   }
 

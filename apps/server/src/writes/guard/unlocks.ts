@@ -40,15 +40,15 @@ export class Unlocks {
     this.#options = options;
   }
 
-  of(asker: Requester): UnlockGrant | null {
-    const found = this.#byId.get(this.#keyOf(asker));
+  of(caller: Requester): UnlockGrant | null {
+    const found = this.#byId.get(this.#keyOf(caller));
     return found === undefined ? null : this.#current(found);
   }
 
   /** Unlocks from now on, by default for 15 minutes. */
-  begin(asker: Requester, reason: string, ticket: string, forMs: number = UNLOCKED_MS): void {
-    this.end(asker);
-    const key = this.#keyOf(asker);
+  begin(caller: Requester, reason: string, ticket: string, forMs: number = UNLOCKED_MS): void {
+    this.end(caller);
+    const key = this.#keyOf(caller);
     const running: ActiveUnlock = {
       unlock: { untilMs: this.#options.wallMs() + forMs, reason, ticket },
       untilAtMs: performance.now() + forMs,
@@ -63,8 +63,8 @@ export class Unlocks {
     this.#byId.set(key, running);
   }
 
-  end(asker: Requester): void {
-    this.#forget(this.#keyOf(asker));
+  end(caller: Requester): void {
+    this.#forget(this.#keyOf(caller));
   }
 
   endAll(): void {
@@ -79,8 +79,8 @@ export class Unlocks {
     return unlock.untilMs - untilMs > CHECK_MS ? { ...unlock, untilMs } : unlock;
   }
 
-  #keyOf(asker: Requester): string {
-    return asker === undefined || !this.#options.isPersonal() ? '' : idOf(asker);
+  #keyOf(caller: Requester): string {
+    return caller === undefined || !this.#options.isPersonal() ? '' : idOf(caller);
   }
 
   #forget(key: string): void {

@@ -50,17 +50,17 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
       }
       const left = await stepsLeftByZkCli(context, plan, batch);
       if (left.reduce((sum, { start, end }) => sum + end - start, 0) === plan.total) return false;
-      const asked = { path, plan: plan.id, digest: plan.digest ?? '', isUnseen: true, left };
-      return (await carryOut(context, 'delete', asked)).fault === null;
+      const request = { path, plan: plan.id, digest: plan.digest ?? '', isUnseen: true, left };
+      return (await carryOut(context, 'delete', request)).fault === null;
     },
     async setAclBelow(path, acl, { version = -1 }, onRefused) {
-      const asked = { path, acl: [...acl], ...(version === -1 ? {} : { aversion: version }) };
+      const request = { path, acl: [...acl], ...(version === -1 ? {} : { aversion: version }) };
       await confirmLockOut(context, acl);
       const plan =
         consent === undefined
-          ? await planned(context, 'aclPlan', { ...asked, setsEqual: true })
-          : await reviewed(context, 'aclPlan', asked);
-      const job = await carryOut(context, 'acl', { ...asked, plan: plan.id, ...checked });
+          ? await planned(context, 'aclPlan', { ...request, setsEqual: true })
+          : await reviewed(context, 'aclPlan', request);
+      const job = await carryOut(context, 'acl', { ...request, plan: plan.id, ...checked });
       if (consent !== undefined) return countOf(await selectedView(jobs, plan, consent.ticks), 'change');
       const left = (await jobs.allItems(job.id)).filter(({ what }) => what === 'failed');
       const unlisted = (await jobs.allItems(plan.id)).find(
@@ -77,15 +77,15 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
 async function reviewed<Kind extends JobKind>(
   context: LineContext,
   kind: Kind,
-  asked: SubtreeRequest<Kind>,
+  request: SubtreeRequest<Kind>,
 ): Promise<JobView> {
   const { consent, jobs } = context;
   if (consent?.plan === undefined) {
-    const { id } = await startPreview(context, kind, asked);
-    throw new ConfirmationRequiredError({ path: asked.path, plan: id });
+    const { id } = await startPreview(context, kind, request);
+    throw new ConfirmationRequiredError({ path: request.path, plan: id });
   }
   const plan = jobs.view(consent.plan);
-  if (plan.kind !== kind || plan.state !== 'done' || !isDeepStrictEqual(jobs.body(plan.id, kind), asked))
+  if (plan.kind !== kind || plan.state !== 'done' || !isDeepStrictEqual(jobs.body(plan.id, kind), request))
     throw apiError('PLAN_NOT_READY');
   return plan;
 }
@@ -93,10 +93,10 @@ async function reviewed<Kind extends JobKind>(
 async function planned<Kind extends JobKind>(
   context: LineContext,
   kind: Kind,
-  asked: SubtreeRequest<Kind>,
+  request: SubtreeRequest<Kind>,
 ): Promise<JobView> {
-  const plan = await endOf(context, await startPreview(context, kind, asked));
-  if (plan.fault?.code === 'NONODE') throw new ZooKeeperError(ErrorCode.noNode, asked.path);
+  const plan = await endOf(context, await startPreview(context, kind, request));
+  if (plan.fault?.code === 'NONODE') throw new ZooKeeperError(ErrorCode.noNode, request.path);
   if (plan.fault !== null) throw new FaultError(plan.fault);
   return plan;
 }
@@ -104,23 +104,23 @@ async function planned<Kind extends JobKind>(
 async function startPreview<Kind extends JobKind>(
   context: LineContext,
   kind: Kind,
-  asked: SubtreeRequest<Kind>,
+  request: SubtreeRequest<Kind>,
 ): Promise<JobView> {
   const { session, signal } = context;
   await session.client().sync('/', { signal });
   // Fails as the first request of zkCli.sh does, if the znode is missing or may not be read.
-  await session.client().getData(asked.path, { signal });
-  return start(context, kind, asked);
+  await session.client().getData(request.path, { signal });
+  return start(context, kind, request);
 }
 
 /** Starts the job of a plan. For a script, waits for its end. */
 async function carryOut<Kind extends JobKind>(
   context: LineContext,
   kind: Kind,
-  asked: SubtreeRequest<Kind>,
+  request: SubtreeRequest<Kind>,
 ): Promise<JobView> {
   const { consent, made, jobs } = context;
-  const started = await start(context, kind, asked);
+  const started = await start(context, kind, request);
   made.job = started.id;
   if (consent !== undefined) return started;
   const job = await endOf(context, started).finally(() => {

@@ -34,10 +34,10 @@ interface WritingLine {
 export async function runWriting(
   deps: WritingDeps,
   shell: ShellSession,
-  asked: WritingLine,
+  requested: WritingLine,
 ): Promise<ShellReply> {
-  const { line, plan, author, consent } = asked;
-  permit(deps, asked);
+  const { line, plan, author, consent } = requested;
+  permit(deps, requested);
   const { writes, jobs } = deps;
   const made: LineContext['made'] = {};
   const warnings: Fault[] = [];
@@ -46,7 +46,7 @@ export async function runWriting(
     return { ...znodeWrites(context), ...subtreeWrites(context) };
   };
   try {
-    if (plan.right === 'operate') return await changeEnsemble(writes, shell, asked);
+    if (plan.right === 'operate') return await changeEnsemble(writes, shell, requested);
     const answer = await shell.run(line, plan, writerOf);
     return { ...answer, ...made, lines: [...answer.lines, ...warnings.map(warningLine)] };
   } catch (error) {
@@ -86,9 +86,9 @@ function permit({ writes, may, rules }: WritingDeps, { plan, author, consent }: 
 async function changeEnsemble(
   writes: GuardedWrites,
   shell: ShellSession,
-  asked: WritingLine,
+  requested: WritingLine,
 ): Promise<ShellReply> {
-  const { line, plan, author, consent } = asked;
+  const { line, plan, author, consent } = requested;
   confirmFinal(consent, { path: CONFIG_PATH, final: 'ensemble' });
   const version = plan.options.get('v');
   const written = plan.command === 'reconfig' ? [...plan.options.values()].join(' ') : undefined;

@@ -6,7 +6,10 @@ import type { FailoverSummary } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { ApplicationChange } from '../../../src/features/applications/tracker/changes.ts';
 import type { ApplicationState } from '../../../src/features/applications/tracker/state.ts';
-import { applicationEntries, type ChangesAsked } from '../../../src/history/activity/application-entries.ts';
+import {
+  applicationEntries,
+  type ChangesRequest,
+} from '../../../src/history/activity/application-entries.ts';
 import { EventLog } from '../../../src/history/activity/event-log.ts';
 import { ChangeRecorder } from '../../../src/history/activity/record-changes.ts';
 
@@ -41,7 +44,7 @@ async function recording() {
     past: () => ({ fromMs: 0, spells: [], elections }),
     hasWatches: () => true,
   });
-  const list = (asked: Partial<ChangesAsked> = {}) =>
+  const list = (asked: Partial<ChangesRequest> = {}) =>
     applicationEntries(log.events, {
       filters: {},
       masks: NO_MASKS,
@@ -53,7 +56,7 @@ async function recording() {
     recorder,
     state,
     list,
-    lines: (asked?: Partial<ChangesAsked>) => list(asked).map(({ text }) => text.en),
+    lines: (asked?: Partial<ChangesRequest>) => list(asked).map(({ text }) => text.en),
     watched: () => log.events.filter(({ kind }) => kind === 'electionWatched'),
     /** Lets time pass until `second`, at which the application is read or not. */
     until(second: number, isRead = true) {

@@ -23,9 +23,9 @@ const SHOWN_AT_FIRST = 2;
 export function ProblemsPane({ problems }: { readonly problems: readonly ShownProblem[] }) {
   const t = useApplicationsTexts();
   // The dialog keeps its own copy, so that typed text survives a finding that disappears for a moment.
-  const [asked, setAsked] = useState<Finding | null>(null);
+  const [requested, setRequested] = useState<Finding | null>(null);
   const [isOpen, setOpen] = useState(false);
-  const { muting, fault } = useMuting(setAsked);
+  const { muting, fault } = useMuting(setRequested);
   const more = problems.length - SHOWN_AT_FIRST;
   return (
     <>
@@ -49,7 +49,7 @@ export function ProblemsPane({ problems }: { readonly problems: readonly ShownPr
           ) : null}
         </Pane>
       )}
-      {asked === null ? null : <MuteDialog finding={asked} onClose={() => setAsked(null)} />}
+      {requested === null ? null : <MuteDialog finding={requested} onClose={() => setRequested(null)} />}
     </>
   );
 }

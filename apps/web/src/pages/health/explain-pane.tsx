@@ -17,14 +17,14 @@ export function ExplainPane() {
   const t = useHealthTexts();
   const [text, setText] = useState('');
   // Keep the text with its result, so that an answer never stands below other lines.
-  const [asked, setAsked] = useState<string | null>(null);
+  const [requested, setRequested] = useState<string | null>(null);
   const { submit, data, fault, isPending } = useSubmit(explainMutation);
   const isTooLong = text.length > PASTED_CHARS_MAX;
   const onSubmit = () => {
-    setAsked(text);
+    setRequested(text);
     void submit(text);
   };
-  const isCurrent = asked === text && !isPending;
+  const isCurrent = requested === text && !isPending;
   return (
     <FoldedPane title={t('explain')}>
       <Form className={css.form} onSubmit={onSubmit}>

@@ -31,8 +31,8 @@ function useBlind({ blind: all }: LoadView, word: 'cons' | 'mntr') {
   const nameOf = useMemberName();
   const isWithheld = useIsWithheld()(all, word);
   const blind = all.filter((each) => each.word === word);
-  const asked = members?.filter(({ isPolled }) => isPolled !== false) ?? [];
-  return { blind, nameOf, isWithheld, isAll: blind.length > 0 && blind.length >= asked.length };
+  const queried = members?.filter(({ isPolled }) => isPolled !== false) ?? [];
+  return { blind, nameOf, isWithheld, isAll: blind.length > 0 && blind.length >= queried.length };
 }
 
 export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps) {

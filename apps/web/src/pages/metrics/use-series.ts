@@ -20,15 +20,15 @@ export const shownSeriesQuery = (search: MetricsSearch) =>
   seriesQuery(search, async (fetchSeries) => {
     const nowMs = Date.now() + streamStore.get().skewMs;
     const shown = rangeOf(search, rangesWithData(sinceMs, nowMs));
-    const asked = windowOf(search, shown, nowMs, sinceMs);
-    const page = await fetchSeries(asked);
+    const requested = windowOf(search, shown, nowMs, sinceMs);
+    const page = await fetchSeries(requested);
     const offered = rangesWithData(page.sinceMs, nowMs);
     sinceMs = page.sinceMs;
     // The right time window depends on when recording began, and only the response says when that was. Compute the
     // window again, and fetch again if it has changed.
     const better = rangeOf(search, offered);
     const wanted = windowOf(search, better, nowMs, page.sinceMs);
-    if (wanted.fromMs === asked.fromMs) return { page, shown, offered };
+    if (wanted.fromMs === requested.fromMs) return { page, shown, offered };
     return { page: await fetchSeries(wanted), shown: better, offered };
   });
 

@@ -25,17 +25,18 @@ export interface WatchersProps {
  */
 export function Watchers({ path, version, tRecipe }: WatchersProps) {
   const isFree = useCan('freeQueries');
-  const [isAsked, setAsked] = useState(false);
+  const [isRequested, setRequested] = useState(false);
   const { data, error, isLoading } = useQuery({
     ...versionSessionsQuery(path, version),
-    enabled: isFree || isAsked,
+    enabled: isFree || isRequested,
   });
   return (
     <>
       <h3 className={`label ${css.heading}`}>{tRecipe('config.watchers')}</h3>
-      {!isFree && !isAsked ? (
+      {!isFree && !isRequested ? (
         <p className="note">
-          <Button onClick={() => setAsked(true)}>{tRecipe('config.ask')}</Button> {tRecipe('config.askWhy')}
+          <Button onClick={() => setRequested(true)}>{tRecipe('config.ask')}</Button>{' '}
+          {tRecipe('config.askWhy')}
         </p>
       ) : null}
       <ErrorNote error={error} />

@@ -10,7 +10,7 @@ export function wordOf(line: string): Word | undefined {
 
 /** Sends a four-letter command to each member. Returns their answers below their names, and why others gave none. */
 export async function askMembers(word: Word): Promise<{ lines: ShellLine[]; blind: BlindSpot[] }> {
-  const asked = (streamStore.get().ensemble?.members ?? []).map(async ({ id, name }) => {
+  const queried = (streamStore.get().ensemble?.members ?? []).map(async ({ id, name }) => {
     try {
       return [{ name, ...(await fetchWord(id, word)) }];
     } catch (error) {
@@ -19,7 +19,7 @@ export async function askMembers(word: Word): Promise<{ lines: ShellLine[]; blin
       throw error;
     }
   });
-  const answers = (await Promise.all(asked)).flat();
+  const answers = (await Promise.all(queried)).flat();
   return {
     lines: answers.flatMap(({ name, raw }): ShellLine[] =>
       raw === null ? [] : [{ stream: 'out', parts: [`--- ${name} ---\n${raw.trimEnd()}`] }],

@@ -17,16 +17,16 @@ export function JobOfLine({ id }: { readonly id: string }) {
 /** Offers to undo a single write. */
 export function Undo({ id }: { readonly id: string }) {
   const t = useShellTexts();
-  const [isAsked, setAsked] = useState(false);
+  const [isRequested, setRequested] = useState(false);
   const isUndone = useStore(undoneWrites, (ids) => ids.includes(id));
   return (
     <div className={css.undo}>
       {isUndone ? (
         <span className="label">{t('undone')}</span>
       ) : (
-        <Button onClick={() => setAsked(true)}>{t('undo')}</Button>
+        <Button onClick={() => setRequested(true)}>{t('undo')}</Button>
       )}
-      {isAsked ? <UndoDialog id={id} onClose={() => setAsked(false)} /> : null}
+      {isRequested ? <UndoDialog id={id} onClose={() => setRequested(false)} /> : null}
     </div>
   );
 }

@@ -36,25 +36,25 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
   /** Whether the user pressed Escape. If so, Tab moves the focus instead of completing. */
   const [lets, setLets] = useState(false);
   /** True while the user is asked to confirm several commands, at least one of which may write. Enter confirms. */
-  const [isAsked, setAsked] = useState(false);
+  const [isRequested, setRequested] = useState(false);
   const commands = commandsOf(line);
 
   const hasOffer = offer !== null;
   const rows = Math.min(ROWS_MAX, line.split('\n').length);
   // biome-ignore lint/correctness/useExhaustiveDependencies: these change the height.
-  useEffect(onResize, [onResize, hasOffer, rows, isAsked]);
+  useEffect(onResize, [onResize, hasOffer, rows, isRequested]);
 
   const show = (text: string) => {
     typedText.set(text);
     setLets(false);
-    setAsked(false);
+    setRequested(false);
   };
   const run = () => {
-    if (commands.length > 1 && commands.some(mayWrite) && !isAsked) {
-      setAsked(true);
+    if (commands.length > 1 && commands.some(mayWrite) && !isRequested) {
+      setRequested(true);
       return;
     }
-    runLines(commands, isAsked ? { reviewed: true } : undefined);
+    runLines(commands, isRequested ? { reviewed: true } : undefined);
     show('');
     setOffer(null);
   };
@@ -148,12 +148,12 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
         />
         <Button type="submit" variant="primary" disabled={commands.length === 0}>
           <CornerDownLeft size={14} />
-          {t(isAsked ? 'runAll' : 'run', { n: commands.length })}
+          {t(isRequested ? 'runAll' : 'run', { n: commands.length })}
         </Button>
       </div>
       {commands.length > 1 ? (
-        <p role="status" className={isAsked ? css.ask : `label ${css.nothing}`} data-testid="block">
-          {isAsked
+        <p role="status" className={isRequested ? css.ask : `label ${css.nothing}`} data-testid="block">
+          {isRequested
             ? t('block.ask', { n: commands.length, writes: commands.filter(mayWrite).length })
             : t('block', { n: commands.length })}
         </p>

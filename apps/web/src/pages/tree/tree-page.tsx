@@ -11,7 +11,7 @@ import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import type { Pane } from '../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../shared/url/use-tree-params.ts';
-import { asked, type NodeAct } from './actions/pending-action.ts';
+import { type NodeAct, pendingAction } from './actions/pending-action.ts';
 import { ZnodeActions } from './actions/znode-actions.tsx';
 import { NodePane } from './node/node-pane.tsx';
 import { useLiveNode } from './node/use-live-node.ts';
@@ -55,7 +55,8 @@ function LiveTreePage() {
   useLiveNode(path);
   const { copy = '', source, target = '' } = search;
   useEffect(() => {
-    if (source !== undefined) asked.set({ what: 'copy', scope: { path: copy }, foreign: { source, target } });
+    if (source !== undefined)
+      pendingAction.set({ what: 'copy', scope: { path: copy }, foreign: { source, target } });
   }, [copy, source, target]);
   const [finished, setFinished] = useState(0);
   // After a write, the keys continue at the row that it has selected.
@@ -96,7 +97,7 @@ function LiveTreePage() {
             ) : (
               <NodePane
                 onCreate={(parent, name = '', like = undefined) =>
-                  asked.set({ what: 'create', scope: { path: parent }, name, like })
+                  pendingAction.set({ what: 'create', scope: { path: parent }, name, like })
                 }
               />
             )}

@@ -203,15 +203,15 @@ function useSteady(act: (act: TreeAct) => void): (act: TreeAct) => void {
  * later child is selected, because the page would push that row out of view.
  */
 function useMoreInSight(shown: readonly Row[], cursor: string, onAct: (act: TreeAct) => void): void {
-  const asked = useRef('');
+  const requested = useRef('');
   const more = shown.find(({ kind, path }, at) => {
     const next = shown[at + 1]?.path;
     return kind === 'more' && !(next !== undefined && parentOf(next) === path && isWithin(cursor, next));
   });
   const key = more?.kind === 'more' ? `${more.path} ${more.left}` : '';
   useEffect(() => {
-    if (more === undefined || asked.current === key) return;
-    asked.current = key;
+    if (more === undefined || requested.current === key) return;
+    requested.current = key;
     onAct({ act: 'more', path: more.path });
   });
 }

@@ -76,8 +76,10 @@ export const listingRowsQuery = (query: ListingRowsQuery, page: number) =>
 export const newerRowsQuery = (query: ListingRowsQuery, newer: string) =>
   queryOptions({
     ...listingRowsQuery({ ...query, listing: newer, against: query.listing }, 0),
-    placeholderData: (before, asked) =>
-      (asked?.queryKey[1] as ListingRowsQuery | undefined)?.against === query.listing ? before : undefined,
+    placeholderData: (before, requested) =>
+      (requested?.queryKey[1] as ListingRowsQuery | undefined)?.against === query.listing
+        ? before
+        : undefined,
   });
 
 export const planCleanup = (body: CleanupPlanBody) => post('/api/bulk/cleanup-plan', body);

@@ -17,10 +17,10 @@ export const isBlocked = ({ line }: BlindSpot): boolean => line !== null;
 
 /** Returns a function that says whether no member has answered a command, and at least one has blocked it. */
 export function useIsWithheld(): (blind: readonly BlindSpot[], word: string) => boolean {
-  const asked = useStream(askedCount);
+  const requested = useStream(askedCount);
   return (blind, word) => {
     const spots = blind.filter((each) => each.word === word);
-    return spots.some(isBlocked) && new Set(spots.map(({ member }) => member)).size >= asked;
+    return spots.some(isBlocked) && new Set(spots.map(({ member }) => member)).size >= requested;
   };
 }
 

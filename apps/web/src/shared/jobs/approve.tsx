@@ -29,20 +29,25 @@ export function Approve({ job, plan }: ApproveProps) {
   const isAdmin = useRightDisabledReason('admin') === null;
   const lacking = useRightDisabledReason('edit', ...plan.paths);
   const disabledReason = isOwn ? t('approve.own') : lacking;
-  const [asked, setAsked] = useState<'approve' | 'alone' | null>(null);
+  const [requested, setRequested] = useState<'approve' | 'alone' | null>(null);
   return (
     <>
       {isAdmin ? (
-        <Button disabledReason={lacking} onClick={() => setAsked('alone')}>
+        <Button disabledReason={lacking} onClick={() => setRequested('alone')}>
           {t('alone')}
         </Button>
       ) : null}
-      <Button variant="primary" disabledReason={disabledReason} onClick={() => setAsked('approve')}>
+      <Button variant="primary" disabledReason={disabledReason} onClick={() => setRequested('approve')}>
         {t('approve.open')}
       </Button>
       {disabledReason === null ? null : <p className={css.why}>{disabledReason}</p>}
-      {asked === null ? null : (
-        <ApproveDialog job={job} plan={plan} isAlone={asked === 'alone'} onClose={() => setAsked(null)} />
+      {requested === null ? null : (
+        <ApproveDialog
+          job={job}
+          plan={plan}
+          isAlone={requested === 'alone'}
+          onClose={() => setRequested(null)}
+        />
       )}
     </>
   );

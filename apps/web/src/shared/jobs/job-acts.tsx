@@ -32,7 +32,7 @@ export interface JobActsProps {
 export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
   const t = useJobTexts();
   const tCommon = useTranslate();
-  const [asked, setAsked] = useState<'resume' | { readonly undo: string } | null>(null);
+  const [requested, setRequested] = useState<'resume' | { readonly undo: string } | null>(null);
   const { undo } = job;
   const exportDisabled = useRightDisabledReason('export');
   const editDisabled = useRightDisabledReason('edit', ...neededPaths(job));
@@ -59,7 +59,7 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
       </div>
     );
   }
-  const close = () => setAsked(null);
+  const close = () => setRequested(null);
   return (
     <div className={css.acts}>
       {job.fileBytes === null ? null : (
@@ -68,7 +68,7 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
         </Button>
       )}
       {undo === null || undone === 'undone' || undone === 'undoing' ? null : (
-        <Button disabledReason={editDisabled} onClick={() => setAsked({ undo: undo.id })}>
+        <Button disabledReason={editDisabled} onClick={() => setRequested({ undo: undo.id })}>
           {undone === null ? t('undo', { n: undo.writes }) : t('undo.rest')}
         </Button>
       )}
@@ -77,16 +77,16 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
       job.kind !== 'edit' &&
       !isRejectedTransaction(job) &&
       job.fault?.code !== 'SUBTREE_CHANGED' ? (
-        <Button variant="primary" disabledReason={editDisabled} onClick={() => setAsked('resume')}>
+        <Button variant="primary" disabledReason={editDisabled} onClick={() => setRequested('resume')}>
           {t('resume')}
         </Button>
       ) : null}
-      {asked !== null && asked !== 'resume' ? (
+      {requested !== null && requested !== 'resume' ? (
         <LazyBoundary fallback={null}>
-          <UndoDialog id={asked.undo} onClose={close} />
+          <UndoDialog id={requested.undo} onClose={close} />
         </LazyBoundary>
       ) : null}
-      {asked === 'resume' ? <ResumeDialog job={job} onClose={close} /> : null}
+      {requested === 'resume' ? <ResumeDialog job={job} onClose={close} /> : null}
     </div>
   );
 }

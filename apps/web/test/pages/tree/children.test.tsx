@@ -3,7 +3,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import type { ListingRow } from '@vivarium/contract';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { asked } from '../../../src/pages/tree/actions/pending-action.ts';
+import { pendingAction } from '../../../src/pages/tree/actions/pending-action.ts';
 import { ChildrenPart } from '../../../src/pages/tree/children/children-part.tsx';
 import { CleanupDialog } from '../../../src/pages/tree/children/cleanup-dialog.tsx';
 import { DeleteDialog } from '../../../src/pages/tree/node/delete-dialog.tsx';
@@ -49,7 +49,7 @@ beforeEach(() => {
     act(() => {
       for (const path of edited.get()) drafts.delete(path);
       selected.set(NOTHING);
-      asked.set(null);
+      pendingAction.set(null);
     });
   };
 });
@@ -117,7 +117,7 @@ it('the table of children asks to delete exactly the ticked rows', async () => {
   tick('c');
   expect(textOf('selection')).toMatch(/^At least 9 selected including 7 /);
   await press('Delete…');
-  expect(asked.get()).toEqual({
+  expect(pendingAction.get()).toEqual({
     what: 'delete',
     scope: { path: '/a', paths: ['/a/b', '/a/d'], marks: ['/a/b', '/a/d'].map(checked) },
   });
@@ -137,12 +137,12 @@ it('a filtered table sends its filter with its order, and with a selection of ve
   });
   tick('b');
   await press('Delete…');
-  expect(asked.get()?.scope).toEqual({ path: '/a/b', marks: [checked('/a/b')] });
+  expect(pendingAction.get()?.scope).toEqual({ path: '/a/b', marks: [checked('/a/b')] });
   tick('all matches except ephemerals');
   await settle();
   tick('c');
   await press('Delete…');
-  expect(asked.get()?.scope.selection).toEqual({
+  expect(pendingAction.get()?.scope.selection).toEqual({
     listing: 'l1',
     names: [],
     all: filter,
@@ -382,7 +382,7 @@ it('all matches are ticked in the versions that matched, beside the ticks of ano
   tick('all matches except ephemerals');
   await settle();
   await press('Delete…');
-  expect(asked.get()?.scope.marks).toEqual(['/g/x', '/a/b', '/a/c'].map(checked));
+  expect(pendingAction.get()?.scope.marks).toEqual(['/g/x', '/a/b', '/a/c'].map(checked));
 });
 
 it('an edit outlasts its znode, and a discard can be taken back', async () => {

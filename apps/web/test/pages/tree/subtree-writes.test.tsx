@@ -2,7 +2,7 @@
 
 import { act, fireEvent, screen } from '@testing-library/react';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { asked } from '../../../src/pages/tree/actions/pending-action.ts';
+import { pendingAction } from '../../../src/pages/tree/actions/pending-action.ts';
 import { ZnodeActions } from '../../../src/pages/tree/actions/znode-actions.tsx';
 import { AclPart } from '../../../src/pages/tree/node/acl-part.tsx';
 import { CopyDialog, type CopyDialogProps } from '../../../src/pages/tree/node/copy-dialog.tsx';
@@ -83,7 +83,7 @@ describe('a move or a rename', () => {
     const onOpen = vi.fn();
     bench.answers['/bulk/copy'] = () => finishedJob('move', {});
     bench.answers['/tree/access'] = () => refusal('NONODE');
-    asked.set({ what: 'rename', scope: { path: '/a/b' } });
+    pendingAction.set({ what: 'rename', scope: { path: '/a/b' } });
     await bench.show(
       <TreeContext value={new TreeStore()}>
         <ZnodeActions open="/a/b/key" onOpen={onOpen} />

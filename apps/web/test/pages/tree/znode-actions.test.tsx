@@ -2,7 +2,7 @@
 import { act, fireEvent, renderHook, screen } from '@testing-library/react';
 import type { NodeView } from '@vivarium/contract';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { asked } from '../../../src/pages/tree/actions/pending-action.ts';
+import { pendingAction } from '../../../src/pages/tree/actions/pending-action.ts';
 import { useActionKeys } from '../../../src/pages/tree/actions/use-action-keys.ts';
 import { ZnodeActions } from '../../../src/pages/tree/actions/znode-actions.tsx';
 import { ZnodeMenu } from '../../../src/pages/tree/actions/znode-menu.tsx';
@@ -21,7 +21,7 @@ const ignore = (): void => {};
 
 afterEach(async () => {
   act(() => {
-    asked.set(null);
+    pendingAction.set(null);
     selected.set(NOTHING);
   });
   await act(() => vi.dynamicImportSettled());
@@ -49,9 +49,9 @@ describe('the keys of a row', () => {
   it('ask to delete any znode but the root', async () => {
     await show();
     key('/', { key: 'Delete' });
-    expect(asked.get()).toBeNull();
+    expect(pendingAction.get()).toBeNull();
     key('/a', { key: 'Delete' });
-    expect(asked.get()).toEqual({ what: 'delete', scope: { path: '/a' } });
+    expect(pendingAction.get()).toEqual({ what: 'delete', scope: { path: '/a' } });
   });
 
   it('ask to delete the range that was ticked in the tree, until the user turns to another znode', async () => {
@@ -65,14 +65,14 @@ describe('the keys of a row', () => {
     tick({ act: 'tick', by: 'range', path: '/d/e' });
     key('/a', { key: 'Delete' });
     const paths = ['/b', '/d/e'];
-    expect(asked.get()?.scope).toEqual({
+    expect(pendingAction.get()?.scope).toEqual({
       path: '/',
       paths,
       marks: paths.map((path) => ({ path, isTicked: true })),
     });
     leaveSelection();
     key('/a', { key: 'Delete' });
-    expect(asked.get()?.scope).toEqual({ path: '/a' });
+    expect(pendingAction.get()?.scope).toEqual({ path: '/a' });
   });
 
   it.each(['Delete', 'F2'])(
@@ -83,7 +83,7 @@ describe('the keys of a row', () => {
       selected.set(withRows(folder, [{ path: '/a/b/c', facts: null }], false));
       leaveSelection();
       key('/a/b', { key: name });
-      expect(asked.get()?.scope).toEqual({
+      expect(pendingAction.get()?.scope).toEqual({
         path: '/a/b',
         marks: [
           { path: '/a/b', isTicked: true },
@@ -129,7 +129,7 @@ describe('the menu of a znode', () => {
     report({ guard: { ...OPEN, mode: 'locked' } });
     fireEvent.click(screen.getByText('Delete…'));
     await settle();
-    expect(asked.get()).toBeNull();
+    expect(pendingAction.get()).toBeNull();
   });
 });
 
@@ -141,7 +141,7 @@ it.each([
   const bench = benchOf({ ...nodeOf(''), path: '/a/b' });
   bench.answers['/tree/delete'] = () => ({ undo: null });
   bench.answers['/tree/access'] = () => refusal('NONODE');
-  asked.set({ what: 'delete', scope: { path: '/a/b' } });
+  pendingAction.set({ what: 'delete', scope: { path: '/a/b' } });
   await bench.show(
     <TreeContext value={new TreeStore()}>
       <ZnodeActions open={open} onOpen={onOpen} />
@@ -151,5 +151,5 @@ it.each([
   await settle();
   await settle();
   await press('Delete');
-  expect([onOpen.mock.calls, asked.get()]).toEqual([opened, null]);
+  expect([onOpen.mock.calls, pendingAction.get()]).toEqual([opened, null]);
 });

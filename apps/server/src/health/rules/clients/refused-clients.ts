@@ -38,7 +38,7 @@ export const refusedClients = defineRule({
     )
       return { gaps: [{ code: 'maybeOwn', reason: localize((t) => t.refusedClients.maybeOwn) }] };
     if (rate === null || rate.perMinute < context.limit) return { gaps };
-    const asked = members.filter(({ id }) =>
+    const queried = members.filter(({ id }) =>
       steps.some((each) => each.member.id === id && each.requests > each.resumed),
     );
     return {
@@ -48,7 +48,11 @@ export const refusedClients = defineRule({
           ...aboutEnsemble(members),
           value: Math.round(rate.perMinute),
           texts: localize((t) =>
-            t.refusedClients.found({ ...rate, names: namesOf(asked), hasLogs: hasLogs(serverLogs, asked) }),
+            t.refusedClients.found({
+              ...rate,
+              names: namesOf(queried),
+              hasLogs: hasLogs(serverLogs, queried),
+            }),
           ),
           ...diagnostic(inServerLog('Refusing session')),
         },

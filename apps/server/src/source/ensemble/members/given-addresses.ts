@@ -253,13 +253,13 @@ export class GivenAddresses {
   async #prove(config: string): Promise<void> {
     const isNew = config !== this.#config;
     this.#config = config;
-    const asked: Contact[] = [];
+    const queried: Contact[] = [];
     for (const contact of this.#contacts)
-      if (contact.state === 'serving' && !(await this.#isSpread(contact))) asked.push(contact);
-    if (!isNew && asked.every(({ provenSid }) => provenSid !== null)) return;
-    const members = asked.map(({ member }) => member);
+      if (contact.state === 'serving' && !(await this.#isSpread(contact))) queried.push(contact);
+    if (!isNew && queried.every(({ provenSid }) => provenSid !== null)) return;
+    const members = queried.map(({ member }) => member);
     const sids = await this.#ports.serverIdsOf(members, config);
-    for (const [at, contact] of asked.entries()) contact.provenSid = sids[at] ?? contact.provenSid;
+    for (const [at, contact] of queried.entries()) contact.provenSid = sids[at] ?? contact.provenSid;
   }
 
   /** A server that was removed from the others' configuration still follows their leader. Returns its id byte. */

@@ -17,7 +17,7 @@ interface StepsProps {
 /** Lists the steps of a membership change by `reconfig`. The next step is enabled once all members are in sync. */
 export function Steps({ states, change }: StepsProps) {
   const t = useMembersTexts();
-  const [asked, setAsked] = useState<ReconfigStep['kind'] | null>(null);
+  const [requested, setRequested] = useState<ReconfigStep['kind'] | null>(null);
   const { configuration, seesAllVoters, inSync, leader } = states;
   const { old, next: joining } = change;
   const steps = planOf(configuration, change, inSync);
@@ -37,17 +37,17 @@ export function Steps({ states, change }: StepsProps) {
             ) : null}
             <Outlook step={step} isDone={step.isDone} seesAllVoters={seesAllVoters} />
             {step === next && step.kind !== 'stop' ? (
-              <Gate states={states} step={step} old={old} onOpen={() => setAsked(step.kind)} />
+              <Gate states={states} step={step} old={old} onOpen={() => setRequested(step.kind)} />
             ) : null}
           </li>
         ))}
       </ol>
-      {next === undefined || next.kind !== asked ? null : (
+      {next === undefined || next.kind !== requested ? null : (
         <StepDialog
           title={t(`step.${next.kind}`, fill)}
           step={next}
           version={configuration.version}
-          onClose={() => setAsked(null)}
+          onClose={() => setRequested(null)}
         />
       )}
     </>

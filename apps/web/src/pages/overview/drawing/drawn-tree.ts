@@ -167,15 +167,15 @@ export class DrawnTree {
 
   /** Reads the children of open znodes, level by level. Returns the tree with them. */
   async #readOpen(): Promise<Branch> {
-    const asked = new Set<string>();
+    const requested = new Set<string>();
     for (;;) {
       const tree = this.#tree();
       const unread = openIds(tree).filter((id) => {
         const node = this.#store.model.node(id);
-        return node?.names === null && node.fault === null && !asked.has(id);
+        return node?.names === null && node.fault === null && !requested.has(id);
       });
       if (unread.length === 0) return tree;
-      for (const path of unread) asked.add(path);
+      for (const path of unread) requested.add(path);
       await Promise.all(unread.map((path) => this.#store.open(path)));
     }
   }

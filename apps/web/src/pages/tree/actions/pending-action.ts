@@ -19,7 +19,7 @@ export interface PendingAction extends Pick<CopyDialogProps, 'foreign'> {
 }
 
 /** The action whose dialog is open. */
-export const asked = createStore<PendingAction | null>(null);
+export const pendingAction = createStore<PendingAction | null>(null);
 
 export interface OpenMenu {
   readonly at: PopupPosition;

@@ -8,7 +8,7 @@ import { useNodeTexts } from '../en.ts';
 import { selected } from '../selection/selected.ts';
 import { isInCharge, NOTHING, scopeOfSelection, scopeOfZnode } from '../selection/selection.ts';
 import type { KeyAction } from '../tree-keys.ts';
-import { asked } from './pending-action.ts';
+import { pendingAction } from './pending-action.ts';
 
 /** Returns a function that copies paths, one on each line. */
 export function useCopyPaths(): (paths: readonly string[]) => void {
@@ -47,8 +47,8 @@ export function useActionKeys(...where: readonly string[]): (action: KeyAction, 
     if (what === 'undo') undo();
     else if (disabledReason !== null) showToast(disabledReason);
     else if (what === 'delete' && selection !== NOTHING)
-      asked.set({ what, scope: scopeOfSelection(selection) });
+      pendingAction.set({ what, scope: scopeOfSelection(selection) });
     else if (path !== '/' || what === 'create')
-      asked.set({ what, scope: scopeOfZnode(selected.get(), path) });
+      pendingAction.set({ what, scope: scopeOfZnode(selected.get(), path) });
   };
 }

@@ -8,7 +8,7 @@ import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { leaveSelection, selected, setSelection, steppedTo } from '../selection/selected.ts';
 import { NOTHING, withRows } from '../selection/selection.ts';
-import { asked, finishWrite, type NodeAct, type PendingAction, rowMenu } from './pending-action.ts';
+import { finishWrite, type NodeAct, type PendingAction, pendingAction, rowMenu } from './pending-action.ts';
 import { ZnodeMenu } from './znode-menu.tsx';
 
 // Dialogs load on first use.
@@ -29,7 +29,7 @@ interface ZnodeActionsProps {
 /** The menu of a row, and the dialogs of the actions on znodes. */
 export function ZnodeActions(props: ZnodeActionsProps) {
   const menu = useStore(rowMenu, (now) => now);
-  const action = useStore(asked, (now) => now);
+  const action = useStore(pendingAction, (now) => now);
   useEffect(() => {
     // A held arrow key can be a row ahead of the address.
     if (steppedTo.get() === null) leaveSelection();
@@ -47,7 +47,7 @@ export function ZnodeActions(props: ZnodeActionsProps) {
       selected.set(NOTHING);
       steppedTo.set(null);
       rowMenu.set(null);
-      asked.set(null);
+      pendingAction.set(null);
     };
   }, []);
   return (
@@ -57,7 +57,7 @@ export function ZnodeActions(props: ZnodeActionsProps) {
         fallback={null}
         takesKeys
         onCancel={() => {
-          asked.set(null);
+          pendingAction.set(null);
           props.onCancel?.();
         }}
       >
@@ -81,11 +81,11 @@ function ActionDialog({
   const { path, selection, paths = selection ? [] : [path] } = scope;
   const aroundOpen = paths.find((each) => open !== undefined && isWithin(open, each));
   const onClose = (): void => {
-    asked.set(null);
+    pendingAction.set(null);
     onCancel?.();
   };
   const finish = (next: string | undefined): void => {
-    asked.set(null);
+    pendingAction.set(null);
     finishWrite();
     if (next !== undefined) onOpen?.(next, what);
   };

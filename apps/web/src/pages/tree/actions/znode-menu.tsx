@@ -30,7 +30,7 @@ import { useSelectionCount } from '../selection/use-selection-count.ts';
 import { factsOf } from '../sheet/sheet-row.ts';
 import { useExpandItems } from '../use-expand-items.ts';
 import { useBookmarkItem } from '../workbench/bookmark-menu.tsx';
-import { asked, type NodeAct, type OpenMenu } from './pending-action.ts';
+import { type NodeAct, type OpenMenu, pendingAction } from './pending-action.ts';
 import { useCopyPaths } from './use-action-keys.ts';
 
 const KEYS: Partial<Record<NodeAct, string>> = { create: 'Insert', rename: 'F2', delete: 'Del' };
@@ -151,7 +151,7 @@ function useDialogItems(scope: Scope, isMasked: boolean): (what: NodeAct) => Men
   // A copy would show a masked value in another place.
   const maskDisabled = isMasked ? revealDisabled : null;
   return (what) => {
-    const run = (): void => asked.set({ what, scope });
+    const run = (): void => pendingAction.set({ what, scope });
     // Only Delete's key acts on the selection.
     const keys = what === 'delete' || scope.path === open ? KEYS[what] : undefined;
     const item = { id: what, text: t(`more.${what}`), ...(keys && { keys }), run };

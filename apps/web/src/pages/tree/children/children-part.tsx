@@ -46,8 +46,8 @@ export function ChildrenPart({ node }: { readonly node: NodeView }) {
   const catchUp = useEffectEvent(state.catchUp);
   useEffect(() => finishedWrites.subscribe(() => catchUp()), []);
   // The first children by name answer no other sort, and no filter.
-  const isAsked = Object.keys(filterOf(search)).length > 0 || (search.by ?? search.desc) !== undefined;
-  const listing = state.listing?.isPartial && isAsked ? undefined : state.listing;
+  const isRequested = Object.keys(filterOf(search)).length > 0 || (search.by ?? search.desc) !== undefined;
+  const listing = state.listing?.isPartial && isRequested ? undefined : state.listing;
   return (
     <div className={css.part} data-testid="children">
       {error === null && listing?.state === 'ready' ? (

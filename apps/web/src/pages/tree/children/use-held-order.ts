@@ -22,14 +22,14 @@ export function useHeldOrder(
     enabled: isHeld,
   });
   const question = JSON.stringify({ ...query, listing: null });
-  const asked = useRef(question);
+  const requested = useRef(question);
   useEffect(() => {
     const isUnmoved = data !== undefined && !isPlaceholderData && (data.unmoved ?? Infinity) > inUse;
     // The table itself keeps the rows of one page in their places.
     const isOnePage = data !== undefined && Math.max(data.matches, shown?.matches ?? 0) <= LISTING_PAGE;
-    const isNeedless = isUnmoved || asked.current !== question || isOnePage;
+    const isNeedless = isUnmoved || requested.current !== question || isOnePage;
     const isGone = error !== null && faultOf(error).code === 'LISTING_GONE';
-    asked.current = question;
+    requested.current = question;
     // A selection of all rows belongs to its listing, by which a delete spares the children that have changed since.
     if (isHeld && (isGone || (isNeedless && !hasSelection))) release();
   });

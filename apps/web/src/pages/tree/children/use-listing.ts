@@ -37,7 +37,7 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
   const [listing, setListing] = useState<ListingView>();
   const [error, setError] = useState<Error | null>(null);
   /** What the user has asked of the next read. */
-  const asked = useRef<'all' | 'changes' | null>(null);
+  const requested = useRef<'all' | 'changes' | null>(null);
   /** Whether the user has agreed to read many children without the tap. */
   const evenMany = useRef(false);
   const isReady = listing?.state === 'ready' && !listing.isPartial;
@@ -49,22 +49,22 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
     if (startsPartial || isReady) await nextPaint();
     if (signal.aborted) return;
     let next =
-      isReady && asked.current !== 'all'
+      isReady && requested.current !== 'all'
         ? await fetchListingUpdate(path, listing.id, evenMany.current, signal)
         : await queries.fetchQuery({
-            ...listingQuery(path, stat.numChildren, asked.current === 'all'),
+            ...listingQuery(path, stat.numChildren, requested.current === 'all'),
             ...(latest && { staleTime: 0 }),
           });
     while (next.state === 'reading' && !signal.aborted) {
-      if (!isReady || asked.current === 'all') for (const set of [setLatest, setListing]) set(next);
+      if (!isReady || requested.current === 'all') for (const set of [setLatest, setListing]) set(next);
       next = await fetchListingProgress(path, next.id, signal);
     }
     if (isReady && next.state === 'ready') await prefetchShownRows(queries, listing.id, next.id);
     if (signal.aborted) return;
     setLatest(next);
     setError(null);
-    if (asked.current !== null) setListing(next);
-    asked.current = null;
+    if (requested.current !== null) setListing(next);
+    requested.current = null;
   };
   const fail = (cause: Error): void => {
     // Keep the rows during an outage, with their age.
@@ -89,7 +89,7 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
     return changes.on('listing', (change) => change.path === path && void view.reload());
   }, [view, path, stat.aversion]);
   const ask = (what: 'all' | 'changes'): void => {
-    asked.current = what;
+    requested.current = what;
     evenMany.current ||= what === 'all';
     view.restart();
   };

@@ -54,8 +54,8 @@ export function NodeTabs(props: NodeTabProps) {
   const { search, go } = useTreeParams();
   const { first, isLeaf, onChoose } = useFirstTab(props.node);
   // The tab stays from one znode to the next, but a leaf does not open on its empty list of children.
-  const asked = search.tab === 'children' && isLeaf && search.cleanup === undefined ? 'data' : search.tab;
-  const tab = SHOWN.find((each) => each === asked) ?? (search.as === undefined ? first : 'data');
+  const requested = search.tab === 'children' && isLeaf && search.cleanup === undefined ? 'data' : search.tab;
+  const tab = SHOWN.find((each) => each === requested) ?? (search.as === undefined ? first : 'data');
   const unused = useUnusedTabs(props.node.path);
   const Content = CONTENT[tab];
   const { numChildren } = props.node.stat;

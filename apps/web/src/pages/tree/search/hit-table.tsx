@@ -76,10 +76,10 @@ export function HitTable({
   const selection = useSelection();
   const [sort, setSort] = useState<Sort>({ by: 'path', isDescending: false });
   // A repeated search keeps its rows meanwhile, and with them the focus and the scroll position.
-  const asked = JSON.stringify([search, mark]);
+  const requested = JSON.stringify([search, mark]);
   const [last, setLast] = useState<{ readonly asked: string; readonly hits: readonly Hit[] }>();
-  if (!isSearching && last?.hits !== found) setLast({ asked, hits: found });
-  const hits = isSearching && last?.asked === asked ? last.hits : found;
+  if (!isSearching && last?.hits !== found) setLast({ asked: requested, hits: found });
+  const hits = isSearching && last?.asked === requested ? last.hits : found;
   const [inUse, setInUse] = useState(-1);
   const [range, setRange] = useState([0, 0]);
   const onRange = useCallback((...next: number[]) => setRange(next), []);

@@ -10,15 +10,17 @@ export const QUERY_MAX = 1_000;
 export const EVERY_NAME = { q: '*', in: 'name', as: 'glob' } as const;
 
 /** Returns the request for the search that an address describes. */
-export function searchBodyOf({ q = '', under = '/', ...asked }: SearchSearch): SearchBody {
+export function searchBodyOf({ q = '', under = '/', ...requested }: SearchSearch): SearchBody {
   return {
     under,
     query: q,
-    in: asked.in === undefined ? ['name', 'data'] : [asked.in],
-    as: asked.as ?? 'text',
-    ...(asked.as === 'glob' && hasWildcard(q) && { orText: true }),
-    ...(asked.in !== 'data' && pathWordsOf(q).length > 0 && { byWords: true }),
-    ...(asked.in !== 'name' && (asked.as ?? 'text') === 'text' && isDottedKey(q) && { orNestedKey: true }),
-    matchCase: asked.case === '1',
+    in: requested.in === undefined ? ['name', 'data'] : [requested.in],
+    as: requested.as ?? 'text',
+    ...(requested.as === 'glob' && hasWildcard(q) && { orText: true }),
+    ...(requested.in !== 'data' && pathWordsOf(q).length > 0 && { byWords: true }),
+    ...(requested.in !== 'name' &&
+      (requested.as ?? 'text') === 'text' &&
+      isDottedKey(q) && { orNestedKey: true }),
+    matchCase: requested.case === '1',
   };
 }

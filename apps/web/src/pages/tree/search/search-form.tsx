@@ -12,7 +12,7 @@ const WAYS = ['text', 'exact', 'glob'] as const;
 
 export interface SearchFormProps {
   readonly search: SearchSearch;
-  readonly onStart: (asked: SearchSearch) => void;
+  readonly onStart: (request: SearchSearch) => void;
   /** Reports whether the form describes another search than `search`. */
   readonly onEdited: (isEdited: boolean) => void;
 }

@@ -32,14 +32,14 @@ export function SearchPage() {
   const isSizes = search.view === 'sizes';
   const [isEdited, setEdited] = useState(false);
   /** A search that the user did not ask for adds no entry to the browser's history. */
-  const start = (asked: SearchSearch, replace = false): void =>
+  const start = (requested: SearchSearch, replace = false): void =>
     void submit(
-      { ...bodyOf(asked), ...(past && { at: past.at }) },
+      { ...bodyOf(requested), ...(past && { at: past.at }) },
       {
-        onSuccess: (started) => navigate({ search: { ...asked, job: started.job.id }, replace }),
+        onSuccess: (started) => navigate({ search: { ...requested, job: started.job.id }, replace }),
       },
     );
-  useFollowLink(search, (asked) => start(asked, true));
+  useFollowLink(search, (requested) => start(requested, true));
   // Focus the text field, so that the user can type at once.
   useEffect(() => document.getElementById('search-text')?.focus(), []);
   const title = t(isSizes ? 'largest' : 'title');
@@ -79,23 +79,23 @@ export function SearchPage() {
   );
 }
 
-function bodyOf(asked: SearchSearch): SearchBody | SizesBody {
-  return asked.view === 'sizes' ? { under: asked.under ?? '/' } : searchBodyOf(asked);
+function bodyOf(requested: SearchSearch): SearchBody | SizesBody {
+  return requested.view === 'sizes' ? { under: requested.under ?? '/' } : searchBodyOf(requested);
 }
 
 /**
  * Starts the search that the URL describes, at most once. Does nothing if the URL names a search job that the server
  * still has.
  */
-function useFollowLink(search: SearchSearch, start: (asked: SearchSearch) => void): void {
+function useFollowLink(search: SearchSearch, start: (requested: SearchSearch) => void): void {
   const isKnown = useStream((now) => now.heardAtMs !== null);
   const retained = useStream(({ jobs }) => jobs.some(({ id }) => id === search.job));
   const followed = useRef('');
   useEffect(() => {
-    const { job, ...asked } = search;
-    const key = JSON.stringify(asked);
-    if (!isKnown || retained || asked.q === undefined || followed.current === key) return;
+    const { job, ...requested } = search;
+    const key = JSON.stringify(requested);
+    if (!isKnown || retained || requested.q === undefined || followed.current === key) return;
     followed.current = key;
-    start(asked);
+    start(requested);
   });
 }

@@ -5,7 +5,7 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { displayPath, shortPath } from '../../../shared/path.ts';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
-import { asked } from '../actions/pending-action.ts';
+import { pendingAction } from '../actions/pending-action.ts';
 import { MenuButton } from '../actions/znode-menu.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from '../sheet/sheet.module.css';
@@ -41,7 +41,7 @@ export function SelectionBar() {
       <Button
         variant="quiet"
         disabledReason={exportDisabled}
-        onClick={() => asked.set({ what: 'export', scope })}
+        onClick={() => pendingAction.set({ what: 'export', scope })}
       >
         <Download size={14} />
         {tNode('more.export')}
@@ -50,7 +50,7 @@ export function SelectionBar() {
         icon={Trash2}
         variant="quiet"
         path={scope.paths?.[0] ?? scope.path}
-        onWrite={() => asked.set({ what: 'delete', scope })}
+        onWrite={() => pendingAction.set({ what: 'delete', scope })}
       >
         {tNode('more.delete')}
       </WriteButton>

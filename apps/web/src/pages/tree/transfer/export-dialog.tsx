@@ -17,14 +17,16 @@ export interface ExportDialogProps extends Scope {
 }
 
 /** Downloads a subtree or a selection. It stays open only to list what the file lacks. */
-export function ExportDialog({ onClose, ...asked }: ExportDialogProps) {
+export function ExportDialog({ onClose, ...requested }: ExportDialogProps) {
   const t = useTransferTexts();
   const [format, setFormat] = useState<'jsonl' | 'zip'>('jsonl');
   const { start, job, fault } = useExport((saved) => {
     showToast(t('export.done', { n: countOf(saved, 'nodes') }));
     if (saved.items === 0) onClose();
   });
-  const title = t(isSelection(asked) ? 'export.selected' : 'export.title', { path: titlePath(asked.path) });
+  const title = t(isSelection(requested) ? 'export.selected' : 'export.title', {
+    path: titlePath(requested.path),
+  });
   return (
     <Dialog title={title} onClose={onClose}>
       {job === undefined ? (
@@ -45,7 +47,7 @@ export function ExportDialog({ onClose, ...asked }: ExportDialogProps) {
       <FaultNote fault={fault} />
       <DialogActions {...(job === undefined ? { onCancel: onClose } : { onClose })}>
         {job === undefined ? (
-          <Button variant="primary" onClick={() => start({ ...asked, format })}>
+          <Button variant="primary" onClick={() => start({ ...requested, format })}>
             {t('export.start')}
           </Button>
         ) : null}

@@ -23,17 +23,17 @@ export function PathBar() {
   const at = usePastMoment()?.at ?? null;
   const isPhone = useIsPhone();
   const [isEditing, setEditing] = useState(false);
-  const asked = useRef(0);
+  const lastRequestId = useRef(0);
   // An answer that arrives after the user went elsewhere is dropped.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each path.
-  useEffect(() => () => void asked.current++, [path]);
+  useEffect(() => () => void lastRequestId.current++, [path]);
   const jump = useJump();
   const open = async (text: string): Promise<void> => {
     const pasted = pastedPath(text);
     if (pasted === null) return;
-    const requestId = ++asked.current;
+    const requestId = ++lastRequestId.current;
     const next = await resolvePath(pasted, (each) => nodeExists(each, at));
-    if (requestId === asked.current) await jump(next);
+    if (requestId === lastRequestId.current) await jump(next);
   };
   const copy = () => copyText(path, t('path.copied'));
   return (

@@ -23,7 +23,7 @@ export interface CountSourceOptions {
  * Reads subtree sizes from the ensemble, for use when there is no local copy of the tree. Znode counts can be five
  * minutes old, and data sizes are unknown.
  */
-export function askedSource({
+export function countSource({
   count,
   mayCount,
   wallMs,
