@@ -132,8 +132,8 @@ export class FourLetterClient {
     const member = this.members.find((each) => each.id === id);
     if (member === undefined) return null;
     this.#whitelist.add(word);
-    const heard = await this.#hear(this.#ask, member, word);
-    return this.#fallBack(member, word, heard);
+    const reply = await this.#request(this.#ask, member, word);
+    return this.#fallBack(member, word, reply);
   }
 
   /**
@@ -152,8 +152,8 @@ export class FourLetterClient {
     await Promise.all(
       members.map(async (member) => {
         const { id } = member;
-        const heard = await this.#hearList(member, word, timing, send);
-        const { answer, line, admin } = await this.#fallBack(member, word, heard, costs);
+        const reply = await this.#requestList(member, word, timing, send);
+        const { answer, line, admin } = await this.#fallBack(member, word, reply, costs);
         const atMs = Date.now();
         if (answer.outcome === 'text')
           replies.push({ member: id, list: text(answer.text), atMs, source: 'fourLetter' });
@@ -174,7 +174,7 @@ export class FourLetterClient {
     const member = this.members.find((each) => each.id === id);
     if (this.#hasProbed || member === undefined || this.#isKeeper(id)) return;
     this.#hasProbed = true;
-    void this.#hearList(member, 'stat', timing);
+    void this.#requestList(member, 'stat', timing);
   }
 
   /** Returns the line of a member's configuration that allows every command that Vivarium uses. */
@@ -213,7 +213,7 @@ export class FourLetterClient {
     return { answer, line, admin };
   }
 
-  async #hearList(
+  async #requestList(
     member: PolledMember,
     word: Word,
     timing: CommandTiming,
@@ -226,12 +226,12 @@ export class FourLetterClient {
     if (instead !== null) return { answer: instead, line: null };
     const inTurn = timing === 'inTurn' ? this.#enqueue : undefined;
     const ask: Ask = inTurn === undefined ? send : (_, each) => inTurn(member, each, send);
-    const heard = await this.#hear(ask, member, word);
-    if (heard.answer.outcome === 'text') this.#whitelist.add(word);
-    if (isRefusal(heard.answer))
-      this.#refusals.set(key, { heard, untilMs: performance.now() + REFUSAL_KEPT_MS });
+    const reply = await this.#request(ask, member, word);
+    if (reply.answer.outcome === 'text') this.#whitelist.add(word);
+    if (isRefusal(reply.answer))
+      this.#refusals.set(key, { heard: reply, untilMs: performance.now() + REFUSAL_KEPT_MS });
     else this.#refusals.delete(key);
-    return heard;
+    return reply;
   }
 
   /** Returns the failure of the status poll as the answer of a member that is spared; null for any other. */
@@ -255,7 +255,7 @@ export class FourLetterClient {
     return unknownIn.test(version) ? { outcome: 'text', text: '' } : null;
   }
 
-  async #hear(ask: Ask, member: PolledMember, word: Word): Promise<CommandReply> {
+  async #request(ask: Ask, member: PolledMember, word: Word): Promise<CommandReply> {
     const answer = await ask(member, word);
     if (!this.#isKeeper(member.id)) {
       // A member without digests prints nothing, not even a line end.

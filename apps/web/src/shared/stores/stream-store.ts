@@ -164,16 +164,16 @@ export function foldMessage(
   if (message.type === 'refused') return { ...state, link: { state: 'refused', fault: message.fault } };
   const link = behindSinceMs === null ? 'live' : 'stale';
   if (message.type === 'pong' && state.link.state === link && link === 'live') return state;
-  const heard: StreamState = {
+  const updated: StreamState = {
     ...state,
     link: state.link.state === link ? state.link : { state: link },
     heardAtMs: behindSinceMs ?? nowMs,
     skewMs: link === 'live' ? skewOf(state, message.nowMs - nowMs) : state.skewMs,
   };
-  if (message.type === 'alive' || message.type === 'pong') return heard;
+  if (message.type === 'alive' || message.type === 'pong') return updated;
   if (message.type === 'reset') {
     return {
-      ...heard,
+      ...updated,
       ensemble: message.ensemble,
       events: message.events.toReversed(),
       txnBuckets: message.strata,
@@ -183,7 +183,7 @@ export function foldMessage(
       fileProblems: message.fileProblems ?? [],
     };
   }
-  return message.changes.reduce(foldChange, heard);
+  return message.changes.reduce(foldChange, updated);
 }
 
 function skewOf({ heardAtMs, skewMs }: StreamState, heardMs: number): number {

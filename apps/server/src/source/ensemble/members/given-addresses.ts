@@ -89,8 +89,8 @@ export class GivenAddresses {
 
   /** Returns the addresses that have only ever failed, if the servers that answer run standalone and so have no peers. */
   unheardBesideStandalone(): PolledMember[] {
-    const heard = this.#contacts.filter(({ hasAnswered }) => hasAnswered);
-    if (heard.length === 0 || !heard.every(({ wasStandalone }) => wasStandalone)) return [];
+    const responders = this.#contacts.filter(({ hasAnswered }) => hasAnswered);
+    if (responders.length === 0 || !responders.every(({ wasStandalone }) => wasStandalone)) return [];
     return this.#contacts
       .filter(({ hasAnswered, state }) => !hasAnswered && state === 'silent')
       .map(({ member }) => member);

@@ -68,9 +68,9 @@ export class LostTreeWatch {
       const unsubscribe = observer.subscribe(check);
       check();
     });
-    const heard = observer.view.members.filter(({ mode }) => mode !== null);
-    const isSeveral = heard.length > 1 || heard.some(({ isShared }) => isShared === true);
-    return isSeveral && heard.every(({ mode }) => mode === 'standalone');
+    const responders = observer.view.members.filter(({ mode }) => mode !== null);
+    const isSeveral = responders.length > 1 || responders.some(({ isShared }) => isShared === true);
+    return isSeveral && responders.every(({ mode }) => mode === 'standalone');
   }
 
   #report(doubt: TreeDoubt | null): void {
