@@ -150,7 +150,7 @@ async function previewAndWrite(services: Services, at: string, options: SubtreeO
     ),
   ))
     print(line);
-  const applications = await (await past.readersAt(at)).applications.located();
+  const applications = await (await past.readersAt(at)).applications.instances();
   for (const { title, text } of oldTreeWarnings(applications, path)) print(`Warning: ${title.en} ${text.en}`);
   const staysLocked = lock !== null && reason === undefined;
   // A long preview scrolls the first notice out of sight.

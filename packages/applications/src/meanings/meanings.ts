@@ -24,17 +24,17 @@ type ApplicationLocation = Omit<ApplicationInstance, 'certainty'>;
 /** Returns what a znode is to the application that owns it, and which applications lie below it. */
 export async function meaningsOf(
   path: string,
-  located: readonly ApplicationInstance[],
+  instances: readonly ApplicationInstance[],
   owners: OwnerLookup,
 ): Promise<ZnodeMeanings> {
-  const deepestFirst = located.toSorted((a, b) => b.root.length - a.root.length);
+  const deepestFirst = instances.toSorted((a, b) => b.root.length - a.root.length);
   const candidates = deepestFirst.filter((each) => owns(each, path) || kindOf(each, path) !== null);
   const [owner] = candidates;
   const isBelow = (each: ApplicationInstance): boolean =>
     each !== owner && each.application !== group && isWithin(each.root, path);
   return {
     own: owner === undefined ? await traced(path, owners) : meaningOf(owner, path),
-    below: located
+    below: instances
       .filter(isBelow)
       .slice(0, BELOW_MAX)
       .map((each) => ({

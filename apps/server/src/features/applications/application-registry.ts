@@ -138,20 +138,20 @@ export class ApplicationRegistry {
   }
 
   /** Returns the applications without reading their models. @throws errors of the ZooKeeper reads */
-  async located(): Promise<readonly ApplicationInstance[]> {
+  async instances(): Promise<readonly ApplicationInstance[]> {
     return (await this.#search.find('user', this.declared)).applications;
   }
 
-  /** Returns the root paths of the subtrees that belong to recognised applications. @throws as `located` */
+  /** Returns the root paths of the subtrees that belong to recognised applications. @throws as `instances` */
   async owned(): Promise<readonly string[]> {
     return (await this.#search.find('user', this.declared)).owned;
   }
 
   /** Returns what a znode means to the applications. @throws errors of the ZooKeeper reads */
   async meanings(path: string): Promise<ZnodeMeanings> {
-    const located = await this.located();
+    const instances = await this.instances();
     const view = this.#deps.index.view(
-      (tree) => meaningsOf(path, located, new ApplicationOwners(tree, MANY_NAMES, [])),
+      (tree) => meaningsOf(path, instances, new ApplicationOwners(tree, MANY_NAMES, [])),
       { keptMs: MEANINGS_KEPT_MS },
     );
     const result = await view.read({ priority: 'user' });
@@ -250,11 +250,11 @@ export class ApplicationRegistry {
 
   #track(found: readonly ApplicationInstance[]): void {
     const tracked = new Map<string, TrackedApplication>();
-    for (const located of found) {
-      const known = this.#tracked.get(idOf(located));
-      const isSame = known?.located.application === located.application;
-      const each = isSame ? known : new TrackedApplication(located, this.#deps.index, this.#retirement);
-      each.located = located;
+    for (const instance of found) {
+      const known = this.#tracked.get(idOf(instance));
+      const isSame = known?.instance.application === instance.application;
+      const each = isSame ? known : new TrackedApplication(instance, this.#deps.index, this.#retirement);
+      each.instance = instance;
       tracked.set(each.id, each);
     }
     for (const each of this.#tracked.values()) {

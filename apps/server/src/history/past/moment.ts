@@ -23,7 +23,7 @@ export interface TreeReaders {
   /** Ignores the masks. Use it only after `permitReveal`. */
   readonly unmasked: Pick<ZnodeReader, 'node' | 'matches'>;
   readonly recipes: Pick<RecipeRegistry, 'view' | 'found'>;
-  readonly applications: Pick<ApplicationRegistry, 'list' | 'state' | 'located' | 'meanings' | 'forget'>;
+  readonly applications: Pick<ApplicationRegistry, 'list' | 'state' | 'instances' | 'meanings' | 'forget'>;
 }
 
 /** Readers for a past state of the znode tree. */
@@ -51,7 +51,7 @@ export function readersOf(
   });
   const recipes = new PastRecipes({ ...deps, aliasOf, endOf: () => null }, () => applications.owned());
   const outline = async (): Promise<OutlineView> => {
-    const roots = new Set((await applications.located()).map(({ root }) => root));
+    const roots = new Set((await applications.instances()).map(({ root }) => root));
     const views = replica.nodeCount <= SEARCHED_MAX ? await recipes.all() : [];
     return readOutline({
       atMs: deps.wallMs(),

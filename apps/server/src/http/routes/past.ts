@@ -43,7 +43,7 @@ export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
         hiddenFrom(forPast({ rules, may }), principal),
       ),
     'GET /api/past/warnings': async ({ query }) => {
-      const applications = await (await past.readersAt(query.at)).applications.located();
+      const applications = await (await past.readersAt(query.at)).applications.instances();
       return { warnings: oldTreeWarnings(applications, query.path) };
     },
     'POST /api/past/restore-plan': (request) =>

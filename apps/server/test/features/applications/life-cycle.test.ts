@@ -138,7 +138,7 @@ async function firstVerdict(tree: RecordedTree, way: string, paths: readonly str
 }
 
 async function rootsOf({ registry }: ApplicationBench): Promise<string[]> {
-  return (await registry.located()).map(({ root }) => root);
+  return (await registry.instances()).map(({ root }) => root);
 }
 
 const member = (role: string, timeline = 1) => ({

@@ -23,7 +23,7 @@ const NO_MOVES: ProcessChanges = { left: [], joined: [] };
 /** Follows one application: computes its model again when its znodes have changed, and notes what has happened. */
 export class TrackedApplication {
   readonly id: string;
-  located: ApplicationInstance;
+  instance: ApplicationInstance;
   readonly #view: IndexView<ReadModel>;
   readonly #retirement: Retirement;
   #memory: ProcessMemory;
@@ -36,12 +36,12 @@ export class TrackedApplication {
   /** The failed checks of the model itself. The others depend on the time, and are found again in each update. */
   #standing: readonly FailedCheck[] = [];
 
-  constructor(located: ApplicationInstance, index: TreeIndex, retirement: Retirement) {
-    this.id = idOf(located);
-    this.located = located;
-    this.#view = modelView(index, located);
+  constructor(instance: ApplicationInstance, index: TreeIndex, retirement: Retirement) {
+    this.id = idOf(instance);
+    this.instance = instance;
+    this.#view = modelView(index, instance);
     this.#retirement = retirement;
-    this.#memory = new ProcessMemory(located.application.unitsVanish === true);
+    this.#memory = new ProcessMemory(instance.application.unitsVanish === true);
   }
 
   /** Null before the first read. */
@@ -79,7 +79,7 @@ export class TrackedApplication {
 
   /** Drops everything that was read from values, and all names that came from them. */
   forgetValues(): void {
-    this.#memory = new ProcessMemory(this.located.application.unitsVanish === true);
+    this.#memory = new ProcessMemory(this.instance.application.unitsVanish === true);
     this.#read = null;
     this.#state = null;
     this.#caughtUp = null;
@@ -102,14 +102,14 @@ export class TrackedApplication {
     const { model, remembered } = this.#memory.complete(this.#read.model);
     const lives = livesOf(model);
     const statuses = (model.units ?? []).map((unit) => statusOfUnit(unit, lives));
-    const situation = { root: this.located.root, model, lives };
+    const situation = { root: this.instance.root, model, lives };
     const failed = failedChecksOf(situation, statuses, isComplete(coverage), nowMs);
     const absence = this.#retirement.note(this.id, lifeOf(model, failed), this.#lastChange, nowMs);
     const seenMs = new Map(this.#standing.map(({ key, sinceMs }) => [key, sinceMs]));
     if (absence !== undefined) seenMs.set('gone', absence.goneSinceMs);
     this.#standing = failed.map((check) => ({ ...check, sinceMs: seenMs.get(check.key) ?? nowMs }));
     this.#state = {
-      ...this.located,
+      ...this.instance,
       ...situation,
       id: this.id,
       readAtMs: nowMs,
