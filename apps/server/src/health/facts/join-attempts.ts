@@ -26,7 +26,7 @@ export const joinAttempts: Collector<JoinAttempts | null> = {
   cost: 'none',
   open(_, follow) {
     const [statusNow, mntrNow] = [follow(status), follow(mntr)];
-    let situation = { key: '', sinceMs: 0 };
+    let context = { key: '', sinceMs: 0 };
     let first: Sample | null = null;
     /** The first and the latest answer in which the number of attempts had risen. */
     let rises: { readonly atMs: number; readonly attempts: number }[] = [];
@@ -37,9 +37,9 @@ export const joinAttempts: Collector<JoinAttempts | null> = {
         const leader = members.find((each) => isServing(each) && each.mode === 'leader');
         const [out, ...others] = members.filter((each) => !isServing(each));
         const key = `${leader?.address} ${leader?.epoch} ${out?.address} ${others.length}`;
-        if (key !== situation.key) [situation, first, rises] = [{ key, sinceMs: nowMs }, null, []];
+        if (key !== context.key) [context, first, rises] = [{ key, sinceMs: nowMs }, null, []];
         const answer = mntrNow().value?.find(({ member }) => member.id === leader?.id);
-        if (out === undefined || others.length > 0 || answer === undefined || answer.atMs < situation.sinceMs)
+        if (out === undefined || others.length > 0 || answer === undefined || answer.atMs < context.sinceMs)
           return { value: null };
         const [snapshots, diffs] = [metric(answer.value, 'snap_count'), metric(answer.value, 'diff_count')];
         if (snapshots === null || diffs === null) return { value: null };

@@ -81,7 +81,7 @@ export function adviceOf(examined: Examination, commandOf: RepairCommand): Files
     fit,
   );
   const voters = source?.tree?.voters ?? Math.max(USUAL_VOTERS, copies.length);
-  const situation: RepairContext = {
+  const context: RepairContext = {
     copies,
     fit,
     unfit: copies.filter((copy) => !fit.includes(copy)),
@@ -92,12 +92,12 @@ export function adviceOf(examined: Examination, commandOf: RepairCommand): Files
   };
   const isUndecided = outliers.length === 0 && copies.some(({ comparison }) => comparison?.isSame === false);
   const damaged =
-    situation.isEnsemble && !situation.mayOthersServe && !situation.hasQuorum ? [source] : situation.unfit;
+    context.isEnsemble && !context.mayOthersServe && !context.hasQuorum ? [source] : context.unfit;
   const repaired = newestOf(
     damaged.filter((copy) => copy !== null).filter((copy) => !fit.includes(copy)),
     [],
   );
-  const route = isUndecided ? choosing(situation) : routeOf(situation, source, repaired, commandOf);
+  const route = isUndecided ? choosing(context) : routeOf(context, source, repaired, commandOf);
   const isAdvised = route.needsRepair === true;
   const forks = forksIn(examined);
   // A copy that contradicts its own digest is merely damaged.
@@ -144,12 +144,12 @@ function lackCommitted(fit: readonly MemberData[], newest: MemberData | null): b
 }
 
 function routeOf(
-  situation: RepairContext,
+  context: RepairContext,
   source: MemberData | null,
   repaired: MemberData | null,
   commandOf: RepairCommand,
 ): Route {
-  const { copies, fit, unfit, isEnsemble, hasQuorum, mayOthersServe } = situation;
+  const { copies, fit, unfit, isEnsemble, hasQuorum, mayOthersServe } = context;
   if (copies.every(({ scan }) => scan.isLoneLog))
     return {
       loss: (t) => t.unknown,
@@ -157,18 +157,18 @@ function routeOf(
       reason: (t) => t.wholeWhy,
       steps: [note((t) => t.open, 'vivarium open DATA_DIR')],
     };
-  if (unfit.length === 0) return starting(situation, commandOf);
+  if (unfit.length === 0) return starting(context, commandOf);
   const stopOnlyFor = (kinds: RegExp): boolean =>
     unfit.every(
       (copy) =>
         !(copy.start.starts || isLossy(copy) || isHeavy(copy)) &&
         stopsOf(copy).every((problem) => kinds.test(problem.kind) && !isSessionEnd(problem)),
     );
-  if (stopOnlyFor(/^(myid|misplaced)$/)) return correcting(situation);
-  if (stopOnlyFor(/oversized$/) && bufferFor(unfit) < MAX_BUFFER_END) return raising(situation);
-  if (isEnsemble && (hasQuorum || (mayOthersServe && !unfit.some(hasHoarded)))) return syncing(situation);
-  if (isEnsemble && source !== null && fit.includes(source)) return seeding(situation, source, commandOf);
-  return repaired === null ? restoring(situation) : repairing(situation, repaired, commandOf);
+  if (stopOnlyFor(/^(myid|misplaced)$/)) return correcting(context);
+  if (stopOnlyFor(/oversized$/) && bufferFor(unfit) < MAX_BUFFER_END) return raising(context);
+  if (isEnsemble && (hasQuorum || (mayOthersServe && !unfit.some(hasHoarded)))) return syncing(context);
+  if (isEnsemble && source !== null && fit.includes(source)) return seeding(context, source, commandOf);
+  return repaired === null ? restoring(context) : repairing(context, repaired, commandOf);
 }
 
 /** Returns the oversized transactions to leave out. A multi consists of small writes, so a snapshot can keep it. */
@@ -193,9 +193,9 @@ function replacing({ copies, hasUnopened }: RepairContext, notes: readonly Advic
   return [...notes, referenceTo('restore'), ...(copies.some(hasHoarded) ? [note((t) => t.client)] : [])];
 }
 
-function replacingBy(source: MemberData, situation: RepairContext, commandOf: RepairCommand): AdviceStep[] {
+function replacingBy(source: MemberData, context: RepairContext, commandOf: RepairCommand): AdviceStep[] {
   const { command } = commandOf(source, withoutOf(source));
-  return replacing(situation, [note((t) => t.repair, `${command} --dry-run`)]);
+  return replacing(context, [note((t) => t.repair, `${command} --dry-run`)]);
 }
 
 /** Files that load can still hold another history than those of the other members. */
@@ -203,8 +203,8 @@ function beforeStart({ hasUnopened }: RepairContext): AdviceStep[] {
   return hasUnopened ? [note((t) => t.history, OPEN_FILES)] : [];
 }
 
-function starting(situation: RepairContext, commandOf: RepairCommand): Route {
-  const { copies } = situation;
+function starting(context: RepairContext, commandOf: RepairCommand): Route {
+  const { copies } = context;
   const problems = copies.flatMap(({ name, start }) =>
     start.problems.map((problem) => ({ name, ...problem })),
   );
@@ -221,7 +221,7 @@ function starting(situation: RepairContext, commandOf: RepairCommand): Route {
     ...salvages,
     ...strays.map(({ name, file }) => note((t) => t.stray(name, basename(file)))),
     ...(isInDoubt ? [note((t) => t.look)] : []),
-    ...beforeStart(situation),
+    ...beforeStart(context),
   ];
   if (salvages.length > 0 && !isInDoubt)
     return { loss: (t) => t.unknown, title: (t) => t.setAside, reason: (t) => t.setAsideWhy, steps };
@@ -234,8 +234,8 @@ function starting(situation: RepairContext, commandOf: RepairCommand): Route {
   };
 }
 
-function correcting(situation: RepairContext): Route {
-  const { unfit } = situation;
+function correcting(context: RepairContext): Route {
+  const { unfit } = context;
   const faults = unfit.flatMap((copy) =>
     stopsOf(copy).map(({ kind }) => note((t) => (kind === 'myid' ? t.myid : t.misplaced)(copy.name))),
   );
@@ -243,17 +243,17 @@ function correcting(situation: RepairContext): Route {
     loss: (t) => t.none,
     title: (t) => t.settings(namesOf(unfit)),
     reason: (t) => t.settingsWhy,
-    steps: [...faults, ...beforeStart(situation)],
+    steps: [...faults, ...beforeStart(context)],
   };
 }
 
-function raising(situation: RepairContext): Route {
-  const limit = note((t) => t.limit(bufferFor(situation.unfit)), 'grep -r jute.maxbuffer conf');
+function raising(context: RepairContext): Route {
+  const limit = note((t) => t.limit(bufferFor(context.unfit)), 'grep -r jute.maxbuffer conf');
   return {
     loss: (t) => t.none,
     title: (t) => t.limit,
     reason: (t) => t.limitWhy,
-    steps: [limit, ...beforeStart(situation)],
+    steps: [limit, ...beforeStart(context)],
   };
 }
 
@@ -275,18 +275,18 @@ function syncing({ copies, fit, unfit, hasQuorum }: RepairContext): Route {
   };
 }
 
-function seeding(situation: RepairContext, source: MemberData, commandOf: RepairCommand): Route {
+function seeding(context: RepairContext, source: MemberData, commandOf: RepairCommand): Route {
   const last = source.tree?.lastZxid ?? 0;
   return {
-    loss: (t) => (situation.copies.some((copy) => mayHaveMore(copy.start, last)) ? t.after(last) : t.none),
+    loss: (t) => (context.copies.some((copy) => mayHaveMore(copy.start, last)) ? t.after(last) : t.none),
     title: (t) => t.seed(source.name),
     reason: (t) => t.seedWhy(source.name),
-    steps: replacingBy(source, situation, commandOf),
+    steps: replacingBy(source, context, commandOf),
   };
 }
 
-function repairing(situation: RepairContext, source: MemberData, commandOf: RepairCommand): Route {
-  const { copies, isEnsemble } = situation;
+function repairing(context: RepairContext, source: MemberData, commandOf: RepairCommand): Route {
+  const { copies, isEnsemble } = context;
   const last = source.tree?.lastZxid ?? 0;
   const endsSession = hasHoarded(source);
   const leavesOut = withoutOf(source).length > 0 || (source.chain?.skipped ?? []).length > 0;
@@ -296,21 +296,21 @@ function repairing(situation: RepairContext, source: MemberData, commandOf: Repa
     loss: (t) => (hasLoss ? t.after(last) : endsSession ? t.session : leavesOut ? t.unknown : t.none),
     title: (t) => t.repair(source.name),
     reason: (t) => (endsSession ? t.sessionWhy(bufferFor(copies)) : t.repairWhy(source.name)),
-    steps: replacingBy(source, situation, commandOf),
+    steps: replacingBy(source, context, commandOf),
   };
 }
 
-function restoring(situation: RepairContext): Route {
+function restoring(context: RepairContext): Route {
   return {
     loss: (t) => t.unknown,
     title: (t) => t.restore,
     reason: (t) => t.restoreWhy,
-    steps: replacing(situation, []),
+    steps: replacing(context, []),
   };
 }
 
-function choosing(situation: RepairContext): Route {
-  const { copies } = situation;
+function choosing(context: RepairContext): Route {
+  const { copies } = context;
   const choice = note((steps) =>
     steps.choose(
       copies.flatMap(({ name, tree }) => (tree ? steps.side(name, tree.znodes, tree.lastZxid) : [])),
@@ -320,6 +320,6 @@ function choosing(situation: RepairContext): Route {
     loss: (t) => t.unknown,
     title: (t) => t.choose,
     reason: (t) => t.chooseWhy,
-    steps: replacing(situation, [note((t) => t.sameEnsemble), choice]),
+    steps: replacing(context, [note((t) => t.sameEnsemble), choice]),
   };
 }

@@ -15,7 +15,7 @@ export interface MembershipContext {
   readonly unsafe: readonly string[];
 }
 
-export function situationOf({
+export function membershipContextOf({
   latest,
   results,
 }: Pick<HealthEngine, 'latest' | 'results'>): MembershipContext {

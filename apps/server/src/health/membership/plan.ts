@@ -30,14 +30,14 @@ const START_CLIENTS = byHand(
 );
 
 /** Returns the steps that add, remove or replace a member by restarts, or the step that says why that must wait. */
-export function planMembership(wish: MembershipChange, situation: MembershipContext): MembershipPlan {
-  const { members } = situation;
+export function planMembership(wish: MembershipChange, context: MembershipContext): MembershipPlan {
+  const { members } = context;
   if (!hasPlainLines(members)) return blocked(localize((t) => t.unknownLines));
   const heads = members.filter(isHead);
   if (heads.length > 1 || (heads.some(isAlone) && members.length > 1))
     return blocked(localize((t) => t.postponed.split));
 
-  const turnover = turnoverOf(wish, situation);
+  const turnover = turnoverOf(wish, context);
   const missing = turnover.staying.filter((each) => votes(each) && !isWorking(each));
   if (heads.length === 0 || missing.some(isInDoubt))
     return blocked(
@@ -51,7 +51,7 @@ export function planMembership(wish: MembershipChange, situation: MembershipCont
     );
 
   const gone = turnover.leaving.filter((each) => !isWorking(each));
-  const unsafe = members.filter((each) => situation.unsafe.includes(each.address) && !gone.includes(each));
+  const unsafe = members.filter((each) => context.unsafe.includes(each.address) && !gone.includes(each));
   if (unsafe.length > 0) return blocked(localize((t) => t.postponed.unsafe(namesOf(unsafe))));
   const witness = turnover.staying.findLast(votes);
   if (witness === undefined) return blocked(localize((t) => t.lastVoter));

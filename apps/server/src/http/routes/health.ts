@@ -1,6 +1,6 @@
 import type { HealthEngine } from '../../health/engine/engine.ts';
 import { explainLines } from '../../health/explain-lines.ts';
-import { situationOf } from '../../health/membership/membership-context.ts';
+import { membershipContextOf } from '../../health/membership/membership-context.ts';
 import { planMembership } from '../../health/membership/plan.ts';
 import { reportOf } from '../../health/report/report.ts';
 import { authorOf } from './author-of.ts';
@@ -20,7 +20,7 @@ export const healthRoutes = ({ health, connection }: HealthRouteDeps): Routes =>
     'GET /api/health/membership': ({ query: { id, at = null, replaces } }) => {
       health.watch();
       const goal = { server: Number(id), leaves: at === null || replaces !== undefined, joinsAt: at };
-      return planMembership(goal, situationOf(health));
+      return planMembership(goal, membershipContextOf(health));
     },
     'POST /api/health/check': () => health.checkNow(),
     'POST /api/health/explain': ({ body }) => explainLines(body.text),

@@ -102,15 +102,15 @@ export class TrackedApplication {
     const { model, remembered } = this.#memory.complete(this.#read.model);
     const lives = livesOf(model);
     const statuses = (model.units ?? []).map((unit) => statusOfUnit(unit, lives));
-    const situation = { root: this.instance.root, model, lives };
-    const failed = failedChecksOf(situation, statuses, isComplete(coverage), nowMs);
+    const context = { root: this.instance.root, model, lives };
+    const failed = failedChecksOf(context, statuses, isComplete(coverage), nowMs);
     const absence = this.#retirement.note(this.id, lifeOf(model, failed), this.#lastChange, nowMs);
     const seenMs = new Map(this.#standing.map(({ key, sinceMs }) => [key, sinceMs]));
     if (absence !== undefined) seenMs.set('gone', absence.goneSinceMs);
     this.#standing = failed.map((check) => ({ ...check, sinceMs: seenMs.get(check.key) ?? nowMs }));
     this.#state = {
       ...this.instance,
-      ...situation,
+      ...context,
       id: this.id,
       readAtMs: nowMs,
       statuses,
