@@ -20,10 +20,10 @@ function publicUrlOf({ team }: Pick<AddressSettings, 'team'>): URL | null {
 }
 
 /** Returns the server's base URL as browsers see it, without a trailing slash. */
-export function addressOf(served: AddressSettings): string {
-  const url = new URL(publicUrlOf(served) ?? 'http://127.0.0.1:0/');
+export function addressOf(settings: AddressSettings): string {
+  const url = new URL(publicUrlOf(settings) ?? 'http://127.0.0.1:0/');
   // Port 0 lets the operating system choose, so substitute the actual port.
-  if (url.port === '0') url.port = String(served.port());
+  if (url.port === '0') url.port = String(settings.port());
   return url.href.replace(/\/$/, '');
 }
 
@@ -38,31 +38,31 @@ export function basePathOf(served: Pick<AddressSettings, 'team'>): string {
  * @returns the host
  * @throws BAD_HOST, or OTHER_HOST if a public URL is configured; OTHER_HOST includes that URL
  */
-export function checkedHost(served: AddressSettings, { host = '' }: IncomingHttpHeaders): string {
-  const url = publicUrlOf(served);
+export function checkedHost(settings: AddressSettings, { host = '' }: IncomingHttpHeaders): string {
+  const url = publicUrlOf(settings);
   // A team's port may be published as 80, which browsers leave out.
   if (isLocal(url) && (LOOPBACK.test(host) || (url !== null && LOOPBACK_NAMES.includes(host)))) return host;
   if (url === null) throw apiError('BAD_HOST');
-  if (hostAt(url, host) !== url.host) throw apiError('OTHER_HOST', { about: addressOf(served) });
+  if (hostAt(url, host) !== url.host) throw apiError('OTHER_HOST', { about: addressOf(settings) });
   return host;
 }
 
 /** Returns the origin of the server's own pages for a checked host. */
-export function ownOrigin(served: AddressSettings, host: string): string {
-  const url = publicUrlOf(served);
+export function ownOrigin(settings: AddressSettings, host: string): string {
+  const url = publicUrlOf(settings);
   return url === null || isLocal(url) ? `${url?.protocol ?? 'http:'}//${host}` : url.origin;
 }
 
 /** Returns the error for a cross-origin request. `host` must have passed `checkedHost`. */
 export function originRefusal(
-  served: AddressSettings,
+  settings: AddressSettings,
   host: string,
   { origin = '' }: IncomingHttpHeaders,
 ): FaultError {
-  const url = publicUrlOf(served);
+  const url = publicUrlOf(settings);
   const isOtherProtocol =
     url !== null && hostAt(url, origin.replace(/^https?:\/\//, '')) === hostAt(url, host);
-  return isOtherProtocol ? apiError('OTHER_ORIGIN', { about: addressOf(served) }) : apiError('BAD_ORIGIN');
+  return isOtherProtocol ? apiError('OTHER_ORIGIN', { about: addressOf(settings) }) : apiError('BAD_ORIGIN');
 }
 
 function isLocal(url: URL | null): boolean {
