@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { outageText } from '../shared/failover/outage-text.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
-import { useOfNow } from '../shared/stores/clock.ts';
+import { useClockValue } from '../shared/stores/clock.ts';
 import { showsNoQuorum, urgentCountOf, useStream } from '../shared/stores/stream-store.ts';
 import css from '../shared/ui/banner.module.css';
 import { base, currentEnsemble } from '../shared/wire/address.ts';
@@ -43,7 +43,7 @@ export function GapNote() {
   const t = useTranslate();
   const last = useStream((now) => now.ensemble?.failovers.at(-1));
   const endedMs = (last?.gapSinceMs ?? -Infinity) + (last?.gapMs ?? -Infinity);
-  const isRecent = useOfNow((nowMs) => nowMs - endedMs <= TOLD_MS);
+  const isRecent = useClockValue((nowMs) => nowMs - endedMs <= TOLD_MS);
   const [dismissed, setDismissed] = useState<number | null>(null);
   // These pages state the outage themselves, and the note would move them while they are watched.
   const isReported = useLocation({

@@ -5,7 +5,7 @@ import { useMemo } from 'react';
 import { formatAge, formatSpan, formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { pollCommands } from '../../shared/i18n/poll-commands.ts';
-import { useOfNow } from '../../shared/stores/clock.ts';
+import { useClockValue } from '../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { streamStore, treeAsOfMs, useStream } from '../../shared/stores/stream-store.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
@@ -42,7 +42,7 @@ const UNMEASURED = { width: Number.POSITIVE_INFINITY, height: 0 };
 export function TimelineBar() {
   const t = useTranslate();
   // Redraw only once a second, even if new timeline bars arrive faster, because a redraw repaints the whole width.
-  const buckets = useOfNow(() => streamStore.get().txnBuckets);
+  const buckets = useClockValue(() => streamStore.get().txnBuckets);
   // Redraw with the first bar of each second, in the frame that shows the rest of its message.
   useStream(({ txnBuckets }) => Math.floor((txnBuckets.at(-1)?.atMs ?? 0) / 1_000));
   const failovers = useStream((now) => now.ensemble?.failovers ?? NO_FAILOVERS);
@@ -51,7 +51,7 @@ export function TimelineBar() {
   const poll = useStream((now) => now.ensemble?.poll);
   const link = useStream((now) => now.link.state);
   // Seconds would make the browser draw a frame each second on a page where nothing else changes.
-  const time = useOfNow((nowMs) => formatTime(nowMs, 'minutes'));
+  const time = useClockValue((nowMs) => formatTime(nowMs, 'minutes'));
   const faults = useMemo(() => faultsOf(failovers, gapSinceMs), [failovers, gapSinceMs]);
   const [field, { width: seenPx }] = useSize<HTMLDivElement>(UNMEASURED);
   const shape = useMemo(() => timelineShape(buckets, faults, seenPx), [buckets, faults, seenPx]);
@@ -161,7 +161,7 @@ function Hatching({
 function usePageAge(): string | null {
   const t = useTranslate();
   const asOfMs = useStream(treeAsOfMs);
-  return useOfNow((nowMs) => (asOfMs === null ? null : formatAge(nowMs - asOfMs, t)));
+  return useClockValue((nowMs) => (asOfMs === null ? null : formatAge(nowMs - asOfMs, t)));
 }
 
 /** Lies over the timeline. On a slow link it comes and goes, so a banner would keep moving the page. */

@@ -14,7 +14,7 @@ import {
 } from '../../shared/member/outage-sentence.ts';
 import { useServingSentence } from '../../shared/member/use-serving-sentence.ts';
 import { verdictSentence } from '../../shared/member/verdict.ts';
-import { useOfNow } from '../../shared/stores/clock.ts';
+import { useClockValue } from '../../shared/stores/clock.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { type FailoverTranslate, useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
@@ -44,7 +44,7 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
   const present = useOutageSentence();
   const outage = isLive ? present : null;
   useHeadingShowsOutage(outage !== null);
-  const isOld = useOfNow((nowMs) => nowMs - (view?.summary.endedAtMs ?? nowMs) > NEWS_MS);
+  const isOld = useClockValue((nowMs) => nowMs - (view?.summary.endedAtMs ?? nowMs) > NEWS_MS);
   const isWell = useStream(
     ({ ensemble, link }) => link.state === 'live' && ensemble !== null && doAllServe(ensemble),
   );

@@ -1,6 +1,6 @@
 import type { OutlineApplication } from '@vivarium/contract';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { useOfNow } from '../../shared/stores/clock.ts';
+import { useClockValue } from '../../shared/stores/clock.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './pace.module.css';
@@ -19,7 +19,7 @@ export function Pace({ application }: { readonly application: OutlineApplication
   const t = useOverviewTexts();
   const isPast = usePastMoment() !== null;
   const { writesPerMinute: n, writtenAtMs } = application;
-  const text = useOfNow((nowMs) => {
+  const text = useClockValue((nowMs) => {
     if (n === undefined) return t('pace.unknown');
     if (writtenAtMs === null) return t('pace.none');
     const idleMs = Math.floor((nowMs - writtenAtMs) / STEP_MS) * STEP_MS;

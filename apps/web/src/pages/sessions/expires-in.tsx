@@ -1,5 +1,5 @@
 import type { SessionView } from '@vivarium/contract';
-import { useOfNow } from '../../shared/stores/clock.ts';
+import { useClockValue } from '../../shared/stores/clock.ts';
 import { isLeaderless, useStream } from '../../shared/stores/stream-store.ts';
 import { expiresInS } from './answers.ts';
 import { useSessionTexts } from './en.ts';
@@ -13,7 +13,7 @@ export interface ExpiresInProps {
 export function ExpiresIn({ session, readAtMs }: ExpiresInProps) {
   const t = useSessionTexts();
   const hasNoLeader = useStream(isLeaderless);
-  const leftS = useOfNow((nowMs) => expiresInS(session, readAtMs, nowMs) ?? -1);
+  const leftS = useClockValue((nowMs) => expiresInS(session, readAtMs, nowMs) ?? -1);
   if (leftS < 0 || hasNoLeader) return '—';
   return leftS === 0 ? t('expiring') : t('expiresIn', { s: leftS });
 }

@@ -1,6 +1,6 @@
 import { Eye, Lock, LockOpen } from 'lucide-react';
 import { useState } from 'react';
-import { useOfNow } from '../stores/clock.ts';
+import { useClockValue } from '../stores/clock.ts';
 import { useStream } from '../stores/stream-store.ts';
 import { Button } from '../ui/button.tsx';
 import { LazyBoundary } from '../ui/lazy-boundary.tsx';
@@ -19,7 +19,7 @@ export function GuardButton() {
   const guard = useStream((now) => now.guard);
   // Only a lock can count down. Otherwise do not render every second.
   const isTimed = guard !== null && (guard.mode === 'locked' || guard.unlockedUntilMs !== null);
-  const nowMs = useOfNow((ms) => (isTimed ? ms : 0));
+  const nowMs = useClockValue((ms) => (isTimed ? ms : 0));
   const [isOpen, setOpen] = useState(false);
   if (guard === null) return null;
   const { mode, unlockedUntilMs } = guard;

@@ -5,7 +5,7 @@ import { listNames } from '../failover/cause-sentence.ts';
 import { lastedText } from '../failover/outage-text.ts';
 import { type Translate, useTranslate } from '../i18n/language.ts';
 import { createStore, useStore } from '../store.ts';
-import { useOfNow } from '../stores/clock.ts';
+import { useClockValue } from '../stores/clock.ts';
 import { isLeaderless, useStream } from '../stores/stream-store.ts';
 import { glyphOf, nameOfMember } from './appearance.ts';
 
@@ -109,7 +109,7 @@ export function useOutageSentence(): string | null {
     return isLeaderless(now) || isDownUnlessRestarted(standing.verdict, members) ? now.ensemble : null;
   });
   const sinceMs = ensemble?.standing.gapSinceMs ?? null;
-  const took = useOfNow((nowMs) =>
+  const took = useClockValue((nowMs) =>
     sinceMs === null || nowMs - sinceMs < 1_000 ? null : lastedText(nowMs - sinceMs, t),
   );
   const last = ensemble?.failovers.at(-1);

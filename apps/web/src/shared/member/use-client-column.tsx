@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react';
 import { sessionCountsQuery } from '../api/sessions.ts';
 import { formatCount } from '../i18n/format.ts';
 import { useCan } from '../stores/capabilities.ts';
-import { useOfNow } from '../stores/clock.ts';
+import { useClockValue } from '../stores/clock.ts';
 import { streamStore } from '../stores/stream-store.ts';
 import { type Column, Unknown } from '../ui/table/table.tsx';
 import { useMemberTexts } from './en.ts';
@@ -53,7 +53,7 @@ function useClientCounts(members: readonly MemberView[]): ReadonlyMap<number, nu
   const states = members.map(({ state, mode }) => `${state} ${mode}`).join();
   const [changed, setChanged] = useState({ states, atMs: 0 });
   if (changed.states !== states) setChanged({ states, atMs: Date.now() + streamStore.get().skewMs });
-  const everyMs = useOfNow((nowMs) => EVERY_MS[nowMs - changed.atMs < MOVING_MS ? 'moving' : cost]);
+  const everyMs = useClockValue((nowMs) => EVERY_MS[nowMs - changed.atMs < MOVING_MS ? 'moving' : cost]);
   const { data, isError } = useQuery({
     ...sessionCountsQuery(everyMs, states),
     enabled,

@@ -44,13 +44,13 @@ export function useNowMs(): number {
 
 /** Like `useNowMs`, by the server's clock. */
 export function useServerNowMs(): number {
-  return useOfNow((nowMs) => nowMs);
+  return useClockValue((nowMs) => nowMs);
 }
 
 /**
  * Calls `derive` with the server's time on every clock tick and returns its result. Re-renders only if the result changes.
  */
-export function useOfNow<T>(derive: (nowMs: number) => T): T {
+export function useClockValue<T>(derive: (nowMs: number) => T): T {
   const skewMs = useStream((now) => now.skewMs);
   return useStore(ticking, (nowMs) => derive(nowMs + skewMs));
 }

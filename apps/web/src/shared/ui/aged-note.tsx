@@ -1,6 +1,6 @@
 import { formatAge, formatTime } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { useOfNow, useServerNowMs } from '../stores/clock.ts';
+import { useClockValue, useServerNowMs } from '../stores/clock.ts';
 import { isReadingOff } from '../stores/disabled-reason.ts';
 import { useStream } from '../stores/stream-store.ts';
 import css from './aged-note.module.css';
@@ -14,7 +14,7 @@ export function AgedNote({ readAtMs }: { readonly readAtMs: number | null }) {
   const sinceMs = useStream(({ link, ensemble }) =>
     link.state === 'live' ? ensemble?.client.behindSinceMs : undefined,
   );
-  const isLate = useOfNow((nowMs) => nowMs - (sinceMs ?? nowMs) >= NOTED_MS);
+  const isLate = useClockValue((nowMs) => nowMs - (sinceMs ?? nowMs) >= NOTED_MS);
   return (isOff || isLate) && readAtMs !== null ? <Aged readAtMs={sinceMs ?? readAtMs} /> : null;
 }
 

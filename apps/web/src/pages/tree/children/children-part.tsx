@@ -14,7 +14,7 @@ import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
-import { useOfNow } from '../../../shared/stores/clock.ts';
+import { useClockValue } from '../../../shared/stores/clock.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
@@ -165,7 +165,7 @@ function Toolbar({
 }) {
   const t = useChildrenTexts();
   const tCommon = useTranslate();
-  const age = useOfNow((nowMs) => isAged && formatAge(nowMs - (latest?.readAtMs ?? 0), tCommon));
+  const age = useClockValue((nowMs) => isAged && formatAge(nowMs - (latest?.readAtMs ?? 0), tCommon));
   if (!sourceHas('changes') || (!isAged && error === null)) return null;
   return (
     <div className={css.tools}>

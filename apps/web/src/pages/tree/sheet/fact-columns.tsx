@@ -1,7 +1,7 @@
 import { formatAge, formatBytes, formatCount, formatStamp } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useStore } from '../../../shared/store.ts';
-import { useOfNow } from '../../../shared/stores/clock.ts';
+import { useClockValue } from '../../../shared/stores/clock.ts';
 import { useDraftOf } from '../../../shared/stores/drafts.ts';
 import { SessionName } from '../../../shared/ui/links.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
@@ -47,7 +47,7 @@ function Changed({ row: { path, facts } }: { readonly row: SheetRow }) {
 function Age({ ms = 0 }: { readonly ms: number | undefined }) {
   const t = useTranslate();
   // A column of running seconds would distract.
-  const age = useOfNow((nowMs) => formatAge(nowMs - ms < 60_000 ? 0 : nowMs - ms, t));
+  const age = useClockValue((nowMs) => formatAge(nowMs - ms < 60_000 ? 0 : nowMs - ms, t));
   // ZooKeeper's own znodes have no times.
   return ms <= 0 ? <Unknown /> : <span title={formatStamp(ms)}>{age}</span>;
 }
