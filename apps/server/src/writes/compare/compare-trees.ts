@@ -6,7 +6,7 @@ import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
-import { catchUp, readNode, type SubtreeNode } from '../jobs/read-subtree.ts';
+import { readNode, type SubtreeNode, syncWithLeader } from '../jobs/read-subtree.ts';
 import { type Side, type Sides, systemPathOf } from '../jobs/sides.ts';
 import { nodeDifference } from './node-difference.ts';
 
@@ -82,7 +82,7 @@ export async function compareTrees(job: Job<'compare'>, sides: Sides): Promise<v
 async function begin(job: Job<'compare'>, side: Side, root: string): Promise<(path: string) => boolean> {
   const reveals = side.rules().masksBelow(root) && side.may(job.author, 'reveal');
   if (reveals) await recordReveal(side, root, job.author);
-  await catchUp(job, side);
+  await syncWithLeader(job, side);
   // A mask that is set while the job runs holds for everybody, because no reveal was recorded.
   return (path) => (reveals ? hiddenFrom(side, job.author)(path) : side.rules().isMasked(path));
 }

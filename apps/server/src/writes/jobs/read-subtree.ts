@@ -118,7 +118,7 @@ export async function* readSubtree(
       yield chunk.map(fromReplica(replica));
     return;
   }
-  await catchUp(job, sources);
+  await syncWithLeader(job, sources);
   const reading = { kindOf: sources.kindOf, tree: inBulk(sources.tree, job.reading()) };
   const visit: Visit<SubtreeNode> = async (path) => {
     const read = await readNode(reading, path, wants);
@@ -143,7 +143,7 @@ export async function* readSubtree(
  * Calls `sync`, because the connected member may be behind. Afterwards, reads see every write that was acknowledged to
  * any client before the job started. If there is no quorum, the job waits and reports that it is waiting.
  */
-export async function catchUp(job: Job, { client }: Pick<Sources, 'client'>): Promise<void> {
+export async function syncWithLeader(job: Job, { client }: Pick<Sources, 'client'>): Promise<void> {
   if (client !== undefined) await job.withRetry(() => client().sync('/'));
 }
 

@@ -12,7 +12,7 @@ import { collect, type Visit } from '../../tree/walk.ts';
 import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { catchUp, readSubtree, STATS_ONLY, type SubtreeNode, upToDate } from '../jobs/read-subtree.ts';
+import { readSubtree, STATS_ONLY, type SubtreeNode, syncWithLeader, upToDate } from '../jobs/read-subtree.ts';
 import { selectedTops } from '../jobs/selection.ts';
 import { everythingOf, mismatch } from '../plans/step.ts';
 import { CleanupNotes } from './cleanup-notes.ts';
@@ -154,7 +154,7 @@ async function selectedStats(
   { stats, isTicked }: CurrentSelection,
 ): Promise<(readonly [string, Stat | Refusal])[]> {
   const tops = (await selectedTops(context.listings, job.spec.body)) ?? [job.spec.path];
-  await catchUp(job, context);
+  await syncWithLeader(job, context);
   const { stat } = patient(job, context.tree);
   const withTicks = tops.filter((path) => isTicked({ op: 'create', path }));
   return inParallel(

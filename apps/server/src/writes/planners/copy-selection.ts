@@ -1,7 +1,7 @@
 import { inParallel } from '@vivarium/base';
 import { isWithin, isWithinAny, movedPath, parentOf } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
-import { catchUp } from '../jobs/read-subtree.ts';
+import { syncWithLeader } from '../jobs/read-subtree.ts';
 import { systemPathOf } from '../jobs/sides.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { missingParent } from '../plans/wanted-node.ts';
@@ -24,7 +24,7 @@ export async function placeSelection(
   const placeOf = (path: string): string => movedPath(path, job.spec.path, target);
   const sources = new Set(selected);
   if (selected.some((path) => isWithinAny(placeOf(path), sources))) throw apiError('TARGET_INSIDE');
-  await catchUp(job, context);
+  await syncWithLeader(job, context);
   const exist = (paths: readonly string[]): Promise<boolean[]> =>
     inParallel(
       paths,

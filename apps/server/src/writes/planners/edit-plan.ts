@@ -2,7 +2,7 @@ import { setRequestBytes } from '@vivarium/client';
 import type { EditPlanBody } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
-import { catchUp } from '../jobs/read-subtree.ts';
+import { syncWithLeader } from '../jobs/read-subtree.ts';
 import { type CurrentNodeResult, currentReaderOf } from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
@@ -19,7 +19,7 @@ export async function planEdit({ job, context, draft }: PlannerContext<'editPlan
   if (!job.is('editPlan')) throw apiError('PLAN_NOT_READY');
   const { edits } = job.spec.body;
   draft.report.names('change', 'failed');
-  await catchUp(job, context);
+  await syncWithLeader(job, context);
   const checks = await StepChecks.open(job, context, job.spec.path);
   const read = currentReaderOf(job, context);
   const { isMasked } = context.sides.here.rules();

@@ -2,7 +2,7 @@ import { type ImportFinding, importPlanBody, isFolderFormat } from '@vivarium/co
 import { movedPath } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
-import { catchUp } from '../jobs/read-subtree.ts';
+import { syncWithLeader } from '../jobs/read-subtree.ts';
 import { currentReaderOf } from '../plans/current-node.ts';
 import type { PlanDraft, PlannerContext } from '../plans/plan-draft.ts';
 import { StepChecks } from '../plans/step-checks.ts';
@@ -24,7 +24,7 @@ export async function planImport({
   draft.report.names('create', 'change', 'same', 'conflict', 'skipped', 'failed');
   const { root, source } = await context.uploads.head(body.upload);
   const target = (preview ?? job.spec).target ?? root;
-  await catchUp(job, context);
+  await syncWithLeader(job, context);
   const planner = new TargetPlanner(draft, {
     kind: 'import',
     isForeign: true,

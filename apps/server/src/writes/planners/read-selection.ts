@@ -5,7 +5,7 @@ import { revisionOf } from '../../tree/listing/listing.ts';
 import { inBulk, type Refusal } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { catchUp } from '../jobs/read-subtree.ts';
+import { syncWithLeader } from '../jobs/read-subtree.ts';
 import { markedBy } from '../jobs/selection.ts';
 import { cheapStat } from '../plans/current-node.ts';
 
@@ -51,7 +51,7 @@ export async function readSelection(
     );
   };
   const checked = marks?.filter(({ isTicked }) => isTicked) ?? [];
-  if (checked.length > 0) await catchUp(job, context);
+  if (checked.length > 0) await syncWithLeader(job, context);
   const tree = inBulk(context.tree, job.reading());
   const stats = new Map(
     await inParallel([...checked.entries()], IN_FLIGHT, async ([at, { path }]) => {

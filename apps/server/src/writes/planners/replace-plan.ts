@@ -3,7 +3,7 @@ import { type PlanReplacements, REPLACEMENTS_SHOWN } from '@vivarium/contract';
 import { isWithin, Perms } from '@vivarium/jute';
 import { type Bytes, isJson, type ReplacedText, replaceText } from '@vivarium/values';
 import { apiError } from '../../base/faults.ts';
-import { catchUp } from '../jobs/read-subtree.ts';
+import { syncWithLeader } from '../jobs/read-subtree.ts';
 import { systemPathOf } from '../jobs/sides.ts';
 import { type CurrentNodeResult, currentReaderOf, isSameData } from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
@@ -35,7 +35,7 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
   const { isMasked } = context.sides.here.rules();
   const open = paths.filter((path) => !isMasked(path));
   draft.report.add('masked', paths.length - open.length);
-  await catchUp(job, context);
+  await syncWithLeader(job, context);
   const checks = await StepChecks.open(job, context, job.spec.path);
   const read = currentReaderOf(job, context);
   job.expect(open.length);

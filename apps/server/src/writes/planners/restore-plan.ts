@@ -5,7 +5,7 @@ import type { PastTree } from '@vivarium/observe';
 import { apiError } from '../../base/faults.ts';
 import type { Replica } from '../../tree/replica.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { catchUp, upToDate } from '../jobs/read-subtree.ts';
+import { syncWithLeader, upToDate } from '../jobs/read-subtree.ts';
 import { type CurrentNodeResult, currentReaderOf, readCurrent, readReplica } from '../plans/current-node.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
 import { PlanDraft, type PlannerContext, PlanTally } from '../plans/plan-draft.ts';
@@ -46,7 +46,7 @@ export async function planRestore({
   const past = await context.pastAt(at);
   const replica = await upToDate(job, context, '/');
   const present = presentOf(replica, context);
-  await catchUp(job, context);
+  await syncWithLeader(job, context);
   const restore: Restore = {
     past,
     path,

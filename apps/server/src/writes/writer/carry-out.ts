@@ -3,7 +3,7 @@ import { inParallel } from '@vivarium/base';
 import { isTooLargeToUndo, type WritingJob } from '@vivarium/contract';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { catchUp } from '../jobs/read-subtree.ts';
+import { syncWithLeader } from '../jobs/read-subtree.ts';
 import { type JobSteps, overwrites, stepsOf } from '../plans/plan-of-job.ts';
 import {
   type CounterStep,
@@ -200,7 +200,7 @@ class Run {
   /** Whether all znodes of a subtree are as planned. If not, reports all of them as left alone. */
   async #isIntact(steps: readonly DeleteStep[]): Promise<boolean> {
     const job = this.#job;
-    await catchUp(job, this.#maker);
+    await syncWithLeader(job, this.#maker);
     const obstacles = await inParallel(
       steps,
       READS_IN_FLIGHT,

@@ -6,7 +6,7 @@ import { apiError } from '../../base/faults.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { catchUp } from '../jobs/read-subtree.ts';
+import { syncWithLeader } from '../jobs/read-subtree.ts';
 import type { CurrentNode, CurrentNodeResult } from '../plans/current-node.ts';
 import { overwrites, readSinceMs } from '../plans/plan-of-job.ts';
 import {
@@ -120,7 +120,7 @@ export class StepRunner {
     if (steps.some((step) => step.op === 'create' && step.from && isMasked(step.from)))
       throw apiError('NO_RIGHT', { about: 'reveal' });
     await this.#maker.learnIdentities(steps);
-    await catchUp(this.#job, this.#maker);
+    await syncWithLeader(this.#job, this.#maker);
     const parents = new Map<string, Promise<CurrentNodeResult>>();
     const missing = await this.#newParents.stillMissing(steps, (path) => this.#maker.stat(path).then(orNull));
     const judged = steps.map(async (step): Promise<StepWithNode> => {
