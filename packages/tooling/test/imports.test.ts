@@ -120,7 +120,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['shared/ensembles', 'shared/member', 'shared/undo'],
     ['shared/activity', 'shared/control', 'shared/jobs', 'shared/past'],
     ['shared/health'],
-    ['shared/meaning'],
+    ['shared/impact'],
     [
       'pages/access',
       'pages/activity',

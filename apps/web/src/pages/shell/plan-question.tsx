@@ -35,7 +35,7 @@ export function PlanQuestion({ entry, path, id }: PlanQuestionProps) {
   const { plan, chosen } = preview;
   const isDelete = job?.kind === 'deletePlan';
   const n = isDelete ? deletesOf(plan) : countOf(plan, 'change');
-  const consent = useDeleteConsent(isDelete ? plan : undefined, entry.meaning?.needsName === true);
+  const consent = useDeleteConsent(isDelete ? plan : undefined, entry.impact?.needsName === true);
   const cancel = (): void => {
     abandon(id);
     decline(entry);

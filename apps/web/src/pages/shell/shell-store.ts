@@ -1,11 +1,11 @@
 import type { BlindSpot, Fault, ShellConsent, ShellLine, ShellResult, WriteGuard } from '@vivarium/contract';
 import { runShellLine } from '../../shared/api/shell.ts';
 import { tabStorage } from '../../shared/browser-storage.ts';
-import type { MeaningCheck } from '../../shared/meaning/use-meaning.ts';
+import type { ImpactCheck } from '../../shared/impact/use-impact.ts';
 import { createStore } from '../../shared/store.ts';
 import { ensembleKey } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
-import { meaningOfCommand } from './command-meaning.ts';
+import { impactOfCommand } from './command-impact.ts';
 import { cutValueOf } from './cut-value.ts';
 import { askMembers, wordOf } from './four-letter.ts';
 import { emptyHistory, isKeepable, type LineHistory, remember } from './line-history.ts';
@@ -21,7 +21,7 @@ export interface TranscriptEntry {
   /** Whether the user has declined to confirm the command. */
   readonly isDeclined?: boolean;
   /** The command's effects on applications. */
-  readonly meaning?: MeaningCheck;
+  readonly impact?: ImpactCheck;
   /** The part of the value that the command would store, if it drops the other words. */
   readonly cutValue?: string;
   /** Null while the command is running, or if it was not run. */
@@ -56,12 +56,12 @@ let queue: Promise<void> = Promise.resolve();
 /** Whether the command was not sent, because it cuts its value or may harm an application, and is not confirmed. */
 export function isHeld({
   line,
-  meaning,
+  impact,
   cutValue,
-}: Pick<TranscriptEntry, 'line' | 'meaning' | 'cutValue'>): boolean {
+}: Pick<TranscriptEntry, 'line' | 'impact' | 'cutValue'>): boolean {
   if (cutValue !== undefined) return true;
   // The review of a recursive delete asks for the name instead.
-  return meaning?.needsName === true && !/^\s*deleteall\s/.test(line ?? '');
+  return impact?.needsName === true && !/^\s*deleteall\s/.test(line ?? '');
 }
 
 export const isRunning = (entry: TranscriptEntry): boolean =>
@@ -70,9 +70,9 @@ export const isRunning = (entry: TranscriptEntry): boolean =>
 /** Runs typed lines one after the other, and stops at the first that fails or is held. */
 export function runLines(lines: readonly string[], guard?: WriteGuard): void {
   runEach(lines, async (id, line) => {
-    const meaning = await meaningOfCommand(line);
+    const impact = await impactOfCommand(line);
     const cutValue = cutValueOf(line);
-    const warnings = { ...(meaning && { meaning }), ...(cutValue !== null && { cutValue }) };
+    const warnings = { ...(impact && { impact }), ...(cutValue !== null && { cutValue }) };
     change(id, { ...warnings, ...(guard && { guard }) });
     return !isHeld({ line, ...warnings }) && send(id, line, guard, {});
   });
@@ -95,13 +95,13 @@ function runEach(lines: readonly string[], run: (id: number, line: string) => Pr
 
 /** Runs the line of an entry with further confirmations, in place of that entry, unless it is still running. */
 export function confirm(entry: TranscriptEntry, guard: WriteGuard = {}, consent: ShellConsent = {}): void {
-  const { line, notRun, meaning } = entry;
+  const { line, notRun, impact } = entry;
   const now = shell.get();
   if (line === null || now.entries.some((each) => each.line === line && isRunning(each))) return;
   shell.set({ ...now, entries: now.entries.filter(({ id }) => id !== entry.id) });
   const id = begin(line);
   // A later question still needs the effects, unless the user has just accepted them.
-  if (meaning !== undefined && !isHeld(entry)) change(id, { meaning });
+  if (impact !== undefined && !isHeld(entry)) change(id, { impact });
   queue = queue.then(async () => {
     await send(id, line, { ...entry.guard, ...guard }, { ...entry.consent, ...consent });
     change(id, { notRun });

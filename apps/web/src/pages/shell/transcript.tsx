@@ -9,7 +9,7 @@ import {
 import { Copy, CornerUpLeft, Eye } from 'lucide-react';
 import { memo, type ReactNode } from 'react';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
-import { MeaningNote } from '../../shared/meaning/meaning.tsx';
+import { ImpactNote } from '../../shared/impact/impact.tsx';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -53,7 +53,7 @@ export const EntryView = memo(function EntryView({ entry, onWrite }: EntryProps)
       </header>
       {isAnew ? <p className="label">{t('sessionAnew')}</p> : null}
       {isRunning(entry) ? <p className="label">{t('running')}</p> : null}
-      {entry.meaning === undefined ? null : <MeaningNote check={entry.meaning} />}
+      {entry.impact === undefined ? null : <ImpactNote check={entry.impact} />}
       {isAsking ? <Confirmation entry={entry} /> : <Answer entry={entry} lines={lines} onWrite={onWrite} />}
       {result?.job === undefined && result?.undo !== undefined ? <Undo id={result.undo.id} /> : null}
       {entry.blind?.length ? <BlindList blind={entry.blind} /> : null}

@@ -50,9 +50,9 @@ it.each([
   ['deleteall /brokers', true],
   ['delete /brokers', undefined],
 ])('keeps the harm of `%s` for a later question, unless it was just accepted', async (line, needsName) => {
-  confirmEntry({ ...refused, line, meaning: { needsName: true } as NonNullable<TranscriptEntry['meaning']> });
+  confirmEntry({ ...refused, line, impact: { needsName: true } as NonNullable<TranscriptEntry['impact']> });
   await finished();
-  expect(shell.get().entries.map(({ meaning }) => meaning?.needsName)).toEqual([needsName]);
+  expect(shell.get().entries.map(({ impact }) => impact?.needsName)).toEqual([needsName]);
 });
 
 it('runs a confirmed shell command once if it is confirmed again while it runs', async () => {

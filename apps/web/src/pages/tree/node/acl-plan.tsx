@@ -3,6 +3,8 @@ import type { AclView, Fault } from '@vivarium/contract';
 import { useState } from 'react';
 import { planTreeAcl, setTreeAclMutation } from '../../../shared/api/jobs.ts';
 import { invalidateNode } from '../../../shared/api/tree.ts';
+import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
+import { useImpactGuard } from '../../../shared/impact/use-impact.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
@@ -10,8 +12,6 @@ import { titlePath } from '../../../shared/jobs/scope.ts';
 import { useJobEnd } from '../../../shared/jobs/use-job.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
-import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
-import { useMeaningGuard } from '../../../shared/meaning/use-meaning.ts';
 import { Checkbox } from '../../../shared/ui/field.tsx';
 import { useNodeTexts } from '../en.ts';
 
@@ -33,7 +33,7 @@ export function AclPlan({ path, acl, onClose, onDone }: AclPlanProps) {
   const tJob = useJobTexts();
   const queries = useQueryClient();
   const [lockOut, setLockOut] = useState(false);
-  const meaning = useMeaningGuard(path, 'aclBelow');
+  const impact = useImpactGuard(path, 'aclBelow');
   const request = { path, acl: [...acl] };
   const setting = usePlanJob(usePreview(planTreeAcl, request), setTreeAclMutation, {
     paths: [path],
@@ -46,13 +46,13 @@ export function AclPlan({ path, acl, onClose, onDone }: AclPlanProps) {
       title={tJob('kind.acl', { path: titlePath(path) })}
       isWide
       of={setting}
-      form={<MeaningNote check={meaning} />}
+      form={<ImpactNote check={impact} />}
       action={t('editor.send')}
-      isConfirmed={meaning.isReady && (lockOut || !isLockOut(setting.fault))}
+      isConfirmed={impact.isReady && (lockOut || !isLockOut(setting.fault))}
       onStart={() => setting.start({ ...request, ...(lockOut && { guard: { lockOut } }) })}
       onClose={onClose}
     >
-      <MeaningField guard={meaning} />
+      <ImpactField guard={impact} />
       {isLockOut(setting.fault) ? (
         <Checkbox className="check" checked={lockOut} onCheck={setLockOut}>
           {t('acl.lockOut')}

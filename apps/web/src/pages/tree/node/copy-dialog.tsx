@@ -1,5 +1,7 @@
 import { useEffect, useState } from 'react';
 import { copyTreeMutation, planCopy } from '../../../shared/api/jobs.ts';
+import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
+import { useNameGuard } from '../../../shared/impact/use-impact.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { hasWrites, isPlainSingle } from '../../../shared/jobs/plan-counts.ts';
@@ -7,8 +9,6 @@ import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { isSelection, type Scope } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { type Preview, TYPING_MS, usePreview } from '../../../shared/jobs/use-preview.ts';
-import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
-import { useNameGuard } from '../../../shared/meaning/use-meaning.ts';
 import { displayPath, joinPath, nameOf, parentOf, shortPath } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
@@ -16,7 +16,7 @@ import { useNodeTexts } from '../en.ts';
 import { CompareInstead, EnsembleChoice, useCrossing } from './copy-ensembles.tsx';
 import { firstEdit, nameBelow, resolvedPath, targetOf, typedNameOf, withSlash } from './typed-paths.ts';
 import { UnsavedNote, useUnsavedWithin } from './unsaved-note.tsx';
-import { useScopeMeaning } from './use-scope-meaning.ts';
+import { useScopeImpact } from './use-scope-impact.ts';
 
 const RENAMED_CHARS = 60;
 
@@ -52,7 +52,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   const source = foreign && { ensemble: foreign.source };
   const request = { kind, path, target, ...source } as const;
   const { places, open } = useCrossing(foreign?.source ?? '', path, ensemble, target);
-  const meaning = useNameGuard(path, useScopeMeaning(kind === 'move' ? scope : null));
+  const impact = useNameGuard(path, useScopeImpact(kind === 'move' ? scope : null));
   const isPath = way === 'rename' ? /^[^/]+$/.test(name) : typed !== '';
   const isValid = isPath && (target !== path || isElsewhere || foreign !== undefined);
   const preview = usePreview(planCopy, isValid && !isElsewhere ? { ...scope, ...request } : null, TYPING_MS);
@@ -68,7 +68,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   // A move that cannot copy everything would delete nothing, and leave a partial copy.
   const isBlocked = kind === 'move' && countOf(plan, 'failed') > 0;
   const unsaved = useUnsavedWithin(kind === 'move' ? scope : null);
-  const isConfirmed = unsaved.length === 0 && !isBlocked && meaning.isReady;
+  const isConfirmed = unsaved.length === 0 && !isBlocked && impact.isReady;
   const send = (): void => {
     if (isElsewhere && isValid) open();
     else if (isConfirmed && hasWrites(plan)) copying.start(request);
@@ -105,7 +105,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
       ) : null}
       {isPath || typed === '' ? null : <p role="status">{t('copy.badName')}</p>}
       <UnsavedNote paths={unsaved} onClose={onClose} />
-      <MeaningNote check={meaning} />
+      <ImpactNote check={impact} />
     </>
   );
   const title = tJob(way === 'rename' ? 'title.rename' : isSelected ? `subset.${way}` : `kind.${way}`, {
@@ -140,7 +140,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
       {isTaken && kind === 'copy' ? <CompareInstead path={target} other={path} {...source} /> : null}
       {isBlocked ? <p className="caution">{t('move.blocked')}</p> : null}
       {countOf(plan, 'quotasLeft') > 0 ? <p className="caution">{t('move.quota')}</p> : null}
-      <MeaningField guard={meaning} />
+      <ImpactField guard={impact} />
     </PlanDialog>
   );
 }

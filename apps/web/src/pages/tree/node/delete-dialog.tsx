@@ -4,13 +4,13 @@ import { deleteNodeMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
+import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
+import { useImpactGuard } from '../../../shared/impact/use-impact.ts';
 import { DeleteSummary } from '../../../shared/jobs/delete-review.tsx';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { PlanFrame } from '../../../shared/jobs/plan-dialog.tsx';
 import { PlanTable } from '../../../shared/jobs/plan-table.tsx';
 import { isSelection, type Scope, titlePath } from '../../../shared/jobs/scope.ts';
-import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
-import { useMeaningGuard } from '../../../shared/meaning/use-meaning.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
@@ -57,7 +57,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
   const tJob = useJobTexts();
   const offerUndo = useOfferUndo();
   const guard = useGuardDraft(node.path);
-  const meaning = useMeaningGuard(node.path, 'delete');
+  const impact = useImpactGuard(node.path, 'delete');
   const [seen, setSeen] = useState(node.stat);
   const { submit: remove, isPending, fault } = useSubmit(deleteNodeMutation);
   const submit = () =>
@@ -78,7 +78,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
     );
   return (
     <PlanFrame title={tJob('title.delete', { path: titlePath(node.path) })} danger onClose={onClose}>
-      <MeaningNote check={meaning} />
+      <ImpactNote check={impact} />
       <DeleteSummary n={1} />
       <PlanTable rows={[{ op: 'delete', path: node.path, warnings: [] }]} />
       <p className="soft">{tJob('delete.version', { version: seen.version })}</p>
@@ -95,14 +95,11 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
         by="undo"
         counters={{ due: 0, lost: counterBoundsOf(seen).most > COUNTER_STEPS_MAX ? 1 : 0, lostPaths: [] }}
       />
-      <MeaningField guard={meaning} isFocused />
+      <ImpactField guard={impact} isFocused />
       <GuardFields draft={guard} />
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose}>
-        <IntentButton
-          disabled={isPending || !guard.isReady || !meaning.isReady}
-          onClick={() => void submit()}
-        >
+        <IntentButton disabled={isPending || !guard.isReady || !impact.isReady} onClick={() => void submit()}>
           {t('delete.submit')}
         </IntentButton>
       </DialogActions>

@@ -3,6 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { planCleanup } from '../../../shared/api/children.ts';
 import { deleteTreeMutation, planDelete } from '../../../shared/api/jobs.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
+import { ImpactNote } from '../../../shared/impact/impact.tsx';
 import { DeleteSummary, useDeleteConsent } from '../../../shared/jobs/delete-review.tsx';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
@@ -12,7 +13,6 @@ import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { isSelection, type Scope } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
-import { MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -25,7 +25,7 @@ import { useChildrenTexts } from '../children/en.ts';
 import { useNodeTexts } from '../en.ts';
 import { useExport } from '../transfer/use-export.ts';
 import { RawName } from './raw-name.tsx';
-import { useScopeMeaning } from './use-scope-meaning.ts';
+import { useScopeImpact } from './use-scope-impact.ts';
 
 interface DeletePlanProps {
   readonly title: string;
@@ -66,8 +66,8 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
   });
   const { plan } = deleting.preview;
   const n = deletesOf(plan);
-  const meaning = useScopeMeaning(isSubtree || countOf(plan, 'ofApplications') > 0 ? scope : null);
-  const consent = useDeleteConsent(plan, meaning.needsName);
+  const impact = useScopeImpact(isSubtree || countOf(plan, 'ofApplications') > 0 ? scope : null);
+  const consent = useDeleteConsent(plan, impact.needsName);
   const exporting = useExport();
   const exportDisabled = useRightDisabledReason('export');
   const hasOwned = applicationsToo || countOf(plan, 'managed') + countOf(plan, 'maybeManaged') > 0;
@@ -81,7 +81,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
       form={
         form?.(preview.again) ?? (
           <>
-            <MeaningNote check={meaning} />
+            <ImpactNote check={impact} />
             {isSubtree ? <RawName path={path} /> : null}
           </>
         )
@@ -101,7 +101,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
       action={hasWrites(preview.plan) ? tJob('delete.start', { n }) : null}
       isConfirmed={
         consent.isGiven &&
-        !meaning.isPending &&
+        !impact.isPending &&
         (!hasRate || isRate(rate)) &&
         exporting.job?.endedAtMs !== null
       }

@@ -1,7 +1,7 @@
 import { Plus } from 'lucide-react';
 import { useMemo } from 'react';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
-import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
+import { MeaningLine } from '../../../shared/impact/impact.tsx';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { nameOf, parentOf } from '../../../shared/path.ts';
 import {

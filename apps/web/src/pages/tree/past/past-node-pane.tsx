@@ -3,7 +3,7 @@ import type { NodeView } from '@vivarium/contract';
 import { useState } from 'react';
 import { pastNodeQuery } from '../../../shared/api/past.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
-import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
+import { MeaningLine } from '../../../shared/impact/impact.tsx';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { restoreWarningsQuery } from '../../../shared/api/past.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
-import { MeaningNote } from '../../../shared/meaning/meaning.tsx';
-import { progressOf } from '../../../shared/meaning/use-meaning.ts';
+import { ImpactNote } from '../../../shared/impact/impact.tsx';
+import { progressOf } from '../../../shared/impact/use-impact.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePastTreeTexts } from './en.ts';
@@ -14,7 +14,7 @@ export function RestoreWarnings({ path, moment }: { readonly path: string; reado
   const warnings = useQuery(restoreWarningsQuery(moment.at, path));
   return (
     <>
-      <MeaningNote check={{ effects: [], ...progressOf([warnings]) }} />
+      <ImpactNote check={{ effects: [], ...progressOf([warnings]) }} />
       {warnings.data?.warnings.map(({ kind, root, title, text }) => (
         <p key={kind + root} className="caution" data-testid="restore-warning">
           <strong>{escapeInvisible(title[language])}</strong> {text[language]}

@@ -2,10 +2,10 @@ import type { JobView } from '@vivarium/contract';
 import { type KeyboardEvent, useRef } from 'react';
 import { cancelJobMutation } from '../../../shared/api/jobs.ts';
 import { GuardFields } from '../../../shared/guard/guard-fields.tsx';
+import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
 import { Approve } from '../../../shared/jobs/approve.tsx';
 import { isHeld } from '../../../shared/jobs/job-labels.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
-import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { displayPath, nameOf } from '../../../shared/path.ts';
 import { useLabel } from '../../../shared/stores/use-label.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -32,7 +32,7 @@ export function SaveReview() {
   const tNode = useNodeTexts();
   const ensemble = useLabel() ?? currentEnsemble;
   const flow = useSave();
-  const { changes, included, check, meaning, isSending } = flow;
+  const { changes, included, check, impact, isSending } = flow;
   const list = useRef<HTMLUListElement>(null);
   if (!flow.showsReview) return null;
   // The list gets the focus instead of Save, which a space that was meant for the value would press.
@@ -84,8 +84,8 @@ export function SaveReview() {
             <WatcherCount path={changes[0].path} />
           </div>
         )}
-        <MeaningNote check={meaning} />
-        <MeaningField guard={meaning} isFocused />
+        <ImpactNote check={impact} />
+        <ImpactField guard={impact} isFocused />
         <GuardFields draft={flow.guard} />
         <DialogActions {...(isSending ? { onClose: close } : { onCancel: close })}>
           {check.fault !== null && <Button onClick={check.retry}>{t('retry')}</Button>}

@@ -2,7 +2,7 @@ import { JAVA_VALUE_BYTES_MAX, type JobView } from '@vivarium/contract';
 import { commonAncestor } from '@vivarium/jute';
 import { useEffect, useRef, useState } from 'react';
 import { type GuardDraft, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
-import { type MeaningGuard, useMeaningCheck, useNameGuard } from '../../../shared/meaning/use-meaning.ts';
+import { type ImpactGuard, useImpactCheck, useNameGuard } from '../../../shared/impact/use-impact.ts';
 import { useStore } from '../../../shared/store.ts';
 import { type DraftMap, useDrafts } from '../../../shared/stores/drafts.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
@@ -21,7 +21,7 @@ export interface SaveFlow {
   readonly include: (paths: readonly string[], isIncluded: boolean) => void;
   readonly check: SaveCheck;
   readonly guard: GuardDraft;
-  readonly meaning: MeaningGuard;
+  readonly impact: ImpactGuard;
   readonly canSave: boolean;
   readonly isSending: boolean;
   readonly job: JobView | undefined;
@@ -48,17 +48,14 @@ export function useSave(): SaveFlow {
   const isWritable = !hasConflicts && included.every(({ write }) => write !== null);
   const check = useSaveCheck(isWritable ? included : []);
   const guard = useGuardDraft(...paths);
-  const meaning = useNameGuard(
-    paths.length > 0 ? commonAncestor(paths) : null,
-    useMeaningCheck(paths, 'save'),
-  );
+  const impact = useNameGuard(paths.length > 0 ? commonAncestor(paths) : null, useImpactCheck(paths, 'save'));
   const { send, job } = useSendChanges();
-  const isChecking = isPreparing || check.isPending || meaning.isPending;
-  const canSave = !isPreparing && !isSending && check.canSend && guard.isReady && meaning.isReady;
+  const isChecking = isPreparing || check.isPending || impact.isPending;
+  const canSave = !isPreparing && !isSending && check.canSend && guard.isReady && impact.isReady;
   const hasWarnings =
     check.notes.size > 0 ||
     check.fault !== null ||
-    meaning.effects.some(({ effect }) => effect.risk !== 'safe') ||
+    impact.effects.some(({ effect }) => effect.risk !== 'safe') ||
     included.some(({ problem, bytes }) => problem !== null || bytes.after > JAVA_VALUE_BYTES_MAX);
   const isOpen = useRef(true);
   useEffect(() => {
@@ -91,7 +88,7 @@ export function useSave(): SaveFlow {
   const needsNewPlan = failure !== null && check.plan !== undefined;
   const retry = useRetry(check, isChecking, save);
   return {
-    ...{ showsReview, changes, included, check, guard, meaning, canSave, isSending, job, failure },
+    ...{ showsReview, changes, included, check, guard, impact, canSave, isSending, job, failure },
     include(some, isIncluded) {
       setQueued(false);
       retry.cancel();

@@ -4,8 +4,8 @@ import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/re
 import { FAULT_TEXTS, type ZnodeMeaning, type ZnodeMeanings, type ZnodeRisk } from '@vivarium/contract';
 import { afterEach, expect, it, vi } from 'vitest';
 import { createQueryClient } from '../../../src/shared/api/query-client.ts';
-import { MeaningField, MeaningNote } from '../../../src/shared/meaning/meaning.tsx';
-import { type ProposedChange, useMeaningGuard } from '../../../src/shared/meaning/use-meaning.ts';
+import { ImpactField, ImpactNote } from '../../../src/shared/impact/impact.tsx';
+import { type ProposedChange, useImpactGuard } from '../../../src/shared/impact/use-impact.ts';
 import { text } from '../../pages/applications/samples.ts';
 
 afterEach(() => {
@@ -22,11 +22,11 @@ const meaning = (risk: ZnodeRisk): ZnodeMeaning => ({
 });
 
 function Form({ path, change }: { readonly path: string | null; readonly change: ProposedChange }) {
-  const guard = useMeaningGuard(path, change);
+  const guard = useImpactGuard(path, change);
   return (
     <>
-      <MeaningNote check={guard} />
-      <MeaningField guard={guard} />
+      <ImpactNote check={guard} />
+      <ImpactField guard={guard} />
       <input type="submit" disabled={!guard.isReady} />
     </>
   );

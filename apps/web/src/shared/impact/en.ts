@@ -15,4 +15,4 @@ export const en = {
   type: ({ name }) => `Type ${name} to confirm`,
 } satisfies Catalogue;
 
-export const useMeaningTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
+export const useImpactTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

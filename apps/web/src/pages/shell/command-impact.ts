@@ -1,6 +1,6 @@
 import { splitWords } from '@vivarium/jute';
 import { fetchMeaning } from '../../shared/api/application-page.ts';
-import { checkOf, type MeaningCheck, type ProposedChange } from '../../shared/meaning/use-meaning.ts';
+import { checkOf, type ImpactCheck, type ProposedChange } from '../../shared/impact/use-impact.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 
 const CHANGES: ReadonlyMap<string, ProposedChange> = new Map([
@@ -24,7 +24,7 @@ export function changeOf(line: string): { readonly path: string; readonly change
 }
 
 /** Asks what the applications would do after a command. Returns null if it changes no existing znode. */
-export async function meaningOfCommand(line: string): Promise<MeaningCheck | null> {
+export async function impactOfCommand(line: string): Promise<ImpactCheck | null> {
   const target = changeOf(line);
   if (target === null) return null;
   try {

@@ -14,7 +14,7 @@ export interface ApplicationImpact extends Pick<ZnodeMeaning, 'text' | 'command'
   readonly below: string | null;
 }
 
-export interface MeaningCheck {
+export interface ImpactCheck {
   /** Worst first. */
   readonly effects: readonly ApplicationImpact[];
   readonly isPending: boolean;
@@ -43,7 +43,7 @@ function effectsOf({ own, below }: ZnodeMeanings, change: ProposedChange): Appli
 }
 
 /** Asks the server what the applications would do after a change of `paths`. */
-export function useMeaningCheck(paths: readonly string[], change: ProposedChange): MeaningCheck {
+export function useImpactCheck(paths: readonly string[], change: ProposedChange): ImpactCheck {
   const results = useQueries({ queries: paths.map((path) => meaningQuery(path, null)) });
   return checkOf(
     results.flatMap(({ data, isError }) => (data === undefined || isError ? [] : data)),
@@ -53,9 +53,7 @@ export function useMeaningCheck(paths: readonly string[], change: ProposedChange
 }
 
 /** Returns whether any request of a check awaits its first answer, and whether any has failed. */
-export function progressOf(
-  results: readonly UseQueryResult[],
-): Pick<MeaningCheck, 'isPending' | 'hasFailed'> {
+export function progressOf(results: readonly UseQueryResult[]): Pick<ImpactCheck, 'isPending' | 'hasFailed'> {
   // A failed request is pending again while it is repeated, and must still count as failed meanwhile.
   return {
     isPending: results.some(({ isFetched }) => !isFetched),
@@ -68,7 +66,7 @@ export function checkOf(
   meanings: readonly ZnodeMeanings[],
   change: ProposedChange,
   { isPending = false, hasFailed = false } = {},
-): MeaningCheck {
+): ImpactCheck {
   const all = meanings.flatMap((each) => effectsOf(each, change));
   const effects = [...new Map(all.map((each) => [JSON.stringify(each), each])).values()].sort(
     (a, b) => RISKS.indexOf(a.effect.risk) - RISKS.indexOf(b.effect.risk),
@@ -82,7 +80,7 @@ export function nameToType(name: string): string {
   return /^[\w+.-]+:\/\/([^/?#]+)/.exec(decodedName(name) ?? '')?.[1] ?? name;
 }
 
-export interface MeaningGuard extends MeaningCheck {
+export interface ImpactGuard extends ImpactCheck {
   readonly name: string;
   readonly typed: string;
   readonly setTyped: (text: string) => void;
@@ -91,12 +89,12 @@ export interface MeaningGuard extends MeaningCheck {
 }
 
 /** Holds the typed name that confirms a harmful change of one znode. `path` is null while no change is proposed. */
-export function useMeaningGuard(path: string | null, change: ProposedChange): MeaningGuard {
-  return useNameGuard(path, useMeaningCheck(path === null ? [] : [path], change));
+export function useImpactGuard(path: string | null, change: ProposedChange): ImpactGuard {
+  return useNameGuard(path, useImpactCheck(path === null ? [] : [path], change));
 }
 
 /** Asks for the name of `path` if a check of any znodes finds their change harmful. */
-export function useNameGuard(path: string | null, check: MeaningCheck): MeaningGuard {
+export function useNameGuard(path: string | null, check: ImpactCheck): ImpactGuard {
   const [given, setGiven] = useState({ path, typed: '' });
   // A typed name confirms one change only.
   if (given.path !== path) setGiven({ path, typed: '' });

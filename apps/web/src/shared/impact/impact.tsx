@@ -8,16 +8,16 @@ import { Callout } from '../ui/facts.tsx';
 import { Field } from '../ui/field.tsx';
 import { usePastMoment } from '../url/past-moment.ts';
 import { currentEnsemble } from '../wire/address.ts';
-import { useMeaningTexts } from './en.ts';
-import css from './meaning.module.css';
-import type { ApplicationImpact, MeaningCheck, MeaningGuard } from './use-meaning.ts';
+import { useImpactTexts } from './en.ts';
+import css from './impact.module.css';
+import type { ApplicationImpact, ImpactCheck, ImpactGuard } from './use-impact.ts';
 
 /** Further effects are only counted, so that the dialog's buttons stay in reach. */
 const EFFECTS_MAX = 3;
 
 /** One line that says what a znode is to the application that owns it. */
 export function MeaningLine({ path }: { readonly path: string }) {
-  const t = useMeaningTexts();
+  const t = useImpactTexts();
   const local = useLocalText();
   // The znode itself is requested and drawn first.
   const askedPath = useDeferredValue(path);
@@ -40,13 +40,13 @@ export function MeaningLine({ path }: { readonly path: string }) {
   );
 }
 
-interface MeaningNoteProps {
-  readonly check: Omit<MeaningCheck, 'needsName'>;
+interface ImpactNoteProps {
+  readonly check: Omit<ImpactCheck, 'needsName'>;
 }
 
 /** Says what the applications would do after a change, and names their own commands. */
-export function MeaningNote({ check: { effects, isPending, hasFailed } }: MeaningNoteProps) {
-  const t = useMeaningTexts();
+export function ImpactNote({ check: { effects, isPending, hasFailed } }: ImpactNoteProps) {
+  const t = useImpactTexts();
   const local = useLocalText();
   const others = effects.slice(EFFECTS_MAX);
   const roots = others.flatMap(({ name, below }) =>
@@ -70,7 +70,7 @@ export function MeaningNote({ check: { effects, isPending, hasFailed } }: Meanin
 }
 
 function EffectNote({ of: { text, name, effect, command, below } }: { readonly of: ApplicationImpact }) {
-  const t = useMeaningTexts();
+  const t = useImpactTexts();
   const local = useLocalText();
   const isHarmful = effect.risk === 'harmful';
   const title =
@@ -91,18 +91,18 @@ function EffectNote({ of: { text, name, effect, command, below } }: { readonly o
   );
 }
 
-interface MeaningFieldProps {
-  readonly guard: MeaningGuard;
+interface ImpactFieldProps {
+  readonly guard: ImpactGuard;
   /** Takes the focus when it appears, for a form whose only other stop is the button that it disables. */
   readonly isFocused?: boolean;
 }
 
 /** Asks for the znode's name if the change is harmful. */
-export function MeaningField({
+export function ImpactField({
   guard: { needsName, name, typed, setTyped },
   isFocused = false,
-}: MeaningFieldProps) {
-  const t = useMeaningTexts();
+}: ImpactFieldProps) {
+  const t = useImpactTexts();
   return needsName ? (
     <Field
       label={t('type', { name: escapeInvisible(name) })}

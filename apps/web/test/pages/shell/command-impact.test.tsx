@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { changeOf } from '../../../src/pages/shell/command-meaning.ts';
+import { changeOf } from '../../../src/pages/shell/command-impact.ts';
 import { cutValueOf } from '../../../src/pages/shell/cut-value.ts';
 import { isRunning, runLines, shell } from '../../../src/pages/shell/shell-store.ts';
 import { EntryView } from '../../../src/pages/shell/transcript.tsx';
