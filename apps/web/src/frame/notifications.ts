@@ -1,11 +1,11 @@
-import { lastingStorage } from '../shared/browser-storage.ts';
+import { safeLocalStorage } from '../shared/browser-storage.ts';
 import { createStore, useStore } from '../shared/store.ts';
 import { base, currentEnsemble } from '../shared/wire/address.ts';
 
 const STORED = 'vivarium.notifications';
 
 /** Whether the browser shows a notification when the leader changes or the quorum is lost. */
-const wanted = createStore(lastingStorage.get(STORED) === 'true' && isAllowed());
+const wanted = createStore(safeLocalStorage.get(STORED) === 'true' && isAllowed());
 
 /** Whether the browser offers notifications, which needs HTTPS or localhost. Mobile browsers may still refuse them. */
 export const canNotify = typeof Notification !== 'undefined' && globalThis.isSecureContext;
@@ -18,7 +18,7 @@ export function useNotifications(): boolean {
 export async function switchNotifications(on: boolean): Promise<boolean> {
   const isGranted = !on || (await Notification.requestPermission()) === 'granted';
   wanted.set(on && isGranted);
-  lastingStorage.set(STORED, String(on && isGranted));
+  safeLocalStorage.set(STORED, String(on && isGranted));
   return isGranted;
 }
 

@@ -1,4 +1,4 @@
-import { lastingStorage } from '../shared/browser-storage.ts';
+import { safeLocalStorage } from '../shared/browser-storage.ts';
 import { createStore, useStore } from '../shared/store.ts';
 
 export const THEMES = ['system', 'light', 'dark'] as const;
@@ -16,6 +16,6 @@ export function chooseTheme(next: Theme): void {
   theme.set(next);
   if (next === 'system') delete document.documentElement.dataset.theme;
   else document.documentElement.dataset.theme = next;
-  if (next === 'system') lastingStorage.remove('vivarium.theme');
-  else lastingStorage.set('vivarium.theme', next);
+  if (next === 'system') safeLocalStorage.remove('vivarium.theme');
+  else safeLocalStorage.set('vivarium.theme', next);
 }

@@ -43,5 +43,5 @@ class BrowserStorage {
   }
 }
 
-export const lastingStorage = new BrowserStorage('localStorage');
+export const safeLocalStorage = new BrowserStorage('localStorage');
 export const tabStorage = new BrowserStorage('sessionStorage');

@@ -1,15 +1,15 @@
-import { lastingStorage } from '../browser-storage.ts';
+import { safeLocalStorage } from '../browser-storage.ts';
 
 const STORED = 'vivarium.opened';
 const KEPT = 5;
 
 /** Returns the names of the ensembles that this browser opened last, the latest first. */
 export function lastOpened(): readonly string[] {
-  const names: unknown = lastingStorage.getJson(STORED);
+  const names: unknown = safeLocalStorage.getJson(STORED);
   return Array.isArray(names) ? names.filter((name) => typeof name === 'string').slice(0, KEPT) : [];
 }
 
 export function noteOpened(name: string): void {
   const names = [name, ...lastOpened().filter((each) => each !== name)].slice(0, KEPT);
-  lastingStorage.set(STORED, JSON.stringify(names));
+  safeLocalStorage.set(STORED, JSON.stringify(names));
 }

@@ -1,6 +1,6 @@
 import type { Fault, FaultText } from '@vivarium/contract';
 import { plainReason, type Reason, type ReasonTexts } from '@vivarium/timeline';
-import { lastingStorage } from '../browser-storage.ts';
+import { safeLocalStorage } from '../browser-storage.ts';
 import { createStore, useStore } from '../store.ts';
 import { en } from './en.ts';
 import { type Fill, type Message, translate } from './message.ts';
@@ -53,7 +53,7 @@ let chosen: UiLanguage = 'en';
 export async function speak(language: UiLanguage, remember: boolean): Promise<void> {
   chosen = language;
   // Store the choice first, so that it survives a reload while the texts are loading.
-  if (remember) lastingStorage.set('vivarium.language', language);
+  if (remember) safeLocalStorage.set('vivarium.language', language);
   if (language === 'zh') {
     const [{ zh }, { zhFaultText }, { zhReasons }] = await Promise.all([
       import('./zh.ts'),

@@ -1,4 +1,4 @@
-import { lastingStorage } from '../browser-storage.ts';
+import { safeLocalStorage } from '../browser-storage.ts';
 import { createStore, type Store } from '../store.ts';
 
 /** Creates a store whose value is saved in localStorage. The default is the first of `options`. */
@@ -11,12 +11,12 @@ export function storedValue<T extends string | number>(
   key: string,
   parse: (text: string | null) => T,
 ): Store<T> {
-  const store = createStore(parse(lastingStorage.get(key)));
+  const store = createStore(parse(safeLocalStorage.get(key)));
   return {
     ...store,
     set(next) {
       store.set(next);
-      lastingStorage.set(key, String(next));
+      safeLocalStorage.set(key, String(next));
     },
   };
 }

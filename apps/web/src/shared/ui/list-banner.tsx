@@ -1,6 +1,6 @@
 import type { LucideIcon } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { lastingStorage } from '../browser-storage.ts';
+import { safeLocalStorage } from '../browser-storage.ts';
 import banner from './banner.module.css';
 import { Button } from './button.tsx';
 import css from './list-banner.module.css';
@@ -20,13 +20,13 @@ interface ListBannerProps {
 
 /** Banner that lists problems until the user dismisses them in this browser. */
 export function ListBanner({ id, storedAs, icon: Icon, title, dismissText, items }: ListBannerProps) {
-  const [dismissed, setDismissed] = useState(() => lastingStorage.get(storedAs)?.split('\n') ?? []);
+  const [dismissed, setDismissed] = useState(() => safeLocalStorage.get(storedAs)?.split('\n') ?? []);
   const shown = items.filter(({ key }) => !dismissed.includes(key));
   if (shown.length === 0) return null;
   const dismiss = (): void => {
     const keys = [...dismissed, ...shown.map(({ key }) => key)].slice(-DISMISSED_MAX);
     setDismissed(keys);
-    lastingStorage.set(storedAs, keys.join('\n'));
+    safeLocalStorage.set(storedAs, keys.join('\n'));
   };
   return (
     <section className={banner.banner} aria-labelledby={id} data-testid={id}>

@@ -1,4 +1,4 @@
-import { lastingStorage, tabStorage } from '../browser-storage.ts';
+import { safeLocalStorage, tabStorage } from '../browser-storage.ts';
 
 /**
  * For a scope `NAME~ID`, adopts the values that an earlier release stored under NAME. Several ensembles may have had that
@@ -7,7 +7,7 @@ import { lastingStorage, tabStorage } from '../browser-storage.ts';
 export function adoptFormerKeys(scope: string): void {
   const [name, id] = scope.split('~');
   if (id === undefined) return;
-  for (const storage of [lastingStorage, tabStorage])
+  for (const storage of [safeLocalStorage, tabStorage])
     for (const key of storage.keys()) {
       const [, kind, owner, path = ''] = /^(vivarium\.\w+)@(\S+)( .*)?$/s.exec(key) ?? [];
       if (owner !== name) continue;

@@ -1,5 +1,5 @@
 import { KEY_HEADER, KEY_STORED } from '@vivarium/contract';
-import { lastingStorage } from '../browser-storage.ts';
+import { safeLocalStorage } from '../browser-storage.ts';
 
 /**
  * Returns the header with the secret key, which proves that a request comes from this page. The key is kept in browser
@@ -7,9 +7,9 @@ import { lastingStorage } from '../browser-storage.ts';
  * stored, the header is sent empty; its presence still tells the server that the request comes from a page.
  */
 export function keyHeaders(): Readonly<Record<string, string>> {
-  return { [KEY_HEADER]: lastingStorage.get(KEY_STORED) ?? '' };
+  return { [KEY_HEADER]: safeLocalStorage.get(KEY_STORED) ?? '' };
 }
 
 export function forgetKey(): void {
-  lastingStorage.remove(KEY_STORED);
+  safeLocalStorage.remove(KEY_STORED);
 }
