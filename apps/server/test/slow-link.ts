@@ -5,11 +5,11 @@ import { Relay } from '../../../e2e/harness/relay.ts';
 /** Gets a request of a session, without its length. If it rejects, the request is dropped and the connection cut. */
 export type OnRequest = (request: Buffer) => Promise<void>;
 
-/** Returns an `OnRequest` that holds back the `nth` request of type `op` until `act` has finished. */
-export function beforeNth(op: OpCode, nth: number, act: () => Promise<unknown>): OnRequest {
+/** Returns an `OnRequest` that holds back the `nth` request of type `op` until `action` has finished. */
+export function beforeNth(op: OpCode, nth: number, action: () => Promise<unknown>): OnRequest {
   let seen = 0;
   return async (request) => {
-    if (request.readInt32BE(4) === op && ++seen === nth) await act();
+    if (request.readInt32BE(4) === op && ++seen === nth) await action();
   };
 }
 

@@ -408,13 +408,13 @@ export class BackupService {
     op: ControlOp,
     about: string,
     { who, from }: BackupAuthor,
-    act: () => Promise<T>,
+    action: () => Promise<T>,
   ): Promise<T> {
     const { audit, connection, log } = this.#deps;
     const record = await audit.beginControl({ who, from, connection, op, about, members: [], forMs: null });
     let outcome = 'ok';
     try {
-      return await act();
+      return await action();
     } catch (error) {
       outcome = asFaultError(error).fault.code;
       throw error;

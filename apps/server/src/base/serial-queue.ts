@@ -2,8 +2,8 @@
 export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
-  run<T>(act: () => Promise<T>): Promise<T> {
-    const mine = this.#last.then(act);
+  run<T>(action: () => Promise<T>): Promise<T> {
+    const mine = this.#last.then(action);
     // The caller gets the error, and the next action runs anyway.
     this.#last = mine.catch(() => undefined);
     return mine;

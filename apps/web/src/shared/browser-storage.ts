@@ -33,9 +33,9 @@ class BrowserStorage {
     this.#use((storage) => storage.removeItem(key));
   }
 
-  #use<T>(act: (storage: Storage) => T): T | null {
+  #use<T>(action: (storage: Storage) => T): T | null {
     try {
-      return act(globalThis[this.#name]);
+      return action(globalThis[this.#name]);
     } catch {
       // No list of errors fits: browsers throw a DOMException or a type of their own, or set the storage to null.
       return null;

@@ -274,9 +274,9 @@ export class ManagedStore implements BackupStore {
     };
   }
 
-  async #ask<T>(act: () => Promise<T>): Promise<T> {
+  async #ask<T>(action: () => Promise<T>): Promise<T> {
     try {
-      return await act();
+      return await action();
     } catch (error) {
       throw error instanceof FaultError
         ? error

@@ -33,11 +33,11 @@ export function isOverrun(): boolean {
   return waiting.length >= WAITING_MAX;
 }
 
-async function inTurn<T>(act: () => Promise<T>): Promise<T> {
+async function inTurn<T>(action: () => Promise<T>): Promise<T> {
   if (running >= AT_ONCE) await new Promise<void>((resolve) => waiting.push(resolve));
   else running += 1;
   try {
-    return await act();
+    return await action();
   } finally {
     const next = waiting.shift();
     if (next === undefined) running -= 1;

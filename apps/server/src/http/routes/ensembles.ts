@@ -136,13 +136,13 @@ function addedIn(deps: EnsemblesRouteDeps): AddedEnsembles {
 
 const isSaved = ({ name }: AddEnsembleResult): boolean => name !== null;
 
-/** Runs `act` and audits it: writes a record before it starts, and the outcome afterwards. */
+/** Runs `action` and audits it: writes a record before it starts, and the outcome afterwards. */
 async function recorded<T>(
   deps: EnsemblesRouteDeps,
   request: FastifyRequest,
   op: ControlOp,
   about: string,
-  act: (added: AddedEnsembles) => Promise<T>,
+  action: (added: AddedEnsembles) => Promise<T>,
   isDone: (result: T) => boolean = () => true,
 ): Promise<T> {
   const { audit } = deps;
@@ -150,7 +150,7 @@ async function recorded<T>(
   const { who, from } = authorOf(request);
   const record = await audit.beginControl({ who, from, connection: '', op, about, members: [], forMs: null });
   try {
-    const result = await act(added);
+    const result = await action(added);
     await audit.end([[record, isDone(result) ? 'ok' : 'failed']]);
     return result;
   } catch (error) {

@@ -83,13 +83,13 @@ export class TeamFile implements TeamSettings {
     return this.#warnings;
   }
 
-  /** Calls `act` after each change of the content. */
-  watch(act: () => void, everyMs = CHECK_INTERVAL_MS): void {
+  /** Calls `action` after each change of the content. */
+  watch(action: () => void, everyMs = CHECK_INTERVAL_MS): void {
     this.#looking = setInterval(async () => {
       const content = await contentOf(this.#source);
       if (content === this.#seen) return;
       await delay(SETTLE_MS);
-      if (content === (await contentOf(this.#source))) act();
+      if (content === (await contentOf(this.#source))) action();
     }, everyMs);
     this.#looking.unref();
   }

@@ -75,9 +75,9 @@ export class JsonReader implements FormatReader {
     if (!this.#isOver) throw syntaxFault(this.#line, 'UNCLOSED');
   }
 
-  #run(act: () => void): void {
+  #run(action: () => void): void {
     try {
-      act();
+      action();
     } catch (error) {
       throw error instanceof FaultError ? error : this.#faultOf(error as Error);
     }

@@ -72,7 +72,7 @@ async function make(...paths: string[]): Promise<void> {
 }
 const exists = async (path: string): Promise<boolean> => (await zk.exists(path)) !== null;
 const codeOf = (sent: Sent): string => sent.json<Partial<Fault>>().code ?? 'ok';
-const act = (who: Asker, verb: string, id: string, more: object = {}): Promise<Sent> =>
+const action = (who: Asker, verb: string, id: string, more: object = {}): Promise<Sent> =>
   who.post(`${API}/jobs/${verb}`, { id, ...more });
 const records = async (query: string) => (await ada.get(`${API}/audit?${query}`)).json<AuditPage>().records;
 const withToken = async (name: string): Promise<Asker> =>
@@ -95,14 +95,14 @@ async function copy(who: Asker, path: string, target: string, kind = 'copy'): Pr
 
 async function cancelled(who: Asker, path: string, target: string): Promise<string> {
   const id = await copy(who, path, target);
-  await act(who, 'cancel', id);
+  await action(who, 'cancel', id);
   await ended(id);
   return id;
 }
 
 async function approved(who: Asker, id: string): Promise<JobView> {
   expect((await settled(id)).state).toBe('waiting');
-  expect(codeOf(await act(who, 'approve', id))).toBe('ok');
+  expect(codeOf(await action(who, 'approve', id))).toBe('ok');
   return ended(id);
 }
 
@@ -122,32 +122,32 @@ async function activityOf(who: string) {
 describe('resuming and cancelling', () => {
   it('needs the right reveal to resume a copy of masked values, and records the reveal', async () => {
     const id = await cancelled(ada, '/pay/secrets', '/pay/config/bak');
-    const refused = await act(mira, 'resume', id, { guard: WHY });
+    const refused = await action(mira, 'resume', id, { guard: WHY });
     expect(refused.json<Fault>()).toMatchObject({ code: 'NO_RIGHT', about: 'reveal' });
     expect(await exists('/pay/config/bak')).toBe(false);
-    await act(await withToken('root'), 'resume', id, { guard: WHY });
+    await action(await withToken('root'), 'resume', id, { guard: WHY });
     expect((await approved(ed, id)).state).toBe('done');
     expect((await records('op=reveal')).map(({ who }) => who)).toEqual(['token:root', 'ada']);
   });
 
   it('needs the right on the paths of the job', async () => {
     const id = await copy(ed, '/src', '/other/theirs');
-    for (const who of [mira, vic]) expect(codeOf(await act(who, 'cancel', id))).toBe('NO_RIGHT');
-    expect(codeOf(await act(edna, 'cancel', id))).toBe('ok');
+    for (const who of [mira, vic]) expect(codeOf(await action(who, 'cancel', id))).toBe('NO_RIGHT');
+    expect(codeOf(await action(edna, 'cancel', id))).toBe('ok');
     await ended(id);
-    expect(codeOf(await act(mira, 'resume', id, { guard: WHY }))).toBe('NO_RIGHT');
+    expect(codeOf(await action(mira, 'resume', id, { guard: WHY }))).toBe('NO_RIGHT');
     expect(await ended(id)).toMatchObject({ who: 'ed', state: 'cancelled' });
   });
 
   it('needs the reason and the confirmation of the person who resumes', async () => {
     const id = await cancelled(ed, '/src', '/other/resumed');
-    for (const who of [ed, edna]) expect(codeOf(await act(who, 'resume', id))).toBe('REASON_NEEDED');
+    for (const who of [ed, edna]) expect(codeOf(await action(who, 'resume', id))).toBe('REASON_NEEDED');
     team.change({ ensembles: ensembles({ mode: 'review', isReasonRequired: false }) });
-    expect(codeOf(await act(edna, 'resume', id))).toBe('REVIEW_NEEDED');
+    expect(codeOf(await action(edna, 'resume', id))).toBe('REVIEW_NEEDED');
     team.change({ ensembles: ensembles({ mode: 'locked' }) });
-    expect(codeOf(await act(edna, 'resume', id, { guard: WHY }))).toBe('LOCKED');
+    expect(codeOf(await action(edna, 'resume', id, { guard: WHY }))).toBe('LOCKED');
     team.change({ ensembles: ensembles() });
-    await act(edna, 'resume', id, { guard: { ...WHY, reason: 'Finish it' } });
+    await action(edna, 'resume', id, { guard: { ...WHY, reason: 'Finish it' } });
     expect((await approved(ed, id)).state).toBe('done');
     const [written] = await records('path=/other/resumed&kind=write');
     expect(written).toMatchObject({ who: 'edna', reason: 'Finish it' });
@@ -155,9 +155,9 @@ describe('resuming and cancelling', () => {
 
   it('resumes a job once if two people ask at the same time', async () => {
     const id = await cancelled(ed, '/src', '/other/twice');
-    const answers = await Promise.all([ed, edna].map((who) => act(who, 'resume', id, { guard: WHY })));
+    const answers = await Promise.all([ed, edna].map((who) => action(who, 'resume', id, { guard: WHY })));
     expect(answers.map(codeOf).sort()).toEqual(['JOB_ENDED', 'ok']);
-    await act(ada, 'cancel', id);
+    await action(ada, 'cancel', id);
   });
 });
 
@@ -258,15 +258,15 @@ describe('approval', () => {
   it('of a copy needs the right on the target, and of a move also on the source', async () => {
     expect((await approved(max, await copy(mira, '/src', '/pay/config/copy'))).state).toBe('done');
     const move = await copy(ed, '/src', '/pay/config/moved', 'move');
-    expect(codeOf(await act(max, 'approve', move))).toBe('NO_RIGHT');
-    await act(ed, 'cancel', move);
+    expect(codeOf(await action(max, 'approve', move))).toBe('NO_RIGHT');
+    await action(ed, 'cancel', move);
   });
 
   it('is needed to undo writes to a subtree, and Activity says what the undo did', async () => {
     const copied = await approved(ada, await copy(ed, '/src', '/pay/config/u'));
     const deletes = await undo(max, copied.id);
     expect(await settled(deletes)).toMatchObject({ state: 'waiting', path: '/pay/config/u' });
-    expect(codeOf(await act(max, 'approve', deletes))).toBe('OWN_PLAN');
+    expect(codeOf(await action(max, 'approve', deletes))).toBe('OWN_PLAN');
     expect((await approved(mira, deletes)).state).toBe('done');
     expect(await exists('/pay/config/u')).toBe(false);
     expect((await approved(mira, await undo(max, deletes))).state).toBe('done');
@@ -284,7 +284,7 @@ describe('approval', () => {
     expect(codeOf(await mira.post(`${API}/undo`, { id: moved.id, guard: WHY }))).toBe('NO_RIGHT');
     const id = await undo(ed, moved.id);
     await settled(id);
-    expect(codeOf(await act(mira, 'approve', id))).toBe('NO_RIGHT');
+    expect(codeOf(await action(mira, 'approve', id))).toBe('NO_RIGHT');
     team.grant([...LINES, line('editor', ['local:mira'], ['*'], ['/from'])]);
     expect((await approved(mira, id)).state).toBe('done');
     expect([await exists('/from/a'), await exists('/pay/config/to')]).toEqual([true, false]);
@@ -295,8 +295,8 @@ describe('approval', () => {
     expect((await approved(ci, await copy(ed, '/src', '/other/by-token'))).state).toBe('done');
     team.change({ ensembles: ensembles({ approver: 'person' }) });
     const id = await copy(root, '/src', '/other/by-person');
-    expect(codeOf(await act(ci, 'approve', id))).toBe('PERSON_NEEDED');
-    expect(codeOf(await act(root, 'approve', id, { alone: 'the site is down' }))).toBe('PERSON_NEEDED');
+    expect(codeOf(await action(ci, 'approve', id))).toBe('PERSON_NEEDED');
+    expect(codeOf(await action(root, 'approve', id, { alone: 'the site is down' }))).toBe('PERSON_NEEDED');
     expect((await approved(edna, id)).state).toBe('done');
   });
 });
@@ -322,7 +322,7 @@ describe('jobs of others', () => {
     expect(await among(ada)).toEqual([secret, inside, exported]);
     for (const route of ['one', 'items'])
       expect(codeOf(await vic.get(`${API}/jobs/${route}?id=${secret}`))).toBe('NO_RIGHT');
-    expect(codeOf(await act(edna, 'cancel', secret))).toBe('NO_RIGHT');
+    expect(codeOf(await action(edna, 'cancel', secret))).toBe('NO_RIGHT');
     expect((await mira.get(`${API}/jobs/file?id=${exported}`)).status).toBe(403);
     expect((await edna.get(`${API}/jobs/file?id=${exported}`)).status).toBe(200);
   });

@@ -101,7 +101,7 @@ it('keeps the changes of other clients across a restart, with the time between a
   onTestFinished(() => rm(dir, { recursive: true }));
   let nowMs = 1_000;
   let onWrite: Parameters<AuditLog['followWrites']>[0] = () => {};
-  const run = async (act: (hub: Hub) => void): Promise<readonly LoggedEvent[]> => {
+  const run = async (action: (hub: Hub) => void): Promise<readonly LoggedEvent[]> => {
     const [hub, log] = [new Hub(() => nowMs), await EventLog.open(dir, () => nowMs)];
     const viewModel = new EnsembleViewModel({ label: '', embedded: false, pollIntervalMs: 1 }, nowMs);
     viewModel.client('connected', null, nowMs);
@@ -113,7 +113,7 @@ it('keeps the changes of other clients across a restart, with the time between a
       { hub, status: { viewModel }, audit: { followWrites }, applications: { lastOwned: [] } },
       log,
     );
-    act(hub);
+    action(hub);
     watch.close();
     hub.close();
     await log.close();

@@ -26,10 +26,10 @@ function start(name: string, port: number): Promise<RunningServer> {
   return startServer(zooConfigFrom({ dataDir, ...address }), { logger: lineLogger(() => undefined) });
 }
 
-async function inTree<T>(act: (client: ZooKeeper) => Promise<T>): Promise<T> {
+async function inTree<T>(action: (client: ZooKeeper) => Promise<T>): Promise<T> {
   const client = new ZooKeeper(member);
   await client.connect();
-  return act(client).finally(() => client.close());
+  return action(client).finally(() => client.close());
 }
 
 const guard = async () => (await asker.get('/api/guard')).json<GuardView>();

@@ -54,7 +54,7 @@ export function DetailsPane({ entry, serious, hasPast, onClose, onFilter }: Deta
       label={caption}
       {...{ caption, onClose }}
       end={isWrite ? <span className="mono soft">{entry.write.zxid}</span> : null}
-      foot={<Acts entry={entry} hasPast={hasPast} onFilter={onFilter} />}
+      foot={<ActionButtons entry={entry} hasPast={hasPast} onFilter={onFilter} />}
     >
       <div className={css.body}>
         <Headline entry={entry} />
@@ -211,7 +211,7 @@ function JustBefore({ write }: { readonly write: ActivityWrite }) {
   );
 }
 
-function Acts({
+function ActionButtons({
   entry,
   hasPast,
   onFilter,

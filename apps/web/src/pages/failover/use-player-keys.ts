@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { isTyping } from '../../shared/ui/is-typing.ts';
 
-export interface PlayerActs {
+export interface PlayerActions {
   readonly toggle: () => void;
   readonly step: (by: 1 | -1) => void;
   readonly phase: (by: 1 | -1) => void;
@@ -11,9 +11,9 @@ export interface PlayerActs {
  * Handles the playback keys: Space plays or pauses, Left and Right step by event, Shift+Left and Shift+Right step by
  * phase. Ignores keys that the focused element needs.
  */
-export function usePlayerKeys(acts: PlayerActs | undefined): void {
-  const latest = useRef(acts);
-  latest.current = acts;
+export function usePlayerKeys(actions: PlayerActions | undefined): void {
+  const latest = useRef(actions);
+  latest.current = actions;
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;

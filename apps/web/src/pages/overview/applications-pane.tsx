@@ -134,12 +134,12 @@ function Bare({ text }: { readonly text: 'bare' | 'bare.then' | 'bare.one' }) {
   return (
     <p className={css.bare}>
       <strong>{t(text)}</strong>
-      {text === 'bare' ? <BareActs /> : null}
+      {text === 'bare' ? <BareActions /> : null}
     </p>
   );
 }
 
-function BareActs() {
+function BareActions() {
   const t = useOverviewTexts();
   const navigate = useNavigate();
   const isDemoAbsent = useIsDemoAbsent();

@@ -11,19 +11,19 @@ type TreeCommand = KeyAction | 'press' | 'pick' | 'open' | 'close' | 'edit' | 'm
 
 /** Selects a row by its check box or with Ctrl, a range with Shift, or all rows like it. */
 export interface CheckAction {
-  readonly act: 'tick';
+  readonly type: 'tick';
   readonly by: 'box' | 'ctrl' | 'range' | 'all';
   readonly path: string;
 }
 
 /** Result of a key press, which the component carries out. */
-export type TreeAct =
-  | { readonly act: 'go'; readonly path: string; readonly isRange?: true }
+export type TreeAction =
+  | { readonly type: 'go'; readonly path: string; readonly isRange?: true }
   | CheckAction
-  | { readonly act: TreeCommand; readonly path: string }
-  | { readonly act: 'actions'; readonly path: string; readonly at?: PopupPosition }
-  | { readonly act: 'openSiblings'; readonly paths: readonly string[] }
-  | { readonly act: 'filter' };
+  | { readonly type: TreeCommand; readonly path: string }
+  | { readonly type: 'actions'; readonly path: string; readonly at?: PopupPosition }
+  | { readonly type: 'openSiblings'; readonly paths: readonly string[] }
+  | { readonly type: 'filter' };
 
 export interface KeyPress {
   readonly key: string;
@@ -54,25 +54,27 @@ export function actionOfKey({
 }
 
 /** Handles the keyboard like a file tree. Returns null for keys that it does not use. */
-export function treeAct(rows: readonly Row[], cursor: string, press: KeyPress): TreeAct | null {
+export function treeAction(rows: readonly Row[], cursor: string, press: KeyPress): TreeAction | null {
   const nodes = rows.filter((row) => row.kind === 'node');
   const at = nodes.findIndex((row) => row.path === cursor);
   const row = nodes[at];
-  const act = actionOfKey(press);
+  const action = actionOfKey(press);
   // These keys need no row: the open znode may be hidden by a search, or in a closed folder.
-  if (act === 'undo' || (press.hasCheckboxes && (act === 'delete' || act === 'copy')))
-    return { act, path: cursor };
-  if (press.hasCheckboxes && press.key === 'Escape') return { act: 'untick', path: cursor };
-  if (press.ctrl && press.key.toLowerCase() === 'a') return { act: 'tick', by: 'all', path: cursor };
-  if (press.key === '/' && !press.ctrl) return { act: 'filter' };
+  if (action === 'undo' || (press.hasCheckboxes && (action === 'delete' || action === 'copy')))
+    return { type: action, path: cursor };
+  if (press.hasCheckboxes && press.key === 'Escape') return { type: 'untick', path: cursor };
+  if (press.ctrl && press.key.toLowerCase() === 'a') return { type: 'tick', by: 'all', path: cursor };
+  if (press.key === '/' && !press.ctrl) return { type: 'filter' };
   if (row === undefined) {
     const first = nodes.find(({ hit }) => hit !== null);
-    return first && /^(Arrow|Page|Home|End)/.test(press.key) ? { act: 'go', path: first.path } : null;
+    return first && /^(Arrow|Page|Home|End)/.test(press.key) ? { type: 'go', path: first.path } : null;
   }
-  if (act !== undefined) return appliesTo(act, row) ? { act, path: cursor } : null;
+  if (action !== undefined) return appliesTo(action, row) ? { type: action, path: cursor } : null;
   if (press.ctrl) return null;
-  if (press.typed === ' ') return { act: 'tick', by: 'box', path: cursor };
-  return moveAct(nodes, at, row, press) ?? commandAct(nodes, row, press) ?? jumpAct(nodes, at, press);
+  if (press.typed === ' ') return { type: 'tick', by: 'box', path: cursor };
+  return (
+    moveAction(nodes, at, row, press) ?? commandAction(nodes, row, press) ?? jumpAction(nodes, at, press)
+  );
 }
 
 function appliesTo(action: KeyAction, { path, stat }: NodeRow): boolean {
@@ -80,10 +82,10 @@ function appliesTo(action: KeyAction, { path, stat }: NodeRow): boolean {
   return action === 'copy' || path !== '/';
 }
 
-function moveAct(nodes: readonly NodeRow[], at: number, row: NodeRow, press: KeyPress): TreeAct | null {
-  const to = (index: number): TreeAct | null => {
+function moveAction(nodes: readonly NodeRow[], at: number, row: NodeRow, press: KeyPress): TreeAction | null {
+  const to = (index: number): TreeAction | null => {
     const target = nodes[Math.min(nodes.length - 1, Math.max(0, index))];
-    return target ? { act: 'go', path: target.path, ...(press.shift && { isRange: true }) } : null;
+    return target ? { type: 'go', path: target.path, ...(press.shift && { isRange: true }) } : null;
   };
   switch (press.key) {
     case 'ArrowDown':
@@ -99,42 +101,42 @@ function moveAct(nodes: readonly NodeRow[], at: number, row: NodeRow, press: Key
     case 'End':
       return to(nodes.length - 1);
     case 'ArrowRight':
-      return row.open ? to(at + 1) : { act: 'open', path: row.path };
+      return row.open ? to(at + 1) : { type: 'open', path: row.path };
     case 'ArrowLeft':
-      if (row.open && row.path !== '/') return { act: 'close', path: row.path };
-      return { act: 'go', path: parentOf(row.path) };
+      if (row.open && row.path !== '/') return { type: 'close', path: row.path };
+      return { type: 'go', path: parentOf(row.path) };
     default:
       return null;
   }
 }
 
-function commandAct(nodes: readonly NodeRow[], row: NodeRow, press: KeyPress): TreeAct | null {
+function commandAction(nodes: readonly NodeRow[], row: NodeRow, press: KeyPress): TreeAction | null {
   switch (press.key) {
     case 'Enter':
-      return { act: 'edit', path: row.path };
+      return { type: 'edit', path: row.path };
     case 'ContextMenu':
-      return { act: 'actions', path: row.path };
+      return { type: 'actions', path: row.path };
     case 'F10':
-      return press.shift ? { act: 'actions', path: row.path } : null;
+      return press.shift ? { type: 'actions', path: row.path } : null;
     case '*': {
       const parent = parentOf(row.path);
       const siblings = nodes.filter((node) => parentOf(node.path) === parent && node.path !== '/');
       const closed = siblings.filter((node) => !node.open && (node.stat?.numChildren ?? 0) > 0);
-      return { act: 'openSiblings', paths: closed.slice(0, SIBLINGS_MAX).map((node) => node.path) };
+      return { type: 'openSiblings', paths: closed.slice(0, SIBLINGS_MAX).map((node) => node.path) };
     }
     default:
       return null;
   }
 }
 
-function jumpAct(nodes: readonly NodeRow[], at: number, press: KeyPress): TreeAct | null {
+function jumpAction(nodes: readonly NodeRow[], at: number, press: KeyPress): TreeAction | null {
   if (press.key.length !== 1 || press.typed === '') return null;
   const text = press.typed.toLowerCase();
   // For the first letter, search from the next row. For further letters, the current row may still match.
   const from = press.typed.length === 1 ? at + 1 : at;
   for (let step = 0; step < nodes.length; step += 1) {
     const node = nodes[(from + step) % nodes.length];
-    if (node && displayPath(node.name).toLowerCase().startsWith(text)) return { act: 'go', path: node.path };
+    if (node && displayPath(node.name).toLowerCase().startsWith(text)) return { type: 'go', path: node.path };
   }
   return null;
 }

@@ -11,7 +11,7 @@ import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import type { Pane } from '../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../shared/url/use-tree-params.ts';
-import { type NodeAct, pendingAction } from './actions/pending-action.ts';
+import { type NodeAction, pendingAction } from './actions/pending-action.ts';
 import { ZnodeActions } from './actions/znode-actions.tsx';
 import { NodePane } from './node/node-pane.tsx';
 import { useLiveNode } from './node/use-live-node.ts';
@@ -75,7 +75,7 @@ function LiveTreePage() {
   const { tab, sort } = search;
   useEffect(() => lastTreeLocation.set({ path: search.path, tab, sort }), [search.path, tab, sort]);
   usePageTitle(displayPath(nameOf(path)));
-  const finish = (selected: string, after: NodeAct): void => {
+  const finish = (selected: string, after: NodeAction): void => {
     setFinished(finished + 1);
     // Reveal the znode explicitly. Its path may have been selected already, in which case navigating to it changes
     // nothing.

@@ -25,7 +25,7 @@ import { TreeSearchField } from './search/tree-search-field.tsx';
 import css from './tree-pane.module.css';
 import { TreeRows } from './tree-rows.tsx';
 import { useExpandItems } from './use-expand-items.ts';
-import { useTreeActs } from './use-tree-acts.ts';
+import { useTreeDispatch } from './use-tree-dispatch.ts';
 import { BookmarkMenu } from './workbench/bookmark-menu.tsx';
 
 /** This many open branches survive a reload. */
@@ -81,18 +81,20 @@ function WholeTree() {
   const { path } = useTreeParams();
   const rows = useSyncExternalStore(tree.model.subscribe, tree.model.rows);
   const isUnsorted = useStore(tree.unsorted, (now) => now);
-  const act = useTreeActs(rows, (each, isOpen) => (isOpen ? void tree.open(each) : tree.close(each)));
+  const dispatch = useTreeDispatch(rows, (each, isOpen) =>
+    isOpen ? void tree.open(each) : tree.close(each),
+  );
   const systemPath = useIsKeeper() ? KEEPER_SYSTEM_PATH : '/zookeeper';
   const isBare = rows.length === 2 && rows[1]?.path === systemPath;
   return (
     <>
       {isUnsorted ? <p className="caution">{t('tree.unsorted')}</p> : null}
-      <TreeRows rows={rows} cursor={path} onAct={act} onShow={(paths) => tree.show(paths)} keepsTop />
+      <TreeRows rows={rows} cursor={path} onAction={dispatch} onShow={(paths) => tree.show(paths)} keepsTop />
       {isBare ? (
         <div className={css.hint}>
           <p>{t('tree.empty', { path: systemPath })}</p>
           {sourceHas('writes') ? (
-            <Button onClick={() => act({ act: 'create', path: '/' })}>{t('tree.emptyHint')}</Button>
+            <Button onClick={() => dispatch({ type: 'create', path: '/' })}>{t('tree.emptyHint')}</Button>
           ) : null}
         </div>
       ) : null}

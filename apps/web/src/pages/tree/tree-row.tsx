@@ -14,7 +14,7 @@ import { useNodeTexts } from './en.ts';
 import { selected } from './selection/selected.ts';
 import { hasPath } from './selection/selection.ts';
 import { isTickable } from './selection/use-tree-selection.ts';
-import type { TreeAct } from './tree-keys.ts';
+import type { TreeAction } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 
 /** Returns a unique element id for a path. */
@@ -26,16 +26,24 @@ export const RenderedNames = createContext<ReadonlyMap<string, readonly string[]
 export interface TreeRowProps {
   readonly row: Row;
   readonly isCursor: boolean;
-  readonly onAct: (act: TreeAct) => void;
+  readonly onAction: (action: TreeAction) => void;
 }
 
 /** A row of the tree. Memoising it works because the tree model reuses the `row` object while the row is unchanged. */
-export const TreeRow = memo(function TreeRow({ row, isCursor, onAct }: TreeRowProps) {
-  if (row.kind !== 'node') return <Note row={row} onAct={onAct} />;
-  return <Node row={row} isCursor={isCursor} onAct={onAct} />;
+export const TreeRow = memo(function TreeRow({ row, isCursor, onAction }: TreeRowProps) {
+  if (row.kind !== 'node') return <Note row={row} onAction={onAction} />;
+  return <Node row={row} isCursor={isCursor} onAction={onAction} />;
 });
 
-function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct: (act: TreeAct) => void }) {
+function Node({
+  row,
+  isCursor,
+  onAction,
+}: {
+  row: NodeRow;
+  isCursor: boolean;
+  onAction: (action: TreeAction) => void;
+}) {
   const t = useNodeTexts();
   const isParent = (row.stat?.numChildren ?? 0) > 0 || row.hit === null || !!row.hitsBelow;
   const isEphemeral = row.stat !== null && ownerKind(row.stat.ephemeralOwner) === 'session';
@@ -48,7 +56,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
   const openMenu = (event: MouseEvent): void => {
     event.preventDefault();
     event.stopPropagation();
-    onAct({ act: 'actions', path: row.path, at: { x: event.clientX, y: event.clientY } });
+    onAction({ type: 'actions', path: row.path, at: { x: event.clientX, y: event.clientY } });
   };
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the tree handles the keyboard.
@@ -68,14 +76,14 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
       data-path={row.path}
       style={{ '--depth': row.depth } as object}
       data-ticked={isChecked || undefined}
-      onMouseDown={(event) => beginsPick(event) && onAct({ act: 'press', path: row.path })}
+      onMouseDown={(event) => beginsPick(event) && onAction({ type: 'press', path: row.path })}
       onClick={({ ctrlKey, metaKey, shiftKey }) =>
         shiftKey || ctrlKey || metaKey
-          ? onAct({ act: 'tick', by: shiftKey ? 'range' : 'ctrl', path: row.path })
-          : onAct({ act: 'pick', path: row.path })
+          ? onAction({ type: 'tick', by: shiftKey ? 'range' : 'ctrl', path: row.path })
+          : onAction({ type: 'pick', path: row.path })
       }
       onContextMenu={isPast ? undefined : openMenu}
-      onDoubleClick={() => onAct({ act: row.open ? 'close' : 'open', path: row.path })}
+      onDoubleClick={() => onAction({ type: row.open ? 'close' : 'open', path: row.path })}
     >
       <span
         className={css.toggle}
@@ -83,7 +91,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
         aria-hidden="true"
         onClick={(event) => {
           event.stopPropagation();
-          onAct({ act: row.open ? 'close' : 'open', path: row.path });
+          onAction({ type: row.open ? 'close' : 'open', path: row.path });
         }}
       >
         {isParent ? <ChevronRight size={14} /> : null}
@@ -97,7 +105,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
           onDoubleClick={(event) => event.stopPropagation()}
           onClick={(event) => {
             event.stopPropagation();
-            onAct({ act: 'tick', by: event.shiftKey ? 'range' : 'box', path: row.path });
+            onAction({ type: 'tick', by: event.shiftKey ? 'range' : 'box', path: row.path });
           }}
         >
           <span>{isChecked ? <Check size={11} strokeWidth={3} /> : null}</span>
@@ -139,17 +147,22 @@ function beginsPick({ button, ctrlKey, metaKey, shiftKey, target }: MouseEvent):
 export function StickyParent({
   path,
   depth,
-  onAct,
-}: Pick<NodeRow, 'path' | 'depth'> & Pick<TreeRowProps, 'onAct'>) {
+  onAction,
+}: Pick<NodeRow, 'path' | 'depth'> & Pick<TreeRowProps, 'onAction'>) {
   return (
     <div
       className={css.row}
       style={{ '--depth': depth } as object}
       aria-hidden="true"
-      onMouseDown={(event) => beginsPick(event) && onAct({ act: 'press', path })}
-      onClick={() => onAct({ act: 'pick', path })}
+      onMouseDown={(event) => beginsPick(event) && onAction({ type: 'press', path })}
+      onClick={() => onAction({ type: 'pick', path })}
     >
-      <span className={css.toggle} data-open aria-hidden="true" onClick={() => onAct({ act: 'close', path })}>
+      <span
+        className={css.toggle}
+        data-open
+        aria-hidden="true"
+        onClick={() => onAction({ type: 'close', path })}
+      >
         <ChevronRight size={14} />
       </span>
       <Bud isEphemeral={false} isParent />
@@ -258,7 +271,7 @@ function Bud({ isEphemeral, isParent }: { isEphemeral: boolean; isParent: boolea
 
 const SKELETONS = [62, 41, 74, 53, 38, 66, 47, 58];
 
-function Note({ row, onAct }: { row: NoteRow; onAct: (act: TreeAct) => void }) {
+function Note({ row, onAction }: { row: NoteRow; onAction: (action: TreeAction) => void }) {
   const t = useNodeTexts();
   const style = { paddingLeft: 40 + (row.depth - 1) * 14 };
   if (row.kind === 'fault' && row.fault !== null) {
@@ -271,7 +284,7 @@ function Note({ row, onAct }: { row: NoteRow; onAct: (act: TreeAct) => void }) {
   if (row.kind === 'more') {
     return (
       <div role="presentation" className={css.row} style={style}>
-        <button type="button" className={css.more} onClick={() => onAct({ act: 'more', path: row.path })}>
+        <button type="button" className={css.more} onClick={() => onAction({ type: 'more', path: row.path })}>
           {t('tree.more', { n: row.left })}
         </button>
       </div>

@@ -18,7 +18,7 @@ import { selected } from './selection/selected.ts';
 import { isInCharge, NOTHING, type SelectableNode } from './selection/selection.ts';
 import { useListedRows } from './selection/use-selection-count.ts';
 import { factsOf } from './sheet/sheet-row.ts';
-import { type TreeAct, treeAct } from './tree-keys.ts';
+import { type TreeAction, treeAction } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 import { RenderedNames, rowId, StickyParent, TreeRow } from './tree-row.tsx';
 import { useLoadingAbove } from './use-loading-above.ts';
@@ -32,7 +32,7 @@ const keyOf = (row: Row): string => `${row.kind} ${row.path}`;
 export interface TreeRowsProps {
   readonly rows: readonly Row[];
   readonly cursor: string;
-  readonly onAct: (act: TreeAct) => void;
+  readonly onAction: (action: TreeAction) => void;
   /** Receives the paths of the rendered rows. */
   readonly onShow?: (paths: readonly string[]) => void;
   /** Whether the scroll position survives a reload. */
@@ -40,9 +40,9 @@ export interface TreeRowsProps {
 }
 
 /** Renders the visible rows. The DOM focus stays on the list element; the arrow keys move a cursor from row to row. */
-export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }: TreeRowsProps) {
+export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = false }: TreeRowsProps) {
   const t = useNodeTexts();
-  const onAct = useSteady(act);
+  const onAction = useSteady(dispatch);
   const [list, { height: viewPx }] = useSize<HTMLDivElement>({ width: 0, height: 600 });
   const typed = useRef({ text: '', atMs: 0 });
   const rowPx = useRowPx(list);
@@ -54,7 +54,7 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
   const pageRows = Math.max(1, Math.floor(viewPx / rowPx) - 1);
   const unseen = useUnseen(rows, top);
   useStillTop(list, rows, rowPx, top);
-  const onMore = (path: string): void => onAct({ act: 'more', path });
+  const onMore = (path: string): void => onAction({ type: 'more', path });
   const { awaited, isRestored } = useScrollAnchor({
     isOn: keepsTop,
     list,
@@ -95,7 +95,7 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
     const isFresh = nowMs - typed.current.atMs > TYPE_AHEAD_MS;
     const text = event.key.length === 1 ? (isFresh ? '' : typed.current.text) + event.key : '';
     const ctrl = event.ctrlKey || event.metaKey;
-    const act = treeAct(rows, cursor, {
+    const action = treeAction(rows, cursor, {
       key: event.key,
       ctrl,
       shift: event.shiftKey,
@@ -103,12 +103,12 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
       hasCheckboxes,
       pageRows,
     });
-    if (act === null) return;
-    typed.current = { text: act.act === 'go' ? text : '', atMs: nowMs };
+    if (action === null) return;
+    typed.current = { text: action.type === 'go' ? text : '', atMs: nowMs };
     event.preventDefault();
-    onAct(act);
+    onAction(action);
   };
-  useMoreInSight(rows.slice(from, to + 1), cursor, onAct);
+  useMoreInSight(rows.slice(from, to + 1), cursor, onAction);
   useEffect(
     () =>
       onShow?.(
@@ -149,7 +149,7 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
                 key={keyOf(row)}
                 row={row}
                 isCursor={row.kind === 'node' && row.path === cursor}
-                onAct={onAct}
+                onAction={onAction}
               />
             ))}
           </RenderedNames>
@@ -157,7 +157,7 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
       </div>
       <div className={css.parents} data-testid="sticky-parents">
         {parents.map((path) => (
-          <StickyParent key={path} {...{ path, onAct }} depth={lineageOf(path).length - 1} />
+          <StickyParent key={path} {...{ path, onAction }} depth={lineageOf(path).length - 1} />
         ))}
       </div>
       <WholeName list={list} cursor={cursor} rows={rows} />
@@ -189,11 +189,11 @@ function namesByParent(rows: readonly Row[]): Map<string, string[]> {
   return names;
 }
 
-/** Wraps `act` in a function whose identity never changes, so that memoised rows are not re-rendered. */
-function useSteady(act: (act: TreeAct) => void): (act: TreeAct) => void {
-  const latest = useRef(act);
+/** Wraps `action` in a function whose identity never changes, so that memoised rows are not re-rendered. */
+function useSteady(dispatch: (action: TreeAction) => void): (action: TreeAction) => void {
+  const latest = useRef(dispatch);
   useLayoutEffect(() => {
-    latest.current = act;
+    latest.current = dispatch;
   });
   return useCallback((next) => latest.current(next), []);
 }
@@ -202,7 +202,7 @@ function useSteady(act: (act: TreeAct) => void): (act: TreeAct) => void {
  * Loads the next page of a znode's children when the end of the loaded children scrolls into view. It does not if a
  * later child is selected, because the page would push that row out of view.
  */
-function useMoreInSight(shown: readonly Row[], cursor: string, onAct: (act: TreeAct) => void): void {
+function useMoreInSight(shown: readonly Row[], cursor: string, onAction: (action: TreeAction) => void): void {
   const requested = useRef('');
   const more = shown.find(({ kind, path }, at) => {
     const next = shown[at + 1]?.path;
@@ -212,7 +212,7 @@ function useMoreInSight(shown: readonly Row[], cursor: string, onAct: (act: Tree
   useEffect(() => {
     if (more === undefined || requested.current === key) return;
     requested.current = key;
-    onAct({ act: 'more', path: more.path });
+    onAction({ type: 'more', path: more.path });
   });
 }
 

@@ -21,12 +21,12 @@ export function ControlDialog({ ensemble, controls, onClose }: ControlDialogProp
   const { send, isPending, fault } = useSendControls();
   const [isSure, setSure] = useState(false);
   const { text, stopsWrites } = effectOf(ensemble, controls, t);
-  const act = controlText('act', ensemble, controls, t);
+  const actionLabel = controlText('act', ensemble, controls, t);
   const confirm = async () => {
     if (await send(ensemble, controls)) onClose();
   };
   return (
-    <Dialog title={t('question', { act })} danger onClose={onClose}>
+    <Dialog title={t('question', { act: actionLabel })} danger onClose={onClose}>
       <p data-testid="control-effect">{text}</p>
       {stopsWrites ? (
         <Checkbox className={css.sure} checked={isSure} onCheck={setSure}>
@@ -36,7 +36,7 @@ export function ControlDialog({ ensemble, controls, onClose }: ControlDialogProp
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose} autoFocus>
         <IntentButton disabled={isPending || (stopsWrites && !isSure)} onClick={() => void confirm()}>
-          {act}
+          {actionLabel}
         </IntentButton>
       </DialogActions>
     </Dialog>

@@ -41,11 +41,11 @@ export function useSendControls() {
 export function useControl(ensemble: EnsembleView) {
   const { send, isPending, fault, reset } = useSendControls();
   const disabledReason = useRightDisabledReason('operate');
-  const act = (...controls: readonly ControlBody[]): void => {
+  const itemFor = (...controls: readonly ControlBody[]): void => {
     reset();
     if (disabledReason !== null) showToast(disabledReason);
     else if (controls.some((control) => needsIntent(ensemble, control))) askControl(...controls);
     else void send(ensemble, controls);
   };
-  return { act, disabledReason, fault, isSending: isPending };
+  return { act: itemFor, disabledReason, fault, isSending: isPending };
 }

@@ -5,7 +5,7 @@ import { FaultNote } from '../ui/fault-note.tsx';
 import { ProgressBar } from '../ui/progress-bar.tsx';
 import { LossNotes } from '../undo/loss-notes.tsx';
 import { useJobTexts } from './en.ts';
-import { JobActs, type JobActsProps } from './job-acts.tsx';
+import { JobActions, type JobActionsProps } from './job-actions.tsx';
 import { JobCounts } from './job-counts.tsx';
 import { countersOf, isHeld, stateKey } from './job-labels.ts';
 import { PlanFacts } from './job-plan.tsx';
@@ -15,7 +15,7 @@ import { isPreview, sumOf } from './plan-counts.ts';
 import { PlanView } from './plan-view.tsx';
 import { useUndoState } from './use-job.ts';
 
-export interface JobStatusProps extends Pick<JobActsProps, 'job' | 'UndoDialog'> {
+export interface JobStatusProps extends Pick<JobActionsProps, 'job' | 'UndoDialog'> {
   /** Shown above the buttons. */
   readonly children?: ReactNode;
 }
@@ -49,7 +49,7 @@ export function JobStatus({ job, UndoDialog, children }: JobStatusProps) {
       )}
       {children}
       <FaultNote fault={fault} />
-      <JobActs job={job} UndoDialog={UndoDialog} onFault={setFault} />
+      <JobActions job={job} UndoDialog={UndoDialog} onFault={setFault} />
     </div>
   );
 }

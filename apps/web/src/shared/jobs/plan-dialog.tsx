@@ -38,7 +38,7 @@ interface PlanReviewProps extends Omit<PlanFrameProps, 'title'> {
   /** Replaces the way to a new plan, if another preview would not help. */
   readonly renew?: { readonly text: string; readonly run: () => void };
   /** Further buttons. */
-  readonly acts?: ReactNode;
+  readonly actions?: ReactNode;
   /** Label of the button that starts the job; null leaves it out. */
   readonly action: string | null;
   /** Whether the questions among the children are answered. */
@@ -121,7 +121,7 @@ export function PlanReview(props: PlanReviewProps) {
       {action === null ? null : <GuardFields draft={guard} />}
       <FaultNote fault={fault ?? preview.countFault} />
       <DialogActions onCancel={onClose}>
-        {props.acts}
+        {props.actions}
         {renewal ??
           (action === null ? null : (
             // A dangerous plan must have been in view for a moment.

@@ -17,7 +17,7 @@ import css from '../undo/undo.module.css';
 import { currentEnsemble } from '../wire/address.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useJobTexts } from './en.ts';
-import type { UndoDialogProps } from './job-acts.tsx';
+import type { UndoDialogProps } from './job-actions.tsx';
 import { isComplete } from './outcome.ts';
 import { ReportBody } from './report-body.tsx';
 import { useJob, useJobEnd } from './use-job.ts';

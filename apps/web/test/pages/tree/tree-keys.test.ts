@@ -1,6 +1,6 @@
 import type { StatView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { treeAct } from '../../../src/pages/tree/tree-keys.ts';
+import { treeAction } from '../../../src/pages/tree/tree-keys.ts';
 import type { NodeRow } from '../../../src/shared/stores/loaded-node.ts';
 
 const row = (path: string, depth: number, open = false, numChildren = 0): NodeRow => ({
@@ -27,42 +27,42 @@ const press = (key: string, typed = '', ctrl = false) => ({ key, typed, ctrl, pa
 describe('keyboard control of the tree', () => {
   it('ignores Insert on an ephemeral node, which cannot have children', () => {
     const leaf = { ...row('/leaf', 1), stat: { ephemeralOwner: '0x77' } as StatView };
-    expect(treeAct([leaf], '/leaf', press('Insert'))).toBeNull();
+    expect(treeAction([leaf], '/leaf', press('Insert'))).toBeNull();
   });
 
   it.each([
-    ['/', 'ArrowDown', { act: 'go', path: '/apple' }],
-    ['/avocado', 'ArrowDown', { act: 'go', path: '/avocado' }],
-    ['/apple', 'ArrowRight', { act: 'go', path: '/apple/pip' }],
-    ['/avocado', 'ArrowRight', { act: 'open', path: '/avocado' }],
-    ['/apple', 'ArrowLeft', { act: 'close', path: '/apple' }],
-    ['/apple/pip', 'ArrowLeft', { act: 'go', path: '/apple' }],
-    ['/apple', 'End', { act: 'go', path: '/avocado' }],
-    ['/avocado', 'Home', { act: 'go', path: '/' }],
-    ['/apple', 'Enter', { act: 'edit', path: '/apple' }],
-    ['/apple', 'Insert', { act: 'create', path: '/apple' }],
-    ['/apple', 'Delete', { act: 'delete', path: '/apple' }],
-    ['/apple', '*', { act: 'openSiblings', paths: ['/avocado'] }],
-    ['/apple', '/', { act: 'filter' }],
-    ['/apple', 'F2', { act: 'rename', path: '/apple' }],
+    ['/', 'ArrowDown', { type: 'go', path: '/apple' }],
+    ['/avocado', 'ArrowDown', { type: 'go', path: '/avocado' }],
+    ['/apple', 'ArrowRight', { type: 'go', path: '/apple/pip' }],
+    ['/avocado', 'ArrowRight', { type: 'open', path: '/avocado' }],
+    ['/apple', 'ArrowLeft', { type: 'close', path: '/apple' }],
+    ['/apple/pip', 'ArrowLeft', { type: 'go', path: '/apple' }],
+    ['/apple', 'End', { type: 'go', path: '/avocado' }],
+    ['/avocado', 'Home', { type: 'go', path: '/' }],
+    ['/apple', 'Enter', { type: 'edit', path: '/apple' }],
+    ['/apple', 'Insert', { type: 'create', path: '/apple' }],
+    ['/apple', 'Delete', { type: 'delete', path: '/apple' }],
+    ['/apple', '*', { type: 'openSiblings', paths: ['/avocado'] }],
+    ['/apple', '/', { type: 'filter' }],
+    ['/apple', 'F2', { type: 'rename', path: '/apple' }],
     ['/', 'F2', null],
-    ['/apple', 'ContextMenu', { act: 'actions', path: '/apple' }],
-  ])('at %s the key %s triggers %o', (cursor, key, act) => {
-    expect(treeAct(rows, cursor, press(key))).toEqual(act);
+    ['/apple', 'ContextMenu', { type: 'actions', path: '/apple' }],
+  ])('at %s the key %s triggers %o', (cursor, key, action) => {
+    expect(treeAction(rows, cursor, press(key))).toEqual(action);
   });
 
   it('never deletes the root', () => {
-    expect(treeAct(rows, '/', press('Delete'))).toBeNull();
+    expect(treeAction(rows, '/', press('Delete'))).toBeNull();
   });
 
   it('jumps to the typed name, and with one letter to the next match', () => {
-    expect(treeAct(rows, '/apple', press('a', 'a'))).toEqual({ act: 'go', path: '/avocado' });
-    expect(treeAct(rows, '/avocado', press('p', 'ap'))).toEqual({ act: 'go', path: '/apple' });
-    expect(treeAct(rows, '/', press('q', 'q'))).toBeNull();
+    expect(treeAction(rows, '/apple', press('a', 'a'))).toEqual({ type: 'go', path: '/avocado' });
+    expect(treeAction(rows, '/avocado', press('p', 'ap'))).toEqual({ type: 'go', path: '/apple' });
+    expect(treeAction(rows, '/', press('q', 'q'))).toBeNull();
   });
 
   it('copies with Ctrl+C and leaves other combinations to the browser', () => {
-    expect(treeAct(rows, '/apple', press('c', '', true))).toEqual({ act: 'copy', path: '/apple' });
-    expect(treeAct(rows, '/apple', press('r', '', true))).toBeNull();
+    expect(treeAction(rows, '/apple', press('c', '', true))).toEqual({ type: 'copy', path: '/apple' });
+    expect(treeAction(rows, '/apple', press('r', '', true))).toBeNull();
   });
 });

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
-import type { TreeAct } from '../../../src/pages/tree/tree-keys.ts';
+import type { TreeAction } from '../../../src/pages/tree/tree-keys.ts';
 import { TreeRows } from '../../../src/pages/tree/tree-rows.tsx';
 import { TreeModel } from '../../../src/shared/stores/tree-model.ts';
 
@@ -30,10 +30,12 @@ function filled(names: readonly string[]): TreeModel {
   return model;
 }
 
-function show(names: readonly string[], cursor = '/'): TreeAct[] {
-  const acts: TreeAct[] = [];
-  render(<TreeRows rows={filled(names).rows()} cursor={cursor} onAct={(act) => acts.push(act)} />);
-  return acts;
+function show(names: readonly string[], cursor = '/'): TreeAction[] {
+  const actions: TreeAction[] = [];
+  render(
+    <TreeRows rows={filled(names).rows()} cursor={cursor} onAction={(action) => actions.push(action)} />,
+  );
+  return actions;
 }
 
 // The DOM of this test has no layout.
@@ -66,7 +68,7 @@ describe('tree rows', () => {
   });
 
   it('show their size, and tick or open a menu for their own path', () => {
-    const acts = show(['a']);
+    const actions = show(['a']);
     const row = screen.getByText('a').closest('[role=treeitem]') as HTMLElement;
     expect([row.querySelector('[title="3 bytes"]') !== null, row.getAttribute('aria-expanded')]).toEqual([
       true,
@@ -76,23 +78,23 @@ describe('tree rows', () => {
     fireEvent.click(row, { shiftKey: true });
     fireEvent.click(row.querySelector('[data-box]') as Element);
     fireEvent.contextMenu(row);
-    expect(acts).toMatchObject([
-      ...['ctrl', 'range', 'box'].map((by) => ({ act: 'tick', by, path: '/a' })),
-      { act: 'actions', path: '/a' },
+    expect(actions).toMatchObject([
+      ...['ctrl', 'range', 'box'].map((by) => ({ type: 'tick', by, path: '/a' })),
+      { type: 'actions', path: '/a' },
     ]);
   });
 
   it('react to keys and clicks', async () => {
-    const acts = show(['a', 'b']);
+    const actions = show(['a', 'b']);
     const user = userEvent.setup();
     await user.click(screen.getByText('b'));
     screen.getByRole('tree').focus();
     await user.keyboard('{ArrowDown}{Insert}');
-    expect(acts).toEqual([
-      { act: 'press', path: '/b' },
-      { act: 'pick', path: '/b' },
-      { act: 'go', path: '/a' },
-      { act: 'create', path: '/' },
+    expect(actions).toEqual([
+      { type: 'press', path: '/b' },
+      { type: 'pick', path: '/b' },
+      { type: 'go', path: '/a' },
+      { type: 'create', path: '/' },
     ]);
   });
 });

@@ -61,8 +61,8 @@ describe('the keys of a row', () => {
         ({ kind: 'node', path, depth: 1, stat: null, mark: path === '/c' ? 'deleted' : null }) as NodeRow,
     );
     const tick = renderHook(() => useTreeSelection(rows, '/a')).result.current;
-    tick({ act: 'tick', by: 'box', path: '/b' });
-    tick({ act: 'tick', by: 'range', path: '/d/e' });
+    tick({ type: 'tick', by: 'box', path: '/b' });
+    tick({ type: 'tick', by: 'range', path: '/d/e' });
     key('/a', { key: 'Delete' });
     const paths = ['/b', '/d/e'];
     expect(pendingAction.get()?.scope).toEqual({

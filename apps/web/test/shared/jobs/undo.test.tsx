@@ -4,7 +4,7 @@ import type { JobView, UndoOffer } from '@vivarium/contract';
 import { afterEach, describe, expect, it, type Mock, vi } from 'vitest';
 import { undoneWrites } from '../../../src/shared/api/undo.ts';
 import { useOfferUndo } from '../../../src/shared/guard/offer-undo.ts';
-import { JobActs } from '../../../src/shared/jobs/job-acts.tsx';
+import { JobActions } from '../../../src/shared/jobs/job-actions.tsx';
 import { UndoDialog } from '../../../src/shared/jobs/undo-dialog.tsx';
 import { useUndoState } from '../../../src/shared/jobs/use-job.ts';
 import { showToast, toast } from '../../../src/shared/ui/toast.ts';
@@ -183,7 +183,7 @@ it.each([
 it('a job offers its undo, then the rest of it, and nothing while or after it is undone', async () => {
   const Asked = ({ id }: { readonly id: string }) => <p data-testid="asked">{id}</p>;
   const job: JobView = { ...DONE, id: 'j0', kind: 'delete', undo: { ...OFFER, writes: 2 } };
-  await benchOf({}).show(<JobActs job={job} UndoDialog={Asked} onFault={() => {}} />);
+  await benchOf({}).show(<JobActions job={job} UndoDialog={Asked} onFault={() => {}} />);
   await press('Undo 2 writes');
   expect(textOf('asked')).toBe('u1');
   const offers = [PARTIAL, RUNNING, DONE].map((undo) => {

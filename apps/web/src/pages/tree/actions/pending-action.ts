@@ -8,10 +8,10 @@ import { NOTHING } from '../selection/selection.ts';
 import type { SheetRow } from '../sheet/sheet-row.ts';
 
 /** Actions on znodes that open a dialog. */
-export type NodeAct = 'create' | 'delete' | 'copy' | 'move' | 'rename' | 'export' | 'import';
+export type NodeAction = 'create' | 'delete' | 'copy' | 'move' | 'rename' | 'export' | 'import';
 
 export interface PendingAction extends Pick<CopyDialogProps, 'foreign'> {
-  readonly what: NodeAct;
+  readonly what: NodeAction;
   readonly scope: Scope;
   /** The name and the content with which the form for a new znode begins. */
   readonly name?: string;

@@ -8,7 +8,13 @@ import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { leaveSelection, selected, setSelection, steppedTo } from '../selection/selected.ts';
 import { NOTHING, withRows } from '../selection/selection.ts';
-import { finishWrite, type NodeAct, type PendingAction, pendingAction, rowMenu } from './pending-action.ts';
+import {
+  finishWrite,
+  type NodeAction,
+  type PendingAction,
+  pendingAction,
+  rowMenu,
+} from './pending-action.ts';
 import { ZnodeMenu } from './znode-menu.tsx';
 
 // Dialogs load on first use.
@@ -22,7 +28,7 @@ interface ZnodeActionsProps {
   /** The znode that the page has open. */
   readonly open?: string;
   /** Receives the znode to open after a write: a new one, or the one that follows the open znode. */
-  readonly onOpen?: (path: string, after: NodeAct) => void;
+  readonly onOpen?: (path: string, after: NodeAction) => void;
   readonly onCancel?: () => void;
 }
 

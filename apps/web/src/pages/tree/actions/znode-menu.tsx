@@ -30,10 +30,10 @@ import { useSelectionCount } from '../selection/use-selection-count.ts';
 import { factsOf } from '../sheet/sheet-row.ts';
 import { useExpandItems } from '../use-expand-items.ts';
 import { useBookmarkItem } from '../workbench/bookmark-menu.tsx';
-import { type NodeAct, type OpenMenu, pendingAction } from './pending-action.ts';
+import { type NodeAction, type OpenMenu, pendingAction } from './pending-action.ts';
 import { useCopyPaths } from './use-action-keys.ts';
 
-const KEYS: Partial<Record<NodeAct, string>> = { create: 'Insert', rename: 'F2', delete: 'Del' };
+const KEYS: Partial<Record<NodeAction, string>> = { create: 'Insert', rename: 'F2', delete: 'Del' };
 
 interface MenuButtonProps extends ButtonProps {
   readonly label: string;
@@ -82,11 +82,11 @@ interface PartProps extends ZnodeMenuProps {
 
 function MenuOfSeveral({ selection, ...menu }: PartProps & { readonly selection: Selection }) {
   const t = useNodeTexts();
-  const act = useDialogItems(scopeOfSelection(selection), false);
+  const itemFor = useDialogItems(scopeOfSelection(selection), false);
   const copyPaths = useCopyPaths();
   const paths = selection.all ? [] : [...selection.picked.keys()];
   const items = grouped<MenuItem>({
-    transfer: [act('copy'), act('move'), act('export')],
+    transfer: [itemFor('copy'), itemFor('move'), itemFor('export')],
     other: [
       paths.length > 0 && {
         id: 'path',
@@ -95,7 +95,7 @@ function MenuOfSeveral({ selection, ...menu }: PartProps & { readonly selection:
         run: () => copyPaths(paths),
       },
     ],
-    delete: [act('delete')],
+    delete: [itemFor('delete')],
   });
   return <ContextMenu {...menu} label={t('selection.menu')} items={items} />;
 }
@@ -112,7 +112,7 @@ function MenuOfOne({
   const facts = node === undefined ? ofRow : factsOf(node.stat);
   const isMasked = node?.isMasked === true;
   const own = scopeOfZnode(useSelection(), path);
-  const act = useDialogItems(selection ? scopeOfSelection(selection) : own, isMasked);
+  const itemFor = useDialogItems(selection ? scopeOfSelection(selection) : own, isMasked);
   const copyPaths = useCopyPaths();
   const copyValue = useCopyValueItem(node?.data && !isMasked ? () => bytesOfBase64(node.data) : null);
   const isFolder = exists && facts?.children !== 0;
@@ -121,25 +121,25 @@ function MenuOfOne({
   const isMovable = exists && path !== '/';
   // Import and Copy value share one place: a folder needs the first more often, and a key the second.
   const isKey = hasValue && !isFolder;
-  const spare = isKey ? takesChildren && act('import') : hasValue && copyValue;
+  const spare = isKey ? takesChildren && itemFor('import') : hasValue && copyValue;
   const rare = useRareItems(path, { exists, isFolder }, spare);
   const items = grouped<MenuItem | Submenu>({
-    add: takesChildren ? [act('create'), !isKey && act('import')] : [],
+    add: takesChildren ? [itemFor('create'), !isKey && itemFor('import')] : [],
     transfer: exists
-      ? [isMovable && act('rename'), act('copy'), isMovable && act('move'), act('export')]
+      ? [isMovable && itemFor('rename'), itemFor('copy'), isMovable && itemFor('move'), itemFor('export')]
       : [],
     other: [
       { id: 'path', text: t('more.copyPath'), keys: 'Ctrl C', run: () => copyPaths([path]) },
       isKey && copyValue,
       { id: 'more', text: t('more.more'), items: rare },
     ],
-    delete: [isMovable && act('delete')],
+    delete: [isMovable && itemFor('delete')],
   });
   return <ContextMenu {...menu} label={t('more.label')} items={items} />;
 }
 
 /** Returns a function that makes the item of a dialog; false if the source has no such action. */
-function useDialogItems(scope: Scope, isMasked: boolean): (what: NodeAct) => MenuItem | false {
+function useDialogItems(scope: Scope, isMasked: boolean): (what: NodeAction) => MenuItem | false {
   const t = useNodeTexts();
   const { path: open } = useTreeParams();
   const paths = scope.paths ?? [scope.path];

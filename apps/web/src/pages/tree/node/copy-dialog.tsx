@@ -120,7 +120,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
       form={form}
       onEnter={early.enter}
       summary={way === 'rename' && plan !== undefined && isPlainSingle(preview.job ?? plan) ? false : null}
-      acts={
+      actions={
         isElsewhere ? (
           <Button variant="primary" disabled={!isValid} onClick={send}>
             {t('copy.continue')}

@@ -88,7 +88,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
       }
       summary={<DeleteSummary n={n} counts={plan?.counts} />}
       nothing={tJob('delete.nothing')}
-      acts={
+      actions={
         plan === undefined || n === 0 ? null : (
           <Button
             disabledReason={exportDisabled}

@@ -25,7 +25,7 @@ import { type MomentPair, momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import { LaterPart, NowPart } from './now-part.tsx';
 import css from './past.module.css';
-import { RestoreActs, type RestoreSelection } from './restore-acts.tsx';
+import { RestoreActions, type RestoreSelection } from './restore-actions.tsx';
 
 const PARTS = ['data', 'stat', 'acl'] as const;
 
@@ -82,7 +82,7 @@ export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
             {part === 'stat' ? <StatTable stat={then.stat} /> : null}
             {part === 'acl' ? <AclTable node={then} /> : null}
           </div>
-          <RestoreActs node={then} moment={moment} onRestore={onRestore} />
+          <RestoreActions node={then} moment={moment} onRestore={onRestore} />
           {later === null ? <NowPart then={then} moment={moment} /> : <LaterPart then={then} later={later} />}
         </Tabs>
       )}

@@ -15,7 +15,7 @@ import { useLater } from './compare-menu.tsx';
 import css from './past.module.css';
 import { PastNodePane } from './past-node-pane.tsx';
 import { PastTreePane } from './past-tree-pane.tsx';
-import type { RestoreSelection } from './restore-acts.tsx';
+import type { RestoreSelection } from './restore-actions.tsx';
 import { RestoreDialog } from './restore-dialog.tsx';
 import { SincePane } from './since-pane.tsx';
 

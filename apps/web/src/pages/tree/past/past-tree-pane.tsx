@@ -10,14 +10,14 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
-import type { TreeAct } from '../tree-keys.ts';
+import type { TreeAction } from '../tree-keys.ts';
 import paneCss from '../tree-pane.module.css';
 import { TreeRows } from '../tree-rows.tsx';
 import { CompareMenu, momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
 import type { PastPaneProps } from './past-node-pane.tsx';
-import { RestoreActs } from './restore-acts.tsx';
+import { RestoreActions } from './restore-actions.tsx';
 
 /** Shows the past tree with two columns: each znode's size at that time, and what has changed since. */
 export function PastTreePane({ moment, later, onRestore }: PastPaneProps) {
@@ -30,16 +30,16 @@ export function PastTreePane({ moment, later, onRestore }: PastPaneProps) {
   const isShort = search.only !== undefined;
   const all = useSyncExternalStore(tree.model.subscribe, tree.model.rows);
   const rows = useMemo(() => (isShort ? all.filter(isDifferent) : all), [all, isShort]);
-  const act = (next: TreeAct): void => {
-    if (next.act === 'go') return void go({ path: next.path }, true);
+  const dispatch = (next: TreeAction): void => {
+    if (next.type === 'go') return void go({ path: next.path }, true);
     // On phones the first tap selects a znode for the restore buttons below the list, and the second opens it.
-    if (next.act === 'pick')
+    if (next.type === 'pick')
       return void go({ path: next.path, ...(isPhone && next.path === path && { pane: 'node' }) }, true);
-    if (next.act === 'open') return void tree.open(next.path);
-    if (next.act === 'more') return void tree.more(next.path);
-    if (next.act === 'close') tree.close(next.path);
-    if (next.act === 'copy') void copyText(next.path, tCommon('path.copied'));
-    if (next.act === 'openSiblings') for (const sibling of next.paths) void tree.open(sibling);
+    if (next.type === 'open') return void tree.open(next.path);
+    if (next.type === 'more') return void tree.more(next.path);
+    if (next.type === 'close') tree.close(next.path);
+    if (next.type === 'copy') void copyText(next.path, tCommon('path.copied'));
+    if (next.type === 'openSiblings') for (const sibling of next.paths) void tree.open(sibling);
   };
   return (
     <Pane
@@ -63,7 +63,7 @@ export function PastTreePane({ moment, later, onRestore }: PastPaneProps) {
         <span>{momentText(moment)}</span>
         <span>{later === null ? t('tree.now') : momentText(later)}</span>
       </div>
-      <TreeRows rows={rows} cursor={path} onAct={act} />
+      <TreeRows rows={rows} cursor={path} onAction={dispatch} />
       {isPhone ? <Dock path={path} moment={moment} onRestore={onRestore} /> : null}
     </Pane>
   );
@@ -72,7 +72,7 @@ export function PastTreePane({ moment, later, onRestore }: PastPaneProps) {
 /** Restore buttons below the tree, for phones, where the znode's detail pane is hidden. */
 function Dock({ path, moment, onRestore }: Omit<PastPaneProps, 'later'> & { readonly path: string }) {
   const { data: node } = useQuery(pastNodeQuery(moment.at, path));
-  return node === undefined ? null : <RestoreActs node={node} moment={moment} onRestore={onRestore} />;
+  return node === undefined ? null : <RestoreActions node={node} moment={moment} onRestore={onRestore} />;
 }
 
 function isDifferent(row: Row): boolean {

@@ -19,7 +19,7 @@ import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import { nullChange, useNow } from './now-part.tsx';
-import type { RestoreSelection } from './restore-acts.tsx';
+import type { RestoreSelection } from './restore-actions.tsx';
 import { RestoreWarnings } from './restore-warnings.tsx';
 
 export interface RestoreDialogProps extends RestoreSelection {

@@ -28,14 +28,14 @@ import { faultOf } from '../../../shared/wire/fault.ts';
 import { useCopyPaths } from '../actions/use-action-keys.ts';
 import { selected, useSelect } from '../selection/selected.ts';
 import { withRows } from '../selection/selection.ts';
-import type { TreeAct } from '../tree-keys.ts';
+import type { TreeAction } from '../tree-keys.ts';
 import { TreeRows } from '../tree-rows.tsx';
-import { useTreeActs } from '../use-tree-acts.ts';
+import { useTreeDispatch } from '../use-tree-dispatch.ts';
 import { resultsSlot } from '../workbench/workbench.tsx';
 import { useSearchTexts } from './en.ts';
 import { foundRows } from './found-rows.ts';
 import type { Hit } from './hit.ts';
-import { GapNote, ReplaceButton } from './hit-acts.tsx';
+import { GapNote, ReplaceButton } from './hit-actions.tsx';
 import { HitTable, type HitTableProps, readUnread, rowOf } from './hit-table.tsx';
 import css from './search.module.css';
 import { EVERY_NAME, QUERY_MAX, searchBodyOf } from './search-body.ts';
@@ -255,16 +255,16 @@ function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTa
     const gone = held.filter(({ path }) => !present.has(path));
     return foundRows({ text: query, hits, gone, toggled, whole });
   }, [query, hits, held, toggled, whole]);
-  const act = useTreeActs(rows, (path, isOpen) => {
+  const dispatch = useTreeDispatch(rows, (path, isOpen) => {
     setToggled((now) => new Map(now).set(path, isOpen));
     if (isOpen) void tree.reveal(path).then(() => tree.open(path));
   });
   const select = useSelect();
   const faultText = useFaultText();
   // Hits that were never in view must be read before they can be ticked.
-  const onAct = (next: TreeAct): void => {
-    const isAll = next.act === 'tick' && next.by === 'all';
-    if (!isAll) act(next);
+  const onAction = (next: TreeAction): void => {
+    const isAll = next.type === 'tick' && next.by === 'all';
+    if (!isAll) dispatch(next);
     const unseen = hits
       .filter(({ path }) => isAll || selected.get().picked.get(path)?.facts === null)
       .map(rowOf);
@@ -289,7 +289,7 @@ function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTa
       onPointerMove={() => setPointedAt(true)}
       onPointerLeave={() => setPointedAt(false)}
     >
-      <TreeRows rows={rows} cursor={cursor} onAct={onAct} onShow={show} />
+      <TreeRows rows={rows} cursor={cursor} onAction={onAction} onShow={show} />
     </div>
   );
 }

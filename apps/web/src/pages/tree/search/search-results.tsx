@@ -11,7 +11,7 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import { useCopyPaths } from '../actions/use-action-keys.ts';
 import { useSearchTexts } from './en.ts';
-import { GapNote, ReplaceButton } from './hit-acts.tsx';
+import { GapNote, ReplaceButton } from './hit-actions.tsx';
 import { HitTable } from './hit-table.tsx';
 import css from './search.module.css';
 import { EVERY_NAME, searchBodyOf } from './search-body.ts';
@@ -36,7 +36,7 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
   const { hits, rows, isLoaded } = found;
   const folder = useHitFolder(rows, found.searchKey);
   const paths = hits.map(({ path }) => path);
-  const acts = (
+  const actions = (
     <>
       {hits.length === 0 ? null : (
         <Button disabled={!isLoaded} onClick={() => copyPaths(paths)}>
@@ -56,7 +56,7 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
           t('edited', { n: rows.length - hits.length }) +
           t('below', { path: displayPath(folder) })
       }
-      end={acts}
+      end={actions}
       className={css.result}
     >
       <div className={css.found}>

@@ -20,7 +20,7 @@ interface Anchor {
 }
 
 /** Returns the function that selects rows of the tree. */
-export function useTreeSelection(rows: readonly Row[], cursor: string): (act: CheckAction) => void {
+export function useTreeSelection(rows: readonly Row[], cursor: string): (action: CheckAction) => void {
   const t = useNodeTexts();
   const select = useSelect();
   const anchor = useRef<Anchor | null>(null);

@@ -151,7 +151,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       overwrite={overwrite}
       nothing={plan && isAllSame(plan) ? t('import.nothing') : undefined}
       action={plan === undefined ? null : action}
-      acts={
+      actions={
         picked === null && text?.trim() ? (
           <Button
             variant="primary"

@@ -67,7 +67,7 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
     else onMenu(row, where);
     return true;
   };
-  const act = ({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): boolean => {
+  const dispatch = ({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): boolean => {
     const element = document.getElementById(idOf(cursor));
     const step = stepOf(key, lines.count, grid.current);
     if (step !== undefined) move(Math.max(0, Math.min(lines.count - 1, cursor + step)), shiftKey);
@@ -103,7 +103,7 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
       if (event.target !== event.currentTarget || (event.altKey && !isAltCharacter(event.nativeEvent)))
         return;
       const row = lines.at(cursor)?.row;
-      if (act(event)) {
+      if (dispatch(event)) {
         event.preventDefault();
         event.stopPropagation();
       } else if (row !== undefined) props.onKey?.(event, row);

@@ -78,7 +78,11 @@ function Body(props: BodyProps) {
     return (
       <ChangeDiff id={own.id} path={node.path}>
         {(data) => (
-          <Acts {...props} before={data?.before} after={data?.after === undefined ? recorded : data.after} />
+          <ActionButtons
+            {...props}
+            before={data?.before}
+            after={data?.after === undefined ? recorded : data.after}
+          />
         )}
       </ChangeDiff>
     );
@@ -91,18 +95,18 @@ function Body(props: BodyProps) {
       ) : (
         <DataChange history={history} version={tapped} />
       )}
-      <Acts {...props} after={recorded} />
+      <ActionButtons {...props} after={recorded} />
     </>
   );
 }
 
-interface ActsProps extends BodyProps {
+interface ActionButtonsProps extends BodyProps {
   /** Base64, null for no data, or undefined if unknown. */
   readonly before?: string | null | undefined;
   readonly after: string | null | undefined;
 }
 
-function Acts({ node, canWrite, row: { tapped }, before, after }: ActsProps) {
+function ActionButtons({ node, canWrite, row: { tapped }, before, after }: ActionButtonsProps) {
   const t = useNodeTexts();
   const tHistory = useHistoryTexts();
   const { go } = useTreeParams();

@@ -21,7 +21,7 @@ export interface UndoDialogProps {
   readonly onClose: () => void;
 }
 
-export interface JobActsProps {
+export interface JobActionsProps {
   readonly job: JobView;
   /** The dialog that Undo opens. It is passed in, because it shows a job with these buttons in turn. */
   readonly UndoDialog: ComponentType<UndoDialogProps>;
@@ -29,7 +29,7 @@ export interface JobActsProps {
 }
 
 /** Action buttons of a job. Undo and resume write to the tree, so both ask for confirmation. */
-export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
+export function JobActions({ job, UndoDialog, onFault }: JobActionsProps) {
   const t = useJobTexts();
   const tCommon = useTranslate();
   const [requested, setRequested] = useState<'resume' | { readonly undo: string } | null>(null);

@@ -13,14 +13,14 @@ import { leaveSelection, selected, setSelection, steppedTo } from './selection/s
 import { hasPath, isInCharge, NOTHING } from './selection/selection.ts';
 import { useTreeSelection } from './selection/use-tree-selection.ts';
 import { factsOf } from './sheet/sheet-row.ts';
-import type { TreeAct } from './tree-keys.ts';
+import type { TreeAction } from './tree-keys.ts';
 import { rowId } from './tree-row.tsx';
 
 /** Returns the function that carries out clicks and keys, in the whole tree and among the results of a search. */
-export function useTreeActs(
+export function useTreeDispatch(
   rows: readonly Row[],
   setOpen: (path: string, isOpen: boolean) => void,
-): (act: TreeAct) => void {
+): (action: TreeAction) => void {
   const tree = useTree();
   const queries = useQueryClient();
   const { search, path: cursor, go } = useTreeParams();
@@ -58,9 +58,9 @@ export function useTreeActs(
     void go({ path, pane: search.pane }, true);
   };
   return (next) => {
-    switch (next.act) {
+    switch (next.type) {
       case 'go':
-        if (next.isRange) tick({ act: 'tick', by: 'range', path: next.path });
+        if (next.isRange) tick({ type: 'tick', by: 'range', path: next.path });
         else if (selected.get().isFleeting) leaveSelection();
         steppedTo.set(next.path === cursor ? null : next.path);
         return void go({ path: next.path }, true);
@@ -74,7 +74,7 @@ export function useTreeActs(
         return selected.set(NOTHING);
       case 'open':
       case 'close':
-        return setOpen(next.path, next.act === 'open');
+        return setOpen(next.path, next.type === 'open');
       case 'openSiblings':
         for (const sibling of next.paths) setOpen(sibling, true);
         return;
@@ -89,7 +89,7 @@ export function useTreeActs(
       case 'actions':
         return openMenu(next.path, next.at);
       default:
-        return runKey(next.act, next.path);
+        return runKey(next.type, next.path);
     }
   };
 }

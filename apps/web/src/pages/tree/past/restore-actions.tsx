@@ -19,7 +19,7 @@ export interface RestoreSelection {
   readonly isWhole: boolean;
 }
 
-export interface RestoreActsProps {
+export interface RestoreActionsProps {
   /** Past state of the znode. */
   readonly node: NodeView;
   readonly moment: PastMoment;
@@ -27,7 +27,7 @@ export interface RestoreActsProps {
 }
 
 /** Buttons that restore a znode or its subtree. If the znode was deleted, the primary button restores the subtree. */
-export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
+export function RestoreActions({ node, moment, onRestore }: RestoreActionsProps) {
   const t = usePastTreeTexts();
   const disabledReason = useWriteDisabledReason('edit', node.path);
   const now = useNow(node.path);
@@ -50,15 +50,15 @@ export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
       : isGone
         ? t('restore.tree', { name, n: below })
         : t('restore.below', { n: below });
-  const acts = [
+  const actions = [
     { isWhole: false, text: t(isGone && below > 0 ? 'restore.only' : 'restore.one'), isOffered: isOwn },
     { isWhole: true, text: whole, isOffered: below > 0 },
   ].filter(({ isOffered }) => isOffered);
-  if (isGone) acts.reverse();
-  if (acts.length === 0) return null;
+  if (isGone) actions.reverse();
+  if (actions.length === 0) return null;
   return (
     <div className={css.acts}>
-      {acts.map(({ isWhole, text }, at) => (
+      {actions.map(({ isWhole, text }, at) => (
         <Button
           key={text}
           variant={at === 0 ? 'primary' : 'plain'}
