@@ -33,7 +33,7 @@ export async function takeOnApache(page: Page, capture: Capture): Promise<void> 
       await delay(REST_MS);
       await cluster.stop(pod);
       await delay(REST_MS);
-      await cluster.mend();
+      await cluster.repair();
       await cluster.untilSettled();
     }
     await capture(page, 'rolling-restart', /became leader/);

@@ -106,7 +106,7 @@ export class Cluster extends Witnessed {
     await pod.host!.cutFrom(this.set.pods.filter((each) => each !== pod).map(({ host }) => host!));
   }
 
-  async mend(): Promise<void> {
+  async repair(): Promise<void> {
     for (const pod of this.set.pods) {
       const fault = this.faults.get(pod.sid);
       if (fault === 'frozen') pod.server!.kill('SIGCONT');

@@ -43,7 +43,7 @@ export class Containers extends Witnessed {
     await this.#engine.shell(`docker ${how === 'freeze' ? 'pause' : how} zk${sid}`);
   }
 
-  async mend(): Promise<void> {
+  async repair(): Promise<void> {
     for (const [sid, fault] of this.faults) {
       await this.#engine.shell(`docker ${fault === 'frozen' ? 'unpause' : 'start'} zk${sid}`);
       this.faults.delete(sid);

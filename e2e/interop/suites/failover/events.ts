@@ -20,7 +20,7 @@ export interface Step {
 type Steps = (cluster: Cluster, watchers: readonly Watcher[]) => Step[];
 
 const andMend = (cluster: Cluster, ...acts: (() => Promise<unknown>)[]): Step[] =>
-  [...acts, () => cluster.mend()].map((act) => ({ act }));
+  [...acts, () => cluster.repair()].map((act) => ({ act }));
 
 const stopAndStart = (cluster: Cluster, pods: readonly Pod[]): Step[] =>
   andMend(cluster, () => Promise.all(pods.map((pod) => cluster.stop(pod))));
@@ -28,7 +28,7 @@ const stopAndStart = (cluster: Cluster, pods: readonly Pod[]): Step[] =>
 async function restart(cluster: Cluster, watchers: readonly Watcher[], pod: Pod): Promise<void> {
   await cluster.stop(pod);
   for (const watcher of watchers) await watcher.route([]);
-  await cluster.mend();
+  await cluster.repair();
 }
 
 async function sleep({ set }: Cluster, watcher: Watcher): Promise<void> {
@@ -76,14 +76,14 @@ export const EVENTS = {
   'DNS down': (cluster) => [
     { act: () => cluster.set.stopDns(), lacksDns: true, lasts: true },
     { act: () => cluster.crash(cluster.leader), lacksDns: true },
-    { act: () => cluster.set.startDns().then(() => cluster.mend()) },
+    { act: () => cluster.set.startDns().then(() => cluster.repair()) },
   ],
   doctor: (cluster) => {
     const missing = cluster.followers[0]!;
     return [
       { check: (watcher) => checkDoctor(watcher, null) },
       { act: () => cluster.stop(missing), check: (watcher) => checkDoctor(watcher, missing) },
-      { act: () => cluster.mend() },
+      { act: () => cluster.repair() },
     ];
   },
 } as const satisfies Record<string, Steps>;

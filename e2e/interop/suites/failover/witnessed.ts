@@ -41,7 +41,7 @@ export abstract class Witnessed extends EventEmitter<{ change: [] }> {
   abstract strike(sid: number, how: Strike): Promise<void>;
 
   /** Undoes all faults. */
-  abstract mend(): Promise<void>;
+  abstract repair(): Promise<void>;
 
   abstract end(): Promise<void>;
 

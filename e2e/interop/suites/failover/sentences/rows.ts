@@ -162,7 +162,7 @@ async function strikeAndMend(told: Case, members: Witnessed, forMs: number | und
   await link.route([]);
   if (forMs === undefined) await members.untilSettled().then(() => readPresent(told, members.truth));
   else await delay(forMs);
-  await members.mend();
+  await members.repair();
   await link.route([]);
   await members.untilSettled();
   members.off('change', note);

@@ -73,7 +73,7 @@ async function whileStopped(vivarium: Vivarium, act: () => Promise<void>): Promi
 }
 
 async function mend({ members }: Stage): Promise<void> {
-  await members.mend();
+  await members.repair();
   await members.untilSettled();
 }
 
