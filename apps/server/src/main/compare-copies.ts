@@ -5,9 +5,9 @@ import { StartError } from '@vivarium/host';
 import { parentOf, shellWord } from '@vivarium/jute';
 import {
   type ComparisonOutcome,
-  fatesBetween,
-  fatesOf,
   outcomeOf,
+  outcomesBetween,
+  outcomesOf,
   type ZnodesByOutcome,
 } from '../backups/compare/missing-writes.ts';
 import { readCopy } from '../backups/compare/read-copy.ts';
@@ -50,7 +50,7 @@ export async function compareCopies({
     try {
       await client.connect({ signal, deadlineMs: CONNECT_MS });
       await client.sync('/');
-      const fates = await fatesOf(
+      const byOutcome = await outcomesOf(
         znodes,
         inBulk(
           clientTree(() => client),
@@ -58,8 +58,8 @@ export async function compareCopies({
         ),
         isExact,
       );
-      for (const line of linesOf(source, 'the ensemble', fates, isDamaged)) print(line);
-      outcomes.push(outcomeOf(fates));
+      for (const line of linesOf(source, 'the ensemble', byOutcome, isDamaged)) print(line);
+      outcomes.push(outcomeOf(byOutcome));
     } catch (error) {
       throw error instanceof ZooKeeperError
         ? new StartError(`cannot read ${external.label}: ${error.message}`)
@@ -82,9 +82,9 @@ export async function compareWithFolder(
   const outcomes: ComparisonOutcome[] = [];
   for (const source of sources) {
     const { znodes, isDamaged } = await readCopy(source, signal);
-    const fates = fatesBetween(znodes, restored.znodes);
-    for (const line of linesOf(source, folder, fates, isDamaged)) print(line);
-    outcomes.push(outcomeOf(fates));
+    const byOutcome = outcomesBetween(znodes, restored.znodes);
+    for (const line of linesOf(source, folder, byOutcome, isDamaged)) print(line);
+    outcomes.push(outcomeOf(byOutcome));
   }
   return outcomes;
 }
@@ -113,11 +113,11 @@ function verdictOf(
     : 'nothing is missing';
 }
 
-function linesOf(source: string, target: string, fates: ZnodesByOutcome, isDamaged: boolean): string[] {
-  const { same, changed, missing, different, undeleted, unreadable } = fates;
+function linesOf(source: string, target: string, outcomes: ZnodesByOutcome, isDamaged: boolean): string[] {
+  const { same, changed, missing, different, undeleted, unreadable } = outcomes;
   const restore = `vivarium restore ${shellWord(source)}${isDamaged ? ' --accept-loss' : ''} --subtree PATH --connect …`;
   return [
-    `${source}: ${verdictOf(target, fates)}. Equal: ${count(same.length)}. Changed: ${count(changed.length)}.`,
+    `${source}: ${verdictOf(target, outcomes)}. Equal: ${count(same.length)}. Changed: ${count(changed.length)}.`,
     ...listed('changed', changed),
     ...listed('missing', topmost(missing)),
     ...listed('different', different),

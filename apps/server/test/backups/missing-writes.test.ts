@@ -2,7 +2,7 @@ import type { StoredZnode } from '@vivarium/host';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runs } from '../../../../e2e/harness/runs.ts';
-import { fatesBetween, fatesOf, outcomeOf } from '../../src/backups/compare/missing-writes.ts';
+import { outcomeOf, outcomesBetween, outcomesOf } from '../../src/backups/compare/missing-writes.ts';
 import type { TreeReader } from '../../src/tree/tree-reader.ts';
 import * as model from './model-tree.ts';
 
@@ -51,13 +51,13 @@ it.each<[string, Tree, object]>([
 ])('compares a copy with %s', async (_, served, expected) => {
   const stored = new Map(Object.entries(COPY).map(([path, more]) => [path, { ...USUAL, ...more }]));
   const none = { changed: [], missing: [], different: [], unreadable: [] };
-  expect(await fatesOf(stored, readerOf(served))).toMatchObject({ ...none, ...expected });
+  expect(await outcomesOf(stored, readerOf(served))).toMatchObject({ ...none, ...expected });
 });
 
 it('lets no delete or later version hide a write in an exact comparison', async () => {
   const stored = new Map(['/', '/x', '/y'].map((path) => [path, USUAL]));
   const served = readerOf({ '/': { deletes: 5 }, '/y': { data: OTHER, version: 9 } });
-  expect(await fatesOf(stored, served, true)).toMatchObject({ missing: ['/x'], different: ['/y'] });
+  expect(await outcomesOf(stored, served, true)).toMatchObject({ missing: ['/x'], different: ['/y'] });
 });
 
 const writes = fc.array(
@@ -92,9 +92,9 @@ it('never passes a tree that has lost a write, and never fails one that has only
     const isDeleteLost = [...before].some(
       ([path, { ctime }]) => !copy.has(path) && served.get(path)?.ctime === ctime,
     );
-    expect(outcomeOf(await fatesOf(before, model.readerOf(served)))).not.toBe('incomplete');
+    expect(outcomeOf(await outcomesOf(before, model.readerOf(served)))).not.toBe('incomplete');
     if (isWriteLost || isDeleteLost)
-      expect(outcomeOf(await fatesOf(copy, model.readerOf(served)))).not.toBe('complete');
+      expect(outcomeOf(await outcomesOf(copy, model.readerOf(served)))).not.toBe('complete');
   });
   await fc.assert(property, { seed: 1, numRuns: runs(500) });
 });
@@ -103,7 +103,7 @@ it('lists exactly the znodes that a restore of an earlier tree would set back', 
   const property = fc.property(writes, writes, (first, later) => {
     const common = continued([], first, 1);
     const [restored, copy] = [model.treeOf(common), model.treeOf(continued(common, later, 100))];
-    const { missing, different, undeleted } = fatesBetween(copy, restored);
+    const { missing, different, undeleted } = outcomesBetween(copy, restored);
     const paths = [...restored.keys(), ...copy.keys()];
     expect(new Set([...missing, ...different, ...undeleted])).toEqual(
       new Set(paths.filter((path) => restored.get(path)?.mtime !== copy.get(path)?.mtime)),

@@ -40,7 +40,7 @@ interface Match {
 const OF_SERVER = /^\/zookeeper(\/|$)/;
 
 /** Finds the writes of a copy that a serving tree lacks. `isExact` says that no client has written since. */
-export async function fatesOf(
+export async function outcomesOf(
   stored: StoredZnodes,
   served: TreeReader,
   isExact = false,
@@ -67,7 +67,7 @@ export async function fatesOf(
     stored,
     served,
   );
-  const fates: ZnodesByOutcome = {
+  const outcomes: ZnodesByOutcome = {
     same: [],
     changed: [],
     missing: [],
@@ -81,14 +81,14 @@ export async function fatesOf(
     const parent = path === '/' ? '' : parentOf(path);
     const isCounted = (matches.get(parent)?.deletes ?? 0) >= (goneBelow.get(parent) ?? 1);
     if (isGone && (isCounted || deleted.has(parent))) deleted.add(path);
-    if (stored.get(path)?.isEphemeral === false) fates[deleted.has(path) ? 'changed' : fate].push(path);
+    if (stored.get(path)?.isEphemeral === false) outcomes[deleted.has(path) ? 'changed' : fate].push(path);
   }
-  return fates;
+  return outcomes;
 }
 
 /** Finds the writes of a copy that another stored tree lacks. No client writes to either, so nothing is `changed`. */
-export function fatesBetween(stored: StoredZnodes, other: StoredZnodes): ZnodesByOutcome {
-  const fates: ZnodesByOutcome = {
+export function outcomesBetween(stored: StoredZnodes, other: StoredZnodes): ZnodesByOutcome {
+  const outcomes: ZnodesByOutcome = {
     same: [],
     changed: [],
     missing: [],
@@ -99,11 +99,11 @@ export function fatesBetween(stored: StoredZnodes, other: StoredZnodes): ZnodesB
   for (const path of [...new Set([...stored.keys(), ...other.keys()])].sort()) {
     const [own, found] = [stored.get(path), other.get(path)];
     if (OF_SERVER.test(path) || (own ?? found)?.isEphemeral) continue;
-    if (found === undefined) fates.missing.push(path);
-    else if (own !== undefined) fates[hasSameData(own, found) ? 'same' : 'different'].push(path);
-    else if (path !== '/' && stored.get(parentOf(path))?.deletes) fates.undeleted.push(path);
+    if (found === undefined) outcomes.missing.push(path);
+    else if (own !== undefined) outcomes[hasSameData(own, found) ? 'same' : 'different'].push(path);
+    else if (path !== '/' && stored.get(parentOf(path))?.deletes) outcomes.undeleted.push(path);
   }
-  return fates;
+  return outcomes;
 }
 
 export function outcomeOf({

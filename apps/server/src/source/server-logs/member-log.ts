@@ -7,9 +7,9 @@ import { identityAfter, type LogIdentity, UNKNOWN_IDENTITY } from './log-identit
 import { type LogLine, type LogTime, levelIn } from './log-line.ts';
 import { type LoggedSetUp, setUpAfter, UNKNOWN_SET_UP } from './logged-set-up.ts';
 import { ConnectionWatch, type LostConnections } from './lost-connections.ts';
+import { MemberErrorCollector, type MemberErrors } from './member-errors.ts';
 import { quoteEntry } from './quote-entry.ts';
 import { ENDED_BY, LOADING, OF_PROCESS } from './recoveries.ts';
-import { type MemberErrors, TroubleWatch } from './trouble.ts';
 
 /** All entries of one kind about one client, session, peer or file. */
 export interface LoggedProblem {
@@ -65,7 +65,7 @@ export class MemberLog {
   readonly #splitter = new EntrySplitter();
   readonly #tallies = new Map<Kind, Map<string, Tally>>();
   readonly #clientOfSession = new Map<string, string>();
-  readonly #trouble = new TroubleWatch();
+  readonly #trouble = new MemberErrorCollector();
   readonly #joins = new JoinWatch();
   readonly #connections = new ConnectionWatch();
   #identity = UNKNOWN_IDENTITY;

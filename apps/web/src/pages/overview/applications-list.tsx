@@ -7,7 +7,7 @@ import { Name } from '../../shared/ui/name.tsx';
 import { Table, Unknown } from '../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { currentEnsemble } from '../../shared/wire/address.ts';
-import { type Description, pageOf, troubleOf } from './describe.ts';
+import { type Description, pageOf, treeProblemOf } from './describe.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './list.module.css';
 import { Pace, PaceBars } from './pace.tsx';
@@ -31,13 +31,13 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
   const { applications, others } = outline;
   const linkTo = (application: OutlineApplication) => {
     const description = describe(application);
-    return pageOf(description, troubleOf(troubles, application.path, description)) ?? inTree(application);
+    return pageOf(description, treeProblemOf(troubles, application.path, description)) ?? inTree(application);
   };
   const name = (application: OutlineApplication) => {
     const { path } = application;
     const description = describe(application);
     const { kind, sentence } = description;
-    const trouble = troubleOf(troubles, path, description);
+    const problem = treeProblemOf(troubles, path, description);
     return (
       <div className={css.application}>
         <Link {...linkTo(application)} className={css.text}>
@@ -45,7 +45,7 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
             <Name of={path} />
           </b>
           {kind === null ? null : <em>{kind.name}</em>}
-          <small data-tone={trouble?.tone}>{trouble?.text ?? sentence}</small>
+          <small data-tone={problem?.tone}>{problem?.text ?? sentence}</small>
         </Link>
       </div>
     );

@@ -24,7 +24,7 @@ function isDrawnAt({ root, clients: [first] }: RecognisedApplication, path: stri
 }
 
 /** Returns the worst problem of a subtree, or of an application that is drawn there. */
-export function troubleOf(
+export function treeProblemOf(
   troubles: readonly TreeProblem[],
   path: string,
   { ids = [] }: Description,
@@ -35,8 +35,8 @@ export function troubleOf(
 }
 
 /** Returns the link to the page of a subtree's application, preferring one with a problem; null if it has none. */
-export function pageOf({ ids = [] }: Description, trouble: TreeProblem | null) {
-  const app = ids.find((id) => id === trouble?.application) ?? ids[0];
+export function pageOf({ ids = [] }: Description, problem: TreeProblem | null) {
+  const app = ids.find((id) => id === problem?.application) ?? ids[0];
   return app === undefined
     ? null
     : ({ to: '/c/$conn/applications', params: { conn: currentEnsemble }, search: { app } } as const);

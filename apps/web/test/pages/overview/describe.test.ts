@@ -1,6 +1,6 @@
 import type { LocalText, OutlineApplication, RecognisedApplication } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { describe, pageOf, troubleOf } from '../../../src/pages/overview/describe.ts';
+import { describe, pageOf, treeProblemOf } from '../../../src/pages/overview/describe.ts';
 import { en } from '../../../src/pages/overview/en.ts';
 import type { TreeProblem } from '../../../src/pages/overview/tree-problem.ts';
 import { en as common } from '../../../src/shared/i18n/en.ts';
@@ -15,7 +15,7 @@ const trouble = (path: string, application: string) => ({ path, application }) a
 
 it('links a subtree on the Overview to the page of its application that has a problem', () => {
   const description = at('/apps', [application('solr', '/apps/a'), application('solr', '/apps/b')]);
-  const worst = troubleOf([trouble('/apps/b', 'solr:/apps/b')], '/apps', description);
+  const worst = treeProblemOf([trouble('/apps/b', 'solr:/apps/b')], '/apps', description);
   expect(pageOf(description, worst)?.search).toEqual({ app: 'solr:/apps/b' });
   expect(pageOf(description, null)?.search).toEqual({ app: 'solr:/apps/a' });
   expect(pageOf(at('/other', []), null)).toBeNull();
@@ -26,6 +26,6 @@ it('shows an application at / and its problem on the subtree of its clients only
   const kafka = [application('kafka', '/', { clients: [client] })];
   const troubles = [trouble('/', 'kafka:/')];
   expect(at('/brokers', kafka).sentence).toBe('It runs.');
-  expect(troubleOf(troubles, '/brokers', at('/brokers', kafka))).toBe(troubles[0]);
-  expect(troubleOf(troubles, '/mine', at('/mine', kafka))).toBeNull();
+  expect(treeProblemOf(troubles, '/brokers', at('/brokers', kafka))).toBe(troubles[0]);
+  expect(treeProblemOf(troubles, '/mine', at('/mine', kafka))).toBeNull();
 });

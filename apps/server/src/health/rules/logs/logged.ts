@@ -1,5 +1,6 @@
 import type { MemberView } from '@vivarium/contract';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
+import type { Repeat } from '../../../source/server-logs/member-errors.ts';
 import type { LoggedProblem } from '../../../source/server-logs/member-log.ts';
 import {
   occasionsOf,
@@ -7,7 +8,6 @@ import {
   rateOf,
   scheduledRateOf,
 } from '../../../source/server-logs/recurrence.ts';
-import type { Repeat } from '../../../source/server-logs/trouble.ts';
 import type { FindingDraft, RuleOutcome } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import type { MemberLogFact } from '../../facts/server-logs.ts';

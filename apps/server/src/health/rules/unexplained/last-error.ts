@@ -1,7 +1,7 @@
 import { grouped } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
 import { isOneOfUnknown, isSilent } from '@vivarium/timeline';
-import type { Complaint } from '../../../source/server-logs/trouble.ts';
+import type { Complaint } from '../../../source/server-logs/member-errors.ts';
 import type { MissingData } from '../../engine/collector.ts';
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';

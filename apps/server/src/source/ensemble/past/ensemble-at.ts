@@ -38,12 +38,12 @@ export function ensembleAt(past: EnsemblePast, atMs: number, timeoutMs: number |
     .filter(overlaps);
   const election = recorded.findLast((each) => !isStall(each) && !each.isUnobserved);
   const failover = (election ?? recorded.at(-1))?.id ?? null;
-  const found = (state: EnsembleAt['state'], spell: Omit<DisruptedPeriod, 'kind'>): EnsembleAt => ({
+  const found = (state: EnsembleAt['state'], period: Omit<DisruptedPeriod, 'kind'>): EnsembleAt => ({
     state,
     failover,
-    member: spell.member,
-    forMs: Math.round(lengthOf(spell)),
-    beforeMs: Math.round(Math.max(0, atMs - (spell.toMs ?? atMs))),
+    member: period.member,
+    forMs: Math.round(lengthOf(period)),
+    beforeMs: Math.round(Math.max(0, atMs - (period.toMs ?? atMs))),
   });
   const lost = longest('noQuorum');
   if (lost !== undefined && lengthOf(lost) >= NO_QUORUM_MIN_MS) return found('noQuorum', lost);

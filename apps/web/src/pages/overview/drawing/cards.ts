@@ -1,6 +1,6 @@
 import type { OutlineView, RecognisedApplication } from '@vivarium/contract';
 import { isWithin, parentOf } from '../../../shared/path.ts';
-import { type Description, type Subtree, troubleOf } from '../describe.ts';
+import { type Description, type Subtree, treeProblemOf } from '../describe.ts';
 import type { TreeProblem } from '../tree-problem.ts';
 
 /** The state that the drawing shows at the root of an application. */
@@ -31,12 +31,12 @@ export function cardsOf(
       const { path, isClosed } = subtree;
       const own = recognised.filter(({ root }) => placeOf(root) === path);
       const description = describe(subtree, own);
-      const trouble = troubleOf(troubles, path, description);
+      const problem = treeProblemOf(troubles, path, description);
       return [
         path,
         {
           ...description,
-          trouble,
+          trouble: problem,
           isClosed,
           rows: isClosed || own.some(({ facts }) => facts.kind !== 'group') ? 3 : 2,
         },

@@ -136,7 +136,7 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
       {placed.flatMap((place, at) => {
         const { branch, x, row, depth, parent } = place;
         const card = branch.rows > 1 ? cards.get(branch.id) : undefined;
-        const trouble = troubles.find(({ path }) => standsFor(branch, path));
+        const problem = troubles.find(({ path }) => standsFor(branch, path));
         const isJustOpened = placed[at - 1] === parent && parent?.branch.id === selected;
         const isFixed = card !== undefined || branch.children.length > 0;
         const room = width - x >= LABEL_MIN ? width - x : 3 * LABEL_MIN;
@@ -162,7 +162,7 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
             top={top}
             width={isFixed ? place.width : undefined}
             maxWidth={isFixed ? undefined : room}
-            tone={(card?.trouble ?? trouble)?.tone}
+            tone={(card?.trouble ?? problem)?.tone}
             isLit={isLit}
             isSelected={branch.id === selected}
             isScrolledTo={branch.id === selected || isJustOpened}

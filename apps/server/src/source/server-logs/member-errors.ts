@@ -91,7 +91,7 @@ const CAUSES: readonly LogEvent['kind'][] = [
 ];
 
 /** Collects the errors of one member that no pattern knows, and the times of its warnings and starts. */
-export class TroubleWatch {
+export class MemberErrorCollector {
   #fatal: (TimedComplaint & { exitCode: number | null; isRestarted: boolean; readonly rank: number }) | null =
     null;
   readonly #warnings = new Map<string, Tally>();
