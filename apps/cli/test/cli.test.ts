@@ -193,7 +193,7 @@ it('the history file is readable by its owner only, has no credentials, and star
 });
 
 it('carries the exact bytes of a value through files, standard input and standard output', async () => {
-  const bytes = Buffer.from(Array.from({ length: 300_000 }, (_, at) => at % 256));
+  const bytes = Buffer.from(Array.from({ length: 300_000 }, (_, index) => index % 256));
   const file = join(folder, 'value');
   await piped(bytes, '--input', '-', 'create', '/exact');
   await single('--output', file, 'get', '/exact');

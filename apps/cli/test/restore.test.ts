@@ -143,7 +143,7 @@ it.each([1, 101])('judges only the restored subtree of a backup that lacks %i zn
   for (const path of ['/ours', '/ours/a', '/theirs']) await zk.create(path, 'old');
   const acl = [{ scheme: 'ip', id: '192.0.2.1', perms: 31 }];
   await Promise.all(
-    Array.from({ length: unread }, (_, at) => zk.create(`/theirs/n${at}`, 'secret', { acl })),
+    Array.from({ length: unread }, (_, index) => zk.create(`/theirs/n${index}`, 'secret', { acl })),
   );
   const to = join(dir, `partial${unread}`);
   await vivarium('backup', '--connect', connect, '--source', 'walk', '--to', to);

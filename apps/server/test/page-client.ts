@@ -76,11 +76,11 @@ export class PageClient {
 
   /** Waits for a change that `fits` accepts. The search starts after the change that the previous call returned. */
   async change(fits: (change: Change) => boolean): Promise<Change> {
-    for (let at = this.seen; ; at += 1) {
-      await this.until(() => at < this.changes.length);
-      const change = this.changes[at] as Change;
+    for (let index = this.seen; ; index += 1) {
+      await this.until(() => index < this.changes.length);
+      const change = this.changes[index] as Change;
       if (fits(change)) {
-        this.seen = at + 1;
+        this.seen = index + 1;
         return change;
       }
     }

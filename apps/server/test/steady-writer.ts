@@ -22,7 +22,7 @@ export class SteadyWriter {
    */
   get longestGaps(): { readonly gapMs: number; readonly blurMs: number } {
     const times = this.acknowledgedAtMs;
-    const gaps = times.slice(1).map((atMs, at) => atMs - (times[at] as number));
+    const gaps = times.slice(1).map((atMs, index) => atMs - (times[index] as number));
     const [gapMs = 0, blurMs = 0] = gaps.sort((a, b) => b - a);
     return { gapMs, blurMs };
   }

@@ -45,13 +45,13 @@ function resolveLink(token: Token, resolve: Resolve): void {
 export function render(markdown: string, resolve: Resolve): Rendered {
   const tokens = parser.parse(markdown, {});
   const sections: Section[] = [];
-  for (const [at, token] of tokens.entries()) {
+  for (const [index, token] of tokens.entries()) {
     for (const child of token.children ?? []) resolveLink(child, resolve);
     // The Content-Security-Policy forbids the inline style that aligns a cell.
     if (token.attrGet('style') === 'text-align:right') token.attrs = [['class', 'right']];
     // Wide tables and code scroll, which needs the focus.
     if (token.type === 'table_open' || token.type === 'fence') token.attrSet('tabindex', '0');
-    const [opening, section, text] = [tokens[at - 1], sections.at(-1), textOf(token)];
+    const [opening, section, text] = [tokens[index - 1], sections.at(-1), textOf(token)];
     if (opening?.type === 'heading_open') {
       const anchor = anchorOf(text, sections);
       opening.attrSet('id', anchor);

@@ -78,15 +78,15 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
   const files: { input?: string; output?: string } = {};
   let isJson = false;
   const flags: Record<string, string | boolean> = {};
-  let at = 0;
+  let index = 0;
   const value = (option: string): string => {
-    at += 1;
-    const text = args[at];
+    index += 1;
+    const text = args[index];
     if (text === undefined) throw new UsageError(`no argument found for option ${option}`);
     return text;
   };
-  for (; at < args.length; at += 1) {
-    const word = args[at]!;
+  for (; index < args.length; index += 1) {
+    const word = args[index]!;
     if (!word.startsWith('-')) break;
     if (word === '-server') server = value(word);
     else if (word === '-timeout') timeoutMs = milliseconds(value(word));
@@ -110,7 +110,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
   if (connectConfig !== null && clientConfiguration !== null)
     throw new UsageError('-client-configuration needs -server; with --connect-config, set TLS in that file');
   if (connectConfig === null && ensemble !== null) throw new UsageError('--ensemble needs --connect-config');
-  const command = at < args.length ? args.slice(at) : null;
+  const command = index < args.length ? args.slice(index) : null;
   if (files.input !== undefined && command?.[0] !== 'set' && command?.[0] !== 'create')
     throw new UsageError('--input needs the command set or create');
   if (files.output !== undefined && command?.[0] !== 'get')

@@ -42,11 +42,11 @@ export function parseServerArguments(args: readonly string[]): ServerArguments {
   const words: string[] = [];
   const jvmFlags: string[] = [];
   let configFolder: string | null = null;
-  for (let at = 0; at < args.length; at += 1) {
-    const word = args[at]!;
+  for (let index = 0; index < args.length; index += 1) {
+    const word = args[index]!;
     if (word === '--config') {
-      at += 1;
-      configFolder = args[at] ?? null;
+      index += 1;
+      configFolder = args[index] ?? null;
       if (configFolder === null) throw new UsageError('--config needs the folder of zoo.cfg');
     } else if (word.startsWith('-')) jvmFlags.push(word);
     else words.push(word);

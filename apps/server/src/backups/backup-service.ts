@@ -434,7 +434,7 @@ function findingsIn(
   const change = newest && treeChangesOf(backups).get(newest);
   const lossy = new Set(spans.filter(hasLoss).map(({ backup }) => backup.manifest.id));
   const damaged = backups.filter(
-    (each, at) => lossy.has(each.manifest.id) || (at > 0 && stateOf(each).state === 'damaged'),
+    (each, index) => lossy.has(each.manifest.id) || (index > 0 && stateOf(each).state === 'damaged'),
   );
   return {
     treeChange: newest && change ? { id: newest.manifest.id, problem: changeProblem(change) } : null,

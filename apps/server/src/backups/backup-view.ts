@@ -56,12 +56,12 @@ export function viewsOf(
 }
 
 function transactionsOf(id: string, spans: readonly Span[]): Pick<BackupView, 'transactions'> {
-  const at = spans.findIndex(({ backup }) => backup.manifest.id === id);
-  const span = spans[at];
+  const index = spans.findIndex(({ backup }) => backup.manifest.id === id);
+  const span = spans[index];
   if (span === undefined) return {};
   const { from, until, pieces, completeMs, problem } = span;
   if (pieces.length === 0 && completeMs === from.timeMs && problem === null) return {};
-  const next = spans.slice(0, at).findLast(({ backup }) => startOf(backup) !== null);
+  const next = spans.slice(0, index).findLast(({ backup }) => startOf(backup) !== null);
   const isContinued = next !== undefined && leadsTo(span, next);
   return {
     transactions: {

@@ -43,11 +43,11 @@ export function listsNoApproval(declared: DeclaredAlerts | null, names: readonly
 /** Describes the declared rules that do not apply to the only ensemble that their file is read for. */
 export function unusedRules(declared: DeclaredAlerts | null, name: string, tag: string | null): string[] {
   const names = [name, ...(tag === null ? [] : [`tag:${tag}`])];
-  return (declared?.rules ?? []).flatMap((rule, at) =>
+  return (declared?.rules ?? []).flatMap((rule, index) =>
     isOn(rule, names)
       ? []
       : [
-          `alerts.rules[${at}].on: ${rule.when} is off here, because it is for ${rule.on.join(', ')}: add ${name}`,
+          `alerts.rules[${index}].on: ${rule.when} is off here, because it is for ${rule.on.join(', ')}: add ${name}`,
         ],
   );
 }

@@ -69,8 +69,8 @@ export function repairFiles(options: RepairOptions): Promise<void> {
       const result = await check.write(repair, copy, to);
       if (result.refusal !== null) throw new StartError(result.refusal.en);
       print([`Wrote ${result.to}. To use it:`]);
-      for (const [at, { text, command }] of result.steps.entries())
-        print([`${at + 1}. ${text.en}`, ...(command === null ? [] : [`     ${command}`])]);
+      for (const [index, { text, command }] of result.steps.entries())
+        print([`${index + 1}. ${text.en}`, ...(command === null ? [] : [`     ${command}`])]);
     };
     await check.withRepair(member?.name ?? '', without, run, options.salvage);
   });

@@ -37,7 +37,7 @@ export function batchBytes(seq: number, nowMs: number, changes: readonly Change[
     last !== null &&
     Math.abs(nowMs - last.nowMs) < BATCH_MS &&
     last.changes.length === changes.length &&
-    last.changes.every((change, at) => change === changes[at]);
+    last.changes.every((change, index) => change === changes[index]);
   if (isSame) return last.bytes;
   const list = changes.map((change) => textOf(seq, change)).join(',');
   const bytes = Buffer.from(`{"type":"batch","seq":${seq},"nowMs":${nowMs},"changes":[${list}]}`);

@@ -98,7 +98,7 @@ async function readNames(tree: TreeReader): Promise<Listing> {
 function fitOf(stored: string, text: string): number {
   const name = (decodedName(stored) ?? stored).toLowerCase();
   if (name === text) return 0;
-  const at = name.indexOf(text);
-  if (at <= 0) return 1;
-  return /[\p{L}\p{N}]/u.test(name.charAt(at - 1)) ? 3 : 2;
+  const index = name.indexOf(text);
+  if (index <= 0) return 1;
+  return /[\p{L}\p{N}]/u.test(name.charAt(index - 1)) ? 3 : 2;
 }

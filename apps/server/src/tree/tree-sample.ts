@@ -12,7 +12,7 @@ const ZSTD_MAGIC = [0x28, 0xb5, 0x2f, 0xfd];
 
 /** Returns the function that unpacks a value, if it is packed with zstd. Node.js can do that from 22.15 on. */
 function zstdOf(data: Uint8Array | null): Pick<SampledNode, 'unzstd'> | null {
-  if (data === null || ZSTD_MAGIC.some((byte, at) => data[at] !== byte)) return null;
+  if (data === null || ZSTD_MAGIC.some((byte, index) => data[index] !== byte)) return null;
   const { zstdDecompressSync } = zlib as { zstdDecompressSync?: typeof zlib.gunzipSync };
   return { unzstd: (maxOutputLength) => zstdDecompressSync?.(data, { maxOutputLength }) ?? null };
 }

@@ -132,8 +132,12 @@ describe('a snapshot whose table of ACLs lacks the ACL of a znode', () => {
     bytes.writeBigInt64BE(99n, bytes.indexOf('value') + 'value'.length);
     // The znodes end with the path "/". Each section from there on ends with a checksum and another "/".
     const slash = Buffer.from([0, 0, 0, 1, 0x2f]);
-    for (let at = bytes.indexOf(slash, bytes.indexOf(slash) + 1); at > 0; at = bytes.indexOf(slash, at + 1))
-      bytes.writeBigInt64BE(BigInt(adler32(bytes, 0, at - 8, 1)), at - 8);
+    for (
+      let index = bytes.indexOf(slash, bytes.indexOf(slash) + 1);
+      index > 0;
+      index = bytes.indexOf(slash, index + 1)
+    )
+      bytes.writeBigInt64BE(BigInt(adler32(bytes, 0, index - 8, 1)), index - 8);
   }
 
   it('is incomplete, with the paths, when it is made, checked or loaded', async () => {

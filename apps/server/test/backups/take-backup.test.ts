@@ -55,7 +55,8 @@ beforeAll(async () => {
   await zk.connect({ deadlineMs: 60_000 });
   await zk.create('/app', Buffer.from('one'), { acl: [{ scheme: 'ip', id: '127.0.0.1', perms: 31 }] });
   await zk.setData('/app', Buffer.from('two'));
-  for (let at = 0; at < 3; at += 1) await zk.create('/app/n-', null, { mode: 'persistentSequential' });
+  for (let index = 0; index < 3; index += 1)
+    await zk.create('/app/n-', null, { mode: 'persistentSequential' });
   await zk.delete('/app/n-0000000002');
 });
 beforeEach(async () => {
@@ -109,7 +110,7 @@ describe('a backup by a client’s walk', () => {
   });
 
   it('is not marked after clients with many ephemerals have left', async () => {
-    const paths = Array.from({ length: 60 }, (_, at) => `/client-${at}`);
+    const paths = Array.from({ length: 60 }, (_, index) => `/client-${index}`);
     await Promise.all(paths.map((path) => zk.create(path, null, { mode: 'ephemeral' })));
     await backUp();
     await Promise.all(paths.map((path) => zk.delete(path)));
@@ -118,7 +119,7 @@ describe('a backup by a client’s walk', () => {
   });
 
   it('is marked after most of the tree was deleted, and so is the next one, until it is accepted', async () => {
-    const paths = Array.from({ length: 20 }, (_, at) => `/many-${at}`);
+    const paths = Array.from({ length: 20 }, (_, index) => `/many-${index}`);
     await Promise.all(paths.map((path) => zk.create(path, null)));
     const good = (await backUp()).backup!.id;
     await Promise.all(paths.map((path) => zk.delete(path)));
@@ -239,7 +240,7 @@ describe('backups in a folder', () => {
 
   it('are deleted only if they are this ensemble’s, readable and not pinned', async () => {
     const ids: string[] = [];
-    for (let at = 0; at < 3; at += 1) ids.push((await backUp()).backup!.id);
+    for (let index = 0; index < 3; index += 1) ids.push((await backUp()).backup!.id);
     const [pinned, newer, plain] = ids as [string, string, string];
     const others = [(await backUp({}, '/app')).backup!.id, 'notes.txt'];
     await writeFile(join(to, 'notes.txt'), '');
@@ -306,7 +307,7 @@ describe('backups in a bucket', () => {
     const s3 = await fakeS3(folder);
     const options = optionsOf({ s3File: s3.s3File });
     const ids: string[] = [];
-    for (let at = 0; at < 5; at += 1) ids.push((await backUpOnce(options)).backup!.id);
+    for (let index = 0; index < 5; index += 1) ids.push((await backUpOnce(options)).backup!.id);
     const [whole, cold, denied, locked, plain] = ids as [string, string, string, string, string];
     const coldKey = [...s3.objects.keys()].find((key) => key.includes(`${cold}/version-2`))!;
     for (const key of s3.objects.keys())

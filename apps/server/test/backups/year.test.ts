@@ -78,8 +78,8 @@ function flipByte(folder: string, draw: (below: number) => number): void {
   const file = among[draw(Math.max(1, among.length))];
   if (file === undefined) return;
   const bytes = readFileSync(file);
-  const at = draw(bytes.length);
-  bytes[at] = bytes[at]! ^ (1 << draw(8));
+  const index = draw(bytes.length);
+  bytes[index] = bytes[index]! ^ (1 << draw(8));
   writeFileSync(file, bytes);
 }
 

@@ -50,7 +50,7 @@ it.each([1, 6, 30, 31, 45])(
   async (length) => {
     const isBehind = (second: number) => second < 2 || (second >= 10 && second < 10 + length);
     const seconds = await withheld((second) => ({ value: 1, gaps: isBehind(second) ? [gapAt(second)] : [] }));
-    expect(seconds).toEqual([0, 1, ...Array.from({ length: length - 30 }, (_, at) => 40 + at)]);
+    expect(seconds).toEqual([0, 1, ...Array.from({ length: length - 30 }, (_, index) => 40 + index)]);
   },
 );
 

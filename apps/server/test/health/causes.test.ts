@@ -213,7 +213,7 @@ describe('a report', () => {
 describe('a run of doctor', () => {
   const reportAfter = (...moments: Moment[]) => {
     const scene = new Scene({ 'no-leader': {}, 'member-silent': {}, 'slow-disk': {} }, 5_000);
-    const steps = moments.map((moment, at) => scene.at(at * 1_000, moment));
+    const steps = moments.map((moment, index) => scene.at(index * 1_000, moment));
     const { results, view } = steps.at(-1)!;
     return reportOf(sumUp(results, view), 'prod', 'en');
   };

@@ -6,8 +6,8 @@ const AT = 'zk9:2888:3888';
 
 /** Plans a change of an ensemble that server 1 leads. */
 function planOf(size: number, server: number, leaves: boolean, joinsAt: string | null) {
-  const members = Array.from({ length: size }, (_, at) =>
-    member(at + 1, { server: at + 1, mode: at === 0 ? 'leader' : 'follower' }),
+  const members = Array.from({ length: size }, (_, index) =>
+    member(index + 1, { server: index + 1, mode: index === 0 ? 'leader' : 'follower' }),
   );
   return { members, ...planMembership({ server, leaves, joinsAt }, { members, confs: [], unsafe: [] }) };
 }

@@ -10,9 +10,9 @@ import { member, settingOf, statusOf } from './rule-bench.ts';
 
 /** Applies all rules to members that refuse connections. */
 function outageOf(size: number, domain: string) {
-  const members = Array.from({ length: size }, (_, at) => {
-    const address = `zk-${at}${domain}:2181`;
-    return member(at + 1, {
+  const members = Array.from({ length: size }, (_, index) => {
+    const address = `zk-${index}${domain}:2181`;
+    return member(index + 1, {
       name: address,
       address,
       state: 'down',

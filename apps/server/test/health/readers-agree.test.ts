@@ -74,9 +74,9 @@ it('lanes and the past view show a follower as behind from when its zxid stood s
         lastStoredMs: null,
         add: (facts, atMs = 0) => void logged.push({ ...facts, atMs }),
       });
-      const lags = [0, ...stalls.flatMap((n) => [...Array.from({ length: n }, (_, at) => at + 1), 0])];
-      const times = lags.map((lag, at) => {
-        const zxid = zxidIn(1, at + 1);
+      const lags = [0, ...stalls.flatMap((n) => [...Array.from({ length: n }, (_, index) => index + 1), 0])];
+      const times = lags.map((lag, index) => {
+        const zxid = zxidIn(1, index + 1);
         watched
           .wait(1_000)
           .says(1, 'leader', zxid)

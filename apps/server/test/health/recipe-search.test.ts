@@ -15,7 +15,7 @@ let dashboard: TestDashboard;
 let other: ZooKeeper;
 
 const times = (count: number, make: (at: number) => Promise<unknown>) =>
-  Promise.all(Array.from({ length: count }, (_, at) => make(at)));
+  Promise.all(Array.from({ length: count }, (_, index) => make(index)));
 const addItems = (count: number) =>
   times(count, () => other.create('/jobs/qn-', '', { mode: 'persistentSequential' }));
 

@@ -4,7 +4,7 @@ import { printSummary } from '../../src/health/report/print-report.ts';
 import { reportOf } from '../../src/health/report/report.ts';
 import { type Moment, Scene, staged } from './scene.ts';
 
-const RULES = Array.from({ length: 90 }, (_, at) => `rule-${at}`);
+const RULES = Array.from({ length: 90 }, (_, index) => `rule-${index}`);
 
 function linesOf(moment: Moment, rules = RULES): string[] {
   const { view } = Scene.of(...rules).at(0, moment);
@@ -58,7 +58,9 @@ it.each([1, 3, 5, 7])('says once that only srvr is allowed, and counts each chec
     { code: 'staged', reason: plain('No answer.') },
     { code: 'staged', reason: plain('No log.'), setting: '--server-log FILE' },
   ];
-  const gaps = RULES.map((rule, at) => [rule, kinds.filter((_, bit) => ((at * mix) >> bit) & 1)] as const);
+  const gaps = RULES.map(
+    (rule, index) => [rule, kinds.filter((_, bit) => ((index * mix) >> bit) & 1)] as const,
+  );
   const lines = linesOf({ found: [], gaps: Object.fromEntries(gaps) });
   const counts = lines.map((line) => Number(/^Not checked \((\d+)\)/.exec(line)?.[1] ?? 0));
   expect(counts.reduce((a, b) => a + b)).toBe(gaps.filter(([, own]) => own.length > 0).length);

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { Recency } from '../../src/features/outline/recency.ts';
 import { chooseChildren } from '../../src/released/plant-choice.ts';
 
-const names = (count: number) => Array.from({ length: count }, (_, at) => `n${String(at).padStart(2, '0')}`);
+const names = (count: number) =>
+  Array.from({ length: count }, (_, index) => `n${String(index).padStart(2, '0')}`);
 
 describe('children drawn in the background', () => {
   it('are all of them, by name, if there are few', () => {

@@ -34,7 +34,11 @@ async function closeCode(socket: WebSocket): Promise<number> {
 }
 
 const look = (paths: number) =>
-  JSON.stringify({ type: 'look', focus: null, open: Array.from({ length: paths }, (_, at) => `/n${at}`) });
+  JSON.stringify({
+    type: 'look',
+    focus: null,
+    open: Array.from({ length: paths }, (_, index) => `/n${index}`),
+  });
 
 describe('limits for one browser', () => {
   it('allow twenty sockets, including silent ones, and a new one after another closes', async () => {
@@ -71,7 +75,7 @@ describe('limits for one browser', () => {
 
   it('close a socket that sends more than fifty messages a second', async () => {
     const socket = await admitted();
-    for (let at = 0; at < 200; at += 1) socket.send(look(1));
+    for (let index = 0; index < 200; index += 1) socket.send(look(1));
     expect(await closeCode(socket)).toBe(1008);
   });
 
@@ -88,7 +92,7 @@ describe('socket count', () => {
     const taken = (session: string, times: number) =>
       Array.from({ length: times }, () => count.take(session)).filter((isTaken) => isTaken).length;
     expect(taken('a', 30)).toBe(20);
-    for (let at = 1; at < 25; at += 1) expect(taken(`s${at}`, 20)).toBe(20);
+    for (let index = 1; index < 25; index += 1) expect(taken(`s${index}`, 20)).toBe(20);
     expect(taken('late', 1)).toBe(0);
     count.give('a');
     expect([taken('late', 1), taken('a', 1)]).toEqual([1, 0]);

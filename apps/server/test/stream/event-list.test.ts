@@ -6,9 +6,9 @@ it('the event list keeps events of members, however many znodes are written', ()
   let nowMs = 0;
   const hub = new Hub(() => nowMs);
   hub.addEvent('modeChanged', { member: 'zk-1' });
-  for (let at = 0; at < 3 * EVENTS_KEPT; at += 1) {
+  for (let index = 0; index < 3 * EVENTS_KEPT; index += 1) {
     nowMs += 100;
-    hub.addEvent('znodeChanged', { path: `/${at}` });
+    hub.addEvent('znodeChanged', { path: `/${index}` });
   }
   const { events } = hub.reset({});
   hub.close();
@@ -23,9 +23,9 @@ it.each([
 ])('a follower gets all of $count changes, with a renewal at $renewedAt', async ({ count, renewedAt }) => {
   const hub = new Hub(() => 0);
   const batch = new Promise<unknown[]>((resolve) => hub.follow((...told) => resolve(told)));
-  for (let at = 0; at < count; at += 1) {
-    hub.publish({ kind: 'znode', change: 'deleted', path: `/${at}`, stat: null });
-    if (at === renewedAt) hub.renew();
+  for (let index = 0; index < count; index += 1) {
+    hub.publish({ kind: 'znode', change: 'deleted', path: `/${index}`, stat: null });
+    if (index === renewedAt) hub.renew();
   }
   const [changes, isRenewed] = await batch;
   expect(changes).toHaveLength(count);

@@ -20,7 +20,7 @@ describe('changes for the next batch', () => {
 
   it('contain only the latest of repeated changes to a znode, at its last position', () => {
     const pending = new ChangeBuffer();
-    for (let at = 0; at < 1_000; at += 1) pending.add(znode('changed', `/k${at % 2}`));
+    for (let index = 0; index < 1_000; index += 1) pending.add(znode('changed', `/k${index % 2}`));
     pending.add(znode('deleted', '/k0'));
     pending.add(znode('changed', '/k0'));
     expect(pending.drain()).toEqual([

@@ -136,7 +136,7 @@ const pathAt = (batch: number, at: number): string => `/${batch}-${at}-${NAME}`;
 async function flood(slow: Page, quick: Page): Promise<number> {
   let most = 0;
   for (let batch = 0; batch < BATCHES; batch += 1) {
-    for (let at = 0; at < CHANGES; at += 1) publish(pathAt(batch, at));
+    for (let index = 0; index < CHANGES; index += 1) publish(pathAt(batch, index));
     await flushed();
     await quick.until(() => quick.has(pathAt(batch, CHANGES - 1)));
     most = Math.max(most, slow.ours.bufferedAmount);
@@ -167,8 +167,8 @@ describe('page that does not read', () => {
     slow.socket.pause();
     const paths: string[] = [];
     const publishBatch = async (count: number): Promise<void> => {
-      for (let at = 0; at < count; at += 1)
-        publish(paths[paths.push(pathAt(paths.length, at)) - 1] as string);
+      for (let index = 0; index < count; index += 1)
+        publish(paths[paths.push(pathAt(paths.length, index)) - 1] as string);
       await flushed();
     };
     while (slow.ours.bufferedAmount === 0) await publishBatch(CHANGES);

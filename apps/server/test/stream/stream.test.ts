@@ -51,13 +51,13 @@ class Page {
 
   /** Waits for the first message, past or future, for which `find` returns a value, and returns that value. */
   async until<T>(find: (message: ServerMessage) => T | undefined): Promise<T> {
-    for (let at = 0; ; at += 1) {
-      while (at >= this.messages.length) {
+    for (let index = 0; ; index += 1) {
+      while (index >= this.messages.length) {
         await new Promise<void>((resolve) => {
           this.#told = resolve;
         });
       }
-      const found = find(this.messages[at] as ServerMessage);
+      const found = find(this.messages[index] as ServerMessage);
       if (found !== undefined) return found;
     }
   }

@@ -4,7 +4,10 @@ import { readChildLists } from '../../src/tree/child-lists.ts';
 
 /** Returns the paths that are listed in an endless tree, in which each znode has `width` children and `/1` is denied. */
 async function listed(width: number, depth: number): Promise<string[]> {
-  const rows = Array.from({ length: width }, (_, at) => ({ name: String(at), stat: { numChildren: width } }));
+  const rows = Array.from({ length: width }, (_, index) => ({
+    name: String(index),
+    stat: { numChildren: width },
+  }));
   const children = async (path: string) => {
     if (path === '/1') throw new Error('denied');
     return { path, rows } as ChildrenPage;

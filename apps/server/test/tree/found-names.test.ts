@@ -99,7 +99,7 @@ it('counts all matching names below a path, however few it lists', async () => {
 
 it('finds among single znodes exactly what the search job finds', async () => {
   const word = (): string => ['db1', 'DB1', 'db10', '配置', 'x db1'][draw(5)] ?? '';
-  const paths = Array.from({ length: 20 }, (_, at) => `/same/${at}-${word()}`);
+  const paths = Array.from({ length: 20 }, (_, index) => `/same/${index}-${word()}`);
   await Promise.all([other.create('/same'), ...paths.map((path) => other.create(path, word()))]);
   for (const as of ['text', 'exact', 'glob'])
     for (const where of [['name'], ['data'], ['name', 'data']]) {

@@ -140,16 +140,16 @@ async function disturb(world: World): Promise<number> {
     if (world.wire.length > 0) continue;
     const answers = world.views.map((view) => view.latest);
     const truth = await world.truth();
-    for (const [at, answer] of answers.entries()) {
+    for (const [index, answer] of answers.entries()) {
       if (answer.is !== 'current') continue;
-      expect(JSON.stringify(answer.value), `step ${step}, view ${at}`).toBe(JSON.stringify(truth[at]));
+      expect(JSON.stringify(answer.value), `step ${step}, view ${index}`).toBe(JSON.stringify(truth[index]));
       compared += 1;
     }
   }
   return compared;
 }
 
-it.each(Array.from({ length: SEEDS }, (_, at) => at + 1))(
+it.each(Array.from({ length: SEEDS }, (_, index) => index + 1))(
   'calls current only what equals the tree, and catches up in time (seed %i)',
   async (seed) => {
     const world = new World(seed);

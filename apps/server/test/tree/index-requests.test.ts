@@ -13,7 +13,7 @@ const indexOf = (tree: TreeReader, deps: Partial<TreeIndexDeps> = {}) =>
 
 /** Creates a folder with values of one size, and returns the paths of its children. */
 function fill(tree: ModelTree, folder: string, count: number, bytes: number): string[] {
-  const paths = Array.from({ length: count }, (_, at) => `${folder}/n${at}`);
+  const paths = Array.from({ length: count }, (_, index) => `${folder}/n${index}`);
   tree.create(folder);
   for (const path of paths) tree.create(path, 'x'.repeat(bytes));
   return paths;

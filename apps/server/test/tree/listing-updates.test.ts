@@ -11,7 +11,7 @@ import type { TreeReader } from '../../src/tree/tree-reader.ts';
 const CHILDREN = 3_000;
 
 async function folder() {
-  const values = new Map(Array.from({ length: CHILDREN }, (_, at) => [`k${at}`, 'old']));
+  const values = new Map(Array.from({ length: CHILDREN }, (_, index) => [`k${index}`, 'old']));
   const stat = (numChildren = 0) =>
     ({ czxid: 1, mzxid: 1, pzxid: 1, dataLength: 3, ephemeralOwner: 0n, numChildren }) as Stat;
   const reads: string[] = [];
@@ -77,9 +77,9 @@ it('reads a child again that changed while its listing was being opened', async 
 
 it('says what a listing lacks until it has caught up with a burst of writes', async () => {
   const { write, update } = await folder();
-  for (let at = 0; at < 300; at += 1) {
-    write('changed', `k${at}`);
-    write('created', `n${at}`);
+  for (let index = 0; index < 300; index += 1) {
+    write('changed', `k${index}`);
+    write('created', `n${index}`);
   }
   const views = [await update(), await update(), await update()];
   expect(views.map(({ behind }) => behind)).toEqual(['names', 'values', undefined]);

@@ -30,7 +30,7 @@ it('lists no child from the replica in an older state than the session has seen'
 function folderOf(count: number, source: ChildrenPage['readFrom']) {
   const [tree, entries] = [emptyTree(), new Entries()];
   const apply = ({ zxid, entry }: ReturnType<Entries['create']>) => tree.apply(zxid, entry);
-  const names = Array.from({ length: count }, (_, at) => `n${at}`);
+  const names = Array.from({ length: count }, (_, index) => `n${index}`);
   apply(entries.create('/p'));
   for (const name of names.toReversed()) apply(entries.create(`/p/${name}`));
   const replica = new ReplicaReader(tree, () => []);

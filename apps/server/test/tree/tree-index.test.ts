@@ -13,8 +13,8 @@ const SIZE = { read: async (path: string, tree: TreeReader) => orThrow(await tre
 /** Returns a view of the sizes of znodes that have values of these sizes. */
 function sizesIn(sizes: readonly number[], deps: (tree: ModelTree) => Partial<TreeIndexDeps> = () => ({})) {
   const tree = new ModelTree();
-  const paths = sizes.map((_, at) => `/n${at}`);
-  for (const [at, size] of sizes.entries()) tree.create(`/n${at}`, 'x'.repeat(size));
+  const paths = sizes.map((_, position) => `/n${position}`);
+  for (const [position, size] of sizes.entries()) tree.create(`/n${position}`, 'x'.repeat(size));
   const index = new TreeIndex({ tree: tree.reader(), clock: INSTANT, wallMs: () => 7, ...deps(tree) });
   return { tree, index, view: index.view((indexed) => indexed.parts(SIZE, paths)) };
 }
@@ -86,7 +86,7 @@ describe('the index of the tree', () => {
     }));
     tree.toggleAcl('/n99');
     const view = index.view(async (indexed) => {
-      for (let at = 0; at < 100; at += 1) await indexed.data(`/n${at}`);
+      for (let position = 0; position < 100; position += 1) await indexed.data(`/n${position}`);
       return orThrow(await indexed.children('/')).children.length;
     });
     await view.read(USER);
@@ -114,9 +114,9 @@ describe('the index of the tree', () => {
       }
     };
     await wait(3);
-    for (let at = 1; at < 20; at += 1) {
-      tree.delete(`/n${at}`);
-      index.changed(`/n${at}`, true);
+    for (let position = 1; position < 20; position += 1) {
+      tree.delete(`/n${position}`);
+      index.changed(`/n${position}`, true);
     }
     await wait(1);
     read.length = 0;
@@ -128,7 +128,7 @@ describe('the index of the tree', () => {
     { kBs: 30, sizeAt: (at: number) => (at % 100 === 99 ? 900_000 : at < 600 ? 80 : 20_000) },
     { kBs: 1_000, sizeAt: () => 50_000 },
   ])('never occupies a link of $kBs kB/s for more than 1.2 s', async ({ kBs, sizeAt }) => {
-    const sizes = Array.from({ length: 900 }, (_, at) => sizeAt(at));
+    const sizes = Array.from({ length: 900 }, (_, index) => sizeAt(index));
     const link = new ModelLink({ kBs, roundTripMs: 100 });
     const { view } = sizesIn(sizes, (tree) => ({
       tree: tree.reader((_, bytes) => link.carry(bytes)),

@@ -21,7 +21,7 @@ it('transfers the names once for each page of children while it has only one-sho
     rmSync(dataDir, { recursive: true });
   });
   const total = PAGE_ROWS + 2;
-  const names = Array.from({ length: total }, (_, at) => `n${1_000 + at}`);
+  const names = Array.from({ length: total }, (_, index) => `n${1_000 + index}`);
   await client.create('/many');
   await Promise.all(names.map((name) => client.create(`/many/${name}`)));
   vi.spyOn(observer, 'watching', 'get').mockReturnValue('one-shot');

@@ -46,7 +46,7 @@ async function nextNumber(parent: string, client = other): Promise<number> {
 /** Creates an empty parent that has given out `count` numbers. */
 async function used(path: string, count: number, client = other): Promise<void> {
   await client.create(path, '');
-  for (let at = 0; at < count; at += 1) await nextNumber(path, client);
+  for (let index = 0; index < count; index += 1) await nextNumber(path, client);
 }
 
 async function converted(path: string, count: number): Promise<void> {
@@ -58,7 +58,7 @@ async function converted(path: string, count: number): Promise<void> {
 async function rewritten(path: string): Promise<void> {
   await other.create(path, '');
   await other.create(`${path}/state`, '');
-  for (let at = 0; at < 40; at += 1) await other.setData(`${path}/state`, '');
+  for (let index = 0; index < 40; index += 1) await other.setData(`${path}/state`, '');
 }
 
 async function imported(text: string, target: string): Promise<JobView> {

@@ -88,7 +88,8 @@ describe('generated sequences of shell commands', () => {
     const root = `/seed${seed}`;
     const names = ['a', 'b', 'c'].flatMap((top) => [top, `${top}/x`, `${top}/x/y`, `${top}/z`]);
     await other.create(root);
-    for (const [at, name] of names.entries()) await other.create(`${root}/${name}`, [null, '', name][at % 3]);
+    for (const [index, name] of names.entries())
+      await other.create(`${root}/${name}`, [null, '', name][index % 3]);
     const state = async () => [...(await treeAt(root)), ...(await treeAt(`/zookeeper/quota${root}`))];
     const run = openShell();
     const hasLogin = seed % 2 === 0;
@@ -176,7 +177,7 @@ describe('a shell that asks', () => {
 
   it('deletes a subtree only with its plan, the typed name and consent to its ephemeral nodes', async () => {
     await other.create('/big');
-    await Promise.all(Array.from({ length: 21 }, (_, at) => other.create(`/big/${at}`)));
+    await Promise.all(Array.from({ length: 21 }, (_, index) => other.create(`/big/${index}`)));
     await other.create('/big/live', null, 'ephemeral');
     const run = openShell();
     const plan = (await run('deleteall /big', { consent: {} })).question?.plan ?? '';
@@ -238,7 +239,7 @@ it('History has the value that a shell’s set replaced', async () => {
 // This test is the last, because it leaves the dashboard locked.
 it('a lock stops a running deleteall', async () => {
   await other.create('/many');
-  await Promise.all(Array.from({ length: WRITES_AT_ONCE + 1 }, (_, at) => other.create(`/many/${at}`)));
+  await Promise.all(Array.from({ length: WRITES_AT_ONCE + 1 }, (_, index) => other.create(`/many/${index}`)));
   const lock = () => asker.post('/api/guard', { action: 'mode', mode: 'locked' });
   onRequest = beforeNth(OpCode.delete, 1, lock);
   expect((await openShell()('deleteall /many')).code).toBe('LOCKED');

@@ -29,7 +29,7 @@ export function shortNames(names: readonly string[]): string[] {
   const hosts = shortHosts(parts.map((part) => part?.[1] ?? ''));
   const ports = parts.map((part) => part?.[2] ?? '');
   const isPortAlike = names.length > 1 && new Set(ports).size === 1;
-  return isPortAlike ? hosts : hosts.map((host, at) => `${host}:${ports[at]}`);
+  return isPortAlike ? hosts : hosts.map((host, index) => `${host}:${ports[index]}`);
 }
 
 /** Like `shortNames`, for the labels of diagrams. If all addresses have the same host, only the ports remain. */
@@ -67,6 +67,6 @@ export function shortNameIn(
   members: readonly { readonly id: number; readonly name: string }[],
   id: number,
 ): string {
-  const at = members.findIndex((member) => member.id === id);
-  return shortNames(members.map(({ name }) => name))[at] ?? String(id);
+  const index = members.findIndex((member) => member.id === id);
+  return shortNames(members.map(({ name }) => name))[index] ?? String(id);
 }

@@ -39,8 +39,8 @@ export function siblingLabels(names: readonly string[], cells: number): string[]
     }
   }
   // The number comes first, because a narrow box cuts the end.
-  for (const [at, each] of alike(siblings).flat().entries())
-    each.label = take([...`(${at + 1}) ${each.label}`], cells).join('');
+  for (const [index, each] of alike(siblings).flat().entries())
+    each.label = take([...`(${index + 1}) ${each.label}`], cells).join('');
   return siblings.map(({ label }) => label);
 }
 
@@ -52,7 +52,7 @@ function plainLabel(text: string, cells: number): string {
   const startOfLast = (width: number): number => chars.length - take(chars.toReversed(), width).length;
   const cut = startOfLast(cells - Math.floor(cells / 3) - 1);
   // The word at the cut often is the one that matters, so show it whole if the head can give way.
-  const word = chars.findLastIndex((char, at) => at <= cut && !WORD_CHAR.test(char)) + 1;
+  const word = chars.findLastIndex((char, index) => index <= cut && !WORD_CHAR.test(char)) + 1;
   const tail = chars.slice(word >= startOfLast(cells - 1) ? word : cut).join('');
   return `${take(chars, cells - cellsOf(tail) - 1).join('')}…${tail}`;
 }
@@ -76,8 +76,8 @@ function alike(siblings: readonly Sibling[]): Sibling[][] {
 
 function firstDifference(group: readonly Sibling[]): number {
   const first = group[0]?.chars ?? [];
-  const at = first.findIndex((char, index) => group.some(({ chars }) => chars[index] !== char));
-  return at < 0 ? first.length : at;
+  const position = first.findIndex((char, index) => group.some(({ chars }) => chars[index] !== char));
+  return position < 0 ? first.length : position;
 }
 
 /** Shares the width among the places. Each part begins with its word if that is near, as in `version=2`. */

@@ -58,7 +58,7 @@ describe('the drawing of files by zxid', () => {
   });
 
   it('merges hundreds of small logs, but keeps a damaged one apart, visible and on top', () => {
-    const files = Array.from({ length: 800 }, (_, at) => log(at * 10, at * 10 + 9));
+    const files = Array.from({ length: 800 }, (_, index) => log(index * 10, index * 10 + 9));
     files[400] = torn(log(4_000, 4_000));
     const shapes = logShapes(files, (position) => position / 10, 800);
     expect(shapes.length).toBeLessThan(105);
@@ -101,7 +101,7 @@ describe('the drawing of files by zxid', () => {
   });
 
   it('labels only marks that have room', () => {
-    const marks = Array.from({ length: 60 }, (_, at) => point(at * 10 - 50));
+    const marks = Array.from({ length: 60 }, (_, index) => point(index * 10 - 50));
     expect(ticksOf(marks, onePxEach, 400).map(({ position }) => position)).toEqual([0, 120, 240]);
   });
 });

@@ -94,7 +94,7 @@ describe('advice about several members', () => {
   });
 
   it('does not give the figure of one member for all', () => {
-    const rows = joinAlike(names.map((name, at) => about(name, `${40 + at} % of the heap of ${name}`)));
+    const rows = joinAlike(names.map((name, index) => about(name, `${40 + index} % of the heap of ${name}`)));
     expect(rows.map((row) => [row.length, isAboutAll(row, 3)])).toEqual([[3, false]]);
   });
 

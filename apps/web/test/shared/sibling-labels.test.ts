@@ -50,8 +50,8 @@ it('gives recorded siblings different labels that fit, and the filter finds each
   for (const [nth, names] of families.entries()) {
     for (const cells of [8, 15]) expectDistinct(names, cells);
     const labels = expectDistinct(names, widths[nth] ?? 0);
-    for (const [at, name] of names.entries())
-      for (const text of new Set([labels[at] ?? '', displayPath(name), name]))
+    for (const [index, name] of names.entries())
+      for (const text of new Set([labels[index] ?? '', displayPath(name), name]))
         expect(filtered(names, text), text).toContain(name);
   }
 });

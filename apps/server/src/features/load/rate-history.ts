@@ -69,10 +69,10 @@ export class RateHistory {
     for (const sample of this.#covering(toMs - fromMs)) {
       const rate = rateOf(sample);
       if (rate === null) continue;
-      for (let at = Math.max(0, Math.floor((sample.fromMs - fromMs) / stepMs)); at < POINTS; at++) {
-        const startMs = fromMs + at * stepMs;
+      for (let index = Math.max(0, Math.floor((sample.fromMs - fromMs) / stepMs)); index < POINTS; index++) {
+        const startMs = fromMs + index * stepMs;
         const ms = Math.min(sample.toMs, startMs + stepMs) - Math.max(sample.fromMs, startMs);
-        const point = points[at];
+        const point = points[index];
         if (ms <= 0 || point === undefined) break;
         point.sum += rate * ms;
         point.ms += ms;

@@ -8,7 +8,7 @@ const TELLING = ['lock', 'election', 'queue', 'group', 'configuration'] as const
 /** Returns the current state of the recipe nearest to the root; null if there is no recipe. */
 export function recipeStateOf(views: readonly RecipeView[]): RecipeState | null {
   const levels = views.map(({ path }) => path.split('/').length);
-  const nearest = views.filter((_, at) => levels[at] === Math.min(...levels));
+  const nearest = views.filter((_, index) => levels[index] === Math.min(...levels));
   for (const kind of TELLING) {
     const view = nearest.find(({ facts }) => facts.kind === kind);
     if (view !== undefined) return stateOf(view);

@@ -99,7 +99,10 @@ export class WriteRates {
   #minute(path: string, nowMs: number): Readonly<Counts>[] {
     const counted = new Map(this.#samples.of(path).map(({ atMs, value }) => [atMs, value]));
     const firstMs = startOf(nowMs) - (STEPS - 1) * OUTLINE_STEP_MS;
-    return Array.from({ length: STEPS }, (_, at) => counted.get(firstMs + at * OUTLINE_STEP_MS) ?? NONE);
+    return Array.from(
+      { length: STEPS },
+      (_, index) => counted.get(firstMs + index * OUTLINE_STEP_MS) ?? NONE,
+    );
   }
 
   /** Returns the counts that a write adds to; null if too many paths are counted. */

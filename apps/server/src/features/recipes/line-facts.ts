@@ -42,9 +42,9 @@ export function holdersOf(line: readonly InLine[]): number {
  * Returns the participant that `line[at]` waits for. A reader waits for the nearest writer ahead of it; any other
  * participant waits for the one directly ahead.
  */
-export function waitsFor(line: readonly InLine[], at: number): InLine | null {
-  const ahead = line.slice(0, at);
-  if (line[at]?.access === 'read') return ahead.findLast(({ access }) => access === 'write') ?? null;
+export function waitsFor(line: readonly InLine[], index: number): InLine | null {
+  const ahead = line.slice(0, index);
+  if (line[index]?.access === 'read') return ahead.findLast(({ access }) => access === 'write') ?? null;
   return ahead.at(-1) ?? null;
 }
 
@@ -114,12 +114,12 @@ function participants(
     nowMs,
   );
   const found: RecipeParticipant[] = [];
-  for (const [at, { name, number, access }] of line.slice(0, RECIPE_ROWS_MAX).entries()) {
+  for (const [index, { name, number, access }] of line.slice(0, RECIPE_ROWS_MAX).entries()) {
     const node = nodes.get(name);
     if (node === undefined) continue;
     const { stat } = node;
-    const holds = at < held;
-    const ahead = holds ? null : waitsFor(line, at);
+    const holds = index < held;
+    const ahead = holds ? null : waitsFor(line, index);
     const holding = since.get(name);
     found.push({
       name,

@@ -71,9 +71,9 @@ export class RecipeMemory {
   }
 
   #explain(nowMs: number, endOf: EndOf): void {
-    for (const [at, reign] of this.reigns.entries()) {
+    for (const [index, reign] of this.reigns.entries()) {
       if (reign.toMs === null || reign.end !== null || nowMs - reign.toMs > END_WITHIN_MS) continue;
-      this.reigns[at] = { ...reign, end: endOf(reign) };
+      this.reigns[index] = { ...reign, end: endOf(reign) };
     }
   }
 

@@ -106,7 +106,7 @@ export class RecipeReader {
       line.map(({ name }) => name),
     );
     // Skip participants that were deleted after the children were listed, because they no longer block anybody.
-    const there = line.filter(({ name }, at) => at >= RECIPE_ROWS_MAX || nodes.has(name));
+    const there = line.filter(({ name }, index) => index >= RECIPE_ROWS_MAX || nodes.has(name));
     const read = { path, line: there, nodes, nowMs: wallMs(), aliasOf };
     return kind === 'lock' ? lockFacts(read, memory) : electionFacts(read, memory, endOf);
   }
@@ -143,8 +143,8 @@ async function nodesBelow(
 async function statsOf(tree: TreeReader, path: string, names: readonly string[]): Promise<Map<string, Stat>> {
   const stats = await inParallel(names, READS_IN_FLIGHT, (name) => tree.stat(joinPath(path, name)));
   const found = new Map<string, Stat>();
-  for (const [at, stat] of stats.entries())
-    if (typeof stat !== 'string') found.set(names[at] as string, stat);
+  for (const [index, stat] of stats.entries())
+    if (typeof stat !== 'string') found.set(names[index] as string, stat);
   return found;
 }
 

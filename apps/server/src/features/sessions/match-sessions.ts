@@ -37,8 +37,8 @@ export function matching(
 }
 
 function isPart(name: string, text: string): boolean {
-  const at = text.indexOf(name);
-  if (at < 0) return false;
-  const around = `${text[at - 1] ?? ''}${text[at + name.length] ?? ''}`;
+  const index = text.indexOf(name);
+  if (index < 0) return false;
+  const around = `${text[index - 1] ?? ''}${text[index + name.length] ?? ''}`;
   return !/[\w.-]/.test(around);
 }

@@ -150,13 +150,16 @@ export class SessionPages {
     const memberName = ({ member }: SessionView) => (member === null ? null : nameOf(member));
     const isChosen = ({ alias }: SessionView): boolean => alias === chosen;
     const groups = groupsOf(sessions, by, { roles: rolesOf(applications()), readAtMs, memberName }).filter(
-      (group, at) => at < GROUPS_MAX || group.late > 0 || group.sessions.some(isChosen),
+      (group, index) => index < GROUPS_MAX || group.late > 0 || group.sessions.some(isChosen),
     );
     const wanted = new Map(open.map(({ key, rows }) => [key, rows]));
     const share = Math.max(GROUP_ROWS_MIN, Math.ceil(SHARED_ROWS / groups.length));
     return groups.map((group) => {
       const rows = Math.max(Math.min(GROUP_ROWS_MAX, share + group.late), wanted.get(group.key) ?? 0);
-      return { ...group, sessions: group.sessions.filter((session, at) => at < rows || isChosen(session)) };
+      return {
+        ...group,
+        sessions: group.sessions.filter((session, index) => index < rows || isChosen(session)),
+      };
     });
   }
 }

@@ -155,10 +155,10 @@ export class AlertChannel {
       message.dueMs = this.#dueAfter(message.failures);
     }
     const isLast = reason === null || isFinal(reason) || message.failures === this.#attemptsAfterMs.length;
-    const at = this.#queue.indexOf(message);
+    const index = this.#queue.indexOf(message);
     // A full queue has dropped the message meanwhile, and has reported it as failed.
-    if (at === -1 && reason !== null) return;
-    if (at !== -1 && isLast) this.#queue.splice(at, 1);
+    if (index === -1 && reason !== null) return;
+    if (index !== -1 && isLast) this.#queue.splice(index, 1);
     message.report({
       state: reason === null ? 'sent' : isLast ? 'failed' : 'waiting',
       ...deliveryOutcome(reason),

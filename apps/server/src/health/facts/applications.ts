@@ -81,7 +81,7 @@ export function gapsOf(states: readonly ApplicationState[]): MissingData[] {
   // A pending gap withholds the verdict, so it must be among the named ones.
   const gaps = all.toSorted((a, b) => Number(b.isPending === true) - Number(a.isPending === true));
   const decisive = gaps.find(({ withholdsVerdict }) => withholdsVerdict);
-  return gaps.filter((gap, at) => at < NAMED_MAX || gap === decisive);
+  return gaps.filter((gap, index) => index < NAMED_MAX || gap === decisive);
 }
 
 function gapOf(state: ApplicationState): MissingData | null {

@@ -100,7 +100,7 @@ async function staysSo(
   for (let round = 0; round < REREADS; round += 1) {
     await syncAll(trees);
     const again = await copiesOf(trees, path);
-    if (again.some((copy, at) => ASPECTS.some((aspect) => copy[aspect] !== first[at]?.[aspect])))
+    if (again.some((copy, index) => ASPECTS.some((aspect) => copy[aspect] !== first[index]?.[aspect])))
       return false;
   }
   return true;

@@ -49,8 +49,8 @@ const stepsWithin = (name: string, windowMs: number, apartMs: number): Collector
           });
         if (!isSteady) for (const address of samples.series.keys()) samples.forget(address);
         const steps = answers.flatMap(({ member, atMs, value }) =>
-          samples.add({ atMs, value }, member.address).flatMap((answer, at, series) => {
-            const old = series[at - 1];
+          samples.add({ atMs, value }, member.address).flatMap((answer, index, series) => {
+            const old = series[index - 1];
             return old === undefined || nowMs - answer.atMs >= windowMs ? [] : stepOf(member, old, answer);
           }),
         );

@@ -137,7 +137,7 @@ function unmatchedIn(
   if (members.some(({ id }) => !logs.some(({ member }) => member?.id === id))) return [];
   // In the output of Docker Compose, other origins are other programs.
   const strays = logs.filter(
-    ({ member, origin }, at) => member === null && !origin && read[at]?.address === undefined,
+    ({ member, origin }, index) => member === null && !origin && read[index]?.address === undefined,
   );
   return strays.map(({ path }) => ({
     code: 'logUnmatched',

@@ -78,7 +78,7 @@ async function sample(
 ): Promise<string[]> {
   const passing = new Map<bigint, ConnectionLine>();
   let last: ConnectionLine[] = [];
-  for (let at = 0; at < SAMPLES; at++) {
+  for (let index = 0; index < SAMPLES; index++) {
     const { told, blind } = await sessions.fourLetter.askAll(CONNECTIONS);
     if (blind.some(({ line }) => line === null)) return [];
     last = told.flatMap(({ list }) => list);

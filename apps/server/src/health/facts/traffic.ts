@@ -102,7 +102,7 @@ function trafficOf(
       const ops = lines.flatMap(({ lastOp: op }) => (op === null || /^(PING|Heartbeat)$/.test(op) ? [] : op));
       const connections = new Set(lines.map(({ address }) => address)).size;
       const failures = lines.filter(
-        ({ lastOp, received }, at) => lastOp === 'NA' && received !== lines[at - 1]?.received,
+        ({ lastOp, received }, index) => lastOp === 'NA' && received !== lines[index - 1]?.received,
       ).length;
       return {
         alias: aliasOf(session),

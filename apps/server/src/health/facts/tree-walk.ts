@@ -102,9 +102,10 @@ async function walkWithin(
     const names = listed.children.sort();
     const isSampled = names.length > FAMILY_SHARE * budget;
     if (isSampled) isWhole = false;
-    return spread(names, isSampled ? SAMPLE : names.length).map((name, at) => ({
+    return spread(names, isSampled ? SAMPLE : names.length).map((name, index) => ({
       path: joinPath(path, name),
-      rank: isSampled && at < EARLY ? rank : rank * Math.max(at + 1, Math.min(names.length, EQUALS) / 2),
+      rank:
+        isSampled && index < EARLY ? rank : rank * Math.max(index + 1, Math.min(names.length, EQUALS) / 2),
     }));
   };
   let waiting: Candidate[] = [{ path: '/', rank: 1 }];
@@ -123,7 +124,10 @@ async function walkWithin(
 /** Returns `size` evenly spaced names, in an order of which every beginning is spread over the whole list too. */
 function spread(names: readonly string[], size: number): string[] {
   const golden = (at: number): number => (at * 0.618_033_988_75) % 1;
-  const places = Array.from({ length: size }, (_, at) => golden(at)).map((place, at) => ({ place, at }));
+  const places = Array.from({ length: size }, (_, index) => golden(index)).map((place, index) => ({
+    place,
+    at: index,
+  }));
   const chosen: string[] = new Array(size);
   for (const [nth, { at }] of places.sort((a, b) => a.place - b.place).entries())
     chosen[at] = names[Math.floor((nth * names.length) / size)] ?? '';

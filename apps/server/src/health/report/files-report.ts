@@ -28,7 +28,7 @@ export function filesReport(
     cells.some((cell) => cell.state === state);
   const summaryOf = ({ cells }: FileCheck): string =>
     cells
-      .map(({ text }, at) => `${copies.length > 1 ? `${copies[at]?.name}: ` : ''}${text[language]}`)
+      .map(({ text }, index) => `${copies.length > 1 ? `${copies[index]?.name}: ` : ''}${text[language]}`)
       .join('; ');
   const named = (check: FileCheck) => ({ rule: check.id, title: check.title[language] });
   const unfailed = checks.filter((check) => !has(check, 'failed'));

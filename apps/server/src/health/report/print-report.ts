@@ -100,8 +100,8 @@ export function printReport(
     ),
     ...section(
       t.fix,
-      (report.steps ?? []).flatMap(({ text, command }, at) => [
-        style.item(`(${at + 1}) ${text}`),
+      (report.steps ?? []).flatMap(({ text, command }, index) => [
+        style.item(`(${index + 1}) ${text}`),
         ...(command === undefined ? [] : [style.code(command)]),
       ]),
     ),

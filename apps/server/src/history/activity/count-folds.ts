@@ -34,9 +34,9 @@ function foldOf(marks: readonly ZxidMark[], fromMs: number, toMs: number): Fold 
   const inside = marks.filter(({ atMs }) => atMs > fromMs && atMs <= toMs);
   let [last, writes] = [before?.zxid ?? null, 0];
   const bars = new Map<number, number>();
-  for (const [at, { zxid }] of inside.entries()) {
+  for (const [index, { zxid }] of inside.entries()) {
     const count = txnsBetween(last, zxid);
-    bars.set(at, count);
+    bars.set(index, count);
     writes += count;
     last = zxid;
   }

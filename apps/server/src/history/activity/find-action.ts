@@ -42,14 +42,14 @@ export class ActionFinder {
     const isQuota = path.startsWith(`${QUOTAS}/`);
     const actions = this.#byPath.get(isQuota ? QUOTAS : path) ?? [];
     const latest = isOwn ? LATE_MS : SHELL_MS;
-    const at = actions.findIndex((action) => {
+    const index = actions.findIndex((action) => {
       const lateMs = timeMs - action.atMs;
       if (lateMs > latest || lateMs < -EARLY_MS) return false;
       return isQuota || action.op === op || action.op === 'multi';
     });
-    const action = actions[at] ?? null;
+    const action = actions[index] ?? null;
     // Do not remove a `setQuota` action: it writes several znodes, so it can match several transactions.
-    if (action !== null && !isQuota) actions.splice(at, 1);
+    if (action !== null && !isQuota) actions.splice(index, 1);
     return action;
   }
 }

@@ -92,10 +92,10 @@ function similarityOf({ op, path, reason, who, job, note, session }: ListedWrite
  */
 function moveShortFolds(entries: readonly ListItem[]): ListItem[] {
   const moved = [...entries];
-  for (let at = 1; at < moved.length - 1; at++) {
-    const [before, fold, next] = moved.slice(at - 1, at + 2) as [ListItem, ListItem, ListItem];
+  for (let index = 1; index < moved.length - 1; index++) {
+    const [before, fold, next] = moved.slice(index - 1, index + 2) as [ListItem, ListItem, ListItem];
     if (fold.kind !== 'fold' || fold.toMs - fold.fromMs >= MOMENT_MS) continue;
-    if (isNoWrite(before) && isNoWrite(next)) moved.splice(at, 2, next, fold);
+    if (isNoWrite(before) && isNoWrite(next)) moved.splice(index, 2, next, fold);
   }
   return moved;
 }

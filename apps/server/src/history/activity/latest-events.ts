@@ -27,8 +27,10 @@ export function latestEvents(
 }
 
 /** Each election breaks the watch for a moment. Of several such gaps in a row, the newest is enough. */
-function isNoFurtherBreak(content: EntryContent, at: number, all: readonly EntryContent[]): boolean {
-  return content.kind !== 'gap' || all[at - 1]?.kind !== 'gap' || content.atMs - content.fromMs >= WINDOW_MS;
+function isNoFurtherBreak(content: EntryContent, index: number, all: readonly EntryContent[]): boolean {
+  return (
+    content.kind !== 'gap' || all[index - 1]?.kind !== 'gap' || content.atMs - content.fromMs >= WINDOW_MS
+  );
 }
 
 function levelOf({ level, about, told }: TimedEntry): EventLevel {

@@ -55,9 +55,9 @@ export class ChangeRecorder {
     const { states } = this.#deps.applications;
     for (const kind of new Set(changes.map((change) => change.kind))) {
       const all = changes.filter((change) => change.kind === kind);
-      for (const [at, change] of all.slice(0, STORED_MAX).entries()) {
+      for (const [index, change] of all.slice(0, STORED_MAX).entries()) {
         const state = states.find(({ id }) => id === change.application);
-        const more = at === STORED_MAX - 1 ? all.length - STORED_MAX : 0;
+        const more = index === STORED_MAX - 1 ? all.length - STORED_MAX : 0;
         this.#noticed.push({ change, masked: maskedOf(change, state), more });
       }
     }

@@ -62,8 +62,8 @@ export class NoticeList {
   }
 
   #trim(): void {
-    for (const [at, { atMs, facts }] of this.#sorted().entries())
-      if (at >= NOTICES_KEPT || this.#latestMs - atMs >= NOTICES_KEPT_MS)
+    for (const [index, { atMs, facts }] of this.#sorted().entries())
+      if (index >= NOTICES_KEPT || this.#latestMs - atMs >= NOTICES_KEPT_MS)
         this.#lines.delete(keyOfNotice(facts));
   }
 }

@@ -83,8 +83,8 @@ export class RingFile {
    * the next finer resolution.
    */
   async #resume(nowMs: number): Promise<this> {
-    for (const [at, tier] of TIERS.entries()) {
-      const finer = TIERS[at - 1];
+    for (const [index, tier] of TIERS.entries()) {
+      const finer = TIERS[index - 1];
       if (finer === undefined) continue;
       const atMs = startOf(tier, nowMs);
       const rows = await this.read(finer, atMs, atMs + tier.stepMs);
@@ -123,9 +123,9 @@ export class RingFile {
       const count = Math.min(end - slot, tier.slots - (slot % tier.slots));
       const rows = Buffer.alloc(count * ROW_BYTES);
       await this.#handle.read(rows, 0, rows.length, offsetOf(tier, slot));
-      for (let at = 0; at < count; at += 1) {
-        const atMs = (slot + at) * tier.stepMs;
-        const row = rows.subarray(at * ROW_BYTES, (at + 1) * ROW_BYTES);
+      for (let index = 0; index < count; index += 1) {
+        const atMs = (slot + index) * tier.stepMs;
+        const row = rows.subarray(index * ROW_BYTES, (index + 1) * ROW_BYTES);
         if (isRowOf(row, atMs)) found.push({ atMs, row });
       }
       slot += count;

@@ -41,9 +41,9 @@ export function offsetOf(tier: Tier, slot: number): number {
 export function encodeRow(atMs: number, spans: Spans): Buffer {
   const row = Buffer.alloc(ROW_BYTES);
   row.writeUInt32LE(atMs / 1_000, 0);
-  for (const [at, name] of SERIES.entries()) {
+  for (const [index, name] of SERIES.entries()) {
     const { min, avg, max } = spans[name] ?? { min: Number.NaN, avg: Number.NaN, max: Number.NaN };
-    const offset = BEFORE_VALUES + 3 * FLOAT_BYTES * at;
+    const offset = BEFORE_VALUES + 3 * FLOAT_BYTES * index;
     row.writeFloatLE(min, offset);
     row.writeFloatLE(avg, offset + FLOAT_BYTES);
     row.writeFloatLE(max, offset + 2 * FLOAT_BYTES);
@@ -69,11 +69,11 @@ export function highestIn(row: Buffer, series: number): number {
 
 export function decodeRow(row: Buffer): Spans {
   const spans: Partial<Record<SeriesName, ValueRange>> = {};
-  for (const [at, name] of SERIES.entries()) {
-    const avg = averageIn(row, at);
+  for (const [index, name] of SERIES.entries()) {
+    const avg = averageIn(row, index);
     if (Number.isNaN(avg)) continue;
-    const min = row.readFloatLE(BEFORE_VALUES + FLOAT_BYTES * 3 * at);
-    spans[name] = { min, avg, max: highestIn(row, at) };
+    const min = row.readFloatLE(BEFORE_VALUES + FLOAT_BYTES * 3 * index);
+    spans[name] = { min, avg, max: highestIn(row, index) };
   }
   return spans;
 }

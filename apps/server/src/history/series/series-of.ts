@@ -20,20 +20,21 @@ export function seriesOf(
       const average = averageIn(row, series);
       if (Number.isNaN(average)) continue;
       isSilent = false;
-      const at = series * count + step;
-      sums[at] = (sums[at] ?? 0) + average;
-      reported[at] = (reported[at] ?? 0) + 1;
-      peaks[at] = Math.max(peaks[at] ?? 0, highestIn(row, series));
+      const index = series * count + step;
+      sums[index] = (sums[index] ?? 0) + average;
+      reported[index] = (reported[index] ?? 0) + 1;
+      peaks[index] = Math.max(peaks[index] ?? 0, highestIn(row, series));
     }
     if (isSilent) silent.add(step);
   }
   const found: MemberSeries = { id, name, silent: [...silent], averages: {}, peaks: {} };
   for (const [series, each] of SERIES.entries()) {
     const places = Array.from({ length: count }, (_, step) => series * count + step);
-    if (places.every((at) => reported[at] === 0)) continue;
-    const known = (at: number, sum: number): number | null => (reported[at] === 0 ? null : rounded(sum));
-    const averages = places.map((at) => known(at, (sums[at] ?? 0) / (reported[at] ?? 1)));
-    const highest = places.map((at) => known(at, peaks[at] ?? 0));
+    if (places.every((index) => reported[index] === 0)) continue;
+    const known = (index: number, sum: number): number | null =>
+      reported[index] === 0 ? null : rounded(sum);
+    const averages = places.map((index) => known(index, (sums[index] ?? 0) / (reported[index] ?? 1)));
+    const highest = places.map((index) => known(index, peaks[index] ?? 0));
     found.averages[each] = averages;
     if (highest.some((value, step) => value !== averages[step])) found.peaks[each] = highest;
   }

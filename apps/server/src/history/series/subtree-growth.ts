@@ -163,9 +163,9 @@ function mostNodes(sizes: Sizes, path: string): number {
 /** Thins size records older than a day to one per day, and drops expired ones. */
 function thinned(records: readonly SizeRecord[], nowMs: number): readonly SizeRecord[] {
   const dayOf = ({ atMs }: SizeRecord): number => Math.floor(atMs / DAY_MS);
-  return records.filter((record, at) => {
+  return records.filter((record, index) => {
     if (record.atMs > nowMs || nowMs - record.atMs > RETENTION_MS) return false;
-    const before = records[at - 1];
+    const before = records[index - 1];
     return nowMs - record.atMs <= HOURLY_MS || before === undefined || dayOf(before) !== dayOf(record);
   });
 }

@@ -56,9 +56,9 @@ export async function checkTeam(
   const unmatched = compared.flatMap((found) => found ?? []);
   for (const warning of unmatched) warn?.(warning);
   const why = connects ? ', because it cannot be read from here' : '';
-  const guards = team.ensembles.flatMap((each, at) => [
+  const guards = team.ensembles.flatMap((each, index) => [
     ...guardLines(team, each),
-    ...(compared[at] === null ? [`  Its paths were not compared with the tree${why}.`] : []),
+    ...(compared[index] === null ? [`  Its paths were not compared with the tree${why}.`] : []),
   ]);
   return { team, missing, warnings: [...warnings, ...unmatched], guards };
 }

@@ -94,12 +94,12 @@ export class OwnSessions {
     const untilMs = performance.now() + CLOSING_MS;
     const isCrowded = this.#closing.size >= AT_ONCE_MAX;
     let outcome = 'failed';
-    for (let at = 0; outcome === 'failed'; at++) {
-      const server = servers[at % servers.length] as Endpoint;
+    for (let index = 0; outcome === 'failed'; index++) {
+      const server = servers[index % servers.length] as Endpoint;
       const limitMs = session.sessionId === null && !isCrowded ? HANDSHAKE_MS : ATTEMPT_MS;
       outcome = await this.#attempt(session, server, limitMs);
       if (session.sessionId !== null) this.#keep(BigInt(session.sessionId));
-      if (outcome !== 'failed' || (at + 1) % servers.length > 0) continue;
+      if (outcome !== 'failed' || (index + 1) % servers.length > 0) continue;
       if (isCrowded || this.#stopping.signal.aborted || performance.now() > untilMs) break;
       await delay(ROUND_MS, undefined, { ref: false, signal: this.#stopping.signal }).catch(
         nullIf('ABORT_ERR'),

@@ -116,7 +116,7 @@ export class ProblemWatch {
     if (problem === null || ORDER.indexOf(problem.step) >= ORDER.indexOf('login')) return problem;
     const found = clients.withheldFrom(own()).slice(0, SERVERS_MAX);
     const kinds = await Promise.all(found.map((server) => clients.found?.check(server, null)));
-    const withheldFrom = found.filter((_, at) => kinds[at] === 'member').map(formatEndpoint);
+    const withheldFrom = found.filter((_, index) => kinds[index] === 'member').map(formatEndpoint);
     return withheldFrom.length === 0 ? problem : { ...problem, withheldFrom };
   }
 
@@ -133,8 +133,8 @@ export class ProblemWatch {
       await checkSession(clients, formatEndpoint(server), steps);
       return problemIn(formatEndpoint(server), steps.done);
     }
-    const problems = reached.flatMap((steps, at) => {
-      const found = problemIn(formatEndpoint(servers[at] as (typeof servers)[0]), steps);
+    const problems = reached.flatMap((steps, index) => {
+      const found = problemIn(formatEndpoint(servers[index] as (typeof servers)[0]), steps);
       return found === null ? [] : [found];
     });
     return problems.sort((a, b) => ORDER.indexOf(b.step) - ORDER.indexOf(a.step))[0] ?? null;

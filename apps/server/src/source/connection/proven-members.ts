@@ -39,7 +39,7 @@ export class ProvenMembers implements FoundServers {
     if (stored?.route !== routeOf(this.#clients)) return;
     const { config, members } = stored.list;
     const allowed = await Promise.all(members.map((each) => this.#clients.resolver.allows(each)));
-    this.#list = { config, members: members.filter((_, at) => allowed[at]) };
+    this.#list = { config, members: members.filter((_, index) => allowed[index]) };
   }
 
   get list(): MemberList {

@@ -89,7 +89,7 @@ export function kindByRecord(
 /** Returns the servers of the connect string that are proven to be in another ensemble than the first that serves. */
 export async function foreignServers(clients: EnsembleClients): Promise<Endpoint[]> {
   const zxids = await Promise.all(clients.targets.map((server) => zxidAt(clients, server)));
-  const [first, ...others] = clients.targets.filter((_, at) => zxids[at] !== null);
+  const [first, ...others] = clients.targets.filter((_, index) => zxids[index] !== null);
   if (first === undefined || others.length === 0) return [];
   const reference = clients.openAt(formatEndpoint(first));
   const foreign: Endpoint[] = [];

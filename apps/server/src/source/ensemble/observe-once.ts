@@ -24,7 +24,11 @@ export interface ObservedOnce extends EnsembleView {
 export async function observeOnce(clients: EnsembleClients): Promise<ObservedOnce> {
   const ask = withoutSecondTimeout(clients.ask);
   let spareAddresses: readonly SpareAddress[] = [];
-  const members = clients.targets.map((where, at) => ({ id: at + 1, name: formatEndpoint(where), ...where }));
+  const members = clients.targets.map((where, index) => ({
+    id: index + 1,
+    name: formatEndpoint(where),
+    ...where,
+  }));
   const observer = new EnsembleObserver({
     members: [...members],
     ask,

@@ -27,8 +27,8 @@ export function parseCons(text: string): ConnectionLine[] {
     if (match === null) continue;
     const facts = new Map<string, string>();
     for (const pair of (match[2] as string).split(',')) {
-      const at = pair.indexOf('=');
-      if (at > 0) facts.set(pair.slice(0, at), pair.slice(at + 1));
+      const index = pair.indexOf('=');
+      if (index > 0) facts.set(pair.slice(0, index), pair.slice(index + 1));
     }
     const session = hexOf(facts.get('sid'));
     if (session === null || session === NOBODY) continue;

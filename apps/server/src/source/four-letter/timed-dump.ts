@@ -24,7 +24,7 @@ export function timedDump(dump: Dump, timeouts: ReadonlyMap<bigint, number>, atM
 function comingIn({ expiries, coming }: Dump, timeouts: ReadonlyMap<bigint, number>): readonly ComingTime[] {
   const buckets = coming.filter(({ withinMs }) => withinMs === null).map(({ time }) => time.ms);
   const times = [...new Set(buckets)].sort((a, b) => a - b);
-  const gaps = times.slice(1).map((ms, at) => ms - (times[at] as number));
+  const gaps = times.slice(1).map((ms, index) => ms - (times[index] as number));
   const gapMs = Math.min(...gaps);
   const ofSessions = [...expiries].flatMap(([id, time]): ComingTime[] => {
     const timeoutMs = timeouts.get(id);

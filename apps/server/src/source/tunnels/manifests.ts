@@ -84,9 +84,9 @@ export function ownerOf({ metadata }: Pod, kind: string): string | undefined {
 
 /** Returns the pods that a StatefulSet should have, whether they exist at this moment or not. */
 export function plannedPods({ metadata, spec }: StatefulSet): Pod[] {
-  return Array.from({ length: spec.replicas ?? 1 }, (_, at) => ({
+  return Array.from({ length: spec.replicas ?? 1 }, (_, index) => ({
     metadata: {
-      name: `${metadata.name}-${(spec.ordinals?.start ?? 0) + at}`,
+      name: `${metadata.name}-${(spec.ordinals?.start ?? 0) + index}`,
       ownerReferences: [{ kind: 'StatefulSet', name: metadata.name }],
     },
     spec: { containers: spec.template.spec.containers, subdomain: spec.serviceName ?? '' },

@@ -366,7 +366,7 @@ class AuditWriter {
       this.#move(lines);
       this.#end = { seq: lines.seq, hash: lines.hash };
       this.#isFirst = false;
-      for (const [at, entry] of entries.entries()) this.#begun.set(first + at, entry);
+      for (const [index, entry] of entries.entries()) this.#begun.set(first + index, entry);
       for (const entry of entries)
         if (entry.kind === 'write') for (const follow of this.#followers) follow(entry, false);
       return first;

@@ -164,13 +164,13 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
     const texts = text.split('\n');
     const head = parseObject(texts[0] ?? '');
     const hasHeader = header !== undefined && head?.format === header;
-    const lines = texts.flatMap((text, at): Line<Static<Schema>>[] => {
+    const lines = texts.flatMap((text, index): Line<Static<Schema>>[] => {
       const parsed = text === '' ? null : parseObject(text);
       if (isNewer(hasHeader ? head.version : parsed?.v, version)) return [{ kind: 'newer', text }];
-      if (text === '' || (hasHeader && at === 0)) return [];
+      if (text === '' || (hasHeader && index === 0)) return [];
       const entry = parsed && (migrate?.(parsed) ?? parsed);
       if (fits(schema, entry)) return [{ kind: 'valid', text, entry }];
-      return [{ kind: at === texts.length - 1 ? 'cut' : 'damaged', text }];
+      return [{ kind: index === texts.length - 1 ? 'cut' : 'damaged', text }];
     });
     const count = hasHeader && typeof head.lines === 'number' ? head.lines : null;
     const valid = entriesOf(lines).length;
@@ -207,8 +207,8 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
 async function extend(path: string, end: number, bytes: Buffer, header: string): Promise<void> {
   const file = await open(path, 'r+');
   try {
-    for (let at = 0; at < bytes.length; )
-      at += (await file.write(bytes, at, bytes.length - at, end + at)).bytesWritten;
+    for (let index = 0; index < bytes.length; )
+      index += (await file.write(bytes, index, bytes.length - index, end + index)).bytesWritten;
     await file.datasync();
     await file.write(header, 0);
   } catch (error) {

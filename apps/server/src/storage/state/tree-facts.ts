@@ -46,7 +46,7 @@ export async function readTreeFacts(client: ZooKeeper, root: string): Promise<Tr
   const children = (await readable(client.getChildren('/'), null))?.children ?? null;
   const names = [...(children ?? [])].sort().slice(0, NODES_MAX);
   const stats = await inParallel(names, IN_FLIGHT, (name) => readable(client.exists(`/${name}`), null));
-  const nodes = names.flatMap((name, at) => factOf(joinPath(root, name), stats[at]));
+  const nodes = names.flatMap((name, index) => factOf(joinPath(root, name), stats[index]));
   if (root !== '/') nodes.unshift(...factOf(root, top));
   const config = await readable(client.getConfig(), null);
   const text = Buffer.from(config?.data ?? []).toString('utf8');

@@ -34,9 +34,9 @@ export class ChangeTimes {
     if (pzxid <= mzxid) return { fromMs: mtime, toMs: mtime };
     this.#index ??= this.#build();
     const { zxids, times } = this.#index;
-    const at = firstFrom(zxids, pzxid);
-    const fromMs = Math.max(mtime, times[zxids[at] === pzxid ? at : at - 1] ?? 0);
-    const laterMs = times[at];
+    const index = firstFrom(zxids, pzxid);
+    const fromMs = Math.max(mtime, times[zxids[index] === pzxid ? index : index - 1] ?? 0);
+    const laterMs = times[index];
     // The clock of a later leader may be behind.
     return { fromMs, toMs: laterMs === undefined ? null : Math.max(fromMs, laterMs) };
   }
@@ -67,8 +67,8 @@ export class ChangeTimes {
       times[firstFrom(zxids, zxid)] = timeMs;
     });
     // The znodes of one `multi` share a zxid.
-    for (let at = 1; at < zxids.length; at += 1)
-      if (zxids[at] === zxids[at - 1]) times[at] = times[at - 1] as number;
+    for (let index = 1; index < zxids.length; index += 1)
+      if (zxids[index] === zxids[index - 1]) times[index] = times[index - 1] as number;
     return { zxids, times };
   }
 }

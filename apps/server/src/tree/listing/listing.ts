@@ -80,7 +80,7 @@ export class ChildListing {
   ): ChildListing {
     const retained = this.children.filter(({ name }) => !dropped.has(name));
     const places = read.map(({ name }) => placeOf(retained, name));
-    const runs = read.flatMap((child, at) => [[child], retained.slice(places[at], places[at + 1])]);
+    const runs = read.flatMap((child, index) => [[child], retained.slice(places[index], places[index + 1])]);
     return new ChildListing({
       ...this.#parts,
       ...now,
@@ -260,7 +260,7 @@ function addedTo(
   before: readonly ListingEntry[],
   now: readonly ListingEntry[],
 ): Pick<ListingRows, 'added' | 'unmoved'> {
-  const moved = before.findIndex(({ name }, at) => name !== now[at]?.name);
+  const moved = before.findIndex(({ name }, index) => name !== now[index]?.name);
   if (moved < 0 && before.length === now.length) return {};
   const known = new Set(before.map(({ name }) => name));
   return {
@@ -284,9 +284,9 @@ export function previewOf(value: Uint8Array, { dataLength }: Stat): Pick<Listing
   if (text === null || value.length < dataLength) return { text };
   let lines = 1;
   for (
-    let at = value.indexOf(LINE_FEED);
-    at >= 0 && at < value.length - 1;
-    at = value.indexOf(LINE_FEED, at + 1)
+    let index = value.indexOf(LINE_FEED);
+    index >= 0 && index < value.length - 1;
+    index = value.indexOf(LINE_FEED, index + 1)
   )
     lines += 1;
   return lines > 1 ? { text, lines } : { text };
@@ -315,9 +315,9 @@ function gbkTextOf(bytes: Uint8Array): string | null {
 
 async function inSlices<T>(all: readonly T[], visit: (each: T) => void): Promise<void> {
   let untilMs = performance.now() + SLICE_MS;
-  for (let at = 0; at < all.length; at += 1) {
-    visit(all[at] as T);
-    if (at % 32 !== 0 || performance.now() < untilMs) continue;
+  for (let index = 0; index < all.length; index += 1) {
+    visit(all[index] as T);
+    if (index % 32 !== 0 || performance.now() < untilMs) continue;
     await nextTurn();
     untilMs = performance.now() + SLICE_MS;
   }

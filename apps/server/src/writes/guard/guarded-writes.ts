@@ -130,13 +130,13 @@ export class GuardedWrites {
       planned.map(({ intent }) => intent),
       origin,
     );
-    const sends = await Promise.all(planned.map((each, at) => prepare(each, first + at)));
-    const written = await Promise.all(sends.map((send, at) => settle(send, first + at, check)));
+    const sends = await Promise.all(planned.map((each, index) => prepare(each, first + index)));
+    const written = await Promise.all(sends.map((send, index) => settle(send, first + index, check)));
     const outcomes = written.map(
-      (each, at): AuditOutcome => [
+      (each, index): AuditOutcome => [
         each.seq,
         outcomeOf(each),
-        each.ok ? planned[at]?.madePath?.(each.value) : undefined,
+        each.ok ? planned[index]?.madePath?.(each.value) : undefined,
       ],
     );
     await this.#audit.end(outcomes);

@@ -35,7 +35,7 @@ export async function findUnmatched(
   const found = await Promise.all(
     paths.map(({ tops }) => Promise.all(tops.map((top) => exists(client, top)))),
   );
-  return paths.filter((_, at) => !found[at]?.includes(true)).map(({ kind, path }) => ({ kind, path }));
+  return paths.filter((_, index) => !found[index]?.includes(true)).map(({ kind, path }) => ({ kind, path }));
 }
 
 async function exists(client: ZooKeeper, path: string): Promise<boolean> {

@@ -64,8 +64,8 @@ export class MemberChanges {
     const { observed, serverIds } = this.#options;
     const config = Buffer.from(data ?? []).toString('utf8');
     const { sids } = await serverIds.of(observed, config);
-    const pairs = observed.flatMap(({ id }, at) => {
-      const server = sids[at] ?? null;
+    const pairs = observed.flatMap(({ id }, index) => {
+      const server = sids[index] ?? null;
       return server === null ? [] : [{ server, member: id }];
     });
     return { config, observed: pairs };

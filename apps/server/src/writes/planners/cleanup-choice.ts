@@ -85,11 +85,13 @@ async function ownersOf(
   nodes: readonly CleanupCandidate[],
 ): Promise<(OwningApplication | null)[]> {
   const found: (OwningApplication | null)[] = [];
-  for (let at = 0; at < nodes.length; at += CHUNK) {
+  for (let index = 0; index < nodes.length; index += CHUNK) {
     // Cached answers never wait, so let other requests run between the chunks.
-    if (at > 0) await pause();
+    if (index > 0) await pause();
     job.signal.throwIfAborted();
-    found.push(...(await inParallel(nodes.slice(at, at + CHUNK), IN_FLIGHT, ({ path }) => owners.of(path))));
+    found.push(
+      ...(await inParallel(nodes.slice(index, index + CHUNK), IN_FLIGHT, ({ path }) => owners.of(path))),
+    );
   }
   for (const owner of found) if (owner !== null) notes.owner(owner);
   return found;
@@ -123,11 +125,11 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandida
     if (wanted.length < chunk.length) break;
   }
   const owners = await ownersOf(survey, leaves);
-  const verdictAt = (leaf: CleanupCandidate, at: number) => judge.verdictOf(leaf, owners[at] ?? null);
-  if (leaves.some((leaf, at) => verdictAt(leaf, at) === 'undated'))
+  const verdictAt = (leaf: CleanupCandidate, index: number) => judge.verdictOf(leaf, owners[index] ?? null);
+  if (leaves.some((leaf, index) => verdictAt(leaf, index) === 'undated'))
     for (const stat of await sampleStats(job, context)) times.see(stat);
-  const unused = leaves.filter((leaf, at) => {
-    const verdict = verdictAt(leaf, at);
+  const unused = leaves.filter((leaf, index) => {
+    const verdict = verdictAt(leaf, index);
     if (verdict === 'undated') keep(verdict, leaf.path);
     else if (verdict !== 'unused') job.add(verdict);
     return verdict === 'unused';

@@ -50,6 +50,6 @@ function spread(nodes: readonly NodeWithStat[], most: number): NodeWithStat[] {
   const size = Math.min(nodes.length, most);
   return Array.from(
     { length: size },
-    (_, at) => nodes[Math.floor((at * nodes.length) / size)] as NodeWithStat,
+    (_, index) => nodes[Math.floor((index * nodes.length) / size)] as NodeWithStat,
   );
 }

@@ -33,10 +33,10 @@ export async function placeSelection(
     );
   const [areThere, areTaken] = [await exist(selected), await exist(selected.map(placeOf))];
   const free: string[] = [];
-  for (const [at, path] of selected.entries()) {
+  for (const [index, path] of selected.entries()) {
     if (isWithin(path, systemPathOf(context.sides.here))) draft.leaveOut('failed', path, 'PROTECTED');
-    else if (!areThere[at]) draft.leaveOut('failed', path, 'NONODE');
-    else if (areTaken[at]) draft.leaveOut('failed', placeOf(path), 'NODEEXISTS');
+    else if (!areThere[index]) draft.leaveOut('failed', path, 'NONODE');
+    else if (areTaken[index]) draft.leaveOut('failed', placeOf(path), 'NODEEXISTS');
     else free.push(path);
   }
   const parents = new Set<string>();

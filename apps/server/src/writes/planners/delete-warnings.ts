@@ -96,9 +96,9 @@ export async function evaluateDeletes(
   };
   const warnings = new Map<string, PlanWarning[]>();
   const lost = new Map<string, string>();
-  for (const [at, node] of all.entries()) {
+  for (const [index, node] of all.entries()) {
     const { path, stat } = node;
-    if (at % PAUSE_EVERY === PAUSE_EVERY - 1) await pause();
+    if (index % PAUSE_EVERY === PAUSE_EVERY - 1) await pause();
     const own = await checks.warningsOf(needsOf(node));
     if (stat === null && !own.includes('denied')) own.push('denied');
     if (hidden.has(path)) own.push('noUndo');

@@ -27,9 +27,9 @@ export async function planEdit({ job, context, draft }: PlannerContext<'editPlan
   for (let from = 0; from < edits.length; from += CHUNK) {
     const chunk = edits.slice(from, from + CHUNK);
     const nodes = await Promise.all(chunk.map(({ path }) => read(path)));
-    for (const [at, edit] of chunk.entries()) {
+    for (const [index, edit] of chunk.entries()) {
       const { path } = edit;
-      const step = isMasked(path) ? 'MASKED' : await stepOf(edit, nodes[at] ?? null, checks);
+      const step = isMasked(path) ? 'MASKED' : await stepOf(edit, nodes[index] ?? null, checks);
       if (typeof step === 'string') {
         draft.leaveOut('failed', path, step);
         continue;

@@ -54,8 +54,8 @@ export async function readSelection(
   if (checked.length > 0) await syncWithLeader(job, context);
   const tree = inBulk(context.tree, job.reading());
   const stats = new Map(
-    await inParallel([...checked.entries()], IN_FLIGHT, async ([at, { path }]) => {
-      const known = listed?.[at]?.stat;
+    await inParallel([...checked.entries()], IN_FLIGHT, async ([index, { path }]) => {
+      const known = listed?.[index]?.stat;
       return [
         path,
         known === null ? 'NOAUTH' : await job.withRetry(() => cheapStat(tree, path, known?.dataLength)),

@@ -42,8 +42,8 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
   for (let from = 0; from < open.length; from += CHUNK) {
     const chunk = open.slice(from, from + CHUNK);
     const nodes = await Promise.all(chunk.map(read));
-    for (const [at, path] of chunk.entries()) {
-      const node = nodes[at] ?? null;
+    for (const [index, path] of chunk.entries()) {
+      const node = nodes[index] ?? null;
       if (node !== null && node !== 'NOAUTH' && hasChanged(path, node.stat))
         throw apiError('SUBTREE_CHANGED');
       const refusal = await planValue({ job, context, draft }, checks, path, node);
@@ -108,9 +108,9 @@ export function breaksJson({ text, newText }: Pick<ReplacedText, 'text' | 'newTe
 
 /** Returns the matches, each with what stands around it on its line, up to the neighbouring match. */
 function shown({ text, matches }: ReplacedText, replacement: string): PlanReplacements {
-  const places = matches.slice(0, REPLACEMENTS_SHOWN).map(([from, to], at) => {
-    const start = Math.max(from - AROUND, matches[at - 1]?.[1] ?? 0);
-    const end = Math.min(to + AROUND, matches[at + 1]?.[0] ?? text.length);
+  const places = matches.slice(0, REPLACEMENTS_SHOWN).map(([from, to], index) => {
+    const start = Math.max(from - AROUND, matches[index - 1]?.[1] ?? 0);
+    const end = Math.min(to + AROUND, matches[index + 1]?.[0] ?? text.length);
     // A cut can split a surrogate pair.
     const lead = text.slice(start, from).replace(/^.*[\r\n]|^\p{Surrogate}/su, '');
     const tail = text.slice(to, end).replace(/[\r\n].*|\p{Surrogate}$/su, '');

@@ -45,8 +45,8 @@ export async function planUndo({ job, context, draft }: PlannerContext<'undo'>):
     return isNew ? null : lookUp(path);
   });
   const lastCreate = all.findLast(({ op }) => op === 'create');
-  for (const [at, undoStep] of all.entries()) {
-    if (at % CHUNK === 0) await draft.flush();
+  for (const [index, undoStep] of all.entries()) {
+    if (index % CHUNK === 0) await draft.flush();
     const step = stepOf(undoStep, parents);
     draft.add(step, replacedBy(undoStep));
     report.add(step.op);
@@ -198,7 +198,7 @@ export async function missingParentsOf(steps: readonly UndoStep[], reader: Znode
   const stats = await inParallel([...needed], IN_FLIGHT, (path) => orRefusal(() => reader.stat(path))).catch(
     nullIf(ZooKeeperError, FaultError),
   );
-  return [...needed].filter((_, at) => stats?.[at] === null);
+  return [...needed].filter((_, index) => stats?.[index] === null);
 }
 
 function countersOf(steps: readonly UndoStep[]): SequenceCounters {

@@ -47,7 +47,7 @@ function excerptOf(data: Uint8Array, at: number): Uint8Array {
 
 /** Moves an offset back to the start of its UTF-8 character, which has up to three continuation bytes. */
 function characterStart(data: Uint8Array, offset: number): number {
-  let at = offset;
-  while (at > Math.max(0, offset - 3) && ((data[at] ?? 0) & 0xc0) === 0x80) at -= 1;
-  return at;
+  let index = offset;
+  while (index > Math.max(0, offset - 3) && ((data[index] ?? 0) & 0xc0) === 0x80) index -= 1;
+  return index;
 }

@@ -137,9 +137,9 @@ export class StoredPlan {
 export async function prunePlans(dirs: readonly string[]): Promise<void> {
   const sizes = await Promise.all(dirs.map(sizeOf));
   let bytes = 0;
-  for (const [at, dir] of dirs.entries()) {
+  for (const [index, dir] of dirs.entries()) {
     if (bytes > KEPT_BYTES_MAX) await rm(join(dir, STEPS_FILE), { force: true });
-    bytes += sizes[at] ?? 0;
+    bytes += sizes[index] ?? 0;
   }
 }
 

@@ -135,7 +135,7 @@ export class ShellSession {
       } catch (error) {
         if (abort.signal.aborted) return this.#answer(null);
         // Keep only the watch events, because a confirmed line prints its warnings again.
-        this.#lines = this.#lines.filter(({ stream }, at) => at < printed || stream === 'out');
+        this.#lines = this.#lines.filter(({ stream }, index) => index < printed || stream === 'out');
         throw error;
       } finally {
         clearTimeout(late);

@@ -128,7 +128,7 @@ function badLine(bytes: Buffer): number {
 
 function count(bytes: Buffer, wanted: number): number {
   let n = 0;
-  for (let at = bytes.indexOf(wanted); at !== -1; at = bytes.indexOf(wanted, at + 1)) n += 1;
+  for (let index = bytes.indexOf(wanted); index !== -1; index = bytes.indexOf(wanted, index + 1)) n += 1;
   return n;
 }
 
@@ -145,9 +145,9 @@ async function* unixLines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer>
     }
     const clean = Buffer.allocUnsafe(chunk.length);
     let length = 0;
-    for (let at = 0; at < chunk.length; at += 1) {
-      const byte = chunk[at] as number;
-      const before = at === 0 ? hadCr : chunk[at - 1] === CR;
+    for (let index = 0; index < chunk.length; index += 1) {
+      const byte = chunk[index] as number;
+      const before = index === 0 ? hadCr : chunk[index - 1] === CR;
       if (byte === LF && before) continue;
       clean[length] = byte === CR ? LF : byte;
       length += 1;

@@ -56,8 +56,8 @@ function readProperties(text: string, into: Findings): void {
 
 /** Looks at a line, and at those that continue it. */
 function hasUnmeantEscape(lines: readonly string[], line: number): boolean {
-  for (let at = line - 1; ; at += 1) {
-    const text = (lines[at] ?? '').replaceAll('\\\\', '/');
+  for (let index = line - 1; ; index += 1) {
+    const text = (lines[index] ?? '').replaceAll('\\\\', '/');
     if (UNMEANT_ESCAPE.test(text)) return true;
     if (!text.endsWith('\\')) return false;
   }

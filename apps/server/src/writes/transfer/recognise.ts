@@ -98,7 +98,7 @@ export function recognise(start: string, { format, name = '' }: UploadChoice): D
   // Lines that are indented further may be a script inside a value.
   const indent = first.search(/\S/);
   const command = all.findIndex(
-    (line, at) => line.search(/\S/) <= indent && COMMAND.test(line) && !all[at - 1]?.endsWith('\\'),
+    (line, index) => line.search(/\S/) <= indent && COMMAND.test(line) && !all[index - 1]?.endsWith('\\'),
   );
   if (command >= 0) throw syntaxFault(command + 1, 'COMMANDS');
   if (!areAssignments(entries)) {

@@ -64,10 +64,10 @@ function checked(entry: ZipEntry): ZipEntryPath {
 function withoutHidden(all: readonly ZipEntryPath[], into: Findings): ZipEntryPath[] {
   const hidden = new Set<string>();
   const shown = all.map(({ entry, parts }): ZipEntryPath => {
-    const at = parts.findIndex(isHiddenName);
-    if (at < 0) return { entry, parts };
-    if (parts[at] !== MAC_FOLDER) hidden.add(parts.slice(0, at + 1).join('/'));
-    return { entry: { ...entry, type: 'directory', bytes: 0 }, parts: parts.slice(0, at) };
+    const index = parts.findIndex(isHiddenName);
+    if (index < 0) return { entry, parts };
+    if (parts[index] !== MAC_FOLDER) hidden.add(parts.slice(0, index + 1).join('/'));
+    return { entry: { ...entry, type: 'directory', bytes: 0 }, parts: parts.slice(0, index) };
   });
   for (const name of hidden) into.found('HIDDEN_FILES', NO_LINE, name);
   return shown.filter(({ parts }) => parts.length > 0);

@@ -37,7 +37,7 @@ export async function undoAll(job: Job<'undo'>, context: JobContext, steps: JobS
     .filter(({ path }) => context.writes.mayEdit(path, job.author))
     .map((parent) => ({ ...parent, hasChildren: true, survivor: Number(parent.write?.czxid) }));
   await carryOut(job, context, steps, { spared, parents, onSettled: (step) => settled.add(keyOf(step)) });
-  const left = new Set(all.filter((_, at) => !settled.has(keys[at] as string)));
+  const left = new Set(all.filter((_, index) => !settled.has(keys[index] as string)));
   // The parent of a znode that is still missing has kept its temporary ACL entry, which the next undo must remove.
   const unfinished = parentsIn([...left]);
   const again = all.filter((each) => left.has(each) || (each.op === 'create' && unfinished.has(each.path)));

@@ -33,13 +33,13 @@ export function asTransaction<T>(
     for (const { addTo } of parts) addTo(multi);
     return multi.commit();
   };
-  return writes.map(({ intent }, at) => ({
+  return writes.map(({ intent }, index) => ({
     intent,
     async before(seq) {
       checks ??= Promise.allSettled(writes.map(({ before }) => before?.(seq)));
       const errors = (await checks).map((each): unknown => (each.status === 'rejected' ? each.reason : null));
       // After an outage, all writes must be tried again.
-      if (errors.some(Boolean)) throw errors.find(isTransient) ?? errors[at] ?? rolledBack();
+      if (errors.some(Boolean)) throw errors.find(isTransient) ?? errors[index] ?? rolledBack();
     },
     async write() {
       committed ??= commit();
@@ -48,8 +48,8 @@ export function asTransaction<T>(
           ? rolledBack()
           : error;
       });
-      const reply = results[at];
-      const part = parts[at];
+      const reply = results[index];
+      const part = parts[index];
       if (reply?.type !== 'dataSet' || part === undefined)
         throw new ZooKeeperError(ErrorCode.marshallingError);
       return part.result(reply.stat);

@@ -215,8 +215,8 @@ class Run {
       },
     );
     if (obstacles.every((each) => each === null)) return true;
-    for (const [at, { path }] of steps.entries()) {
-      const obstacle = obstacles[at];
+    for (const [index, { path }] of steps.entries()) {
+      const obstacle = obstacles[index];
       if (obstacle) this.#outcome.obstruct(path, obstacle);
       else this.#outcome.spare(path);
     }

@@ -147,8 +147,8 @@ async function confirm<T>(
   const seen = await afterLostReply(client, () =>
     inParallel(doubtful, WRITES_AT_ONCE, ({ checkOutcome }) => checkOutcome(client)),
   );
-  for (const [at, write] of doubtful.entries()) {
-    const result = seen[at];
+  for (const [index, write] of doubtful.entries()) {
+    const result = seen[index];
     if (result) tracker.settle(write, result);
   }
 }

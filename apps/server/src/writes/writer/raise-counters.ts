@@ -61,8 +61,8 @@ export async function raiseCounters(
       continue;
     }
     const results = await writeAll(job, context, ledger, round.map(stepsWrite));
-    for (const [at, { path, reached, wanted, steps }] of round.entries()) {
-      const result = results[at] ?? { code: 'INTERNAL' };
+    for (const [index, { path, reached, wanted, steps }] of round.entries()) {
+      const result = results[index] ?? { code: 'INTERNAL' };
       if ('code' in result) {
         fail(path, result.code);
         continue;

@@ -28,11 +28,11 @@ export class ReapedParents {
     const results = await this.#maker.create(steps);
     // The servers may remove a parent at any moment until it has a child again.
     const orphans = steps.filter(
-      (_, at) => results[at] && 'code' in results[at] && results[at].code === 'NONODE',
+      (_, index) => results[index] && 'code' in results[index] && results[index].code === 'NONODE',
     );
     if (this.#job.signal.aborted || !(await this.#restoreAbove(orphans))) return results;
     const retried = await this.#maker.create(orphans);
-    return results.map((result, at) => retried[orphans.indexOf(steps[at] as CreateStep)] ?? result);
+    return results.map((result, index) => retried[orphans.indexOf(steps[index] as CreateStep)] ?? result);
   }
 
   /** Finds the unfinished parents below which this run has created nothing. */
@@ -50,7 +50,7 @@ export class ReapedParents {
         this.#maker.finishLater(step, now.stat);
       return now;
     });
-    return parents.filter((_, at) => nodes[at] === null);
+    return parents.filter((_, index) => nodes[index] === null);
   }
 
   /** Resolves to whether a stored parent of these znodes was missing. */
@@ -60,10 +60,10 @@ export class ReapedParents {
     ];
     const missing = await this.#inspect(parents);
     if (missing.length === 0) return false;
-    for (const [at, result] of (await this.create(missing)).entries()) {
+    for (const [index, result] of (await this.create(missing)).entries()) {
       if ('value' in result) this.#job.add('undone');
       else if (result.code !== 'NODEEXISTS')
-        this.#job.item('failed', missing[at]?.path ?? '/', { detail: result.code });
+        this.#job.item('failed', missing[index]?.path ?? '/', { detail: result.code });
     }
     return true;
   }

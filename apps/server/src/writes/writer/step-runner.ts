@@ -176,8 +176,8 @@ export class StepRunner {
   async #change(all: readonly DueStep<ChangeStep>[]): Promise<void> {
     const refused = new Map<ChangeStep, Obstacle>();
     const note = (due: readonly DueStep<ChangeStep>[], results: readonly JobWritten<Stat>[]): void => {
-      for (const [at, { step, now }] of due.entries()) {
-        const result = results[at] ?? { code: 'INTERNAL' };
+      for (const [index, { step, now }] of due.entries()) {
+        const result = results[index] ?? { code: 'INTERNAL' };
         if ('code' in result) refused.set(step, obstacleOf(result.code));
         // Servers compare only versions, so they accept a write to a znode that was replaced after the last read.
         else if (result.value.czxid !== now.stat.czxid) refused.set(step, failed('REPLACED_WHILE_WRITTEN'));
@@ -205,8 +205,8 @@ export class StepRunner {
   async #create(steps: readonly CreateStep[]): Promise<void> {
     const results = await this.#reaped.create(steps);
     const refused = new Map<CreateStep, string>();
-    for (const [at, step] of steps.entries()) {
-      const result = results[at] ?? { code: 'INTERNAL' };
+    for (const [index, step] of steps.entries()) {
+      const result = results[index] ?? { code: 'INTERNAL' };
       if ('value' in result) {
         this.#newParents.created(step, result.value);
         this.#conclude(step, null, 'written');
@@ -233,8 +233,8 @@ export class StepRunner {
         : deleteWrite(step.path, now, step.expects.numChildren === 0),
     );
     const results = await this.#maker.send(this.#emptied.withParents(writes));
-    for (const [at, { step, now }] of all.entries()) {
-      const result = results[at] ?? { code: 'INTERNAL' };
+    for (const [index, { step, now }] of all.entries()) {
+      const result = results[index] ?? { code: 'INTERNAL' };
       if ('value' in result) {
         this.#emptied.deleted(step.path);
         this.#conclude(step, now, 'written');

@@ -152,10 +152,10 @@ export class TreeMaker {
   /** Creates nodes in the given order. */
   async create(steps: readonly CreateStep[]): Promise<JobWritten<Stat>[]> {
     const acls = await this.#aclsForNow(steps.map((step) => [step.acl, step]));
-    const results = await this.send(steps.map((step, at) => createWrite(step, acls[at] ?? step.acl)));
-    for (const [at, step] of steps.entries()) {
-      const result = results[at];
-      if (result !== undefined && 'value' in result && acls[at] !== step.acl)
+    const results = await this.send(steps.map((step, index) => createWrite(step, acls[index] ?? step.acl)));
+    for (const [index, step] of steps.entries()) {
+      const result = results[index];
+      if (result !== undefined && 'value' in result && acls[index] !== step.acl)
         this.finishLater(step, result.value);
     }
     return results;
@@ -167,13 +167,17 @@ export class TreeMaker {
   ): Promise<JobWritten<Stat>[]> {
     const acls = await this.#aclsForNow(all.map(({ step }) => [step.acl?.after ?? [], step]));
     const results = await this.send(
-      all.map(({ step: { path }, now: { stat, acl } }, at) =>
-        aclWrite({ path, czxid: stat.czxid, aversion: stat.aversion, before: acl }, acls[at] ?? [], this.us),
+      all.map(({ step: { path }, now: { stat, acl } }, index) =>
+        aclWrite(
+          { path, czxid: stat.czxid, aversion: stat.aversion, before: acl },
+          acls[index] ?? [],
+          this.us,
+        ),
       ),
     );
-    for (const [at, { step }] of all.entries()) {
-      const result = results[at];
-      if (result !== undefined && 'value' in result && acls[at] !== step.acl?.after)
+    for (const [index, { step }] of all.entries()) {
+      const result = results[index];
+      if (result !== undefined && 'value' in result && acls[index] !== step.acl?.after)
         this.finishLater(step, result.value);
     }
     return results;
@@ -258,8 +262,8 @@ export class TreeMaker {
     });
     const results = await this.send(writes);
     const again: UnfinishedNode[] = [];
-    for (const [at, node] of batch.entries()) {
-      const result = results[at] ?? { code: 'INTERNAL' };
+    for (const [index, node] of batch.entries()) {
+      const result = results[index] ?? { code: 'INTERNAL' };
       if ('value' in result || result.code === 'NONODE' || result.code === 'RECREATED') continue;
       if (result.code !== 'BADVERSION') {
         this.refused.add(node.path);

@@ -39,8 +39,8 @@ export class WriteTracker<Write, T> {
   /** Records the replies to the pending writes. Returns the error of a lost connection or quorum, or else null. */
   record(replies: readonly AuditedResult<T>[]): unknown {
     let outage: unknown = null;
-    for (const [at, write] of this.pending.entries()) {
-      const reply = replies[at] as AuditedResult<T>;
+    for (const [index, write] of this.pending.entries()) {
+      const reply = replies[index] as AuditedResult<T>;
       if (reply.ok) {
         this.settle(write, reply);
         continue;

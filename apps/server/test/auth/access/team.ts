@@ -69,7 +69,7 @@ export class TestSettings implements TeamSettings {
 }
 
 const numbered = (access: readonly Omit<DeclaredAccess, 'line'>[]): DeclaredAccess[] =>
-  access.map((each, at) => ({ ...each, line: at + 1 }));
+  access.map((each, index) => ({ ...each, line: index + 1 }));
 
 /** Returns a signed-in user who has only the rights that the access rules grant. */
 export function signedIn(id: string, ...groups: string[]): Principal & { readonly person: Person } {

@@ -204,7 +204,7 @@ describe('a job whose author has lost a right', () => {
   });
 
   it('stops copying when its source becomes masked', async () => {
-    await make('/many', ...Array.from({ length: 70 }, (_, at) => `/many/n${at + 10}`));
+    await make('/many', ...Array.from({ length: 70 }, (_, index) => `/many/n${index + 10}`));
     const id = await copy(edna, '/many', '/other/many', 'move');
     const stop = page.server.shared.audit.listen(({ kind }) => {
       if (kind === 'write')

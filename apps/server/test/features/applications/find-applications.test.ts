@@ -44,7 +44,8 @@ it.each(Object.entries(LAYOUTS))(
 
 it('finds the tables of ClickHouse behind the empty parents of dropped ones', async () => {
   const tree = clickhouseTree(ROOT, 101, LAYOUTS['{uuid}/{shard}']);
-  for (let at = 0; at < 100; at += 1) tree.delete(`${ROOT}/tables/${LAYOUTS['{uuid}/{shard}'](at)}`);
+  for (let index = 0; index < 100; index += 1)
+    tree.delete(`${ROOT}/tables/${LAYOUTS['{uuid}/{shard}'](index)}`);
   const limited = new LimitedSample(readerOf(tree), 600);
   expect(await idsIn(limited)).toEqual([`clickhouse:${ROOT}`]);
   expect((await modelOf(clickhouse, limited, ROOT)).facts).toMatchObject({ tables: 1, isPartial: false });

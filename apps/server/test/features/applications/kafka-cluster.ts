@@ -9,9 +9,9 @@ export class Kafka {
   constructor(topics = 1) {
     for (const id of [1, 2, 3]) this.start(id);
     this.elect(3);
-    for (let at = 0; at < topics; at += 1) {
-      this.tree.add(`/kafka/brokers/topics/t${at}`, { text: '{"version":2,"partitions":{"0":[1,2]}}' });
-      this.state(at, 1, [1, 2]);
+    for (let index = 0; index < topics; index += 1) {
+      this.tree.add(`/kafka/brokers/topics/t${index}`, { text: '{"version":2,"partitions":{"0":[1,2]}}' });
+      this.state(index, 1, [1, 2]);
     }
   }
 

@@ -166,8 +166,8 @@ describe('breaking more never improves the verdict', () => {
 
   it.each([1_000, 1_001])('with %i old entries in a queue', async (size) => {
     const tree = RecordedTree.exported('solr');
-    for (let at = 0; at < size; at += 1)
-      tree.add(`/solr/overseer/queue/qn-${String(at).padStart(10, '0')}`, { stat: { createdMs: 1 } });
+    for (let index = 0; index < size; index += 1)
+      tree.add(`/solr/overseer/queue/qn-${String(index).padStart(10, '0')}`, { stat: { createdMs: 1 } });
     expect(await new ApplicationBench(tree, { startMs }).run(60, 30)).toEqual(['application-backlog']);
   });
 
@@ -262,7 +262,7 @@ describe('a read that is missing never turns broken into healthy', () => {
     const tree = RecordedTree.exported('solr-shard-without-leader');
     const bench = new ApplicationBench(tree, { startMs });
     await bench.run(120, 60);
-    for (let at = 0; at < size; at += 1) tree.add(`/a${at}/b`);
+    for (let index = 0; index < size; index += 1) tree.add(`/a${index}/b`);
     expect(await bench.run(120, 60)).toContain('application-unit-down');
   });
 });
@@ -271,7 +271,7 @@ it.each(SEEDS)(
   'keeps the outage of a service while its consumers restart one by one, seed %i',
   async (seed) => {
     const tree = new RecordedTree({});
-    const services = Array.from({ length: IS_LONG ? 1_000 : 20 }, (_, at) => `shop.S${at}`);
+    const services = Array.from({ length: IS_LONG ? 1_000 : 20 }, (_, index) => `shop.S${index}`);
     const [unserved, ...served] = shuffled(services, seed);
     const consume = (host: number) => services.map((each) => register(tree, each, 'consumers', host));
     tree.add(`/dubbo/${unserved}/providers`);
@@ -279,10 +279,10 @@ it.each(SEEDS)(
     const consumers = [2, 3, 4].map(consume);
     const bench = new ApplicationBench(tree);
     expect(await bench.run(60, 30)).toEqual(['application-no-provider']);
-    for (const [at, paths] of consumers.entries()) {
+    for (const [index, paths] of consumers.entries()) {
       const release = bench.hold((path) => path.endsWith('/consumers'));
       for (const path of paths) tree.delete(path);
-      consume(10 + at);
+      consume(10 + index);
       const reading = bench.run(90, 90);
       await judgeWhileHeld(bench);
       expect(bench.verdict).toBe('now');
@@ -358,7 +358,7 @@ describe('each newly broken unit reaches the webhook', () => {
     'beside %i known partitions, with mutes and restarts, seed %i',
     async (known, seed) => {
       const [random, kafka, dir] = [seeded(seed), new Kafka(known + 4), await folder()];
-      for (let at = 0; at < known; at += 1) kafka.state(at, -1, []);
+      for (let index = 0; index < known; index += 1) kafka.state(index, -1, []);
       let mutes = await mutesIn(dir);
       let bench = new ApplicationBench(kafka.tree, { mutes });
       await bench.run(60, 30);
@@ -382,7 +382,7 @@ describe('each newly broken unit reaches the webhook', () => {
   it.each([19, 20, 50])('while %i other applications are down', async (known) => {
     const tree = new RecordedTree({});
     const roots = shuffled(
-      Array.from({ length: known + 2 }, (_, at) => `/service/pg${at}`),
+      Array.from({ length: known + 2 }, (_, index) => `/service/pg${index}`),
       known,
     );
     for (const root of roots)
@@ -473,7 +473,7 @@ it('limits a mute that was stored without units to those that are broken, and en
 
 it('reports the roots of one kind that were never seen alive as one finding', async () => {
   const tree = RecordedTree.exported('hbase');
-  for (let at = 0; at < 22; at += 1) addPatroni(tree, `/service/pg${at}`);
+  for (let index = 0; index < 22; index += 1) addPatroni(tree, `/service/pg${index}`);
   const bench = new ApplicationBench(tree, { startMs });
   await bench.run(60, 30);
   for (const path of (await sessionsOf(tree)).flat()) tree.delete(path);
@@ -505,11 +505,11 @@ it('counts a switchover once, although its timeline rises after its leader has c
   const tree = RecordedTree.exported('patroni');
   const bench = new ApplicationBench(tree, { startMs });
   await bench.run(1);
-  for (const [at, name] of ['pg2', 'pg1', 'pg2'].entries()) {
+  for (const [index, name] of ['pg2', 'pg1', 'pg2'].entries()) {
     tree.delete('/service/pg/leader');
     await bench.run(2);
     tree.add('/service/pg/leader', { text: name, session: '1' });
-    for (const timeline of [at + 1, at + 2]) {
+    for (const timeline of [index + 1, index + 2]) {
       tree.add(`/service/pg/members/${name}`, member('primary', timeline));
       await bench.run(2);
     }

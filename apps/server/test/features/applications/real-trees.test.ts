@@ -74,7 +74,7 @@ describe.each(NAMES)('the tree %s', (name) => {
     const roots = bench.registry.states.map(({ root }) => `${root}/`);
     expect(
       tree.paths.filter(
-        (path, at) => roots.some((root) => path.startsWith(root)) && meanings[at]?.own === null,
+        (path, index) => roots.some((root) => path.startsWith(root)) && meanings[index]?.own === null,
       ),
     ).toEqual([]);
   });

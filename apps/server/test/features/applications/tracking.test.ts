@@ -221,7 +221,8 @@ describe('a large application', () => {
     await bench.run(1);
     for (let entry = 0; entry < 2_000; entry += 1) tree.add(`${queueOf(199)}/queue-${entry}`);
     for (let step = 0; step < 6; step += 1) {
-      for (let at = 0; at < 200; at += 1) tree.add(`${queueOf(at)}/queue-x`).delete(`${queueOf(at)}/queue-x`);
+      for (let index = 0; index < 200; index += 1)
+        tree.add(`${queueOf(index)}/queue-x`).delete(`${queueOf(index)}/queue-x`);
       await bench.run(10, 5);
     }
     expect(bench.items).toMatchObject([{ code: 'replicationQueue', entries: 2_000 }]);
@@ -233,7 +234,7 @@ describe('a large application', () => {
     await bench.run(30, 5);
     bench.connection = null;
     kafka.stop(1);
-    for (let at = 0; at < 2_000; at += 1) kafka.state(at, 2, [2]);
+    for (let index = 0; index < 2_000; index += 1) kafka.state(index, 2, [2]);
     await bench.run(10);
     expect(detailsOf(await bench.registry.state('kafka:/kafka')).unread?.en).toMatch(/last known/);
     bench.connection = {};

@@ -64,8 +64,8 @@ describe('requests by client', () => {
 
   it('leaves a gap in the curve for a reconnect', () => {
     const meter = new ClientRequests();
-    for (const [at, address] of ['a:1', 'a:1', 'a:2', 'a:2'].entries())
-      meter.add([cons(1, at * 15_000, [1, address, at * 150])]);
+    for (const [index, address] of ['a:1', 'a:1', 'a:2', 'a:2'].entries())
+      meter.add([cons(1, index * 15_000, [1, address, index * 150])]);
     const curve = meter.view(until(45_000), name).clients?.rows[0]?.requests.curve;
     expect(curve?.slice(-4)).toEqual([null, 10, null, 10]);
   });
@@ -97,7 +97,7 @@ describe('requests by path', () => {
   it('subtracts the reads of this process, and leaves out the canary', () => {
     const own = new OwnReads();
     const meter = new PathRequests(own);
-    for (let at = 0; at < 870; at++) own.count(`/shop/cart/${at}`, 5_000);
+    for (let index = 0; index < 870; index++) own.count(`/shop/cart/${index}`, 5_000);
     own.count('/shop', 60_000);
     for (const atMs of [0, 10_000])
       meter.add(1, mntr(atMs / 10, 0).set('zk_cnt_vivarium_write_per_namespace', String(atMs)), atMs);
@@ -113,7 +113,7 @@ describe('writes by client', () => {
   it('counts by parent path and by error, and leaves out a path that may not be seen', () => {
     const meter = new ClientWrites();
     const send = (sessionId: bigint, times: number, body: object) => {
-      for (let at = 0; at < times; at++)
+      for (let index = 0; index < times; index++)
         meter.count({ header: { sessionId }, body } as Parameters<ClientWrites['count']>[0]);
     };
     const error = (err: number) => ({ type: OpCode.error, err });

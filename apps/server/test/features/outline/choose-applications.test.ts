@@ -9,7 +9,7 @@ function treeOf(leaves: Readonly<Record<string, number>>): TreeSource {
   for (const [key, count] of Object.entries(leaves)) {
     const path = key.replace('*', '');
     for (let at: string | null = path; at !== null; at = parentOrNull(at)) nodes.set(at, false);
-    for (let at = 0; at < count; at += 1) nodes.set(`${path}/leaf-${at}`, key !== path);
+    for (let index = 0; index < count; index += 1) nodes.set(`${path}/leaf-${index}`, key !== path);
   }
   const isWithin = (path: string, top: string) =>
     path === top || path.startsWith(top === '/' ? '/' : `${top}/`);

@@ -74,7 +74,7 @@ describe('the outline of a real tree without a replica', () => {
   });
 
   it('has only the parts of a larger tree, whose znodes the server counts', async () => {
-    const paths = Array.from({ length: 400 }, (_, at) => `/app/queue/n${at}`);
+    const paths = Array.from({ length: 400 }, (_, index) => `/app/queue/n${index}`);
     await Promise.all(paths.map((path) => other.create(path)));
     const { applications, nodes } = await outline(
       (each) => each.nodes === null && (each.applications[0]?.znodes ?? 0) > 400,
@@ -88,7 +88,7 @@ describe('the outline of a real tree without a replica', () => {
 
   it('counts a multi once in the rate, and each of its changes in the sum', async () => {
     const multi = other.multi();
-    for (let at = 0; at < 500; at += 1) multi.setData('/garden', String(at));
+    for (let index = 0; index < 500; index += 1) multi.setData('/garden', String(index));
     await multi.commit();
     const garden = ({ applications }: OutlineView) => applications.find(({ path }) => path === '/garden');
     const found = garden(await outline((each) => (garden(each)?.writes ?? 0) >= 500));
@@ -97,7 +97,7 @@ describe('the outline of a real tree without a replica', () => {
   });
 
   it('counts each write of a burst, also to a path that is too small to be listed', async () => {
-    await Promise.all(Array.from({ length: 45 }, (_, at) => other.create(`/top-${at}`)));
+    await Promise.all(Array.from({ length: 45 }, (_, index) => other.create(`/top-${index}`)));
     await other.create('/zz');
     await Promise.all(Array.from({ length: 200 }, () => other.setData('/zz', 'x')));
     const { applications, writes } = await outline(({ busiest }) =>

@@ -12,16 +12,16 @@ describe('line of a lock', () => {
   it('is held by several readers or one writer, and each waiting client waits for one ahead', () => {
     fc.assert(
       fc.property(names, (prefixes) => {
-        const line = inLine(prefixes.map((prefix, at) => `_c_${UUID}-${prefix}${number(at)}`));
+        const line = inLine(prefixes.map((prefix, index) => `_c_${UUID}-${prefix}${number(index)}`));
         const held = holdersOf(line);
         expect(held).toBeGreaterThan(0);
         const holders = line.slice(0, held).map(accessOf);
         expect(holders.length === 1 || holders.every((access) => access === 'read')).toBe(true);
         // Each waiting client must wait for a client that is ahead of it in the queue.
-        for (let at = held; at < line.length; at += 1) {
-          const ahead = waitsFor(line, at);
-          expect(ahead?.number ?? at).toBeLessThan(at);
-          if (line[at]?.access === 'read') expect(ahead?.access).toBe('write');
+        for (let index = held; index < line.length; index += 1) {
+          const ahead = waitsFor(line, index);
+          expect(ahead?.number ?? index).toBeLessThan(index);
+          if (line[index]?.access === 'read') expect(ahead?.access).toBe('write');
         }
       }),
     );

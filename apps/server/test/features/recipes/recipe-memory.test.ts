@@ -31,7 +31,7 @@ it('recipe memory keeps all leaders, with the gaps between them', () => {
     ['0x1', 0, 20],
     ['0x2', 30, null],
   ]);
-  for (let at = 3; at < 300; at += 1) memory.reign(reign(`0x${at}`, at), at);
+  for (let index = 3; index < 300; index += 1) memory.reign(reign(`0x${index}`, index), index);
   expect(memory.reign(null, 300)).toHaveLength(100);
 });
 

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { SessionPages } from '../../../src/features/sessions/session-pages.ts';
 import { sessionView } from './session-view.ts';
 
-const SESSIONS = Array.from({ length: 10_000 }, (_, at) =>
+const SESSIONS = Array.from({ length: 10_000 }, (_, index) =>
   sessionView({
-    alias: `s-${String(at).padStart(4, '0')}`,
-    address: `10.0.${at % 1_000}.1:${at}`,
-    expiresMs: at === 9_999 ? 5_000 : 10_000,
+    alias: `s-${String(index).padStart(4, '0')}`,
+    address: `10.0.${index % 1_000}.1:${index}`,
+    expiresMs: index === 9_999 ? 5_000 : 10_000,
   }),
 );
 

@@ -19,11 +19,11 @@ function generate(seed: number) {
   const nodes = new Map([['/', { owner: 0n, names: [] as string[], isDenied: false }]]);
   const folders = ['/'];
   const owned: [string, bigint][] = [];
-  for (let at = 0; at < 40; at++) {
+  for (let index = 0; index < 40; index++) {
     const parent = folders[below(folders.length)] ?? '/';
-    const path = `${parent === '/' ? '' : parent}/n${at}`;
+    const path = `${parent === '/' ? '' : parent}/n${index}`;
     const owner = OWNERS[below(OWNERS.length)] ?? 0n;
-    nodes.get(parent)?.names.push(`n${at}`);
+    nodes.get(parent)?.names.push(`n${index}`);
     nodes.set(path, { owner, names: [], isDenied: seed % 3 === 0 && below(10) === 0 });
     if (owner === 0n || owner === CONTAINER) folders.push(path);
     else owned.push([path, BigInt.asUintN(64, owner)]);

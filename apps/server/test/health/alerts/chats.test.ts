@@ -53,7 +53,7 @@ function message(
   name = 'The disk is full',
   lines = 1,
 ): unknown {
-  const copy = Array.from({ length: lines }, (_, at) => `sort < part${at + 1}`).join('\n');
+  const copy = Array.from({ length: lines }, (_, index) => `sort < part${index + 1}`).join('\n');
   const found = [staged('member-fault', 1, { copy, procedure: 'replace' }), staged('not-serving', 1)];
   const { findings } = Scene.of('member-fault', 'not-serving').at(0, { found }).view;
   const alert: AlertView = {
@@ -131,7 +131,7 @@ describe('the rate limit of a bot', () => {
     const { channel, destination, shown } = open(kind);
     const body = message(destination);
     const both = [channel, channelTo(destination)];
-    await Promise.all(Array.from({ length: 20 }, (_, at) => post(both[at % 2]!, body, `${at}`)));
+    await Promise.all(Array.from({ length: 20 }, (_, index) => post(both[index % 2]!, body, `${index}`)));
     void post(channel, body);
     expect(await channel.try(body)).toMatchObject({ code: 'throttled' });
     expect([shown.length, receiver.received.length]).toEqual([20, 20]);
@@ -139,7 +139,9 @@ describe('the rate limit of a bot', () => {
 
   it('of Feishu delays the sixth message of a second', async () => {
     const { channel, destination, shown } = open('feishu');
-    await Promise.all(Array.from({ length: 7 }, (_, at) => post(channel, message(destination), `${at}`)));
+    await Promise.all(
+      Array.from({ length: 7 }, (_, index) => post(channel, message(destination), `${index}`)),
+    );
     expect([shown.length, receiver.received.length]).toEqual([7, 7]);
   });
 
@@ -173,7 +175,7 @@ it('names the subjects that a full queue has dropped, once it is empty', async (
   const dropped = new Promise((resolve) => {
     channel.onDropped = resolve;
   });
-  for (let at = 0; at < 53; at += 1) void post(channel, {}, `${at}`);
+  for (let index = 0; index < 53; index += 1) void post(channel, {}, `${index}`);
   expect(await dropped).toEqual(['0', '1', '2']);
 });
 

@@ -52,12 +52,12 @@ export class Receiver {
   }
 
   /** Resolves with the message at index `at` once it has arrived. */
-  async message(at: number): Promise<Received> {
-    while (this.received.length <= at)
+  async message(index: number): Promise<Received> {
+    while (this.received.length <= index)
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });
-    return this.received[at] as Received;
+    return this.received[index] as Received;
   }
 
   async close(): Promise<void> {

@@ -54,7 +54,7 @@ it('names the subjects of the messages that a full queue has dropped', async () 
     await rm(dir, { recursive: true });
   });
   // The queue holds 50 messages, and the first is on its way before the others are added.
-  for (let at = 0; at < 53; at += 1) alerts.report('no-approval', `/n${at}`);
+  for (let index = 0; index < 53; index += 1) alerts.report('no-approval', `/n${index}`);
   const { body } = await receiver.message(51);
   expect(body).toMatchObject({ rule: 'messages-dropped', state: 'firing' });
   expect(body.newUnits.names).toEqual(expect.arrayContaining(['no-approval /n1', 'no-approval /n2']));

@@ -144,8 +144,8 @@ describe('a session that ends', () => {
 });
 
 it('reports a session with 1 MB of paths, with the date at which its end would be fatal', async () => {
-  const paths = Array.from({ length: 2_045 }, (_, at) =>
-    `/registry/service-${at % 40}/${at}-`.padEnd(496, 'x'),
+  const paths = Array.from({ length: 2_045 }, (_, index) =>
+    `/registry/service-${index % 40}/${index}-`.padEnd(496, 'x'),
   );
   const { findings } = await watch(
     (second) => ({ clients: [{ id: 66, paths: paths.slice(0, 2_000 + second) }] }),

@@ -140,7 +140,10 @@ describe('a lock', () => {
       facts = {
         kind: 'lock',
         holders: [holder],
-        waiters: Array.from({ length: waiters }, (_, at) => ({ session: `w-${at}`, token: `w-${at}` })),
+        waiters: Array.from({ length: waiters }, (_, index) => ({
+          session: `w-${index}`,
+          token: `w-${index}`,
+        })),
       };
     });
     return { ...run, levels: check.findings.map(({ level }) => level) };
@@ -251,7 +254,7 @@ describe('sessions', () => {
   });
 
   it('from one host need attention from four fifths of the limit of a member', () => {
-    const lines = Array.from({ length: 48 }, (_, at) => ({ address: `10.0.0.7:${at + 1}` }));
+    const lines = Array.from({ length: 48 }, (_, index) => ({ address: `10.0.0.7:${index + 1}` }));
     const withLimit = (limit: string) =>
       judge(hostConnections, {
         status: statusOf(),
@@ -282,7 +285,7 @@ describe('large znodes', () => {
   });
 
   it('are all reported, so that muting the largest ones hides no other', () => {
-    const large = Array.from({ length: 6 }, (_, at) => ({ ...data, path: `/config-${at}` }));
+    const large = Array.from({ length: 6 }, (_, index) => ({ ...data, path: `/config-${index}` }));
     expect(found(null, large)).toHaveLength(6);
   });
 

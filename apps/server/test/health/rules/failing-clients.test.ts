@@ -37,10 +37,10 @@ function repeated(times: number, everyMs: number, texts: (n: number) => string[]
 /** Applies a rule to the logs of the first members, `laterMs` after their last entry. */
 function check(rule: Rule, texts: readonly string[], laterMs = 0, first: Partial<MemberView> = {}) {
   const members = IDS.map((id) => member(id, id === 1 ? first : {}));
-  const serverLogs = texts.map((text, at) => ({
+  const serverLogs = texts.map((text, index) => ({
     ...readLogText(text)[0]!,
     path: 'zk.log',
-    member: members[at],
+    member: members[index],
   }));
   const endMs = Math.max(0, ...serverLogs.map(({ untilMs }) => untilMs ?? 0));
   return judge(rule, { status: statusOf(members), serverLogs }, endMs + laterMs);

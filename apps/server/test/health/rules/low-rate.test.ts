@@ -129,10 +129,10 @@ it.each([
 describe('copies of a service that creates a znode if it is absent', () => {
   const looping = (rates: readonly number[], op: string) => (s: number) => ({
     // Pairs of them share a host.
-    clients: rates.map((rate, at) => ({
-      id: 10 + (at >> 1),
-      session: 500 + at,
-      port: 40_000 + at,
+    clients: rates.map((rate, index) => ({
+      id: 10 + (index >> 1),
+      session: 500 + index,
+      port: 40_000 + index,
       received: Math.floor(rate * s),
       op,
     })),

@@ -22,10 +22,10 @@ const levels = ({ findings }: ReturnType<typeof judge>) =>
   findings.map(({ level, subject }) => `${level} ${subject.name}`);
 
 function pollsOf(waits: readonly number[], figures = (_at: number) => ({ avg: 2, outstanding: 0 })) {
-  const polls = waits.map((waitedMs, at): Poll => {
-    const { avg, outstanding } = figures(at);
-    const status = { latencyMs: { min: 0, avg, max: 3_005 }, sent: 60 + 10 * at, outstanding };
-    return { atMs: 1_000 * at, waitedMs, status };
+  const polls = waits.map((waitedMs, index): Poll => {
+    const { avg, outstanding } = figures(index);
+    const status = { latencyMs: { min: 0, avg, max: 3_005 }, sent: 60 + 10 * index, outstanding };
+    return { atMs: 1_000 * index, waitedMs, status };
   });
   return [{ member: member(1), polls }];
 }
@@ -148,7 +148,7 @@ it('names the member whose settings or heap differ, even if it leads', () => {
 
 it('judges the releases of Apache, and no other servers', () => {
   const running = (...versions: string[]) =>
-    judge(badVersion, { status: statusOf(versions.map((version, at) => member(at + 1, { version }))) });
+    judge(badVersion, { status: statusOf(versions.map((version, index) => member(index + 1, { version }))) });
   expect(levels(running('3.6.4--d652', '3.9.7-a355', '3.9.7-a355'))).toEqual(['soon 10.0.0.1:2181']);
   expect(levels(running('3.9.3-c266', '3.9.3-c266'))).toEqual(['soon 10.0.0.1:2181,10.0.0.2:2181']);
   expect(levels(running('3.4.14-4c25'))).toEqual(['advice 10.0.0.1:2181']);
@@ -183,9 +183,9 @@ describe('a member that falls silent', () => {
   /** Returns the state of the finding after each of these readings, which are two hours apart. */
   function course(rule: Rule, ...readings: ReadonlyMap<unknown, unknown>[]): string[] {
     const checks = new Checks([settingOf(rule)], 0);
-    return readings.map((facts, at) => {
+    return readings.map((facts, index) => {
       const latest = <T>(collector: Collector<T>) => ({ value: (facts.get(collector) ?? []) as T });
-      const check = checks.step(latest, at * 7_200_000)[0]?.checks[0];
+      const check = checks.step(latest, index * 7_200_000)[0]?.checks[0];
       return check === undefined ? 'ended' : check.isUnconfirmed ? 'kept' : 'found';
     });
   }

@@ -31,7 +31,7 @@ describe('a client that comes back with an expired session', () => {
   const levelsOf = (seconds: number[], timeoutMs: number | null, nowS: number) => {
     const log = (id: number, line: (session: string) => string) => {
       const lines = seconds.map(
-        (s, at) => `${new Date(START_MS + 1_000 * s).toISOString()} INFO ${line(`0x1${at}`)}`,
+        (s, index) => `${new Date(START_MS + 1_000 * s).toISOString()} INFO ${line(`0x1${index}`)}`,
       );
       return { path: `${id}.log`, member: member(id), problems: readLogText(lines.join('\n'))[0]?.problems };
     };
@@ -120,7 +120,7 @@ it.each([
   const reader = emptyTxns.open(deps as unknown as CollectorDeps, NOTHING);
   let last: unknown;
   for (; second < 12; second += 1) {
-    for (let at = 0; at < changes; at += 1) hub.publish('changed');
+    for (let index = 0; index < changes; index += 1) hub.publish('changed');
     last = (await readOnce(reader, { nowMs: 1_000 * second, pace: 'rest' })).value;
   }
   expect(last).toEqual(expected);
@@ -131,7 +131,7 @@ it.each([
   ['100000005', []],
 ])('compares the served server lists only within a version (%s)', (version, subjects) => {
   const lines = (n: number) =>
-    Array.from({ length: n }, (_, at) => `server.${at + 1}=zk${at}:1:2\n`).join('');
+    Array.from({ length: n }, (_, index) => `server.${index + 1}=zk${index}:1:2\n`).join('');
   const servedSettings = [1, 2, 3].map((id) => ({
     member: member(id),
     config: id < 3 ? `${lines(3)}version=0` : `${lines(4)}version=${version}`,

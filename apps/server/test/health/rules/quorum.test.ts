@@ -102,30 +102,33 @@ describe('last-error', () => {
     it('ends the finding when the log shows that they serve again', () => {
       const checks = new Checks([settingOf(lastError)], 0);
       const served = entry(9, 'INFO', 'Peer state changed: following - broadcast');
-      const counts = [factsOf([FATAL]), factsOf([FATAL, served])].map((facts, at) => {
+      const counts = [factsOf([FATAL]), factsOf([FATAL, served])].map((facts, index) => {
         const latest = (collector: unknown) => ({
           value: collector === status ? facts.status : facts.serverLogs,
         });
-        return checks.step(latest as FactLookup, NOW_MS + at * 60_000)[0]?.checks.length;
+        return checks.step(latest as FactLookup, NOW_MS + index * 60_000)[0]?.checks.length;
       });
       expect(counts).toEqual([ids.length, 0]);
     });
 
-    it.each(ids.map((_, at) => at + 1))('explains that the leader misses %i only by as many crashes', (n) => {
-      const crashed = `${FATAL}: myid file is missing`;
-      for (let crashes = 1; crashes <= n; crashes += 1) {
-        const facts = factsOf([crashed], { followersInSync: 2 - n });
-        const latest = (collector: unknown) => ({
-          value: collector === status ? facts.status : facts.serverLogs.slice(0, crashes),
-        });
-        const checks = new Checks([settingOf(lastError), settingOf(memberSilent)], 0);
-        checks.step(latest as FactLookup, NOW_MS);
-        const results = checks.step(latest as FactLookup, NOW_MS + 60_000);
-        const { findings } = healthOf({ results, muteOf: () => null, isUnreachable: false });
-        const missed = findings.filter(({ rule }) => rule === 'member-silent');
-        expect(missed.map(({ symptomOf }) => symptomOf !== undefined)).toEqual([crashes === n]);
-      }
-    });
+    it.each(ids.map((_, index) => index + 1))(
+      'explains that the leader misses %i only by as many crashes',
+      (n) => {
+        const crashed = `${FATAL}: myid file is missing`;
+        for (let crashes = 1; crashes <= n; crashes += 1) {
+          const facts = factsOf([crashed], { followersInSync: 2 - n });
+          const latest = (collector: unknown) => ({
+            value: collector === status ? facts.status : facts.serverLogs.slice(0, crashes),
+          });
+          const checks = new Checks([settingOf(lastError), settingOf(memberSilent)], 0);
+          checks.step(latest as FactLookup, NOW_MS);
+          const results = checks.step(latest as FactLookup, NOW_MS + 60_000);
+          const { findings } = healthOf({ results, muteOf: () => null, isUnreachable: false });
+          const missed = findings.filter(({ rule }) => rule === 'member-silent');
+          expect(missed.map(({ symptomOf }) => symptomOf !== undefined)).toEqual([crashes === n]);
+        }
+      },
+    );
 
     it('quotes the fatal entry of a log that may be an old copy, without blaming them', () => {
       const { findings, unchecked } = withLogs([FATAL], {}, { isStale: true });
@@ -223,10 +226,10 @@ describe('join-loop', () => {
     const follow = (collector: object) => () => ({ value: collector === status ? having(OUT) : mntr });
     const reader = joinAttempts.open(...([{}, follow] as unknown as Parameters<typeof joinAttempts.open>));
     let attempts: unknown;
-    for (const [at, snap_count] of snapshots.entries()) {
-      const metrics = metricsOf({ snap_count, diff_count: 2, synced_observers: observers[at] ?? 0 });
-      mntr = [answersOf(1, { [at * 10_000]: metrics })];
-      attempts = (await readOnce(reader, { nowMs: at * 10_000, pace: 'hurried' })).value;
+    for (const [index, snap_count] of snapshots.entries()) {
+      const metrics = metricsOf({ snap_count, diff_count: 2, synced_observers: observers[index] ?? 0 });
+      mntr = [answersOf(1, { [index * 10_000]: metrics })];
+      attempts = (await readOnce(reader, { nowMs: index * 10_000, pace: 'hurried' })).value;
     }
     const texts = textsOf(
       judge(joinLoop, { status: having(OUT), conf, serverLogs: [], joinAttempts: attempts }),
@@ -242,7 +245,11 @@ describe('next-election', () => {
     );
   const [LOCAL, REMOTE] = [voters(() => '127.0.0.1'), voters((id) => `10.0.0.${id}`)];
   const check = (members: MemberView[], states: string[], ...serverLogs: object[]) => {
-    const electionPorts = members.map(({ address }, at) => ({ address, at: 'zk:3888', state: states[at] }));
+    const electionPorts = members.map(({ address }, index) => ({
+      address,
+      at: 'zk:3888',
+      state: states[index],
+    }));
     return judge(nextElection, { status: statusOf(members), electionPorts, serverLogs }, NOW_MS);
   };
 
@@ -316,7 +323,7 @@ describe('next-election', () => {
 describe('member-identity', () => {
   const check = (serverId: number, ...hosts: string[]) => {
     const lines = Object.fromEntries(
-      hosts.map((host, at) => [`server.${at + 1}`, `${host}:2888:3888:participant`]),
+      hosts.map((host, index) => [`server.${index + 1}`, `${host}:2888:3888:participant`]),
     );
     const conf = [answersOf(1, { 0: pairs({ serverId, ...lines }) })];
     return textsOf(judge(memberIdentity, { status: statusOf(), conf, serverLogs: [] }));
@@ -343,8 +350,8 @@ describe('member-identity', () => {
 describe('heap-use', () => {
   const check = (watches: number[], { znodes = 10, freeMb = 10 } = {}) => {
     const heap = { 'os.memory.max': '100MB', 'os.memory.total': '100MB', 'os.memory.free': `${freeMb}MB` };
-    const answers = watches.map((watch_count, at) => [
-      at * 10_000,
+    const answers = watches.map((watch_count, index) => [
+      index * 10_000,
       metricsOf({ watch_count, znode_count: znodes }),
     ]);
     const connection = (received: number) => [
@@ -387,9 +394,9 @@ it.each([
   const follow = () => () => ({ value: now });
   const reader = stalledQueues.open(...([{}, follow] as unknown as Parameters<typeof stalledQueues.open>));
   let queues: unknown;
-  for (const [at, outstanding] of waiting.entries()) {
-    now = statusOf([member(1, { outstanding, zxid: `0x${zxids[at]}` })]);
-    queues = (await readOnce(reader, { nowMs: at * 7_000, pace: 'hurried' })).value;
+  for (const [index, outstanding] of waiting.entries()) {
+    now = statusOf([member(1, { outstanding, zxid: `0x${zxids[index]}` })]);
+    queues = (await readOnce(reader, { nowMs: index * 7_000, pace: 'hurried' })).value;
   }
   expect(judge(stalledWrites, { status: now, stalledQueues: queues }, 14_000).findings).toHaveLength(
     findings,

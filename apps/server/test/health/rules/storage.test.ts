@@ -34,7 +34,9 @@ describe('data-differs', () => {
       differences: { signs: [], agreeing: [], comparison: null, isComparing: false, error: null, ...facts },
     });
   const digests = (...values: string[]) =>
-    compareDigests(values.map((value, at) => answersOf(at + 1, { 0: new Map([['200000180', value]]) })));
+    compareDigests(
+      values.map((value, index) => answersOf(index + 1, { 0: new Map([['200000180', value]]) })),
+    );
 
   it('names the member and its znodes, but no value', async () => {
     const good = { primary: 'db-b', lock: '' };
@@ -70,8 +72,8 @@ describe('data-differs', () => {
 
   it('blames the leader if all followers count mismatches, and ignores a single one', () => {
     const counted = (...counts: number[]) =>
-      counts.map((n, at) =>
-        answersOf(at + 1, {
+      counts.map((n, index) =>
+        answersOf(index + 1, {
           0: metricsOf({ digest_mismatches_count: 0 }),
           15000: metricsOf({ digest_mismatches_count: n }),
         }),
@@ -83,8 +85,8 @@ describe('data-differs', () => {
   it('believes different znode counts only after a second poll', () => {
     const watch = new CountWatch();
     const polled = (polledAtMs: number) =>
-      [32, 32, 31].map((nodeCount, at) =>
-        member(at + 1, { zxid: '0x20', version: '3.4.14', nodeCount, polledAtMs }),
+      [32, 32, 31].map((nodeCount, index) =>
+        member(index + 1, { zxid: '0x20', version: '3.4.14', nodeCount, polledAtMs }),
       );
     expect([watch.sign(polled(1)), watch.sign(polled(1))]).toEqual([null, null]);
     expect(watch.sign(polled(2))?.odd).toMatchObject([{ id: 3 }]);
@@ -93,7 +95,7 @@ describe('data-differs', () => {
 
 describe('zxid-rollover', () => {
   const judged = (...values: bigint[]) =>
-    judge(zxidRollover, { status, zxids: values.map((value, at) => ({ atMs: 15_000 * at, value })) });
+    judge(zxidRollover, { status, zxids: values.map((value, index) => ({ atMs: 15_000 * index, value })) });
 
   it('reports a counter that is nearly used up at once, and a date once the rate is known', () => {
     expect(judged(0x1fffe7a03n).findings).toMatchObject([{ level: 'now', dueMs: null }]);
@@ -111,7 +113,7 @@ describe('no-purge', () => {
   type Round = readonly [dataBytes: number, logBytes: number, snapshots: number];
   function levels(version: string, ...rounds: Round[]): string[] {
     const over = <T>(pick: (round: Round) => T) => [
-      answersOf(1, Object.fromEntries(rounds.map((round, at) => [15_000 * at, pick(round)]))),
+      answersOf(1, Object.fromEntries(rounds.map((round, index) => [15_000 * index, pick(round)]))),
     ];
     const dirs = over(([dataBytes, logBytes]) => ({ dataBytes, logBytes }));
     const mntr = over(([, , n]) =>
@@ -144,8 +146,8 @@ it('is not healthy while the servers hold another tree', () => {
 });
 
 it('advises against data in /tmp and a heap that the tree fills', () => {
-  const conf = ['/tmp/zookeeper/version-2', '/data/tmp/version-2'].map((folder, at) =>
-    answersOf(at + 1, { 0: new Map([['dataDir', folder]]) }),
+  const conf = ['/tmp/zookeeper/version-2', '/data/tmp/version-2'].map((folder, index) =>
+    answersOf(index + 1, { 0: new Map([['dataDir', folder]]) }),
   );
   expect(judge(temporaryFolder, { status, conf }).findings).toMatchObject([{ subject: { member: 1 } }]);
   const envi = [

@@ -23,7 +23,7 @@ const IDLE_LOCK = { ...OLD, cversion: 2 };
 const USED_LOCK = { ...IDLE_LOCK, pzxid: 10 } as Partial<Stat>;
 
 const family = (parent: string, size: number, child: Nodes[string] = {}): Nodes =>
-  Object.fromEntries(Array.from({ length: size }, (_, at) => [`${parent}/${at}`, child]));
+  Object.fromEntries(Array.from({ length: size }, (_, index) => [`${parent}/${index}`, child]));
 
 /** Runs a rule on a tree with these znodes and their ancestors. Later changes of a znode's fields are seen. */
 async function benchOf(rule: Rule, nodes: Nodes, actors: readonly { state: string }[] = []) {
@@ -112,7 +112,7 @@ describe('counters', () => {
   });
 
   it('are found deep in a tree whose wide parts exceed the budget', async () => {
-    const wide = Array.from({ length: 10 }, (_, at) => family(`/a/${at}`, 900));
+    const wide = Array.from({ length: 10 }, (_, index) => family(`/a/${index}`, 900));
     const nodes = Object.assign({ '/z/b/c/d/e/f': { version: MAX - 9 } }, family('/huge', 5_000), ...wide);
     const { bench, after } = await benchOf(counterOverflow, nodes);
     expect(await after(0)).toEqual(['now counter-overflow /z/b/c/d/e/f version']);

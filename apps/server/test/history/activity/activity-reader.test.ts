@@ -105,7 +105,7 @@ describe('the activity of a time range', () => {
       const { write, listed } = await opened();
       write(1_000, 1n, 'delete', '/unrelated');
       write(2_000, 1n, 'delete', '/app/old/a/1');
-      for (let at = 0; at < others; at += 1) write(2_001, 2n, 'setData', '/busy');
+      for (let index = 0; index < others; index += 1) write(2_001, 2n, 'setData', '/busy');
       write(2_002, 2n, 'delete', '/busy');
       write(2_003, 1n, 'delete', '/app/old/lock', RowFlag.ephemeral);
       write(2_004, 1n, 'delete', '/app/old/a');
@@ -145,7 +145,8 @@ describe('the activity of a time range', () => {
 
   it('counts frequent similar entries instead of listing each', async () => {
     const { write, listed } = await opened();
-    for (let at = 0; at < 30; at += 1) write(at * 60_000, BigInt(at + 1), 'setACL', `/a/n${at}`);
+    for (let index = 0; index < 30; index += 1)
+      write(index * 60_000, BigInt(index + 1), 'setACL', `/a/n${index}`);
     const { entries } = await listed();
     expect(entries).toMatchObject([{ kind: 'write', more: 29, lastAtMs: 29 * 60_000 }]);
   });
@@ -261,8 +262,8 @@ describe('the activity of a time range', () => {
 
 it('opens a fold into groups by path and operation, and a group into writes', async () => {
   const { reader, write } = await opened();
-  for (let at = 0; at < 300; at += 1) write(at, BigInt(at % 3), 'create', `/locks/l${at}`);
-  for (let at = 0; at < 20; at += 1) write(1_000 + at, 7n, 'setData', '/offsets');
+  for (let index = 0; index < 300; index += 1) write(index, BigInt(index % 3), 'create', `/locks/l${index}`);
+  for (let index = 0; index < 20; index += 1) write(1_000 + index, 7n, 'setData', '/offsets');
   const rows = { from: '0', to: '999' };
   const { groups } = await reader.groups(rows);
   expect(groups).toMatchObject([

@@ -115,7 +115,7 @@ describe('the changes of an application', () => {
 
   it('fold if they come in a burst, without losing their number', async () => {
     const { recorder, lines } = await recording();
-    recorder.add(Array.from({ length: 300 }, (_, at) => change(100, 'left', 10 + at)));
+    recorder.add(Array.from({ length: 300 }, (_, index) => change(100, 'left', 10 + index)));
     recorder.add([change(110, 'left', 2), change(110, 'joined', 3), change(500, 'left', 4)]);
     recorder.flush();
     expect(lines()).toEqual(['node 10 left (and 300 more like it)', 'node 3 joined', 'node 4 left']);

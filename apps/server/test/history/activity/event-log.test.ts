@@ -10,7 +10,8 @@ it('drops the oldest addresses at its size limit, but neither other events nor n
   await writeFile(join(dir, 'events.jsonl'), newer);
   const log = await EventLog.open(dir, () => 0);
   log.add({ kind: 'zxid', zxid: 1 });
-  for (let at = 1; at <= 13; at += 1) log.add({ kind: 'client', session: `${at}`, address: 'x'.repeat(1e6) });
+  for (let index = 1; index <= 13; index += 1)
+    log.add({ kind: 'client', session: `${index}`, address: 'x'.repeat(1e6) });
   await log.close();
   expect(log.events).toMatchObject([{ zxid: 1 }, { session: '12' }, { session: '13' }]);
   const text = await readFile(join(dir, 'events.jsonl'), 'utf8');

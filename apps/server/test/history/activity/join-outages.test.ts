@@ -41,7 +41,7 @@ it('gives an entry a time and a length that hold for each member that it names',
   const outage = fc.record({ atMs: fc.nat(8_000), awayMs: fc.integer({ min: 55_000, max: 65_000 }) });
   const holds = (outages: { atMs: number; awayMs: number }[]): void => {
     const events = outages
-      .flatMap(({ atMs, awayMs }, at) => [down(atMs, `${at}`), back(atMs + awayMs, `${at}`, awayMs)])
+      .flatMap(({ atMs, awayMs }, index) => [down(atMs, `${index}`), back(atMs + awayMs, `${index}`, awayMs)])
       .sort((a, b) => a.atMs - b.atMs);
     for (const { atMs, told } of joinOutages(events)) {
       const facts = told.kind === 'event' ? told.facts : null;

@@ -42,7 +42,7 @@ async function record(toMs: number, everyMs: number): Promise<void> {
   while (nowMs < toMs) {
     const writes: Promise<void>[] = [];
     for (; nowMs < toMs && writes.length < AT_ONCE; nowMs += everyMs) {
-      const values = Object.fromEntries(SERIES.map((name, at) => [name, valueAt(nowMs) + at]));
+      const values = Object.fromEntries(SERIES.map((name, index) => [name, valueAt(nowMs) + index]));
       writes.push(recorder.write('zk-1', nowMs, values));
     }
     await Promise.all(writes);

@@ -158,7 +158,7 @@ it('the shell explains commands that need a terminal, and cuts very long output'
   const client = new ZooKeeper(dashboard.member);
   await client.connect();
   await client.create('/many');
-  await Promise.all(Array.from({ length: 2_100 }, (_, at) => client.create(`/many/${at}`)));
+  await Promise.all(Array.from({ length: 2_100 }, (_, index) => client.create(`/many/${index}`)));
   await client.close();
   const { session } = await run(null, 'sync /many');
   const listed = await run(session, 'ls -R /many');

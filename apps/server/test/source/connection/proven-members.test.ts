@@ -12,7 +12,7 @@ import { kindByRecord } from '../../../src/source/connection/same-ensemble.ts';
 import type { TreeObservation } from '../../../src/storage/state/tree-facts.ts';
 
 const linesOf = (...hosts: string[]): string[] =>
-  hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888`);
+  hosts.map((host, index) => `server.${index + 1}=${host}:2888:3888`);
 const config = linesOf('0.0.0.0', 'zk2', 'zk3').join('\n');
 const LIST: MemberList = {
   config,

@@ -97,7 +97,7 @@ it('logs that it can neither read nor write its file, and does not replace it', 
   // Not even root can read a link to itself, but a write could still replace it.
   await symlink(file, file);
   const serverLog = openServerLog(directory);
-  await run(...Array.from({ length: 3 * FAILOVERS_KEPT }, (_, at) => ended(at + 1)));
+  await run(...Array.from({ length: 3 * FAILOVERS_KEPT }, (_, index) => ended(index + 1)));
   await serverLog.close();
   expect(await readlink(file)).toBe(file);
   expect((await readFile(join(directory, 'vivarium.log'), 'utf8')).split('\n')).toEqual([

@@ -208,7 +208,7 @@ it('asks for no port if enough given addresses have not shown their server ids, 
 });
 
 it('takes an address that has never answered for no member only beside a standalone server', () => {
-  const members = ['zk:2181', 'zk:2182'].map((name, at) => ({ id: at + 1, name, ...whereOf(name) }));
+  const members = ['zk:2181', 'zk:2182'].map((name, index) => ({ id: index + 1, name, ...whereOf(name) }));
   const addresses = new GivenAddresses(members, { onUpdate: () => {} } as GivenPorts);
   const after = (port: number, mode: string | null): number[] => {
     const event =
@@ -227,7 +227,7 @@ it('takes an address that has never answered for no member only beside a standal
 });
 
 it('keeps an address that has never answered while another server waits for its peers', () => {
-  const members = ['a:1', 'b:1', 'c:1'].map((name, at) => ({ id: at + 1, name, ...whereOf(name) }));
+  const members = ['a:1', 'b:1', 'c:1'].map((name, index) => ({ id: index + 1, name, ...whereOf(name) }));
   const addresses = new GivenAddresses(members, { onUpdate: () => {} } as GivenPorts);
   const events = {
     a: { type: 'statusPolled', status: { mode: 'standalone', version: '3.4.14' } },

@@ -53,11 +53,11 @@ beforeAll(async () => {
     dataDir,
     state: stateOf(dataDir, 'test'),
     watched: {
-      members: [leader, follower].map((keeper, at) => ({
-        id: at + 1,
+      members: [leader, follower].map((keeper, index) => ({
+        id: index + 1,
         host: '127.0.0.1',
         port: keeper.port,
-        name: `keeper-${at + 1}`,
+        name: `keeper-${index + 1}`,
       })),
       label: 'test',
       embedded: false,
@@ -141,8 +141,8 @@ it.each([
 ] as const)('finds a Keeper cluster healthy when it is given %s', async (label, roles) => {
   const members = [1, 2, 3].map((id) => ({ id, endpoint: `127.0.0.1:${9_233 + id}`, isLearner: id === 3 }));
   const keepers = await Promise.all(
-    roles.map((role, at) =>
-      Keeper.start({ backend: backend.clientPort as number, id: at + 1, role, members }),
+    roles.map((role, index) =>
+      Keeper.start({ backend: backend.clientPort as number, id: index + 1, role, members }),
     ),
   );
   const own = await mkdtemp(join(dataDir, 'view-'));

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { LeaderConfig } from '../../../src/source/ensemble/members/leader-config.ts';
 
 const linesOf = (length = 0): string =>
-  Array.from({ length }, (_, at) => `server.${at + 1}=zk${at + 1}:2888:3888`).join('\n');
+  Array.from({ length }, (_, index) => `server.${index + 1}=zk${index + 1}:2888:3888`).join('\n');
 
 /** A dashboard with a session at one member. */
 class Reader {
@@ -26,7 +26,9 @@ class Reader {
     const text = await this.#config.of(linesOf(sizes[this.#session - 1]), {
       epoch,
       leader: leader === null ? null : whereOf(leader),
-      followers: sizes.flatMap((size, at) => (at + 1 === leader || size === 0 ? [] : whereOf(at + 1))),
+      followers: sizes.flatMap((size, index) =>
+        index + 1 === leader || size === 0 ? [] : whereOf(index + 1),
+      ),
       sessionAt: `zk:${this.#session}`,
     });
     return text.split('\n').length;

@@ -45,7 +45,7 @@ it('does not store an unobserved time that the fold has withdrawn', async () => 
 });
 
 it('keeps only the latest unobserved times', async () => {
-  const spans = Array.from({ length: SPANS_KEPT + 2 }, (_, at) => span(at, at + 1));
+  const spans = Array.from({ length: SPANS_KEPT + 2 }, (_, index) => span(index, index + 1));
   await run(spans.slice(0, 5));
   expect(await run(spans.slice(5))).toEqual(spans.slice(2));
   expect((await UnobservedLog.open(directory)).earlier).toEqual(spans.slice(2));

@@ -35,8 +35,8 @@ it('tells a page to list exactly those open folders in which an unreadable child
   await Promise.allSettled(getChildren.mock.results.map(({ value }) => value));
 
   const writes = other.multi();
-  for (let at = 0; at < 50; at += 1)
-    for (const folder of ['/plain', '/busy']) writes.create(`${folder}/n${at}`);
+  for (let index = 0; index < 50; index += 1)
+    for (const folder of ['/plain', '/busy']) writes.create(`${folder}/n${index}`);
   for (const folder of ['/', '/busy', '/swap']) writes.create(joinPath(folder, 'private'), '', PRIVATE);
   await writes.delete('/swap/old').commit();
   const first = await page.change((change) => change.kind === 'znode' && change.path === '/plain/n0');

@@ -18,7 +18,7 @@ function leftOf(text: string, timeouts: ReadonlyMap<bigint, number> = TIMEOUTS):
 
 function sets(dates: readonly string[]): string {
   const [empty, ...others] = dates;
-  const lines = others.map((date, at) => `1 expire at ${date}:\n\t0x${at + 1}\n`);
+  const lines = others.map((date, index) => `1 expire at ${date}:\n\t0x${index + 1}\n`);
   return `SessionTracker dump:\nSession Sets (4)/(3):\n0 expire at ${empty}:\n${lines.join('')}`;
 }
 
@@ -51,8 +51,8 @@ it('computes session expiry when daylight saving time ends between two sessions'
 it('estimates session expiry on ZooKeeper 3.4, which prints the time since its machine started', () => {
   const times = ['08:04:38', '08:04:40', '08:04:42', '08:05:02'];
   const left = leftOf(sets(times.map((time) => `Thu Jan 01 ${time} CST 1970`)));
-  for (const [at, really] of [5_600, 7_600, 27_600].entries())
-    expect(Math.abs((left[at] ?? Number.NaN) - really)).toBeLessThan(3_000);
+  for (const [index, really] of [5_600, 7_600, 27_600].entries())
+    expect(Math.abs((left[index] ?? Number.NaN) - really)).toBeLessThan(3_000);
 });
 
 it('derives a member’s time zone from its own connection if no timeout is known', () => {

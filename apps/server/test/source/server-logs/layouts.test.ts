@@ -80,9 +80,9 @@ it.each(['12月 27', '1月 05', 'déc. 27', 'Dec 27'])("removes journald's prefi
 it('reads a gzipped log, and reports one that is cut off', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'layouts-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const [whole, cut] = [gzipSync(PLAIN), gzipSync(PLAIN).subarray(0, 40)].map((bytes, at) => {
-    writeFileSync(join(folder, `${at}.gz`), bytes);
-    const log = new FollowedLog(join(folder, `${at}.gz`), 5);
+  const [whole, cut] = [gzipSync(PLAIN), gzipSync(PLAIN).subarray(0, 40)].map((bytes, index) => {
+    writeFileSync(join(folder, `${index}.gz`), bytes);
+    const log = new FollowedLog(join(folder, `${index}.gz`), 5);
     onTestFinished(() => log.close());
     return log;
   });

@@ -468,7 +468,7 @@ describe('problems over time', () => {
   });
 
   it('counts by subject within limits, and a flood of one kind displaces no other', () => {
-    const flood = Array.from({ length: 300 }, (_, at) => tooMany(`/10.0.${at}.1`));
+    const flood = Array.from({ length: 300 }, (_, index) => tooMany(`/10.0.${index}.1`));
     const problems = problemsIn(...TORN_LOG, ...flood, ...new Array<string>(50).fill(tooMany('/10.9.9.9')));
     expect(problems).toHaveLength(101);
     expect(problems[0]?.event.kind).toBe('cannot-load');

@@ -13,10 +13,10 @@ it('keeps the connection limit of a member that stops answering, and rarely requ
   const fourLetter = {
     async askAll<T>({ text }: ListReader<T>) {
       asked += 1;
-      const told = answers.flatMap((answer, at): MemberReply<T>[] =>
-        answer === null ? [] : [{ member: at + 1, list: text(answer), atMs: 0, source: 'fourLetter' }],
+      const told = answers.flatMap((answer, index): MemberReply<T>[] =>
+        answer === null ? [] : [{ member: index + 1, list: text(answer), atMs: 0, source: 'fourLetter' }],
       );
-      const silent = answers.flatMap((answer, at) => (answer === null ? [at + 1] : []));
+      const silent = answers.flatMap((answer, index) => (answer === null ? [index + 1] : []));
       const why = because({ code: 'quoted', text: 'refused' });
       return { told, blind: silent.map((member) => ({ member, word: 'conf', line: null, ...why })) };
     },

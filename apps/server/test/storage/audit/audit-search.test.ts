@@ -30,19 +30,19 @@ const write = (znode: string): WriteIntent => ({
 beforeAll(async () => {
   dir = await mkdtemp(join(tmpdir(), 'vivarium-audit-'));
   path = join(dir, 'audit.jsonl');
-  const old = Array.from({ length: OLD_WRITES }, (_, at) => [
-    { kind: 'write', op: 'setData', path: at === 7 ? '/rare' : '/old', ...about },
-    { kind: 'outcome', of: 2 * at + 1, outcome: 'ok' },
+  const old = Array.from({ length: OLD_WRITES }, (_, index) => [
+    { kind: 'write', op: 'setData', path: index === 7 ? '/rare' : '/old', ...about },
+    { kind: 'outcome', of: 2 * index + 1, outcome: 'ok' },
   ]).flat();
   await writeFile(path, releasedLines(old).text);
   let now = Date.parse('2026-12-30T00:00:00Z');
   const log = await AuditLog.open(path, () => now);
   const job = await log.beginJob({ ...about, op: 'import', path: '/many', job: 'j1', about: null });
   const first = await log.begin(
-    Array.from({ length: JOB_WRITES }, (_, at) => write(`/many/n${at}`)),
+    Array.from({ length: JOB_WRITES }, (_, index) => write(`/many/n${index}`)),
     { ...about, job: 'j1' },
   );
-  await log.end(Array.from({ length: JOB_WRITES }, (_, at) => [first + at, 'ok'] as const));
+  await log.end(Array.from({ length: JOB_WRITES }, (_, index) => [first + index, 'ok'] as const));
   now = Date.parse('2027-01-01T00:00:00Z');
   await log.begin([write('/january')], about);
   await log.end([[job, 'ok']]);
@@ -67,7 +67,7 @@ describe('audit log search', () => {
       next = page.next;
     }
     expect(seen.length).toBe(OLD_WRITES + 1 + JOB_WRITES + 2);
-    expect(seen.every((seq, at) => at === 0 || seq < (seen[at - 1] as number))).toBe(true);
+    expect(seen.every((seq, index) => index === 0 || seq < (seen[index - 1] as number))).toBe(true);
     // The audit log has no outcome for these two writes.
     expect(unknown).toEqual(['/restarted', '/january']);
   });

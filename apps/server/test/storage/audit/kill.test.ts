@@ -18,7 +18,7 @@ beforeAll(async () => {
   other = new ZooKeeper(member.member);
   await other.connect();
   await other.create('/many');
-  const paths = Array.from({ length: NODES }, (_, at) => `/many/n${at}`);
+  const paths = Array.from({ length: NODES }, (_, index) => `/many/n${index}`);
   await Promise.all(paths.map((path) => other.create(path, 'some data')));
 });
 afterAll(async () => {
@@ -47,7 +47,9 @@ it('a server killed during a recursive delete has a record for every deleted zno
     const record = JSON.parse(line) as Record<string, unknown>;
     if (record.kind === 'write' && record.op === 'delete' && record.job === id) recorded.add(record.path);
   }
-  const gone = Array.from({ length: NODES }, (_, at) => `/many/n${at}`).filter((path) => !left.has(path));
+  const gone = Array.from({ length: NODES }, (_, index) => `/many/n${index}`).filter(
+    (path) => !left.has(path),
+  );
   expect(gone.length).toBeGreaterThan(100);
   expect(gone.filter((path) => !recorded.has(path))).toEqual([]);
 });

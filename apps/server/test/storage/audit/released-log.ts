@@ -8,8 +8,8 @@ const FIRST = '0'.repeat(64);
  */
 export function releasedLines(bodies: readonly Readonly<Record<string, unknown>>[], from = 0, last = FIRST) {
   let prev = last;
-  const lines = bodies.map((fields, at) => {
-    const body = { seq: from + at + 1, at: '2026-11-03T02:13:00.000Z', ...fields, prev };
+  const lines = bodies.map((fields, index) => {
+    const body = { seq: from + index + 1, at: '2026-11-03T02:13:00.000Z', ...fields, prev };
     prev = sha256(JSON.stringify(body));
     return `${JSON.stringify({ ...body, hash: prev })}\n`;
   });

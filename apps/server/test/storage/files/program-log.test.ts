@@ -53,8 +53,8 @@ describe('folded log lines', () => {
   const say = (message: string) => lines.add(`${new Date(nowMs).toISOString()} INFO ${message}\n`);
 
   it('write the first and the last of many similar lines, with the number of the others', () => {
-    for (let at = 0; at < 900; at += 1) {
-      say(`member 2: closing the connection from 127.0.0.1:${50_000 + at}: no quorum`);
+    for (let index = 0; index < 900; index += 1) {
+      say(`member 2: closing the connection from 127.0.0.1:${50_000 + index}: no quorum`);
       nowMs += 33;
     }
     expect(written).toHaveLength(1);

@@ -77,7 +77,7 @@ async function takeOver(): Promise<void> {
   server = await start('theirs', port);
   await inTree(async (client) => {
     await client.create('/theirs', 'not ours');
-    for (let at = 0; at < 100; at += 1) await client.setData('/theirs', `${at}`);
+    for (let index = 0; index < 100; index += 1) await client.setData('/theirs', `${index}`);
   });
 }
 
@@ -87,7 +87,7 @@ describe('a wiped server', () => {
     await dashboard.close();
     await open({ dataDir: join(folder, 'fresh') });
     await writeAgain('/new');
-    for (let at = 0; at < 20; at += 1) await create(`/new/${at}`);
+    for (let index = 0; index < 20; index += 1) await create(`/new/${index}`);
     const port = server.clientPort ?? 0;
     await server.stop();
     server = await start('empty', port);

@@ -51,8 +51,8 @@ function importFile(root: string, nodes: number): string {
   const lines: object[] = [{ format: 'vivarium-znodes', version: 1, root, connection: 'x', atMs: 0 }];
   const zxids = { czxid: '0x1', mzxid: '0x1', pzxid: '0x1', ephemeralOwner: '0x0' };
   const stat = { ...zxids, ctimeMs: 0, mtimeMs: 0, version: 0, cversion: 0, aversion: 0, dataLength: 3 };
-  for (let at = 0; at < nodes; at += 1) {
-    const path = at === 0 ? root : `${root}/n${at}`;
+  for (let index = 0; index < nodes; index += 1) {
+    const path = index === 0 ? root : `${root}/n${index}`;
     const acl = [{ scheme: 'world', id: 'anyone', perms: 31 }];
     const rest = { kind: 'persistent', ttlMs: null, ephemeralOwner: null, stat: { ...stat, numChildren: 0 } };
     lines.push({ path, data: 'AAAA', acl, ...rest });

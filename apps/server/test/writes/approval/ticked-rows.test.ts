@@ -34,7 +34,7 @@ it.each([0b0001, 0b0111, 0b1000, 0b1011])(
     const asked = { under: '/app', query: 'secret', in: ['data'], as: 'text', matchCase: true };
     const { id: search } = await editor.run('/api/bulk/search', asked);
     const { id: plan } = await editor.run('/api/bulk/replace-plan', { search, replacement: 'new' });
-    const checked = PATHS.filter((_, at) => bits & (1 << at));
+    const checked = PATHS.filter((_, index) => bits & (1 << index));
     const subtrees = ['/app', ...PATHS].map((path) => ({ path, isTicked: checked.includes(path) }));
     const request = { plan, ticks: { subtrees }, guard };
     if (checked.includes('/app/other'))

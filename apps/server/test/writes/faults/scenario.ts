@@ -40,7 +40,8 @@ export function scenarioOf(seed: number): Scenario {
       top,
       NAMES.map(() => (draw(6) === 0 ? null : znode())),
     );
-    for (let at = 0; at < leaves; at += 1) tree[`${top}/${leaf}${at}x`] = { data: `one ${at}`, acl: OPEN };
+    for (let index = 0; index < leaves; index += 1)
+      tree[`${top}/${leaf}${index}x`] = { data: `one ${index}`, acl: OPEN };
     return tree;
   };
   const leaf = `${here}/old0x`;

@@ -117,7 +117,7 @@ async function undo(id: string): Promise<void> {
   if (job) await dashboard.asker.until(job);
 }
 
-const seeds = Array.from({ length: RUNS }, (_, at) => FIRST_SEED + at);
+const seeds = Array.from({ length: RUNS }, (_, index) => FIRST_SEED + index);
 
 it.for(seeds.map((seed) => [scenarioOf(seed).kind, seed] as const))(
   'the undo of %s is complete after a fault, and keeps the writes of a second client: seed %i',

@@ -142,7 +142,7 @@ function isNamed(path: string, { named }: Written, { before, reaped }: SettingsS
   });
 }
 
-const seeds = Array.from({ length: RUNS }, (_, at) => FIRST_SEED + at);
+const seeds = Array.from({ length: RUNS }, (_, index) => FIRST_SEED + index);
 
 const cases = [
   ...seeds.map((seed) => [settingsScenarioOf(seed).kind, seed, false] as const),
@@ -209,7 +209,10 @@ it.for(cases)(
 it('refuses only the row that exceeds jute.maxbuffer, and disturbs no other read', async () => {
   const { asker, zk } = await serverWith(10_240);
   // So many small values would share multis of 16 KiB.
-  const keys = Array.from({ length: 900 }, (_, at) => [`key${at}`, 'x'.repeat(at === 100 ? 14_000 : 50)]);
+  const keys = Array.from({ length: 900 }, (_, index) => [
+    `key${index}`,
+    'x'.repeat(index === 100 ? 14_000 : 50),
+  ]);
   const { upload } = (await asker.upload(JSON.stringify(Object.fromEntries(keys)))).json<UploadResult>();
   const plan = await asker.run('/api/transfer/import-plan', { upload, target: '/keys' });
   const { id } = await asker.start('/api/transfer/import', { plan: plan.id, overwrite: true });

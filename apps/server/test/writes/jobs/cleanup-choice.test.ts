@@ -79,7 +79,7 @@ async function choose(recorded: RecordedTree, body: CleanupPlanBody, { statOf, c
 }
 
 function withLocks(tree: RecordedTree, parent: string, size = 100): RecordedTree {
-  for (let at = 0; at < size; at += 1) tree.add(`${parent}/order-${at}`);
+  for (let index = 0; index < size; index += 1) tree.add(`${parent}/order-${index}`);
   return tree;
 }
 
@@ -122,7 +122,7 @@ describe('the default clean-up', () => {
     const statOf = (path: string) => stats[path] ?? {};
     const { offered, counts } = await choose(tree, { path: '/', rule: DEFAULT }, { statOf });
     expect(offered.map(nameOf).sort()).toEqual(
-      Array.from({ length: 100 }, (_, at) => `order-${at + 4}`).sort(),
+      Array.from({ length: 100 }, (_, index) => `order-${index + 4}`).sort(),
     );
     expect(counts).toEqual({ notLock: 99 + 4, recent: 1, undated: 1 });
   });

@@ -39,7 +39,7 @@ afterAll(async () => {
 });
 
 const WIDE = { days: 0, anyChildless: true };
-const many = (top: string, n: number) => Array.from({ length: n }, (_, at) => `${top}/n${at}`);
+const many = (top: string, n: number) => Array.from({ length: n }, (_, index) => `${top}/n${index}`);
 const preview = (path: string, choice: object) => asker.run('/api/bulk/cleanup-plan', { path, ...choice });
 const namesIn = async (path: string) => (await other.getChildren(path)).children.sort();
 const listed = async (job: JobView, what: string) =>

@@ -81,7 +81,7 @@ describe('recursive delete', () => {
     const box = `${top}/box`;
     await other.create(top);
     await other.create(box, 'box', { mode: 'container', acl: entriesOf(`${OPEN},ip:10.0.0.1:r`) });
-    await Promise.all(Array.from({ length: leaves }, (_, at) => other.create(`${box}/n${at}`, 'leaf')));
+    await Promise.all(Array.from({ length: leaves }, (_, index) => other.create(`${box}/n${index}`, 'leaf')));
     const before = await readTree(other, top);
     const { id, digest } = await plan(top);
     onRequest = beforeNth(OpCode.delete, leaves, async () => {

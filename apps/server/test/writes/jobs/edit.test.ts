@@ -53,7 +53,7 @@ async function readBoth(): Promise<string> {
 
 it('a multiRead never sees half of a save or of its undo, also of more values than a batch holds', async () => {
   const between = await Promise.all(
-    Array.from({ length: 70 }, async (_, at) => (await zk.create(`${host}/${at}`)).path),
+    Array.from({ length: 70 }, async (_, index) => (await zk.create(`${host}/${index}`)).path),
   );
   const plan = await preview('new', [host, ...between, port]);
   const seen = new Set<string>();

@@ -43,7 +43,9 @@ beforeAll(async () => {
   await other.create('/wide');
   for (const name of ['a', 'b']) await other.create(`/wide/${name}`, name.repeat(100));
   await Promise.all(
-    Array.from({ length: LEAVES }, (_, at) => other.create(`/wide/a/n${at}`, at === 7 ? 'Grüße' : 'x')),
+    Array.from({ length: LEAVES }, (_, index) =>
+      other.create(`/wide/a/n${index}`, index === 7 ? 'Grüße' : 'x'),
+    ),
   );
 });
 afterAll(async () => {

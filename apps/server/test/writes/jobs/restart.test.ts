@@ -52,7 +52,7 @@ beforeAll(async () => {
   await other.connect();
   await other.create('/many');
   const multi = other.multi();
-  for (let at = 0; at < CHILDREN; at += 1) multi.create(`/many/n${at}`, 'some data');
+  for (let index = 0; index < CHILDREN; index += 1) multi.create(`/many/n${index}`, 'some data');
   await multi.commit();
 });
 afterAll(async () => {

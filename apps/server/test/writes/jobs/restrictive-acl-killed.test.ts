@@ -19,7 +19,9 @@ beforeAll(async () => {
   other = new ZooKeeper(member.member);
   await other.connect();
   await other.create('/many', 'top');
-  await Promise.all(Array.from({ length: NODES }, (_, at) => other.create(`/many/n${at}`, 'some data')));
+  await Promise.all(
+    Array.from({ length: NODES }, (_, index) => other.create(`/many/n${index}`, 'some data')),
+  );
   await other.setACL('/many', NO_CREATE);
 });
 afterAll(async () => {

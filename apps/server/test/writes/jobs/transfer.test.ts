@@ -217,7 +217,7 @@ describe('limits', () => {
   const deep = '/d'.repeat(10_000);
   const long = `/${'n'.repeat(20_000)}`;
   const zeros = (bytes: number) => Buffer.alloc(bytes).toString('base64');
-  const acl = Array.from({ length: 101 }, (_, at) => ({ scheme: 'ip', id: `10.0.0.${at}`, perms: 31 }));
+  const acl = Array.from({ length: 101 }, (_, index) => ({ scheme: 'ip', id: `10.0.0.${index}`, perms: 31 }));
   const create = (more: object) =>
     asker.post('/api/tree/create', { path: '/d', data: '', kind: 'persistent', parents: true, ...more });
   const shell = (line: string) => asker.post('/api/shell', { session: null, line });

@@ -110,8 +110,8 @@ export const shape = fc.array(fc.option(znode, { freq: 5 }), {
 
 export function treeAt(top: string, nodes: readonly (Znode | null)[]): Tree {
   const tree: Tree = { [top]: { data: '', acl: OPEN } };
-  for (const [at, name] of NAMES.entries()) {
-    const node = nodes[at];
+  for (const [index, name] of NAMES.entries()) {
+    const node = nodes[index];
     if (node && (name === '' || parentOf(top + name) in tree)) tree[top + name] = node;
   }
   return tree;

@@ -23,8 +23,8 @@ let top: string;
 const child = (at: number, parent = top): string => `${parent}/n${String(at).padStart(3, '0')}`;
 
 function treeAt(parent: string): Tree {
-  const paths = [parent, ...Array.from({ length: CHILDREN }, (_, at) => child(at, parent))];
-  return Object.fromEntries(paths.map((path, at) => [path, { data: `${at}`.padEnd(100), acl: OPEN }]));
+  const paths = [parent, ...Array.from({ length: CHILDREN }, (_, index) => child(index, parent))];
+  return Object.fromEntries(paths.map((path, index) => [path, { data: `${index}`.padEnd(100), acl: OPEN }]));
 }
 
 beforeAll(() => disk.install());
@@ -106,7 +106,7 @@ describe('a delete in multis', () => {
 
 it('undoes a resumed move if the server removes a container that the first run has emptied', async () => {
   await zk.create(top, 'box', { mode: 'container' });
-  await Promise.all(Array.from({ length: 64 }, (_, at) => zk.create(child(at), 'leaf')));
+  await Promise.all(Array.from({ length: 64 }, (_, index) => zk.create(child(index), 'leaf')));
   const before = await readTree(zk, top);
   const started = asker.start('/api/bulk/copy', { kind: 'move', path: top, target: `${top}-moved` });
   onRequest = beforeNth(OpCode.delete, 64, async () =>

@@ -245,7 +245,7 @@ describe('a preview', () => {
   it('shows long values around their first difference, and pages through many rows', async () => {
     const lead = '汉'.repeat(500);
     await zk.create('/long', `${lead}old${lead}`);
-    const many = Array.from({ length: 450 }, (_, at) => [`/long/n${at}`, { data: '', acl: OPEN }]);
+    const many = Array.from({ length: 450 }, (_, index) => [`/long/n${index}`, { data: '', acl: OPEN }]);
     const plan = await preview(
       exportOf({ '/long': { data: `${lead}new${lead}`, acl: OPEN }, ...Object.fromEntries(many) }),
     );
@@ -270,8 +270,8 @@ describe('a preview', () => {
 describe('a resumed job', () => {
   /** Starts a copy or a move of 100 children, and cancels it after its first batch. */
   async function halfDone(kind: string, path: string): Promise<string> {
-    const children = Array.from({ length: 100 }, (_, at) => [
-      `${path}/n${100 + at}`,
+    const children = Array.from({ length: 100 }, (_, index) => [
+      `${path}/n${100 + index}`,
       { data: '', acl: OPEN },
     ]);
     await plant(zk, { [path]: { data: '', acl: OPEN }, ...Object.fromEntries(children) });

@@ -34,9 +34,9 @@ it.each([
   cases += 1;
   const { path: root } = await zk.create(`/case${cases}`, '');
   const edits = [];
-  for (const [at, bytes] of before.entries()) {
-    const { path, stat } = await zk.create(`${root}/${at}`, 'x'.repeat(bytes));
-    edits.push({ path, czxid: hex64(stat.czxid), version: 0, data: btoa('y'.repeat(after[at] ?? 0)) });
+  for (const [index, bytes] of before.entries()) {
+    const { path, stat } = await zk.create(`${root}/${index}`, 'x'.repeat(bytes));
+    edits.push({ path, czxid: hex64(stat.czxid), version: 0, data: btoa('y'.repeat(after[index] ?? 0)) });
   }
   const limits = `count=-1,bytes=-1=;byteHardLimit=${LIMIT}`;
   await zk.create(`/zookeeper/quota${root}/zookeeper_limits`, limits, { parents: true });
@@ -49,7 +49,7 @@ it.each([
     expect([job.fault.code, isWarned]).toEqual(['QUOTAEXCEEDED', true]);
     return;
   }
-  const largestUsage = before.reduce((sum, bytes, at) => sum + Math.max(bytes, after[at] ?? 0), 0);
+  const largestUsage = before.reduce((sum, bytes, index) => sum + Math.max(bytes, after[index] ?? 0), 0);
   if (largestUsage <= LIMIT) expect([isWarned, countOf(plan, 'undoable')]).toEqual([false, 1]);
   if (countOf(plan, 'undoable') === 0 || job.undo === null) return;
   const undone = await asker.post('/api/undo', { id: job.id });

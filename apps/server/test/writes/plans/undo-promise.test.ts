@@ -12,7 +12,7 @@ import { entriesOf, exportOf, OPEN, plant, RESTRICTED, readTree, type Tree } fro
 
 const MEGABYTE = 'x'.repeat(1_000_000);
 /** The undo record of 39 such values just fits. */
-const FORTY = ['', ...Array.from({ length: 39 }, (_, at) => `/n${at}`)];
+const FORTY = ['', ...Array.from({ length: 39 }, (_, index) => `/n${index}`)];
 
 let dashboard: TestDashboard;
 let asker: Asker;
@@ -69,7 +69,7 @@ describe('a plan', () => {
   });
 
   it('counts the ACLs of a delete towards the size of its undo', async () => {
-    const hosts = Array.from({ length: 999 }, (_, at) => `ip:10.0.${at >> 8}.${at & 255}:r`);
+    const hosts = Array.from({ length: 999 }, (_, index) => `ip:10.0.${index >> 8}.${index & 255}:r`);
     const acl = entriesOf([OPEN, ...hosts].join());
     await plant(zk, treeOf('/acls', MEGABYTE, FORTY.slice(0, -1)));
     const preview = () => asker.run('/api/bulk/delete-plan', { path: '/acls' });
@@ -167,7 +167,7 @@ describe('the undo of a damaged record', () => {
     const paths = ['', '/a', '/a/b', '/a/b/c', '/a/b/c/d'].map((name) => top + name);
     const treeWithout = (emptied: number): Tree =>
       Object.fromEntries(
-        paths.map((path, at) => [path, { data: at < emptied ? '' : 'old', acl: RESTRICTED }]),
+        paths.map((path, index) => [path, { data: index < emptied ? '' : 'old', acl: RESTRICTED }]),
       );
     await plant(zk, treeWithout(0));
     const [, job] = await deleteTree(top);

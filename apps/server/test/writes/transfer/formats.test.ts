@@ -409,10 +409,13 @@ function xs(length: number): string {
 }
 
 function keys(count: number, value: string): string {
-  return Array.from({ length: count }, (_, at) => `k${at}: ${value}\n`).join('');
+  return Array.from({ length: count }, (_, index) => `k${index}: ${value}\n`).join('');
 }
 
 /** Returns YAML lists, each of which contains the one before it twice. */
 function doubling(count: number): string {
-  return Array.from({ length: count }, (_, at) => `k${at + 1}: &k${at + 1} [*k${at}, *k${at}]\n`).join('');
+  return Array.from(
+    { length: count },
+    (_, index) => `k${index + 1}: &k${index + 1} [*k${index}, *k${index}]\n`,
+  ).join('');
 }

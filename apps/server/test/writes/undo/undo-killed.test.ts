@@ -20,8 +20,12 @@ beforeAll(async () => {
   await other.connect();
   await other.create('/many', 'top');
   await other.create('/single', 'top');
-  await Promise.all(Array.from({ length: NODES }, (_, at) => other.create(`/many/n${at}`, 'some data')));
-  await Promise.all(Array.from({ length: SINGLE }, (_, at) => other.create(`/single/n${at}`, 'before')));
+  await Promise.all(
+    Array.from({ length: NODES }, (_, index) => other.create(`/many/n${index}`, 'some data')),
+  );
+  await Promise.all(
+    Array.from({ length: SINGLE }, (_, index) => other.create(`/single/n${index}`, 'before')),
+  );
 });
 afterAll(async () => {
   await running.kill();
@@ -102,16 +106,16 @@ it('each single write that happened before a kill -9 can be undone', async () =>
       answered += 1;
       if (answered === 8) resolve();
     };
-    for (let at = 0; at < SINGLE; at += 1) void write(first, at).then(note, () => undefined);
+    for (let index = 0; index < SINGLE; index += 1) void write(first, index).then(note, () => undefined);
   });
   await some;
   await running.kill();
 
   const changed = new Set<string>();
   const made = new Set<string>();
-  for (let at = 0; at < SINGLE; at += 1) {
-    if ((await text(`/single/n${at}`)) === 'after') changed.add(`/single/n${at}`);
-    if ((await other.exists(`/single/new${at}`)) !== null) made.add(`/single/new${at}`);
+  for (let index = 0; index < SINGLE; index += 1) {
+    if ((await text(`/single/n${index}`)) === 'after') changed.add(`/single/n${index}`);
+    if ((await other.exists(`/single/new${index}`)) !== null) made.add(`/single/new${index}`);
   }
   expect(changed.size + made.size).toBeGreaterThanOrEqual(8);
   const second = await begin();
@@ -125,7 +129,7 @@ it('each single write that happened before a kill -9 can be undone', async () =>
   }
   for (const path of changed) expect([path, await text(path)]).toEqual([path, 'before']);
   for (const path of made) expect([path, await other.exists(path)]).toEqual([path, null]);
-  for (let at = 0; at < SINGLE; at += 1) expect(await text(`/single/n${at}`)).toBe('before');
+  for (let index = 0; index < SINGLE; index += 1) expect(await text(`/single/n${index}`)).toBe('before');
 });
 
 async function write(asker: Asker, at: number): Promise<void> {

@@ -54,7 +54,7 @@ describe('stored inverses of a job', () => {
 
   it('are read again if a large record has changed or was damaged', async () => {
     const store = await open();
-    const steps = Array.from({ length: 100 }, (_, at) => taken(`/${at}`.padEnd(1_000, 'x')));
+    const steps = Array.from({ length: 100 }, (_, index) => taken(`/${index}`.padEnd(1_000, 'x')));
     await store.keep('job', steps);
     expect(await store.read('job')).toEqual(steps.toReversed());
     await store.markUndone('job', steps.slice(1));

@@ -28,7 +28,7 @@ it.each([1, 2, 3, 4, 5, 6, 7].flatMap((bits) => [false, true].map((isInDoubt) =>
     );
     const writes = emptied.withParents(PATHS.map((path) => deleteWrite(path, node, true)));
     const steps = writes
-      .filter((_, at) => bits & (1 << at))
+      .filter((_, index) => bits & (1 << index))
       .flatMap(({ undo, backInDoubt }) => (isInDoubt ? backInDoubt?.(0) : undo(NO_STAT)) ?? []);
     expect([...storedParents(steps).keys()]).toEqual(['/c']);
     expect(steps.filter((step) => 'parents' in step)).toHaveLength(1);
@@ -36,7 +36,7 @@ it.each([1, 2, 3, 4, 5, 6, 7].flatMap((bits) => [false, true].map((isInDoubt) =>
 );
 
 it('limits the stored data of parents that keep a child, but stores every parent that becomes empty', async () => {
-  const deleted = new Set(Array.from({ length: 40 }, (_, at) => `/p${at}/child`));
+  const deleted = new Set(Array.from({ length: 40 }, (_, index) => `/p${index}/child`));
   const stored = (numChildren: number): Promise<string[]> =>
     ancestorsToStore(deleted, async () => ({ ...node, stat: { numChildren, dataLength: 1_048_576 } }));
   expect(await stored(1)).toHaveLength(40);

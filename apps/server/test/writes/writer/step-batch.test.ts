@@ -4,8 +4,8 @@ import { StepBatch } from '../../../src/writes/writer/step-batch.ts';
 
 function sizesOf(facts: Partial<DeleteStep>, batch = new StepBatch()): number[] {
   const sizes = new Set<number>();
-  for (let at = 0; at < 2_000; at += 1) {
-    batch.add({ op: 'delete', path: `/${at}`, expects: {}, ...facts });
+  for (let index = 0; index < 2_000; index += 1) {
+    batch.add({ op: 'delete', path: `/${index}`, expects: {}, ...facts });
     if (batch.isFull) sizes.add(batch.take().length);
   }
   return [...sizes];

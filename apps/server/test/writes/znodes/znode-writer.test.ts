@@ -136,12 +136,12 @@ describe('a save from the page', () => {
 
   it('sends only two reads before its write', async () => {
     const sent: number[][] = [[], [], []];
-    for (const [at, ops] of sent.entries()) {
+    for (const [index, ops] of sent.entries()) {
       const seen = await read();
       onRequest = async (request) => {
         if (request.includes(path) && ops.length < 3) ops.push(request.readInt32BE(4));
       };
-      await save(seen, { data: base64(`mine ${at}`) });
+      await save(seen, { data: base64(`mine ${index}`) });
     }
     // The dashboard's own read of the new znode can fall into one of the saves.
     expect(sent).toContainEqual([OpCode.getData, OpCode.getACL, OpCode.setData]);

@@ -33,12 +33,12 @@ export function HomeTimeline() {
   const clockMs = useNowMs();
   const cards = data?.ensembles ?? [];
   const nowMs = (data?.nowMs ?? clockMs) + (isError || data === undefined ? 0 : clockMs - dataUpdatedAt);
-  const sums = Array.from({ length: MINUTES }, (_, at) =>
-    Object.values(hours?.hours ?? {}).reduce((sum, each) => sum + (each[at] ?? 0), 0),
+  const sums = Array.from({ length: MINUTES }, (_, index) =>
+    Object.values(hours?.hours ?? {}).reduce((sum, each) => sum + (each[index] ?? 0), 0),
   );
   const most = Math.max(1, ...sums);
   const bars = sums
-    .map((sum, at) => `M${2 * at + 1} ${HEIGHT}v-${(1 + (sum / most) * (HEIGHT - 4)).toFixed(1)}`)
+    .map((sum, index) => `M${2 * index + 1} ${HEIGHT}v-${(1 + (sum / most) * (HEIGHT - 4)).toFixed(1)}`)
     .join('');
   const writes = cards.reduce((sum, { writesPerSecond }) => sum + (writesPerSecond ?? 0), 0);
   return (

@@ -27,27 +27,27 @@ export function ranked<T extends { readonly id: string; readonly text: string }>
   typed: string,
   recent: readonly string[],
 ): T[] {
-  const lately = new Map(recent.map((id, at) => [id, at]));
+  const lately = new Map(recent.map((id, index) => [id, index]));
   const order = (id: string) => lately.get(id) ?? recent.length;
   return items
-    .map((item, at) => ({ item, at, fit: fitOf(item.text, typed) }))
+    .map((item, index) => ({ item, at: index, fit: fitOf(item.text, typed) }))
     .filter((each): each is { item: T; at: number; fit: MatchRank } => each.fit !== null)
     .sort((a, b) => a.fit - b.fit || order(a.item.id) - order(b.item.id) || a.at - b.at)
     .map(({ item }) => item);
 }
 
 function startsWord(hay: string, needle: string): boolean {
-  for (let at = hay.indexOf(needle); at !== -1; at = hay.indexOf(needle, at + 1))
-    if (at === 0 || !/[\p{L}\p{N}]/u.test(hay.charAt(at - 1))) return true;
+  for (let index = hay.indexOf(needle); index !== -1; index = hay.indexOf(needle, index + 1))
+    if (index === 0 || !/[\p{L}\p{N}]/u.test(hay.charAt(index - 1))) return true;
   return false;
 }
 
 function hasInOrder(hay: string, needle: string): boolean {
   let from = 0;
   for (const letter of needle) {
-    const at = hay.indexOf(letter, from);
-    if (at === -1) return false;
-    from = at + letter.length;
+    const index = hay.indexOf(letter, from);
+    if (index === -1) return false;
+    from = index + letter.length;
   }
   return true;
 }

@@ -64,12 +64,12 @@ export function pickOf(buckets: readonly TxnBucket[], first: number, last: numbe
   let txns: number | null = null;
   let firstZxid: string | null = null;
   let lastZxid: string | null = null;
-  for (const [at, bar] of bars.entries()) {
+  for (const [index, bar] of bars.entries()) {
     if (bar.txns === null || bar.zxid === null) continue;
     txns = (txns ?? 0) + bar.txns;
     if (bar.txns === 0) continue;
     lastZxid = bar.zxid;
-    firstZxid ??= firstOf(bar, buckets[first + at - 1]?.zxid ?? null);
+    firstZxid ??= firstOf(bar, buckets[first + index - 1]?.zxid ?? null);
   }
   const zxids = firstZxid === null || lastZxid === null ? null : ([firstZxid, lastZxid] as const);
   return { fromMs: oldest.atMs - oldest.spanMs, toMs: newest.atMs, txns, zxids };

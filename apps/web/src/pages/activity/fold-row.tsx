@@ -31,12 +31,12 @@ export function FoldText({ fold: { rows, writes, bars } }: { readonly fold: Fold
 function Bars({ bars }: { readonly bars: readonly number[] }) {
   const peak = Math.max(1, ...bars);
   const path = bars
-    .map((writes, at) => {
+    .map((writes, index) => {
       const height = Math.max(
         writes === 0 ? 0 : 2,
         Math.round((Math.log1p(writes) / Math.log1p(peak)) * BARS_PX),
       );
-      return `M${at * BAR_PX} ${BARS_PX}h2v-${height}h-2z`;
+      return `M${index * BAR_PX} ${BARS_PX}h2v-${height}h-2z`;
     })
     .join('');
   return (

@@ -44,9 +44,9 @@ export function LinkGrid({ ensemble }: { readonly ensemble: EnsembleView }) {
               <th scope="row" className="mono">
                 {row.name}
               </th>
-              {members.slice(1).map((column, at) => {
+              {members.slice(1).map((column, position) => {
                 const pair = { a: Math.min(row.id, column.id), b: Math.max(row.id, column.id) };
-                if (at < index) return <td key={column.id} />;
+                if (position < index) return <td key={column.id} />;
                 const cut = isCut(pair);
                 const isStopped = row.thread === 'killed' || column.thread === 'killed';
                 const state =

@@ -57,8 +57,8 @@ export function MemberDetails({ ensemble, member, panel, onPanel }: MemberDetail
 
 /** A member answers the reads of our session more often than it is polled. Its silence dates from the last of them. */
 function silentSinceMs({ changes = [] }: MemberView): number {
-  const at = changes.findLastIndex(({ state }) => !isMute(state));
-  return at < 0 || changes[at]?.state === 'unknown' ? 0 : (changes[at + 1]?.sinceMs ?? 0);
+  const index = changes.findLastIndex(({ state }) => !isMute(state));
+  return index < 0 || changes[index]?.state === 'unknown' ? 0 : (changes[index + 1]?.sinceMs ?? 0);
 }
 
 export function Age({ member }: { readonly member: MemberView }) {

@@ -17,10 +17,10 @@ export function HourChart({ values, toMs, lostSinceMs }: HourChartProps) {
   const width = STEP * values.length;
   const most = Math.max(1, ...values.map((value) => value ?? 0));
   const bars = values
-    .map((value, at) =>
+    .map((value, index) =>
       value === null
         ? ''
-        : `M${STEP * at + 0.5} ${HEIGHT}v-${(1 + (value / most) * (HEIGHT - 3)).toFixed(1)}`,
+        : `M${STEP * index + 0.5} ${HEIGHT}v-${(1 + (value / most) * (HEIGHT - 3)).toFixed(1)}`,
     )
     .join('');
   const lost = lostSinceMs === null ? 0 : Math.min(1, Math.max(0.04, (toMs - lostSinceMs) / HOUR_MS)) * width;

@@ -88,24 +88,26 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
     joined(changes.map((change) => ({ state: change.state, from: axis.placeOf(change.tMs) })));
   const names = diagramNames(view.lanes.map(({ name }) => name));
   const present = view.lanes.map((lane) => ensemble.members.find(({ name }) => name === lane.name));
-  const seats = view.lanes.flatMap(({ member: id }, at) => (present[at] ? { ...present[at], id } : []));
+  const seats = view.lanes.flatMap(({ member: id }, index) =>
+    present[index] ? { ...present[index], id } : [],
+  );
   const { members, writes } = recordedLanes(view, seats.length === present.length ? seats : undefined);
-  const lanes = members.map(({ id, changes: recorded }, at): ChartLane => {
-    const later = (view.lanes[at]?.laterChanges ?? []).map((each) => ({
+  const lanes = members.map(({ id, changes: recorded }, position): ChartLane => {
+    const later = (view.lanes[position]?.laterChanges ?? []).map((each) => ({
       tMs: each.sinceMs - view.summary.startedAtMs,
       state: drawnState(each),
     }));
     const all = [...recorded, ...later];
     const changes = showsPhases ? all : withoutPhases(all);
-    const name = names[at] ?? String(id);
-    const counts = (view.lanes[at]?.clientCounts ?? []).map(({ sinceMs, count }, index) => ({
+    const name = names[position] ?? String(id);
+    const counts = (view.lanes[position]?.clientCounts ?? []).map(({ sinceMs, count }, index) => ({
       tMs: index === 0 ? Number.NEGATIVE_INFINITY : Math.max(0, sinceMs - view.summary.startedAtMs),
       state: count,
     }));
     return {
       id,
       name,
-      member: present[at],
+      member: present[position],
       state: stateAt(changes, tMs),
       bands: placed(changes),
       absences: [],
@@ -132,20 +134,20 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
   const live = liveAxis(all, startOf(ensemble, all, nowMs), nowMs);
   const placed = <State>(changes: readonly LaneChange<State>[]): ChartBand<State>[] =>
     joined(
-      changes.map(({ state, tMs }, at) => {
-        const untilMs = changes[at + 1]?.tMs;
+      changes.map(({ state, tMs }, index) => {
+        const untilMs = changes[index + 1]?.tMs;
         const forMs = untilMs === undefined || tMs <= live.sinceMs ? undefined : untilMs - tMs;
         return { state, from: live.placeOf(tMs), forMs };
       }),
     );
   const names = diagramNames(ensemble.members.map(({ name }) => name));
-  const lanes = ensemble.members.map((member, at): ChartLane => {
-    const changes = drawn.members[at]?.changes ?? [];
+  const lanes = ensemble.members.map((member, index): ChartLane => {
+    const changes = drawn.members[index]?.changes ?? [];
     const counts = (member.clientCounts ?? []).map(({ sinceMs, count }) => ({ tMs: sinceMs, state: count }));
     if (lostAtMs !== null) counts.push({ tMs: lostAtMs, state: null });
     return {
       id: member.id,
-      name: names[at] ?? member.name,
+      name: names[index] ?? member.name,
       member,
       state: stateAt(changes, Number.POSITIVE_INFINITY),
       bands: placed(changes),
@@ -178,8 +180,8 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
 function formerLanes({ formerAddresses = [] }: StandingView, nowMs: number) {
   return formerAddresses
     .filter(({ changes }) => changes.some(({ sinceMs }) => sinceMs > nowMs - WINDOW_MS))
-    .map(({ address, changes }, at) => ({
-      id: -1 - at,
+    .map(({ address, changes }, index) => ({
+      id: -1 - index,
       name: address,
       changes: changes.map((each) => ({ tMs: each.sinceMs, state: drawnState(each) })),
     }));
@@ -218,9 +220,9 @@ function lanesUntil(
   const history = liveLanes(members, failovers);
   const judged = writeStateOf(standing);
   return {
-    members: members.map((member, at) => ({
+    members: members.map((member, index) => ({
       id: member.id,
-      changes: endedBy(withoutPhases(history.members[at]?.changes ?? []), glyphOf(member, standing)),
+      changes: endedBy(withoutPhases(history.members[index]?.changes ?? []), glyphOf(member, standing)),
     })),
     writes: endedBy(
       standing.verdict.kind === 'split' && members.length === 1 ? history.writes.slice(0, 1) : history.writes,
@@ -237,11 +239,13 @@ function withRecord(
   from: number,
   to: number,
 ): ChartBand<WriteState>[] {
-  const widths = bands.map((band, at) =>
-    band.state === 'blocked' ? Math.min(to, bands[at + 1]?.from ?? 1) - Math.max(from, band.from) : 0,
+  const widths = bands.map((band, index) =>
+    band.state === 'blocked' ? Math.min(to, bands[index + 1]?.from ?? 1) - Math.max(from, band.from) : 0,
   );
   const widest = Math.max(...widths);
-  return bands.map((band, at) => (widest > 0 && at === widths.indexOf(widest) ? { ...band, record } : band));
+  return bands.map((band, index) =>
+    widest > 0 && index === widths.indexOf(widest) ? { ...band, record } : band,
+  );
 }
 
 function writeStateOf({ verdict, gapSinceMs }: StandingView): WriteState {
@@ -273,8 +277,8 @@ function withoutPhases(changes: readonly LaneChange<DrawnState>[]): LaneChange<D
 /** Drops bands without width, and joins neighbours of one state. */
 function joined<State>(bands: readonly ChartBand<State>[]): ChartBand<State>[] {
   return bands
-    .filter(({ from }, at) => from < (bands[at + 1]?.from ?? 1))
-    .filter(({ state }, at, wide) => state !== wide[at - 1]?.state);
+    .filter(({ from }, index) => from < (bands[index + 1]?.from ?? 1))
+    .filter(({ state }, index, wide) => state !== wide[index - 1]?.state);
 }
 
 export const percent = (place: number): string => `${(100 * place).toFixed(2)}%`;

@@ -30,14 +30,14 @@ export function ExplanationPane({ summary, steps, tMs, toolbar, children }: Expl
       end={toolbar}
     >
       <ol className={css.steps} data-testid="failover-numbers" data-id={id} data-state={state}>
-        {steps.map((step, at) => (
+        {steps.map((step, index) => (
           <li
             key={step.about}
             data-ahead={tMs !== null && tMs < (step.tMs ?? Number.POSITIVE_INFINITY)}
             {...(step.about === 'winner' && { 'data-testid': 'election-ms', 'data-ms': electionMs })}
             {...(step.about === 'writes' && { 'data-testid': 'gap-ms', 'data-ms': gapMs })}
           >
-            <span className={lanesCss.number} data-number={at + 1} />
+            <span className={lanesCss.number} data-number={index + 1} />
             <p>
               {step.text}{' '}
               {step.about === 'writes' && outageText(summary, t) !== null ? (

@@ -77,15 +77,15 @@ function noticed(view: FailoverView, { t, tFailover }: Context): ElectionStep | 
   if (kind === 'beforeStart' || kind === 'silent') return null;
   const isPlanned = kind === 'started' || kind === 'handedOver';
   const voters = countedLanes(view).flatMap(({ id, changes }) => {
-    const at = changes.findIndex(
+    const index = changes.findIndex(
       ({ state, tMs }) => ['looking', 'notServing', 'discovery', 'syncing'].includes(state) && tMs >= 0,
     );
     // Only a member that served until then can have noticed anything.
-    const role = changes[at - 1]?.state;
+    const role = changes[index - 1]?.state;
     const hasServed = role === 'leader' || role === 'follower';
     const isOut = gone.includes(id) || absent.some((each) => each.member === id);
     const isReported = isPlanned ? changes.every(({ state }) => state !== 'observer') : hasServed && !isOut;
-    const tMs = changes[at]?.tMs;
+    const tMs = changes[index]?.tMs;
     return tMs !== undefined && isReported ? [{ id, tMs }] : [];
   });
   if (voters.length === 0) return null;

@@ -94,8 +94,8 @@ function idleOf(
   const sorted = [from, ...[...times].filter((each) => each > from && each < to).sort((a, b) => a - b), to];
   const least = Math.max(IDLE_MS, (to - from) * IDLE_SHARE);
   const idle: { from: number; to: number }[] = [];
-  for (let at = 0; at + 1 < sorted.length; at += 1) {
-    const [before, after] = [sorted[at] as number, sorted[at + 1] as number];
+  for (let index = 0; index + 1 < sorted.length; index += 1) {
+    const [before, after] = [sorted[index] as number, sorted[index + 1] as number];
     // Leave a short margin at both ends, so that the adjacent events do not cover the break marker.
     const air = Math.min((after - before) * 0.06, AIR_MS);
     if (after - before > least) idle.push({ from: before + air, to: after - air });

@@ -81,10 +81,12 @@ function StepNumbers({ steps, axis }: Pick<ElectionAxisProps, 'steps' | 'axis'>)
   let left = `${-NUMBER_PX}px`;
   return (
     <div className={css.numbers} aria-hidden="true">
-      {steps.map(({ about, tMs, text }, at) => {
+      {steps.map(({ about, tMs, text }, index) => {
         if (tMs === undefined) return null;
         left = `max(${percent(axis.placeOf(tMs))}, ${left} + ${NUMBER_PX}px)`;
-        return <span key={about} className={css.number} style={{ left }} data-number={at + 1} title={text} />;
+        return (
+          <span key={about} className={css.number} style={{ left }} data-number={index + 1} title={text} />
+        );
       })}
     </div>
   );

@@ -57,11 +57,11 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
   const Icon = WRITE_ICONS[writeState];
   return (
     <figure className={css.lanes} aria-label={label} style={{ '--members': lanes.length } as CSSProperties}>
-      {lanes.map((lane, at) => (
+      {lanes.map((lane, index) => (
         <div
           key={lane.id}
           className={css.lane}
-          style={{ gridRow: at + 2 }}
+          style={{ gridRow: index + 2 }}
           data-testid={`lane-${lane.member?.name ?? lane.name}`}
           data-state={lane.state}
         >

@@ -33,8 +33,8 @@ export function liveAxis({ members, writes }: DrawnLanes, sinceMs: number, nowMs
     stateAt(writes, tMs) === 'writable' &&
     members.every(({ changes }) => CALM.includes(stateAt(changes, tMs)));
   let total = 0;
-  const ends = knots.map((toMs, at) => {
-    const fromMs = knots[at - 1] ?? toMs;
+  const ends = knots.map((toMs, index) => {
+    const fromMs = knots[index - 1] ?? toMs;
     total += Math.log1p((toMs - fromMs) / LINEAR_MS) * (isCalm(fromMs) ? CALM_SHARE : 1);
     return total;
   });
@@ -43,7 +43,7 @@ export function liveAxis({ members, writes }: DrawnLanes, sinceMs: number, nowMs
     ends.map((end) => (NOW * end) / total),
   ).clamp(true);
   // The start and the end of a fault come before its steps.
-  const edges = inner.filter((tMs, at) => isCalm(tMs) !== isCalm(knots[at] ?? sinceMs));
+  const edges = inner.filter((tMs, index) => isCalm(tMs) !== isCalm(knots[index] ?? sinceMs));
   const wanted = inner.length === 0 ? roundTimes(sinceMs, nowMs) : [...edges, ...inner];
   const ticks: number[] = [];
   for (const tMs of wanted)

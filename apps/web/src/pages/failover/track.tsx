@@ -20,7 +20,7 @@ interface Stretch {
 }
 
 function stretchesOf<State>(bands: readonly ChartBand<State>[]): (ChartBand<State> & Stretch)[] {
-  return bands.map((band, at) => ({ ...band, to: bands[at + 1]?.from ?? 1 }));
+  return bands.map((band, index) => ({ ...band, to: bands[index + 1]?.from ?? 1 }));
 }
 
 const edgesOf = ({ from, to }: Stretch) => ({ left: percent(from), right: percent(1 - to) });
@@ -39,9 +39,9 @@ interface BandsProps<State> {
 export function Bands<State>({ bands, text, ruler }: BandsProps<State>) {
   return (
     <ol className={css.bands}>
-      {stretchesOf(bands).map((band, at) => (
+      {stretchesOf(bands).map((band, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a band moves, and has no identity but its position.
-        <li key={at} className={css.band} data-state={band.state} title={text(band)} style={edgesOf(band)}>
+        <li key={index} className={css.band} data-state={band.state} title={text(band)} style={edgesOf(band)}>
           <span className={textWithin(band, [text(band)], ruler) ? undefined : 'unseen'}>{text(band)}</span>
         </li>
       ))}
@@ -73,11 +73,11 @@ interface ClientBarsProps {
 
 /** Draws the number of a member's clients as steps. */
 export function ClientBars({ counts, highest, ruler }: ClientBarsProps) {
-  return stretchesOf(counts).map(({ state: count, ...step }, at) =>
+  return stretchesOf(counts).map(({ state: count, ...step }, index) =>
     count ? (
       <i
         // biome-ignore lint/suspicious/noArrayIndexKey: a step moves, and has no identity but its position.
-        key={at}
+        key={index}
         className={css.count}
         style={{ ...edgesOf(step), height: percent(count / highest) }}
         title={formatCount(count)}

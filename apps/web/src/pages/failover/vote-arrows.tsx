@@ -23,7 +23,7 @@ export function VoteArrows({ view, axis, replay }: VoteArrowsProps) {
   const explain = useExplain();
   const nameOf = namesOf(view);
   const rows = new Map(
-    view.lanes.map(({ member }, at) => [member, percent((at + BAND_PLACE) / view.lanes.length)]),
+    view.lanes.map(({ member }, index) => [member, percent((index + BAND_PLACE) / view.lanes.length)]),
   );
   return (
     <svg className={css.votes} aria-hidden="true">

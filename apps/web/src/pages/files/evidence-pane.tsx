@@ -26,11 +26,11 @@ export function EvidencePane({ verdict }: { readonly verdict: FilesVerdict }) {
       caption={local(verdict.coverage)}
       end={<ReportMenu name="files" mutation={filesReportMutation} />}
     >
-      {findings.map((finding, at) => (
+      {findings.map((finding, index) => (
         <Finding
           key={`${finding.rule} ${finding.file} ${finding.byte}`}
           finding={finding}
-          isOpen={at === 0}
+          isOpen={index === 0}
         />
       ))}
       <Table
@@ -39,10 +39,10 @@ export function EvidencePane({ verdict }: { readonly verdict: FilesVerdict }) {
         className={css.checks}
         columns={[
           { head: t('check'), cell: ({ title }) => local(title), fit: 'wrap' },
-          ...copies.map(({ name }, at) => ({
+          ...copies.map(({ name }, index) => ({
             head: escapeInvisible(name),
             fit: 'wrap' as const,
-            cell: ({ cells }: FileCheck) => cells[at] && <Result {...cells[at]} />,
+            cell: ({ cells }: FileCheck) => cells[index] && <Result {...cells[index]} />,
           })),
         ]}
       />
@@ -70,9 +70,9 @@ function Finding({ finding, isOpen }: { readonly finding: FileFinding; readonly 
         <Level level={finding.level} /> <strong>{local(finding.text)}</strong>
       </summary>
       <Facts>
-        {finding.evidence.map(({ label, value, zxid }, at) => (
+        {finding.evidence.map(({ label, value, zxid }, index) => (
           <Fact key={label.en} name={local(label)}>
-            <span className={at === 0 ? 'mono' : undefined}>{local(value)}</span>{' '}
+            <span className={index === 0 ? 'mono' : undefined}>{local(value)}</span>{' '}
             {zxid === null ? null : (
               <CopyLink copy={finding.copy} page="tree" search={{ at: zxid }}>
                 {t('showTree')}

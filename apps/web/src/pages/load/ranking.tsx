@@ -38,9 +38,9 @@ export function Ranking<Row>(props: RankingProps<Row>) {
   );
   // The last row sums up the others, and its first cell reveals them.
   const footed = columns.map(
-    (column, at): Column<Row> => ({
+    (column, index): Column<Row> => ({
       ...column,
-      foot: (shown) => (at === 0 ? toggle || null : others > 0 ? column.foot?.(shown) : null),
+      foot: (shown) => (index === 0 ? toggle || null : others > 0 ? column.foot?.(shown) : null),
     }),
   );
   return (

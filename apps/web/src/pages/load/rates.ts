@@ -19,13 +19,13 @@ export function lastRise(
   { perSecond, curve }: LoadRate,
   { fromMs, toMs }: Pick<LoadView, 'fromMs' | 'toMs'>,
 ): { readonly from: number; readonly atMs: number } | null {
-  const at = curve.findLastIndex((rate) => rate !== null && rate < perSecond / 2);
-  const low = curve[at];
-  if (low === undefined || low === null || (curve[at + 1] ?? null) === null) return null;
+  const index = curve.findLastIndex((rate) => rate !== null && rate < perSecond / 2);
+  const low = curve[index];
+  if (low === undefined || low === null || (curve[index + 1] ?? null) === null) return null;
   // The step in which the rate rose is a mixture, so take the one before it if that is lower.
   return {
-    from: Math.min(low, curve[at - 1] ?? low),
-    atMs: fromMs + ((at + 1) * (toMs - fromMs)) / curve.length,
+    from: Math.min(low, curve[index - 1] ?? low),
+    atMs: fromMs + ((index + 1) * (toMs - fromMs)) / curve.length,
   };
 }
 
@@ -35,7 +35,7 @@ export function restOf(total: LoadRate, shown: readonly LoadRate[]): LoadRate {
     Math.max(0, all - shown.reduce((sum, each) => sum + (rateOf(each) ?? 0), 0));
   return {
     perSecond: less(total.perSecond, ({ perSecond }) => perSecond),
-    curve: total.curve.map((all, at) => (all === null ? null : less(all, ({ curve }) => curve[at]))),
+    curve: total.curve.map((all, index) => (all === null ? null : less(all, ({ curve }) => curve[index]))),
   };
 }
 
@@ -52,10 +52,10 @@ export function formatShare(part: number, total: number): string {
 /** Returns the unbroken runs of a curve, as pairs of an index and a rate. */
 export function runsOf(curve: LoadRate['curve']): (readonly [at: number, rate: number])[][] {
   const runs: (readonly [number, number])[][] = [];
-  for (const [at, rate] of curve.entries()) {
+  for (const [index, rate] of curve.entries()) {
     if (rate === null) continue;
-    if ((curve[at - 1] ?? null) === null) runs.push([]);
-    runs.at(-1)?.push([at, rate]);
+    if ((curve[index - 1] ?? null) === null) runs.push([]);
+    runs.at(-1)?.push([index, rate]);
   }
   return runs;
 }

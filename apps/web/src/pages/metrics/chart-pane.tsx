@@ -89,7 +89,7 @@ export function ChartPane({ chart, page, window, marks, hand, step, leader, onZo
               />
             )}
             <path className={css.cursor} d={`M${x} 0V${height}`} />
-            {lines.map((line, at) => {
+            {lines.map((line, index) => {
               const value = line.values[step] ?? null;
               return value === null ? null : (
                 <circle
@@ -98,7 +98,7 @@ export function ChartPane({ chart, page, window, marks, hand, step, leader, onZo
                   r={3.5}
                   cx={x}
                   cy={y(value)}
-                  fill={strokeOf(line, at).stroke}
+                  fill={strokeOf(line, index).stroke}
                 />
               );
             })}

@@ -62,8 +62,8 @@ function joinedValues(
   isPeak = false,
 ): Values {
   const lists = members.map((member) => valuesOf(member, name, isPeak)).filter((list) => list !== undefined);
-  return (lists[0] ?? []).map((_, at) => {
-    const values = lists.map((list) => list[at] ?? null).filter((value) => value !== null);
+  return (lists[0] ?? []).map((_, index) => {
+    const values = lists.map((list) => list[index] ?? null).filter((value) => value !== null);
     if (values.length === 0) return null;
     if (join === 'highest') return Math.max(...values);
     const sum = values.reduce((total, value) => total + value, 0);

@@ -25,16 +25,16 @@ export function Legend({ chart: { lines, kind }, members, step, leader }: Legend
       .every(({ silent }) => silent.includes(step));
   return (
     <dl className={css.values}>
-      {lines.map((line, at) => {
+      {lines.map((line, index) => {
         const value = line.values[step] ?? null;
         const leads = leader !== null && line.id === leader;
         return (
           <div key={line.name}>
             <dt data-leads={leads} title={leads ? `${line.name} · ${tMetrics('leads')}` : line.name}>
               <svg width="14" height="4" aria-hidden="true">
-                <path d="M0 2h14" strokeWidth="4" {...strokeOf(line, at)} />
+                <path d="M0 2h14" strokeWidth="4" {...strokeOf(line, index)} />
               </svg>
-              <span className="cut">{line.id === null ? tMetrics('by.ensemble') : names[at]}</span>
+              <span className="cut">{line.id === null ? tMetrics('by.ensemble') : names[index]}</span>
               {leads ? <span className="unseen">{tMetrics('leads')}</span> : null}
             </dt>
             {value === null ? (

@@ -38,11 +38,12 @@ export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[])
   }
   const names = diagramNames(members.map(({ name }) => name));
   const elections = [...found];
-  for (const [at, { averages }] of members.entries())
+  for (const [index, { averages }] of members.entries())
     for (const step of fallsIn(averages.uptimeMs ?? [])) {
       const atMs = fromMs + step * stepMs;
       const wasAway = averages.uptimeMs?.[step - 1] === null;
-      if (wasAway || !isNear(elections, atMs)) found.push({ kind: 'restart', atMs, member: names[at] ?? '' });
+      if (wasAway || !isNear(elections, atMs))
+        found.push({ kind: 'restart', atMs, member: names[index] ?? '' });
     }
   return found.sort((a, b) => a.atMs - b.atMs);
 }

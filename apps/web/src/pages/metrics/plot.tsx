@@ -82,12 +82,12 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
           </text>
         </>
       )}
-      {lines.map((line, at) => {
+      {lines.map((line, index) => {
         const { curve, ground } = pathsOf(line, scale, area);
         return (
           <g key={line.name}>
             {isAlone ? <path className={css.ground} d={ground} /> : null}
-            <path className={css.line} {...strokeOf(line, at)} d={curve} />
+            <path className={css.line} {...strokeOf(line, index)} d={curve} />
           </g>
         );
       })}

@@ -22,8 +22,8 @@ export interface TimeWindow {
 /** Returns the time ranges to offer. A range is omitted if the next shorter one already covers all recorded data. */
 export function rangesWithData(sinceMs: number | null, nowMs: number): readonly MetricRange[] {
   const ageMs = sinceMs === null ? 0 : nowMs - sinceMs;
-  return METRIC_RANGES.filter((_, at) => {
-    const shorter = METRIC_RANGES[at - 1];
+  return METRIC_RANGES.filter((_, index) => {
+    const shorter = METRIC_RANGES[index - 1];
     return shorter === undefined || ageMs > RANGE_MS[shorter];
   });
 }

@@ -23,7 +23,7 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
       className={css.strip}
       style={{ gridTemplateColumns: `repeat(auto-fit, minmax(max(60px, ${longest + 1}ch), 1fr))` }}
     >
-      {members.map((member, at) => {
+      {members.map((member, index) => {
         const kind = glyphOf(member, standing);
         return (
           <li key={member.id} data-kind={kind}>
@@ -33,7 +33,7 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
               search={{ member: String(member.id) }}
             >
               <Glyph kind={kind} size={14} />
-              <span className="mono">{names[at]}</span>
+              <span className="mono">{names[index]}</span>
               <span className={css.word}>{wordOf(member)}</span>
             </Link>
           </li>

@@ -42,9 +42,9 @@ function perSecondText(writes: number): string {
 export function PaceBars({ pace, isBusy }: { readonly pace: readonly number[]; readonly isBusy: boolean }) {
   if (pace.every((n) => n === 0)) return null;
   const most = Math.max(...pace, 1);
-  const bars = pace.map((n, at) => {
+  const bars = pace.map((n, index) => {
     const height = n === 0 ? 0 : Math.max(2, Math.round((n / most) * HEIGHT));
-    return height === 0 ? '' : `M${at * BAR} ${HEIGHT}h2v-${height}h-2z`;
+    return height === 0 ? '' : `M${index * BAR} ${HEIGHT}h2v-${height}h-2z`;
   });
   return (
     <svg className={css.bars} width={pace.length * BAR} height={HEIGHT} aria-hidden="true" data-busy={isBusy}>

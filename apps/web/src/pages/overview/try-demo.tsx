@@ -93,8 +93,8 @@ function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
   const create = useSubmit(createNodeMutation);
   const remove = useSubmit(deleteNodeMutation);
   const line = view?.facts.kind === 'lock' ? [...view.facts.holders, ...view.facts.waiters] : [];
-  const at = line.findIndex(({ text }) => text === MARK);
-  const mine = line[at];
+  const index = line.findIndex(({ text }) => text === MARK);
+  const mine = line[index];
   const onError = ({ code, meaning }: Fault) => showToast(`${code}: ${meaning}`);
   const take = () =>
     create.submit(
@@ -135,7 +135,7 @@ function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
       title={disabledReason ?? t('take.leave', { path: mine.path })}
       onClick={() => void leave(mine)}
     >
-      {mine.watches === null ? t('take.holds') : t('take.waits', { n: at })}
+      {mine.watches === null ? t('take.holds') : t('take.waits', { n: index })}
     </Button>
   );
 }

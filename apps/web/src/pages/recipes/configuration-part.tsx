@@ -30,12 +30,12 @@ export function ConfigurationPart({ path, facts, moment, tRecipe }: RecipeViewPr
       <h3 className={`label ${css.heading}`}>{tRecipe('config.versions')}</h3>
       {versions.length < 2 && !moment.isPast ? <p className="note">{tRecipe('config.never')}</p> : null}
       <ol className={css.versions}>
-        {versions.toReversed().map((version, at, newestFirst) => (
+        {versions.toReversed().map((version, index, newestFirst) => (
           <Version
             key={version.mzxid}
             version={version}
-            before={newestFirst[at + 1] ?? null}
-            isOpen={at < OPEN_FIRST}
+            before={newestFirst[index + 1] ?? null}
+            isOpen={index < OPEN_FIRST}
             tRecipe={tRecipe}
           />
         ))}

@@ -42,8 +42,8 @@ export function Line({ kind, label, rows, total, moment, hosts, tRecipe }: Waiti
               <path d={head} className={css.head} />
             </g>
           ))}
-          {rows.map((row, at) => (
-            <Leaf key={row.path} x={LEAF_PX} y={middleOf(at)} variant={lookOf(row, moment)} />
+          {rows.map((row, index) => (
+            <Leaf key={row.path} x={LEAF_PX} y={middleOf(index)} variant={lookOf(row, moment)} />
           ))}
         </svg>
         <ol>

@@ -18,8 +18,8 @@ const AT_ONCE_MS = 400;
  * bar of a short-lived leader is still readable.
  */
 export function reignBands(lineage: readonly RecipeReign[], nowMs: number): ReignBand[] {
-  return lineage.map((reign, at) => {
-    const before = lineage[at - 1];
+  return lineage.map((reign, index) => {
+    const before = lineage[index - 1];
     const emptyMs = before === undefined || before.toMs === null ? 0 : reign.fromMs - before.toMs;
     const forMs = Math.max(0, (reign.toMs ?? nowMs) - reign.fromMs);
     const widthPx = Math.min(WIDE_PX, Math.round(NARROW_PX + 26 * Math.log2(1 + forMs / 30_000)));

@@ -15,19 +15,19 @@ export function hasRest(shown: number, all: number): boolean {
  */
 export function shownOf(groups: readonly SessionGroup[], lines: number): readonly number[] {
   const shown = groups.map(({ late }) => late);
-  const needed = (at: number, count: number): number =>
-    1 + count + (hasRest(count, groups[at]?.count ?? 0) ? 1 : 0);
-  let left = lines - shown.reduce((sum, count, at) => sum + needed(at, count), 0);
+  const needed = (index: number, count: number): number =>
+    1 + count + (hasRest(count, groups[index]?.count ?? 0) ? 1 : 0);
+  let left = lines - shown.reduce((sum, count, index) => sum + needed(index, count), 0);
   for (let isFull = false; !isFull; ) {
     isFull = true;
-    for (const [at, { sessions, count: all }] of groups.entries()) {
-      const count = shown[at] ?? 0;
+    for (const [index, { sessions, count: all }] of groups.entries()) {
+      const count = shown[index] ?? 0;
       if (count >= sessions.length) continue;
       // If only one session would stay hidden, show it instead of a row that says "1 more".
       const next = count + 2 >= all ? sessions.length : count + 1;
-      const more = needed(at, next) - needed(at, count);
+      const more = needed(index, next) - needed(index, count);
       if (more > left) continue;
-      shown[at] = next;
+      shown[index] = next;
       left -= more;
       isFull = false;
     }

@@ -48,10 +48,10 @@ export function useTableGroups(
   const stateOf = (key: string) =>
     open.all.find((each) => each.key === key) ?? { isOpen: false, rows: PAGE_ROWS };
   const hiding = groups.find(
-    ({ key, sessions }, at) =>
+    ({ key, sessions }, index) =>
       lines !== null &&
       !stateOf(key).isOpen &&
-      sessions.slice(fitting[at]).some(({ alias }) => alias === chosen),
+      sessions.slice(fitting[index]).some(({ alias }) => alias === chosen),
   )?.key;
   // Expand a group that hides the chosen session. It stays expanded after the session's details are closed.
   useEffect(() => {
@@ -93,7 +93,7 @@ export function useTableGroups(
         isOpen: isOpen || fit >= count,
         run: fit >= count ? undefined : isOpen ? () => open.set(key, null) : expand,
       },
-      rows: sessions.filter(({ alias }, at) => at < listed && (at < rows || alias === chosen)),
+      rows: sessions.filter(({ alias }, index) => index < listed && (index < rows || alias === chosen)),
       foot,
     };
   });

@@ -28,9 +28,9 @@ export function useSearchText(q: string, go: (q: string) => void): SearchText {
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a changed address may replace typed text.
   useEffect(() => {
-    const at = sent.current.indexOf(q);
-    if (at >= 0) {
-      sent.current.splice(0, at + 1);
+    const index = sent.current.indexOf(q);
+    if (index >= 0) {
+      sent.current.splice(0, index + 1);
       return;
     }
     if (q !== last.current) {

@@ -7,18 +7,18 @@ const endsLine = (char: string | undefined): boolean => char === '\n' || char ==
 export function commandsOf(text: string): string[] {
   const commands: string[] = [];
   let start = 0;
-  let at = 0;
-  while (at < text.length) {
-    const char = text[at];
+  let index = 0;
+  while (index < text.length) {
+    const char = text[index];
     if (endsLine(char)) {
-      commands.push(text.slice(start, at));
-      at += 1;
-      start = at;
-    } else if (isSpace(char)) at += 1;
+      commands.push(text.slice(start, index));
+      index += 1;
+      start = index;
+    } else if (isSpace(char)) index += 1;
     else if (char === '"' || char === "'") {
-      const end = text.indexOf(char, at + 1);
-      at = end < 0 ? at + 1 : end + 1;
-    } else while (at < text.length && !isSpace(text[at]) && !endsLine(text[at])) at += 1;
+      const end = text.indexOf(char, index + 1);
+      index = end < 0 ? index + 1 : end + 1;
+    } else while (index < text.length && !isSpace(text[index]) && !endsLine(text[index])) index += 1;
   }
   return [...commands, text.slice(start)].filter((command) => command.trim() !== '');
 }

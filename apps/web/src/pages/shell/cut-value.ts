@@ -16,6 +16,7 @@ export function cutValueOf(line: string): string | null {
 function withoutOptions(words: readonly string[]): string[] {
   const end = words.includes('--') ? words.indexOf('--') : words.length;
   return words.filter(
-    (word, at) => at > end || (at < end && !OPTION.test(word) && !BEFORE_VALUE.test(words[at - 1] ?? '')),
+    (word, index) =>
+      index > end || (index < end && !OPTION.test(word) && !BEFORE_VALUE.test(words[index - 1] ?? '')),
   );
 }

@@ -84,10 +84,10 @@ function runEach(lines: readonly string[], run: (id: number, line: string) => Pr
   // Show the first line at once, even while earlier lines are running.
   let id = begin(first);
   queue = queue.then(async () => {
-    for (const [at, line] of lines.entries()) {
-      if (at > 0) id = begin(line);
+    for (const [index, line] of lines.entries()) {
+      if (index > 0) id = begin(line);
       if (await run(id, line)) continue;
-      change(id, { notRun: lines.slice(at + 1) });
+      change(id, { notRun: lines.slice(index + 1) });
       return;
     }
   });

@@ -100,9 +100,9 @@ function Answer({ entry, lines, onWrite }: EntryProps & { readonly lines: readon
   const shown = isHelp ? lines.filter((each) => !textOf(each).startsWith('ZooKeeper -server ')) : lines;
   return (
     <div className={`mono ${css.answer}`}>
-      {shown.map((each, at) => (
+      {shown.map((each, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: printed lines never move.
-        <div key={at} className={css.row} data-stream={each.stream}>
+        <div key={index} className={css.row} data-stream={each.stream}>
           {isHelp ? <HelpLine line={each} onWrite={onWrite} /> : parts(each)}
         </div>
       ))}
@@ -112,12 +112,12 @@ function Answer({ entry, lines, onWrite }: EntryProps & { readonly lines: readon
 
 /** Turns paths into links to their znodes. */
 function parts(line: ShellLine): ReactNode {
-  return line.parts.map((part, at) =>
+  return line.parts.map((part, index) =>
     typeof part === 'string' ? (
       part
     ) : (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a printed line never move.
-      <ZnodeLink key={at} path={part.path}>
+      <ZnodeLink key={index} path={part.path}>
         {part.text}
       </ZnodeLink>
     ),
@@ -198,10 +198,13 @@ export function textOf({ parts }: ShellLine): string {
  * removes session state events (type None).
  */
 export function withoutFrame(lines: readonly ShellLine[]): ShellLine[] {
-  return lines.filter((line, at) => {
+  return lines.filter((line, index) => {
     const text = textOf(line);
     if (text === 'WATCHER::') return false;
-    if (text === '' && [lines[at - 1], lines[at + 1]].some((each) => each && textOf(each) === 'WATCHER::'))
+    if (
+      text === '' &&
+      [lines[index - 1], lines[index + 1]].some((each) => each && textOf(each) === 'WATCHER::')
+    )
       return false;
     return !/^WatchedEvent state:\w+ type:None /.test(text);
   });

@@ -56,8 +56,8 @@ export function actionOfKey({
 /** Handles the keyboard like a file tree. Returns null for keys that it does not use. */
 export function treeAction(rows: readonly Row[], cursor: string, press: KeyPress): TreeAction | null {
   const nodes = rows.filter((row) => row.kind === 'node');
-  const at = nodes.findIndex((row) => row.path === cursor);
-  const row = nodes[at];
+  const index = nodes.findIndex((row) => row.path === cursor);
+  const row = nodes[index];
   const action = actionOfKey(press);
   // These keys need no row: the open znode may be hidden by a search, or in a closed folder.
   if (action === 'undo' || (press.hasCheckboxes && (action === 'delete' || action === 'copy')))
@@ -73,7 +73,9 @@ export function treeAction(rows: readonly Row[], cursor: string, press: KeyPress
   if (press.ctrl) return null;
   if (press.typed === ' ') return { type: 'tick', by: 'box', path: cursor };
   return (
-    moveAction(nodes, at, row, press) ?? commandAction(nodes, row, press) ?? jumpAction(nodes, at, press)
+    moveAction(nodes, index, row, press) ??
+    commandAction(nodes, row, press) ??
+    jumpAction(nodes, index, press)
   );
 }
 

@@ -204,8 +204,8 @@ function useSteady(dispatch: (action: TreeAction) => void): (action: TreeAction)
  */
 function useMoreInSight(shown: readonly Row[], cursor: string, onAction: (action: TreeAction) => void): void {
   const requested = useRef('');
-  const more = shown.find(({ kind, path }, at) => {
-    const next = shown[at + 1]?.path;
+  const more = shown.find(({ kind, path }, index) => {
+    const next = shown[index + 1]?.path;
     return kind === 'more' && !(next !== undefined && parentOf(next) === path && isWithin(cursor, next));
   });
   const key = more?.kind === 'more' ? `${more.path} ${more.left}` : '';

@@ -14,7 +14,7 @@ export function useLoadingAbove(
   const key = useMemo(
     () =>
       rows
-        .filter(({ kind }, at) => kind === 'loading' && at < cursorAt)
+        .filter(({ kind }, index) => kind === 'loading' && index < cursorAt)
         .map(({ path }) => path)
         .join('\0'),
     [rows, cursorAt],

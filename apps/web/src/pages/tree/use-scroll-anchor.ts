@@ -36,10 +36,10 @@ export function useScrollAnchor({
   // At the very top, the open znode's row may not have been loaded yet when the position was stored.
   if (retained !== null && (retained.cursor !== cursor || retained.at === 0)) setKept(null);
   const awaited = isReached ? undefined : retained?.path;
-  const at =
+  const index =
     awaited === undefined ? -1 : rows.findIndex((row) => row.kind === 'node' && row.path === awaited);
   const more =
-    awaited === undefined || at >= 0
+    awaited === undefined || index >= 0
       ? undefined
       : rows.find(
           (row, nth) => row.kind === 'more' && isWithin(awaited, row.path) && nth <= (retained?.at ?? 0),
@@ -47,11 +47,12 @@ export function useScrollAnchor({
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs once for each page of children.
   useEffect(() => more && onMore(more.path), [more?.path, more?.kind === 'more' && more.left]);
   // Without enough rows below it, the row cannot be scrolled to the top.
-  const isReady = at >= 0 && !rows.slice(at, at + SCREEN_ROWS).some(({ kind }) => kind === 'loading');
+  const isReady =
+    index >= 0 && !rows.slice(index, index + SCREEN_ROWS).some(({ kind }) => kind === 'loading');
   useEffect(() => {
-    if (at < 0) return;
-    startAt(at);
-    if (isReady || top === at) setReached(true);
+    if (index < 0) return;
+    startAt(index);
+    if (isReady || top === index) setReached(true);
   });
   useEffect(() => {
     const listening = new AbortController();
@@ -63,5 +64,5 @@ export function useScrollAnchor({
   useEffect(() => {
     if (path !== undefined) treeLocation.set('top', { path, at: top, cursor });
   }, [path, top, cursor]);
-  return { awaited, isRestored: retained !== null && (isReached || at >= 0) };
+  return { awaited, isRestored: retained !== null && (isReached || index >= 0) };
 }

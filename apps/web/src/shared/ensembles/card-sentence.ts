@@ -35,7 +35,7 @@ function namesIn(
   isMeant: (member: EnsembleCard['members'][number]) => boolean,
 ): string[] {
   const names = shortNames(members.map(({ name }) => name));
-  return members.flatMap((member, at) => (isMeant(member) ? (names[at] ?? []) : []));
+  return members.flatMap((member, index) => (isMeant(member) ? (names[index] ?? []) : []));
 }
 
 const silentIn = (card: EnsembleCard): string[] => namesIn(card, ({ isDown }) => isDown === true);
@@ -103,9 +103,9 @@ export function whyText(card: EnsembleCard, t: EnsemblesTranslate, local: Locali
   const findings = (card.findings ?? []).filter(
     ({ rule }) => rule !== 'member-silent' || silent.length === 0,
   );
-  for (const [at, { text, consequence }] of findings.entries())
+  for (const [index, { text, consequence }] of findings.entries())
     parts.push(
-      at === 0 && silent.length === 0 ? local(consequence) : t('why.sentence', { text: local(text) }),
+      index === 0 && silent.length === 0 ? local(consequence) : t('why.sentence', { text: local(text) }),
     );
   if ((verdict.kind === 'led' || verdict.kind === 'leaderUnseen') && state === 'attention') {
     if (verdict.kind === 'led' && verdict.unobserved === undefined && verdict.doubt === undefined)

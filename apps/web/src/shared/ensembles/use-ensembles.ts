@@ -28,8 +28,8 @@ export function useHours(): EnsembleHours | undefined {
 const TAGS = ['PROD', 'STAGING', 'DEV'];
 
 export function tagOrder(tag: string | null): number {
-  const at = TAGS.indexOf(tag ?? '');
-  return tag === null ? TAGS.length + 1 : at < 0 ? TAGS.length : at;
+  const index = TAGS.indexOf(tag ?? '');
+  return tag === null ? TAGS.length + 1 : index < 0 ? TAGS.length : index;
 }
 
 /**

@@ -42,7 +42,7 @@ export function stepFrom(
   by: 1 | -1,
 ): FailoverMark | undefined {
   if (n === null) return by === 1 ? marks[0] : marks.at(-1);
-  const at = marks.findIndex((mark) => mark.n === n);
-  if (at < 0) return marks[0];
-  return marks[Math.max(0, Math.min(marks.length - 1, at + by))];
+  const index = marks.findIndex((mark) => mark.n === n);
+  if (index < 0) return marks[0];
+  return marks[Math.max(0, Math.min(marks.length - 1, index + by))];
 }

@@ -9,7 +9,7 @@ export type NameOf = (id: number) => string;
 /** Names the members of a record. One that was just added can win before it has a lane. */
 export function namesOf(view: FailoverView): NameOf {
   const short = shortNames(view.lanes.map(({ name }) => name));
-  const names = new Map(view.lanes.map(({ member }, at) => [member, short[at]]));
+  const names = new Map(view.lanes.map(({ member }, index) => [member, short[index]]));
   return (id) => names.get(id) ?? `server.${id}`;
 }
 

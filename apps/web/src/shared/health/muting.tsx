@@ -28,11 +28,11 @@ export function useMuting(onMute: (finding: Finding) => void) {
 }
 
 export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) {
-  return items.map(({ id, text, disabledReason = null, run }, at) => {
+  return items.map(({ id, text, disabledReason = null, run }, index) => {
     const Icon = id === 'mute' ? BellOff : Bell;
     return (
       // The first button keeps its key, and so the focus, when it turns from Mute into Unmute.
-      <Button key={at === 0 ? 'first' : id} variant="quiet" disabledReason={disabledReason} onClick={run}>
+      <Button key={index === 0 ? 'first' : id} variant="quiet" disabledReason={disabledReason} onClick={run}>
         <Icon size={13} />
         {text}
       </Button>

@@ -64,8 +64,9 @@ export function PlanList({ job, preview, ticking, only, overwrite }: PlanListPro
 /** Puts each znode before its descendants, and the deletes of a move after its copies. */
 function inTreeOrder(a: PlanRow, b: PlanRow): number {
   const [ours, theirs] = [a.path.split('/'), b.path.split('/')];
-  const at = ours.findIndex((name, depth) => depth < theirs.length && name !== theirs[depth]);
-  const byPath = at < 0 ? ours.length - theirs.length : compareNames(ours[at] ?? '', theirs[at] ?? '');
+  const index = ours.findIndex((name, depth) => depth < theirs.length && name !== theirs[depth]);
+  const byPath =
+    index < 0 ? ours.length - theirs.length : compareNames(ours[index] ?? '', theirs[index] ?? '');
   return Number(a.op === 'delete') - Number(b.op === 'delete') || byPath;
 }
 

@@ -74,7 +74,7 @@ export function PlanTable({ rows, job, error = null, ticking, overwrite = true, 
     <LongTable
       {...table}
       className={`${css.list} ${css.long}`}
-      rows={{ count: rows.length, at: (at) => rows[at], onRange }}
+      rows={{ count: rows.length, at: (index) => rows[index], onRange }}
     />
   );
 }

@@ -99,8 +99,8 @@ export function ringMember(member: MemberView, ensemble: EnsembleView, t: Transl
 
 /** Returns the member's short name, as shown in the ring diagram. */
 function diagramNameOf({ members }: EnsembleView, id: number): string {
-  const at = members.findIndex((member) => member.id === id);
-  return diagramNames(members.map(({ name }) => name))[at] ?? String(id);
+  const index = members.findIndex((member) => member.id === id);
+  return diagramNames(members.map(({ name }) => name))[index] ?? String(id);
 }
 
 export function nameOfMember(ensemble: EnsembleView, id: number): string {

@@ -15,9 +15,9 @@ export function subscriptionOf(
   let room = 0.75 * MESSAGE_BYTES_MAX;
   /** Removes from `paths` those that still fit into the message, and returns them. */
   const take = (paths: string[], most: number): string[] => {
-    const end = paths.findIndex((path, at) => {
+    const end = paths.findIndex((path, index) => {
       room -= new TextEncoder().encode(JSON.stringify(path)).length + 1;
-      return at >= most || room < 0;
+      return index >= most || room < 0;
     });
     return paths.splice(0, end < 0 ? most : end);
   };

@@ -177,18 +177,18 @@ export class TreeModel {
     const parent = this.#known.get(parentOf(path));
     if (parent?.names === undefined || parent.names === null || path === '/') return;
     const name = nameOf(path);
-    const at = this.#placeOf(parent.names, name);
-    const isNew = parent.names[at] !== name;
-    const isListed = at < parent.names.length || !parent.more;
+    const index = this.#placeOf(parent.names, name);
+    const isNew = parent.names[index] !== name;
+    const isListed = index < parent.names.length || !parent.more;
     if (!isListed && parent.pinned !== name) return;
-    if (isListed && isNew) parent.names.splice(at, 0, name);
+    if (isListed && isNew) parent.names.splice(index, 0, name);
     const loaded = this.#known.get(path);
     const node =
       loaded === undefined || loaded.mark === 'deleted' ? blank(path, this.#znodes.entry(path)) : loaded;
     node.isUnread = !node.entry.state?.stat;
     this.#mark(node, 'created', nowMs);
     this.#known.set(path, node);
-    if (isListed) parent.kids?.splice(at, isNew ? 0 : 1, node);
+    if (isListed) parent.kids?.splice(index, isNew ? 0 : 1, node);
     this.#changed();
   }
 
@@ -295,10 +295,10 @@ export class TreeModel {
   #remove(path: string): void {
     const parent = this.#known.get(parentOf(path));
     if (parent?.names) {
-      const at = this.#placeOf(parent.names, nameOf(path));
-      if (parent.names[at] === nameOf(path)) {
-        parent.names.splice(at, 1);
-        parent.kids?.splice(at, 1);
+      const index = this.#placeOf(parent.names, nameOf(path));
+      if (parent.names[index] === nameOf(path)) {
+        parent.names.splice(index, 1);
+        parent.kids?.splice(index, 1);
       }
     }
     this.#forget(path);
@@ -349,8 +349,8 @@ export class TreeModel {
    */
   #placeOf(names: readonly string[], name: string): number {
     if (this.#order === 'name') return lowerBound(names, name);
-    const at = names.indexOf(name);
-    return at >= 0 ? at : this.#order === 'oldest' ? names.length : 0;
+    const index = names.indexOf(name);
+    return index >= 0 ? index : this.#order === 'oldest' ? names.length : 0;
   }
 
   #mark(node: LoadedNode, kind: ChangeMark, nowMs: number): void {

@@ -36,9 +36,9 @@ export const Diff = memo(({ before, after, beforeLabel, afterLabel, isHex = fals
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
       <pre ref={showFirstChange} className={`mono ${css.diffBody} ${variant}`} tabIndex={0}>
-        {sections.map((section, at) => (
+        {sections.map((section, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a section is identified by its position.
-          <Section key={at} {...{ section, isHex }} />
+          <Section key={index} {...{ section, isHex }} />
         ))}
       </pre>
     </div>
@@ -99,9 +99,9 @@ function Section({ section, isHex }: { readonly section: DiffSection; readonly i
 
 function Line({ row }: { readonly row: DiffRow }) {
   const { kind, text, pieces = [kind === 'same' ? text.replace(/\r$/, '') : text] } = row;
-  const shown = pieces.map(visibleText).map((piece, at) =>
+  const shown = pieces.map(visibleText).map((piece, index) =>
     // biome-ignore lint/suspicious/noArrayIndexKey: a piece is identified by its position.
-    at % 2 === 0 ? piece : <mark key={at}>{piece}</mark>,
+    index % 2 === 0 ? piece : <mark key={index}>{piece}</mark>,
   );
   return [`${SIGN[kind]} `, ...shown, '\n'];
 }

@@ -84,8 +84,8 @@ export function ErrorNote({ error }: { readonly error: unknown }) {
 
 /** Sets the parts between backticks as code, so that they can be copied exactly. */
 function withCode(text: string): ReactNode[] {
-  return text.split(/`([^`]+)`/).map((part, at) =>
-    at % 2 === 0 ? (
+  return text.split(/`([^`]+)`/).map((part, index) =>
+    index % 2 === 0 ? (
       part
     ) : (
       <code key={part} className="mono">

@@ -21,10 +21,10 @@ export function PathLink({ path }: { readonly path: string }) {
 export function WrappingPath({ path, charsMax }: { readonly path: string; readonly charsMax: number }) {
   return shortPath(displayPath(path), charsMax)
     .split(/(?<=.\/)/)
-    .map((part, at) => (
+    .map((part, index) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a path have no other identity.
-      <Fragment key={at}>
-        {at === 0 ? null : <wbr />}
+      <Fragment key={index}>
+        {index === 0 ? null : <wbr />}
         {part}
       </Fragment>
     ));

@@ -5,12 +5,12 @@ import css from './name.module.css';
 export function Marked({ text, mark }: { readonly text: string; readonly mark: string }): ReactNode {
   if (mark === '') return text;
   const parts = text.split(new RegExp(`(${mark.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')})`, 'iu'));
-  return parts.map((part, at) =>
-    at % 2 === 0 ? (
+  return parts.map((part, index) =>
+    index % 2 === 0 ? (
       part
     ) : (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no identity but their position.
-      <mark key={at} className={css.mark}>
+      <mark key={index} className={css.mark}>
         {part}
       </mark>
     ),

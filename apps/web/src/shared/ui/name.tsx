@@ -7,12 +7,12 @@ import css from './name.module.css';
  * znode's. Its tooltip has the real name.
  */
 export function Name({ of }: { readonly of: string }) {
-  return of.split('/').map((name, at) => {
+  return of.split('/').map((name, index) => {
     const decoded = decodedName(name);
     return (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a path have no other identity.
-      <Fragment key={at}>
-        {at === 0 ? null : '/'}
+      <Fragment key={index}>
+        {index === 0 ? null : '/'}
         {decoded === null ? (
           visibleName(name)
         ) : (

@@ -116,10 +116,10 @@ describe('the lanes of an election', () => {
   });
 
   it('leave out the votes that members repeat during a long outage', () => {
-    const repeated = Array.from({ length: 20 }, (_, at) => ({
+    const repeated = Array.from({ length: 20 }, (_, index) => ({
       ...(view.marks[3] as FailoverMark),
-      n: 10 + at,
-      tMs: 20_000 * (at + 1),
+      n: 10 + index,
+      tMs: 20_000 * (index + 1),
     }));
     const long = { ...changed({ gapMs: 421_000 }), marks: [...view.marks, ...repeated] };
     expect(drawnVotes(long, timeAxis([long], true, 0)).map(({ n }) => n)).toEqual([3, 4]);

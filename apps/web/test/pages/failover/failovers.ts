@@ -69,7 +69,7 @@ export const view: FailoverView = {
 
 /** Returns bands without modes, as earlier releases stored them. */
 export function bands(...starts: readonly (readonly [FailoverBand['phase'], number])[]): FailoverBand[] {
-  return starts.map(([phase, fromTMs], at) => ({ phase, fromTMs, toTMs: starts[at + 1]?.[1] ?? null }));
+  return starts.map(([phase, fromTMs], index) => ({ phase, fromTMs, toTMs: starts[index + 1]?.[1] ?? null }));
 }
 
 /** The same election, with the states before and after it. */
@@ -79,5 +79,5 @@ export const whole: FailoverView = {
     bands(['broadcast', 0], ['down', 0]),
     bands(['broadcast', 0], ['election', 9], ['discovery', 220], ['broadcast', 310]),
     bands(['broadcast', 0], ['election', 11], ['synchronization', 224], ['broadcast', 320]),
-  ].map((each, at) => ({ member: at + 1, name: `zk-${at + 1}`, bands: each })),
+  ].map((each, index) => ({ member: index + 1, name: `zk-${index + 1}`, bands: each })),
 };

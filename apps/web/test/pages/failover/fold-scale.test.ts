@@ -42,7 +42,7 @@ describe('time axis of a failover', () => {
       [9_000_000, 1_200_000],
     ];
     for (const [toMs, stepMs] of lengths) {
-      const times = Array.from({ length: 101 }, (_, at) => (at * toMs) / 100);
+      const times = Array.from({ length: 101 }, (_, index) => (index * toMs) / 100);
       const scale = foldScale(times, [0, toMs], [0, 900]);
       const ticks = scale.ticks(8);
       expect(ticks.slice(0, 3)).toEqual([0, stepMs, 2 * stepMs]);
@@ -62,6 +62,7 @@ describe('time axis of a failover', () => {
     const scale = foldScale(times, [-10, 421_310], [0, 900]);
     expect(scale(421_300) - scale(421_000)).toBeGreaterThan(500);
     const xs = scale.ticks(8).map(scale);
-    for (const [at, x] of xs.slice(1).entries()) expect(x - (xs[at] as number)).toBeGreaterThanOrEqual(72);
+    for (const [index, x] of xs.slice(1).entries())
+      expect(x - (xs[index] as number)).toBeGreaterThanOrEqual(72);
   });
 });

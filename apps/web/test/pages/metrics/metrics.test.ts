@@ -35,7 +35,7 @@ describe('charts', () => {
   it('give each member a stroke of its own, the same in all charts, even if others lack the metric', () => {
     const members = Array.from({ length: 15 }, (_, id) => member(id, id % 2 ? { fsyncMs: same(1) } : {}));
     const [first, ...others] = chartsOf(page(...members), false).map(({ lines }) =>
-      lines.map((line, at) => JSON.stringify(strokeOf(line, at))),
+      lines.map((line, index) => JSON.stringify(strokeOf(line, index))),
     );
     expect(new Set(first).size).toBe(15);
     expect(others).toEqual([first, first]);

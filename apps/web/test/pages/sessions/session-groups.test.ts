@@ -9,12 +9,12 @@ it('shows as many sessions as fit, from each group in turn, and late ones always
     late,
     count,
     heardSinceMs: null,
-    sessions: Array.from({ length: count }, (_, at) => sessionView({ alias: `${key}-${at}` })),
+    sessions: Array.from({ length: count }, (_, index) => sessionView({ alias: `${key}-${index}` })),
   });
   const groups = [group('/a', 12), group('/b', 2), group('/c', 12, 3)];
   const lines = (shown: readonly number[]) =>
     shown.reduce(
-      (sum, count, at) => sum + 1 + count + (count < (groups[at]?.sessions.length ?? 0) ? 1 : 0),
+      (sum, count, index) => sum + 1 + count + (count < (groups[index]?.sessions.length ?? 0) ? 1 : 0),
       0,
     );
   expect(shownOf(groups, 0)).toEqual([0, 0, 3]);

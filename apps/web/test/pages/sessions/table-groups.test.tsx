@@ -5,7 +5,7 @@ import { useOpenGroups, useTableGroups } from '../../../src/pages/sessions/table
 import { Table } from '../../../src/shared/ui/table/table.tsx';
 import { sessionView } from './session-view.ts';
 
-const sessions = Array.from({ length: 450 }, (_, at) => sessionView({ alias: `s-${at}` }));
+const sessions = Array.from({ length: 450 }, (_, index) => sessionView({ alias: `s-${index}` }));
 const rows = () => [...document.querySelectorAll('th[scope=row]')].map((cell) => cell.textContent);
 
 afterEach(cleanup);

@@ -17,7 +17,7 @@ describe('shell history', () => {
 
   it('has no repeated neighbours, and at most 200 lines', () => {
     expect(of('ls /', 'ls /', 'get /', 'ls /').lines).toEqual(['ls /', 'get /', 'ls /']);
-    const many = of(...Array.from({ length: 300 }, (_, at) => `get /${at}`));
+    const many = of(...Array.from({ length: 300 }, (_, index) => `get /${index}`));
     expect(many.lines).toHaveLength(200);
     expect(many.lines.at(-1)).toBe('get /299');
   });

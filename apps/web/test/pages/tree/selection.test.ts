@@ -48,7 +48,7 @@ it('ticks, counts and sends the same children after any clicks, with and without
 });
 
 it('sends exactly the znodes whose boxes are ticked, at any depth, each tick with the version of its row', () => {
-  const rows = ['/a', '/a/b', '/a/b/c', '/a/d', '/e', '/e/f'].map((path, at) => rowOf(path, at));
+  const rows = ['/a', '/a/b', '/a/b/c', '/a/d', '/e', '/e/f'].map((path, index) => rowOf(path, index));
   fc.assert(
     fc.property(clicksOn(rows), (steps) => {
       let selection = NOTHING;

@@ -7,7 +7,7 @@ import {
 
 const watched = (path: string, n: number) => ({
   path,
-  sessions: Array.from({ length: n }, (_, at) => `s-${at}`),
+  sessions: Array.from({ length: n }, (_, index) => `s-${index}`),
 });
 
 describe('watched paths', () => {

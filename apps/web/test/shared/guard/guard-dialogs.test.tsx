@@ -89,8 +89,8 @@ it.each([
   await bench.show(<GuardDialog guard={{ ...OPEN, prefixes: ['/a'] }} onClose={ignore} />);
   fireEvent.click(screen.getByLabelText('Stop protecting /a'));
   await press('Locked');
-  for (const at of order) {
-    replies[at]?.(at === 0 ? OPEN : LOCKED);
+  for (const index of order) {
+    replies[index]?.(index === 0 ? OPEN : LOCKED);
     await settle();
   }
   expect(streamStore.get().guard).toEqual(LOCKED);

@@ -27,8 +27,8 @@ function jobsAfter(streamed: readonly JobView[], answered: JobView): readonly Jo
 }
 
 it('never replaces a view from the stream with an answer that it has overtaken', () => {
-  for (const [at, streamed] of LIFE.entries())
-    for (const answered of LIFE.slice(0, at)) expect(jobsAfter([streamed], answered)).toEqual([streamed]);
+  for (const [index, streamed] of LIFE.entries())
+    for (const answered of LIFE.slice(0, index)) expect(jobsAfter([streamed], answered)).toEqual([streamed]);
 });
 
 it('shows a new or resumed job before the stream reports it', () => {

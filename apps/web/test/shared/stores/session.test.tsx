@@ -116,7 +116,7 @@ it.each([0, 3, 6])('replaces a silent socket within 20 s, with %i dead HTTP conn
   });
   onTestFinished(() => timeout.mockRestore());
   const network = vi.fn(fetch);
-  for (let at = 0; at < dead; at += 1)
+  for (let index = 0; index < dead; index += 1)
     network.mockImplementationOnce(
       (_url, init) => new Promise((_, reject) => init?.signal?.addEventListener('abort', reject)),
     );

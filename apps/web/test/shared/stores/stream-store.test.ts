@@ -90,9 +90,9 @@ describe('state of the page', () => {
 
   it('keeps events of members, however many znodes are written', () => {
     const led: EventView = { ...event(1), what: 'modeChanged', path: null, member: 'zk-1' };
-    const changes = Array.from({ length: 3 * EVENTS_KEPT }, (_, at) => ({
+    const changes = Array.from({ length: 3 * EVENTS_KEPT }, (_, index) => ({
       kind: 'event' as const,
-      event: at === 0 ? led : event(at + 1),
+      event: index === 0 ? led : event(index + 1),
     }));
     const now = foldMessage({ ...before, ensemble }, { type: 'batch', seq: 1, nowMs: 0, changes }, 0);
     expect([now.events.length, now.events.at(-1), now.events[0]?.id]).toEqual([
@@ -105,7 +105,7 @@ describe('state of the page', () => {
   it('lists a new write when the list is full of events of members', () => {
     const events = Array.from(
       { length: EVENTS_KEPT },
-      (_, at): EventView => ({ ...event(EVENTS_KEPT - at), what: 'memberUp', path: null }),
+      (_, index): EventView => ({ ...event(EVENTS_KEPT - index), what: 'memberUp', path: null }),
     );
     const write = event(EVENTS_KEPT + 1);
     const changes = [{ kind: 'event' as const, event: write }];

@@ -14,7 +14,7 @@ const watchWith = (treeMeans: string) =>
 
 async function readsIn(seconds: number, eachSecond = () => {}): Promise<number> {
   read.mockClear();
-  for (let at = 0; at < seconds; at += 1) {
+  for (let index = 0; index < seconds; index += 1) {
     eachSecond();
     await vi.advanceTimersByTimeAsync(1_000);
   }

@@ -137,7 +137,7 @@ it('a folder that is expanded again shows what changed while it was collapsed', 
 });
 
 it('follows a folder in view however many are expanded, and reads it again when it returns', async () => {
-  const folders = Array.from({ length: 300 }, (_, at) => `/f${at}`);
+  const folders = Array.from({ length: 300 }, (_, index) => `/f${index}`);
   const fetched = vi
     .spyOn(treeApi, 'fetchChildren')
     .mockImplementation(async ({ path }) => listOf(path, 'old'));

@@ -28,7 +28,7 @@ describe('the view of a text difference', () => {
 
   it('shows every line of two different texts of 1 MB, in few elements', () => {
     const text = (word: string): string =>
-      Array.from({ length: 30_000 }, (_, at) => `${word.repeat(9)} ${at}`).join('\n');
+      Array.from({ length: 30_000 }, (_, index) => `${word.repeat(9)} ${index}`).join('\n');
     const { childElementCount, textContent } = shown(text('old'), text('new'));
     expect(childElementCount).toBeLessThan(1_000);
     expect(textContent.match(/^[−+] /gm)?.length).toBe(60_000);

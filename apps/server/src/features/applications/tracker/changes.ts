@@ -115,11 +115,11 @@ export function unitChangesOf(before: ApplicationState, after: ApplicationState)
   const key = ({ name, part }: Unit): string => `${name}\n${part}`;
   // Units keep their order, so the index is needed only after some were added or removed.
   let index: Map<string, number> | undefined;
-  for (const [at, unit] of (after.model.units ?? []).entries()) {
-    const isAligned = earlier[at]?.name === unit.name && earlier[at]?.part === unit.part;
+  for (const [position, unit] of (after.model.units ?? []).entries()) {
+    const isAligned = earlier[position]?.name === unit.name && earlier[position]?.part === unit.part;
     if (!isAligned) index ??= new Map(earlier.map((each, place) => [key(each), place]));
-    const place = isAligned ? at : (index?.get(key(unit)) ?? -1);
-    const [old, then, now] = [earlier[place], before.statuses[place], after.statuses[at]];
+    const place = isAligned ? position : (index?.get(key(unit)) ?? -1);
+    const [old, then, now] = [earlier[place], before.statuses[place], after.statuses[position]];
     if (old === undefined || then === 'unknown' || now === 'unknown' || now === 'idle') continue;
     if (isDown(now) !== isDown(then)) counts[isDown(now) ? 'unitsDown' : 'unitsBack'] += 1;
     else if (!isDown(now) && old !== unit && unit.needs === 'leader' && leaderOf(old) !== leaderOf(unit))

@@ -115,14 +115,14 @@ export function unitRows(state: ApplicationState, query: Query) {
       copies.some(({ process }) => finds(process)) ||
       Object.values(cells ?? {}).some(finds));
   const byStatus = new Map(UNIT_ORDER.map((status): [UnitStatus, number[]] => [status, []]));
-  for (const [at, status] of statuses.entries())
-    if ((query.only === undefined || isUnitProblem(status)) && matches(units[at] as Unit))
-      byStatus.get(status)?.push(at);
+  for (const [index, status] of statuses.entries())
+    if ((query.only === undefined || isUnitProblem(status)) && matches(units[index] as Unit))
+      byStatus.get(status)?.push(index);
   const paths = new Map(
     model.processes?.map(({ name, path }) => [name, path]).reverse() as [string, string][],
   );
-  return pageOf(([] as number[]).concat(...byStatus.values()), query, (at): UnitRow => {
-    const [unit, status] = [units[at] as Unit, statuses[at] as UnitStatus];
+  return pageOf(([] as number[]).concat(...byStatus.values()), query, (index): UnitRow => {
+    const [unit, status] = [units[index] as Unit, statuses[index] as UnitStatus];
     const copies = unit.copies
       .map((copy) => ({
         process: copy.process,

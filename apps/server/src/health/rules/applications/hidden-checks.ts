@@ -20,7 +20,7 @@ interface Comparison {
 
 const unitPaths = memoized(({ units = [] }: Model) => new Set(units.map(({ path }) => path)));
 const unitPlaces = memoized(
-  ({ units = [] }: Model) => new Map(units.map((unit, at) => [unitName(unit), at])),
+  ({ units = [] }: Model) => new Map(units.map((unit, index) => [unitName(unit), index])),
 );
 
 /** Whether a check has stopped failing only because its subject is unreadable, or covered by a worse problem. */
@@ -36,9 +36,9 @@ export function isHidden(check: FailedCheck, comparison: Comparison): boolean {
 
 function hasWorsened(check: FailedCheck, { before, now }: Comparison): boolean {
   if ('unit' in check) {
-    const at = placeOf(check.unit, now);
-    const refusesWrites = now.model.units?.[at]?.refusesWrites === true;
-    return refusesWrites || ['noCopy', 'noLeader'].includes(now.statuses[at] ?? '');
+    const index = placeOf(check.unit, now);
+    const refusesWrites = now.model.units?.[index]?.refusesWrites === true;
+    return refusesWrites || ['noCopy', 'noLeader'].includes(now.statuses[index] ?? '');
   }
   if (check.kind === 'backlog') {
     // The queue of a process that has stopped has no age limit, but its oldest entry still waits.
@@ -69,9 +69,9 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
   if ('unit' in check) {
     // A service seems unused without its consumers, and served by old metadata without its providers.
     if (check.kind === 'noProvider' && mayConcern(denied, check.unit.path, model)) return true;
-    const at = placeOf(check.unit, now);
-    const status = now.statuses[at];
-    if (status === 'degraded') return isBelowHiddenMinimum(check.unit, model.units?.[at]);
+    const index = placeOf(check.unit, now);
+    const status = now.statuses[index];
+    if (status === 'degraded') return isBelowHiddenMinimum(check.unit, model.units?.[index]);
     return status === undefined ? isIncomplete : status === 'unknown';
   }
   if (check.kind === 'noLeader') {

@@ -36,7 +36,7 @@ function mayLackLogs({ dataBytes, logBytes, hasLogged, znodes, treeBytes }: Stor
 }
 
 function growthsOf({ logSizes = [] }: StoredFiles): number[] {
-  return logSizes.map((size, at) => size - (logSizes[at - 1] ?? size));
+  return logSizes.map((size, index) => size - (logSizes[index - 1] ?? size));
 }
 
 /** Whether a log has grown by a low `preAllocSize`, which is a whole number of KiB. */

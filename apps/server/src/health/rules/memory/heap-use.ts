@@ -83,7 +83,8 @@ function steadyGrowth(answer: MemberAnswer<Metrics>): number | null {
   const watches = (metrics: Metrics): number | null => metric(metrics, 'watch_count');
   const counts = answer.history.map(({ value }) => watches(value) ?? 0);
   const risen = rise(answer, watches, WINDOW_MS);
-  const isSteady = counts.length > 2 && counts.every((each, at) => at === 0 || each > (counts[at - 1] ?? 0));
+  const isSteady =
+    counts.length > 2 && counts.every((each, index) => index === 0 || each > (counts[index - 1] ?? 0));
   return risen === null || !isSteady ? null : (1_000 * risen.by) / risen.spanMs;
 }
 

@@ -77,7 +77,7 @@ export const noPurge = defineRule({
 /** Estimates how many snapshots a member keeps, and has added while watched. Null if it is seen to delete files. */
 function pileOf(sizes: MemberAnswer<Sizes>, metrics: MemberAnswer<Metrics>, isSwapped: boolean) {
   const totals = sizes.history.map(({ value }) => totalOf(value));
-  if (totals.some((total, at) => total < 0.9 * (totals[at - 1] ?? 0))) return null;
+  if (totals.some((total, index) => total < 0.9 * (totals[index - 1] ?? 0))) return null;
   const snapshotsOf = (value: Sizes): number | null => (isSwapped ? value.logBytes : value.dataBytes);
   const writtenOf = (value: Metrics): number | null => summary(value, 'snapshottime', 'count');
   const dataBytes = metric(metrics.value, 'approximate_data_size') ?? 0;

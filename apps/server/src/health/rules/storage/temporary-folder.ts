@@ -23,8 +23,8 @@ export const temporaryFolder = defineRule({
       const settings = conf.find((each) => each.member.address === member.address)?.value;
       // `conf` appends version-2, and prints dataLogDir even if it is not set.
       const folders = FOLDERS.map((name) => settings?.get(name)?.replace(/[/\\]version-2$/, '') ?? '');
-      const lines = folders.flatMap((folder, at) =>
-        isTemporary(folder) && folders.indexOf(folder) === at ? `${FOLDERS[at]}=${folder}` : [],
+      const lines = folders.flatMap((folder, index) =>
+        isTemporary(folder) && folders.indexOf(folder) === index ? `${FOLDERS[index]}=${folder}` : [],
       );
       if (lines.length === 0) return [];
       const texts = localize((t) => t.temporaryFolder.found(member.name, lines.join(', ')));

@@ -100,7 +100,7 @@ function sharedBy(members: readonly MemberView[], errors: readonly LoggedError[]
   const meanings = new Set(errors.map(({ complaint }) => complaint.meaning));
   if (errors.length < 2 || errors.length !== members.length || meanings.size > 1 || meanings.has(null))
     return errors;
-  return errors.map((error, at) => ({ ...error, log: { ...error.log, member: members[at] ?? null } }));
+  return errors.map((error, index) => ({ ...error, log: { ...error.log, member: members[index] ?? null } }));
 }
 
 function has({ problems }: MemberLogFact, kinds: readonly string[]): boolean {

@@ -259,7 +259,7 @@ export class GivenAddresses {
     if (!isNew && queried.every(({ provenSid }) => provenSid !== null)) return;
     const members = queried.map(({ member }) => member);
     const sids = await this.#ports.serverIdsOf(members, config);
-    for (const [at, contact] of queried.entries()) contact.provenSid = sids[at] ?? contact.provenSid;
+    for (const [index, contact] of queried.entries()) contact.provenSid = sids[index] ?? contact.provenSid;
   }
 
   /** A server that was removed from the others' configuration still follows their leader. Returns its id byte. */

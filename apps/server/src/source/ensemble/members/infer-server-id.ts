@@ -35,7 +35,7 @@ export async function serverIdByIp(
   const all = [...lines.values()];
   const ips = await Promise.all(all.map((line) => Promise.all(hostsOf(line).map(ipsOf))));
   return onlyOf(
-    all.filter((_, at) => ips[at]?.flat().some((ip) => own.includes(ip))),
+    all.filter((_, index) => ips[index]?.flat().some((ip) => own.includes(ip))),
     port,
   );
 }
@@ -54,8 +54,8 @@ export function serverIdByNumbering(
   const [from, to] = [partsOf(first[1]), partsOf(second[1])];
   const follows = (sid: number, address: Where): boolean => {
     const { text, numbers } = partsOf(address);
-    const isInLine = (value: number, at: number): boolean => {
-      const [start = 0, end = 0] = [from.numbers[at], to.numbers[at]];
+    const isInLine = (value: number, index: number): boolean => {
+      const [start = 0, end = 0] = [from.numbers[index], to.numbers[index]];
       return (value - start) * (second[0] - first[0]) === (end - start) * (sid - first[0]);
     };
     return text === from.text && numbers.every(isInLine);

@@ -45,5 +45,9 @@ export function withAddresses(members: readonly PolledMember[], addresses: reado
   const retained = members.map((member) =>
     addresses.some(({ host }) => host === member.host) ? member : (added.shift() ?? member),
   );
-  return [...retained, ...added].map((where, at) => ({ ...where, id: at + 1, name: formatEndpoint(where) }));
+  return [...retained, ...added].map((where, index) => ({
+    ...where,
+    id: index + 1,
+    name: formatEndpoint(where),
+  }));
 }

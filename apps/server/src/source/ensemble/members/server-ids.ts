@@ -38,7 +38,7 @@ export class ServerIds {
     const isDue = last === null || performance.now() - last.atMs > ASK_AGAIN_MS;
     if (isDue && last?.sids.every((sid) => sid !== null) !== true) {
       const { members, sids } = await discoverEnsemble({ targets: observed, ask: this.#clients.ask, config });
-      const all = sids.map((sid, at) => sid ?? this.#bySession(members, observed[at]));
+      const all = sids.map((sid, index) => sid ?? this.#bySession(members, observed[index]));
       this.#last = { key, atMs: performance.now(), sids: await Promise.all(all) };
     }
     return { ...found, sids: this.#last?.sids ?? found.sids };

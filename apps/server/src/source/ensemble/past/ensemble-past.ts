@@ -81,9 +81,9 @@ function unwitnessedSpells({ members: [only, other], round }: EnsembleView): Dis
 }
 
 function spellsOf({ id, name: member }: MemberView, view: EnsembleView): DisruptedPeriod[] {
-  return changesOf(view, id).flatMap((change, at, changes): DisruptedPeriod[] => {
+  return changesOf(view, id).flatMap((change, index, changes): DisruptedPeriod[] => {
     const kind = kindOf(change, view.members.length === 1);
-    const [fromMs, toMs] = [change.sinceMs, changes[at + 1]?.sinceMs ?? null];
+    const [fromMs, toMs] = [change.sinceMs, changes[index + 1]?.sinceMs ?? null];
     return kind === null || (toMs !== null && toMs - fromMs < PAUSE_MS)
       ? []
       : [{ kind, member, fromMs, toMs }];

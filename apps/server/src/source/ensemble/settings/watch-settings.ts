@@ -56,8 +56,8 @@ export function connectedWatch(
   history: string,
 ): WatchedEnsemble {
   const { tls } = clients.login;
-  const members = clients.servers.map((server, at) => ({
-    id: at + 1,
+  const members = clients.servers.map((server, index) => ({
+    id: index + 1,
     name: formatEndpoint(server),
     ...server,
     ...(tls === undefined ? {} : { tls }),

@@ -242,7 +242,7 @@ function isSameFaults(before: EnsembleView, now: EnsembleView): boolean {
   return (
     before.members === now.members ||
     (before.members.length === now.members.length &&
-      now.members.every(({ faults }, at) => faults === before.members[at]?.faults))
+      now.members.every(({ faults }, index) => faults === before.members[index]?.faults))
   );
 }
 
@@ -263,8 +263,8 @@ function failoverChanges(before: EnsembleView, now: EnsembleView): Change[] {
 function markChanges(old: FailoverRecord | undefined, record: FailoverRecord): Change[] {
   const fresh = record.marks.slice(old?.marks.length ?? 0);
   const changes: Change[] = [];
-  for (let at = 0; at < fresh.length; at += MARKS_AT_ONCE) {
-    const marks = fresh.slice(at, at + MARKS_AT_ONCE).map(markForPage);
+  for (let index = 0; index < fresh.length; index += MARKS_AT_ONCE) {
+    const marks = fresh.slice(index, index + MARKS_AT_ONCE).map(markForPage);
     changes.push({ kind: 'failoverMarks', id: record.id, marks });
   }
   return changes;

@@ -42,8 +42,8 @@ export class MarkedTree {
   /** Returns the text around the marker, its encodings, or the SHA-256 of a marked value; null if there is none. */
   traceIn(text: string): string | null {
     for (const trace of this.#traces) {
-      const at = text.indexOf(trace);
-      if (at >= 0) return text.slice(Math.max(0, at - 60), at + 60);
+      const index = text.indexOf(trace);
+      if (index >= 0) return text.slice(Math.max(0, index - 60), index + 60);
     }
     return null;
   }

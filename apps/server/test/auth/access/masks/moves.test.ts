@@ -102,10 +102,10 @@ async function routesShowing(): Promise<string[][]> {
 
 async function expectFollowed(): Promise<void> {
   const showing = await routesShowing();
-  for (const [at, value] of values.entries()) {
-    if (isMasked(value)) expect(showing[at], value.paths.join(' ')).toEqual([]);
+  for (const [index, value] of values.entries()) {
+    if (isMasked(value)) expect(showing[index], value.paths.join(' ')).toEqual([]);
     else if (value.isLeftBehind !== true)
-      expect(showing[at], value.paths.join(' ')).toEqual(
+      expect(showing[index], value.paths.join(' ')).toEqual(
         expect.arrayContaining([
           '/api/audit',
           '/api/history',

@@ -118,7 +118,8 @@ describe('background of the overview', () => {
 
   it('reads only changed nodes again', async () => {
     const { reader, hub, plant } = garden();
-    for (let at = 0; at < 30; at += 1) reader.nodes.set(`/n${at % 5}`, 0n).set(`/n${at % 5}/m${at}`, 0n);
+    for (let index = 0; index < 30; index += 1)
+      reader.nodes.set(`/n${index % 5}`, 0n).set(`/n${index % 5}/m${index}`, 0n);
     const page = new Onlooker(hub);
     plant.refresh();
     await page.next();
@@ -133,10 +134,10 @@ describe('background of the overview', () => {
 
   it('limits the number of nodes, and shows changes deep in the tree', async () => {
     const { reader, hub, plant } = garden();
-    for (let at = 0; at < 7; at += 1)
+    for (let index = 0; index < 7; index += 1)
       for (let deep = 0; deep < 7; deep += 1)
         for (let last = 0; last < 7; last += 1)
-          reader.nodes.set(`/${at}`, 0n).set(`/${at}/${deep}`, 0n).set(`/${at}/${deep}/${last}`, 0n);
+          reader.nodes.set(`/${index}`, 0n).set(`/${index}/${deep}`, 0n).set(`/${index}/${deep}/${last}`, 0n);
     reader.nodes.set('/6/6/6/6', 0n);
     hub.publish({ kind: 'znode', change: 'created', path: '/6/6/6/6', stat: null });
     const page = new Onlooker(hub);

@@ -47,16 +47,16 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
         </p>
       ) : null}
       <ol className={css.steps}>
-        {steps.map((step, at) => (
+        {steps.map((step, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a plan can have the same step twice
-          <li key={at}>
+          <li key={index}>
             <Step step={step} />
             {step.action.kind === 'restart' ? (
               <>
                 {margins === null ? null : <Margins {...margins} />}
                 <Restarts
                   addresses={step.members}
-                  extraVoter={change.next?.id ?? (stopsBefore(at) ? null : change.old)}
+                  extraVoter={change.next?.id ?? (stopsBefore(index) ? null : change.old)}
                   {...tracking}
                 />
               </>

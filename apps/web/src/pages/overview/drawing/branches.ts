@@ -113,7 +113,7 @@ function limited(
   { id, path, unlisted }: { id: string; path: string; unlisted: number },
   source: BranchSource,
 ): Branch[] {
-  const shown = all.filter((each, at) => at < SIBLINGS_MAX || source.isPinned(each.id));
+  const shown = all.filter((each, index) => index < SIBLINGS_MAX || source.isPinned(each.id));
   const znodesIn = (some: readonly Branch[]) =>
     some.reduce((sum, { kind, count }) => sum + (kind === 'group' ? count : 1), 0);
   const count = unlisted + znodesIn(all) - znodesIn(shown);
@@ -148,7 +148,7 @@ function distinctLabels(names: readonly string[]): Map<string, string | undefine
   }
   const alike = [...byLabel.values()].filter(({ length }) => length > 1).flat();
   const labels = siblingLabels(alike, CHARS_MAX);
-  return new Map(alike.map((name, at) => [name, labels[at]]));
+  return new Map(alike.map((name, index) => [name, labels[index]]));
 }
 
 /** Returns the pattern of similar names, or the first and the last if the pattern has no word. */

@@ -104,8 +104,8 @@ export function keepPlaces(before: Branch, now: Branch, onWaiting?: (count: numb
     const same = present.find(({ id }) => id === old.id);
     if (same !== undefined) return same;
     const rows = heightOf(old);
-    const at = added.findIndex((each) => heightOf(each) === rows);
-    const [successor] = at === -1 ? [] : added.splice(at, 1);
+    const index = added.findIndex((each) => heightOf(each) === rows);
+    const [successor] = index === -1 ? [] : added.splice(index, 1);
     return successor ?? { ...old, kind: 'gap', rows, children: [] };
   });
   const isFirstChild = children.length === 0 && heightOf(now) === now.rows;

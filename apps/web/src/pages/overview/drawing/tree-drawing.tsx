@@ -133,11 +133,11 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
       onClick={onClick}
       onKeyDown={onKeyDown}
     >
-      {placed.flatMap((place, at) => {
+      {placed.flatMap((place, index) => {
         const { branch, x, row, depth, parent } = place;
         const card = branch.rows > 1 ? cards.get(branch.id) : undefined;
         const problem = troubles.find(({ path }) => standsFor(branch, path));
-        const isJustOpened = placed[at - 1] === parent && parent?.branch.id === selected;
+        const isJustOpened = placed[index - 1] === parent && parent?.branch.id === selected;
         const isFixed = card !== undefined || branch.children.length > 0;
         const room = width - x >= LABEL_MIN ? width - x : 3 * LABEL_MIN;
         const top = Math.round(row * rowPx);
@@ -178,16 +178,16 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
 function actionOfKey(
   event: KeyboardEvent,
   placed: readonly PositionedBranch[],
-  at: number,
+  index: number,
 ): 'press' | 'visit' | number | null {
   if (event.altKey || event.ctrlKey || event.metaKey) return null;
-  const { branch, parent } = placed[at] as PositionedBranch;
+  const { branch, parent } = placed[index] as PositionedBranch;
   const isExpanded = canOpen(branch) ? branch.isOpen : null;
   const actions: Record<string, 'press' | 'visit' | number> = {
-    ArrowDown: at + 1,
-    ArrowUp: at - 1,
-    ArrowRight: isExpanded === false ? 'press' : at + Number(isExpanded),
-    ArrowLeft: isExpanded ? 'press' : parent === null ? at : placed.indexOf(parent),
+    ArrowDown: index + 1,
+    ArrowUp: index - 1,
+    ArrowRight: isExpanded === false ? 'press' : index + Number(isExpanded),
+    ArrowLeft: isExpanded ? 'press' : parent === null ? index : placed.indexOf(parent),
     Home: 0,
     End: placed.length - 1,
     Enter: branch.kind === 'failed' ? 'press' : 'visit',

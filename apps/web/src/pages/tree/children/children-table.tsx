@@ -204,7 +204,8 @@ function usePages({ path, query, first, inUse, isSettled, held }: ChildrenTableP
   });
   const loaded = new Map(top.rows.entries());
   for (const [nth, { data }] of results.entries())
-    for (const [at, row] of rowsOf(path, data).entries()) loaded.set((low + nth) * LISTING_PAGE + at, row);
+    for (const [index, row] of rowsOf(path, data).entries())
+      loaded.set((low + nth) * LISTING_PAGE + index, row);
   return {
     loaded,
     onRange,

@@ -33,15 +33,15 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
     onChange(acl.map((entry, index) => (index === at ? { ...entry, ...next } : entry)));
   return (
     <div className={css.acl} data-testid="acl-rows">
-      {acl.map((entry, at) => (
+      {acl.map((entry, position) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: rows are identified by position; two can be equal.
-        <div key={at} className={css.aclRow}>
+        <div key={position} className={css.aclRow}>
           <select
             aria-label={t('acl.scheme')}
             value={entry.scheme}
             onChange={(event) => {
               const scheme = event.target.value;
-              change(at, { scheme, id: scheme === 'world' ? 'anyone' : '' });
+              change(position, { scheme, id: scheme === 'world' ? 'anyone' : '' });
             }}
           >
             {[...new Set<string>([...SCHEMES, entry.scheme])].map((scheme) => (
@@ -56,7 +56,7 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
             disabled={entry.scheme === 'world' || entry.scheme === 'auth'}
             spellCheck={false}
             autoComplete="off"
-            onChange={(event) => change(at, { id: event.target.value })}
+            onChange={(event) => change(position, { id: event.target.value })}
           />
           <span className={css.bits}>
             {PERMS.map(({ bit, letter, key }) => (
@@ -65,7 +65,7 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
                   type="checkbox"
                   aria-label={t(key)}
                   checked={(entry.perms & bit) !== 0}
-                  onChange={() => change(at, { perms: entry.perms ^ bit })}
+                  onChange={() => change(position, { perms: entry.perms ^ bit })}
                 />
                 <span className="mono" aria-hidden="true">
                   {letter}
@@ -77,7 +77,7 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
             icon={X}
             label={t('acl.remove')}
             variant="quiet"
-            onClick={() => onChange(acl.filter((_, index) => index !== at))}
+            onClick={() => onChange(acl.filter((_, index) => index !== position))}
           />
         </div>
       ))}

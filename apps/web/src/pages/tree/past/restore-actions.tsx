@@ -58,14 +58,14 @@ export function RestoreActions({ node, moment, onRestore }: RestoreActionsProps)
   if (actions.length === 0) return null;
   return (
     <div className={css.acts}>
-      {actions.map(({ isWhole, text }, at) => (
+      {actions.map(({ isWhole, text }, index) => (
         <Button
           key={text}
-          variant={at === 0 ? 'primary' : 'plain'}
+          variant={index === 0 ? 'primary' : 'plain'}
           disabledReason={disabledReason}
           onClick={() => onRestore({ path, isWhole })}
         >
-          {at === 0 ? <Undo2 size={15} /> : null}
+          {index === 0 ? <Undo2 size={15} /> : null}
           {text}
         </Button>
       ))}

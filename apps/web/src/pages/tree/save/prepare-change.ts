@@ -47,8 +47,8 @@ export async function prepareChange(path: string, draft: Draft): Promise<Prepare
   if (base === null) return { ...unwritable, problem: 'needsEditor' };
   const encoded = encodeText(opened, draft.text);
   if ('cause' in encoded) {
-    const at = shown === draft.text ? encoded.at : shown.indexOf(encoded.detail);
-    return { ...unwritable, problem: { ...encoded, at } };
+    const index = shown === draft.text ? encoded.at : shown.indexOf(encoded.detail);
+    return { ...unwritable, problem: { ...encoded, at: index } };
   }
   if (encoded.length > dataBytesMax(path)) return { ...unwritable, problem: 'tooLarge' };
   return {

@@ -39,8 +39,8 @@ export function foundRows({ text, hits, gone, toggled, whole }: SearchState): Ro
       hitsBelow: counts.get(path) ?? 0,
     });
     if (!open) return;
-    for (const [at, child] of children.entries())
-      add(child, { depth: position.depth + 1, position: at + 1, setSize: children.length });
+    for (const [index, child] of children.entries())
+      add(child, { depth: position.depth + 1, position: index + 1, setSize: children.length });
     if (children.length > 0) return;
     for (const row of whole) if (row.depth > position.depth && isWithin(row.path, path)) rows.push(row);
   };

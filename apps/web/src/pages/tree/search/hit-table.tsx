@@ -130,7 +130,7 @@ export function HitTable({
           ? undefined
           : {
               count: rows.length,
-              at: (at) => rows[at],
+              at: (index) => rows[index],
               indexOf: (key) => rows.findIndex(({ path }) => path === key),
               sortable: Object.keys(ORDERS),
               onRange,

@@ -60,13 +60,13 @@ export function usePicking(
         anchor.current = { at: from, base: selection, result: selection };
       const { path = '', base } = anchor.current;
       // Other rows may have appeared above the one at which the range starts.
-      const at = indexOf(path) < 0 ? anchor.current.at : indexOf(path);
-      if (Math.abs(to - at) >= SELECTED_NAMES_MAX)
+      const index = indexOf(path) < 0 ? anchor.current.at : indexOf(path);
+      if (Math.abs(to - index) >= SELECTED_NAMES_MAX)
         return showToast(t('selection.tooMany', { n: SELECTED_NAMES_MAX }));
       void pick(async () =>
         withRows(
           base,
-          (await read(Math.min(at, to), Math.max(at, to))).filter((row) => !isLocked(row)),
+          (await read(Math.min(index, to), Math.max(index, to))).filter((row) => !isLocked(row)),
           true,
         ),
       );

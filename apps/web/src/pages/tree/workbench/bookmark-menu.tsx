@@ -50,10 +50,12 @@ function Bookmarks(popup: Pick<ContextMenuProps, 'at' | 'onClose'>) {
   const charsMax = useIsPhone() ? 32 : 80;
   const paths = useBookmarks().sort(compareNames);
   const checks = useQueries({ queries: paths.map((each) => ({ ...nodeAccessQuery(each), staleTime: 0 })) });
-  const missing = paths.filter((_, at) => checks[at]?.isError && faultOf(checks[at].error).code === 'NONODE');
+  const missing = paths.filter(
+    (_, index) => checks[index]?.isError && faultOf(checks[index].error).code === 'NONODE',
+  );
   const labels = siblingLabels(paths, charsMax);
-  const items: MenuItem[] = paths.map((each, at) => {
-    const text = labels[at] ?? each;
+  const items: MenuItem[] = paths.map((each, index) => {
+    const text = labels[index] ?? each;
     return {
       id: each,
       text: missing.includes(each) ? t('bookmarks.missing', { path: text }) : text,

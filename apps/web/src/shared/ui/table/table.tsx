@@ -25,7 +25,7 @@ export interface TableProps<Row> extends CommonProps<Row> {
 export function linesOf<Row>(lines: readonly CursorLine<Row>[]): Lines<Row> {
   return {
     count: lines.length,
-    at: (at) => lines[at],
+    at: (index) => lines[index],
     indexOf: (key) => lines.findIndex((line) => line.key === key),
   };
 }

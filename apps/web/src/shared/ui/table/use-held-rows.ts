@@ -18,7 +18,7 @@ export function withRowInPlace<Row>(
   keyOf: (row: Row) => string,
 ): Row[] {
   const current = new Map(latest.map((row) => [keyOf(row), row]));
-  const places = new Map(shown.map((row, at) => [keyOf(row), at]));
+  const places = new Map(shown.map((row, index) => [keyOf(row), index]));
   const before = new Map<number, Row[]>();
   let successor = shown.length;
   for (const row of latest.toReversed()) {
@@ -28,7 +28,7 @@ export function withRowInPlace<Row>(
     before.get(successor)?.unshift(row);
   }
   return shown
-    .flatMap((row, at) => [...(before.get(at) ?? []), current.get(keyOf(row)) ?? row])
+    .flatMap((row, index) => [...(before.get(index) ?? []), current.get(keyOf(row)) ?? row])
     .concat(before.get(shown.length) ?? []);
 }
 
@@ -59,7 +59,7 @@ export function useHeldRows<Row>(
     const shown = dropsRemoved ? rows.filter(isPresent) : rows;
     const next = withRowInPlace(shown, latest, Math.min(inUse, shown.length - 1), keyOf);
     // Return the same array while nothing changes, because callers memoize on it.
-    if (next.length !== rows.length || next.some((row, at) => row !== rows[at])) rows = next;
+    if (next.length !== rows.length || next.some((row, index) => row !== rows[index])) rows = next;
     waiting = latest.length - rows.filter(isPresent).length;
   }
   useLayoutEffect(() => {

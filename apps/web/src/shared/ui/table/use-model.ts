@@ -44,7 +44,9 @@ function sorted<Row>(
 /** Filters and sorts rows. */
 export function useModel<Row>(props: CommonProps<Row>, rows: readonly Row[]): TableModel<Row> {
   const { rowKey, onSort } = props;
-  const columns = props.columns.flatMap((column, at) => (column ? [{ id: String(at), ...column }] : []));
+  const columns = props.columns.flatMap((column, index) =>
+    column ? [{ id: String(index), ...column }] : [],
+  );
   const [frame, size] = useSize<HTMLDivElement>({ width: innerWidth, height: 0 }, { isUrgent: true });
   const [ownSort, setOwnSort] = useState(props.sort);
   const [ownFilter, setFilter] = useState('');

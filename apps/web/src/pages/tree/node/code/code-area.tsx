@@ -95,8 +95,8 @@ export function CodeArea(props: CodeAreaProps) {
     ];
     const text = view.current.state.doc.toString().toLowerCase();
     const found = forms.find((form) => text.includes(form.toLowerCase())) ?? '';
-    const at = found === '' ? (findNestedKey(text, wanted) ?? 0) : text.indexOf(found.toLowerCase());
-    const anchor = Math.min(at, view.current.state.doc.length - found.length);
+    const index = found === '' ? (findNestedKey(text, wanted) ?? 0) : text.indexOf(found.toLowerCase());
+    const anchor = Math.min(index, view.current.state.doc.length - found.length);
     view.current.dispatch({
       selection: { anchor, head: anchor + found.length },
       effects: EditorView.scrollIntoView(anchor, { y: 'center' }),

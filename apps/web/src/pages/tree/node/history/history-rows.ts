@@ -43,8 +43,8 @@ function joined(versions: readonly NodeVersion[], changes: readonly OwnChange[])
       (czxid === undefined || own.czxid === null
         ? Math.abs(own.atMs - txn.atMs) < SKEW_MS && BigInt(own.czxid ?? 0) <= BigInt(txn.zxid)
         : own.czxid === czxid);
-    const at = left.findLastIndex(isSame);
-    return { tapped, own: at < 0 ? undefined : left.splice(at, 1)[0] };
+    const index = left.findLastIndex(isSame);
+    return { tapped, own: index < 0 ? undefined : left.splice(index, 1)[0] };
   });
   for (const { tapped, own } of pairs) {
     const { change, version, txn } = tapped;

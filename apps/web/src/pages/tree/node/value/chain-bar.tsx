@@ -47,14 +47,14 @@ export function ChainBar({ opened, storedBytes, isChosen, onChoose }: ChainBarPr
           {tValue('stored')} <span className={`mono ${css.size}`}>{formatBytes(storedBytes, t)}</span>
         </span>
       )}
-      {steps.map((step, at) => (
+      {steps.map((step, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a step is identified by its position.
-        <Fragment key={at}>
+        <Fragment key={index}>
           {ARROW}
           <select
-            aria-label={tValue('step', { n: at + 1 })}
+            aria-label={tValue('step', { n: index + 1 })}
             value={step}
-            onChange={(event) => setStep(at, event.target.value)}
+            onChange={(event) => setStep(index, event.target.value)}
           >
             {options}
             <option value="">{tValue('remove')}</option>
