@@ -87,7 +87,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['jobs'],
     ['plans', 'compare'],
     ['planners', 'approval', 'writer', 'read-only'],
-    ['works', 'shell'],
+    ['handlers', 'shell'],
   ],
   'apps/server/src/source/ensemble': [
     ['txns', 'members'],

@@ -22,9 +22,9 @@ import { LargestNodesList } from '../tree/largest-nodes.ts';
 import { Listings } from '../tree/listing/listings.ts';
 import { NameFinder } from '../tree/name-finder.ts';
 import { replicaTree } from '../tree/replica-tree.ts';
+import { readHandlers } from '../writes/handlers/all-handlers.ts';
 import { fixedJobContext } from '../writes/jobs/job-moment.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
-import { readingWorks } from '../writes/works/all-works.ts';
 import type { SharedServices } from './shared.ts';
 
 export interface CopyOptions {
@@ -69,7 +69,8 @@ export async function assembleCopy(
   };
   const jobs = await JobRunner.open({
     dir: join(dir, 'jobs'),
-    works: (jobs) => readingWorks(async () => fixedJobContext({ ...jobContext, jobs }, await copy.present())),
+    handlers: (jobs) =>
+      readHandlers(async () => fixedJobContext({ ...jobContext, jobs }, await copy.present())),
     audit,
     connection: name,
     undoOf: async () => null,

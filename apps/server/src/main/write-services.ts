@@ -17,6 +17,8 @@ import { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import type { SafeModeGuard } from '../writes/guard/safe-mode.ts';
 import type { SharedLocks } from '../writes/guard/shared-locks.ts';
 import { declaredPaths, UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
+import { allHandlers, planFor } from '../writes/handlers/all-handlers.ts';
+import { uncheckedMembersOf } from '../writes/handlers/unchecked-members.ts';
 import type { JobContext } from '../writes/jobs/job-context.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
 import type { Moves } from '../writes/jobs/moves.ts';
@@ -24,8 +26,6 @@ import { type Side, Sides } from '../writes/jobs/sides.ts';
 import { Uploads } from '../writes/jobs/uploads.ts';
 import { memberActions } from '../writes/members/member-actions.ts';
 import { UndoStore } from '../writes/undo/undo-store.ts';
-import { allWorks, planFor } from '../writes/works/all-works.ts';
-import { uncheckedMembersOf } from '../writes/works/unchecked-members.ts';
 import { Quotas } from '../writes/znodes/quotas.ts';
 import { sessionOpener } from '../writes/znodes/write-session.ts';
 import { ZnodeWriter } from '../writes/znodes/znode-writer.ts';
@@ -209,7 +209,7 @@ export async function openJobs(
   });
   const jobs: JobRunner = await JobRunner.open({
     dir: join(state.recordsDir, 'jobs'),
-    works: (runner) => allWorks(jobContextOf(runner)),
+    handlers: (runner) => allHandlers(jobContextOf(runner)),
     checks,
     missing: (id) => missing('jobs', id, 'NOT_FOUND'),
     audit,

@@ -56,7 +56,7 @@ export interface JobRunnerOptions {
   /** Describes the undo that is available for a job; null if nothing can be undone. */
   readonly undoOf: (id: string) => Promise<UndoOffer | null>;
   /** Creates the implementation of each kind. They get the runner, because they read its stored jobs. */
-  readonly works: (jobs: JobRunner) => Partial<JobHandlers>;
+  readonly handlers: (jobs: JobRunner) => Partial<JobHandlers>;
   /** Absent for opened files, which have no writes, masks or approvals. */
   readonly checks?: JobGate;
   readonly wallMs: () => number;
@@ -76,13 +76,13 @@ export class JobRunner {
   readonly #unpublished = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #keptAtMs = new Map<string, number>();
   readonly #keeping = new SerialQueue();
-  readonly #works: Partial<JobHandlers>;
+  readonly #handlers: Partial<JobHandlers>;
   #isClosing = false;
 
   private constructor(options: JobRunnerOptions, past: Map<string, StoredJob>) {
     this.#options = options;
     this.#past = past;
-    this.#works = options.works(this);
+    this.#handlers = options.handlers(this);
   }
 
   /** Reads the jobs of earlier runs. Those that had not ended become interrupted. */
@@ -224,8 +224,8 @@ export class JobRunner {
   }
 
   async #begin(id: string, spec: JobSpec, session?: WriteSession): Promise<JobView> {
-    const work = this.#works[spec.kind] as JobHandler | undefined;
-    if (this.#isClosing || work === undefined) throw apiError('INTERNAL');
+    const handler = this.#handlers[spec.kind] as JobHandler | undefined;
+    if (this.#isClosing || handler === undefined) throw apiError('INTERNAL');
     const held = [...this.#jobs.values()].filter(({ isHeld }) => isHeld).length;
     if (held >= HELD_MAX || this.#running.size - held >= RUNNING_MAX) throw apiError('TOO_MANY_JOBS');
     const job: Job = new Job(id, spec, this.#options.wallMs, () => this.#soon(job));
@@ -235,7 +235,7 @@ export class JobRunner {
     // Register the job before the first await; otherwise more than RUNNING_MAX could start at once.
     const stored = this.#keep(job);
     this.#running.add(id);
-    this.#runs.set(id, this.#run(job, work, stored));
+    this.#runs.set(id, this.#run(job, handler, stored));
     this.#past.delete(id);
     this.#jobs.set(id, job);
     this.#soon(job);
@@ -246,13 +246,13 @@ export class JobRunner {
   }
 
   /** @param stored resolves when the job is stored on disk. The work waits for it, so that a restart can find the job. */
-  async #run(job: Job, work: JobHandler, stored: Promise<void>): Promise<void> {
+  async #run(job: Job, handler: JobHandler, stored: Promise<void>): Promise<void> {
     let record: number | null = null;
     try {
       record = await this.#record(job);
       await stored;
       await this.#options.checks?.admit(job);
-      await work(job);
+      await handler(job);
       job.end(null);
     } catch (error) {
       job.end(diskFault(error) ?? error);

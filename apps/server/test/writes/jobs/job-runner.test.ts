@@ -28,7 +28,7 @@ async function cancelledSearch(audited: Promise<void>) {
     audit: { beginJob: async () => 1, end: () => audited } as unknown as AuditLog,
     connection: 'local',
     undoOf: async () => null,
-    works: () => ({ search }),
+    handlers: () => ({ search }),
     wallMs: Date.now,
     onChange: ({ state }) => published.push(state),
     log: () => undefined,

@@ -51,7 +51,7 @@ export function planFor(job: Job, context: JobContext): Promise<JobSteps> {
 }
 
 /** Returns the implementation of each kind of job. */
-export function allWorks(context: JobContext): JobHandlers {
+export function allHandlers(context: JobContext): JobHandlers {
   const preview =
     <Kind extends JobKind>(planner: Planner<Kind>): JobHandler<Kind> =>
     async (job) => {
@@ -62,7 +62,7 @@ export function allWorks(context: JobContext): JobHandlers {
   const moving = (job: Job, run: () => Promise<void>, sources?: readonly string[]): Promise<void> =>
     context.moves.during(job, () => context.undo.stamp(job.author).atMs ?? context.wallMs(), run, sources);
   return {
-    ...readingWorks(async () => context),
+    ...readHandlers(async () => context),
     compare: (job) => compareTrees(job, context.sides),
     aclPlan: preview(planAcls),
     cleanupPlan: preview(planCleanup),
@@ -103,7 +103,7 @@ async function selectedSources({ plan, spec }: JobSteps): Promise<string[] | und
 }
 
 /** Returns the jobs that only read, and so work on every source. */
-export function readingWorks(
+export function readHandlers(
   context: () => Promise<ReadJobContext>,
 ): Pick<JobHandlers, 'export' | 'search' | 'sizes'> {
   return {
