@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { runCommandLine } from '../../../apps/cli/src/index.ts';
-import { Front } from '../../../apps/server/src/http/front/front.ts';
+import { Dispatcher } from '../../../apps/server/src/http/dispatcher/dispatcher.ts';
 import { keepSessions } from './keep-sessions.ts';
 import type { Address, BackendMessage, Handover } from './messages.ts';
 
@@ -24,8 +24,8 @@ async function freeAddress(wanted: Address): Promise<Address> {
  * its own, so `--port`, `--open`, the printed URL and the cookie's name work as usual.
  */
 function listenBehindVite(chosen: Address | null): void {
-  const { listen } = Front.prototype;
-  Front.prototype.listen = async function (host, port) {
+  const { listen } = Dispatcher.prototype;
+  Dispatcher.prototype.listen = async function (host, port) {
     const page = chosen ?? (await freeAddress({ host, port }));
     send({ kind: 'listening', page, backendPort: await listen.call(this, '127.0.0.1', 0) });
     if (process.connected) await Promise.race([once(process, 'message'), once(process, 'disconnect')]);

@@ -11,7 +11,7 @@ import type { Principal } from '../base/principal.ts';
 import { SerialQueue } from '../base/serial-queue.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
 import { dashboard, home } from '../http/app.ts';
-import { type Directory, Front, type UnavailableReason } from '../http/front/front.ts';
+import { type Directory, Dispatcher, type UnavailableReason } from '../http/dispatcher/dispatcher.ts';
 import { compileAhead, lazyCompilers } from '../http/lazy-compilers.ts';
 import { notePagePort } from '../source/connection/refusal-cause.ts';
 import { EMBEDDED_NAME } from '../storage/state/ensemble-state.ts';
@@ -52,7 +52,7 @@ export class DashboardServer {
   readonly shared: SharedServices;
   /** Manages the ensembles that users add in the web UI; null if adding is not allowed. */
   readonly added: AddedEnsembles | null;
-  readonly #front: Front;
+  readonly #dispatcher: Dispatcher;
   readonly #stack: CloseStack;
   readonly #guardFlags: GuardFlags;
   readonly #running = new Map<string, RunningEnsemble>();
@@ -67,12 +67,12 @@ export class DashboardServer {
   private constructor(
     options: DashboardServerOptions,
     shared: SharedServices,
-    front: Front,
+    dispatcher: Dispatcher,
     stack: CloseStack,
   ) {
     const { canAdd = false, alerts, dataDir, log, print = () => undefined } = options;
     this.shared = shared;
-    this.#front = front;
+    this.#dispatcher = dispatcher;
     this.#stack = stack;
     this.#guardFlags = options.guardFlags ?? {};
     stack.defer(() => this.#removeAll());
@@ -108,7 +108,7 @@ export class DashboardServer {
         firstName: () => server.#names[0],
         whyUnavailable: (name) => server.#whyUnavailable(name),
       };
-      const front = new Front(stack.use(await appOf(routes, shared)), directory, {
+      const dispatcher = new Dispatcher(stack.use(await appOf(routes, shared)), directory, {
         basePath: basePathOf(shared),
         isFirstLocal: options.isSavedOnly !== true,
         tls: shared.team?.current().server.tls ?? null,
@@ -117,7 +117,7 @@ export class DashboardServer {
             ? shared.logEvent('certificate-renewed', {})
             : shared.logEvent('certificate-refused', { fault }),
       });
-      const server: DashboardServer = new DashboardServer(options, shared, stack.use(front), stack);
+      const server: DashboardServer = new DashboardServer(options, shared, stack.use(dispatcher), stack);
       return server;
     });
   }
@@ -150,7 +150,7 @@ export class DashboardServer {
    * sign-in is configured, the caller must make sure that the server is reachable only over loopback.
    */
   async listen(port: number, host = '127.0.0.1'): Promise<void> {
-    this.#port = await this.#front.listen(host, port);
+    this.#port = await this.#dispatcher.listen(host, port);
     this.#stack.defer(notePagePort(this.#port));
   }
 
@@ -168,14 +168,14 @@ export class DashboardServer {
   /** Serves routes below `/api/c/NAME` that belong to no running ensemble. Close the result before the server. */
   async mount(name: string, routes: FastifyPluginAsync): Promise<{ close(): Promise<void> }> {
     const app = await appOf(routes, this.shared);
-    this.#front.set(encodeURIComponent(name), app);
+    this.#dispatcher.set(encodeURIComponent(name), app);
     this.#mounted.push(encodeURIComponent(name));
     return { close: () => app.close() };
   }
 
   /** Stops serving an ensemble. From this call on, no request reaches it. */
   remove(name: string): Promise<void> {
-    this.#front.remove(name);
+    this.#dispatcher.remove(name);
     return this.#queue.run(() => this.#remove(name));
   }
 
@@ -183,7 +183,7 @@ export class DashboardServer {
   replace(name: string, options: EnsembleOptions): Promise<ServedEnsemble> {
     return this.#queue.run(async () => {
       if (this.#isClosed) throw new Error('the server is closed');
-      this.#front.remove(name);
+      this.#dispatcher.remove(name);
       await this.#running.get(name)?.close();
       return this.#add(options).catch((error: unknown) => {
         this.setFailed(name, true);
@@ -199,7 +199,7 @@ export class DashboardServer {
 
   close(): Promise<void> {
     this.#isClosed = true;
-    this.#front.refuse();
+    this.#dispatcher.refuse();
     return this.#stack.close();
   }
 
@@ -224,7 +224,7 @@ export class DashboardServer {
       this.#running.set(deps.name, running);
       this.shared.comparable.set(deps.name, deps.sides.here);
       stack.defer(() => void this.shared.comparable.delete(deps.name));
-      this.#front.set(deps.name, app);
+      this.#dispatcher.set(deps.name, app);
       if (demo !== false) deps.demo.start(demo === true ? 'small' : demo);
       if (this.shared.webRoot !== null) detach(compileAhead());
       return running;
@@ -241,7 +241,7 @@ export class DashboardServer {
   }
 
   async #remove(name: string): Promise<void> {
-    this.#front.remove(name);
+    this.#dispatcher.remove(name);
     await this.#running.get(name)?.close();
     this.#running.delete(name);
   }

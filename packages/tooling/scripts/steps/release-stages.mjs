@@ -165,7 +165,10 @@ const DASHBOARD_STAGES = [
     name: 'confirmation of each kind of large write',
     gate: onApache('apps/server/test/writes/znodes/member-limits', 1),
   },
-  { name: 'writes through starts and reloads', gate: onApache('apps/server/test/http/front/reloads', 50) },
+  {
+    name: 'writes through starts and reloads',
+    gate: onApache('apps/server/test/http/dispatcher/reloads', 50),
+  },
   {
     name: 'bulk writes on a failing disk',
     ...repeated(2, {

@@ -1,7 +1,7 @@
 import { ZooKeeperError } from '@vivarium/client';
 import { ConfigError, type DeclaredEnsemble, type DeclaredTeam, type TeamSource } from '@vivarium/config';
 import { nullIf } from '@vivarium/platform';
-import { Certificate } from '../../http/front/certificate.ts';
+import { Certificate } from '../../http/dispatcher/certificate.ts';
 import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { declaredPaths, findUnmatched, unmatchedText } from '../../writes/guard/unmatched-paths.ts';
 import { withFlags } from '../backup-services.ts';

@@ -31,7 +31,7 @@ export interface Directory {
   readonly whyUnavailable: (name: string) => UnavailableReason | null;
 }
 
-export interface FrontOptions {
+export interface DispatcherOptions {
   /** Path at which browsers reach the server, with a slash at both ends. Default: `/`. */
   readonly basePath?: string;
   /** Whether the name `local` falls back to the first ensemble. Default: true. */
@@ -47,7 +47,7 @@ export interface FrontOptions {
  * server's own app, and `/api/…` without a name to the first ensemble. Each ensemble has its own app, because Fastify
  * accepts no new routes once started, and because this isolates ensembles from each other.
  */
-export class Front {
+export class Dispatcher {
   readonly #server: Server;
   readonly #home: FastifyInstance;
   readonly #directory: Directory;
@@ -64,7 +64,7 @@ export class Front {
   constructor(
     home: FastifyInstance,
     directory: Directory,
-    { basePath = '/', isFirstLocal = true, tls = null, onRenewed }: FrontOptions = {},
+    { basePath = '/', isFirstLocal = true, tls = null, onRenewed }: DispatcherOptions = {},
   ) {
     this.#home = home;
     this.#directory = directory;

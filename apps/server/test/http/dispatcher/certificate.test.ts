@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { Certificate } from '../../../src/http/front/certificate.ts';
+import { Certificate } from '../../../src/http/dispatcher/certificate.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'vivarium-certificate-'));
 const files = { cert: join(folder, 'tls.crt'), key: join(folder, 'tls.key') };
