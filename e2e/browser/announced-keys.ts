@@ -41,7 +41,7 @@ export function keysInHints(): string[] {
       .filter((line) => !/^\s*(\/?\*|\/\/)/.test(line))
       .flatMap(/(^|[/-])en\.ts$/.test(file) ? inText : inMarkup);
     // The palette opens everywhere, so any text may mention it.
-    return keys.map((key) => `${key === 'Ctrl K' ? 'frame/palette' : folder}: ${pressName(key)}`);
+    return keys.map((key) => `${key === 'Ctrl K' ? 'app-shell/palette' : folder}: ${pressName(key)}`);
   });
 }
 

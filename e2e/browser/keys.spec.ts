@@ -5,7 +5,7 @@ import { editor, expect, keepMessages, pressAtOnce, row, test, treeUrl } from '.
 
 /** The folder of the page's source for each heading in the list of shortcuts. */
 const HEADINGS: Readonly<Record<string, string>> = {
-  Everywhere: 'frame/palette',
+  Everywhere: 'app-shell/palette',
   'In the tree': 'pages/tree',
   'In a table of znodes': 'pages/tree/sheet',
   'In the editor': 'pages/tree',
@@ -16,7 +16,7 @@ const HEADINGS: Readonly<Record<string, string>> = {
 
 /** Keys that need a scene, such as a failover or a second ensemble, are checked by the test that sets it up. */
 const CHECKED_IN: Readonly<Record<string, string>> = {
-  'frame/palette': 'palette.spec.ts',
+  'app-shell/palette': 'palette.spec.ts',
   'pages/ensembles': 'ensembles.spec.ts',
   'pages/failover': 'failover.spec.ts',
   'pages/metrics': 'metrics.spec.ts',
@@ -57,7 +57,7 @@ test('every key that the page announces has a check, and does what is announced 
   await checkTree(page, checkIn('pages/tree'));
   await checkBars(page, checkIn('shared/i18n'));
   await checkTable(page, checkIn('pages/tree/sheet'));
-  const listed = await checkEverywhere(page, checkIn('frame/palette'));
+  const listed = await checkEverywhere(page, checkIn('app-shell/palette'));
   const announced = [...listed, ...keysInHints()];
   expect(announced).toEqual(expect.arrayContaining(['pages/tree: F2', 'pages/shell: Shift+Enter']));
   expect(announced.filter((key) => !checked.has(key))).toEqual([]);

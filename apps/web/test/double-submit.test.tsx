@@ -5,8 +5,8 @@ import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { FAULT_TEXTS, type GuardView, type JobView, type NodeView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { DoubtBanner } from '../src/frame/doubt-banner.tsx';
-import { SignOut } from '../src/frame/sign-out.tsx';
+import { DoubtBanner } from '../src/app-shell/doubt-banner.tsx';
+import { SignOut } from '../src/app-shell/sign-out.tsx';
 import { AclPart } from '../src/pages/tree/node/acl-part.tsx';
 import { CopyDialog } from '../src/pages/tree/node/copy-dialog.tsx';
 import { MaskedPart } from '../src/pages/tree/node/masked-part.tsx';

@@ -142,7 +142,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
       'pages/tree',
       'pages/watches',
     ],
-    ['frame'],
+    ['app-shell'],
   ],
 };
 const PURE = [

@@ -2,7 +2,7 @@
 import { fireEvent, renderHook, screen } from '@testing-library/react';
 import type { EnsembleView, MemberView, VerdictView } from '@vivarium/contract';
 import { afterEach, describe, expect, it } from 'vitest';
-import { useLeaderNotice } from '../../../src/frame/leader-notice.ts';
+import { useLeaderNotice } from '../../../src/app-shell/leader-notice.ts';
 import { EnsemblePage } from '../../../src/pages/ensemble/ensemble-page.tsx';
 import { askedControls } from '../../../src/shared/control/ask-control.ts';
 import { ControlDialog } from '../../../src/shared/control/control-dialog.tsx';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseSearchText, searchText } from '../../src/frame/search-text.ts';
+import { parseSearchText, searchText } from '../../src/app-shell/search-text.ts';
 import { validateTreeSearch } from '../../src/shared/url/tree-search.ts';
 
 describe('query string of a page address', () => {

@@ -2,7 +2,7 @@
 import { screen } from '@testing-library/react';
 import { FAULT_TEXTS } from '@vivarium/contract';
 import { expect, it, vi } from 'vitest';
-import { LinkBanner } from '../../src/frame/link-banner.tsx';
+import { LinkBanner } from '../../src/app-shell/link-banner.tsx';
 import { formatTime } from '../../src/shared/i18n/format.ts';
 import { TreeContext } from '../../src/shared/stores/tree-context.ts';
 import type { TreeStore } from '../../src/shared/stores/tree-store.ts';

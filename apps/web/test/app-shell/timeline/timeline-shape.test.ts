@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { timelineShape } from '../../../src/frame/timeline/timeline-shape.ts';
+import { timelineShape } from '../../../src/app-shell/timeline/timeline-shape.ts';
 
 const bucket = (txns: number | null, zxid: string | null) => ({ atMs: 0, spanMs: 250, txns, zxid });
 

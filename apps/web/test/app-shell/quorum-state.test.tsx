@@ -2,7 +2,7 @@
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, render } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { QuorumState } from '../../src/frame/quorum-state.tsx';
+import { QuorumState } from '../../src/app-shell/quorum-state.tsx';
 import { momentQuery } from '../../src/shared/api/past.ts';
 import { type StreamState, streamStore } from '../../src/shared/stores/stream-store.ts';
 import { member } from '../pages/ensemble/members.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fitOf, ranked } from '../../../src/frame/palette/rank.ts';
+import { fitOf, ranked } from '../../../src/app-shell/palette/rank.ts';
 
 describe('match of a palette entry', () => {
   it.each([

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import type { VerdictView } from '@vivarium/contract';
 import { expect, it, vi } from 'vitest';
-import { useLeaderNotice } from '../../src/frame/leader-notice.ts';
-import { switchNotifications } from '../../src/frame/notifications.ts';
+import { useLeaderNotice } from '../../src/app-shell/leader-notice.ts';
+import { switchNotifications } from '../../src/app-shell/notifications.ts';
 import { useStream } from '../../src/shared/stores/stream-store.ts';
 import { PageBench, report } from '../page-bench.tsx';
 import { ensemble } from '../pages/ensemble/members.ts';

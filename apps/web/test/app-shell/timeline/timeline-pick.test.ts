@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { barAt, barOf, barOfMoment, barsWithin, pickOf } from '../../../src/frame/timeline/timeline-pick.ts';
+import {
+  barAt,
+  barOf,
+  barOfMoment,
+  barsWithin,
+  pickOf,
+} from '../../../src/app-shell/timeline/timeline-pick.ts';
 
 const bar = (atMs: number, txns: number | null, zxid: string | null) => ({ atMs, spanMs: 250, txns, zxid });
 const BARS = [bar(250, 2, '0x102'), bar(500, 0, '0x102'), bar(750, 3, '0x105'), bar(1_000, null, null)];

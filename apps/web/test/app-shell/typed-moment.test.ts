@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { typedMoment } from '../../src/frame/files/typed-moment.ts';
+import { typedMoment } from '../../src/app-shell/files/typed-moment.ts';
 
 const LAST_MS = new Date(2025, 2, 1, 23, 30).getTime();
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entryOf, MENU, nameOfEntry, PAGES, pageAt } from '../../src/frame/pages.ts';
+import { entryOf, MENU, nameOfEntry, PAGES, pageAt } from '../../src/app-shell/pages.ts';
 
 describe('the menu', () => {
   it('has at most 12 entries, and at most 4 of them in the bottom bar of phones', () => {
