@@ -11,12 +11,12 @@ import { readTreeAhead } from './app-shell/read-tree-ahead.ts';
 import { readOverviewAhead } from './pages/overview/read-ahead.ts';
 import { createQueryClient } from './shared/api/query-client.ts';
 import { refetchUnreached } from './shared/api/refetch-unreached.ts';
+import { currentEnsemble, isHome, pageAddress } from './shared/http/address.ts';
 import { languageAtStart, speak } from './shared/i18n/language.ts';
 import { onLinkBack } from './shared/stores/link-back.ts';
 import { releaseClosedNodes } from './shared/stores/node-query.ts';
 import { TreeStore } from './shared/stores/tree-store.ts';
 import { watchVersion } from './shared/stores/version.ts';
-import { currentEnsemble, isHome, pageAddress } from './shared/wire/address.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');

@@ -98,7 +98,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
   ],
   'apps/web/src': [
     ['shared'],
-    ['shared/i18n', 'shared/url', 'shared/wire'],
+    ['shared/i18n', 'shared/url', 'shared/http'],
     ['shared/api'],
     ['shared/stores'],
     ['shared/applications'],
@@ -268,12 +268,12 @@ describe('requests of the page', () => {
   const API = 'apps/web/src/shared/api/';
   const page = sources.filter((file) => file.startsWith('apps/web/src/'));
   const outside = page.filter(
-    (file) => !file.startsWith(API) && !file.startsWith('apps/web/src/shared/wire/'),
+    (file) => !file.startsWith(API) && !file.startsWith('apps/web/src/shared/http/'),
   );
 
   it('are sent only by the resource modules', () => {
     expect(
-      outside.filter((file) => importsOf(file).some((target) => target.endsWith('/wire/call.ts'))),
+      outside.filter((file) => importsOf(file).some((target) => target.endsWith('/http/call.ts'))),
     ).toEqual([]);
     expect(outside.filter((file) => /['"`]\/api\/|\bXMLHttpRequest\b/.test(code(file)))).toEqual([]);
   });

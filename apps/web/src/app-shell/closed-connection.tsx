@@ -4,11 +4,11 @@ import { useSubmit } from '../shared/api/use-submit.ts';
 import { EditConnectionLink } from '../shared/connection/edit-link.tsx';
 import { useSavedTexts } from '../shared/connection/saved-en.ts';
 import { SavedStatus } from '../shared/connection/saved-status.tsx';
+import { currentEnsemble, pageAddress } from '../shared/http/address.ts';
 import { Button, buttonClass } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../shared/ui/page-title.ts';
 import { Pane } from '../shared/ui/pane.tsx';
-import { currentEnsemble, pageAddress } from '../shared/wire/address.ts';
 import css from './not-found.module.css';
 
 /** Shown at the address of a saved connection that is disconnected, cannot start, or leads to another ensemble now. */

@@ -2,12 +2,12 @@ import { Link, useLocation } from '@tanstack/react-router';
 import { Suspense } from 'react';
 import { useSavedConnections } from '../shared/connection/use-saved.ts';
 import { useEnsembles, worstFirst } from '../shared/ensembles/use-ensembles.ts';
+import { currentEnsemble, isHome, pageAddress } from '../shared/http/address.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { escapeInvisible } from '../shared/path.ts';
 import { lazyComponent } from '../shared/ui/lazy-component.tsx';
 import { usePageTitle } from '../shared/ui/page-title.ts';
 import { Pane } from '../shared/ui/pane.tsx';
-import { currentEnsemble, isHome, pageAddress } from '../shared/wire/address.ts';
 import css from './not-found.module.css';
 
 const ClosedConnection = lazyComponent(

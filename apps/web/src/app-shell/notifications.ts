@@ -1,6 +1,6 @@
 import { safeLocalStorage } from '../shared/browser-storage.ts';
+import { base, currentEnsemble } from '../shared/http/address.ts';
 import { createStore, useStore } from '../shared/store.ts';
-import { base, currentEnsemble } from '../shared/wire/address.ts';
 
 const STORED = 'vivarium.notifications';
 

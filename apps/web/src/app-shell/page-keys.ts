@@ -1,8 +1,8 @@
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect } from 'react';
+import { currentEnsemble } from '../shared/http/address.ts';
 import { isMotionPaused, pauseMotion } from '../shared/stores/motion.ts';
 import { takesLetters } from '../shared/ui/letter-keys.ts';
-import { currentEnsemble } from '../shared/wire/address.ts';
 import { linkBack } from './link-back.ts';
 import { PAGES } from './pages.ts';
 

@@ -4,8 +4,8 @@ import { MANY_SESSIONS } from '@vivarium/contract';
 import { useEffect } from 'react';
 import { shownSeriesQuery } from '../pages/metrics/use-series.ts';
 import { sessionsAheadQuery } from '../shared/api/sessions.ts';
+import { currentEnsemble } from '../shared/http/address.ts';
 import { type StreamState, useStream } from '../shared/stores/stream-store.ts';
-import { currentEnsemble } from '../shared/wire/address.ts';
 import { pageAt } from './pages.ts';
 
 /** Counts connections, because every status poll reports them. The number of sessions needs `mntr`. */

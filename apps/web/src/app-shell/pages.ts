@@ -16,10 +16,10 @@ import {
   SquareTerminal,
   Timer,
 } from 'lucide-react';
+import { currentEnsemble } from '../shared/http/address.ts';
 import type { MessageKey } from '../shared/i18n/language.ts';
 import { RECIPE_PAGES, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
 import { sourceHas } from '../shared/source.ts';
-import { currentEnsemble } from '../shared/wire/address.ts';
 import {
   useApplicationCount,
   useFailoverCount,

@@ -8,6 +8,7 @@ import {
 } from '@tanstack/react-router';
 import type { FunctionComponent } from 'react';
 import { OverviewPage } from '../pages/overview/overview-page.tsx';
+import { base, currentEnsemble, ensembleIn, isHome, pageAddress } from '../shared/http/address.ts';
 import { sourceHas } from '../shared/source.ts';
 import { fetched } from '../shared/ui/fetched.ts';
 import { validateAccessSearch } from '../shared/url/access-search.ts';
@@ -34,7 +35,6 @@ import {
 } from '../shared/url/page-search.ts';
 import { validateSearchSearch } from '../shared/url/search-search.ts';
 import { validateTreeSearch } from '../shared/url/tree-search.ts';
-import { base, currentEnsemble, ensembleIn, isHome, pageAddress } from '../shared/wire/address.ts';
 import { Frame } from './frame.tsx';
 import { NotFound } from './not-found.tsx';
 import { PageFault } from './page-fault.tsx';

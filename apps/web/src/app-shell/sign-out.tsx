@@ -5,13 +5,13 @@ import { useState } from 'react';
 import { meQuery, signOutMutation } from '../shared/api/sign-in.ts';
 import { useSubmit } from '../shared/api/use-submit.ts';
 import { useGuardTexts } from '../shared/guard/en.ts';
+import { base } from '../shared/http/address.ts';
+import { isSignedOut } from '../shared/http/fault.ts';
+import { forgetKey } from '../shared/http/key.ts';
 import { formatStamp } from '../shared/i18n/format.ts';
 import { Button } from '../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../shared/ui/dialog.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
-import { base } from '../shared/wire/address.ts';
-import { isSignedOut } from '../shared/wire/fault.ts';
-import { forgetKey } from '../shared/wire/key.ts';
 
 /** Shows who is signed in, and ends the session of this browser. */
 export function SignOut() {

@@ -3,8 +3,8 @@ import { Navigate, Outlet, useLocation, useMatches } from '@tanstack/react-route
 import { ChevronDown, FolderOpen, Lock } from 'lucide-react';
 import { useLayoutEffect } from 'react';
 import { openedCopyQuery } from '../../shared/api/opened-copy.ts';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { Menu } from '../../shared/ui/menu.tsx';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { JobsButton } from '../jobs/jobs-button.tsx';
 import { LinkBanner } from '../link-banner.tsx';
 import { usePageKeys } from '../page-keys.ts';

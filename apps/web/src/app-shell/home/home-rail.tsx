@@ -2,8 +2,8 @@ import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { lastOpened } from '../../shared/ensembles/last-opened.ts';
 import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
+import { pageAddress } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { pageAddress } from '../../shared/wire/address.ts';
 import css from '../rail.module.css';
 import { HomePages } from './home-pages.tsx';
 

@@ -1,6 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { JobView } from '@vivarium/contract';
 import { useState } from 'react';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatAge } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
@@ -9,7 +10,6 @@ import { JobProgress } from '../../shared/jobs/job-progress.tsx';
 import { isPreview } from '../../shared/jobs/plan-counts.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './jobs-menu.module.css';
 
 const ENDED_MAX = 4;

@@ -1,7 +1,7 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEnsembles, worstFirst } from '../../shared/ensembles/use-ensembles.ts';
+import { currentEnsemble, isHome, pageAddress } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { currentEnsemble, isHome, pageAddress } from '../../shared/wire/address.ts';
 import { openThere, samePage } from '../switcher/same-page.ts';
 import type { PaletteCommand } from './commands.ts';
 import { usePaletteTexts } from './en.ts';

@@ -3,13 +3,13 @@ import { isPublicSearch } from '@vivarium/contract';
 import { useSessionPage } from '../../pages/sessions/use-session-page.ts';
 import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
+import { currentEnsemble, isHome } from '../../shared/http/address.ts';
 import { displayPath } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { useFoundNodes } from '../../shared/ui/use-found-nodes.ts';
 import type { TreeSearch } from '../../shared/url/tree-search.ts';
-import { currentEnsemble, isHome } from '../../shared/wire/address.ts';
 import type { PaletteCommand } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 

@@ -4,8 +4,8 @@ import { useEffect, useState } from 'react';
 import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
 import { pastedPath, resolvePath } from '../../pages/tree/workbench/pasted-path.ts';
 import { fetchChildren, nodeExists } from '../../shared/api/tree.ts';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { displayPath, joinPath, nameMatcher, nameOf, parentOf } from '../../shared/path.ts';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import type { PaletteCommand } from './commands.ts';
 
 const SHOWN_MAX = 50;

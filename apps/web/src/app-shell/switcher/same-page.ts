@@ -1,6 +1,6 @@
 import { fetchNodeOf } from '../../shared/api/tree.ts';
-import { pageAddress } from '../../shared/wire/address.ts';
-import { ApiFault } from '../../shared/wire/fault.ts';
+import { pageAddress } from '../../shared/http/address.ts';
+import { ApiFault } from '../../shared/http/fault.ts';
 import { parseSearchText, searchText } from '../search-text.ts';
 
 /**

@@ -4,6 +4,7 @@ import { ChevronDown, Layers } from 'lucide-react';
 import { useEffect } from 'react';
 import { noteOpened } from '../../shared/ensembles/last-opened.ts';
 import { Tag } from '../../shared/ensembles/tag.tsx';
+import { currentEnsemble, isHome } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { type StreamState, useStream } from '../../shared/stores/stream-store.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
@@ -11,7 +12,6 @@ import { Button } from '../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
-import { currentEnsemble, isHome } from '../../shared/wire/address.ts';
 import css from './switcher.module.css';
 
 const SwitcherList = lazyComponent(async () => (await import('./switcher-list.tsx')).SwitcherList);

@@ -1,11 +1,11 @@
 import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import type { TxnBucket } from '@vivarium/contract';
 import { type KeyboardEvent, type PointerEvent, type ReactNode, type Ref, useRef, useState } from 'react';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useTranslate } from '../../shared/i18n/language.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { searchOfTime } from '../../shared/url/activity-search.ts';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './timeline-field.module.css';
 import { type Bars, barAt, barOf, barOfMoment, barsWithin, type Pick, pickOf } from './timeline-pick.ts';
 import { BAR_PX } from './timeline-shape.ts';

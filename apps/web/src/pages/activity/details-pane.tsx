@@ -7,6 +7,7 @@ import { bareWriteLine, clientName, entryLine, type SingleEntry } from '../../sh
 import { EntryText } from '../../shared/activity/entry-text.tsx';
 import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { writesBeforeQuery } from '../../shared/api/activity.ts';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
@@ -15,7 +16,6 @@ import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
 import { Details } from '../../shared/ui/list-page.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { DeletedBelow } from './deleted-below.tsx';
 import css from './details.module.css';
 import { treeBefore } from './tree-before.ts';

@@ -1,8 +1,8 @@
 import { Navigate, useSearch } from '@tanstack/react-router';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useApplicationsTexts } from './en.ts';
 import { Absent, Forwarding, Waiting } from './placeholders.tsx';
 import { useListed } from './use-listed.ts';

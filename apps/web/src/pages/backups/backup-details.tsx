@@ -6,6 +6,7 @@ import { backupFileMutation, deleteBackupMutation, pinBackupMutation } from '../
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useKindName } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatCount, formatShortStamp, formatStamp } from '../../shared/i18n/format.ts';
 import { useFaultText, useTranslate } from '../../shared/i18n/language.ts';
 import { Button, buttonClass } from '../../shared/ui/button.tsx';
@@ -15,7 +16,6 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
 import { saveFrom } from '../../shared/ui/save-file.ts';
 import { showToast } from '../../shared/ui/toast.ts';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { changedBackup, isOnlyVerified } from './backup-state.ts';
 import css from './backups.module.css';
 import { archiveName } from './commands.ts';

@@ -3,12 +3,12 @@ import type { AuditCheck, AuditQuery, Fault } from '@vivarium/contract';
 import { Ellipsis } from 'lucide-react';
 import { checkAuditMutation, exportAuditMutation } from '../../shared/api/audit.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { useFaultText } from '../../shared/i18n/language.ts';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Menu } from '../../shared/ui/menu.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import { showToast } from '../../shared/ui/toast.ts';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useChangesTexts } from './en.ts';
 
 /** Menu that opens the timeline, exports the filtered audit records and verifies the audit log. */

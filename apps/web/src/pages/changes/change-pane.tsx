@@ -1,6 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import { type AuditRecord, isReadOnlyJob } from '@vivarium/contract';
 import type { ReactNode } from 'react';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { isHeld, jobTitle } from '../../shared/jobs/job-labels.ts';
@@ -12,7 +13,6 @@ import { Fact } from '../../shared/ui/facts.tsx';
 import { Details } from '../../shared/ui/list-page.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { ChangeDiff } from '../../shared/undo/change-diff.tsx';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { Outcome, Sentence, useUndoDisabledReason } from './change-parts.tsx';
 import type { ChangeRow } from './change-rows.ts';
 import css from './changes.module.css';

@@ -7,6 +7,7 @@ import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { TEST_HASH } from '../../shared/connection/test-hash.ts';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
+import { pageAddress } from '../../shared/http/address.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { type StreamState, useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
@@ -15,7 +16,6 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { FoldedPane } from '../../shared/ui/folded-pane.tsx';
 import { Form } from '../../shared/ui/form.tsx';
-import { pageAddress } from '../../shared/wire/address.ts';
 import css from './connections.module.css';
 import { ensembleYaml } from './ensemble-yaml.ts';
 

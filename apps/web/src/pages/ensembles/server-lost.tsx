@@ -2,13 +2,13 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import type { EnsembleList } from '@vivarium/contract';
 import { Unplug } from 'lucide-react';
 import { LIST_MS } from '../../shared/api/ensembles.ts';
+import { faultOf } from '../../shared/http/fault.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import banner from '../../shared/ui/banner.module.css';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useListTexts } from './en.ts';
 
 /** Banner for a failed refresh: says when the list was last updated and when the next retry is. */

@@ -2,12 +2,12 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { FailoverView } from '@vivarium/contract';
 import { electionCostQuery } from '../../shared/api/activity.ts';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { searchOfTime } from '../../shared/url/activity-search.ts';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
 

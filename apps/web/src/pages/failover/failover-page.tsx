@@ -1,11 +1,11 @@
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { useEffect, useRef, useState } from 'react';
 import { useFailover } from '../../shared/failover/use-failover.ts';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { ElectionList, linkTo } from './election-list.tsx';
 import { FailoverView } from './failover-view.tsx';
 import type { OpenedRecording } from './open-file.tsx';

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import { currentEnsemble } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/http/address.ts';
 
 interface CopyLinkProps {
   readonly copy: string;

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { repairMutation, repairPlanQuery } from '../../shared/api/files.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { faultOf } from '../../shared/http/fault.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
@@ -14,7 +15,6 @@ import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import { WrappingPath } from '../../shared/ui/links.tsx';
 import { ProgressBar } from '../../shared/ui/progress-bar.tsx';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useFilesTexts } from './en.ts';
 import css from './files.module.css';
 

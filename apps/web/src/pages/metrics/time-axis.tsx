@@ -1,9 +1,9 @@
 import { Link } from '@tanstack/react-router';
 import { scaleLinear } from 'd3-scale';
 import { type ReactNode, useMemo } from 'react';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { usePen } from '../../shared/ui/use-pen.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { SCALE_PX } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import type { TimeAxisMark } from './marks.ts';

@@ -1,12 +1,12 @@
 import { Link, useNavigate } from '@tanstack/react-router';
 import type { OutlineApplication, OutlineView } from '@vivarium/contract';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { compareNames, isWithin } from '../../shared/path.ts';
 import { Name } from '../../shared/ui/name.tsx';
 import { Table, Unknown } from '../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { type Description, pageOf, treeProblemOf } from './describe.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './list.module.css';

@@ -1,8 +1,8 @@
 import type { LocalText, OutlineApplication, RecipeState, RecognisedApplication } from '@vivarium/contract';
 import type { LucideIcon } from 'lucide-react';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import type { Translate } from '../../shared/i18n/language.ts';
 import { isWithin } from '../../shared/path.ts';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { iconOfApplication, RECIPE_ICONS } from './application-kind.ts';
 import type { OverviewTranslate } from './en.ts';
 import type { TreeProblem } from './tree-problem.ts';

@@ -1,10 +1,10 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { glyphOf, lagText, roleOf, roleWord } from '../../shared/member/appearance.ts';
 import { diagramNames } from '../../shared/short-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './member-strip.module.css';
 
 /** Shows the members side by side on phones. Each member links to the actions available for it. */

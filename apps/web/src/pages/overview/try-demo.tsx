@@ -5,14 +5,14 @@ import { useSubmit } from '../../shared/api/use-submit.ts';
 import { demo, useSwitchDemo } from '../../shared/demo/demo-store.ts';
 import { useDemoTexts } from '../../shared/demo/en.ts';
 import { useStoppable } from '../../shared/demo/try-processes.tsx';
+import { currentEnsemble } from '../../shared/http/address.ts';
+import { base64OfBytes, bytesOfText } from '../../shared/http/bytes.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { useRecipe } from '../../shared/recipes/use-recipe.ts';
 import { useStore } from '../../shared/store.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
-import { currentEnsemble } from '../../shared/wire/address.ts';
-import { base64OfBytes, bytesOfText } from '../../shared/wire/bytes.ts';
 import { useOverviewTexts } from './en.ts';
 
 const DEMO_ROOT = '/demo';

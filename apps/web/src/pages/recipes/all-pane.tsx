@@ -3,6 +3,7 @@ import type { FoundRecipe, RecipeKind, RecipeSummary } from '@vivarium/contract'
 import type { ReactNode } from 'react';
 import { useApplications } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { escapeInvisible, isWithin } from '../../shared/path.ts';
@@ -11,7 +12,6 @@ import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { SessionName, WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table, Unknown } from '../../shared/ui/table/table.tsx';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import type { RecipeTranslate } from './en.ts';
 import { Confidence } from './found-pane.tsx';
 import css from './recipes.module.css';

@@ -1,6 +1,7 @@
 import { Link, useNavigate } from '@tanstack/react-router';
 import type { FoundRecipe, RecipeConfidence } from '@vivarium/contract';
 import type { ReactNode } from 'react';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { KIND_OF, type RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
@@ -8,7 +9,6 @@ import type { DetectedRecipes } from '../../shared/recipes/use-found.ts';
 import { WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import type { RecipeTranslate } from './en.ts';
 import css from './recipes.module.css';
 

@@ -1,7 +1,7 @@
 import { splitWords } from '@vivarium/jute';
 import { fetchMeaning } from '../../shared/api/application-page.ts';
+import { faultOf } from '../../shared/http/fault.ts';
 import { checkOf, type ImpactCheck, type ProposedChange } from '../../shared/impact/use-impact.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 
 const CHANGES: ReadonlyMap<string, ProposedChange> = new Map([
   ['delete', 'delete'],

@@ -1,7 +1,7 @@
 import { type BlindSpot, type ShellLine, WORDS, type Word } from '@vivarium/contract';
 import { fetchWord } from '../../shared/api/members.ts';
+import { faultOf } from '../../shared/http/fault.ts';
 import { streamStore } from '../../shared/stores/stream-store.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 
 /** Returns the four-letter command that a line consists of. `stat` alone is one too, because zkCli's needs a path. */
 export function wordOf(line: string): Word | undefined {

@@ -1,10 +1,10 @@
 import type { BlindSpot, Fault, ShellConsent, ShellLine, ShellResult, WriteGuard } from '@vivarium/contract';
 import { runShellLine } from '../../shared/api/shell.ts';
 import { tabStorage } from '../../shared/browser-storage.ts';
+import { ensembleKey } from '../../shared/http/address.ts';
+import { faultOf } from '../../shared/http/fault.ts';
 import type { ImpactCheck } from '../../shared/impact/use-impact.ts';
 import { createStore } from '../../shared/store.ts';
-import { ensembleKey } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { impactOfCommand } from './command-impact.ts';
 import { cutValueOf } from './cut-value.ts';
 import { askMembers, wordOf } from './four-letter.ts';

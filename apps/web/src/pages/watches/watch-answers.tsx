@@ -1,11 +1,11 @@
 import { useNavigate } from '@tanstack/react-router';
 import type { WatchList } from '@vivarium/contract';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
+import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import type { NamedCount } from '../../shared/most.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
-import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useWatchTexts } from './en.ts';
 import { mostWatched, mostWatching } from './most.ts';
 

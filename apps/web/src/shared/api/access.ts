@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
+import { get } from '../http/call.ts';
 import type { AccessSearch } from '../url/access-search.ts';
-import { get } from '../wire/call.ts';
 
 /** Whether a user of the dashboard may perform an action, and why. */
 export const accessQuery = (search: AccessSearch) =>

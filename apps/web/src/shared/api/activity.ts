@@ -8,8 +8,8 @@ import type {
   WritesQuery,
 } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
+import { get, post } from '../http/call.ts';
 import type { ActivitySearch } from '../url/activity-search.ts';
-import { get, post } from '../wire/call.ts';
 
 /** How many rows before a write are searched for other writes of its session. */
 const BEFORE_ROWS = 65_536;

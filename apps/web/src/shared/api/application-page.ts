@@ -1,6 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { ApplicationRowsQuery, BacklogRow, ProcessRow, UnitRow } from '@vivarium/contract';
-import { get, post } from '../wire/call.ts';
+import { get, post } from '../http/call.ts';
 
 /** Interval at which a live application is read again, ms. A hidden page does not poll. */
 const REFRESH_MS = 2_000;

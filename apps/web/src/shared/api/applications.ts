@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
-import { get } from '../wire/call.ts';
+import { get } from '../http/call.ts';
 
 /** Cache lifetime and polling interval of the application list, ms. */
 export const FRESH_MS = 10_000;

@@ -1,6 +1,6 @@
 import { infiniteQueryOptions, mutationOptions, type QueryClient, queryOptions } from '@tanstack/react-query';
 import type { AuditQuery, AuditRecord } from '@vivarium/contract';
-import { get } from '../wire/call.ts';
+import { get } from '../http/call.ts';
 
 const AUDIT = ['audit'] as const;
 /** Maximum number of pages in an export, 200 records each. */

@@ -1,7 +1,7 @@
 import { type MutationFunctionContext, mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { BackupsView } from '@vivarium/contract';
-import { getAddress } from '../wire/address.ts';
-import { get, post } from '../wire/call.ts';
+import { getAddress } from '../http/address.ts';
+import { get, post } from '../http/call.ts';
 import { fetchTicket } from './sign-in.ts';
 
 const POLL_MS = { running: 1_000, idle: 15_000 };

@@ -1,7 +1,7 @@
 import { type QueryClient, queryOptions } from '@tanstack/react-query';
 import type { CleanupPlanBody } from '@vivarium/contract';
 import { LISTING_PAGE, type ListingRowsQuery, type ListingView } from '@vivarium/contract';
-import { get, post } from '../wire/call.ts';
+import { get, post } from '../http/call.ts';
 
 const PROGRESS_MS = 250;
 /** How long rows stay cached after they have left the screen, ms. */

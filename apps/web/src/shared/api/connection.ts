@@ -1,5 +1,5 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import { get, post } from '../wire/call.ts';
+import { get, post } from '../http/call.ts';
 
 const STORAGE_MS = 60_000;
 

@@ -1,6 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { ScenarioId } from '@vivarium/contract';
-import { get, post, postMutation } from '../wire/call.ts';
+import { get, post, postMutation } from '../http/call.ts';
 
 export const demoQuery = queryOptions({ queryKey: ['demo'], queryFn: () => get('/api/demo') });
 

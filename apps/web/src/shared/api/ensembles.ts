@@ -7,7 +7,7 @@ import type {
   SwitchEnsembleBody,
 } from '@vivarium/contract';
 import type { Reason } from '@vivarium/timeline';
-import { get, post } from '../wire/call.ts';
+import { get, post } from '../http/call.ts';
 
 /** Polling interval of the ensemble list, ms. */
 export const LIST_MS = 5_000;

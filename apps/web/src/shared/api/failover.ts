@@ -1,6 +1,6 @@
 import { queryOptions, skipToken } from '@tanstack/react-query';
-import { get } from '../wire/call.ts';
-import { ApiFault } from '../wire/fault.ts';
+import { get } from '../http/call.ts';
+import { ApiFault } from '../http/fault.ts';
 
 const RETRY_MS = 1_000;
 

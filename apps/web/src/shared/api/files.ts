@@ -1,6 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
+import { get, getText, postMutation } from '../http/call.ts';
 import type { UiLanguage } from '../i18n/language.ts';
-import { get, getText, postMutation } from '../wire/call.ts';
 
 const POLL_MS = 500;
 

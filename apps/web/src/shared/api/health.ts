@@ -1,7 +1,7 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { MuteBody } from '@vivarium/contract';
+import { get, getText, post } from '../http/call.ts';
 import type { UiLanguage } from '../i18n/language.ts';
-import { get, getText, post } from '../wire/call.ts';
 
 const POLL_MS = 5_000;
 

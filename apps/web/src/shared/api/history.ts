@@ -1,8 +1,8 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ActivityWrite, NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
-import { bytesOfBase64, textOfBytes } from '../wire/bytes.ts';
-import { get } from '../wire/call.ts';
-import { ApiFault } from '../wire/fault.ts';
+import { bytesOfBase64, textOfBytes } from '../http/bytes.ts';
+import { get } from '../http/call.ts';
+import { ApiFault } from '../http/fault.ts';
 import { zxidBefore } from '../zxid.ts';
 import { fetchNode } from './tree.ts';
 

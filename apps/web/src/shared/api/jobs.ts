@@ -12,8 +12,8 @@ import type {
   SearchBody,
   SizesBody,
 } from '@vivarium/contract';
-import { getAddress } from '../wire/address.ts';
-import { get, post, postMutation } from '../wire/call.ts';
+import { getAddress } from '../http/address.ts';
+import { get, post, postMutation } from '../http/call.ts';
 import { fetchTicket } from './sign-in.ts';
 
 // Jobs are not in the query cache, so these mutations invalidate nothing. Run those that return a job with

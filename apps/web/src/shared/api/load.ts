@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { LoadQuery } from '@vivarium/contract';
-import { get } from '../wire/call.ts';
+import { get } from '../http/call.ts';
 
 const POLL_MS = 5_000;
 

@@ -1,6 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { ControlBody, MembersBody, MembershipQuery, Word } from '@vivarium/contract';
-import { get, post } from '../wire/call.ts';
+import { get, post } from '../http/call.ts';
 
 const REPLAN_MS = 4_000;
 

@@ -1,7 +1,7 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { SeriesPage } from '@vivarium/contract';
+import { get } from '../http/call.ts';
 import type { MetricsSearch } from '../url/metrics-search.ts';
-import { get } from '../wire/call.ts';
 
 const GROWTH_MS = 600_000;
 

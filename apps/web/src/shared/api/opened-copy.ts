@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { CopyPart } from '@vivarium/contract';
-import { get } from '../wire/call.ts';
+import { get } from '../http/call.ts';
 
 /** Interval at which the progress is fetched, ms. */
 const PROGRESS_MS = 400;

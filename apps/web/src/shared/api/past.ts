@@ -1,6 +1,6 @@
 import { queryOptions, skipToken } from '@tanstack/react-query';
 import type { RestorePlanBody } from '@vivarium/contract';
-import { get, post, postMutation } from '../wire/call.ts';
+import { get, post, postMutation } from '../http/call.ts';
 import { fetchNode } from './tree.ts';
 
 // In this module, `at` is a point in the past and `later` the one that it is compared with; null means the present.

@@ -1,6 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { QuotaBody } from '@vivarium/contract';
-import { get, post } from '../wire/call.ts';
+import { get, post } from '../http/call.ts';
 
 export const quotaQuery = (path: string) =>
   queryOptions({

@@ -1,6 +1,6 @@
 import { type QueryClient, queryOptions, skipToken } from '@tanstack/react-query';
 import type { FoundRecipes, RecipeKind } from '@vivarium/contract';
-import { get } from '../wire/call.ts';
+import { get } from '../http/call.ts';
 import { rereadQuery } from './query-client.ts';
 
 /** Whether searches of the live tree cover all of it. Otherwise the server searches only part of a large tree. */

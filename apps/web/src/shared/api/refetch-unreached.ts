@@ -1,5 +1,5 @@
 import { noop, type QueryClient } from '@tanstack/react-query';
-import { faultOf } from '../wire/fault.ts';
+import { faultOf } from '../http/fault.ts';
 
 /** The faults of a read that did not reach the server, or ZooKeeper. */
 const UNREACHED = ['UNREACHABLE', 'CONNECTIONLOSS', 'SESSIONEXPIRED', 'OPERATIONTIMEOUT'];

@@ -1,6 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import { type CloseSessionBody, MANY_SESSIONS, type SessionPageBody } from '@vivarium/contract';
-import { get, post } from '../wire/call.ts';
+import { get, post } from '../http/call.ts';
 
 /** Interval at which the session list is polled while the page is visible, ms. */
 const POLL_MS = 5_000;

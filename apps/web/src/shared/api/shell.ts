@@ -1,5 +1,5 @@
 import type { ShellBody, ShellCompleteBody } from '@vivarium/contract';
-import { post } from '../wire/call.ts';
+import { post } from '../http/call.ts';
 
 // The shell's store queues the commands and keeps their results while the user visits other pages.
 

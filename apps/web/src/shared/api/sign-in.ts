@@ -1,6 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import { getAddress } from '../wire/address.ts';
-import { abortReads, get, post } from '../wire/call.ts';
+import { getAddress } from '../http/address.ts';
+import { abortReads, get, post } from '../http/call.ts';
 
 export const meQuery = queryOptions({ queryKey: ['me'], queryFn: () => get('/api/server/me') });
 

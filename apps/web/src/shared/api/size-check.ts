@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { RouteQuery } from '@vivarium/contract';
-import { get } from '../wire/call.ts';
+import { get } from '../http/call.ts';
 
 /** The warnings about the size of a single write. They stay in view while the user types. */
 export const sizeCheckQuery = (write: RouteQuery<'GET /api/tree/size-check'>) =>

@@ -6,10 +6,10 @@ import {
   UPLOAD_TYPE,
   type UploadResult,
 } from '@vivarium/contract';
-import { postAddress } from '../wire/address.ts';
-import { post, postMutation } from '../wire/call.ts';
-import { ApiFault, callFault, responseError } from '../wire/fault.ts';
-import { keyHeaders } from '../wire/key.ts';
+import { postAddress } from '../http/address.ts';
+import { post, postMutation } from '../http/call.ts';
+import { ApiFault, callFault, responseError } from '../http/fault.ts';
+import { keyHeaders } from '../http/key.ts';
 
 export const exportMutation = postMutation('/api/transfer/export');
 

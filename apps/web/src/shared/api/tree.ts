@@ -6,10 +6,10 @@ import {
   type MatchesBody,
   type SetBody,
 } from '@vivarium/contract';
+import type { QueryParams } from '../http/address.ts';
+import { get, post, postMutation } from '../http/call.ts';
+import { faultOf } from '../http/fault.ts';
 import { parentOf } from '../path.ts';
-import type { QueryParams } from '../wire/address.ts';
-import { get, post, postMutation } from '../wire/call.ts';
-import { faultOf } from '../wire/fault.ts';
 
 const NODES = ['node'] as const;
 const NODE_ACCESS = ['node access'] as const;

@@ -1,7 +1,7 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { NodeView, RouteQuery, UndoBody } from '@vivarium/contract';
+import { get, post } from '../http/call.ts';
 import { createStore } from '../store.ts';
-import { get, post } from '../wire/call.ts';
 import { invalidateAudit } from './audit.ts';
 
 /** The writes that an undo would make. */

@@ -1,7 +1,7 @@
 import { hashKey, notifyManager, type UseMutationOptions, useMutation } from '@tanstack/react-query';
 import type { Fault } from '@vivarium/contract';
 import { useCallback, useRef } from 'react';
-import { faultOf } from '../wire/fault.ts';
+import { faultOf } from '../http/fault.ts';
 
 /** Callbacks of one submit. Unlike those of react-query's `mutate`, they also run if the component has unmounted. */
 export interface SubmitCallbacks<Data> {

@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
-import { get } from '../wire/call.ts';
+import { get } from '../http/call.ts';
 
 /**
  * The watch totals and, if `by` is set, the watches grouped by path or session. They are fetched once, and again only

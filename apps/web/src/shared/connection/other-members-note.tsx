@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { ensemblesQuery } from '../api/ensembles.ts';
+import { pageAddress } from '../http/address.ts';
 import { useStream } from '../stores/stream-store.ts';
 import css from '../ui/banner.module.css';
 import { Button } from '../ui/button.tsx';
 import { Form } from '../ui/form.tsx';
-import { pageAddress } from '../wire/address.ts';
 import { useSharedTexts } from './shared-note.tsx';
 import { useSavedHere } from './use-saved.ts';
 

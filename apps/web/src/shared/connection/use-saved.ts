@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { SavedConnection } from '@vivarium/contract';
 import { ensemblesQuery, savedConnectionsQuery } from '../api/ensembles.ts';
-import { currentEnsemble } from '../wire/address.ts';
+import { currentEnsemble } from '../http/address.ts';
 
 interface SavedConnections {
   /** Undefined until they are read. */

@@ -1,8 +1,8 @@
 import { useNavigate } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
+import { currentEnsemble } from '../http/address.ts';
 import { can } from '../stores/capabilities.ts';
 import { Button } from '../ui/button.tsx';
-import { currentEnsemble } from '../wire/address.ts';
 import { effectOf } from './effect.ts';
 import { useControlTexts } from './en.ts';
 import { useControl } from './use-control.ts';

@@ -4,11 +4,11 @@ import { DEMO_ACTORS } from '@vivarium/contract';
 import { useCallback, useEffect } from 'react';
 import { demoQuery, pauseDemoMutation, removeDemoMutation, switchDemoMutation } from '../api/demo.ts';
 import { useSubmit } from '../api/use-submit.ts';
+import { faultOf } from '../http/fault.ts';
 import { createStore, useStore } from '../store.ts';
 import { useCan } from '../stores/capabilities.ts';
 import { useFollowedQuery } from '../stores/followed-query.ts';
 import { showToast } from '../ui/toast.ts';
-import { faultOf } from '../wire/fault.ts';
 
 export interface DemoState {
   readonly view: DemoView | null;

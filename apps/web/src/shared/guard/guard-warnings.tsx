@@ -1,8 +1,8 @@
 import type { GuardView } from '@vivarium/contract';
 import { ShieldAlert } from 'lucide-react';
+import { scope } from '../http/address.ts';
 import { escapeInvisible } from '../path.ts';
 import { ListBanner } from '../ui/list-banner.tsx';
-import { scope } from '../wire/address.ts';
 import { useGuardTexts } from './en.ts';
 
 /** Banner that lists the settings which probably do not do what was meant. */

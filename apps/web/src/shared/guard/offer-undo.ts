@@ -1,10 +1,10 @@
 import type { Fault, JobView, UndoOffer, WriteGuard } from '@vivarium/contract';
 import { UNDO_OFFER_MS } from '@vivarium/contract';
 import { readUndo, sendUndo } from '../api/undo.ts';
+import { faultOf } from '../http/fault.ts';
 import { useFaultText } from '../i18n/language.ts';
 import { displayPath } from '../path.ts';
 import { showErrorToast, showToast } from '../ui/toast.ts';
-import { faultOf } from '../wire/fault.ts';
 import { useGuardTexts } from './en.ts';
 import { endOf, failedItemsOf, isOutcomeUnknown, wroteNothing } from './write-outcome.ts';
 

@@ -1,13 +1,13 @@
 import { Link } from '@tanstack/react-router';
 import type { Finding, FindingLevel, LocalText } from '@vivarium/contract';
 import { Clock, Copy, Lightbulb, TriangleAlert } from 'lucide-react';
+import { currentEnsemble } from '../http/address.ts';
 import { useLanguage } from '../i18n/language.ts';
 import { escapeInvisible } from '../path.ts';
 import { useShorten } from '../stores/member-names.ts';
 import { IconButton } from '../ui/button.tsx';
 import { copyText } from '../ui/copy.ts';
 import { SessionName, WrappingPath } from '../ui/links.tsx';
-import { currentEnsemble } from '../wire/address.ts';
 import { useFindingTexts } from './en.ts';
 import css from './finding-parts.module.css';
 

@@ -1,11 +1,11 @@
 import type { UseMutationOptions } from '@tanstack/react-query';
 import { Download } from 'lucide-react';
 import { useSubmit } from '../api/use-submit.ts';
+import { currentEnsemble } from '../http/address.ts';
 import { type UiLanguage, useFaultText, useLanguage } from '../i18n/language.ts';
 import { Menu } from '../ui/menu.tsx';
 import { saveText } from '../ui/save-file.ts';
 import { showToast } from '../ui/toast.ts';
-import { currentEnsemble } from '../wire/address.ts';
 import { useFindingTexts } from './en.ts';
 
 const FORMATS = [

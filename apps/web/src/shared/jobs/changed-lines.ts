@@ -1,6 +1,6 @@
 import type { PlanRow, PlanValue } from '@vivarium/contract';
 import { contentOf, type DiffRow, diffSections, isText, latin1, utf8 } from '@vivarium/values';
-import { bytesOfBase64 } from '../wire/bytes.ts';
+import { bytesOfBase64 } from '../http/bytes.ts';
 
 /** Unchanged characters that a shortened line keeps on each side of a change. */
 const AROUND = 40;

@@ -3,7 +3,7 @@ import { type Fault, type JobView, type PlanTicks, tickedBy } from '@vivarium/co
 import { isWithin, movedPath } from '@vivarium/jute';
 import { useState } from 'react';
 import { selectedPlanQuery } from '../api/jobs.ts';
-import { faultOf } from '../wire/fault.ts';
+import { faultOf } from '../http/fault.ts';
 import { countOf } from './job-labels.ts';
 import type { Preview } from './use-preview.ts';
 

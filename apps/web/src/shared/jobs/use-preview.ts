@@ -2,8 +2,8 @@ import { hashKey } from '@tanstack/react-query';
 import type { Fault, JobResult, JobView } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
 import { cancelJob } from '../api/jobs.ts';
+import { faultOf } from '../http/fault.ts';
 import { noteJob, streamStore } from '../stores/stream-store.ts';
-import { faultOf } from '../wire/fault.ts';
 import { useJob } from './use-job.ts';
 
 /** Pause in typing after which a preview starts, ms. */

@@ -1,7 +1,7 @@
+import { largeWritePrompt } from '../http/large-write-prompt.ts';
 import { useStore } from '../store.ts';
 import { LazyBoundary } from '../ui/lazy-boundary.tsx';
 import { lazyComponent } from '../ui/lazy-component.tsx';
-import { largeWritePrompt } from '../wire/large-write-prompt.ts';
 
 const LargeWriteDialog = lazyComponent(async () => {
   try {

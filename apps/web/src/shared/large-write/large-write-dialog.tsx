@@ -1,7 +1,7 @@
+import type { LargeWritePrompt } from '../http/large-write-prompt.ts';
 import { useFaultText } from '../i18n/language.ts';
 import { Dialog, DialogActions } from '../ui/dialog.tsx';
 import { IntentButton } from '../ui/intent-button.tsx';
-import type { LargeWritePrompt } from '../wire/large-write-prompt.ts';
 import { useLargeWriteTexts } from './en.ts';
 
 /** Names the members whose size limit is unknown, and asks whether to write anyway. */

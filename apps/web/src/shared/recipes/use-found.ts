@@ -2,9 +2,9 @@ import { useQuery } from '@tanstack/react-query';
 import type { Fault, FoundRecipes } from '@vivarium/contract';
 import { useState } from 'react';
 import { foundRecipesQuery } from '../api/recipes.ts';
+import { faultOf } from '../http/fault.ts';
 import { useSummaryView } from '../stores/summary-view.ts';
 import { usePastMoment } from '../url/past-moment.ts';
-import { faultOf } from '../wire/fault.ts';
 
 export interface DetectedRecipes {
   readonly list: FoundRecipes | null;

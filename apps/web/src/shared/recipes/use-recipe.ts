@@ -2,11 +2,11 @@ import { useQuery } from '@tanstack/react-query';
 import type { Fault, FollowedRecipe, RecipeKind, RecipeView } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
 import { shownRecipeQuery } from '../api/recipes.ts';
+import { faultOf } from '../http/fault.ts';
 import { useFollowedQuery } from '../stores/followed-query.ts';
 import type { StreamSession } from '../stores/session.ts';
 import { useTree } from '../stores/tree-context.ts';
 import { usePastMoment } from '../url/past-moment.ts';
-import { faultOf } from '../wire/fault.ts';
 
 export interface RecipeQueryState {
   readonly view: RecipeView | null;

@@ -1,5 +1,5 @@
+import { ensembleKey } from '../http/address.ts';
 import { useStore } from '../store.ts';
-import { ensembleKey } from '../wire/address.ts';
 import { storedValue } from './stored-choice.ts';
 
 const KEY = ensembleKey('vivarium.bookmarks');

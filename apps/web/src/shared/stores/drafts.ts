@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { tabStorage } from '../browser-storage.ts';
+import { ensembleKey } from '../http/address.ts';
 import { compareNames, isWithin } from '../path.ts';
 import { createStore, useStore } from '../store.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 import type { ViewParam } from '../url/tree-search.ts';
-import { ensembleKey } from '../wire/address.ts';
 
 /** Text that is being edited, and the state of the node when editing began. */
 export interface Draft {

@@ -9,7 +9,7 @@ import {
   onNodeClosed,
   sendData,
 } from '../api/tree.ts';
-import { faultOf } from '../wire/fault.ts';
+import { faultOf } from '../http/fault.ts';
 import { isNewerStat } from '../zxid.ts';
 import { znodes } from './znodes.ts';
 

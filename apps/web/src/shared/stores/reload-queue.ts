@@ -1,4 +1,4 @@
-import { ApiFault } from '../wire/fault.ts';
+import { ApiFault } from '../http/fault.ts';
 
 const RETRY_MS = 2_000;
 

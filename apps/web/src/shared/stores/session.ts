@@ -1,7 +1,7 @@
 import type { PageMessage, ServerMessage, Since } from '@vivarium/contract';
 import { HEARTBEAT_MS } from '@vivarium/contract';
 import { fetchTicket, probeForTicket, streamAddress } from '../api/sign-in.ts';
-import { ApiFault } from '../wire/fault.ts';
+import { ApiFault } from '../http/fault.ts';
 import { changes } from './changes.ts';
 import { FIGURES_MS, isMotionPaused, onMotion } from './motion.ts';
 import { foldMessage, streamStore } from './stream-store.ts';

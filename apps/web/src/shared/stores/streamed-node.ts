@@ -1,7 +1,7 @@
 import type { NodeView } from '@vivarium/contract';
 import { useMemo, useRef } from 'react';
-import { base64OfBytes, bytesOfText } from '../wire/bytes.ts';
-import { faultOf } from '../wire/fault.ts';
+import { base64OfBytes, bytesOfText } from '../http/bytes.ts';
+import { faultOf } from '../http/fault.ts';
 import { streamStore, treeAsOfMs, useStream } from './stream-store.ts';
 import type { NodeResult } from './use-node.ts';
 import { useZnode, wholeText } from './znodes.ts';

@@ -1,6 +1,6 @@
 import { tabStorage } from '../browser-storage.ts';
+import { ensembleKey } from '../http/address.ts';
 import type { TreeSearch } from '../url/tree-search.ts';
-import { ensembleKey } from '../wire/address.ts';
 
 /** The parts of the user's place in Tree that are not in the URL. */
 interface TreeLocation {

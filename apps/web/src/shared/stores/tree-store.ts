@@ -1,9 +1,9 @@
 import type { ChildrenPage, ChildrenQuery } from '@vivarium/contract';
 import { fetchPastChildren } from '../api/past.ts';
 import { fetchChildLists, fetchChildren } from '../api/tree.ts';
+import { faultOf } from '../http/fault.ts';
 import { compareNames, isWithin, lineageOf, parentOf } from '../path.ts';
 import { createStore } from '../store.ts';
-import { faultOf } from '../wire/fault.ts';
 import { statOf } from './loaded-node.ts';
 import { StreamSession } from './session.ts';
 import { type ChildrenOrder, TreeModel } from './tree-model.ts';

@@ -1,5 +1,5 @@
+import { scope } from '../http/address.ts';
 import { createStore } from '../store.ts';
-import { scope } from '../wire/address.ts';
 import { changes } from './changes.ts';
 import { drafts } from './drafts.ts';
 

@@ -1,6 +1,6 @@
 import type { NodeView, StatView } from '@vivarium/contract';
 import { useSyncExternalStore } from 'react';
-import { bytesOfText } from '../wire/bytes.ts';
+import { bytesOfText } from '../http/bytes.ts';
 import { isNewerStat } from '../zxid.ts';
 import { changes } from './changes.ts';
 import { streamStore } from './stream-store.ts';

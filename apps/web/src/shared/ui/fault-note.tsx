@@ -1,11 +1,11 @@
 import type { Fault } from '@vivarium/contract';
 import { CircleAlert, Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { pageAddress } from '../http/address.ts';
+import { faultOf, isSignedOut } from '../http/fault.ts';
 import { useFaultText, useTranslate } from '../i18n/language.ts';
 import { isLeaderless, useStream } from '../stores/stream-store.ts';
 import { whyAddress } from '../url/access-search.ts';
-import { pageAddress } from '../wire/address.ts';
-import { faultOf, isSignedOut } from '../wire/fault.ts';
 import css from './fault-note.module.css';
 import { ManualLink } from './manual-link.tsx';
 

@@ -1,10 +1,10 @@
 import { Link } from '@tanstack/react-router';
 import { Fragment, type ReactNode } from 'react';
 import { useSessionRoles } from '../applications/session-roles.ts';
+import { currentEnsemble } from '../http/address.ts';
 import { displayPath, escapeInvisible, shortPath } from '../path.ts';
 import { sourceHas } from '../source.ts';
 import { useSessionId } from '../stores/session-ids.ts';
-import { currentEnsemble } from '../wire/address.ts';
 import css from './links.module.css';
 import { ZnodeLink } from './znode-link.tsx';
 

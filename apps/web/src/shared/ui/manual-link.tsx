@@ -1,6 +1,6 @@
 import type { Procedure } from '@vivarium/contract';
+import { base } from '../http/address.ts';
 import { type UiLanguage, useLanguage, useTranslate } from '../i18n/language.ts';
-import { base } from '../wire/address.ts';
 import css from './fault-note.module.css';
 
 /** `apps/web/manual/sections.ts` gives the section of each topic. */

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
+import { currentEnsemble } from '../http/address.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { sourceHas } from '../source.ts';
-import { currentEnsemble } from '../wire/address.ts';
 import css from './links.module.css';
 
 /** The fragment of the address of Settings that opens its list of what cannot be seen. */

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { HTMLAttributes } from 'react';
-import { currentEnsemble } from '../wire/address.ts';
+import { currentEnsemble } from '../http/address.ts';
 
 /** Links to a znode on the page Tree. */
 export function ZnodeLink({ path, ...rest }: HTMLAttributes<HTMLAnchorElement> & { readonly path: string }) {

@@ -6,8 +6,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { SaveBar } from '../../../src/pages/tree/save/save-bar.tsx';
 import { finishedJob } from '../../shared/jobs/finished-job.ts';
 import '../../../src/pages/tree/save/save-review.tsx';
+import { callFault } from '../../../src/shared/http/fault.ts';
 import { drafts } from '../../../src/shared/stores/drafts.ts';
-import { callFault } from '../../../src/shared/wire/fault.ts';
 import { PageBench, press, refusal, settle, textOf } from '../../page-bench.tsx';
 import { heldJob } from '../../shared/jobs/held-job.ts';
 

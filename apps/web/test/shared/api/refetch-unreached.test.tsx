@@ -3,9 +3,9 @@ import type { EnsembleView } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createQueryClient } from '../../../src/shared/api/query-client.ts';
 import { refetchUnreached } from '../../../src/shared/api/refetch-unreached.ts';
+import { ApiFault } from '../../../src/shared/http/fault.ts';
 import { onLinkBack } from '../../../src/shared/stores/link-back.ts';
 import { streamStore } from '../../../src/shared/stores/stream-store.ts';
-import { ApiFault } from '../../../src/shared/wire/fault.ts';
 
 const settle = () => new Promise((resolve) => setTimeout(resolve));
 

@@ -6,7 +6,7 @@ import { FAULT_TEXTS } from '@vivarium/contract';
 import { afterEach, expect, it, vi } from 'vitest';
 import { createQueryClient } from '../../../src/shared/api/query-client.ts';
 import { type SubmitOptions, useSubmit } from '../../../src/shared/api/use-submit.ts';
-import { ApiFault } from '../../../src/shared/wire/fault.ts';
+import { ApiFault } from '../../../src/shared/http/fault.ts';
 
 const UNREACHABLE = { code: 'UNREACHABLE', ...FAULT_TEXTS.UNREACHABLE };
 

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { HEARTBEAT_MS, type PageMessage, type ServerMessage } from '@vivarium/contract';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { get } from '../../../src/shared/http/call.ts';
 import { StreamSession } from '../../../src/shared/stores/session.ts';
 import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { ZnodeView } from '../../../src/shared/stores/znode-view.ts';
-import { get } from '../../../src/shared/wire/call.ts';
 import { ensemble } from '../../pages/ensemble/members.ts';
 
 let sockets: FakeSocket[];

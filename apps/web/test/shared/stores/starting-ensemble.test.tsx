@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { expect, it, onTestFinished, vi } from 'vitest';
 import * as signInApi from '../../../src/shared/api/sign-in.ts';
+import { ApiFault, callFault } from '../../../src/shared/http/fault.ts';
 import { StreamSession } from '../../../src/shared/stores/session.ts';
 import { streamStore } from '../../../src/shared/stores/stream-store.ts';
-import { ApiFault, callFault } from '../../../src/shared/wire/fault.ts';
 
 class Mute {
   static readonly OPEN = 1;

@@ -3,11 +3,11 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
 import * as treeApi from '../../../src/shared/api/tree.ts';
+import { ApiFault } from '../../../src/shared/http/fault.ts';
 import { nameOf, parentOf } from '../../../src/shared/path.ts';
 import { changes } from '../../../src/shared/stores/changes.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
 import type { ZnodeChangeMessage } from '../../../src/shared/stores/znode-view.ts';
-import { ApiFault } from '../../../src/shared/wire/fault.ts';
 
 const PATHS = ['/a', '/a/x', '/a/y', '/b', '/c', '/d'];
 const PAGE_ROWS = 2;

@@ -1,10 +1,10 @@
 import type { ChildrenPage, StatView } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import * as treeApi from '../../../src/shared/api/tree.ts';
+import { ApiFault } from '../../../src/shared/http/fault.ts';
 import { changes } from '../../../src/shared/stores/changes.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
 import { shownByView } from '../../../src/shared/stores/znode-view.ts';
-import { ApiFault } from '../../../src/shared/wire/fault.ts';
 
 const stat: StatView = {
   czxid: '0x1',

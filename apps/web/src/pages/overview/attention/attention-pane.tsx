@@ -3,10 +3,10 @@ import type { Finding } from '@vivarium/contract';
 import { Suspense } from 'react';
 import { useFindingTexts } from '../../../shared/health/en.ts';
 import { Level, Subject, useShortText } from '../../../shared/health/finding-parts.tsx';
+import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
-import { currentEnsemble } from '../../../shared/wire/address.ts';
 import css from './attention.module.css';
 import { useAttentionTexts } from './en.ts';
 

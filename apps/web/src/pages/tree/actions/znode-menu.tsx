@@ -1,6 +1,9 @@
 import { useNavigate } from '@tanstack/react-router';
 import { Ellipsis } from 'lucide-react';
 import { useHold } from '../../../shared/guard/unlock-step.ts';
+import { currentEnsemble } from '../../../shared/http/address.ts';
+import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
+import { faultOf } from '../../../shared/http/fault.ts';
 import type { Scope } from '../../../shared/jobs/scope.ts';
 import { decodedName, nameOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
@@ -12,9 +15,6 @@ import { ContextMenu, type MenuItem, type Submenu } from '../../../shared/ui/men
 import { usePopup } from '../../../shared/ui/popup.tsx';
 import { NO_SEARCH, type TreeSearch } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
-import { currentEnsemble } from '../../../shared/wire/address.ts';
-import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { useCopyValueItem } from '../node/value/copy-item.ts';
 import { useSelection } from '../selection/selected.ts';

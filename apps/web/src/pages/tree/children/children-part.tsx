@@ -10,6 +10,7 @@ import {
 import { RefreshCw } from 'lucide-react';
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { listingRowsQuery } from '../../../shared/api/children.ts';
+import { faultOf } from '../../../shared/http/fault.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../shared/source.ts';
@@ -22,7 +23,6 @@ import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { Loading } from '../../../shared/ui/table/table.tsx';
 import { NO_FILTER, type TreeSearch } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { finishedWrites } from '../actions/pending-action.ts';
 import { selected, setSelection, useSelection } from '../selection/selected.ts';
 import { hasPath, NOTHING, withoutFilterable } from '../selection/selection.ts';

@@ -1,8 +1,8 @@
 import type { JobItem } from '@vivarium/contract';
+import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
 import { Name } from '../../../shared/ui/name.tsx';
-import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 

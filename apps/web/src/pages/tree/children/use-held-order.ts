@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { LISTING_PAGE, type ListingRows, type ListingRowsQuery } from '@vivarium/contract';
 import { useEffect, useRef } from 'react';
 import { newerRowsQuery } from '../../../shared/api/children.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
+import { faultOf } from '../../../shared/http/fault.ts';
 import type { ListingState } from './use-listing.ts';
 
 /**

@@ -8,10 +8,10 @@ import {
   listingQuery,
   prefetchShownRows,
 } from '../../../shared/api/children.ts';
+import { ApiFault } from '../../../shared/http/fault.ts';
 import { nextPaint } from '../../../shared/next-paint.ts';
 import { changes } from '../../../shared/stores/changes.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
-import { ApiFault } from '../../../shared/wire/fault.ts';
 
 /** Shortest time between two updates of the order and the counts, ms. The cells in view do not wait for them. */
 const PAUSE_MS = 1_000;

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { importMutation, planDifferences } from '../../../shared/api/transfer.ts';
 import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
+import { currentEnsemble } from '../../../shared/http/address.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
@@ -9,7 +10,6 @@ import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useLabel } from '../../../shared/stores/use-label.ts';
 import { Checkbox } from '../../../shared/ui/field.tsx';
-import { currentEnsemble } from '../../../shared/wire/address.ts';
 import type { ComparisonSides } from './compare-form.tsx';
 import { useCompareTexts } from './en.ts';
 

@@ -1,12 +1,12 @@
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
+import { currentEnsemble } from '../../../shared/http/address.ts';
 import { parentOf } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Field, Select } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
 import type { CompareSearch } from '../../../shared/url/compare-search.ts';
-import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { resolvedPath } from '../node/typed-paths.ts';
 import { pastedPath } from '../workbench/pasted-path.ts';
 import css from './compare.module.css';

@@ -1,11 +1,11 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleCard } from '@vivarium/contract';
 import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
+import { currentEnsemble, pageAddress } from '../../../shared/http/address.ts';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
 import { Select } from '../../../shared/ui/field.tsx';
-import { currentEnsemble, pageAddress } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 
 /**

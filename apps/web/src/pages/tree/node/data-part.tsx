@@ -3,13 +3,13 @@ import { type Bytes, editableText, editsAlike, type Opened, openValue } from '@v
 import { Maximize2, Minimize2 } from 'lucide-react';
 import { useLayoutEffect, useMemo, useReducer, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { useStore } from '../../../shared/store.ts';
 import { type Draft, drafts, edited } from '../../../shared/stores/drafts.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import type { MenuItem } from '../../../shared/ui/menu.tsx';
 import type { ViewParam } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
-import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
 import { isMaximised } from '../maximised.ts';
 import { saveRequest } from '../save/save-state.ts';

@@ -1,10 +1,10 @@
 import type { NodeView } from '@vivarium/contract';
 import { type Bytes, editsAlike, encodeText, openValue, replacement, stepsOf } from '@vivarium/values';
+import { base64OfBytes, bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { isMultiline } from '../../../shared/line-end.ts';
 import { createStore } from '../../../shared/store.ts';
 import type { Draft } from '../../../shared/stores/drafts.ts';
 import type { ViewParam } from '../../../shared/url/tree-search.ts';
-import { base64OfBytes, bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import type { Caret } from './plain-area.tsx';
 
 const CELL_CHARS_MAX = 2_000;

@@ -1,6 +1,7 @@
 import { Plus } from 'lucide-react';
 import { useMemo } from 'react';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
+import { faultOf } from '../../../shared/http/fault.ts';
 import { MeaningLine } from '../../../shared/impact/impact.tsx';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { nameOf, parentOf } from '../../../shared/path.ts';
@@ -17,7 +18,6 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { useIsSkimmed } from '../../../shared/ui/use-is-skimmed.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { MenuButton } from '../actions/znode-menu.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';

@@ -1,6 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { StatView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
+import { currentEnsemble } from '../../../shared/http/address.ts';
 import { formatAge, formatStamp } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
@@ -9,7 +10,6 @@ import { useServerNowMs } from '../../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../../shared/stores/keeper.ts';
 import { Fact, Facts } from '../../../shared/ui/facts.tsx';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
-import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { counterOfHex, epochOfHex } from '../../../shared/zxid.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node-head.module.css';

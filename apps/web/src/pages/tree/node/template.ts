@@ -1,8 +1,8 @@
 import { type AclView, isMaskedAcl, type NodeView } from '@vivarium/contract';
 import { encodeText, openValue, utf8 } from '@vivarium/values';
+import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { nameOf } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
-import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import type { LoadedFile } from './value/files.tsx';
 
 /** The initial content of the dialog that creates a znode. */

@@ -1,10 +1,10 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { cachedQuery } from '../../../shared/api/query-client.ts';
 import { refetchNode } from '../../../shared/api/tree.ts';
+import { faultOf } from '../../../shared/http/fault.ts';
 import { nodeQuery } from '../../../shared/stores/node-query.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
 import { znodes } from '../../../shared/stores/znodes.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 
 /** Shortest time between two reads of a value that is too large for the stream, ms. */
 const PAUSE_MS = 100;

@@ -9,8 +9,8 @@ import {
   openValue,
   type Problem,
 } from '@vivarium/values';
+import { base64OfBytes } from '../../../shared/http/bytes.ts';
 import type { Draft } from '../../../shared/stores/drafts.ts';
-import { base64OfBytes } from '../../../shared/wire/bytes.ts';
 import { baseBytesOf, openEditor, savesNull } from '../node/draft.ts';
 import { dataBytesMax } from '../node/value/files.tsx';
 

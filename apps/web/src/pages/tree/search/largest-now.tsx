@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { largestNodesQuery } from '../../../shared/api/tree.ts';
+import { currentEnsemble } from '../../../shared/http/address.ts';
 import { formatBytes, formatCount } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { AnswerList } from '../../../shared/ui/answer-list.tsx';
-import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
 

@@ -1,10 +1,10 @@
 import { fetchNode } from '../../../shared/api/tree.ts';
+import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
+import { faultOf } from '../../../shared/http/fault.ts';
 import { useFaultText } from '../../../shared/i18n/language.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { copyText } from '../../../shared/ui/copy.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
-import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { copyOf } from '../node/value/copy-item.ts';
 import { useValueTexts } from '../node/value/en.ts';

@@ -1,9 +1,9 @@
 import { SELECTED_NAMES_MAX } from '@vivarium/contract';
 import { useRef, useState } from 'react';
+import { faultOf } from '../../../shared/http/fault.ts';
 import { useFaultText } from '../../../shared/i18n/language.ts';
 import type { RowSelection } from '../../../shared/ui/table/types.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { selected, useSelect, useSelection } from '../selection/selected.ts';
 import { hasRow, NOTHING, type Selection, withRows } from '../selection/selection.ts';

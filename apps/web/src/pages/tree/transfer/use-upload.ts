@@ -1,7 +1,7 @@
 import type { Fault, UploadResult } from '@vivarium/contract';
 import { useRef, useState } from 'react';
 import { type UploadFormat, upload } from '../../../shared/api/transfer.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
+import { faultOf } from '../../../shared/http/fault.ts';
 import { type PickedSource, packFolder } from './picked-folder.ts';
 
 interface UploadState {

@@ -1,6 +1,7 @@
 import { useQueries } from '@tanstack/react-query';
 import { Star } from 'lucide-react';
 import { nodeAccessQuery } from '../../../shared/api/tree.ts';
+import { faultOf } from '../../../shared/http/fault.ts';
 import { compareNames } from '../../../shared/path.ts';
 import { siblingLabels } from '../../../shared/sibling-labels.ts';
 import { setBookmark, useBookmarks, useIsBookmarked } from '../../../shared/stores/bookmarks.ts';
@@ -10,7 +11,6 @@ import { usePopup } from '../../../shared/ui/popup.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { NO_SEARCH } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { focusAfter } from './navigation-focus.ts';
 

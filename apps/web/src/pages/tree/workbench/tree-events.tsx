@@ -2,12 +2,12 @@ import { Link } from '@tanstack/react-router';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
 import { LatestList } from '../../../shared/activity/latest-list.tsx';
+import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { escapeInvisible, shortPath } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { storedChoice } from '../../../shared/stores/stored-choice.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
-import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './tree-events.module.css';
 

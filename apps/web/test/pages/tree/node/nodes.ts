@@ -1,5 +1,5 @@
 import type { NodeView, StatView } from '@vivarium/contract';
-import { base64OfBytes, bytesOfText } from '../../../../src/shared/wire/bytes.ts';
+import { base64OfBytes, bytesOfText } from '../../../../src/shared/http/bytes.ts';
 
 export const base64 = (text: string): string => base64OfBytes(bytesOfText(text));
 

@@ -8,9 +8,9 @@ import { replacingDraft } from '../../../../src/pages/tree/node/draft.ts';
 import { type DraftSource, useDraft } from '../../../../src/pages/tree/node/use-draft.ts';
 import { prepareChange } from '../../../../src/pages/tree/save/prepare-change.ts';
 import { type SaveFailure, useSendChanges } from '../../../../src/pages/tree/save/use-send-changes.ts';
+import { bytesOfBase64, bytesOfText } from '../../../../src/shared/http/bytes.ts';
 import { drafts, useHasDraft } from '../../../../src/shared/stores/drafts.ts';
 import { toast } from '../../../../src/shared/ui/toast.ts';
-import { bytesOfBase64, bytesOfText } from '../../../../src/shared/wire/bytes.ts';
 import { PageBench, refusal, settle } from '../../../page-bench.tsx';
 import { base64, nodeOf } from './nodes.ts';
 

@@ -1,6 +1,6 @@
+import { ensembleKey } from '../../../../shared/http/address.ts';
 import { storedValue } from '../../../../shared/stores/stored-choice.ts';
 import type { ViewParam } from '../../../../shared/url/tree-search.ts';
-import { ensembleKey } from '../../../../shared/wire/address.ts';
 
 const PATHS_MAX = 200;
 

@@ -1,7 +1,7 @@
 import { type Bytes, editableText, openValue } from '@vivarium/values';
+import { base64OfBytes } from '../../../../shared/http/bytes.ts';
 import { copyText } from '../../../../shared/ui/copy.ts';
 import type { MenuItem } from '../../../../shared/ui/menu.tsx';
-import { base64OfBytes } from '../../../../shared/wire/bytes.ts';
 import { useValueTexts } from './en.ts';
 
 type CopyOption = readonly ['stored' | 'decoded' | 'base64', string];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { confirmLargeWrite, largeWritePrompt } from '../../../src/shared/wire/large-write-prompt.ts';
+import { confirmLargeWrite, largeWritePrompt } from '../../../src/shared/http/large-write-prompt.ts';
 
 it('gives each of two concurrent large writes its own answer', async () => {
   const members = ['zk1', 'zk2'];

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, it } from 'vitest';
-import { adoptFormerKeys } from '../../../src/shared/wire/former-keys.ts';
+import { adoptFormerKeys } from '../../../src/shared/http/former-keys.ts';
 
 it('copies the bookmarks of an earlier release once, and moves its drafts to one ensemble', () => {
   localStorage.setItem('vivarium.bookmarks@prod', '/a');

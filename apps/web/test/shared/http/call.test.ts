@@ -1,9 +1,9 @@
 import { CONFIRMED_MEMBERS_HEADER, type NodeView, type SetResult } from '@vivarium/contract';
 import { afterEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
-import { getAddress, postAddress } from '../../../src/shared/wire/address.ts';
-import { get, post } from '../../../src/shared/wire/call.ts';
-import { faultOf } from '../../../src/shared/wire/fault.ts';
-import { largeWritePrompt } from '../../../src/shared/wire/large-write-prompt.ts';
+import { getAddress, postAddress } from '../../../src/shared/http/address.ts';
+import { get, post } from '../../../src/shared/http/call.ts';
+import { faultOf } from '../../../src/shared/http/fault.ts';
+import { largeWritePrompt } from '../../../src/shared/http/large-write-prompt.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

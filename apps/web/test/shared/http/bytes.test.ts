@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { base64OfBytes, bytesOfBase64, textOfBytes } from '../../../src/shared/wire/bytes.ts';
+import { base64OfBytes, bytesOfBase64, textOfBytes } from '../../../src/shared/http/bytes.ts';
 
 describe('byte conversion', () => {
   it('restores any bytes from base64', () => {

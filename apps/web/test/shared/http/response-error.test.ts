@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { responseError } from '../../../src/shared/wire/fault.ts';
+import { responseError } from '../../../src/shared/http/fault.ts';
 
 it.each([
   [413, 'PROXY_BODY_LIMIT'],
