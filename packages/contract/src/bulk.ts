@@ -44,6 +44,7 @@ export const deleteTreeBody = Type.Object(
     typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
     /** Whether to delete ephemeral nodes too. Required if the `deletePlan` job found any ephemeral nodes. */
     ephemeralsToo: Type.Optional(Type.Boolean()),
+    /** The rows of the plan that the user checked or unchecked. */
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
@@ -91,6 +92,7 @@ export const copyTreeBody = Type.Object(
     ensemble: sourceEnsemble,
     /** Id of a finished `copyPlan` job with the same kind, source and target. Without it, the job makes its own plan. */
     plan: Type.Optional(planId),
+    /** The rows of the plan that the user checked or unchecked. */
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
@@ -112,6 +114,7 @@ export const aclTreeBody = Type.Object(
     acl: treeAcl,
     /** Id of a finished `aclPlan` job with the same path and ACL. Without it, the job makes its own plan. */
     plan: Type.Optional(planId),
+    /** The rows of the plan that the user checked or unchecked. */
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },

@@ -242,6 +242,7 @@ export const cleanupBody = Type.Object(
     typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
     /** Required if ephemeral nodes were selected. */
     ephemeralsToo: Type.Optional(Type.Boolean()),
+    /** The rows of the plan that the user checked or unchecked. */
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },

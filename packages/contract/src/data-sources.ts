@@ -73,6 +73,7 @@ export const connectionView = Type.Object(
   {
     label: Type.String(),
     embedded: Type.Boolean(),
+    /** State of each data source. */
     means: Type.Array(dataSourceView),
     refusedWords: Type.Array(refusedWord),
     whitelist: Type.Optional(whitelistView),

@@ -39,6 +39,7 @@ export type EditPlanBody = Static<typeof editPlanBody>;
 export const editBody = Type.Object(
   {
     plan: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
+    /** The rows of the plan that the user checked or unchecked. */
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },

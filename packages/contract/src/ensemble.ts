@@ -83,6 +83,7 @@ export const memberView = Type.Object(
     latencyMs: orNull(
       Type.Object({ min: Type.Number(), avg: Type.Number(), max: Type.Number() }, noExtraKeys),
     ),
+    /** Metrics from `mntr`. */
     figures: Type.Optional(memberFigures),
     /** When the member last answered a status poll; null if it never has. */
     polledAtMs: orNull(wallMs),
@@ -316,6 +317,7 @@ export const standingView = Type.Object(
   },
   noExtraKeys,
 );
+/** Status of the ensemble as a whole. */
 export type StandingView = Static<typeof standingView>;
 
 /** Number of voters and observers of the embedded ensemble. The page uses them to translate the English `label`. */
@@ -364,6 +366,7 @@ export const ensembleView = Type.Object(
     /** How the dashboard is notified of znode changes. */
     treeMeans: Type.Union([Type.Literal('recursive watch'), Type.Literal('watches on what is open')]),
     members: Type.Array(memberView),
+    /** Status of the ensemble as a whole. */
     standing: standingView,
     /** Recorded elections, oldest first. GET /api/ensemble/failover returns all details of one. */
     failovers: Type.Array(failoverSummary),

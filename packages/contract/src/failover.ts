@@ -170,6 +170,7 @@ export type VoteDecision = Static<typeof voteDecision>;
  * uncertainty of the event's time in ± ms. Both are absent if the member itself reported the event.
  */
 const seenBy = {
+  /** The data source that observed this. */
   means: Type.Optional(dataSourceName),
   resolutionMs: Type.Optional(Type.Number()),
 };

@@ -196,6 +196,7 @@ export const restorePlan = Type.Object(
     create: Type.Integer(),
     change: Type.Integer(),
     same: Type.Integer(),
+    /** Number of znodes that the restore skips because of a conflict or a failure. */
     kept: Type.Integer(),
     ephemeral: Type.Integer(),
     hidden: Type.Integer(),
@@ -243,6 +244,7 @@ export const restoreBody = Type.Object(
     digest: Type.String({ pattern: '^[0-9a-f]{64}$' }),
     /** The znode's name, typed by the user to confirm; required to write more than `TYPED_NAME_ABOVE` znodes. */
     typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
+    /** The rows of the plan that the user checked or unchecked. */
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },

@@ -31,4 +31,5 @@ export type PlantNode = Static<typeof plantNode>;
  * the znodes near the root.
  */
 export const plantView = Type.Object({ nodes: Type.Array(plantNode), readAtMs: wallMs }, noExtraKeys);
+/** Recently changed znodes and those near the root, for the Overview page. */
 export type PlantView = Static<typeof plantView>;

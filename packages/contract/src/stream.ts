@@ -36,6 +36,7 @@ export const since = Type.Object(
   { stream: Type.String({ maxLength: 64 }), seq: Type.Integer({ minimum: 0 }) },
   noExtraKeys,
 );
+/** Cursor from which a page resumes the change stream. */
 export type Since = Static<typeof since>;
 
 /** First message of a page on its WebSocket: the single-use ticket, and the stream position to resume from. */

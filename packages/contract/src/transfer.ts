@@ -254,6 +254,7 @@ export const importBody = Type.Object(
     plan: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
     /** Whether to overwrite existing nodes whose data or ACL differ; otherwise they stay unchanged. */
     overwrite: Type.Boolean(),
+    /** The rows of the plan that the user checked or unchecked. */
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },

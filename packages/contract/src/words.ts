@@ -4,6 +4,7 @@ import { reasonData } from './reason.ts';
 import { noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 export const word = Type.Union(WORDS.map((each) => Type.Literal(each)));
+/** A four-letter command, such as `mntr`. */
 export type Word = (typeof WORDS)[number];
 
 export const wordQuery = Type.Object(

@@ -17,6 +17,7 @@ import { afterAwake } from './after-awake.ts';
 export const MAX_ANSWER_BYTES = 1024 * 1024;
 export const ANSWER_TIMEOUT_MS = 5_000;
 
+/** The endpoint of a server. */
 export interface Where {
   readonly host: string;
   readonly port: number;

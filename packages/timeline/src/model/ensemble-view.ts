@@ -135,6 +135,7 @@ export interface CanaryView {
 export interface EnsembleView {
   /** Sorted by id. */
   readonly members: readonly MemberView[];
+  /** State of each data source. */
   readonly means: Readonly<Record<DataSourceName, DataSourceState>>;
   readonly verdict: Verdict;
   /** Highest established epoch. */

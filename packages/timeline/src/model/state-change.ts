@@ -16,6 +16,7 @@ export interface ChangeTime {
 /** A member has entered a state, a phase or a role. Lanes, causes, marks and events are all read from these changes. */
 export type StateChange = PhasedState &
   ChangeTime & {
+    /** The data source that observed the change. */
     readonly means: DataSourceName;
     readonly failure: MemberFailure | null;
     /** Set if the member's port was found closed in this state. */
