@@ -44,10 +44,10 @@ export class WholeSearch {
   async read(isForced: boolean): Promise<IndexResult<FoundRecipes>> {
     if (isForced) this.#cached.clear();
     const last = this.#last;
-    const isKept =
+    const isCached =
       last !== null &&
       (last.changes === this.#changes || Math.abs(this.#wallMs() - last.found.atMs) < BACKGROUND_SEARCH_MS);
-    const value = isKept && !isForced ? last.found : await this.list();
+    const value = isCached && !isForced ? last.found : await this.list();
     if (this.#last?.changes === this.#changes) return { is: 'current', value };
     return { is: 'stale', value, sinceMs: value.atMs, overdueSinceMs: null };
   }

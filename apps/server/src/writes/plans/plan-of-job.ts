@@ -108,8 +108,8 @@ export function overwrites({ kind, body }: JobSpec): boolean {
 
 /** Returns a step as a job takes it. */
 export function stepFor(spec: JobSpec, step: PlannedStep): PlannedStep {
-  const isKept = step.op === 'change' && !step.isCheck && !overwrites(spec);
-  return isKept ? { op: 'none', what: 'kept', path: step.path, detail: 'change' } : step;
+  const isSkipped = step.op === 'change' && !step.isCheck && !overwrites(spec);
+  return isSkipped ? { op: 'none', what: 'kept', path: step.path, detail: 'change' } : step;
 }
 
 export async function* stepsOf({ plan, spec }: JobSteps): AsyncGenerator<PlannedStep> {

@@ -129,10 +129,10 @@ export class UndoStore {
 
   /**
    * Starts to store a job's undo steps. For a resumed job, they are appended to the steps of its earlier runs. If
-   * `isKept` is false, nothing is stored.
+   * `isStored` is false, nothing is stored.
    */
-  async begin(id: string, isKept = true, author?: Author): Promise<UndoLedger> {
-    if (!isKept) return new UndoLedger(null);
+  async begin(id: string, isStored = true, author?: Author): Promise<UndoLedger> {
+    if (!isStored) return new UndoLedger(null);
     const file = this.#file(id);
     const earlier = this.has(id) ? await file.read() : [];
     if (file.problem === 'newer') throw apiError('NEWER_FORMAT');

@@ -195,13 +195,13 @@ export class TreeMaker {
    * whose write is refused counts as failed. Do not call this if the job stopped early: after a resume, the final ACLs
    * could forbid creating the missing children.
    *
-   * @param isKept selects nodes that keep the temporary entry, because the job will retry some of their descendants
+   * @param willRetry selects nodes that keep the temporary entry, because the job will retry some of their descendants
    */
-  async finish(counters: readonly CounterStep[], isKept: (path: string) => boolean): Promise<void> {
+  async finish(counters: readonly CounterStep[], willRetry: (path: string) => boolean): Promise<void> {
     const context = { ...this.#context, client: this.client };
     for (const path of await raiseCounters(this.#job, context, this.#ledger, counters))
       this.refused.add(path);
-    const left = [...this.#unfinished.values()].filter(({ path }) => !isKept(path));
+    const left = [...this.#unfinished.values()].filter(({ path }) => !willRetry(path));
     this.#unfinished.clear();
     while (left.length > 0) left.push(...(await this.#finishAll(left.splice(-WRITES_AT_ONCE))));
   }

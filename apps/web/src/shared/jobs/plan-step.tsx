@@ -20,11 +20,11 @@ interface StepProps {
   readonly row: PlanRow;
   /** The path to which that of the row is relative. */
   readonly top: string | undefined;
-  readonly isKept: boolean;
+  readonly isSkipped: boolean;
 }
 
 /** Shows the znode of a plan's row with its warnings and, beside it, its values, its ACLs or why it is left out. */
-export function Step({ row, top, isKept }: StepProps) {
+export function Step({ row, top, isSkipped }: StepProps) {
   const t = useJobTexts();
   const idOf = useSessionId();
   const { op, path, detail, acl, warnings } = row;
@@ -63,7 +63,7 @@ export function Step({ row, top, isKept }: StepProps) {
               name
             )}
           </span>{' '}
-          <span className="soft">{isKept ? t('why.change') : notesOf(row, t, idOf).join(' · ')}</span>
+          <span className="soft">{isSkipped ? t('why.change') : notesOf(row, t, idOf).join(' · ')}</span>
         </div>
         {warnings.map((warning) => {
           const Icon = widens(warning) ? LockOpen : TriangleAlert;

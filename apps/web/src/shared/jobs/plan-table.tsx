@@ -29,8 +29,8 @@ interface PlanTableProps {
 /** Shows the rows of a plan. Those of a preview have ticks. */
 export function PlanTable({ rows, job, error = null, ticking, overwrite = true, onNearEnd }: PlanTableProps) {
   const t = useJobTexts();
-  const isKept = ({ op }: PlanRow): boolean => op === 'change' && !overwrite;
-  const selection = useRowSelection(rows ?? [], ticking, (row) => row.op === 'none' || isKept(row));
+  const isSkipped = ({ op }: PlanRow): boolean => op === 'change' && !overwrite;
+  const selection = useRowSelection(rows ?? [], ticking, (row) => row.op === 'none' || isSkipped(row));
   const table: CommonProps<PlanRow> = {
     label: t('rows.label'),
     testId: 'plan-rows',
@@ -41,7 +41,7 @@ export function PlanTable({ rows, job, error = null, ticking, overwrite = true, 
     selection,
     rowData: (row) => ({
       'data-step': row.what === 'failed' ? row.what : row.op,
-      'data-kept': isKept(row) || selection?.has(row) === false,
+      'data-kept': isSkipped(row) || selection?.has(row) === false,
     }),
     columns: [
       {
@@ -51,7 +51,7 @@ export function PlanTable({ rows, job, error = null, ticking, overwrite = true, 
         cell(row) {
           if (row.what === 'failed') return t('op.failed');
           if (row.what === 'kept') return t('op.keep');
-          if (!isKept(row) && selection?.has(row) !== false) return t(`op.${row.op}`);
+          if (!isSkipped(row) && selection?.has(row) !== false) return t(`op.${row.op}`);
           return t(row.op === 'change' || row.op === 'delete' ? 'op.keep' : 'op.none');
         },
       },
@@ -60,7 +60,11 @@ export function PlanTable({ rows, job, error = null, ticking, overwrite = true, 
         fit: 'wrap',
         className: css.step,
         cell: (row) => (
-          <Step row={row} top={(row.op !== 'delete' && job?.target) || job?.path} isKept={isKept(row)} />
+          <Step
+            row={row}
+            top={(row.op !== 'delete' && job?.target) || job?.path}
+            isSkipped={isSkipped(row)}
+          />
         ),
       },
     ],
