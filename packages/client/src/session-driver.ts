@@ -34,7 +34,7 @@ const IDLE_TIMEOUT_MIN_MS = 6_000;
  * burst does not grow one huge buffer.
  */
 const LONG_WRITE_BYTES = 64 * 1024;
-const KEPT_BUFFER_BYTES = 512 * 1024;
+const RETAINED_BUFFER_BYTES = 512 * 1024;
 const FRESH_BUFFER_BYTES = 16 * 1024;
 
 /** Four-letter command that a member answers with `ro` or `rw`. */
@@ -375,7 +375,7 @@ export class SessionDriver {
     const bytes = out.copy();
     out.reset();
     // Replace a buffer that a burst has enlarged, so that its memory is released.
-    if (out.bytes.length > KEPT_BUFFER_BYTES) out.bytes = new Uint8Array(FRESH_BUFFER_BYTES);
+    if (out.bytes.length > RETAINED_BUFFER_BYTES) out.bytes = new Uint8Array(FRESH_BUFFER_BYTES);
     this.connection?.send(bytes);
   }
 

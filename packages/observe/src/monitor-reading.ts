@@ -9,7 +9,7 @@ import { hasFallen, showsStart, type UptimeReading } from './process-start.ts';
  * Minimum time between updates of the `mntr` metrics. It limits memory use, because the event history retains each
  * distinct reading.
  */
-const FIGURES_KEPT_MS = 4_000;
+const METRICS_TTL_MS = 4_000;
 
 /** Parts of a member's status that `srvr` does not contain. */
 type Values = Pick<MemberStatus, 'sessions' | 'uptimeMs' | 'figures'>;
@@ -40,7 +40,7 @@ export class MonitorReading {
       uptimeMs >= 0 ? this.#withStart({ figures: read, uptimeMs, askedAtMs }, clock.wallMs()) : read;
     this.readAtMs = nowMs;
     this.#values = {
-      figures: retained !== undefined && nowMs - retained.atMs < FIGURES_KEPT_MS ? retained : figures,
+      figures: retained !== undefined && nowMs - retained.atMs < METRICS_TTL_MS ? retained : figures,
       ...(global === null ? {} : { sessions: global + (wholeNumber(values, 'zk_local_sessions') ?? 0) }),
       ...(uptimeMs >= 0 ? { uptimeMs } : {}),
     };

@@ -1,7 +1,7 @@
 import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { nullIfSystemError } from '@vivarium/platform';
 
-const LINES_KEPT = 1_000;
+const RETAINED_LINES_MAX = 1_000;
 
 /** Keeps the lines typed at the terminal between sessions, in a file that only its owner can read. */
 export class ShellHistoryFile {
@@ -17,8 +17,8 @@ export class ShellHistoryFile {
   static async open(path: string): Promise<ShellHistoryFile> {
     const text = (await readFile(path, 'utf8').catch(nullIfSystemError)) ?? '';
     const lines = text.split('\n').filter((line) => line !== '');
-    if (lines.length > LINES_KEPT * 2) {
-      const retained = lines.slice(-LINES_KEPT);
+    if (lines.length > RETAINED_LINES_MAX * 2) {
+      const retained = lines.slice(-RETAINED_LINES_MAX);
       await writeFile(path, `${retained.join('\n')}\n`, { mode: 0o600 }).catch(nullIfSystemError);
       return new ShellHistoryFile(path, retained);
     }
@@ -27,7 +27,7 @@ export class ShellHistoryFile {
 
   /** The history lines, newest first, as readline expects them. */
   get newestFirst(): string[] {
-    return this.#lines.slice(-LINES_KEPT).reverse();
+    return this.#lines.slice(-RETAINED_LINES_MAX).reverse();
   }
 
   /** Adds a line, unless it holds credentials or repeats the last one. */

@@ -21,8 +21,8 @@ import { DashboardServer } from './server.ts';
 import { type Dashboard, listen } from './start-dashboard.ts';
 
 /** Trees of other copies stay in memory while they have at most this many znodes or bytes. */
-const KEPT_NODES_MAX = 100_000;
-const KEPT_BYTES_MAX = 64 * 1024 * 1024;
+const RETAINED_NODES_MAX = 100_000;
+const RETAINED_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Options of `vivarium open`. */
 interface OpenOptions
@@ -64,7 +64,7 @@ async function openFilesServer(options: OpenOptions, stack: CloseStack) {
   const dataDir = stack.use(temporaryFolder()).path;
   const makeRoom = (): void => {
     for (const { tree, last } of copies)
-      if (tree !== null && (tree.nodeCount > KEPT_NODES_MAX || tree.reservedBytes > KEPT_BYTES_MAX))
+      if (tree !== null && (tree.nodeCount > RETAINED_NODES_MAX || tree.reservedBytes > RETAINED_BYTES_MAX))
         last.forget();
   };
   const copies: OpenedCopy[] = members.map((member) => new OpenedCopy(member, makeRoom));

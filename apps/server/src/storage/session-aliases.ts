@@ -5,7 +5,7 @@ const ALIAS_CHARS = 8;
 /** Number of cached aliases. Without the cache, each list of sessions computes one HMAC for every session. */
 const CACHED_MAX = 50_000;
 /** Least number of recently used aliases that can be resolved. It must exceed the number of open sessions. */
-const KEPT_MIN = 200_000;
+const RETAINED_MIN = 200_000;
 
 /**
  * Creates aliases to show in place of session ids. A session id must stay secret, because the session's password is
@@ -29,7 +29,7 @@ export class SessionAliases {
    * Loads the HMAC key from `file`, or creates and stores one. The key is stored so that aliases in links stay valid
    * after a restart.
    */
-  static async open(file: string, retained = KEPT_MIN): Promise<SessionAliases> {
+  static async open(file: string, retained = RETAINED_MIN): Promise<SessionAliases> {
     return new SessionAliases(await new KeyFile(file).readOrCreate(), retained);
   }
 

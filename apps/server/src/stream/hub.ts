@@ -11,7 +11,7 @@ import { ChangeBuffer } from './change-buffer.ts';
 import { Ring } from './ring.ts';
 import type { ShownZnodes } from './shown-znodes.ts';
 
-const CHANGES_KEPT = 5_000;
+const RETAINED_CHANGES_MAX = 5_000;
 /** Maximum number of events added to the event list per second; further ones are only counted. */
 const EVENTS_PER_SECOND_MAX = 40;
 /** Time to wait for all changes caused by one transaction, so that they are sent in one batch. */
@@ -52,7 +52,7 @@ export class Hub {
   /** Id of this run of the server. Sequence numbers from another run are invalid here. */
   readonly stream = randomBytes(9).toString('base64url');
   readonly #wallMs: () => number;
-  readonly #ring = new Ring<Change>(CHANGES_KEPT);
+  readonly #ring = new Ring<Change>(RETAINED_CHANGES_MAX);
   readonly #pending = new ChangeBuffer();
   /** Cache for `isSeen`, cleared with each batch and when a page changes what it shows. */
   readonly #seen = new Map<string, boolean>();

@@ -14,7 +14,7 @@ const DATA_MAX = 16_384;
  * a few ms.
  */
 export const TAP_WITHIN_MS = 50;
-const SMALL_KEPT = 5_000;
+const RETAINED_SMALL_MAX = 5_000;
 const REFUSED = { NONODE: { stat: null }, NOAUTH: { stat: null, isDenied: true } } as const;
 
 /** A znode after a change, as the stream sends it. */
@@ -55,7 +55,7 @@ export function changedNodes(
     if (read === 'NONODE') return REFUSED.NONODE;
     // ZooKeeper before 3.9.2 returns the stat even without the read permission.
     if (read === 'NOAUTH') return { ...(await fromEnsemble(path, {})), isDenied: true };
-    if (small.size >= SMALL_KEPT) small.clear();
+    if (small.size >= RETAINED_SMALL_MAX) small.clear();
     if (read.stat.dataLength <= DATA_MAX) small.add(path);
     return withValue(statViewOf(read.stat), read, wanted);
   };

@@ -3,7 +3,7 @@ const SLOW_MS = 10;
 /** Latency must stay high for this long, so that one pause of the member does not count, ms. */
 const PERIOD_MS = 100;
 /** The best latency is forgotten after one to two such times, because a link can change, ms. */
-const BEST_KEPT_MS = 300_000;
+const BEST_TTL_MS = 300_000;
 const REST_MAX_MS = 1_000;
 
 /**
@@ -23,7 +23,7 @@ export class Pace {
 
   /** Notes how long a read took. */
   sample(tookMs: number, nowMs: number): void {
-    if (nowMs - this.bestSinceMs > BEST_KEPT_MS) {
+    if (nowMs - this.bestSinceMs > BEST_TTL_MS) {
       this.earlierBestMs = this.bestMs;
       this.bestMs = Infinity;
       this.bestSinceMs = nowMs;

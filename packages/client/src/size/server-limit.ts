@@ -2,13 +2,13 @@ import { DEFAULT_REQUEST_BYTES } from '../machine/limits.ts';
 import type { TrialResult } from './trial.ts';
 
 /** A server may restart with another limit without this client noticing. */
-const RESULT_KEPT_MS = 60_000;
+const RESULT_TTL_MS = 60_000;
 /** Shorter than a restart, because an outdated acceptance can take a member out of service. */
-const ACCEPTED_KEPT_MS = 1_000;
+const ACCEPTED_TTL_MS = 1_000;
 /** On a slow link, an acceptance lasts this many times as long as its trial, so that trials leave time for writes. */
 const SLOW_TRIAL_FACTOR = 20;
 /** Keeps a plan with many large values from waiting for an unreachable server each time. */
-const UNKNOWN_KEPT_MS = 3_000;
+const UNKNOWN_TTL_MS = 3_000;
 
 interface TrialRecord {
   readonly bytes: number;
@@ -26,7 +26,7 @@ export class ServerLimit {
   #running: Promise<void> | null = null;
 
   /** @param maxBytes the largest request that the client may send */
-  constructor(maxBytes: number, acceptedKeptMs = ACCEPTED_KEPT_MS) {
+  constructor(maxBytes: number, acceptedKeptMs = ACCEPTED_TTL_MS) {
     this.#maxBytes = maxBytes;
     this.#acceptedKeptMs = acceptedKeptMs;
   }
@@ -70,11 +70,11 @@ export class ServerLimit {
   async #learn(bytes: number, trial: Trial): Promise<void> {
     const startedAtMs = performance.now();
     const result = await trial(bytes);
-    const slowLinkMs = Math.min(SLOW_TRIAL_FACTOR * (performance.now() - startedAtMs), RESULT_KEPT_MS);
+    const slowLinkMs = Math.min(SLOW_TRIAL_FACTOR * (performance.now() - startedAtMs), RESULT_TTL_MS);
     const keptMs = {
       accepted: Math.max(this.#acceptedKeptMs, slowLinkMs),
-      refused: RESULT_KEPT_MS,
-      unknown: UNKNOWN_KEPT_MS,
+      refused: RESULT_TTL_MS,
+      unknown: UNKNOWN_TTL_MS,
     };
     this.#latest.set(result.outcome, { bytes, result, untilMs: performance.now() + keptMs[result.outcome] });
   }

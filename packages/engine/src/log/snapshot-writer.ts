@@ -9,7 +9,7 @@ const DB_ID = -1;
 /** Marker that is written after the last node and after each checksum. */
 const END_PATH = '/';
 /** If the output buffer is larger than this when it becomes empty, it is replaced to free the memory. */
-const KEPT_CAPACITY_BYTES = 1024 * 1024;
+const RETAINED_CAPACITY_BYTES = 1024 * 1024;
 
 export interface SnapshotOptions {
   /** `stream` omits the file header and the checksums; leaders send this form to learners. */
@@ -193,7 +193,7 @@ export class SnapshotWriter implements TreeHook {
     const left = this.bufferedBytes;
     if (left > this.taken) return;
     if (this.summed < this.taken) this.addToSum(this.taken);
-    if (left === 0 && this.out.bytes.length > KEPT_CAPACITY_BYTES) this.out = new ByteWriter(64 * 1024);
+    if (left === 0 && this.out.bytes.length > RETAINED_CAPACITY_BYTES) this.out = new ByteWriter(64 * 1024);
     else this.out.bytes.copyWithin(0, this.taken, this.out.length);
     this.out.length = left;
     this.summed -= this.taken;

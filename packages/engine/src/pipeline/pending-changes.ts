@@ -8,9 +8,9 @@ import { PathStates } from './path-states.ts';
 import { skipString } from './read-request.ts';
 
 /** Memory for the states of paths without a pending change, which are kept for their decoded path and their node. */
-const KEPT_BYTES = 1024 * 1024;
+const RETAINED_BYTES = 1024 * 1024;
 /** The undo log is reused up to this length. It is freed if a large transaction made it longer. */
-const UNDO_KEPT = 64;
+const RETAINED_UNDO_MAX = 64;
 /** Size of a string's length prefix. */
 const LENGTH_BYTES = 4;
 
@@ -115,7 +115,7 @@ export class PendingChanges {
 
   /** Clears the undo log, so that `rollback` does not undo the changes made so far. */
   keep(): void {
-    if (this.undo.length > UNDO_KEPT) this.undo.length = 0;
+    if (this.undo.length > RETAINED_UNDO_MAX) this.undo.length = 0;
     this.undoCount = 0;
   }
 
@@ -145,7 +145,7 @@ export class PendingChanges {
     const { ephemerals, states } = this;
     while (ephemerals.length > 0 && (ephemerals.peek() as CreatedEphemeral).zxid <= zxid) ephemerals.shift();
     // Wait until the states that survived the last trim can go, or a long backlog would be scanned again and again.
-    if (states.sizeBytes <= KEPT_BYTES || zxid < this.trimmedAt) return;
+    if (states.sizeBytes <= RETAINED_BYTES || zxid < this.trimmedAt) return;
     states.keepAfter(zxid);
     this.lastParent = null;
     this.trimmedAt = this.newest;

@@ -1,11 +1,11 @@
 /** Initial capacity; always a power of two. */
 const FIRST_SLOTS = 4;
 /** A ring with more slots than this is freed once it is empty, so that one burst does not occupy memory forever. */
-const KEPT_SLOTS = 4096;
+const RETAINED_SLOTS = 4096;
 
 /**
  * A queue with constant-time `shift`, stored in a ring buffer. The ring is kept when the queue becomes empty (up to
- * `KEPT_SLOTS`), because a busy queue would otherwise allocate a new array many times a second.
+ * `RETAINED_SLOTS`), because a busy queue would otherwise allocate a new array many times a second.
  */
 export class RingQueue<T> {
   private ring: (T | undefined)[] | null = null;
@@ -34,7 +34,7 @@ export class RingQueue<T> {
     ring[head] = undefined;
     this.head = (head + 1) & (ring.length - 1);
     this.count--;
-    if (this.count === 0 && ring.length > KEPT_SLOTS) this.ring = null;
+    if (this.count === 0 && ring.length > RETAINED_SLOTS) this.ring = null;
     return item;
   }
 

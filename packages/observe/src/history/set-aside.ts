@@ -4,7 +4,7 @@ import { MISSING, nullIf, rename } from '@vivarium/platform';
 
 const EARLIER = 'earlier';
 /** Number of earlier histories that are kept besides the newest one. */
-const OTHERS_KEPT = 2;
+const RETAINED_OTHERS_MAX = 2;
 
 /**
  * Moves the folder `logs` into a folder of its own in `earlier`, beside it, and creates it again, empty. It may hold
@@ -31,7 +31,7 @@ export async function setAside(logs: string, nowMs: number, ageMaxMs: number): P
   // A folder that cannot be measured may hold the longest history, so it stays.
   const others = measured.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   others.sort((a, b) => Number(a.isOld) - Number(b.isOld) || b.bytes - a.bytes);
-  for (const { path } of others.slice(OTHERS_KEPT)) await rm(path, { recursive: true, force: true });
+  for (const { path } of others.slice(RETAINED_OTHERS_MAX)) await rm(path, { recursive: true, force: true });
 }
 
 async function bytesIn(folder: string): Promise<number> {

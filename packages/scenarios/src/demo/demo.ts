@@ -6,7 +6,7 @@ import type { WriteBudget } from '../stage/write-budget.ts';
 import { DemoClient } from './demo-client.ts';
 import { DEMO_ROOT, type DemoActor, type DemoActorName, demoProgram } from './program.ts';
 
-const FACTS_KEPT = 50;
+const RETAINED_FACTS_MAX = 50;
 /** Each running actor with `isLarge` raises the demo's rate limit by this many writes per second. */
 const LARGE_WRITES_PER_SECOND = 15;
 
@@ -67,7 +67,7 @@ export class Demo {
     this.smallLimit = options.budget.limit;
     const { stage, program = demoProgram(), onChange } = options;
     const groupOf = (actor: DemoActor): ClientGroup => {
-      const log = new FactLog(() => stage.wallMs(), FACTS_KEPT);
+      const log = new FactLog(() => stage.wallMs(), RETAINED_FACTS_MAX);
       const members = actor.roles.map(
         (role) => new DemoClient(role, stage, (what, details) => log.add(role.id, what, details), onChange),
       );

@@ -5,7 +5,7 @@ import type { TimedEvent } from '../model/event-times.ts';
 import { MINUTE_MS } from '../model/time-units.ts';
 
 /** Counts are kept for as long as the live lanes reach back. */
-const KEPT_MS = 5 * MINUTE_MS;
+const RETENTION_MS = 5 * MINUTE_MS;
 const COUNTS_MAX = 40;
 
 /** Adds to a member's list of counts whenever its number of clients changes. */
@@ -16,7 +16,7 @@ export function foldClientCounts(before: EnsembleView, after: EnsembleView, even
     const next = nextCount(member, event);
     if (next === null || next.count === known.at(-1)?.count) return member;
     // One older count stays, because the record of an election during a long sleep needs the number from before it.
-    const recent = known.filter((_, at) => (known[at + 2] ?? next).sinceMs > next.sinceMs - KEPT_MS);
+    const recent = known.filter((_, at) => (known[at + 2] ?? next).sinceMs > next.sinceMs - RETENTION_MS);
     return { ...member, clientCounts: withCount(recent, next) };
   });
   return members.every((each, at) => each === after.members[at]) ? after : { ...after, members };

@@ -11,7 +11,7 @@ import { timeOf, withinFacts } from './change-time.ts';
 /** Number of changes that are kept for each member. */
 export const CHANGES_KEPT = 200;
 /** Number of former addresses whose changes are kept, in case they are listed again under another id. */
-const UNLISTED_KEPT = 16;
+const RETAINED_UNLISTED_MAX = 16;
 
 export const UNOBSERVED = { state: 'unknown', reason: 'notAsked', phase: 'unobserved' } as const;
 const HUNG = { state: 'silent', reason: 'late', phase: 'unobserved' } as const;
@@ -75,7 +75,7 @@ export function foldChanges(before: EnsembleView, after: EnsembleView, event: Ti
     return members.every((each, at) => each === after.members[at]) ? after : { ...after, members };
   const listed = members.map(keyOf);
   const all = Object.entries({ ...after.changes, ...Object.fromEntries(lists) });
-  const dropped = all.filter(([key]) => !listed.includes(key)).slice(0, -UNLISTED_KEPT);
+  const dropped = all.filter(([key]) => !listed.includes(key)).slice(0, -RETAINED_UNLISTED_MAX);
   return { ...after, members, changes: Object.fromEntries(all.filter((each) => !dropped.includes(each))) };
 }
 

@@ -21,7 +21,7 @@ const REST_MAX_MS = 1_000;
 const MAX_WAIT_MS = 200;
 /** A request counts as somebody waiting for this long, ms. */
 const WATCHED_MS = 10_000;
-const MEANINGS_KEPT_MS = 30_000;
+const MEANINGS_TTL_MS = 30_000;
 const APPLICATIONS_IN_FLIGHT = 4;
 
 export interface ApplicationRegistryDeps {
@@ -152,7 +152,7 @@ export class ApplicationRegistry {
     const instances = await this.instances();
     const view = this.#deps.index.view(
       (tree) => meaningsOf(path, instances, new ApplicationOwners(tree, MANY_NAMES, [])),
-      { keptMs: MEANINGS_KEPT_MS },
+      { keptMs: MEANINGS_TTL_MS },
     );
     const result = await view.read({ priority: 'user' });
     this.#lastMeanings?.close();

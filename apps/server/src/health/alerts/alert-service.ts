@@ -24,7 +24,7 @@ import type { AlertsFile, StoredAlerts } from './stored-alerts.ts';
 const RENEW_MS = 60_000;
 /** Interval between saves of the alert state, which includes hourly samples of the znode count, ms. */
 const SAVE_MS = HOUR_MS;
-const MESSAGES_KEPT = 50;
+const RETAINED_MESSAGES_MAX = 50;
 
 /** Sends notifications about findings that last. */
 export interface Alerts {
@@ -156,7 +156,7 @@ export class AlertService implements Alerts {
       alert,
       deliveries: destinations.map((to) => ({ to, state: 'waiting', cause: null })),
     };
-    this.#messages = [message, ...this.#messages].slice(0, MESSAGES_KEPT);
+    this.#messages = [message, ...this.#messages].slice(0, RETAINED_MESSAGES_MAX);
     this.#send(message);
   }
 

@@ -4,9 +4,9 @@ import type { MemberStatus, TimelineEvent } from '@vivarium/timeline';
 import type { Collector } from '../engine/collector.ts';
 
 /** How long polls are kept, ms. */
-export const POLLS_KEPT_MS = 120_000;
+export const POLLS_RETENTION_MS = 120_000;
 /** How long the busy time of our own event loop is remembered, ms. */
-const BUSY_KEPT_MS = 30_000;
+const BUSY_RETENTION_MS = 30_000;
 
 export interface Poll {
   readonly atMs: number;
@@ -32,7 +32,7 @@ export const polls: Collector<readonly MemberPolls[]> = {
     const busyInLast = (ms: number): number => {
       const now = { atMs: performance.now(), totalMs: performance.eventLoopUtilization().active };
       const before = busy.findLast(({ atMs }) => atMs <= now.atMs - ms) ?? busy[0] ?? now;
-      busy = [...busy.filter(({ atMs }) => now.atMs - atMs < BUSY_KEPT_MS), now];
+      busy = [...busy.filter(({ atMs }) => now.atMs - atMs < BUSY_RETENTION_MS), now];
       return now.totalMs - before.totalMs;
     };
     const note = (event: TimelineEvent): void => {
@@ -47,7 +47,8 @@ export const polls: Collector<readonly MemberPolls[]> = {
       const timeoutMs = 'reason' in event && event.reason.code === 'noAnswer' ? event.reason.withinMs : 0;
       const tookMs = answer?.answerMs ?? timeoutMs;
       const poll = { atMs: event.wallMs, waitedMs: Math.max(0, tookMs - busyInLast(tookMs)), status: answer };
-      const recent = byAddress.get(address)?.filter(({ atMs }) => poll.atMs - atMs < POLLS_KEPT_MS) ?? [];
+      const recent =
+        byAddress.get(address)?.filter(({ atMs }) => poll.atMs - atMs < POLLS_RETENTION_MS) ?? [];
       byAddress.set(address, [...recent, poll]);
     };
     return {

@@ -5,7 +5,7 @@ import { metric, mntr } from './mntr.ts';
 import { type SessionFact, type SessionsFact, sessions } from './sessions.ts';
 
 /** How long an expiry is remembered, ms. */
-export const ENDS_KEPT_MS = 600_000;
+export const ENDS_RETENTION_MS = 600_000;
 const ENDS_MAX = 1_000;
 /** `dump` prints whole seconds, by another clock, ms. */
 const CLOCK_ERROR_MS = 1_500;
@@ -90,13 +90,13 @@ export const sessionEnds: Collector<ExpirySigns> = {
             expired = [...expired, { fromMs: old.atMs, atMs, by: value - old.value }];
           counts.set(member.address, { atMs, value });
         }
-        ends = ends.filter(({ atMs }) => nowMs - atMs < ENDS_KEPT_MS).slice(-ENDS_MAX);
-        expired = expired.filter(({ atMs }) => nowMs - atMs < ENDS_KEPT_MS);
+        ends = ends.filter(({ atMs }) => nowMs - atMs < ENDS_RETENTION_MS).slice(-ENDS_MAX);
+        expired = expired.filter(({ atMs }) => nowMs - atMs < ENDS_RETENTION_MS);
         const isListed = (now?.expiriesAtMs ?? null) !== null;
         const known = new Set((isListed ? ends : []).map(({ alias }) => alias));
         const ownUnlisted = source.writer.clients.own.sessions.expired.filter(
           ({ id, atMs }) =>
-            nowMs - atMs < ENDS_KEPT_MS + COUNTED_MS && (id === null || !known.has(aliases.of(id))),
+            nowMs - atMs < ENDS_RETENTION_MS + COUNTED_MS && (id === null || !known.has(aliases.of(id))),
         ).length;
         for (const { id } of counted(ends, expired)) record.inferExpiry(id);
         const confirmed = (isListed ? ends : []).filter((end) => {

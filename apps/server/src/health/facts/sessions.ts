@@ -7,7 +7,7 @@ import type { MemberIdentity } from '../engine/subjects.ts';
 import { cons, dump } from './commands.ts';
 
 /** How long the last address of a session is remembered after its connection has gone, ms. */
-const ADDRESS_KEPT_MS = HOUR_MS;
+const ADDRESS_RETENTION_MS = HOUR_MS;
 
 export interface SessionFact {
   /** Unsigned. It is a credential: texts use `alias`. */
@@ -57,7 +57,7 @@ export const sessions: Collector<SessionsFact> = {
         const timeouts = new Map((answers ?? []).flatMap(({ value }) => [...value.timeouts]));
         for (const [id, { line, atMs }] of last) {
           const isListed = answers?.some(({ value }) => value.expiries.has(id)) ?? false;
-          if (!current.has(id) && (!isListed || nowMs - atMs > ADDRESS_KEPT_MS)) last.delete(id);
+          if (!current.has(id) && (!isListed || nowMs - atMs > ADDRESS_RETENTION_MS)) last.delete(id);
           else if (line.timeoutMs !== null) timeouts.set(id, line.timeoutMs);
         }
         if (answers === undefined) return { gaps };

@@ -14,7 +14,7 @@ const UNUSUAL_FACTOR = 10;
 /** At a steady load, the rate and the average stay below this many times those of the intervals before. */
 const STEADY_FACTOR = 2;
 /** Readings that are kept to show the recent load. */
-const READINGS_KEPT = 4;
+const RETAINED_READINGS_MAX = 4;
 
 /** One fsync, pause or request that was long enough to break sessions. */
 export interface Stall {
@@ -53,7 +53,7 @@ export const stalls: Collector<readonly Stall[]> = {
       const readings = earlier.get(key) ?? [];
       const stall = stallIn(figures, readings);
       const older = readings.filter(({ atMs }) => atMs !== figures.atMs);
-      earlier.set(key, [...older, figures].slice(-READINGS_KEPT));
+      earlier.set(key, [...older, figures].slice(-RETAINED_READINGS_MAX));
       if (stall !== null) noticed = [...noticed, { member, kind, atMs: figures.atMs, ...stall }];
     };
     return {

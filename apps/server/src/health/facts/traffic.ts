@@ -9,9 +9,9 @@ import type { MemberIdentity } from '../engine/subjects.ts';
 import { cons } from './commands.ts';
 
 /** Answers to `cons` that are kept of each member. */
-const KEPT = 5;
+const ANSWERS_MAX = 5;
 /** A successful write is remembered for this many answers. */
-const WRITES_KEPT = 15;
+const WRITE_RETENTION_ANSWERS = 15;
 /** The names of successful writes in `cons`. `MULT` is left out, because a failed multi has that name too. */
 const WRITE = /^(CREA|DELE|SETD|SETA)$/;
 /** Shortest interval over which a rate is computed, ms. */
@@ -54,8 +54,8 @@ export const traffic: Collector<readonly ClientTraffic[]> = {
   cost: 'commands',
   open({ source: { status, writer }, aliases }, follow) {
     const connections = follow(cons);
-    const samples = new Samples<Answer['value']>({ kept: KEPT, apartMs: APART_MS });
-    const writers = new Samples<ReadonlySet<bigint>>({ kept: WRITES_KEPT, apartMs: APART_MS });
+    const samples = new Samples<Answer['value']>({ kept: ANSWERS_MAX, apartMs: APART_MS });
+    const writers = new Samples<ReadonlySet<bigint>>({ kept: WRITE_RETENTION_ANSWERS, apartMs: APART_MS });
     return {
       everyMs: Number.POSITIVE_INFINITY,
       read() {

@@ -7,7 +7,7 @@ import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { readBack } from '../../storage/files/whole-lines.ts';
 
 /** Maximum number of actions kept in memory. */
-const KEPT_MAX = 20_000;
+const RETAINED_MAX = 20_000;
 const AGE_MAX_MS = 30 * DAY_MS;
 /**
  * Tolerances for matching a transaction to its audit record, ms. The transaction may be up to `LATE_MS` later than the
@@ -68,7 +68,7 @@ export class PersonActions {
         for (const text of bytes.toString('utf8').split('\n').reverse()) {
           const line = parsed(text);
           if (line === null) continue;
-          if (line.seq <= this.#lastSeq || Date.parse(line.at) < oldestMs || found.length >= KEPT_MAX)
+          if (line.seq <= this.#lastSeq || Date.parse(line.at) < oldestMs || found.length >= RETAINED_MAX)
             break search;
           newest = Math.max(newest, line.seq);
           if (line.kind === 'outcome' && typeof line.path === 'string') made.set(line.of, line.path);
@@ -78,7 +78,7 @@ export class PersonActions {
       }
     }
     this.#lastSeq = newest;
-    this.#actions = [...this.#actions, ...found.reverse()].slice(-KEPT_MAX).map((action) => {
+    this.#actions = [...this.#actions, ...found.reverse()].slice(-RETAINED_MAX).map((action) => {
       const path = made.get(action.seq);
       return path === undefined ? action : { ...action, path };
     });

@@ -7,8 +7,8 @@ import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { SampleValues } from './member-sample.ts';
 
 /** How long the connection counts per host and the size of the largest znode are cached, ms. */
-const HOSTS_KEPT_MS = 60_000;
-const LARGEST_KEPT_MS = 60_000;
+const HOSTS_TTL_MS = 60_000;
+const LARGEST_TTL_MS = 60_000;
 /** Maximum fraction of time spent searching for the largest znode. A slow search is repeated less often. */
 const LARGEST_COST = 0.001;
 
@@ -33,7 +33,7 @@ export class BesideFacts {
     this.#transactions = transactions;
     // Both `read` functions below throw if the value is unknown, so that nothing is cached and the next sample retries.
     this.#hosts = new ExpiringCache({
-      keptMs: HOSTS_KEPT_MS,
+      keptMs: HOSTS_TTL_MS,
       nowMs,
       async read() {
         const isRunning = status.viewModel.current.members.some(({ thread }) => thread === 'running');
@@ -42,7 +42,7 @@ export class BesideFacts {
       },
     });
     this.#largest = new ExpiringCache({
-      keptMs: (tookMs) => Math.max(LARGEST_KEPT_MS, tookMs / LARGEST_COST),
+      keptMs: (tookMs) => Math.max(LARGEST_TTL_MS, tookMs / LARGEST_COST),
       nowMs,
       async read() {
         const [first] = (await largest.list()).nodes ?? [];

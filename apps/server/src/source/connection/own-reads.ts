@@ -1,5 +1,5 @@
 /** Longer than the time between two answers to `mntr` that are still compared, s. */
-const KEPT_S = 240;
+const RETENTION_S = 240;
 /** In one second, reads below further top-level znodes are not counted. */
 const PATHS_MAX = 1_000;
 
@@ -15,7 +15,8 @@ export class OwnReads {
     const second = Math.floor(nowMs / 1_000);
     let counts = this.#seconds.get(second);
     if (counts === undefined) {
-      for (const old of this.#seconds.keys()) if (Math.abs(second - old) > KEPT_S) this.#seconds.delete(old);
+      for (const old of this.#seconds.keys())
+        if (Math.abs(second - old) > RETENTION_S) this.#seconds.delete(old);
       counts = new Map();
       this.#seconds.set(second, counts);
     }

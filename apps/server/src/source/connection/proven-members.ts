@@ -11,8 +11,8 @@ import type { FoundServers } from './session-servers.ts';
 
 export const NO_MEMBERS: MemberList = { config: null, members: [] };
 
-/** A proof that took `SLOW_MS` holds for `SLOW_KEPT_MS`. */
-const [SLOW_MS, SLOW_KEPT_MS] = [2_000, 10_000];
+/** A proof that took `SLOW_MS` holds for `SLOW_TTL_MS`. */
+const [SLOW_MS, SLOW_TTL_MS] = [2_000, 10_000];
 
 type Check = Pick<TreeCheck, 'known' | 'doubt' | 'ready'>;
 
@@ -94,7 +94,7 @@ export class ProvenMembers implements FoundServers {
     } finally {
       const tookMs = performance.now() - startedAtMs;
       if (tookMs < SLOW_MS) this.#checks.delete(key);
-      else setTimeout(() => this.#checks.delete(key), SLOW_KEPT_MS).unref();
+      else setTimeout(() => this.#checks.delete(key), SLOW_TTL_MS).unref();
     }
   }
 

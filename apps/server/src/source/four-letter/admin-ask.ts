@@ -7,7 +7,7 @@ import { isRefusal } from './refusals.ts';
  * How long a refused command is not retried, ms. The member logs each refusal, and its whitelist changes only with a
  * restart.
  */
-const REFUSAL_KEPT_MS = 600_000;
+const REFUSAL_TTL_MS = 600_000;
 
 const LAID_OUT: Readonly<Record<string, (answer: AdminAnswer) => string | null>> = { srvr, mntr };
 
@@ -34,8 +34,7 @@ export function askOrAdmin(ask: Ask, admin: AdminServers): Ask {
       refusals.delete(key);
       return answer;
     }
-    if (answer !== cached?.answer)
-      refusals.set(key, { answer, untilMs: performance.now() + REFUSAL_KEPT_MS });
+    if (answer !== cached?.answer) refusals.set(key, { answer, untilMs: performance.now() + REFUSAL_TTL_MS });
     return instead;
   };
 }

@@ -12,7 +12,7 @@ const LIST_LIMITS = { timeoutMs: 5_000, maxBytes: 16 * 1_048_576 };
  * Time to wait before retrying a four-letter command that a member refused, ms. The member logs each attempt, and its
  * whitelist changes only with a restart.
  */
-const REFUSAL_KEPT_MS = 20_000;
+const REFUSAL_TTL_MS = 20_000;
 /** A member that has left the status poll unanswered for this long is asked for no lists until it answers, ms. */
 const SPARED_AFTER_MS = 2_000;
 
@@ -229,7 +229,7 @@ export class FourLetterClient {
     const reply = await this.#request(ask, member, word);
     if (reply.answer.outcome === 'text') this.#whitelist.add(word);
     if (isRefusal(reply.answer))
-      this.#refusals.set(key, { heard: reply, untilMs: performance.now() + REFUSAL_KEPT_MS });
+      this.#refusals.set(key, { heard: reply, untilMs: performance.now() + REFUSAL_TTL_MS });
     else this.#refusals.delete(key);
     return reply;
   }

@@ -28,7 +28,7 @@ export interface Joins {
 
 type TimedLeaderLoss = Omit<LeaderLoss, 'atMs'> & { readonly time: LogTime | null };
 
-const KEPT = 20;
+const JOINS_MAX = 20;
 const LOSS = /Exception when (?:following|observing) the leader/;
 const COPYING = /Getting a (diff|snapshot) from (?:the )?leader/;
 const DIALLED = /(?:Failed connect to|connecting to) \[?([^\s,]+:\d+)/;
@@ -59,8 +59,8 @@ export class JoinWatch {
       quote: quoteEntry(entry),
       time,
     };
-    if (stage === 'following') this.#dropped = [...this.#dropped.slice(1 - KEPT), loss];
-    this.#failed = stage === 'following' ? [] : [...this.#failed.slice(1 - KEPT), loss];
+    if (stage === 'following') this.#dropped = [...this.#dropped.slice(1 - JOINS_MAX), loss];
+    this.#failed = stage === 'following' ? [] : [...this.#failed.slice(1 - JOINS_MAX), loss];
     this.#copy = null;
     this.#dialled = null;
   }

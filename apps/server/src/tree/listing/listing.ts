@@ -21,7 +21,7 @@ import { ChangeTimes } from './change-times.ts';
 export const SHOWN_BYTES = 200;
 /** Longest time for which a scan blocks the event loop, ms. */
 const SLICE_MS = 20;
-const RESULTS_KEPT = 4;
+const RETAINED_RESULTS_MAX = 4;
 const LINE_FEED = 10;
 
 /** A child; `stat` is null if its ACL denies reading it. */
@@ -131,7 +131,7 @@ export class ChildListing {
       }));
     this.#results.delete(key);
     this.#results.set(key, result);
-    for (const old of [...this.#results.keys()].slice(0, -RESULTS_KEPT)) this.#results.delete(old);
+    for (const old of [...this.#results.keys()].slice(0, -RETAINED_RESULTS_MAX)) this.#results.delete(old);
     return result;
   }
 

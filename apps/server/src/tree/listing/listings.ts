@@ -22,13 +22,13 @@ const UPDATED_MAX = { ensemble: 250, replica: 10_000 };
 /** After a gap in the events, a folder with up to this many children is read whole. */
 const REREAD_MAX = 2_000;
 /** Number of updates of one folder that are kept for the pages that still show them. */
-const UPDATES_KEPT = 12;
+const RETAINED_UPDATES_MAX = 12;
 /** Reading stops if nobody has asked for its progress for this long, ms. */
 const ABANDONED_MS = 30_000;
 const IDLE_MS = 1_800_000;
 /** Estimated memory of one child, and the most for all listings together, bytes. */
 const CHILD_BYTES = 256;
-const KEPT_BYTES_MAX = 201_326_592;
+const RETAINED_BYTES_MAX = 201_326_592;
 const LISTINGS_MAX = 500;
 /** Estimated memory of a child that a listing shares with another, bytes. */
 const SHARED_BYTES = 32;
@@ -273,14 +273,14 @@ export class Listings {
     const retained = new Map<FollowedFolder, number>();
     for (const [id, { path, view, folder, isUpdate, usedAtMs, valueBytes }] of [...this.#entries].reverse()) {
       const newer = retained.get(folder) ?? 0;
-      if (isUpdate && newer >= UPDATES_KEPT) {
+      if (isUpdate && newer >= RETAINED_UPDATES_MAX) {
         this.#entries.delete(id);
         continue;
       }
       const children = view.isPartial ? view.done : view.total;
       bytes += newer === 0 ? children * CHILD_BYTES + valueBytes : children * SHARED_BYTES;
       count += 1;
-      const isTooMuch = count > LISTINGS_MAX || (count > 1 && bytes > KEPT_BYTES_MAX);
+      const isTooMuch = count > LISTINGS_MAX || (count > 1 && bytes > RETAINED_BYTES_MAX);
       const isIdle =
         this.#deps.wallMs() - usedAtMs > IDLE_MS && !(newer === 0 && this.#deps.live?.isShown(path));
       if (isTooMuch || isIdle) this.#entries.delete(id);

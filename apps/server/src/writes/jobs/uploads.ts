@@ -15,7 +15,7 @@ import { type Conversion, type UploadLine, uploadLineOf } from '../transfer/uplo
 import type { UploadHead } from '../transfer/upload-head.ts';
 import { newId } from './job-runner.ts';
 
-const UPLOADS_KEPT = 20;
+const RETAINED_UPLOADS_MAX = 20;
 /** Maximum number of problems reported in the upload response; the import plan lists all of them. */
 const FINDINGS_REPORTED = 20;
 const ID = /^[a-z0-9-]{1,40}$/;
@@ -163,7 +163,7 @@ export class Uploads {
       names.map(async (name) => ({ name, atMs: (await stat(join(this.#dir, name))).mtimeMs })),
     );
     timed.sort((a, b) => b.atMs - a.atMs);
-    for (const { name } of timed.slice(UPLOADS_KEPT)) {
+    for (const { name } of timed.slice(RETAINED_UPLOADS_MAX)) {
       this.origins.delete(basename(name, '.jsonl'));
       await rm(join(this.#dir, name), { force: true });
     }

@@ -13,7 +13,7 @@ import type { PlannedStep } from './step.ts';
 
 const STEPS_FILE = 'steps.jsonl';
 /** Most bytes that the steps of ended jobs may use together. */
-const KEPT_BYTES_MAX = 536_870_912;
+const RETAINED_BYTES_MAX = 536_870_912;
 const READ_BYTES = 524_288;
 
 const summary = Type.Object({
@@ -138,7 +138,7 @@ export async function prunePlans(dirs: readonly string[]): Promise<void> {
   const sizes = await Promise.all(dirs.map(sizeOf));
   let bytes = 0;
   for (const [index, dir] of dirs.entries()) {
-    if (bytes > KEPT_BYTES_MAX) await rm(join(dir, STEPS_FILE), { force: true });
+    if (bytes > RETAINED_BYTES_MAX) await rm(join(dir, STEPS_FILE), { force: true });
     bytes += sizes[index] ?? 0;
   }
 }

@@ -4,7 +4,7 @@ import type { UndoFile } from './undo-file.ts';
 import type { UndoStep } from './undo-step.ts';
 
 /** Smaller files are parsed too quickly to be worth keeping. */
-const KEPT_FROM_BYTES = 65_536;
+const CACHE_FROM_BYTES = 65_536;
 const RETENTION_MS = 30_000;
 
 /** Keeps the steps of the large undo file that was read last. One undo needs them five times, from its preview on. */
@@ -15,7 +15,7 @@ export class LastRecord {
   /** Like `file.read()`. A file that has changed or has a problem is read again. */
   async read(file: UndoFile): Promise<readonly UndoStep[]> {
     const found = await stat(file.path).catch(nullIfSystemError);
-    if (found === null || found.size < KEPT_FROM_BYTES) return file.read();
+    if (found === null || found.size < CACHE_FROM_BYTES) return file.read();
     const stamp = `${file.path} ${found.ino} ${found.size} ${found.ctimeMs}`;
     const steps = this.#cached?.stamp === stamp ? this.#cached.steps : await file.read();
     this.#cached = file.problem === null && file.lost === 0 ? { stamp, steps } : null;

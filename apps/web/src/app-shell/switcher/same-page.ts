@@ -7,7 +7,7 @@ import { parseSearchText, searchText } from '../search-text.ts';
  * Query parameters that are kept when switching ensembles. Ids of members, sessions and jobs are dropped, and so is a
  * selected past time, because they are specific to one ensemble.
  */
-const KEPT = new Set([
+const PRESERVED_PARAMS = new Set([
   'path',
   'tab',
   'as',
@@ -27,7 +27,7 @@ const KEPT = new Set([
 export function samePage(name: string, { pathname, search }: { pathname: string; search: object }): string {
   const page = /^\/c\/[^/]+(\/recipes\/[^/]+|\/[^/]+)?/.exec(pathname)?.[1] ?? '';
   const retained = Object.entries(search).filter(
-    ([key, value]) => KEPT.has(key) && typeof value === 'string',
+    ([key, value]) => PRESERVED_PARAMS.has(key) && typeof value === 'string',
   );
   return pageAddress(`/c/${encodeURIComponent(name)}${page}${searchText(Object.fromEntries(retained))}`);
 }

@@ -1,4 +1,4 @@
-const LINES_KEPT = 200;
+const RETAINED_LINES_MAX = 200;
 
 /**
  * Command history of the shell and the position reached with the arrow keys. Moving past the newest line restores the
@@ -16,7 +16,7 @@ export const emptyHistory: LineHistory = { lines: [], back: 0, draft: '' };
 
 /** Adds a line, unless it repeats the newest one. */
 export function remember({ lines }: LineHistory, line: string): LineHistory {
-  const retained = line === lines.at(-1) ? lines : [...lines, line].slice(-LINES_KEPT);
+  const retained = line === lines.at(-1) ? lines : [...lines, line].slice(-RETAINED_LINES_MAX);
   return { lines: retained, back: 0, draft: '' };
 }
 

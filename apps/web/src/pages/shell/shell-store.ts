@@ -42,7 +42,7 @@ export interface ShellState {
   readonly history: LineHistory;
 }
 
-const ENTRIES_KEPT = 200;
+const RETAINED_ENTRIES_MAX = 200;
 const STORED = ensembleKey('vivarium.shell');
 
 /** State of the shell. It is kept while the user visits other pages; its session and history also survive a reload. */
@@ -118,7 +118,7 @@ function begin(line: string): number {
   const entry: TranscriptEntry = { id, line, result: null, fault: null, isAnew: false, notRun: [] };
   shell.set({
     session: before.session,
-    entries: [...before.entries, entry].slice(-ENTRIES_KEPT),
+    entries: [...before.entries, entry].slice(-RETAINED_ENTRIES_MAX),
     history: remember(before.history, line),
   });
   return id;
@@ -174,7 +174,7 @@ export function addEvents(lines: readonly ShellLine[]): void {
     watches: true,
   };
   const entry: TranscriptEntry = { id: nextId++, line: null, result, fault: null, isAnew: false, notRun: [] };
-  shell.set({ ...now, entries: [...now.entries, entry].slice(-ENTRIES_KEPT) });
+  shell.set({ ...now, entries: [...now.entries, entry].slice(-RETAINED_ENTRIES_MAX) });
 }
 
 export function setHistory(history: LineHistory): void {

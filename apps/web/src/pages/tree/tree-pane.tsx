@@ -29,7 +29,7 @@ import { useTreeDispatch } from './use-tree-dispatch.ts';
 import { BookmarkMenu } from './workbench/bookmark-menu.tsx';
 
 /** This many open branches survive a reload. */
-const KEPT_OPEN_MAX = 500;
+const STORED_OPEN_MAX = 500;
 
 const FoundTree = lazyComponent(async () => (await import('./search/found-tree.tsx')).FoundTree);
 
@@ -42,7 +42,7 @@ export function TreePane() {
     // The store reads a branch when it comes into view.
     for (const path of treeLocation.get('open') ?? []) tree.model.open(path);
     tree.follow('rows');
-    const keep = (): void => treeLocation.set('open', tree.model.openPaths().slice(0, KEPT_OPEN_MAX));
+    const keep = (): void => treeLocation.set('open', tree.model.openPaths().slice(0, STORED_OPEN_MAX));
     const stop = tree.toggles.subscribe(keep);
     return () => {
       stop();

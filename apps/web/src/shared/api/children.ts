@@ -5,7 +5,7 @@ import { get, post } from '../http/call.ts';
 
 const PROGRESS_MS = 250;
 /** How long rows stay cached after they have left the screen, ms. */
-const ROWS_KEPT_MS = 30_000;
+const ROWS_TTL_MS = 30_000;
 
 /** Has the server read all children of a znode. `count` is their last known number. */
 export const listingQuery = (path: string, count: number, evenMany = false) =>
@@ -69,7 +69,7 @@ export const listingRowsQuery = (query: ListingRowsQuery, page: number) =>
     queryKey: ['listing rows', query, page],
     queryFn: ({ signal }) =>
       get('/api/children/rows', { from: String(page * LISTING_PAGE), ...query }, signal),
-    gcTime: ROWS_KEPT_MS,
+    gcTime: ROWS_TTL_MS,
   });
 
 /** The matches of `query` in the listing `newer`, compared with those in its own. */

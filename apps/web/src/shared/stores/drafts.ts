@@ -25,7 +25,7 @@ export interface Draft {
 export type DraftMap = ReadonlyMap<string, Draft>;
 
 /** A draft with more characters than this is kept only in memory and does not survive a reload. */
-const KEPT_CHARS_MAX = 1_048_576;
+const STORED_CHARS_MAX = 1_048_576;
 const PREFIX = `${ensembleKey('vivarium.draft')} `;
 
 /** The paths that have a draft, with the most recently edited one last. It is a new set after each edit. */
@@ -75,7 +75,7 @@ class Drafts {
     this.#drafts.set(path, draft);
     // An older copy must not come back after a reload, as if it were the whole draft.
     tabStorage.remove(PREFIX + path);
-    const fits = draft.text.length + draft.baseText.length <= KEPT_CHARS_MAX;
+    const fits = draft.text.length + draft.baseText.length <= STORED_CHARS_MAX;
     if (fits && tabStorage.set(PREFIX + path, JSON.stringify(draft))) this.#unkept.delete(path);
     else this.#unkept.add(path);
     edited.set(new Set([...edited.get()].filter((each) => each !== path)).add(path));

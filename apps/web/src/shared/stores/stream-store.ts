@@ -67,7 +67,7 @@ const BEFORE_FIRST: StreamState = {
  * Changes of the clock skew up to this many ms are ignored as network jitter. Updating the skew re-renders every
  * relative time on the page, such as "4 min ago".
  */
-const SKEW_KEPT_MS = 50;
+const SKEW_TOLERANCE_MS = 50;
 
 /** Ensembles with this tag are highlighted on every page. */
 export const LOUD_TAG = 'PROD';
@@ -187,7 +187,7 @@ export function foldMessage(
 }
 
 function skewOf({ heardAtMs, skewMs }: StreamState, heardMs: number): number {
-  return heardAtMs !== null && Math.abs(heardMs - skewMs) <= SKEW_KEPT_MS ? skewMs : heardMs;
+  return heardAtMs !== null && Math.abs(heardMs - skewMs) <= SKEW_TOLERANCE_MS ? skewMs : heardMs;
 }
 
 function foldChange(state: StreamState, change: Change): StreamState {

@@ -26,7 +26,7 @@ const STRIKE_MS = 1_200;
  */
 const STILL_MS = 2_000;
 /** Number of folders out of view whose names stay current, so that scrolling back to them reads nothing. */
-const KEPT_LISTS_MAX = 100;
+const RETAINED_LISTS_MAX = 100;
 /** Delay before the rows in view are followed, so that fast scrolling does not read every folder that it passes, ms. */
 const SHOW_MS = 80;
 
@@ -341,7 +341,7 @@ export class TreeStore {
       return;
     }
     const returned = shown.filter((path) => !this.#current.has(path));
-    const retained = [...this.#current].filter(isOpen).slice(0, KEPT_LISTS_MAX);
+    const retained = [...this.#current].filter(isOpen).slice(0, RETAINED_LISTS_MAX);
     this.#current = new Set([...shown, ...retained]);
     this.#view.show({ stats, lists: [...this.#current] });
     if (returned.length > 1 && this.model.order === 'name') void this.catchUp(returned);

@@ -8,7 +8,7 @@ export const enTexts = {
   shutDown: 'The znode running is missing, which means that the cluster was told to shut down.',
 };
 
-const LOGS_KEPT =
+const LOGS_PILE_UP =
   'The peer falls behind, and HBase keeps the waiting logs in oldWALs, where they fill the disks.';
 const EDITS_LOST = 'HBase deletes the waiting logs, and their edits never reach the peer.';
 
@@ -89,7 +89,7 @@ export const en: ApplicationMessages<HBaseZnode> = {
         };
       if (cells.state === 'disabled')
         return {
-          consequence: LOGS_KEPT,
+          consequence: LOGS_PILE_UP,
           fix: `Enable the peer ${cells.peer}, unless it is disabled on purpose.`,
           copy: LIST_PEERS,
         };
@@ -100,7 +100,7 @@ export const en: ApplicationMessages<HBaseZnode> = {
           copy: LIST_PEERS,
         };
       return {
-        consequence: LOGS_KEPT,
+        consequence: LOGS_PILE_UP,
         fix:
           cells.deadServer === null
             ? `Check that the cluster of the peer ${cells.peer} is reachable and has the replicated tables. Do not delete entries: their edits would never reach it.`

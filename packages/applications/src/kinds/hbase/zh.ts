@@ -9,7 +9,7 @@ export const zhTexts: typeof enTexts = {
   shutDown: 'znode running 不存在，表示集群已收到关闭指令。',
 };
 
-const LOGS_KEPT = 'peer 的数据越来越落后，等待复制的日志会留在 oldWALs 中，逐渐占满磁盘。';
+const LOGS_PILE_UP = 'peer 的数据越来越落后，等待复制的日志会留在 oldWALs 中，逐渐占满磁盘。';
 const EDITS_LOST = 'HBase 会删除等待复制的日志，其中的修改永远不会到达 peer。';
 
 export const zh: ApplicationMessages<HBaseZnode> = {
@@ -78,7 +78,7 @@ export const zh: ApplicationMessages<HBaseZnode> = {
         };
       if (cells.state === 'disabled')
         return {
-          consequence: LOGS_KEPT,
+          consequence: LOGS_PILE_UP,
           fix: `如果不是有意禁用，请启用 peer ${cells.peer}。`,
         };
       if (cells.state === 'removed')
@@ -87,7 +87,7 @@ export const zh: ApplicationMessages<HBaseZnode> = {
           fix: 'HBase 也可能把 peer 保存在文件中，请向 HBase 查询该 peer 是否存在。如果存在，这些队列中还有它需要的修改。',
         };
       return {
-        consequence: LOGS_KEPT,
+        consequence: LOGS_PILE_UP,
         fix:
           cells.deadServer === null
             ? `请确认 peer ${cells.peer} 的集群可以连通，并且有要复制的表。不要删除队列中的条目，否则其中的修改永远不会到达 peer。`

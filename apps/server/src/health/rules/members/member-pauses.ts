@@ -6,7 +6,7 @@ import { defineRule, type FindingDraft, type RuleOutcome } from '../../engine/ru
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
-import { longestWait, POLLS_KEPT_MS, polls, stallsIn } from '../../facts/polls.ts';
+import { longestWait, POLLS_RETENTION_MS, polls, stallsIn } from '../../facts/polls.ts';
 import { stallOf, stalls } from '../../facts/stalls.ts';
 import { notReported } from '../../facts/status.ts';
 import { localize } from './localize.ts';
@@ -69,7 +69,7 @@ export const memberPauses = defineRule({
         });
       } else if (
         stallsIn(recent.slice(-AWAITED_POLLS)).length === 1 &&
-        waitMs(POLLS_KEPT_MS) < POLLS_KEPT_MS
+        waitMs(POLLS_RETENTION_MS) < POLLS_RETENTION_MS
       ) {
         // A short run of `doctor` waits a little longer for a second stall.
         gaps.push({

@@ -10,7 +10,7 @@ import type { Hub } from '../../../stream/hub.ts';
 const NOTIFY_MS = 50;
 const REPORTED_AT_ONCE = 20;
 /** Number of newest transactions kept in memory: the longest list, and one to tell that there are more. */
-const KEPT = TXNS_MAX + 1;
+const RETAINED_TXNS_MAX = TXNS_MAX + 1;
 const PATHS_MAX = 100;
 
 type Txn = Parameters<TxnListener['before']>[0];
@@ -75,7 +75,8 @@ export class TxnFeed implements TxnListener {
   after(txn: Txn, bytes: number): void {
     const seen = { facts: factsOf(txn, bytes), visible: this.#visibleOf(this.#before) };
     this.#retained.push(seen);
-    if (this.#retained.length > 2 * KEPT) this.#retained = this.#retained.slice(-KEPT);
+    if (this.#retained.length > 2 * RETAINED_TXNS_MAX)
+      this.#retained = this.#retained.slice(-RETAINED_TXNS_MAX);
     if (this.#fresh.length < REPORTED_AT_ONCE) this.#fresh.push(seen);
     else this.#left += 1;
     this.#timer ??= setTimeout(() => this.#publish(), NOTIFY_MS);

@@ -8,7 +8,7 @@ import type { MaskPredicate } from '../../../tree/masked-tree.ts';
 import type { RecordedHistory, Transactions } from '../../source.ts';
 import { TxnFeed, TxnViews } from './txn-feed.ts';
 
-const NOTHING_KEPT = { more: false, keptFrom: null };
+const NO_HISTORY = { more: false, keptFrom: null };
 
 export interface ObservationOptions {
   readonly hub: Hub;
@@ -40,15 +40,15 @@ export class Observation {
   async txns({ from, to, path, session }: TxnsQuery): Promise<TxnsPage> {
     const { transactions, aliases } = this.#options;
     const { history, reader } = transactions;
-    if (history === null || reader === null) return { txns: [], ...NOTHING_KEPT };
+    if (history === null || reader === null) return { txns: [], ...NO_HISTORY };
     const oldest = await history.oldestZxid();
     const keptFrom = oldest === null ? null : hex64(oldest);
     const latest = this.#feed.latest(TXNS_MAX);
     const isPlain = from === undefined && to === undefined && path === undefined && session === undefined;
     if (isPlain && latest.more) return { txns: [...latest.txns], more: true, keptFrom };
     const id = session === undefined ? null : aliases.idOf(session);
-    if (session !== undefined && id === null) return { txns: [], ...NOTHING_KEPT, keptFrom };
-    if (path !== undefined && !reader.maySee(path)) return { txns: [], ...NOTHING_KEPT, keptFrom };
+    if (session !== undefined && id === null) return { txns: [], ...NO_HISTORY, keptFrom };
+    if (path !== undefined && !reader.maySee(path)) return { txns: [], ...NO_HISTORY, keptFrom };
     const { txns, more } = await findTxns(history, {
       from: from === undefined ? null : Number(from),
       to: to === undefined ? null : Number(to),
@@ -73,7 +73,7 @@ export class Observation {
     await this.#options.catchUp?.();
     const { history, reader } = this.#options.transactions;
     if (history === null || reader === null || !reader.maySee(path))
-      return { path, versions: [], ...NOTHING_KEPT };
+      return { path, versions: [], ...NO_HISTORY };
     const oldest = await history.oldestZxid();
     const { changes, more } = await nodeChanges(
       history,

@@ -7,7 +7,7 @@ import { CleanupApplications } from './cleanup-applications.tsx';
 import { CleanupSamples } from './cleanup-samples.tsx';
 import { useChildrenTexts } from './en.ts';
 
-const KEPT = [
+const SKIP_REASONS = [
   'managed',
   'maybeManaged',
   'notLock',
@@ -24,7 +24,7 @@ export function CleanupFacts({ plan, isSelected }: { readonly plan: JobView; rea
   const t = useChildrenTexts();
   const items = useJobItems(plan);
   const samples = items.filter(({ what }) => what === 'sample');
-  const reasons = KEPT.filter((why) => countOf(plan, why) > 0);
+  const reasons = SKIP_REASONS.filter((why) => countOf(plan, why) > 0);
   const skipped = items.filter(({ what }) => reasons.some((why) => why === what));
   return (
     <>

@@ -20,7 +20,7 @@ import { type PickSource, usePicking } from './use-picking.ts';
 import { ValueCell } from './value-cell.tsx';
 
 /** This many tables keep their scroll position. */
-const KEPT_TABLES_MAX = 30;
+const RETAINED_TABLES_MAX = 30;
 
 interface SheetProps extends Omit<LongTableProps<SheetRow>, 'columns'> {
   readonly rows: PagedRows<SheetRow> | undefined;
@@ -137,7 +137,7 @@ function keptScroll(table: string): NonNullable<LongTableProps<SheetRow>['scroll
     },
     onTop(at) {
       const others = treeLocation.get('tables')?.filter(([each]) => each !== table) ?? [];
-      treeLocation.set('tables', [...others.slice(1 - KEPT_TABLES_MAX), [table, at]]);
+      treeLocation.set('tables', [...others.slice(1 - RETAINED_TABLES_MAX), [table, at]]);
     },
   };
 }
