@@ -1,7 +1,7 @@
 import { type AclView, storedAcl, type WriteGuard } from '@vivarium/contract';
 import { apiError } from '../../base/faults.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
-import { checkKept, type LockOut } from '../../writes/acl/lock-out.ts';
+import { checkKeeperStoresAcl, type LockOut } from '../../writes/acl/lock-out.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 
 /**
@@ -16,6 +16,6 @@ export async function confirmedLockOut(
   const lockOut = await identity.lockOutOf(storedAcl(acl, writes.keeperRelease).acl);
   if (guard?.lockOut === true) return lockOut;
   if (lockOut !== null) throw apiError(lockOut);
-  checkKept(acl, writes.keeperRelease);
+  checkKeeperStoresAcl(acl, writes.keeperRelease);
   return null;
 }

@@ -6,7 +6,7 @@ import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { NameFinder } from '../../tree/name-finder.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
-import { checkKept, withHashes } from '../../writes/acl/lock-out.ts';
+import { checkKeeperStoresAcl, withHashes } from '../../writes/acl/lock-out.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 import { checkNewPath } from '../../writes/znodes/write-limits.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
@@ -73,7 +73,8 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
       const { acl, ...rest } = request.body;
       const body = acl === undefined ? rest : { ...rest, acl: withHashes(acl) };
       checkNewPath(body.path);
-      if (guardOf(request, body.guard)?.lockOut !== true) checkKept(acl ?? [], deps.writes.keeperRelease);
+      if (guardOf(request, body.guard)?.lockOut !== true)
+        checkKeeperStoresAcl(acl ?? [], deps.writes.keeperRelease);
       const { value: made, ...offer } = await deps.writer.create(body, authorOf(request, body.guard));
       return { path: made.path, ...offer };
     },

@@ -22,7 +22,7 @@ import { nameConnection, type OpenedState } from '../../storage/state/open-state
 import type { TreeObservation } from '../../storage/state/tree-facts.ts';
 import { openConnected, type PageOptions } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
-import { connectsAlike, defaultTitle, newRecipients, readForm, withKept } from './connection-form.ts';
+import { connectsAlike, defaultTitle, newRecipients, readForm, withSavedSecrets } from './connection-form.ts';
 import { connectionYaml } from './connection-yaml.ts';
 import { describeSaved } from './describe-saved.ts';
 import { describePasted } from './pasted-text.ts';
@@ -171,7 +171,7 @@ export class AddedEnsembles {
     const addresses = newRecipients(typed, saved, keep);
     if (addresses.some((address) => !trusted.includes(address)))
       return { name: null, hosts: [], refusal: { kind: 'untrusted', addresses } };
-    const settings = withKept(typed, saved, keep);
+    const settings = withSavedSecrets(typed, saved, keep);
     if (!connectsAlike(settings, saved)) return this.#tryAndSave(settings, saved);
     await this.#save({ ...saved, ...settings }, saved);
     return { name, hosts: [] };

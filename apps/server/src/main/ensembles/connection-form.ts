@@ -64,7 +64,7 @@ export function defaultTitle({
 }
 
 /** Adds the saved secrets that the user keeps, unless the form replaces them or has no use for them. */
-export function withKept(
+export function withSavedSecrets(
   typed: ConnectionSettings,
   saved: ConnectionSettings,
   keep: readonly SecretKind[],
@@ -89,7 +89,7 @@ export function newRecipients(
   saved: ConnectionSettings,
   keep: readonly SecretKind[],
 ): string[] {
-  const settings = withKept(typed, saved, keep);
+  const settings = withSavedSecrets(typed, saved, keep);
   const keepsKerberos = saved.options?.kerberos !== undefined && typed.options?.kerberos !== undefined;
   if (isDeepStrictEqual(settings, typed) && !keepsKerberos) return [];
   const known = isDeepStrictEqual(routeOf(saved), routeOf(typed)) ? addressesOf(saved) : [];

@@ -3,7 +3,7 @@ import { nameOf, type Stat } from '@vivarium/jute';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import { inBulk, orThrow, type TreeReader } from '../tree-reader.ts';
 import type { ChildListing } from './listing.ts';
-import { keptBytesOf, readChildren } from './read-children.ts';
+import { readChildren, retainedBytesOf } from './read-children.ts';
 
 type ZnodeChangeEvent = Extract<Change, { kind: 'znode' }>;
 
@@ -103,7 +103,7 @@ export class FollowedFolder {
       for (const name of names) this.#changed.delete(name);
       // Ask again, because the replica must also have the changes that were reported meanwhile.
       const read = await readChildren(inBulk((await source()).tree), base.path, names, {
-        keptBytes: keptBytesOf(base.children),
+        keptBytes: retainedBytesOf(base.children),
         knownBytes: (name) => base.child(name)?.stat?.dataLength,
       });
       const left =

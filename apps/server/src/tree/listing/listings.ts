@@ -15,7 +15,7 @@ import { preferReplica } from '../replica-tree.ts';
 import { inBulk, orNull, orRefusal, orThrow, type TreeReader } from '../tree-reader.ts';
 import { FollowedFolder, type UpdateSource } from './followed-folder.ts';
 import { ChildListing, type ListingParts } from './listing.ts';
-import { FEW_CHILDREN, keptBytesOf, readChildren } from './read-children.ts';
+import { FEW_CHILDREN, readChildren, retainedBytesOf } from './read-children.ts';
 
 /** Most children that one update reads. A page asks for at most one update a second. */
 const UPDATED_MAX = { ensemble: 250, replica: 10_000 };
@@ -165,7 +165,7 @@ export class Listings {
       cversion: listing.parent.cversion,
       ...(behind && { behind }),
     };
-    const valueBytes = keptBytesOf(listing.children);
+    const valueBytes = retainedBytesOf(listing.children);
     this.#entries.set(view.id, { ...entry, view, listing, isUpdate: true, usedAtMs: wallMs(), valueBytes });
     this.#makeRoom();
     if (folder.isOutdated) this.#deps.live?.onOutdated(base.path);

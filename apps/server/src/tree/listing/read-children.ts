@@ -18,7 +18,7 @@ interface ReadOptions {
   readonly onProgress?: (done: number, keptBytes: number) => void;
 }
 
-export const keptBytesOf = (children: readonly ListingEntry[]): number =>
+export const retainedBytesOf = (children: readonly ListingEntry[]): number =>
   children.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
 
 /** Reads the named children of `path` with their values, and returns those that exist, sorted by name. */

@@ -59,7 +59,7 @@ export function proven(us: SessionIdentities): SessionIdentities {
  * Checks that the servers store every entry of an ACL.
  * @throws KEEPER_DROPS_ACL
  */
-export function checkKept(acl: readonly AclView[], keeperRelease: string | null): void {
+export function checkKeeperStoresAcl(acl: readonly AclView[], keeperRelease: string | null): void {
   if (storedAcl(acl, keeperRelease).dropped.length > 0) throw apiError('KEEPER_DROPS_ACL');
 }
 

@@ -106,7 +106,7 @@ async function* linesOf(
   const now = await readNode(here, top, { data: false, acl: true });
   const hasChanged = ({ stat }: SubtreeNode, side: 0 | 1): boolean => stat.mzxid > (zxids[side] ?? 0);
   if (now === null ? what === 'differs' : hasChanged(now.node, 0)) throw apiError('SUBTREE_CHANGED');
-  const keptAcl = withAcls ? null : await nearestAcl(here, top);
+  const inheritedAcl = withAcls ? null : await nearestAcl(here, top);
   const hasCounter = what === 'onlyOther' || detail?.includes('counter') === true;
   const tree = inBulk(other.tree);
   const visit = async (source: string) => {
@@ -121,7 +121,7 @@ async function* linesOf(
     const found = {
       path: movedPath(source, compared.otherPath, compared.path),
       ...dataField(data),
-      acl: (keptAcl ?? acl).map(aclText),
+      acl: (inheritedAcl ?? acl).map(aclText),
       ...(made.isKnown ? { kind: made.kind, ttlMs: made.ttlMs } : {}),
       ...(hasCounter ? { stat: { cversion, numChildren, isKeeper } } : {}),
     };

@@ -74,7 +74,7 @@ export class JobRunner {
   /** The latest run of each job, which lasts until its end is stored. */
   readonly #runs = new Map<string, Promise<void>>();
   readonly #unpublished = new Map<string, ReturnType<typeof setTimeout>>();
-  readonly #keptAtMs = new Map<string, number>();
+  readonly #savedAtMs = new Map<string, number>();
   readonly #keeping = new SerialQueue();
   readonly #handlers: Partial<JobHandlers>;
   #isClosing = false;
@@ -286,7 +286,7 @@ export class JobRunner {
 
   /** Stores jobs one at a time, because two calls at once could write the same file. The files report errors. */
   #keep(job: Job): Promise<void> {
-    this.#keptAtMs.set(job.id, this.#options.wallMs());
+    this.#savedAtMs.set(job.id, this.#options.wallMs());
     return this.#keeping.run(() => writeStoredJob(this.folder(job.id), job));
   }
 
@@ -295,7 +295,7 @@ export class JobRunner {
     for (const { id } of over.slice(0, Math.max(0, over.length - JOBS_KEPT))) {
       this.#jobs.delete(id);
       this.#past.delete(id);
-      this.#keptAtMs.delete(id);
+      this.#savedAtMs.delete(id);
       this.#runs.delete(id);
       await rm(this.folder(id), { recursive: true, force: true });
     }
@@ -317,8 +317,8 @@ export class JobRunner {
       job.spec.loginOwner === undefined ? undefined : this.#jobs.get(job.view.plan?.preview ?? '');
     if (preview !== undefined) this.#options.onChange(preview.view);
     this.#options.onChange(job.view);
-    const keptAtMs = this.#keptAtMs.get(job.id) ?? 0;
-    if (job.isOver || this.#options.wallMs() - keptAtMs < KEEP_MS) return;
+    const savedAtMs = this.#savedAtMs.get(job.id) ?? 0;
+    if (job.isOver || this.#options.wallMs() - savedAtMs < KEEP_MS) return;
     this.#keep(job).catch(this.#logFailure);
   }
 

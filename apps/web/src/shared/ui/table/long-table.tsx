@@ -102,13 +102,13 @@ function Window<Row>({ props, model, hold, lines, paged }: WindowProps<Row>) {
   const view: TableView<Row> = { props, model, cursor, isGrid: isGridOf(props) };
   const isUneven = (isPhone && props.isStacked) || model.columns.some(({ fit }) => fit === 'wrap');
   useEffect(() => onRange?.(from, to), [onRange, from, to]);
-  const keptTop = useRef<number | null>(null);
+  const savedTop = useRef<number | null>(null);
   useEffect(() => {
-    if (keptTop.current === null) {
+    if (savedTop.current === null) {
       const first = Math.min(props.scroll?.first ?? 0, count - 1);
       if (first > 0) for (const place of [startAt, cursor.put]) place(first);
-    } else if (keptTop.current !== top) props.scroll?.onTop(top);
-    keptTop.current = top;
+    } else if (savedTop.current !== top) props.scroll?.onTop(top);
+    savedTop.current = top;
   });
   const order = JSON.stringify([props.question, model.sort, model.filter]);
   const ordered = useRef(order);
