@@ -55,7 +55,7 @@ export async function backupCommand(args: readonly string[]): Promise<number> {
     return faults.length === 0 ? 0 : 1;
   };
   if (isReading) {
-    const found = await listBackups({
+    const list = await listBackups({
       ...options,
       verify: values.verify === true,
       identityFiles: (values.identity as string[] | undefined) ?? [],
@@ -63,8 +63,8 @@ export async function backupCommand(args: readonly string[]): Promise<number> {
       accept: values.accept as string | undefined,
     });
     const isBrief = values.list !== true && values.verify !== true && values.accept === undefined;
-    show(found, isBrief ? lastLines(found) : listLines(found, values.identity !== undefined));
-    return fail(found.faults);
+    show(list, isBrief ? lastLines(list) : listLines(list, values.identity !== undefined));
+    return fail(list.faults);
   }
   const outcome = await backUpOnce(options);
   const { store, backup, deleted } = outcome;

@@ -41,10 +41,10 @@ export function findClientAddress(configText: string): AddressLookup {
 /** Returns the value of the last line that begins with the key. */
 export function setting(configText: string, key: string): string | null {
   const escaped = key.replaceAll('.', '\\.');
-  const found = [
+  const match = [
     ...configText.matchAll(new RegExp(`^[ \\t]*${escaped}[ \\t]*[=:][ \\t]*(.*?)[ \\t]*\\r?$`, 'gm')),
   ];
-  const value = found.at(-1)?.[1];
+  const value = match.at(-1)?.[1];
   return value === undefined || value === '' ? null : value;
 }
 

@@ -86,15 +86,15 @@ export class PageSessions {
    * Finds a session by the digest of its secret and resets its idle timer. Returns null if there is no such session.
    */
   find(id: string): OpenSession | null {
-    const found = this.#byId.get(id);
-    if (found === undefined) return null;
+    const session = this.#byId.get(id);
+    if (session === undefined) return null;
     const nowMs = this.#nowMs();
-    if (this.untilMs(found) <= nowMs || found.principal.isWelcome?.() === false) {
+    if (this.untilMs(session) <= nowMs || session.principal.isWelcome?.() === false) {
       this.#byId.delete(id);
       return null;
     }
-    found.usedAtMs = nowMs;
-    return found;
+    session.usedAtMs = nowMs;
+    return session;
   }
 
   /** Returns when a session ends if it is not used again. */

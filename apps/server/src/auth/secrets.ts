@@ -99,8 +99,8 @@ export class Secrets {
 
   /** Returns the session with this secret, including when it expires; null if there is no such session. */
   details(secret: string): (OpenSession & { readonly untilMs: number }) | null {
-    const found = this.#sessions.find(digest(secret));
-    return found === null ? null : { ...found, untilMs: this.#sessions.untilMs(found) };
+    const session = this.#sessions.find(digest(secret));
+    return session === null ? null : { ...session, untilMs: this.#sessions.untilMs(session) };
   }
 
   /**

@@ -107,9 +107,9 @@ function openTreeServices(
   const known = new WeakMap<PastTree, PastReaders>();
   const readers = async (): Promise<TreeReaders> => {
     const last = await copy.present();
-    const found = known.get(last) ?? readersOf(snapshotSource(last), isMasked, (id) => aliases.of(id));
-    known.set(last, found);
-    return found;
+    const pastReaders = known.get(last) ?? readersOf(snapshotSource(last), isMasked, (id) => aliases.of(id));
+    known.set(last, pastReaders);
+    return pastReaders;
   };
   const loaded =
     <Args extends unknown[], T>(read: (...args: Args) => Promise<T>) =>

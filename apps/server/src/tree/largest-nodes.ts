@@ -50,10 +50,10 @@ export class LargestNodesList {
  * than its parent's.
  */
 function largestSubtrees(counts: Pick<SubtreeCounts, 'of' | 'largestBelow'>): LargestNodes['subtrees'] {
-  const found: { path: string; bytes: number; nodes: number }[] = [];
+  const largest: { path: string; bytes: number; nodes: number }[] = [];
   const open: { readonly path: string; readonly size: SubtreeCount }[] = [];
   let at = '/';
-  while (found.length < LISTED) {
+  while (largest.length < LISTED) {
     for (const path of counts.largestBelow(at, LISTED)) {
       const size = counts.of(path);
       if (size !== null && size.children > 0) open.push({ path, size });
@@ -61,8 +61,8 @@ function largestSubtrees(counts: Pick<SubtreeCounts, 'of' | 'largestBelow'>): La
     open.sort((a, b) => b.size.nodes - a.size.nodes);
     const next = open.shift();
     if (next === undefined) break;
-    found.push({ path: next.path, bytes: next.size.dataBytes, nodes: next.size.nodes });
+    largest.push({ path: next.path, bytes: next.size.dataBytes, nodes: next.size.nodes });
     at = next.path;
   }
-  return found;
+  return largest;
 }

@@ -47,15 +47,15 @@ export class NameFinder {
     const replica = this.#replica();
     // The replica searches each name alone.
     const isOfName = replica !== null && pathWordsOf(text).length === 0;
-    const found = isOfName ? await inReplica(replica, text, under) : await this.#inListing(text, under);
-    const ranked = found.paths
+    const listing = isOfName ? await inReplica(replica, text, under) : await this.#inListing(text, under);
+    const ranked = listing.paths
       .map((path) => ({ path, fit: fitOf(nameOf(path), text.trim().toLowerCase()) }))
       .sort((a, b) => a.fit - b.fit || a.path.length - b.path.length || (a.path < b.path ? -1 : 1));
     const paths = ranked.slice(0, limit ?? FOUND_NODES_MAX).map(({ path }) => path);
     return {
       paths,
-      isComplete: found.isComplete && paths.length === ranked.length,
-      ...(limit !== undefined && { total: found.isComplete ? ranked.length : null }),
+      isComplete: listing.isComplete && paths.length === ranked.length,
+      ...(limit !== undefined && { total: listing.isComplete ? ranked.length : null }),
     };
   }
 

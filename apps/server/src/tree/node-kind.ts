@@ -43,8 +43,8 @@ export function isSession(owner: bigint): boolean {
 
 /** Returns a znode's kind as the replica knows it, or else as its stat shows it. */
 export function kindIn(replica: Replica, path: string, { czxid, ephemeralOwner }: KindStat): NodeKind {
-  const found = replica.kindOf(path, czxid);
-  return found === null ? nodeKind(ephemeralOwner) : { ...found, isKnown: true };
+  const kind = replica.kindOf(path, czxid);
+  return kind === null ? nodeKind(ephemeralOwner) : { ...kind, isKnown: true };
 }
 
 /**

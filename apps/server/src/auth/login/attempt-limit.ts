@@ -84,10 +84,10 @@ class Counter {
 
   /** Subtracts one failure from the count of `caller` (an account or an IP address) and ends its lockout. */
   take(caller: string): void {
-    const found = this.#find(caller);
-    if (found === undefined) return;
-    found.count -= 1;
-    found.untilMs = 0;
+    const failures = this.#find(caller);
+    if (failures === undefined) return;
+    failures.count -= 1;
+    failures.untilMs = 0;
   }
 
   forget(caller: string): void {
@@ -95,8 +95,8 @@ class Counter {
   }
 
   #find(caller: string): Failures | undefined {
-    const found = this.#failures.get(caller);
-    if (found === undefined || this.#nowMs() < found.untilMs + FORGOTTEN_MS) return found;
+    const failures = this.#failures.get(caller);
+    if (failures === undefined || this.#nowMs() < failures.untilMs + FORGOTTEN_MS) return failures;
     this.#failures.delete(caller);
     return undefined;
   }

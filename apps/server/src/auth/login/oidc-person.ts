@@ -41,9 +41,9 @@ function isOmitted(claims: Claims, claim: string): boolean {
 /** Returns the value of a claim, which may be nested, such as `realm_access.roles`. */
 function valueIn(claims: Claims, claim: string): unknown {
   if (claims[claim] !== undefined) return claims[claim];
-  let found: unknown = claims;
-  for (const part of claim.split('.')) found = (found as Claims | null | undefined)?.[part];
-  return found;
+  let claimValue: unknown = claims;
+  for (const part of claim.split('.')) claimValue = (claimValue as Claims | null | undefined)?.[part];
+  return claimValue;
 }
 
 const textOf = (value: unknown): string | null => (typeof value === 'string' && value !== '' ? value : null);

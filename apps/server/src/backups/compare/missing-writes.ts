@@ -97,10 +97,10 @@ export function outcomesBetween(stored: StoredZnodes, other: StoredZnodes): Znod
     unreadable: [],
   };
   for (const path of [...new Set([...stored.keys(), ...other.keys()])].sort()) {
-    const [own, found] = [stored.get(path), other.get(path)];
-    if (OF_SERVER.test(path) || (own ?? found)?.isEphemeral) continue;
-    if (found === undefined) outcomes.missing.push(path);
-    else if (own !== undefined) outcomes[hasSameData(own, found) ? 'same' : 'different'].push(path);
+    const [own, znode] = [stored.get(path), other.get(path)];
+    if (OF_SERVER.test(path) || (own ?? znode)?.isEphemeral) continue;
+    if (znode === undefined) outcomes.missing.push(path);
+    else if (own !== undefined) outcomes[hasSameData(own, znode) ? 'same' : 'different'].push(path);
     else if (path !== '/' && stored.get(parentOf(path))?.deletes) outcomes.undeleted.push(path);
   }
   return outcomes;

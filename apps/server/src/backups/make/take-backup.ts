@@ -245,6 +245,6 @@ function lineageOf({ children }: SnapshotFacts): Pick<Manifest, 'lineage' | 'ori
 /** Returns the kinds of the recognised applications. They are only a hint, so no error here may cost the backup. */
 async function applicationsOf(client: ZooKeeper): Promise<string[]> {
   const tree = new LimitedSample(inBulk(clientTree(() => client)), SEARCH_READS);
-  const found = await findApplications(tree).catch(() => null);
-  return [...new Set(found?.applications.map(({ application }) => application.kind))];
+  const instances = await findApplications(tree).catch(() => null);
+  return [...new Set(instances?.applications.map(({ application }) => application.kind))];
 }

@@ -248,9 +248,9 @@ export class ApplicationRegistry {
     }
   }
 
-  #track(found: readonly ApplicationInstance[]): void {
+  #track(instances: readonly ApplicationInstance[]): void {
     const tracked = new Map<string, TrackedApplication>();
-    for (const instance of found) {
+    for (const instance of instances) {
       const known = this.#tracked.get(idOf(instance));
       const isSame = known?.instance.application === instance.application;
       const each = isSame ? known : new TrackedApplication(instance, this.#deps.index, this.#retirement);

@@ -44,9 +44,9 @@ export function countSource({
 
 function sourceOf(known: KnownNodes, countBelow: CountSourceOptions['count']): TreeSource {
   const size = async (path: string): Promise<PartSize | null> => {
-    const found = await known.read(path);
-    if (found === null) return null;
-    const { stat, made, names } = found;
+    const node = await known.read(path);
+    if (node === null) return null;
+    const { stat, made, names } = node;
     const isEphemeral = made.kind === 'ephemeral';
     const znodes = stat.numChildren === 0 ? 1 : await countBelow(path);
     return {

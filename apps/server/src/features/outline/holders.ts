@@ -7,10 +7,10 @@ import { type LineName, lineName } from '@vivarium/base';
 export function holders(siblings: readonly string[]): Set<string> {
   const first = new Map<string, LineName>();
   for (const name of siblings) {
-    const found = lineName(name);
-    if (found === null) continue;
-    const existing = first.get(found.prefix);
-    if (existing === undefined || found.number < existing.number) first.set(found.prefix, found);
+    const parsed = lineName(name);
+    if (parsed === null) continue;
+    const existing = first.get(parsed.prefix);
+    if (existing === undefined || parsed.number < existing.number) first.set(parsed.prefix, parsed);
   }
   return new Set([...first.values()].map(({ name }) => name));
 }

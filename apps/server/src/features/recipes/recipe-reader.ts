@@ -64,18 +64,18 @@ export class RecipeReader {
       examine(tree, path, Number.POSITIVE_INFINITY),
     ]);
     if (node === null || examined === null) return null;
-    const found = examined.recognised ?? memory.recognised;
-    memory.recognised = found;
-    const kind = as ?? found?.kind ?? null;
+    const match = examined.recognised ?? memory.recognised;
+    memory.recognised = match;
+    const kind = as ?? match?.kind ?? null;
     const facts =
       kind === null ? ({ kind: 'none' } as const) : await this.#facts(tree, kind, node, examined, memory);
-    const reported = as !== null && as !== found?.kind;
+    const reported = as !== null && as !== match?.kind;
     return {
       path,
       atMs: this.#deps.wallMs(),
       as,
-      confidence: reported ? 'told' : (found?.confidence ?? 'possible'),
-      evidence: reported ? ['told'] : (found?.evidence ?? []),
+      confidence: reported ? 'told' : (match?.confidence ?? 'possible'),
+      evidence: reported ? ['told'] : (match?.evidence ?? []),
       facts,
     };
   }

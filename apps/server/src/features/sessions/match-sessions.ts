@@ -5,7 +5,7 @@ const LINE_WORDS = 4;
 
 /**
  * Returns the sessions that match the query. A session matches in any of these cases:
- * - The search by id or path found it (its alias is in `found`).
+ * - The search by id or path found it (its alias is in `matches`).
  * - Its id begins with the query's hex digits.
  * - Every word of the query occurs in its alias, address or member name.
  *
@@ -14,12 +14,12 @@ const LINE_WORDS = 4;
 export function matching(
   sessions: readonly SessionView[],
   query: SessionSearch,
-  found: readonly string[],
+  matches: readonly string[],
   memberName: (session: SessionView) => string,
 ): readonly SessionView[] {
   const { text, digits, isWholeId, path } = query;
   if (text === '') return sessions;
-  const isFound = new Set(found);
+  const isFound = new Set(matches);
   const words = text.toLowerCase().split(/\s+/);
   const direct = sessions.filter((session) => {
     const { alias, id, address } = session;

@@ -82,28 +82,28 @@ export class SessionRegistry {
   /** Asks the members for their sessions. */
   async read(): Promise<SessionReading> {
     const { sources, wallMs, owners } = this.#options;
-    const found = await sources.read(false);
+    const snapshot = await sources.read(false);
     // Read the limits only after the sessions, not in parallel. Each four-letter command opens a connection, and this
     // host may be near `maxClientCnxns`.
     const limits = await this.#limits.read();
     const readAtMs = wallMs();
-    const reading = this.#readingOf(found, limits, readAtMs, null);
-    if (!lacksEphemerals(found)) return reading;
+    const reading = this.#readingOf(snapshot, limits, readAtMs, null);
+    if (!lacksEphemerals(snapshot)) return reading;
     return {
       ...reading,
-      withOwners: async () => this.#readingOf(found, limits, readAtMs, await owners.read()),
+      withOwners: async () => this.#readingOf(snapshot, limits, readAtMs, await owners.read()),
     };
   }
 
   #readingOf(
-    found: SessionsFound,
+    snapshot: SessionsFound,
     limits: readonly ConnectionLimit[],
     readAtMs: number,
     owners: EphemeralOwners | null,
   ): SessionReading {
     const { ownIds, ended } = this.#options;
-    const { blind, timeoutsCount } = found;
-    const sessions = owners === null ? found.sessions : withOwners(found.sessions, owners);
+    const { blind, timeoutsCount } = snapshot;
+    const sessions = owners === null ? snapshot.sessions : withOwners(snapshot.sessions, owners);
     // List the dashboard's own sessions even if no member reports them, but not among the owners.
     const missing = owners === null ? ownIds().filter((id) => !sessions.has(id)) : [];
     const viewsOf = (withIds: boolean): SessionView[] =>
@@ -113,9 +113,9 @@ export class SessionRegistry {
     const views: Partial<Record<'ids' | 'aliases', SessionView[]>> = {};
     return {
       readAtMs,
-      hasSource: found.sources.length > 0,
+      hasSource: snapshot.sources.length > 0,
       count: sessions.size + missing.length,
-      pauseMs: found.pauseMs,
+      pauseMs: snapshot.pauseMs,
       list(withIds) {
         const key = withIds ? 'ids' : 'aliases';
         views[key] ??= viewsOf(withIds);
@@ -125,7 +125,7 @@ export class SessionRegistry {
           sessions: views[key],
           timeoutsCount,
           blind: [...blind],
-          sources: [...found.sources],
+          sources: [...snapshot.sources],
           limits: [...limits],
           ...(past === null ? {} : { ended: past }),
           ...(owners === null ? {} : { owners: owners.search }),
@@ -141,10 +141,10 @@ export class SessionRegistry {
    */
   async blast(alias: string, withIds: boolean): Promise<BlastRadius> {
     const { aliases, sources } = this.#options;
-    const found = await sources.read(true);
-    const { index, blind } = found;
-    const owners = lacksEphemerals(found) ? await this.#options.owners.read() : null;
-    const sessions = owners === null ? found.sessions : withOwners(found.sessions, owners);
+    const snapshot = await sources.read(true);
+    const { index, blind } = snapshot;
+    const owners = lacksEphemerals(snapshot) ? await this.#options.owners.read() : null;
+    const sessions = owners === null ? snapshot.sessions : withOwners(snapshot.sessions, owners);
     for (const id of sessions.keys()) aliases.of(id);
     const facts = sessions.get(aliases.idOf(alias) ?? -1n);
     if (facts === undefined) throw apiError('NO_SUCH_SESSION');

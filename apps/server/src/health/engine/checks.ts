@@ -190,25 +190,25 @@ function followWaits(track: Track, gaps: readonly MissingData[], nowMs: number):
 }
 
 function unitChecksOf(
-  found: FindingDraft,
+  finding: FindingDraft,
   gaps: readonly MissingData[],
   { setting, checks }: Track,
   { waitMs }: RuleContext,
 ): UnitCheck[] {
   const { rule, alertAfterMs } = setting;
-  const about = aboutOf(found);
+  const about = aboutOf(finding);
   // Whatever has sent an alert is a finding too.
-  const alertMs = sendsAlerts(setting, found.level ?? rule.level) ? alertAfterMs : null;
-  const pendingMs = found.pendingMs ?? rule.pendingMs ?? 0;
+  const alertMs = sendsAlerts(setting, finding.level ?? rule.level) ? alertAfterMs : null;
+  const pendingMs = finding.pendingMs ?? rule.pendingMs ?? 0;
   const forMs = rule.isOrdinaryAtFirst ? pendingMs : Math.min(waitMs(pendingMs), alertMs ?? Infinity);
   // The outage of a silent member is reported as such, and its log can still be read.
   const needsAnswer = !rule.isOutage && !Object.values(rule.needs).includes(serverLogs);
-  const witness = needsAnswer ? found.subject.label : undefined;
-  const crowdMs = found.isCrowd ? checks.find((each) => each.about === about)?.sinceMs : undefined;
-  const datedMs = found.isDated ? found.sinceMs : crowdMs;
-  const key = rule.isOrdinaryAtFirst ? `${about} ${found.sinceMs}` : (about ?? '');
-  const check = { key, about, forMs, datedMs, gaps, witness, describe: () => found };
-  return found.units?.map((unit) => ({ ...check, key: `${check.key} ${unit}`, unit })) ?? [check];
+  const witness = needsAnswer ? finding.subject.label : undefined;
+  const crowdMs = finding.isCrowd ? checks.find((each) => each.about === about)?.sinceMs : undefined;
+  const datedMs = finding.isDated ? finding.sinceMs : crowdMs;
+  const key = rule.isOrdinaryAtFirst ? `${about} ${finding.sinceMs}` : (about ?? '');
+  const check = { key, about, forMs, datedMs, gaps, witness, describe: () => finding };
+  return finding.units?.map((unit) => ({ ...check, key: `${check.key} ${unit}`, unit })) ?? [check];
 }
 
 /** Whether a finding is about a member that does not answer. Silence refutes nothing, whatever the rule says. */
@@ -256,13 +256,13 @@ function unitsOf(courses: readonly ProblemState<UnitCheck>[]): string[] {
   return [...new Set(courses.flatMap(({ value }) => value.unit ?? []))];
 }
 
-function withAdvice(found: FindingDraft, rule: Rule, latest: FactLookup): FindingDraft {
-  const { procedure = rule.procedure, ...rest } = found;
+function withAdvice(finding: FindingDraft, rule: Rule, latest: FactLookup): FindingDraft {
+  const { procedure = rule.procedure, ...rest } = finding;
   const { members = [], kubeTarget } = latest(status).value ?? {};
   if (!hasZooCfg(members)) return rest;
   const advised = { ...(rule.command && { copy: rule.command }), ...rest, ...(procedure && { procedure }) };
   if (kubeTarget === undefined || advised.copy === undefined) return advised;
-  const member = members.find(({ id }) => id === found.subject.member);
+  const member = members.find(({ id }) => id === finding.subject.member);
   return { ...advised, copy: inPodLog(advised.copy, kubeTarget, member?.name ?? '') };
 }
 

@@ -120,9 +120,9 @@ export const heldLocks: Collector<readonly HeldLock[]> = {
       read(round) {
         if (demandAt(round, deps.index) === null) return BACKGROUND_OFF;
         const { nowMs } = round;
-        const { value: found, gaps = [] } = surveyed();
-        if (found === undefined) return { gaps };
-        const { all, ages } = running(deps, 'lock', found.locks);
+        const { value: result, gaps = [] } = surveyed();
+        if (result === undefined) return { gaps };
+        const { all, ages } = running(deps, 'lock', result.locks);
         const value = all.flatMap(({ path, facts }): HeldLock[] => {
           const holder = facts.kind === 'lock' ? facts.holders[0] : undefined;
           if (facts.kind !== 'lock' || holder === undefined) return [];
@@ -155,10 +155,10 @@ export const queues: Collector<readonly QueueFact[]> = {
       read(round) {
         if (demandAt(round, deps.index) === null) return BACKGROUND_OFF;
         const { nowMs } = round;
-        const { value: found, gaps = [] } = surveyed();
-        if (found === undefined) return { gaps };
+        const { value: result, gaps = [] } = surveyed();
+        if (result === undefined) return { gaps };
         growth.nextRound();
-        const { all, ages } = running<QueueDepth>(deps, 'queue', found.queues);
+        const { all, ages } = running<QueueDepth>(deps, 'queue', result.queues);
         const value = all.flatMap(({ path, facts }) =>
           facts.kind === 'queue'
             ? [{ path, depth: facts.depth, grows: growth.note(path, facts.depth, nowMs) }]

@@ -17,19 +17,19 @@ import { adviceOf } from './advice.ts';
 
 export function verdictOf(examined: Examination, commandOf: RepairCommand): FilesVerdict {
   const { copies } = examined;
-  const found = findingsOf(examined);
+  const findings = findingsOf(examined);
   const newest = newestOf(copies, fitCopies(examined));
   const axis = new ZxidAxis(copies.map(({ scan }) => scan));
   const compared = copies.flatMap(({ comparison }) => comparison ?? []);
-  const level = found[0]?.level ?? 'advice';
+  const level = findings[0]?.level ?? 'advice';
   return {
     state: level === 'advice' ? 'healthy' : level,
-    headline: headlineOf(copies, found, newest),
+    headline: headlineOf(copies, findings, newest),
     copies: copies.map((copy) => copyView(copy, newest, copies.length === 1, axis)),
     newest: newest?.name ?? null,
     agree: compared.length === 0 ? null : compared.every(({ isSame }) => isSame),
     marks: axis.marks,
-    findings: found.map(({ lead, rest, effect: _, ...finding }) => ({
+    findings: findings.map(({ lead, rest, effect: _, ...finding }) => ({
       ...finding,
       text: localize((t, language) => t.sentence(lead[language], rest[language])),
     })),

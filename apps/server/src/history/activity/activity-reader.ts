@@ -240,7 +240,7 @@ export class ActivityReader {
   /** Returns the matching writes one by one instead of in collapsed groups, oldest first. */
   async writes({ from, to, op, newest, joined, ...query }: WritesQuery): Promise<ActivityWrites> {
     const filters = { ...this.#filtersOf(query), hasJoined: joined === 'true' };
-    let found: ListedWrite[] = [];
+    let writes: ListedWrite[] = [];
     let more = false;
     await this.#scan(from, to, (rows, base) => {
       const filter = new RowFilter(rows, filters, this.#filterPorts);
@@ -250,13 +250,13 @@ export class ActivityReader {
         if (is === 'unseen' || (op !== undefined && is !== op) || !filter.fits(row)) continue;
         const path = filter.pathOf(row);
         if (path === null && filters.path !== undefined) continue;
-        found.push(listedWrite(rows, row, base, path, 'filter', null));
-        if (found.length <= ACTIVITY_PAGE) continue;
+        writes.push(listedWrite(rows, row, base, path, 'filter', null));
+        if (writes.length <= ACTIVITY_PAGE) continue;
         more = true;
-        found = newest === 'true' ? found.slice(1) : found.slice(0, ACTIVITY_PAGE);
+        writes = newest === 'true' ? writes.slice(1) : writes.slice(0, ACTIVITY_PAGE);
       }
     });
-    return { writes: found.map((each) => this.#write(each)), more };
+    return { writes: writes.map((each) => this.#write(each)), more };
   }
 
   #election(id: number, events: readonly LoggedEvent[]): NonNullable<ActivityPage['election']> {

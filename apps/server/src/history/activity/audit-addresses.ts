@@ -14,9 +14,9 @@ const LINE =
 
 /** Returns the address of each session in lines of an audit log. */
 export function addressesIn(lines: string): ReadonlyMap<bigint, string> {
-  const found = new Map<bigint, string>();
-  for (const [, session = '', address = ''] of lines.matchAll(LINE)) found.set(BigInt(session), address);
-  return found;
+  const addresses = new Map<bigint, string>();
+  for (const [, session = '', address = ''] of lines.matchAll(LINE)) addresses.set(BigInt(session), address);
+  return addresses;
 }
 
 /**

@@ -28,7 +28,7 @@ export async function withFirstDeletes(
     return segment;
   };
   const withFirst = async (write: ListedWrite): Promise<ListedWrite> => {
-    let [found, left, position] = [write, write.note, write.position - 1];
+    let [listedWrite, left, position] = [write, write.note, write.position - 1];
     while (left > 0) {
       const { rows, base = 0 } = (await segmentAt(position)) ?? {};
       if (rows === undefined) break;
@@ -37,14 +37,14 @@ export async function withFirstDeletes(
         const isOwnDelete = rows.ops[row] === DELETE && rows.sessions[row] === session;
         if (!isOwnDelete || ((rows.flags[row] as number) & UNCOUNTED) !== 0) continue;
         left -= 1;
-        found = {
+        listedWrite = {
           ...write,
           first: { zxid: hex64(rows.zxids[row] as number), atMs: rows.times[row] as number },
         };
       }
       position = base - 1;
     }
-    return found;
+    return listedWrite;
   };
   const all: ListItem[] = [];
   for (const entry of entries)

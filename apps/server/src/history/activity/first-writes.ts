@@ -13,17 +13,17 @@ export function firstWrites(
   fromMs: number,
   toMs: number,
 ): ReadonlySet<number> {
-  const found = new Set<number>();
+  const seen = new Set<number>();
   // The index must cover at least 24 hours to show that a client did not write during that time.
-  if (index.fromMs === null || index.fromMs > toMs - DAY_MS) return found;
+  if (index.fromMs === null || index.fromMs > toMs - DAY_MS) return seen;
   const last = new Map<string, number>();
   for (const { session, top, firstMs, lastMs, position } of index.writers(fromMs - DAY_MS, toMs)) {
     const client = `${clients.hostOf(session) ?? ''} ${top}`;
     const isRecorded = index.fromMs <= firstMs - DAY_MS;
     const isFirst = firstMs - (last.get(client) ?? Number.NEGATIVE_INFINITY) > DAY_MS;
     if (isRecorded && isFirst && firstMs >= fromMs && firstMs <= toMs && !clients.isOwn(session))
-      found.add(position);
+      seen.add(position);
     last.set(client, Math.max(last.get(client) ?? 0, lastMs));
   }
-  return found;
+  return seen;
 }

@@ -58,7 +58,7 @@ export class PersonActions {
   }
 
   async #read(): Promise<void> {
-    const found: PersonAction[] = [];
+    const actions: PersonAction[] = [];
     const oldestMs = this.#wallMs() - AGE_MAX_MS;
     /** Paths of sequential znodes, by the sequence number of their create. */
     const made = new Map<unknown, string>();
@@ -68,17 +68,17 @@ export class PersonActions {
         for (const text of bytes.toString('utf8').split('\n').reverse()) {
           const line = parsed(text);
           if (line === null) continue;
-          if (line.seq <= this.#lastSeq || Date.parse(line.at) < oldestMs || found.length >= RETAINED_MAX)
+          if (line.seq <= this.#lastSeq || Date.parse(line.at) < oldestMs || actions.length >= RETAINED_MAX)
             break search;
           newest = Math.max(newest, line.seq);
           if (line.kind === 'outcome' && typeof line.path === 'string') made.set(line.of, line.path);
           if (line.kind === 'outcome') this.#outcome(line);
-          else if (this.#audit.owns(line) && line.path !== CANARY_PATH) found.push(actionOf(line));
+          else if (this.#audit.owns(line) && line.path !== CANARY_PATH) actions.push(actionOf(line));
         }
       }
     }
     this.#lastSeq = newest;
-    this.#actions = [...this.#actions, ...found.reverse()].slice(-RETAINED_MAX).map((action) => {
+    this.#actions = [...this.#actions, ...actions.reverse()].slice(-RETAINED_MAX).map((action) => {
       const path = made.get(action.seq);
       return path === undefined ? action : { ...action, path };
     });

@@ -62,14 +62,14 @@ export class RingFile {
    */
   static async open(file: string, nowMs: number): Promise<RingFile> {
     await makeFolder(dirname(file));
-    const found = await open(file, 'r+').catch((error: NodeJS.ErrnoException) => {
+    const fileHandle = await open(file, 'r+').catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return null;
       throw error;
     });
-    if (found !== null) {
-      const sinceMs = sinceOf((await found.read(Buffer.alloc(HEADER_BYTES), 0, HEADER_BYTES, 0)).buffer);
-      if (sinceMs !== null) return await new RingFile(found, sinceMs).#resume(nowMs);
-      await found.close();
+    if (fileHandle !== null) {
+      const sinceMs = sinceOf((await fileHandle.read(Buffer.alloc(HEADER_BYTES), 0, HEADER_BYTES, 0)).buffer);
+      if (sinceMs !== null) return await new RingFile(fileHandle, sinceMs).#resume(nowMs);
+      await fileHandle.close();
       reportProblem(file, 'damaged');
       await rename(file, asidePath(file));
     }

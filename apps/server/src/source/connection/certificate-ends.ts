@@ -28,8 +28,8 @@ export async function certificateEnds(
     // Ignore unreadable TLS files here, because the page already reports them.
   }
   if (options === undefined) return [];
-  const found = await Promise.all(servers.map((server) => endOfServer(server, options, route)));
-  return [...found, endOfOwn(options)].filter((each) => each !== null);
+  const ends = await Promise.all(servers.map((server) => endOfServer(server, options, route)));
+  return [...ends, endOfOwn(options)].filter((each) => each !== null);
 }
 
 function endOfServer(

@@ -131,24 +131,24 @@ export async function describeFlags(
   if (safeMode !== undefined && strictest([safeMode, written]) !== safeMode)
     warnOfGuard?.(`--safe-mode ${safeMode} replaces the stricter "writes.mode: ${written}" of ${file}`);
   const tunnel = withRoute(own?.tunnel, flags);
-  const found = await loadClientConnection({
+  const parameters = await loadClientConnection({
     files: [...(file === null || isOwn ? [] : [file]), ...clientFiles],
     connect: own?.connect ?? (tunnel?.kind === 'kube' ? kubeConnectString(tunnel) : connect),
     kerberos,
     warn: (warning) => warn?.(warning),
   });
-  if (found.connect === null)
+  if (parameters.connect === null)
     throw new ConfigError(`${file} names no server: use --connect HOST:PORT --client-config ${file}`);
   try {
-    parseConnectString(found.connect);
+    parseConnectString(parameters.connect);
   } catch (cause) {
     throw file === null ? cause : new ConfigError(`${file}: ${(cause as Error).message}`, { cause });
   }
   return {
-    ...withOverrides(own ?? plainConnection(found.connect), flags),
+    ...withOverrides(own ?? plainConnection(parameters.connect), flags),
     // The tunnel supplies the title, because only it knows the current context.
     ...(own === null && tunnel !== null ? { title: null } : {}),
     tunnel,
-    clientOptions: { ...found.options, ...proxyOfFlag(flags.proxy) },
+    clientOptions: { ...parameters.options, ...proxyOfFlag(flags.proxy) },
   };
 }

@@ -36,14 +36,14 @@ export class MemberResolver {
   /** Returns the addresses that DNS has at this moment. */
   readonly current: ResolveHost = async (host) => {
     try {
-      const found = await this.#resolve(host);
-      if (!this.#given.has(host) && !(await this.#areUsable(found.map(({ address }) => address)))) {
+      const addresses = await this.#resolve(host);
+      if (!this.#given.has(host) && !(await this.#areUsable(addresses.map(({ address }) => address)))) {
         this.#forbidden.add(host);
         throw Object.assign(new Error(`${host} has no address that may be used`), { code: 'ENOTFOUND' });
       }
       this.#forbidden.delete(host);
       this.#withdrawn.delete(host);
-      return found;
+      return addresses;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOTFOUND') this.#withdrawn.set(host, error);
       throw error;
@@ -55,9 +55,9 @@ export class MemberResolver {
 
   /** Falls back only while DNS fails. The address of a withdrawn name may be a stranger's, who must get no login. */
   readonly forSessions: ResolveHost = async (host) => {
-    const found = await this.#known.of(host);
+    const addresses = await this.#known.of(host);
     if (this.#withdrawn.has(host)) throw this.#withdrawn.get(host);
-    return found;
+    return addresses;
   };
 
   /** Whether an address that the ensemble names may be contacted. A name is checked again for each connection. */

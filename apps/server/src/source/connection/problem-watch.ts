@@ -114,9 +114,9 @@ export class ProblemWatch {
     const { clients, own } = this.#options;
     const problem = await this.#reachServers();
     if (problem === null || ORDER.indexOf(problem.step) >= ORDER.indexOf('login')) return problem;
-    const found = clients.withheldFrom(own()).slice(0, SERVERS_MAX);
-    const kinds = await Promise.all(found.map((server) => clients.found?.check(server, null)));
-    const withheldFrom = found.filter((_, index) => kinds[index] === 'member').map(formatEndpoint);
+    const endpoints = clients.withheldFrom(own()).slice(0, SERVERS_MAX);
+    const kinds = await Promise.all(endpoints.map((server) => clients.found?.check(server, null)));
+    const withheldFrom = endpoints.filter((_, index) => kinds[index] === 'member').map(formatEndpoint);
     return withheldFrom.length === 0 ? problem : { ...problem, withheldFrom };
   }
 

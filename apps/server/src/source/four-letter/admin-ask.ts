@@ -25,8 +25,8 @@ export function askOrAdmin(ask: Ask, admin: AdminServers): Ask {
     const answer =
       cached !== undefined && performance.now() < cached.untilMs ? cached.answer : await ask(where, word);
     if (!isRefusal(answer)) return answer;
-    const found = await admin.ask(where, word);
-    const text = found === null ? null : layOut(found);
+    const reply = await admin.ask(where, word);
+    const text = reply === null ? null : layOut(reply);
     // A timeout of `srvr` would mean that the member itself is silent.
     const late = word === 'srvr' ? null : admin.lateAnswer(where, word);
     const instead: Answer | null = text === null ? late : { outcome: 'text', text };

@@ -15,10 +15,10 @@ export function answerPairs(word: Word, text: string): [string, string][] {
   if (separator === undefined) return [];
   const pairs: [string, string][] = [];
   for (const line of text.split('\n')) {
-    const found = separator.exec(line);
+    const match = separator.exec(line);
     // Skip headings and the indented lines in which `stat` lists client connections: they are not name-value pairs.
-    if (found === null || line.startsWith(' ')) continue;
-    pairs.push([line.slice(0, found.index), line.slice(found.index + found[0].length).trim()]);
+    if (match === null || line.startsWith(' ')) continue;
+    pairs.push([line.slice(0, match.index), line.slice(match.index + match[0].length).trim()]);
   }
   return pairs;
 }

@@ -33,19 +33,19 @@ export async function findOutcomes(
   files: readonly string[],
   places: readonly LogPosition[],
 ): Promise<Map<number, ActionOutcome>> {
-  const found = new Map<number, ActionOutcome>();
+  const outcomes = new Map<number, ActionOutcome>();
   const wanted = new Set(places.map(({ seq }) => seq));
   for (const position of places) {
     if (!wanted.has(position.seq)) continue;
-    const settled = await follow(files, position, wanted, found);
+    const settled = await follow(files, position, wanted, outcomes);
     for (const seq of wanted) if (seq < settled) wanted.delete(seq);
   }
-  return found;
+  return outcomes;
 }
 
 /**
  * Searches the audit log for the outcome of the record at `position`. Outcomes of other `wanted` records that it passes
- * are also added to `found`.
+ * are also added to `outcomes`.
  *
  * @returns a sequence number. For records before that number, an outcome that has not been found does not exist.
  */
@@ -53,14 +53,14 @@ async function follow(
   files: readonly string[],
   position: LogPosition,
   wanted: Set<number>,
-  found: Map<number, ActionOutcome>,
+  outcomes: Map<number, ActionOutcome>,
 ): Promise<number> {
   for (let file = position.file; file < files.length; file += 1) {
     for await (const { bytes } of readOn(files[file] as string, file === position.file ? position.from : 0)) {
       for (const [, opening, of, outcome = '', path = 'null'] of bytes.toString('utf8').matchAll(MARKS)) {
         if (opening !== undefined && Number(opening) > position.seq) return Number(opening);
         if (wanted.delete(Number(of)))
-          found.set(Number(of), { outcome: JSON.parse(outcome), path: JSON.parse(path) });
+          outcomes.set(Number(of), { outcome: JSON.parse(outcome), path: JSON.parse(path) });
       }
       if (!wanted.has(position.seq)) return position.seq;
     }

@@ -48,9 +48,9 @@ export async function searchAudit(
   const before = query.before === undefined ? Number.POSITIVE_INFINITY : Number(query.before);
   const { marks, fits, isWanted } = filterOf(query);
   const isListed = query.actions === 'true' ? actionFilter(query) : () => true;
-  const found: AuditHit[] = [];
+  const hits: AuditHit[] = [];
   const pageTo = async (last?: Line): Promise<AuditPage> => {
-    const page = await pageOf(files, found, canUndo, last);
+    const page = await pageOf(files, hits, canUndo, last);
     return { ...page, records: page.records.filter(({ path }) => isWanted(path)) };
   };
   const start = await startOf(files, before);
@@ -63,9 +63,8 @@ export async function searchAudit(
         if (!marks.every((anyOf) => anyOf.some((mark) => text.includes(mark)))) continue;
         const line = isNoAction(query, text) ? null : parseObject(text);
         if (line === null || line.kind === 'outcome' || typeof line.seq !== 'number') continue;
-        if (line.seq < before && fits(line) && isListed(line))
-          found.push({ seq: line.seq, file, from, line });
-        if (found.length > AUDIT_PAGE) return pageTo(found[AUDIT_PAGE - 1]?.line);
+        if (line.seq < before && fits(line) && isListed(line)) hits.push({ seq: line.seq, file, from, line });
+        if (hits.length > AUDIT_PAGE) return pageTo(hits[AUDIT_PAGE - 1]?.line);
       }
       left -= bytes.length;
       const oldest = left > 0 ? undefined : oldestIn(lines);
@@ -98,11 +97,11 @@ export async function checkAudit(base: string, end?: ChainLink): Promise<AuditCh
 /** Returns a page of records. `last` is where the next page continues; undefined if everything has been read. */
 async function pageOf(
   files: readonly string[],
-  found: readonly AuditHit[],
+  hits: readonly AuditHit[],
   canUndo: (id: string) => boolean,
   last?: Line,
 ): Promise<AuditPage> {
-  const page = found.slice(0, AUDIT_PAGE);
+  const page = hits.slice(0, AUDIT_PAGE);
   const outcomes = await findOutcomes(files, page.toReversed());
   const records = page.map(({ line }) => recordOf(line, outcomes, canUndo));
   if (last === undefined) return { records, more: false };

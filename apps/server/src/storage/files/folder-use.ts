@@ -20,10 +20,10 @@ export async function folderUse(folder: string): Promise<StorageView> {
   const use = { members: 0, history: 0, records: 0, audit: 0, log: 0 };
   for (const path of await readdir(folder, { recursive: true })) {
     // A file may have been deleted since the folder was read.
-    const found = await lstat(join(folder, path)).catch(nullIf(...MISSING));
-    if (found === null || !found.isFile()) continue;
+    const stats = await lstat(join(folder, path)).catch(nullIf(...MISSING));
+    if (stats === null || !stats.isFile()) continue;
     const name = path.replaceAll('\\', '/');
-    use[PARTS.find(([pattern]) => pattern.test(name))?.[1] ?? 'records'] += found.blocks * BLOCK_BYTES;
+    use[PARTS.find(([pattern]) => pattern.test(name))?.[1] ?? 'records'] += stats.blocks * BLOCK_BYTES;
   }
   const disk = await statfs(folder);
   return { folder, ...use, freeBytes: disk.bavail * disk.bsize };

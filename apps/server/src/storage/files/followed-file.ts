@@ -74,10 +74,10 @@ export class FollowedFile {
 
   async #follow(): Promise<void> {
     const { path, tailBytes, onText, onEnd, endsIdleLine } = this.#options;
-    const found = await stat(path);
+    const stats = await stat(path);
     // Opening a pipe would block until somebody writes to it.
-    if (!found.isFile()) throw new Error('not a regular file');
-    const { ino, size } = found;
+    if (!stats.isFile()) throw new Error('not a regular file');
+    const { ino, size } = stats;
     if (this.#file !== null && this.#file.inode !== ino) {
       await this.#read(this.#file.handle);
       await this.#file.handle.close();

@@ -77,8 +77,8 @@ export async function endsEarly(path: string): Promise<boolean> {
   const file = await open(path, 'r').catch(nullIfSystemError);
   if (file === null) return false;
   try {
-    const found = await file.stat();
-    return found.isFile() && (found.size === 0 || (await readAt(file, found.size - 1, 1))[0] !== NEWLINE);
+    const stats = await file.stat();
+    return stats.isFile() && (stats.size === 0 || (await readAt(file, stats.size - 1, 1))[0] !== NEWLINE);
   } finally {
     await file.close();
   }

@@ -97,9 +97,9 @@ export function misfitOf(earlier: TreeFingerprint, now: TreeObservation): TreeDo
   const fit = compareTrees(earlier, now);
   const isAllGone = fit === 'unknown' && now.isComplete && earlier.nodes.length > 0;
   if (fit === 'same' || (fit === 'unknown' && !isAllGone)) return null;
-  const found = new Map(now.nodes.map((node) => [node.path, node]));
+  const nodesByPath = new Map(now.nodes.map((node) => [node.path, node]));
   const changed = earlier.nodes.find(({ path, czxid, ctimeMs }) => {
-    const node = found.get(path);
+    const node = nodesByPath.get(path);
     return node?.czxid !== czxid || node.ctimeMs !== ctimeMs;
   });
   const path = changed?.path;
@@ -109,7 +109,7 @@ export function misfitOf(earlier: TreeFingerprint, now: TreeObservation): TreeDo
   });
   return {
     expected: markOf(earlier.zxid, changed),
-    found: markOf(now.zxid, path === undefined ? undefined : found.get(path)),
+    found: markOf(now.zxid, path === undefined ? undefined : nodesByPath.get(path)),
   };
 }
 

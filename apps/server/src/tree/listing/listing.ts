@@ -68,8 +68,8 @@ export class ChildListing {
   }
 
   child(name: string): ListingEntry | undefined {
-    const found = this.children[placeOf(this.children, name)];
-    return found?.name === name ? found : undefined;
+    const entry = this.children[placeOf(this.children, name)];
+    return entry?.name === name ? entry : undefined;
   }
 
   /** Returns a later listing, without the children in `dropped`, and with those in `read`, which are sorted by name. */
@@ -170,14 +170,14 @@ export class ChildListing {
 
   /** Unknown keys come last in both directions. Equal keys stay sorted by name. */
   async #sort(
-    found: readonly ListingEntry[],
+    entries: readonly ListingEntry[],
     sort: ChildColumn,
     isDescending: boolean,
   ): Promise<readonly ListingEntry[]> {
-    if (sort === 'name') return isDescending ? found.toReversed() : found;
+    if (sort === 'name') return isDescending ? entries.toReversed() : entries;
     const known: { child: ListingEntry; key: string | number | bigint }[] = [];
     const unknown: ListingEntry[] = [];
-    await inSlices(found, (child) => {
+    await inSlices(entries, (child) => {
       const key = this.#key(child, sort);
       if (key === null) unknown.push(child);
       else known.push({ child, key });

@@ -41,8 +41,8 @@ export class Unlocks {
   }
 
   of(caller: Requester): UnlockGrant | null {
-    const found = this.#byId.get(this.#keyOf(caller));
-    return found === undefined ? null : this.#current(found);
+    const unlock = this.#byId.get(this.#keyOf(caller));
+    return unlock === undefined ? null : this.#current(unlock);
   }
 
   /** Unlocks from now on, by default for 15 minutes. */

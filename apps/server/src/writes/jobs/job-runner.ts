@@ -88,7 +88,7 @@ export class JobRunner {
   /** Reads the jobs of earlier runs. Those that had not ended become interrupted. */
   static async open(options: JobRunnerOptions): Promise<JobRunner> {
     await mkdir(options.dir, { recursive: true, mode: 0o700 });
-    const found: StoredJob[] = [];
+    const jobs: StoredJob[] = [];
     for (const id of await readdir(options.dir)) {
       if (!ID.test(id)) continue;
       const stored = await readStoredJob(join(options.dir, id));
@@ -106,10 +106,10 @@ export class JobRunner {
           canResume,
         };
       }
-      found.push(await recountStoredJob(join(options.dir, id), stored, options.audit.path));
+      jobs.push(await recountStoredJob(join(options.dir, id), stored, options.audit.path));
     }
-    found.sort((a, b) => a.view.startedAtMs - b.view.startedAtMs);
-    return new JobRunner(options, new Map(found.map((each) => [each.view.id, each])));
+    jobs.sort((a, b) => a.view.startedAtMs - b.view.startedAtMs);
+    return new JobRunner(options, new Map(jobs.map((each) => [each.view.id, each])));
   }
 
   /** Returns all stored jobs, oldest first. */

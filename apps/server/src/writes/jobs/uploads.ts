@@ -94,7 +94,7 @@ export class Uploads {
 
   /** Returns the nodes of an upload in chunks, parents first, and the entries that could not be read. */
   async *nodes(id: string, chunk: number): AsyncGenerator<UploadLine[]> {
-    let found: UploadLine[] = [];
+    let lines: UploadLine[] = [];
     let isHead = true;
     for await (const { bytes } of readOn(this.#path(id))) {
       for (const line of bytes.toString('utf8').split('\n')) {
@@ -102,13 +102,13 @@ export class Uploads {
           isHead = false;
           continue;
         }
-        found.push(uploadLineOf(line));
-        if (found.length < chunk) continue;
-        yield found;
-        found = [];
+        lines.push(uploadLineOf(line));
+        if (lines.length < chunk) continue;
+        yield lines;
+        lines = [];
       }
     }
-    if (found.length > 0) yield found;
+    if (lines.length > 0) yield lines;
   }
 
   async #receive(body: Readable, path: string): Promise<number> {

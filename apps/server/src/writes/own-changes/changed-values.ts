@@ -20,7 +20,8 @@ type DataStep = Exclude<NodeUndoStep, { op: 'setACL' }>;
 /** Returns the undo steps of the write or job `id` for one znode. */
 export async function stepsAt(undo: UndoStore, id: string, path: string): Promise<NodeUndoStep[]> {
   const steps: NodeUndoStep[] = [];
-  for await (const found of undo.find(new Set([path]), (each) => each === id)) steps.push(...found.steps);
+  for await (const foundSteps of undo.find(new Set([path]), (each) => each === id))
+    steps.push(...foundSteps.steps);
   return steps;
 }
 

@@ -27,8 +27,8 @@ export async function ownHistory(
   const changes: OwnChange[] = [];
   /** The states in which the changes so far may have left the znode: several after an unconfirmed write. */
   let possible: (UndoZnodeState | null)[] = [];
-  const othersUntil = (found: UndoZnodeState | null): OtherWrites | null => {
-    const gaps = possible.map((left) => writesBetween(left, found));
+  const othersUntil = (state: UndoZnodeState | null): OtherWrites | null => {
+    const gaps = possible.map((left) => writesBetween(left, state));
     return gaps.includes(null) ? null : (gaps[0] ?? null);
   };
   for (const { before, after, ...change } of await transitionsAt(store, path)) {
@@ -70,16 +70,16 @@ async function transitionsAt(store: UndoStore, path: string): Promise<Transition
   return [...found.values()].sort((a, b) => a.atMs - b.atMs);
 }
 
-function writesBetween(left: UndoZnodeState | null, found: UndoZnodeState | null): OtherWrites | null {
-  if (found === null) return left === null ? null : { znode: 'deleted', data: 0, acl: 0 };
-  if (left === null || (left.czxid && found.czxid && left.czxid !== found.czxid))
+function writesBetween(left: UndoZnodeState | null, state: UndoZnodeState | null): OtherWrites | null {
+  if (state === null) return left === null ? null : { znode: 'deleted', data: 0, acl: 0 };
+  if (left === null || (left.czxid && state.czxid && left.czxid !== state.czxid))
     return {
       znode: left === null ? 'created' : 'recreated',
-      data: found.version ?? 0,
-      acl: found.aversion ?? 0,
+      data: state.version ?? 0,
+      acl: state.aversion ?? 0,
     };
   const rise = (from?: number, to?: number): number =>
     from === undefined || to === undefined ? 0 : Math.max(0, to - from);
-  const [data, acl] = [rise(left.version, found.version), rise(left.aversion, found.aversion)];
+  const [data, acl] = [rise(left.version, state.version), rise(left.aversion, state.aversion)];
   return data + acl === 0 ? null : { znode: null, data, acl };
 }

@@ -84,17 +84,17 @@ async function ownersOf(
   { job, owners, notes }: Survey,
   nodes: readonly CleanupCandidate[],
 ): Promise<(OwningApplication | null)[]> {
-  const found: (OwningApplication | null)[] = [];
+  const applications: (OwningApplication | null)[] = [];
   for (let index = 0; index < nodes.length; index += CHUNK) {
     // Cached answers never wait, so let other requests run between the chunks.
     if (index > 0) await pause();
     job.signal.throwIfAborted();
-    found.push(
+    applications.push(
       ...(await inParallel(nodes.slice(index, index + CHUNK), IN_FLIGHT, ({ path }) => owners.of(path))),
     );
   }
-  for (const owner of found) if (owner !== null) notes.owner(owner);
-  return found;
+  for (const owner of applications) if (owner !== null) notes.owner(owner);
+  return applications;
 }
 
 async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandidate[][]> {
@@ -215,7 +215,7 @@ async function subtreeOf(
   if (isProtected(top)) return 'protected';
   if (listed.numChildren === 0 && isTicked({ op: 'delete', path: top }))
     return [{ path: top, stat: listed, made: await context.kindOf(top, listed) }];
-  const found: CleanupCandidate[] = [];
+  const candidates: CleanupCandidate[] = [];
   let why: CountName<'cleanupPlan'> | null = null;
   try {
     for await (const chunk of readSubtree(job, context, top, STATS_ONLY)) {
@@ -226,7 +226,7 @@ async function subtreeOf(
         else if (isProtected(path)) why ??= 'protected';
         else if (path === top && mismatch(everythingOf(listed), stat) !== null) why ??= 'changedSince';
         else if (hasChanged(path, stat)) why ??= 'changedSince';
-        found.push({ path, stat, made });
+        candidates.push({ path, stat, made });
       }
       if (why !== null) return why;
     }
@@ -234,5 +234,5 @@ async function subtreeOf(
     if (asFaultError(error).fault.code === 'NONODE') return 'gone';
     throw error;
   }
-  return found.reverse();
+  return candidates.reverse();
 }

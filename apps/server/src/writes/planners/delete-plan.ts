@@ -45,10 +45,10 @@ export async function planDelete(planning: PlannerContext<'deletePlan' | 'delete
   if (lost > 0) report.add('countersLost', lost);
   const watches = await context.watchesOn(nodes.map(({ path }) => path));
   if (watches !== null) report.add('watches', watches);
-  const found = digest.digest('hex');
+  const actualDigest = digest.digest('hex');
   // A preview of an earlier release stored no steps, only this digest.
-  if (job.spec.kind !== 'delete') job.digest(found);
-  else if (found !== job.spec.body.digest) throw apiError('SUBTREE_CHANGED');
+  if (job.spec.kind !== 'delete') job.digest(actualDigest);
+  else if (actualDigest !== job.spec.body.digest) throw apiError('SUBTREE_CHANGED');
   const checks = await StepChecks.open(job, context, job.spec.path);
   const { isUnseen = false } = job.spec.body;
   await planDeletes(planning, checks, [nodes.reverse()], (stat) =>

@@ -87,13 +87,13 @@ export class TargetPlanner {
       if (state === 'new' || state === 'absent' || missing.has(parent)) missing.add(path);
     }
     const possible = nodes.filter(({ path }) => !missing.has(path));
-    const found = new Map<WantedNode, CurrentNodeResult>();
+    const currentNodes = new Map<WantedNode, CurrentNodeResult>();
     await inParallel(possible, IN_FLIGHT, async (node) =>
-      found.set(node, await this.#options.read(node.path)),
+      currentNodes.set(node, await this.#options.read(node.path)),
     );
     for (const node of nodes) {
       if (node.isImplied && this.#parents.has(node.path)) continue;
-      const now = found.get(node) ?? null;
+      const now = currentNodes.get(node) ?? null;
       this.#options.onCompared?.(node, now);
       const parent = await this.#plan(node, now);
       if (node.hasChildren) this.#parents.set(node.path, parent);

@@ -87,9 +87,9 @@ export function planOfJob(job: Job, context: JobContext, planner: Planner): Prom
     const shown = preview === undefined ? null : await StoredPlan.open(context.jobs.folder(preview));
     return { plan: await (shown?.shareWith(dir) ?? makePlan(job, context, planner)), spec, isResumed: false };
   };
-  const found = known.get(job) ?? find();
-  known.set(job, found);
-  return found;
+  const steps = known.get(job) ?? find();
+  known.set(job, steps);
+  return steps;
 }
 
 /** Returns the plan that a preview has made, or that a job has taken. @throws NOT_FOUND, PLAN_NOT_READY */

@@ -22,14 +22,14 @@ export class StepSizes {
     this.#atomicRequests.push(...steps.filter(isAtomic).map(requestBytesOf));
     const atomicBytes = transactionBytes(this.#atomicRequests, this.#chroot);
     const maxBytes = WRITE_BYTES_MAX - Buffer.byteLength(this.#chroot);
-    const found = new Map<PlannedStep, number>();
+    const sizes = new Map<PlannedStep, number>();
     for (const step of steps) {
       const bytes = isAtomic(step) ? atomicBytes : requestBytesOf(step);
       if (bytes <= maxBytes) continue;
-      found.set(step, bytes);
+      sizes.set(step, bytes);
       this.large.add(bytes);
     }
-    return found;
+    return sizes;
   }
 }
 

@@ -161,12 +161,12 @@ export function* value(first: Token, depth = 0, list: OpenList | null = null): G
     return { kind: 'map', entries: found, line };
   }
   if (kind === TokenType.LEFT_BRACKET) {
-    const found: Value[] = [];
+    const values: Value[] = [];
     const outermost = list ?? { line, bytes: 0 };
     yield* items(function* (start) {
-      found.push(yield* value(start, depth + 1, outermost));
+      values.push(yield* value(start, depth + 1, outermost));
     });
-    return { kind: 'list', items: found, line };
+    return { kind: 'list', items: values, line };
   }
   if (kind === TokenType.NULL) return { kind: 'null', line };
   if (kind === TokenType.STRING) return { kind: 'text', text, line };

@@ -61,26 +61,26 @@ function* listItem(start: Token, into: Findings): Grammar {
     if (key === 't' && first.kind === TokenType.LEFT_BRACKET) yield* items((item) => listItem(item, into));
     else if (key !== 'h') fields.push([key, plainValue(yield* value(first))]);
     else {
-      const found = yield* value(first);
-      const node = fieldsOf(found);
+      const parsed = yield* value(first);
+      const node = fieldsOf(parsed);
       const acl = listOf(node.get('acl')).map((entry) => {
         const given = fieldsOf(entry);
         const names = listOf(given.get('permissions')).map((each) => textOf(each) ?? '');
         return aclEntry(textOf(given.get('scheme')), textOf(given.get('id')), permissionsOf(names));
       });
-      encodedNode(textOf(node.get('path')), node.get('data'), acl, found.line, into);
+      encodedNode(textOf(node.get('path')), node.get('data'), acl, parsed.line, into);
     }
   });
   if (fields.length > 0) vivariumFields(Object.fromEntries(fields), start.line, into);
 }
 
-function pathEntry(path: string, found: Value, into: Findings): void {
-  const fields = fieldsOf(found);
+function pathEntry(path: string, parsed: Value, into: Findings): void {
+  const fields = fieldsOf(parsed);
   const acls = fields.get('acls');
   const isShell = fields.has('content');
   const data = fields.get(isShell ? 'content' : 'data');
   if (acls?.kind !== 'list' || data === undefined) {
-    plantTree(path, found, into);
+    plantTree(path, parsed, into);
     return;
   }
   into.format = isShell ? 'zk-shell' : 'zoocreeper';
@@ -92,7 +92,7 @@ function pathEntry(path: string, found: Value, into: Findings): void {
   });
   const owner = textOf(fields.get('ephemeralOwner')) ?? '0';
   const isEphemeral = !/^-?\d{1,20}$/.test(owner) || isSession(BigInt(owner));
-  encodedNode(path, data, acl, found.line, into, isEphemeral);
+  encodedNode(path, data, acl, parsed.line, into, isEphemeral);
 }
 
 /**
@@ -124,14 +124,14 @@ function permissionsOf(names: readonly string[]): number {
   return names.reduce((sum, name) => sum | (known[name] as number), 0);
 }
 
-function fieldsOf(found: Value | undefined): Fields {
-  return new Map(found?.kind === 'map' ? found.entries.map(({ key, value: field }) => [key, field]) : []);
+function fieldsOf(parsed: Value | undefined): Fields {
+  return new Map(parsed?.kind === 'map' ? parsed.entries.map(({ key, value: field }) => [key, field]) : []);
 }
 
-function listOf(found: Value | undefined): readonly Value[] {
-  return found?.kind === 'list' ? found.items : [];
+function listOf(parsed: Value | undefined): readonly Value[] {
+  return parsed?.kind === 'list' ? parsed.items : [];
 }
 
-function textOf(found: Value | undefined): string | null {
-  return found?.kind === 'text' || found?.kind === 'bare' ? found.text : null;
+function textOf(parsed: Value | undefined): string | null {
+  return parsed?.kind === 'text' || parsed?.kind === 'bare' ? parsed.text : null;
 }

@@ -123,8 +123,8 @@ export class YamlValues {
     if (!isScalar(node) || node.type !== 'PLAIN') return;
     // A value on the line of its key, such as `zk1:2181`, is no entry.
     const from = value === null ? key.range[0] : key.range[1];
-    const found = MISTYPED_ENTRY.exec(this.#text.slice(from, node.range[1]));
-    if (found !== null) this.#onMerged(this.#lineAt(from + found.index), found[1] ?? '');
+    const match = MISTYPED_ENTRY.exec(this.#text.slice(from, node.range[1]));
+    if (match !== null) this.#onMerged(this.#lineAt(from + match.index), match[1] ?? '');
   }
 
   /** Returns a key as it is written, or why it is no name. */

@@ -14,9 +14,9 @@ export class LastRecord {
 
   /** Like `file.read()`. A file that has changed or has a problem is read again. */
   async read(file: UndoFile): Promise<readonly UndoStep[]> {
-    const found = await stat(file.path).catch(nullIfSystemError);
-    if (found === null || found.size < CACHE_FROM_BYTES) return file.read();
-    const stamp = `${file.path} ${found.ino} ${found.size} ${found.ctimeMs}`;
+    const stats = await stat(file.path).catch(nullIfSystemError);
+    if (stats === null || stats.size < CACHE_FROM_BYTES) return file.read();
+    const stamp = `${file.path} ${stats.ino} ${stats.size} ${stats.ctimeMs}`;
     const steps = this.#cached?.stamp === stamp ? this.#cached.steps : await file.read();
     this.#cached = file.problem === null && file.lost === 0 ? { stamp, steps } : null;
     clearTimeout(this.#timer);

@@ -80,10 +80,10 @@ export class EmptiedParents {
 
   /** Notes a znode that was missing when its turn came. */
   gone(path: string): void {
-    const found = this.#parents.get(path);
-    if (found?.hasLostChild === true) {
-      this.#ledger.mayHaveDone(found.inverse);
-      this.#unstored.push(found.inverse);
+    const parent = this.#parents.get(path);
+    if (parent?.hasLostChild === true) {
+      this.#ledger.mayHaveDone(parent.inverse);
+      this.#unstored.push(parent.inverse);
     } else if (!this.#ledger.deletedEarlier(path)) return;
     this.deleted(path);
   }

@@ -143,8 +143,9 @@ export class StepRunner {
     const creates: CreateStep[] = [];
     const deletes: DueStep<DeleteStep>[] = [];
     const isRefused = batch.some(({ step, verdict }) => isAtomic(step) && 'code' in verdict);
-    for (const { step, now, verdict: found } of batch) {
-      const verdict = (step.op === 'create' ? this.#closed.get(parentOf(step.path)) : undefined) ?? found;
+    for (const { step, now, verdict: stepVerdict } of batch) {
+      const verdict =
+        (step.op === 'create' ? this.#closed.get(parentOf(step.path)) : undefined) ?? stepVerdict;
       if (verdict.is !== 'due') this.#conclude(step, now, verdict);
       else if (isRefused) this.#outcome.spare(step.path);
       else if (step.op === 'create') creates.push(step);

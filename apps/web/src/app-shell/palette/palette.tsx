@@ -101,13 +101,13 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
 /** Orders the results: commands that match closely, then znodes and sessions, then fuzzy matches of commands. */
 function withFound(
   all: readonly PaletteCommand[],
-  found: readonly PaletteCommand[],
+  paletteCommands: readonly PaletteCommand[],
   typed: string,
 ): readonly PaletteCommand[] {
   const commands = ranked(all, typed, recentCommands.get()).slice(0, SHOWN_MAX);
   const close = commands.filter(({ text }) => isCloseFit(text, typed));
   // A bookmarked znode may also be found by its name.
-  const others = found.filter(({ id }) => !commands.some((command) => command.id === id));
+  const others = paletteCommands.filter(({ id }) => !commands.some((command) => command.id === id));
   return [...close, ...others, ...commands.slice(close.length)];
 }
 

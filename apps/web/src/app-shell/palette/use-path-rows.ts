@@ -53,10 +53,10 @@ export function usePathRows(typed: string): readonly PaletteCommand[] {
   const rest = typed.endsWith('/') ? '' : nameOf(typed);
   const names = listed.folder === folder ? listed.names : [];
   const { matches } = nameMatcher(rest);
-  const found = names
+  const matchingNames = names
     .filter((name) => name !== rest && matches(name))
     .sort((a, b) => Number(b.startsWith(rest)) - Number(a.startsWith(rest)))
     .slice(0, SHOWN_MAX);
   const whole = typed.length > 1 && typed.endsWith('/') ? typed.slice(0, -1) : typed;
-  return [openPasted(whole), ...found.map((name) => open(joinPath(folder, name)))];
+  return [openPasted(whole), ...matchingNames.map((name) => open(joinPath(folder, name)))];
 }

@@ -32,13 +32,13 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
   // URLs from earlier releases call the first ensemble `local`. So use the first ensemble if no name matches.
   const current = all.find(({ name }) => name === currentEnsemble) ?? data?.ensembles[0];
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
-  const found = all.filter(({ name, title, tag, members }) => {
+  const matches = all.filter(({ name, title, tag, members }) => {
     const text = [name, title, tag, ...members.map((member) => member.name)].join(' ').toLowerCase();
     return words.every((word) => text.includes(word));
   });
   const rows: readonly Row[] = [
     ...(words.length === 0 ? [{ id: 'all', address: pageAddress('/'), card: null }] : []),
-    ...found.map((card) => ({ id: `c ${card.name}`, address: samePage(card.name, place), card })),
+    ...matches.map((card) => ({ id: `c ${card.name}`, address: samePage(card.name, place), card })),
     ...(data?.canAdd === true && words.length === 0
       ? [{ id: 'add', address: pageAddress('/add'), card: null }]
       : []),
@@ -126,7 +126,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
             </div>
           );
         })}
-        {found.length > 0 || data === undefined ? null : (
+        {matches.length > 0 || data === undefined ? null : (
           <p className={css.title}>{tEnsembles('noneFound')}</p>
         )}
       </div>

@@ -17,16 +17,16 @@ export function KafkaAddress() {
   if (search === undefined) return null;
   if (listed === undefined) return <Waiting error={error} />;
   const { root, topic, q = topic } = search;
-  const [found] = listed
+  const [item] = listed
     .filter((each) => each.facts.kind === 'kafka' && each.root === (root ?? each.root))
     .sort((a, b) => (b.facts.brokers ?? 0) - (a.facts.brokers ?? 0));
-  if (found !== undefined)
+  if (item !== undefined)
     return (
       <Forwarding from="kafka">
         <Navigate
           to="/c/$conn/applications"
           params={{ conn: currentEnsemble }}
-          search={{ app: found.id, q }}
+          search={{ app: item.id, q }}
           replace
         />
       </Forwarding>

@@ -27,25 +27,25 @@ export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[])
     .map(({ startedAtMs: atMs, id }): TimeAxisMark => ({ kind: 'election', atMs, failover: id }));
   const isNear = (marks: readonly TimeAxisMark[], atMs: number) =>
     marks.some((mark) => Math.abs(mark.atMs - atMs) <= 2 * stepMs);
-  const found: TimeAxisMark[] = [...recorded];
+  const timeAxisMarks: TimeAxisMark[] = [...recorded];
   let leader: number | null = null;
   for (let step = 0; step < count; step += 1) {
     const now = leaderAt(page, step);
     const atMs = fromMs + step * stepMs;
     if (now !== null && leader !== null && now !== leader && !isNear(recorded, atMs))
-      found.push({ kind: 'election', atMs, failover: null });
+      timeAxisMarks.push({ kind: 'election', atMs, failover: null });
     leader = now ?? leader;
   }
   const names = diagramNames(members.map(({ name }) => name));
-  const elections = [...found];
+  const elections = [...timeAxisMarks];
   for (const [index, { averages }] of members.entries())
     for (const step of fallsIn(averages.uptimeMs ?? [])) {
       const atMs = fromMs + step * stepMs;
       const wasAway = averages.uptimeMs?.[step - 1] === null;
       if (wasAway || !isNear(elections, atMs))
-        found.push({ kind: 'restart', atMs, member: names[index] ?? '' });
+        timeAxisMarks.push({ kind: 'restart', atMs, member: names[index] ?? '' });
     }
-  return found.sort((a, b) => a.atMs - b.atMs);
+  return timeAxisMarks.sort((a, b) => a.atMs - b.atMs);
 }
 
 /** Returns the id of the member that was leader for more than half of a time step; null if there is no such member. */

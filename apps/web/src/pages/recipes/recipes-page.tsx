@@ -37,11 +37,11 @@ export function RecipesPage() {
   usePageTitle(t(`nav.${page}`));
   const search: RecipeSearch = useSearch({ from: '/c/$conn/recipes/$kind', shouldThrow: false }) ?? {};
   const navigate = useNavigate();
-  const found = useFound();
+  const detected = useFound();
   const [typed, setTyped] = useState('');
   const isPast = usePastMoment() !== null;
   const hasDemo = usePresentDemo() !== null && !isPast;
-  const listed = inOrder(found.list?.recipes ?? [], kind);
+  const listed = inOrder(detected.list?.recipes ?? [], kind);
   const isCompared = search.path === undefined && listed.length > 1;
   // If there are only a few recipes, select the first one in `listed` by default. Do not use the first row of the
   // comparison table, because that table is re-sorted whenever a lock holder or leader changes.
@@ -63,7 +63,7 @@ export function RecipesPage() {
     <Finder
       text={typed}
       onText={setTyped}
-      found={found}
+      found={detected}
       onPoint={(next) => go({ path: next })}
       tRecipe={tRecipe}
     />
@@ -76,7 +76,7 @@ export function RecipesPage() {
       <div className={`page ${css.page}`}>
         <div className={`column ${css.side}`}>
           {isCompared ? null : (
-            <FoundPane page={page} found={found} recipes={recipes} shown={path} tRecipe={tRecipe}>
+            <FoundPane page={page} found={detected} recipes={recipes} shown={path} tRecipe={tRecipe}>
               {finder}
             </FoundPane>
           )}
@@ -85,12 +85,12 @@ export function RecipesPage() {
           ) : null}
         </div>
         <div className={`column ${css.main}`}>
-          {isCompared && found.list !== null ? (
+          {isCompared && detected.list !== null ? (
             <AllPane
               page={page}
               kind={kind}
               recipes={recipes}
-              atMs={found.list.atMs}
+              atMs={detected.list.atMs}
               shown={path}
               tRecipe={tRecipe}
             >
@@ -99,9 +99,9 @@ export function RecipesPage() {
           ) : null}
           {path === null && !isCompared ? (
             <Pane title={tRecipe(`kind.${kind}`)} className={css.recipe}>
-              {found.list === null ? (
+              {detected.list === null ? (
                 <p className={`note ${css.wait}`}>
-                  {tRecipe(found.fault === null ? 'found.looking' : 'found.unread')}
+                  {tRecipe(detected.fault === null ? 'found.looking' : 'found.unread')}
                 </p>
               ) : (
                 <LooksLike kind={kind} tRecipe={tRecipe} />

@@ -60,16 +60,16 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
   };
   const complete = async (before: string, after: string) => {
     try {
-      const found = await fetchCompletions({ session: shell.get().session, text: before });
+      const completions = await fetchCompletions({ session: shell.get().session, text: before });
       if (field.current?.value !== before + after) return;
-      const [only] = found.words;
-      const word = found.words.length === 1 ? only : found.common;
-      if (word !== undefined && found.words.length > 0) {
-        const head = before.slice(0, found.start);
-        const isWhole = found.words.length === 1 && !word.startsWith('/');
+      const [only] = completions.words;
+      const word = completions.words.length === 1 ? only : completions.common;
+      if (word !== undefined && completions.words.length > 0) {
+        const head = before.slice(0, completions.start);
+        const isWhole = completions.words.length === 1 && !word.startsWith('/');
         show(`${head}${word}${isWhole ? ' ' : ''}${after}`);
       }
-      setOffer(found.words.length === 1 ? null : { ...found, chosen: null });
+      setOffer(completions.words.length === 1 ? null : { ...completions, chosen: null });
     } catch {
       setOffer(null);
     }

@@ -63,8 +63,10 @@ export function useGuardDraftFor(
     confirm: '',
     ...changed,
   };
-  const found = paths.map((path) => protectingPrefix(prefixes ?? [], path)).find((each) => each !== null);
-  const prefix = found ?? null;
+  const protections = paths
+    .map((path) => protectingPrefix(prefixes ?? [], path))
+    .find((each) => each !== null);
+  const prefix = protections ?? null;
   const reason = typed.reason.trim();
   const ticket = typed.ticket.trim();
   return {

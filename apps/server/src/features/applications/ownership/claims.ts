@@ -39,22 +39,22 @@ export async function claimsAt(tree: TreeReader, root: string, namesMax: number)
     root,
   });
   const parts = new Map(namedParts(names).map(([part, each]) => [part, ownerOf(each)]));
-  const found: Application[] = [];
+  const applications: Application[] = [];
   let isComplete = true;
   for (const application of APPLICATIONS) {
     const { isGeneral = false, ownsOnlyParts = false } = application;
     // A group is a pattern of ephemeral znodes, and says nothing about the persistent ones beside them.
-    if (application === group || (isGeneral && found.length > 0)) continue;
+    if (application === group || (isGeneral && applications.length > 0)) continue;
     const tried = await attempt(application, tree, root, names, isGeneral ? GENERAL_READS_MAX : READS_MAX);
     // The general recognisers try the first children of any znode. An unreadable one is a sign only at their usual path.
     if (!isGeneral || nameOf(root) === 'services') isComplete &&= tried.isComplete || tried.isFound;
     if (!tried.isFound) continue;
     for (const part of application.parts) parts.set(part, ownerOf(application));
-    if (root !== '/' || !ownsOnlyParts) found.push(application);
+    if (root !== '/' || !ownsOnlyParts) applications.push(application);
   }
   const isMarked = ({ traces }: Application) =>
     traces?.marks?.some((all) => all.every((each) => names.has(each)));
-  const owner = found[0] ?? APPLICATIONS.find(isMarked);
+  const owner = applications[0] ?? APPLICATIONS.find(isMarked);
   // Applications share `/`, so a znode there that is no listed part only may be theirs.
   if (owner !== undefined) return { parts, rest: ownerOf(owner, root !== '/') };
   return { parts, rest: isComplete ? null : unknown };

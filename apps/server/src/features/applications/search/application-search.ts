@@ -49,26 +49,29 @@ export class ApplicationSearch {
     const result = await this.#view.read({ priority, ...(isForced ? { pollMs: 0 } : pace) });
     // After a failed search, the applications that were found before are still followed.
     if (!('value' in result)) throw failureOf(result);
-    const found = result.value;
-    this.#last = found;
+    const detectedApplications = result.value;
+    this.#last = detectedApplications;
     this.#age = ageOf(result);
     // A declaration says more than a pattern that was guessed below its root.
     const isGuessed = ({ application, root }: ApplicationInstance): boolean =>
       application.isGeneral === true && declared.some((each) => isWithin(root, each.root));
-    const applications = [...found.applications.filter((each) => !isGuessed(each)), ...declared];
-    return { ...found, applications: applications.sort(byRoot) };
+    const applications = [
+      ...detectedApplications.applications.filter((each) => !isGuessed(each)),
+      ...declared,
+    ];
+    return { ...detectedApplications, applications: applications.sort(byRoot) };
   }
 
   async #search(tree: TreeReader): Promise<DetectedApplications> {
     const readsMax = this.#index.readsFromMemory ? SEARCH_READS_FROM_MEMORY : SEARCH_READS;
-    const found = await findApplications(new LimitedSample(tree, readsMax));
+    const detectedApplications = await findApplications(new LimitedSample(tree, readsMax));
     // A search that ran out of reads must not lose what an earlier one found.
-    const ids = new Set(found.applications.map(idOf));
+    const ids = new Set(detectedApplications.applications.map(idOf));
     const sample = new LimitedSample(tree, readsMax);
-    const applications = [...found.applications];
+    const applications = [...detectedApplications.applications];
     for (const known of this.#last?.applications ?? [])
       if (!ids.has(idOf(known)) && (await isStillThere(known, sample))) applications.push(known);
-    return { ...found, applications };
+    return { ...detectedApplications, applications };
   }
 }
 

@@ -52,13 +52,13 @@ export async function recogniseAt(
   names: ReadonlySet<string>,
   tree: TreeSample,
 ): Promise<ApplicationInstance[]> {
-  const found: ApplicationInstance[] = [];
+  const instances: ApplicationInstance[] = [];
   for (const application of APPLICATIONS) {
-    if (found.length > 0 && application.isGeneral) continue;
+    if (instances.length > 0 && application.isGeneral) continue;
     const certainty = await application.recognise(root, names, tree);
-    if (certainty !== null) found.push({ application, root, certainty });
+    if (certainty !== null) instances.push({ application, root, certainty });
   }
-  return found;
+  return instances;
 }
 
 /** Returns the applications whose root is this znode, and the children in which to search next. */

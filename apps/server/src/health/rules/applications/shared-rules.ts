@@ -26,14 +26,18 @@ const OF_SESSIONS: readonly CheckKind[] = [
 ];
 
 /** Adds what ZooKeeper did before a problem began, unless it may have begun before the application was first read. */
-function withEnsemble(found: FindingDraft, { leftAtMs }: ApplicationState, past: EnsemblePast): FindingDraft {
-  const { sinceMs = 0, texts } = found;
+function withEnsemble(
+  finding: FindingDraft,
+  { leftAtMs }: ApplicationState,
+  past: EnsemblePast,
+): FindingDraft {
+  const { sinceMs = 0, texts } = finding;
   const isLongWatched = sinceMs - past.fromMs > USUAL_TIMEOUT_MS + EXPIRY_LATE_MS;
   if (!isLongWatched && ![...leftAtMs.values()].some((atMs) => atMs >= past.fromMs && atMs <= sinceMs))
-    return found;
+    return finding;
   const { en, zh } = describeEnsembleAt(ensembleAt(past, sinceMs)).text;
   return {
-    ...found,
+    ...finding,
     texts: {
       en: { ...texts.en, evidence: `${texts.en.evidence} When it began: ${en}` },
       zh: { ...texts.zh, evidence: `${texts.zh.evidence}问题开始时：${zh}` },
@@ -53,8 +57,8 @@ function sharedRule(kind: CheckKind, level: FindingLevel, when: string): Rule {
     needs: { applicationStates },
     uses: { ensemblePast },
     check({ applicationStates: all, ensemblePast: past }, context) {
-      const amend = (found: FindingDraft, state: ApplicationState): FindingDraft =>
-        past !== undefined && OF_SESSIONS.includes(kind) ? withEnsemble(found, state, past) : found;
+      const amend = (finding: FindingDraft, state: ApplicationState): FindingDraft =>
+        past !== undefined && OF_SESSIONS.includes(kind) ? withEnsemble(finding, state, past) : finding;
       return checkApplications(all, { id, kind, amend }, context);
     },
   });

@@ -22,7 +22,7 @@ export const shrunkIsr = defineRule({
         'unit' in check && check.unit.copies.every(({ process }) => lives?.get(process) === 'live');
       return Math.max(isLag ? LAG_MIN_MS : 0, context.waitMs(check.pendingMs));
     };
-    const amend = (found: FindingDraft): FindingDraft => ({ ...found, level: 'now' });
+    const amend = (finding: FindingDraft): FindingDraft => ({ ...finding, level: 'now' });
     return checkApplications(all, { id: ID, kind: 'copiesMissing', pendingMsOf, amend }, context);
   },
 });

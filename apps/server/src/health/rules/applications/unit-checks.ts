@@ -49,13 +49,13 @@ interface ApplicationRule {
   readonly failedIn?: (state: ApplicationState) => readonly FailedCheck[];
   readonly pendingMsOf?: (check: FailedCheck, state: ApplicationState) => number;
   /** Adds the rule's own details to a finding. */
-  readonly amend?: (found: FindingDraft, state: ApplicationState) => FindingDraft;
+  readonly amend?: (finding: FindingDraft, state: ApplicationState) => FindingDraft;
 }
 
 /** Says which subjects and units of the applications are broken, and which are unknown. */
 export function checkApplications(
   all: readonly ApplicationState[],
-  { id: rule, kind, pendingMsOf, amend = (found) => found, ...own }: ApplicationRule,
+  { id: rule, kind, pendingMsOf, amend = (finding) => finding, ...own }: ApplicationRule,
   { nowMs, waitMs }: RuleContext,
 ): RuleOutcome {
   const { failedIn = ({ failedChecks }) => failedChecks.filter((each) => each.kind === kind) } = own;

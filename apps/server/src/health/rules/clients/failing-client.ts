@@ -47,7 +47,7 @@ export const failingClient = defineRule({
     const hosts = byHost(failing.filter((each) => !copies.has(each))).filter(
       ({ perSecond }) => Math.min(perSecond, writes.atMost) < STORM_PER_SECOND,
     );
-    const found = hosts.map(({ host, perSecond, clients }): FindingDraft => {
+    const findings = hosts.map(({ host, perSecond, clients }): FindingDraft => {
       const errors = clients.flatMap(({ alias }) => errorOf?.(alias) ?? []);
       const error = errors.find((each) => !USUAL.test(each)) ?? errors[0] ?? null;
       const facts = { host, processes: namesOfClients(clients, nameOf), perSecond, error };
@@ -66,7 +66,7 @@ export const failingClient = defineRule({
     return {
       gaps: unsure.length === 0 ? [] : [{ code: 'alike', reason, setting: '--tap' }],
       found: inOneLine(
-        found,
+        findings,
         names,
         localize((t) => t.failingClient.many(names)),
       ),

@@ -67,7 +67,7 @@ export function changingOwners(
   }
   const [path, all] = worst;
   const seen = { path, n: all.length, spanMs: spanOf(all), others: others.map(([each]) => each) };
-  const found: FindingDraft = {
+  const finding: FindingDraft = {
     ...aboutZnode(path),
     key: 'owners',
     isSummary: true,
@@ -77,7 +77,7 @@ export function changingOwners(
     texts: localize((t) => t.sessionExpired.owners(seen)),
     ...diagnostic(inServerLog('Expiring session')),
   };
-  return { found: [found], gaps: [] };
+  return { found: [finding], gaps: [] };
 }
 
 const spanOf = (all: readonly EphemeralRecreation[]): number => (all.at(-1)?.atMs ?? 0) - (all[0]?.atMs ?? 0);

@@ -5,18 +5,28 @@ import { aboutClients, distinct } from '../logs/logged.ts';
 
 /** Puts the findings about several clients below one summary, because workers are usually replaced together. */
 export function inOneLine(
-  found: readonly FindingDraft[],
+  findings: readonly FindingDraft[],
   hosts: readonly string[],
   texts: ByLanguage<FindingText>,
 ): readonly FindingDraft[] {
-  const level = LEVELS.find((each) => found.some((part) => part.level === each));
-  if (found.length < 2 || level === undefined) return found;
-  const { subject } = hosts.length > 0 ? aboutClients(distinct(hosts)) : (found[0] as FindingDraft);
+  const level = LEVELS.find((each) => findings.some((part) => part.level === each));
+  if (findings.length < 2 || level === undefined) return findings;
+  const { subject } = hosts.length > 0 ? aboutClients(distinct(hosts)) : (findings[0] as FindingDraft);
   const link = { page: 'sessions', search: {} };
   // A client that is only advice must not raise the alert of the others again.
-  const units = distinct(found.flatMap((part) => (part.level === level ? part.subject.name : [])));
+  const units = distinct(findings.flatMap((part) => (part.level === level ? part.subject.name : [])));
   return [
-    { subject, link, isSummary: true, isCrowd: true, units, key: 'many', level, value: found.length, texts },
-    ...found.map((part) => ({ ...part, partOf: 'many' })),
+    {
+      subject,
+      link,
+      isSummary: true,
+      isCrowd: true,
+      units,
+      key: 'many',
+      level,
+      value: findings.length,
+      texts,
+    },
+    ...findings.map((part) => ({ ...part, partOf: 'many' })),
   ];
 }

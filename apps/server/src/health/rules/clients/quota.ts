@@ -19,7 +19,7 @@ export const quota = defineRule({
   limit: 90,
   needs: { mntr },
   check({ mntr: answers }, { limit: percent }) {
-    const found = new Map<string, FindingDraft>();
+    const findings = new Map<string, FindingDraft>();
     for (const answer of answers)
       for (const [path, names] of quotaNames(answer.value)) {
         const figure = (what: string, of = answer.value) => readNumber(of.get(names.get(what) ?? ''));
@@ -30,11 +30,11 @@ export const quota = defineRule({
           .filter(({ limit }) => limit > 0)
           .sort((a, b) => b.used / b.limit - a.used / a.limit);
         const value = fullest === null ? 0 : Math.round((100 * fullest.used) / fullest.limit);
-        if (refused === 0 && (value < percent || found.has(path))) continue;
+        if (refused === 0 && (value < percent || findings.has(path))) continue;
         const texts = localize((t) => t.quota.found({ path, refused, usage: fullest }));
-        found.set(path, { ...about(path), level: refused > 0 ? 'now' : 'advice', value, texts });
+        findings.set(path, { ...about(path), level: refused > 0 ? 'now' : 'advice', value, texts });
       }
-    return { found: [...found.values()] };
+    return { found: [...findings.values()] };
   },
 });
 

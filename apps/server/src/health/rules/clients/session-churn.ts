@@ -24,13 +24,13 @@ export const sessionChurn = defineRule({
     const gaps = connectGaps(answers, rate !== null, context);
     if (rate === null) return { gaps };
     if (rate.perMinute < context.limit) return { gaps, summary: plain(`${count(rate.perMinute)}/min`) };
-    const found: FindingDraft = {
+    const finding: FindingDraft = {
       ...(hosts.length === 0 ? aboutEnsemble(members) : aboutClients(hosts)),
       level: rate.perMinute >= SOON_FACTOR * context.limit ? 'soon' : 'advice',
       value: Math.round(rate.perMinute),
       texts: localize((t) => t.sessionChurn.found({ ...rate, hosts })),
       ...closedConnections(members),
     };
-    return { found: [found], gaps };
+    return { found: [finding], gaps };
   },
 });

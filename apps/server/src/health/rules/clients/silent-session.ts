@@ -19,7 +19,7 @@ export const silentSession = defineRule({
   check({ sessions: { sessions, expiriesAtMs: atMs }, processNames: nameOf = () => null }, { nowMs }) {
     if (atMs === null)
       return { gaps: [{ code: 'noExpiries', reason: localize((t) => t.silentSession.noExpiries) }] };
-    const found = sessions.flatMap((session): FindingDraft[] => {
+    const findings = sessions.flatMap((session): FindingDraft[] => {
       const { alias, isOwn, address, timeoutMs, expiresMs } = session;
       if (isOwn || timeoutMs === null || expiresMs === null || expiresMs <= nowMs) return [];
       if (!isUnheard(session, atMs)) return [];
@@ -46,8 +46,8 @@ export const silentSession = defineRule({
         },
       ];
     });
-    const hosts = found.map(({ subject }) => subject.name);
+    const hosts = findings.map(({ subject }) => subject.name);
     const texts = localize((t) => t.silentSession.many(hosts));
-    return { found: inOneLine(found, hosts, texts) };
+    return { found: inOneLine(findings, hosts, texts) };
   },
 });

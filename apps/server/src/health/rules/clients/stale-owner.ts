@@ -29,7 +29,7 @@ export const staleOwner = defineRule({
         : [],
     );
     const stale = missing.filter(({ sinceMs, untilMs }) => untilMs - sinceMs >= ABSENT_MS);
-    const found = stale.map(({ alias, address, ephemerals, sinceMs, expiresMs }): FindingDraft => {
+    const findings = stale.map(({ alias, address, ephemerals, sinceMs, expiresMs }): FindingDraft => {
       const path = ephemerals.reduce((first, each) => (each < first ? each : first));
       const facts = {
         path,
@@ -49,7 +49,7 @@ export const staleOwner = defineRule({
       };
     });
     const hosts = stale.flatMap(({ address }) => (address === null ? [] : hostOf(address)));
-    const texts = localize((t) => t.staleOwner.many(found.map(({ subject }) => subject.name)));
-    return { found: inOneLine(found, hosts, texts) };
+    const texts = localize((t) => t.staleOwner.many(findings.map(({ subject }) => subject.name)));
+    return { found: inOneLine(findings, hosts, texts) };
   },
 });

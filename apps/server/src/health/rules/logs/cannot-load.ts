@@ -19,13 +19,13 @@ export const cannotLoad = defineRule({
     const all = unresolved(facts, 'cannot-load').filter(({ event }) => event.damage !== 'oversized');
     // Pasted lines come without members, and do not show that the whole ensemble is down.
     const isDown = facts.status.members.length > 0 && !facts.status.members.some(isServing);
-    const found = all.map(({ about, where, event }): FindingDraft => {
+    const findings = all.map(({ about, where, event }): FindingDraft => {
       const hasNoSnapshot = lacksSnapshot(event);
       const texts = localize(({ cannotLoad: t }) =>
         hasNoSnapshot ? t.noSnapshot(where) : t.found({ ...where, ...event }),
       );
       return { ...about, texts, procedure: isDown ? 'restore' : 'replace' };
     });
-    return outcome(facts, found);
+    return outcome(facts, findings);
   },
 });

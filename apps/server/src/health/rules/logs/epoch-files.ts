@@ -14,7 +14,7 @@ export const epochFiles = defineRule({
   procedure: 'replace',
   needs: { status, serverLogs },
   check(facts) {
-    const found = unresolved(facts, 'epoch-files', 'epoch-ahead').map(
+    const findings = unresolved(facts, 'epoch-files', 'epoch-ahead').map(
       ({ about, where, event }): FindingDraft => {
         const texts = localize(({ epochFiles: t }) =>
           event.kind === 'epoch-ahead' ? t.ahead({ ...where, ...event }) : t.found({ ...where, ...event }),
@@ -22,6 +22,6 @@ export const epochFiles = defineRule({
         return { ...about, texts };
       },
     );
-    return outcome(facts, found);
+    return outcome(facts, findings);
   },
 });

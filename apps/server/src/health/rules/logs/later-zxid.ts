@@ -22,7 +22,7 @@ export const laterZxid = defineRule({
       .filter((each) => isRecent(each, nowMs, RECENT_MS, REFUSALS_MIN))
       .filter(({ member, event }) => BigInt(event.seen) > BigInt(member?.zxid ?? event.last));
     const clients = distinct(refused.map(({ event }) => event.client));
-    const found = refused
+    const findings = refused
       .filter(({ event }) => event.client === clients[0])
       .slice(0, 1)
       .map(
@@ -31,6 +31,6 @@ export const laterZxid = defineRule({
           texts: localize((t) => t.laterZxid.found({ ...where, ...event, clients: clients.length })),
         }),
       );
-    return outcome(facts, found);
+    return outcome(facts, findings);
   },
 });

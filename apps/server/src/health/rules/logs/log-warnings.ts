@@ -54,7 +54,7 @@ export const logWarnings = defineRule({
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
     const repeats = recurring(facts, nowMs);
-    const found = KINDS.flatMap((kind) => {
+    const findings = KINDS.flatMap((kind) => {
       const rate = repeats.findLast((each) => each.kind === kind)?.rate;
       const all = logged(facts, kind).filter(
         (each) => each.isPasted || (!each.isOver && isRecent(each, nowMs, RECENT_MS)),
@@ -80,7 +80,7 @@ export const logWarnings = defineRule({
         }),
       );
     });
-    return outcome(facts, found);
+    return outcome(facts, findings);
   },
 });
 

@@ -24,7 +24,7 @@ export const memberFault = defineRule({
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
     const repeats = recurring(facts, nowMs);
-    const found = logged(facts, 'disk-full', 'out-of-memory', 'cannot-listen')
+    const findings = logged(facts, 'disk-full', 'out-of-memory', 'cannot-listen')
       .filter(
         (each) =>
           isUnresolved(facts, each) ||
@@ -41,7 +41,7 @@ export const memberFault = defineRule({
         // None of these faults puts the member's data in doubt. Damaged files have their own rule.
         return event.kind === 'out-of-memory' ? { ...draft, procedure: 'restart' } : draft;
       });
-    return outcome(facts, found);
+    return outcome(facts, findings);
   },
 });
 

@@ -24,13 +24,13 @@ export const oversizedRequest = defineRule({
       const key = each.event.client ?? each.where.name;
       byClient.set(key, { ...each, count: each.count + (byClient.get(key)?.count ?? 0) });
     }
-    const found = [...byClient.values()].map(
+    const findings = [...byClient.values()].map(
       ({ about, where, count, event: { client, bytes } }): FindingDraft => ({
         ...(client === null ? about : aboutClient(client)),
         value: bytes,
         texts: localize((t) => t.oversizedRequest.found({ ...where, client, size: bytes, times: count })),
       }),
     );
-    return outcome(facts, found);
+    return outcome(facts, findings);
   },
 });

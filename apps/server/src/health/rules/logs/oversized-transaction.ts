@@ -20,13 +20,13 @@ export const oversizedTransaction = defineRule({
       .filter((each) => isUnresolved(facts, each) || isRecent(each, nowMs, RECENT_MS))
       .sort((a, b) => b.event.bytes - a.event.bytes);
     const { about, name } = aboutWriters(facts, all);
-    const found = all.slice(0, 1).map(
+    const findings = all.slice(0, 1).map(
       ({ where, event: { bytes } }): FindingDraft => ({
         ...about,
         value: bytes,
         texts: localize((t) => t.oversizedTransaction.found({ ...where, name, size: bytes })),
       }),
     );
-    return outcome(facts, found);
+    return outcome(facts, findings);
   },
 });

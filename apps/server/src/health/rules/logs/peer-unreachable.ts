@@ -75,7 +75,7 @@ export const peerUnreachable = defineRule({
     const { about, name } = aboutWriters(facts, all);
     const addresses = distinct(all.map(({ event }) => event.address)).join(', ');
     const shown = all.find(({ event }) => event.cause === 'unresolved') ?? all[0];
-    const found = (shown === undefined ? [] : [shown]).map(
+    const findings = (shown === undefined ? [] : [shown]).map(
       ({ where, event: { cause } }): FindingDraft => ({
         ...about,
         texts: localize((t) => t.peerUnreachable.found({ ...where, name, addresses, cause })),
@@ -84,6 +84,6 @@ export const peerUnreachable = defineRule({
     const unreached = facts.status.members
       .filter(({ id }) => !isExplained && !all.some(({ member }) => member?.id === id))
       .flatMap((target) => unreachedBy(failedDialsTo(facts, target, nowMs), target));
-    return outcome(facts, [...found, ...unreached]);
+    return outcome(facts, [...findings, ...unreached]);
   },
 });

@@ -25,7 +25,7 @@ export const repeatedElections = defineRule({
     if (!members.some(isServing)) return { isUnused: true, isUnknown: () => true };
     const logs = members.filter(isServing).flatMap(({ id }) => newestLogOf(facts.serverLogs, id) ?? []);
     if (logs.every(({ member }) => member?.mode === 'standalone')) return { isUnused: true };
-    const found = logs.flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
+    const findings = logs.flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
       const rate = rateOf(trouble?.elections ?? [], nowMs - lagMs, {
         least: limit,
         resolveAfterMs: RESOLVE_AFTER_MS,
@@ -35,6 +35,6 @@ export const repeatedElections = defineRule({
       return [{ ...aboutEnsemble(members), value: rate.count, texts }];
     });
     // A single follower that keeps losing the leader logs elections too; see `join-loop`.
-    return outcome(facts, found.length > logs.length / 2 ? found.slice(0, 1) : []);
+    return outcome(facts, findings.length > logs.length / 2 ? findings.slice(0, 1) : []);
   },
 });

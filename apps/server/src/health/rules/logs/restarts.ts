@@ -18,15 +18,17 @@ export const restarts = defineRule({
   command: LAST_ERRORS,
   needs: { status, serverLogs },
   check(facts, { nowMs, limit }) {
-    const found = (facts.serverLogs ?? []).flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
-      const rate = rateOf(trouble?.starts ?? [], nowMs - lagMs, {
-        least: limit,
-        resolveAfterMs: RESOLVE_AFTER_MS,
-      });
-      if (rate === null) return [];
-      const texts = localize((t) => t.restarts.found(member?.name ?? path, path, rate));
-      return [{ ...aboutLog(facts.status, path, member), value: rate.count, texts }];
-    });
-    return outcome(facts, found);
+    const findings = (facts.serverLogs ?? []).flatMap(
+      ({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
+        const rate = rateOf(trouble?.starts ?? [], nowMs - lagMs, {
+          least: limit,
+          resolveAfterMs: RESOLVE_AFTER_MS,
+        });
+        if (rate === null) return [];
+        const texts = localize((t) => t.restarts.found(member?.name ?? path, path, rate));
+        return [{ ...aboutLog(facts.status, path, member), value: rate.count, texts }];
+      },
+    );
+    return outcome(facts, findings);
   },
 });

@@ -64,9 +64,9 @@ function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): 
   const state = stateName(member.condition);
   const texts = localize((t, language) => {
     const why = reason === null || isStoppedOnRequest(reason) ? null : reasonText(reason)[language];
-    const found = t.memberSilent.found({ name, state, why, losable });
+    const text = t.memberSilent.found({ name, state, why, losable });
     return {
-      ...found,
+      ...text,
       ...(isUnobserved ? t.memberSilent.unreachable(isCounted) : {}),
       ...(isUnresolved(member) ? t.memberSilent.unresolved(hostOf(member.address)) : {}),
       ...(isUnobserved && isLimitLikely ? { fix: t.maybeAtLimit.fix } : {}),

@@ -30,14 +30,14 @@ export const slowRequests = defineRule({
       return [{ ...stallFinding(stall), key: 'stall', ...diagnostic('iostat -x 1') }];
     });
     if (others.length === 0 && long.length === 0) return { isUnused: true };
-    const found = others.flatMap(({ member, polls: recent }): FindingDraft[] => {
+    const findings = others.flatMap(({ member, polls: recent }): FindingDraft[] => {
       const ms = member.isShared ? 0 : Math.round(recentLatency(recent));
       if (ms <= limit) return [];
       const texts = localize((t) => t.slowRequests.found(member.name, ms, limit));
       return [{ ...aboutMember(member), value: ms, texts, ...diagnostic('iostat -x 1') }];
     });
     const silent = others.flatMap(({ member }) => (isServing(member) ? [] : member));
-    return { found: [...found, ...long], gaps: unanswered('srvr', silent) };
+    return { found: [...findings, ...long], gaps: unanswered('srvr', silent) };
   },
 });
 

@@ -17,11 +17,11 @@ export const repeatedWarning = defineRule({
       .filter(({ kind }) => kind === null || kind === 'login-failed' || kind === 'quota-exceeded')
       .map((each) => ({ ...each, key: each.kind ?? each.meaning ?? each.id }));
     const byKey = new Map(all.map((each) => [each.key, each]));
-    const found = [...byKey.values()].map(({ key, where, meaning, rate }): FindingDraft => {
+    const findings = [...byKey.values()].map(({ key, where, meaning, rate }): FindingDraft => {
       const same = all.filter((each) => each.key === key);
       const { about, name } = aboutWriters(facts, same);
       return { ...about, key, texts: localize((t) => t.repeated({ ...where, name }, meaning, rate)) };
     });
-    return outcome(facts, found);
+    return outcome(facts, findings);
   },
 });

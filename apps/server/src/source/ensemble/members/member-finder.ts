@@ -240,8 +240,8 @@ export class MemberFinder {
     const stated = lineAddress({ ...line, host }, lines, model);
     const shared = this.#sharedHost(sid, lines, given);
     if (stated !== null || shared === null) return stated;
-    const found = this.#found.get(sid);
-    if (found?.origin === 'line') return found.where;
+    const member = this.#found.get(sid);
+    if (member?.origin === 'line') return member.where;
     const client = statedAddress(line, model);
     return client && { ...client, host: shared };
   }
@@ -285,10 +285,10 @@ export class MemberFinder {
 
   /** Leaves out the addresses of checked members, and adds doubted ones that DNS no longer lists. */
   async #unclaimed(behind: readonly Where[]): Promise<Where[]> {
-    const found = [...this.#found.values()];
-    const checked = found.filter(({ needsCheck }) => !needsCheck);
+    const members = [...this.#found.values()];
+    const checked = members.filter(({ needsCheck }) => !needsCheck);
     const claimed = (await Promise.all(checked.map(({ where }) => this.#ipsOf(where.host)))).flat();
-    const earlier = found.flatMap(({ origin, where }) => (origin === 'name' ? [where] : []));
+    const earlier = members.flatMap(({ origin, where }) => (origin === 'name' ? [where] : []));
     return [...behind, ...earlier].filter(({ host }) => !claimed.includes(host));
   }
 

@@ -28,11 +28,11 @@ export class ServerIds {
   /** Parses the members from the configuration `text`, and finds the server id of each address in `observed`. */
   async of(observed: readonly PolledMember[], text: string): Promise<Discovery> {
     const config = async () => text;
-    const found = await discoverEnsemble({ targets: observed, ask: unasked, config });
+    const discovery = await discoverEnsemble({ targets: observed, ask: unasked, config });
     // A member with a role was listed from the configuration, so its id is its server id.
     if (observed.every(({ role }) => role !== undefined))
-      return { ...found, sids: observed.map(({ id }) => id) };
-    if (found.reason === null) return found;
+      return { ...discovery, sids: observed.map(({ id }) => id) };
+    if (discovery.reason === null) return discovery;
     const key = `${observed.map(({ host, port }) => `${host} ${port}`).join()} ${text}`;
     const last = this.#last?.key === key ? this.#last : null;
     const isDue = last === null || performance.now() - last.atMs > ASK_AGAIN_MS;
@@ -41,7 +41,7 @@ export class ServerIds {
       const all = sids.map((sid, index) => sid ?? this.#bySession(members, observed[index]));
       this.#last = { key, atMs: performance.now(), sids: await Promise.all(all) };
     }
-    return { ...found, sids: this.#last?.sids ?? found.sids };
+    return { ...discovery, sids: this.#last?.sids ?? discovery.sids };
   }
 
   /** Drops the remembered ids. Call when an address may lead to another server. */

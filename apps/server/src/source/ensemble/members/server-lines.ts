@@ -33,9 +33,9 @@ export function lineAddress(line: ConfiguredServer, lines: ServerLines, given: W
  * Returns the addresses behind a name that may stand for several servers, or none. One IPv4 and one IPv6 address are
  * one server. Certificates are still checked against the name.
  */
-export function addressesBehind(where: Where, found: readonly LookupAddress[]): Where[] {
+export function addressesBehind(where: Where, addresses: readonly LookupAddress[]): Where[] {
   const several = [4, 6]
-    .map((family) => new Set(found.flatMap((each) => (each.family === family ? [each.address] : []))))
+    .map((family) => new Set(addresses.flatMap((each) => (each.family === family ? [each.address] : []))))
     .find(({ size }) => size > 1);
   return [...(several ?? [])].sort().map((address) => atAddress(where, address));
 }

@@ -58,17 +58,17 @@ async function seek(search: PortSearch, signal: AbortSignal): Promise<void> {
     const failing = failingOf(search).join();
     await membership.refresh();
     const members = [...search.members];
-    const found = await discover({ ...search, members });
+    const discovery = await discover({ ...search, members });
     if (signal.aborted) return;
-    const isNamed = found.reason === null;
-    const state = found.reason === null ? null : stateWithout(found.reason, search);
+    const isNamed = discovery.reason === null;
+    const state = discovery.reason === null ? null : stateWithout(discovery.reason, search);
     if (state !== null && JSON.stringify(state) !== reported) {
       reported = JSON.stringify(state);
       if (wanted.probe) report({ type: 'meansChanged', means: 'election-probe', state });
-      if (wanted.tap && found.members.size === 0 && !isTapStarted)
+      if (wanted.tap && discovery.members.size === 0 && !isTapStarted)
         report({ type: 'meansChanged', means: 'observer-tap', state });
     }
-    const reachable = await contactable(found, members, clients);
+    const reachable = await contactable(discovery, members, clients);
     // If clients use TLS, the members might also use it with each other.
     if (clients.login.tls !== undefined && (await isQuorumSecured(reachable, clients))) {
       if (wanted.probe) report({ type: 'meansChanged', means: 'election-probe', state: SECURED });
@@ -79,7 +79,7 @@ async function seek(search: PortSearch, signal: AbortSignal): Promise<void> {
     // versions. After `TRIES_FOR_NAMES` tries, start the tap even if the ids of unreachable members are still unknown.
     const versions = search.states().map(({ version }) => version);
     const isKnown = versions.some((version) => version !== null);
-    if (found.members.size > 0 && isKnown && (isNamed || (tries >= TRIES_FOR_NAMES && !isTapStarted))) {
+    if (discovery.members.size > 0 && isKnown && (isNamed || (tries >= TRIES_FOR_NAMES && !isTapStarted))) {
       const unsafe = unsafeDataSources(versions);
       const off = (reason: Reason) => ({ name: 'off', ...because(reason) }) as const;
       if (wanted.probe && unsafe.probe !== null)
@@ -104,15 +104,15 @@ async function seek(search: PortSearch, signal: AbortSignal): Promise<void> {
 
 /** Keeps the members whose election and quorum ports this connection may contact, with hosts that work from here. */
 async function contactable(
-  found: Discovery,
+  discovery: Discovery,
   polled: readonly PolledMember[],
   { resolves, resolver }: EnsembleClients,
 ): Promise<Discovery> {
-  const members = await reachableMembers(found, polled, resolves);
+  const members = await reachableMembers(discovery, polled, resolves);
   for (const [sid, { host, electionPort, quorumPort }] of members)
     for (const port of [electionPort, quorumPort])
       if (!(await resolver.allows({ host, port }))) members.delete(sid);
-  return { ...found, members };
+  return { ...discovery, members };
 }
 
 /** Returns the addresses of the members that do not serve. These do not answer `conf` either. */
@@ -139,7 +139,7 @@ async function isQuorumSecured({ members }: Discovery, { route }: EnsembleClient
 }
 
 async function discover({ members, membership, states, client, clients }: PortSearch): Promise<Discovery> {
-  const found = await discoverEnsemble({
+  const discovery = await discoverEnsemble({
     targets: members,
     ask: async (where, word) => {
       const answer = await clients.ask(where, word);
@@ -152,12 +152,12 @@ async function discover({ members, membership, states, client, clients }: PortSe
   if (members.some((member) => membership.sidOf(member) === null)) await membership.refresh();
   // `conf` names whichever server answered at a shared address.
   const at = states().flatMap(({ address, isShared }) => (isShared === true ? [address] : []));
-  if (found.members.size === 0) return found;
+  if (discovery.members.size === 0) return discovery;
   if (at.length === 0) {
     const sids = members.map((member) => membership.sidOf(member));
     const unknown = members.filter((_, index) => sids[index] === null).map(formatEndpoint);
-    if (unknown.length === 0) return { ...found, sids, cause: null, reason: null };
-    return { ...found, sids, ...because({ code: 'unknownServerIds', at: unknown }) };
+    if (unknown.length === 0) return { ...discovery, sids, cause: null, reason: null };
+    return { ...discovery, sids, ...because({ code: 'unknownServerIds', at: unknown }) };
   }
-  return { ...found, sids: members.map(() => null), ...because({ code: 'sharedAddress', at }) };
+  return { ...discovery, sids: members.map(() => null), ...because({ code: 'sharedAddress', at }) };
 }

@@ -60,7 +60,7 @@ function ByName({ search: { query, under } }: { readonly search: SearchBody }) {
   const t = useSearchTexts();
   const { go } = useTreeParams();
   const name = query.replace(/^\/+(?=[^/])|(?<=[^/])\/+$/g, '');
-  const found = useFoundNodes(name, under);
+  const results = useFoundNodes(name, under);
   const pasted = usePasted(query);
   const [inView, setInView] = useState<readonly string[]>([]);
   // The index says which names match. Every name passes this search, which only reads the rows in view.
@@ -68,12 +68,12 @@ function ByName({ search: { query, under } }: { readonly search: SearchBody }) {
   const { matches, error } = useMatches({ search, inView });
   const hits = useMemo(
     () =>
-      [...new Set(found.paths.concat(pasted ?? []))].map(
+      [...new Set(results.paths.concat(pasted ?? []))].map(
         (path): Hit => matches.get(path) ?? { path, what: 'name', detail: null },
       ),
-    [found.paths, pasted, matches],
+    [results.paths, pasted, matches],
   );
-  const { total, isSearching } = found;
+  const { total, isSearching } = results;
   const folder = useHitFolder(hits, JSON.stringify([query, under, isSearching]));
   const n = hits.length;
   const count =
@@ -86,7 +86,7 @@ function ByName({ search: { query, under } }: { readonly search: SearchBody }) {
     <Results
       {...{ search, hits, folder, isSearching }}
       mark={query}
-      status={pasted !== null ? t('opensPath') : isSearching ? t('searching') : found.error ? '' : count}
+      status={pasted !== null ? t('opensPath') : isSearching ? t('searching') : results.error ? '' : count}
       action={
         <Button onClick={() => void go({ values: '1' }, true)}>
           {t('valuesToo')}
@@ -95,8 +95,8 @@ function ByName({ search: { query, under } }: { readonly search: SearchBody }) {
       }
       onShow={setInView}
     >
-      <ErrorNote error={found.error ?? error} />
-      {total === null && !isSearching && !found.error ? <p>{t('names.partly')}</p> : null}
+      <ErrorNote error={results.error ?? error} />
+      {total === null && !isSearching && !results.error ? <p>{t('names.partly')}</p> : null}
     </Results>
   );
 }

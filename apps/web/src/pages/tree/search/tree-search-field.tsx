@@ -18,8 +18,8 @@ export async function znodeIn(text: string): Promise<string | null> {
   if (pasted === null) return null;
   // A log line may contain a session id, which must not appear in the URL of a request.
   const exists = async (path: string): Promise<boolean> => isPublicSearch(path) && nodeExists(path, null);
-  const found = await Promise.all(pasted.readings.map(exists));
-  const path = pasted.readings[found.indexOf(true)] ?? null;
+  const existence = await Promise.all(pasted.readings.map(exists));
+  const path = pasted.readings[existence.indexOf(true)] ?? null;
   return path === '/' && text.trim() !== '/' ? null : path;
 }
 

@@ -54,11 +54,11 @@ export async function dropped(data: DataTransfer): Promise<PickedSource | null> 
 }
 
 async function collect(
-  found: readonly FileSystemEntry[],
+  entries: readonly FileSystemEntry[],
   folder: string,
   into: FolderEntry[],
 ): Promise<void> {
-  for (const entry of found) {
+  for (const entry of entries) {
     if (into.length > ARCHIVE_ENTRIES_MAX) return;
     const path = `${folder}/${entry.name}`;
     const isRead = !isHidden(entry.name);

@@ -92,8 +92,8 @@ export async function resolvePath(
   exists: (path: string) => Promise<boolean>,
 ): Promise<string> {
   if (readings.length < 2) return likeliest;
-  const found = await Promise.all(readings.map(exists));
-  return readings[found.indexOf(true)] ?? likeliest;
+  const existence = await Promise.all(readings.map(exists));
+  return readings[existence.indexOf(true)] ?? likeliest;
 }
 
 function unquoted(text: string): string {

@@ -94,11 +94,11 @@ export function CodeArea(props: CodeAreaProps) {
       ...wanted.split(/[*?]/).sort((a, b) => b.length - a.length),
     ];
     const text = view.current.state.doc.toString().toLowerCase();
-    const found = forms.find((form) => text.includes(form.toLowerCase())) ?? '';
-    const index = found === '' ? (findNestedKey(text, wanted) ?? 0) : text.indexOf(found.toLowerCase());
-    const anchor = Math.min(index, view.current.state.doc.length - found.length);
+    const match = forms.find((form) => text.includes(form.toLowerCase())) ?? '';
+    const index = match === '' ? (findNestedKey(text, wanted) ?? 0) : text.indexOf(match.toLowerCase());
+    const anchor = Math.min(index, view.current.state.doc.length - match.length);
     view.current.dispatch({
-      selection: { anchor, head: anchor + found.length },
+      selection: { anchor, head: anchor + match.length },
       effects: EditorView.scrollIntoView(anchor, { y: 'center' }),
     });
   }, [view, wanted]);
