@@ -67,8 +67,8 @@ export async function printVerdict(parse: () => CheckOptions): Promise<number> {
     process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
     return exitCodeOf(report);
   } catch (error) {
-    const known = error instanceof UsageError ? error.message : operatorMessage(error);
-    process.stderr.write(`vivarium open: ${known ?? (error as Error).stack}\n`);
+    const knownError = error instanceof UsageError ? error.message : operatorMessage(error);
+    process.stderr.write(`vivarium open: ${knownError ?? (error as Error).stack}\n`);
     return COULD_NOT_CHECK;
   }
 }

@@ -32,8 +32,8 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     process.stdout.write(isJson ? `${JSON.stringify(report, null, 2)}\n` : text);
     return exitCodeOf(report);
   } catch (error) {
-    const known = error instanceof UsageError ? error.message : operatorMessage(error);
-    print(`vivarium doctor: ${stop.signal.aborted ? 'interrupted' : (known ?? (error as Error).stack)}`);
+    const knownError = error instanceof UsageError ? error.message : operatorMessage(error);
+    print(`vivarium doctor: ${stop.signal.aborted ? 'interrupted' : (knownError ?? (error as Error).stack)}`);
     return COULD_NOT_CHECK;
   }
 }

@@ -17,8 +17,8 @@ export async function statusCommand(args: readonly string[]): Promise<number> {
     process.stdout.write(`${values.json === true ? JSON.stringify(report, null, 2) : textOf(report)}\n`);
     return EXIT_CODES[report.state];
   } catch (error) {
-    const known = error instanceof UsageError ? error.message : operatorMessage(error);
-    print(`vivarium status: ${known ?? (error as Error).stack}`);
+    const knownError = error instanceof UsageError ? error.message : operatorMessage(error);
+    print(`vivarium status: ${knownError ?? (error as Error).stack}`);
     return COULD_NOT_CHECK;
   }
 }

@@ -13,15 +13,15 @@ export async function accessCommand(args: readonly string[]): Promise<number> {
   const config = teamSource(values.config);
   if (verb !== 'explain' || user === undefined || config === undefined || more.length > 0)
     throw new UsageError(EXPLAIN);
-  const known = RIGHTS.find((each) => each === right);
-  if (right !== undefined && known === undefined)
+  const knownRight = RIGHTS.find((each) => each === right);
+  if (right !== undefined && knownRight === undefined)
     throw new UsageError(`${right} is not a right; use one of ${RIGHTS.join(', ')}`);
   if (path !== undefined && !path.startsWith('/')) throw new UsageError(`${path}: a path begins with /`);
   const { lines, isAllowed } = await explainAccess({
     file: config,
     user,
     groups: group,
-    ...(known === undefined ? {} : { right: known }),
+    ...(knownRight === undefined ? {} : { right: knownRight }),
     ...(ensemble === undefined ? {} : { ensemble }),
     ...(path === undefined ? {} : { path }),
   });

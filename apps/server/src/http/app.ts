@@ -136,12 +136,12 @@ export const home =
 /** Installs the error handlers, access checks and cache headers that apply to all requests. */
 function prepare(app: FastifyInstance, deps: HookDeps, ensemble: string | null = null): void {
   app.setErrorHandler((error: FastifyError, request, reply) => {
-    const known = ofFastify(error, request) ?? asFaultError(error);
-    if (known.fault.code === 'INTERNAL') deps.log(`request failed: ${error.stack ?? error.message}`);
-    if (REFUSALS.includes(known.status)) logRefusal(deps, request, known);
-    if (isVisit(request, known.fault)) return refuseVisit(deps, request, reply, known);
-    const fault = explainRefusal(deps, ensemble, request, known.fault);
-    return reply.code(known.status).header('cache-control', 'no-store').send(fault);
+    const faultError = ofFastify(error, request) ?? asFaultError(error);
+    if (faultError.fault.code === 'INTERNAL') deps.log(`request failed: ${error.stack ?? error.message}`);
+    if (REFUSALS.includes(faultError.status)) logRefusal(deps, request, faultError);
+    if (isVisit(request, faultError.fault)) return refuseVisit(deps, request, reply, faultError);
+    const fault = explainRefusal(deps, ensemble, request, faultError.fault);
+    return reply.code(faultError.status).header('cache-control', 'no-store').send(fault);
   });
   app.setNotFoundHandler(() => {
     throw apiError('NOT_FOUND');

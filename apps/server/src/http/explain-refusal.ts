@@ -20,8 +20,8 @@ export function explainRefusal(
   const needs = { role: roleFor(wanted), ensemble, path: pathIn(request), helpers: [] as string[] };
   if (ensemble === null) return { ...fault, needs };
   const question = { right: wanted, ensemble, path: needs.path ?? undefined };
-  const known = { people: people.all, isHere: people.isHere.bind(people), showsSeen: false };
-  const helpers = helpersFor(team.current(), { ...question, path: pathOf(question) }, known);
+  const context = { people: people.all, isHere: people.isHere.bind(people), showsSeen: false };
+  const helpers = helpersFor(team.current(), { ...question, path: pathOf(question) }, context);
   return { ...fault, needs: { ...needs, helpers: helpers.map(({ name }) => name) } };
 }
 

@@ -104,11 +104,11 @@ function openTreeServices(
     if (copy.reader === null) throw apiError('PAST_NOT_KEPT');
     return copy.reader;
   });
-  const known = new WeakMap<PastTree, PastReaders>();
+  const cache = new WeakMap<PastTree, PastReaders>();
   const readers = async (): Promise<TreeReaders> => {
     const last = await copy.present();
-    const pastReaders = known.get(last) ?? readersOf(snapshotSource(last), isMasked, (id) => aliases.of(id));
-    known.set(last, pastReaders);
+    const pastReaders = cache.get(last) ?? readersOf(snapshotSource(last), isMasked, (id) => aliases.of(id));
+    cache.set(last, pastReaders);
     return pastReaders;
   };
   const loaded =

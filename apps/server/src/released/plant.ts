@@ -39,7 +39,7 @@ export class Plant {
       recency: this.#recency,
       isSeen: () => hub.isPlantSeen(),
       delayMs: () => REDRAW_MS,
-      draw: (known) => this.#nodes(known),
+      draw: (nodeCache) => this.#nodes(nodeCache),
       show: (nodes) => {
         this.#view = { nodes, readAtMs: hub.nowMs };
         hub.publish({ kind: 'plant', plant: this.#view });
@@ -57,12 +57,15 @@ export class Plant {
     this.#redrawer.close();
   }
 
-  async #nodes(known: KnownNodes): Promise<PlantNode[]> {
+  async #nodes(nodeCache: KnownNodes): Promise<PlantNode[]> {
     const alive = this.#alive();
     const visit = async (path: string) => {
-      const node = await known.read(path);
+      const node = await nodeCache.read(path);
       if (node === null) return null;
-      return { found: await known.draw(path, node, this.#recency), next: this.#branches(path, node, alive) };
+      return {
+        found: await nodeCache.draw(path, node, this.#recency),
+        next: this.#branches(path, node, alive),
+      };
     };
     const { found: drawn } = await collect(visit, READS_IN_FLIGHT, (level, { depth, found }) => {
       // If there is not enough room, recently changed nodes come first.

@@ -185,14 +185,14 @@ export class ZnodeReader {
     return counterOf(seen) === 0 || (await replica?.reaches(seen, CATCH_UP_MS)) ? replica : null;
   }
 
-  async #orLastKnown<T>(now: Promise<T>, from: (known: AgedReplica) => T | Promise<T>): Promise<T> {
+  async #orLastKnown<T>(now: Promise<T>, from: (replica: AgedReplica) => T | Promise<T>): Promise<T> {
     try {
       return await now;
     } catch (error) {
-      const known = isTransient(error) ? (this.#deps.lastKnown?.() ?? null) : null;
-      if (known === null) throw error;
+      const replica = isTransient(error) ? (this.#deps.lastKnown?.() ?? null) : null;
+      if (replica === null) throw error;
       try {
-        return await from(known);
+        return await from(replica);
       } catch (other) {
         // If reading the local replica fails too, report the original connection error. A NOAUTH or NONODE from the
         // replica could mislead: it has no login, and it may not have the newest nodes.
@@ -209,12 +209,12 @@ export class ZnodeReader {
     // Without the recursive watch, children must be listed through `TreeObserver`, which sets the one-shot watches.
     if (this.#deps.replica() === null || this.#deps.observer?.watching === 'one-shot') return null;
     // Get the stat from the ensemble first: the result must include our latest writes and respect our permissions.
-    const known = unlessMissing(await this.#deps.tree.stat(path));
+    const stat = unlessMissing(await this.#deps.tree.stat(path));
     const replica = await this.currentReplica();
-    if (known === null || replica === null) return null;
+    if (stat === null || replica === null) return null;
     try {
       const children = replica.children(path, wanted);
-      if (children.stat.pzxid < known.pzxid || children.stat.czxid !== known.czxid) return null;
+      if (children.stat.pzxid < stat.pzxid || children.stat.czxid !== stat.czxid) return null;
       const page = pageOf(path, children, this.#deps.wallMs());
       // The replica cannot check digest logins, so it omits stats that an ACL protects. Read those from the ensemble.
       const rows = await inParallel(page.rows, STATS_IN_FLIGHT, async (row) =>

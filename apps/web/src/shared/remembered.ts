@@ -3,13 +3,13 @@ const KNOWN_MAX = 4_000;
 
 /** Returns a function that calls `compute` only once for each recently used text. */
 export function remembered<T extends string | number>(compute: (text: string) => T): (text: string) => T {
-  const known = new Map<string, T>();
+  const cache = new Map<string, T>();
   return (text) => {
-    let result = known.get(text);
+    let result = cache.get(text);
     if (result === undefined) {
-      if (known.size >= KNOWN_MAX) known.clear();
+      if (cache.size >= KNOWN_MAX) cache.clear();
       result = compute(text);
-      known.set(text, result);
+      cache.set(text, result);
     }
     return result;
   };

@@ -62,14 +62,14 @@ export function answer(
   team: DeclaredTeam,
   person: Person,
   question: Question,
-  known: AccessContext,
+  context: AccessContext,
 ): AccessAnswer {
   const request = { ...question, path: pathOf(question) };
   const isYes = isAllowed(team, person, request.right, request.ensemble, request.path);
   return {
     isAllowed: isYes,
     steps: explain(team, person, request),
-    helpers: isYes ? [] : helpersFor(team, request, known),
+    helpers: isYes ? [] : helpersFor(team, request, context),
   };
 }
 

@@ -117,8 +117,8 @@ export class OidcProvider {
     if (declared === null) throw new Error('the configuration names no OpenID provider');
     const { issuer, clientId } = declared;
     const key = `${issuer.href} ${clientId}`;
-    const known = this.#discovered;
-    if (known?.key === key && this.#nowMs() - known.atMs < DISCOVERED_MS) return known.config;
+    const cached = this.#discovered;
+    if (cached?.key === key && this.#nowMs() - cached.atMs < DISCOVERED_MS) return cached.config;
     const client = await import('openid-client');
     const metadata = { [client.clockTolerance]: CLOCKS_S };
     const config = await client.discovery(issuer, clientId, metadata, this.#authentication(client), {

@@ -251,9 +251,11 @@ export class ApplicationRegistry {
   #track(instances: readonly ApplicationInstance[]): void {
     const tracked = new Map<string, TrackedApplication>();
     for (const instance of instances) {
-      const known = this.#tracked.get(idOf(instance));
-      const isSame = known?.instance.application === instance.application;
-      const each = isSame ? known : new TrackedApplication(instance, this.#deps.index, this.#retirement);
+      const application = this.#tracked.get(idOf(instance));
+      const isSame = application?.instance.application === instance.application;
+      const each = isSame
+        ? application
+        : new TrackedApplication(instance, this.#deps.index, this.#retirement);
       each.instance = instance;
       tracked.set(each.id, each);
     }

@@ -27,7 +27,7 @@ export function countSource({
   count,
   mayCount,
   wallMs,
-}: CountSourceOptions): (known: KnownNodes) => TreeSource {
+}: CountSourceOptions): (nodeCache: KnownNodes) => TreeSource {
   const counts = new Map<string, { readonly atMs: number; readonly znodes: number | null }>();
   const countBelow = async (path: string): Promise<number | null> => {
     const cached = counts.get(path);
@@ -39,12 +39,12 @@ export function countSource({
     counts.set(path, { atMs: wallMs(), znodes });
     return znodes;
   };
-  return (known) => sourceOf(known, countBelow);
+  return (nodeCache) => sourceOf(nodeCache, countBelow);
 }
 
-function sourceOf(known: KnownNodes, countBelow: CountSourceOptions['count']): TreeSource {
+function sourceOf(nodeCache: KnownNodes, countBelow: CountSourceOptions['count']): TreeSource {
   const size = async (path: string): Promise<PartSize | null> => {
-    const node = await known.read(path);
+    const node = await nodeCache.read(path);
     if (node === null) return null;
     const { stat, made, names } = node;
     const isEphemeral = made.kind === 'ephemeral';
@@ -61,7 +61,7 @@ function sourceOf(known: KnownNodes, countBelow: CountSourceOptions['count']): T
   return {
     size,
     async largestBelow(path, most) {
-      const names = [...((await known.read(path))?.names ?? [])].sort().slice(0, COMPARED_MAX);
+      const names = [...((await nodeCache.read(path))?.names ?? [])].sort().slice(0, COMPARED_MAX);
       const paths = names.map((name) => joinPath(path, name));
       const sizes = await inParallel(paths, READS_IN_FLIGHT, size);
       return sizes

@@ -46,13 +46,13 @@ export function openOutline(
     index,
     kindOf: znodes.kindOf,
     nodeCount,
-    async sizes(known) {
+    async sizes(nodeCache) {
       const counts = transactions.replica() === null ? null : transactions.counts;
       if (counts !== null) {
         await counts.ready();
         return countedSource(counts);
       }
-      return requested(known);
+      return requested(nodeCache);
     },
     areWritesReported: () => viewModel.view().treeMeans === 'recursive watch',
     isApplication: (path) => roots.has(path),

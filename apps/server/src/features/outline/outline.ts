@@ -24,7 +24,7 @@ export interface OutlineDeps {
   readonly index: TreeIndex;
   readonly kindOf: KindSource;
   /** Returns an object that supplies subtree sizes. Used if the tree is too large to read completely. */
-  readonly sizes: (known: KnownNodes) => Promise<TreeSource>;
+  readonly sizes: (nodeCache: KnownNodes) => Promise<TreeSource>;
   /** Number of znodes that the members report; null if unknown. */
   readonly nodeCount: () => number | null;
   /** Whether the dashboard sees every write, not only writes to znodes that a page shows. */
@@ -61,7 +61,7 @@ export class Outline {
       recency: this.#recency,
       isSeen: () => deps.hub.isOutlineSeen(),
       delayMs: () => Math.max(0, REDRAW_MS - (performance.now() - this.#drawnAtMs)),
-      draw: (known) => this.#read(known),
+      draw: (nodeCache) => this.#read(nodeCache),
       show: (view) => this.#show(view),
     });
     this.#startedMs = deps.hub.nowMs;

@@ -45,7 +45,7 @@ export interface OutlineSources {
   /** Total number of znodes; null if unknown. */
   readonly nodeCount: number | null;
   /** Returns a source of subtree sizes, for a tree that is too large to read completely. */
-  readonly sizes: (known: KnownNodes) => Promise<TreeSource>;
+  readonly sizes: (nodeCache: KnownNodes) => Promise<TreeSource>;
   /** Whether the path is the root znode of a recognised system that uses ZooKeeper, such as Kafka. */
   readonly isApplication: (path: string) => boolean;
   readonly recipesBelow: (path: string) => readonly RecipeView[];

@@ -20,7 +20,7 @@ export interface RedrawerOptions<T> {
   readonly isSeen: () => boolean;
   /** Returns how long to wait before the next update, ms. */
   readonly delayMs: () => number;
-  readonly draw: (known: KnownNodes) => Promise<T>;
+  readonly draw: (nodeCache: KnownNodes) => Promise<T>;
   readonly show: (drawing: T) => void;
 }
 

@@ -18,10 +18,10 @@ export interface SmallTree {
  * Reads every znode except the internal ones of ZooKeeper and Vivarium. Returns null if the tree has more than
  * `OUTLINE_NODES_MAX` such znodes, which is too many to draw.
  */
-export async function readSmallTree(known: KnownNodes, recency: Recency): Promise<SmallTree | null> {
+export async function readSmallTree(nodeCache: KnownNodes, recency: Recency): Promise<SmallTree | null> {
   let isTooWide = false;
   const visit = async (path: string) => {
-    const found = await known.read(path);
+    const found = await nodeCache.read(path);
     if (found === null) return null;
     isTooWide ||= found.stat.numChildren > OUTLINE_NODES_MAX;
     const children = [...(found.names ?? [])].sort().map((name) => joinPath(path, name));
@@ -31,7 +31,7 @@ export async function readSmallTree(known: KnownNodes, recency: Recency): Promis
     isTooWide || found.length + level.length > OUTLINE_NODES_MAX + 1 ? [] : level,
   );
   if (isTooWide || isPartial) return null;
-  const nodes = await Promise.all(read.map(({ path, found }) => known.draw(path, found, recency)));
+  const nodes = await Promise.all(read.map(({ path, found }) => nodeCache.draw(path, found, recency)));
   return { nodes, source: sourceOf(read) };
 }
 

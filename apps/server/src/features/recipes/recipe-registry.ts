@@ -137,7 +137,7 @@ export class RecipeRegistry {
     const surveyed = await this.#survey.read(demand, isForced);
     // Health keeps the recipes of a lost replica until this search has replaced them. Otherwise they would seem gone.
     if (!wereReadsCheap && isRead(surveyed))
-      for (const known of this.#remembered.values()) if (!this.#mayRead(known)) known.state.reset();
+      for (const entry of this.#remembered.values()) if (!this.#mayRead(entry)) entry.state.reset();
     const wanted = [...this.#remembered.values()].filter(
       ({ isRequested }) => this.#areReadsCheap || (isRequested && demand.priority === 'user'),
     );
@@ -165,7 +165,7 @@ export class RecipeRegistry {
   /** Searches for recipes of `kind` (null: any kind). With `isAll`, searches the whole tree, however large it is. */
   async found(kind: RecipeKind | null, isAll = false): Promise<FoundRecipes> {
     const [{ recipes, ...rest }, owned] = await Promise.all([this.#survey.list(isAll), this.#deps.owned()]);
-    for (const known of this.#remembered.values()) known.isRequested = true;
+    for (const entry of this.#remembered.values()) entry.isRequested = true;
     this.#readAll('user');
     const wanted = recipes.filter(
       (recipe) => (kind === null || recipe.kind === kind) && !isInternal(recipe, owned),
@@ -212,16 +212,16 @@ export class RecipeRegistry {
 
   /** Returns the state of a recipe that a user wants. It is computed anew, because its rates depend on the time. */
   #request(recipe: FollowedRecipe): RegistryEntry['state'] {
-    const known = this.#remember(recipe);
-    known.isRequested = true;
-    known.sent = undefined;
-    known.state.invalidate();
-    return known.state;
+    const entry = this.#remember(recipe);
+    entry.isRequested = true;
+    entry.sent = undefined;
+    entry.state.invalidate();
+    return entry.state;
   }
 
   #remember(recipe: FollowedRecipe): RegistryEntry {
-    const known = this.#remembered.get(keyOf(recipe));
-    if (known !== undefined) return known;
+    const entry = this.#remembered.get(keyOf(recipe));
+    if (entry !== undefined) return entry;
     const [oldest = ''] = this.#remembered.keys();
     if (this.#remembered.size >= REMEMBERED_MAX) this.#forget(oldest);
     const memory = new RecipeMemory(this.#deps.hub.nowMs);
@@ -255,21 +255,21 @@ export class RecipeRegistry {
   /** Reads the recipes that have changed. `priority` applies to those that no page follows. */
   #readAll(priority: Demand['priority']): void {
     const followed = new Set(this.#deps.hub.followedRecipes().map(keyOf));
-    for (const [key, known] of this.#remembered) {
-      const { latest } = known.state;
-      if (followed.has(key)) detach(this.#send(known));
-      else if (!this.#mayRead(known)) continue;
+    for (const [key, entry] of this.#remembered) {
+      const { latest } = entry.state;
+      if (followed.has(key)) detach(this.#send(entry));
+      else if (!this.#mayRead(entry)) continue;
       else if ('value' in latest && latest.value === null) this.#forget(key);
-      else if (latest.is !== 'current') detach(known.state.read({ priority, pollMs: UNSEEN_POLL_MS }));
+      else if (latest.is !== 'current') detach(entry.state.read({ priority, pollMs: UNSEEN_POLL_MS }));
     }
   }
 
-  async #send(known: RegistryEntry): Promise<void> {
+  async #send(entry: RegistryEntry): Promise<void> {
     const { hub } = this.#deps;
-    const answer = await known.state.read({ priority: 'user', pollMs: REFRESH_MS / 2 });
-    if (!('value' in answer) || 'error' in answer || answer.value === known.sent) return;
-    known.sent = answer.value;
-    const gone = { ...known.recipe, atMs: hub.nowMs, confidence: 'possible' } as const;
+    const answer = await entry.state.read({ priority: 'user', pollMs: REFRESH_MS / 2 });
+    if (!('value' in answer) || 'error' in answer || answer.value === entry.sent) return;
+    entry.sent = answer.value;
+    const gone = { ...entry.recipe, atMs: hub.nowMs, confidence: 'possible' } as const;
     hub.publish({
       kind: 'recipe',
       recipe: answer.value ?? { ...gone, evidence: [], facts: { kind: 'none' } },

@@ -188,11 +188,11 @@ export class SessionRegistry {
       if (sessions.has(wanted) || ownIds().includes(wanted)) found.add(wanted);
     }
     if (path !== undefined) {
-      const known = [...sessions.values()].filter(({ ephemerals }) => ephemerals !== null);
-      for (const { id: owner, ephemerals } of known)
+      const mergedSessions = [...sessions.values()].filter(({ ephemerals }) => ephemerals !== null);
+      for (const { id: owner, ephemerals } of mergedSessions)
         if (ephemerals?.some((each) => isWithin(each, path))) found.add(owner);
       // If we have no list of ephemeral nodes for any session, fall back to the znode's `ephemeralOwner`.
-      const owner = known.length === 0 ? await ownerOf(path) : null;
+      const owner = mergedSessions.length === 0 ? await ownerOf(path) : null;
       if (owner !== null && nodeKind(owner).kind === 'ephemeral') found.add(BigInt.asUintN(64, owner));
     }
     return { aliases: [...found].map((each) => aliases.of(each)) };

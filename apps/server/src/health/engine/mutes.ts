@@ -59,17 +59,17 @@ export class Mutes {
 
   /** Returns the mute of a finding, if all its units are muted. If their level has risen, ends the mute for good. */
   readonly of: MuteOf = (id, level, units = []) => {
-    const known = this.#running.find(
+    const existing = this.#running.find(
       (each) => each.id === id && (units[0] === undefined || each.units?.has(units[0]) !== false),
     );
-    if (known === undefined) return null;
-    const hasRisen = isWorse(level, known.level);
-    if (hasRisen || known.units === undefined) {
-      known.units ??= new Set(units);
-      if (hasRisen) this.#mutes = this.#mutes.filter((each) => each !== known);
+    if (existing === undefined) return null;
+    const hasRisen = isWorse(level, existing.level);
+    if (hasRisen || existing.units === undefined) {
+      existing.units ??= new Set(units);
+      if (hasRisen) this.#mutes = this.#mutes.filter((each) => each !== existing);
       void this.#queue.run(() => this.#file.save(contentOf(this.#running)));
     }
-    return !hasRisen && units.every((unit) => this.ofUnit(id, unit)) ? known.mute : null;
+    return !hasRisen && units.every((unit) => this.ofUnit(id, unit)) ? existing.mute : null;
   };
 
   /** Resolves when the mute is on disk. @throws the errors of the audit log and of the file system */

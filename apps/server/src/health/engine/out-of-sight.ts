@@ -2,16 +2,16 @@ import type { MissingData } from './collector.ts';
 
 /**
  * Whether a problem that a rule does not find any more may only be out of its sight. The gaps that the rule already had
- * when it last found the problem cannot be the reason, so they are passed as `known` and ignored.
+ * when it last found the problem cannot be the reason, so they are passed as `knownGaps` and ignored.
  */
 export function isOutOfSight(
   about: string | null,
   gaps: readonly MissingData[],
-  known: readonly MissingData[] = [],
+  knownGaps: readonly MissingData[] = [],
 ): boolean {
   const concerns = ({ members }: MissingData): boolean =>
     members === undefined || about === null || members.some((name) => about.split(' ').includes(name));
-  return gaps.some((gap) => concerns(gap) && !known.some((old) => covers(old, gap)));
+  return gaps.some((gap) => concerns(gap) && !knownGaps.some((old) => covers(old, gap)));
 }
 
 function covers(old: MissingData, { code, about, members = [] }: MissingData): boolean {

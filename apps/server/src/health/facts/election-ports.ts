@@ -47,7 +47,7 @@ export const electionPorts: Collector<readonly ElectionPort[]> = {
   cost: 'reads',
   open({ source: { status, writer } }, follow) {
     const confNow = follow(conf);
-    let known = new Map<string, ElectionPort & { readonly atMs: number; readonly uptimeMs: number }>();
+    let knownPorts = new Map<string, ElectionPort & { readonly atMs: number; readonly uptimeMs: number }>();
     return {
       everyMs: { rest: 60_000, watched: 30_000, hurried: 3_000 },
       async read({ nowMs }) {
@@ -61,7 +61,7 @@ export const electionPorts: Collector<readonly ElectionPort[]> = {
           .filter(({ size }) => size > 0);
         if (lists.length < 2) lists.push(readConfiguration((await configOf(writer.client)) ?? '').members);
         const ports = voters.map(async ({ address, server, uptimeMs: uptime }) => {
-          const last = known.get(address);
+          const last = knownPorts.get(address);
           const uptimeMs = uptime ?? 0;
           if (last !== undefined && uptimeMs >= last.uptimeMs && nowMs - last.atMs < AGAIN_MS[last.state])
             return { ...last, uptimeMs };
@@ -73,7 +73,7 @@ export const electionPorts: Collector<readonly ElectionPort[]> = {
           return { address, at, state, atMs: nowMs, uptimeMs } as const;
         });
         const value = await Promise.all(ports);
-        known = new Map(value.map((port) => [port.address, port]));
+        knownPorts = new Map(value.map((port) => [port.address, port]));
         return { value };
       },
     };

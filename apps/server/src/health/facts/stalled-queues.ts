@@ -28,8 +28,8 @@ export const stalledQueues: Collector<readonly StalledQueue[]> = {
         zxids = latest;
         queues = serving.flatMap(({ address, outstanding: to }) => {
           if (!to) return [];
-          const known = earlier.find((each) => each.address === address && each.to <= to);
-          return [{ address, from: known?.from ?? to, to, sinceMs: known?.sinceMs ?? nowMs }];
+          const previous = earlier.find((each) => each.address === address && each.to <= to);
+          return [{ address, from: previous?.from ?? to, to, sinceMs: previous?.sinceMs ?? nowMs }];
         });
         return { value: queues };
       },

@@ -46,7 +46,7 @@ export class FoldCounter {
     /**
      * Caches, for each parent znode and operation, the tally of writes and the id of the first path that was counted.
      */
-    const known = new Map<number, readonly [Tally, number]>();
+    const tallies = new Map<number, readonly [Tally, number]>();
     const end = Math.min(rows.rows - 1, to - base);
     for (let row = Math.max(0, from - base); row <= end; row++) {
       const path = rows.paths[row] as number;
@@ -57,10 +57,10 @@ export class FoldCounter {
       const parent = rows.table.parentOf(path) || path;
       const isHidden = (flags & RowFlag.hidden) === 0 ? 0 : 1;
       const key = (parent * INDEXED_OPS.length + op) * 2 + isHidden;
-      let found = known.get(key);
+      let found = tallies.get(key);
       if (found === undefined) {
         found = [this.#tallyOf(filter.pathOf(row), op), path];
-        known.set(key, found);
+        tallies.set(key, found);
       }
       const [tally, first] = found;
       if (path !== first) tally.only = null;

@@ -25,7 +25,8 @@ export class NoticeList {
   add(facts: NoticeFacts, atMs: number, count = 1, firstAtMs = atMs): void {
     const key = keyOfNotice(facts);
     const last = this.#lines.get(key);
-    const known = last !== undefined && atMs - last.atMs < NOTICES_KEPT_MS ? last : { count: 0, firstAtMs };
+    const previous =
+      last !== undefined && atMs - last.atMs < NOTICES_KEPT_MS ? last : { count: 0, firstAtMs };
     if (facts.what === 'subtreeDeleted')
       for (const [other, line] of this.#lines) if (isPartOf(line.facts, facts)) this.#lines.delete(other);
     if (facts.what === 'memberDown') this.#takeBack(facts.name, atMs, key);
@@ -40,8 +41,8 @@ export class NoticeList {
     this.#lines.set(key, {
       id,
       atMs,
-      firstAtMs: known.firstAtMs,
-      count: Math.max(1, known.count + (isSame ? 0 : count)),
+      firstAtMs: previous.firstAtMs,
+      count: Math.max(1, previous.count + (isSame ? 0 : count)),
       facts,
     });
     if (this.#lines.size > 2 * NOTICES_KEPT) this.#trim();

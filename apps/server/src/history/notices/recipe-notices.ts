@@ -19,15 +19,15 @@ export class RecipeNotices {
 
   update(views: readonly RecipeView[], departureOf?: DepartureOf): NoticeFacts[] {
     const notices: NoticeFacts[] = [];
-    const known = new Map<string, RecipeSnapshot>();
+    const snapshots = new Map<string, RecipeSnapshot>();
     for (const view of views) {
       const before = this.#known.get(view.path);
       const { last, found } = compared(view, before, departureOf);
-      if (last !== null) known.set(view.path, { last, facts: view.facts });
+      if (last !== null) snapshots.set(view.path, { last, facts: view.facts });
       // The first read of a recipe is only the baseline, so report nothing for it.
       if (before !== undefined) notices.push(...found);
     }
-    this.#known = known;
+    this.#known = snapshots;
     return notices;
   }
 }

@@ -114,7 +114,7 @@ export function openPastReader(deps: PastReaderDeps): PastReader {
   const moments = new MomentResolver(deps, (tree) => readers.delete(tree));
 
   const readersOfTree = (tree: PastTree): PastReaders => {
-    const known =
+    const pastReaders =
       readers.get(tree) ??
       readersOf(
         snapshotSource(tree),
@@ -122,8 +122,8 @@ export function openPastReader(deps: PastReaderDeps): PastReader {
         (session) => aliases.of(session),
         deps.declaredApplications,
       );
-    readers.set(tree, known);
-    return known;
+    readers.set(tree, pastReaders);
+    return pastReaders;
   };
   /** `later` is null if a backup is compared with an ensemble that cannot be read. */
   const bothOf = async (requested: ComparedMoments): Promise<{ then: PastTree; later: LaterTree | null }> => {

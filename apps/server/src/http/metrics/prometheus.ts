@@ -22,8 +22,8 @@ export function joined(lists: ReadonlyMap<string, readonly Family[]>): Family[] 
   for (const [ensemble, families] of lists) {
     for (const family of families) {
       const samples = family.samples.map(({ labels, value }) => ({ labels: { ensemble, ...labels }, value }));
-      const known = byName.get(family.name)?.samples ?? [];
-      byName.set(family.name, { ...family, samples: [...known, ...samples] });
+      const existing = byName.get(family.name)?.samples ?? [];
+      byName.set(family.name, { ...family, samples: [...existing, ...samples] });
     }
   }
   return [...byName.values()];

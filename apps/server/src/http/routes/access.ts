@@ -44,7 +44,7 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
       );
       const { right, on, at } = query;
       const ensemble = on ?? now.ensembles[0]?.name;
-      const known = {
+      const context = {
         people: people.all,
         isHere: people.isHere.bind(people),
         showsSeen: reader === undefined || isAllowed(now, reader, 'operate', ensemble ?? null, undefined),
@@ -61,7 +61,7 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
         answer:
           right === undefined || ensemble === undefined
             ? null
-            : answer(now, requested, { right, ensemble, path: at }, known),
+            : answer(now, requested, { right, ensemble, path: at }, context),
         actions: records.slice(0, ACTIONS_MAX),
         people: others,
       };

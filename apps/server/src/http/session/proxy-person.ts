@@ -36,8 +36,8 @@ export function proxyPerson({ team }: Pick<AddressSettings, 'team'>, request: Fa
 }
 
 /** Whether `now`, from the proxy's current headers, has the same id and groups as the person who began the session. */
-export function isSamePerson(known: Person | undefined, now: Person | null): boolean {
-  return now !== null && known?.id === now.id && known.groups.join('\n') === now.groups.join('\n');
+export function isSamePerson(previous: Person | undefined, now: Person | null): boolean {
+  return now !== null && previous?.id === now.id && previous.groups.join('\n') === now.groups.join('\n');
 }
 
 function headerOf({ headers }: FastifyRequest, name: string): string | null {

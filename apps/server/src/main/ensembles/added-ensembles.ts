@@ -251,9 +251,9 @@ export class AddedEnsembles {
   /** Renames a connection whose addresses another ensemble took over, so that open pages and scripts do not write there. */
   async #separate(formerName: string, hosts: readonly string[], tree: TreeObservation): Promise<() => void> {
     const saved = this.#find(formerName);
-    const known = await KnownEnsembles.open(this.#page.dataDir, Date.now);
+    const registry = await KnownEnsembles.open(this.#page.dataDir, Date.now);
     const name = this.#freeName(saved.title);
-    const storedAs = await known.register(name, hosts, tree, [recordsNameOf(saved)]);
+    const storedAs = await registry.register(name, hosts, tree, [recordsNameOf(saved)]);
     await this.#store({ ...saved, name, storedAs, formerName }, saved);
     return () => void this.#openMissing();
   }

@@ -38,8 +38,8 @@ export async function explainAccess(
   const groups = person.groups.length === 0 ? 'no known groups' : `groups ${person.groups.join(', ')}`;
   const who = `${person.id}, ${groups}`;
   if (right === undefined) return { lines: [who, ...rightsOf(team, person)], isAllowed: true };
-  const known = { people, isHere: () => false, showsSeen: false };
-  const found = answer(team, person, { right, ensemble, path }, known);
+  const context = { people, isHere: () => false, showsSeen: false };
+  const found = answer(team, person, { right, ensemble, path }, context);
   const where = path === undefined ? ensemble : `${ensemble} at ${path}`;
   const verdict = found.isAllowed ? 'yes' : 'no';
   const helpers = found.helpers.map(({ id, role }) => `${id} (${role})`).join(', ');

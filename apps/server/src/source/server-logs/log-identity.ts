@@ -26,15 +26,15 @@ const CLIENT_ADDRESS =
 const OUR_PORT = /INFO (?:serving|member \d+ of \d+) on port (\d+)/;
 const ALL_ADDRESSES = /^[0.:]*$/;
 
-/** Returns `known`, updated with what the first line of an entry says. */
-export function identityAfter(known: LogIdentity, head: string): LogIdentity {
+/** Returns `identity`, updated with what the first line of an entry says. */
+export function identityAfter(identity: LogIdentity, head: string): LogIdentity {
   const id = SERVER_ID.exec(head)?.slice(1).find(Boolean);
   const [, address, port = OUR_PORT.exec(head)?.[1]] = CLIENT_ADDRESS.exec(head) ?? [];
-  if (id === undefined && port === undefined) return known;
-  const serverId = id === undefined ? known.serverId : Number(id);
+  if (id === undefined && port === undefined) return identity;
+  const serverId = id === undefined ? identity.serverId : Number(id);
   // A member with TLS binds two ports; the lines of its configuration name the plain one first.
-  if (port === undefined || (known.clientPort !== null && head.includes('binding to port')))
-    return { ...known, serverId };
+  if (port === undefined || (identity.clientPort !== null && head.includes('binding to port')))
+    return { ...identity, serverId };
   const host = hostOf(address ?? '', false);
   return { serverId, clientPort: Number(port), host: ALL_ADDRESSES.test(host) ? null : host };
 }

@@ -27,12 +27,12 @@ export const UNKNOWN_SET_UP: LoggedSetUp = {
   failedQuorumAddress: null,
 };
 
-type Reader = (groups: readonly string[], known: LoggedSetUp) => Partial<LoggedSetUp>;
+type Reader = (groups: readonly string[], setUp: LoggedSetUp) => Partial<LoggedSetUp>;
 
 const PATTERNS: readonly (readonly [RegExp, Reader])[] = [
   [
     /Server environment:zookeeper\.version=(\d+\.\d+\.\d+)/,
-    ([release = ''], known) => (release === known.release ? {} : { release, earlierRelease: known.release }),
+    ([release = ''], setUp) => (release === setUp.release ? {} : { release, earlierRelease: setUp.release }),
   ],
   [/jute\.maxbuffer=(\d+)\b/, ([bytes]) => ({ maxBuffer: Number(bytes) })],
   // Older releases call the folder of the transaction logs "datadir" here.
@@ -47,11 +47,11 @@ const PATTERNS: readonly (readonly [RegExp, Reader])[] = [
   [/Reading configuration from|Have quorum of supporters/, () => ({ failedQuorumAddress: null })],
 ];
 
-/** Returns `known`, updated with what the first line of an entry says. */
-export function setUpAfter(known: LoggedSetUp, head: string): LoggedSetUp {
+/** Returns `setUp`, updated with what the first line of an entry says. */
+export function setUpAfter(setUp: LoggedSetUp, head: string): LoggedSetUp {
   for (const [pattern, read] of PATTERNS) {
     const match = pattern.exec(head);
-    if (match !== null) return { ...known, ...structuredClone(read(match.slice(1), known)) };
+    if (match !== null) return { ...setUp, ...structuredClone(read(match.slice(1), setUp)) };
   }
-  return known;
+  return setUp;
 }

@@ -243,8 +243,8 @@ export class MemberErrorCollector {
   #end(complaint: TimedComplaint, hasException: boolean): void {
     if (this.#isExplained) return;
     const rank = (complaint.meaning === null ? 0 : 1) + (hasException ? 2 : 0);
-    const known = this.#fatal;
-    if (known === null || known.isRestarted || known.exitCode !== null || rank > known.rank)
+    const previous = this.#fatal;
+    if (previous === null || previous.isRestarted || previous.exitCode !== null || rank > previous.rank)
       this.#fatal = { ...complaint, exitCode: null, isRestarted: false, rank };
   }
 

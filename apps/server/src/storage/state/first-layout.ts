@@ -22,7 +22,7 @@ type Kind = (typeof KINDS)[number];
  */
 export async function moveFirstLayout(
   dataDir: string,
-  known: KnownEnsembles,
+  registry: KnownEnsembles,
   log: (line: string) => void,
 ): Promise<void> {
   const found = await Promise.all(KINDS.map((kind) => namesIn(join(dataDir, kind))));
@@ -41,7 +41,7 @@ export async function moveFirstLayout(
     let target = join(dataDir, UNASSIGNED, kind);
     if (label === undefined) unassigned += 1;
     else {
-      const state = states.get(label) ?? (await stateFor(label, known));
+      const state = states.get(label) ?? (await stateFor(label, registry));
       states.set(label, state);
       target = join(state.recordsDir, kind);
     }
@@ -81,9 +81,9 @@ export async function moveFirstHistory(
   await rmdir(join(dataDir, 'history')).catch(nullIfSystemError);
 }
 
-async function stateFor(label: string, known: KnownEnsembles): Promise<EnsembleStorage> {
-  if (label.startsWith('local · ')) return known.embedded();
-  return (await known.recognise({ hosts: hostsIn(label), root: '/', tree: null })).state;
+async function stateFor(label: string, registry: KnownEnsembles): Promise<EnsembleStorage> {
+  if (label.startsWith('local · ')) return registry.embedded();
+  return (await registry.recognise({ hosts: hostsIn(label), root: '/', tree: null })).state;
 }
 
 /**

@@ -92,14 +92,14 @@ export async function nameConnection(
   current: string | null,
   wanted: string,
 ): Promise<string> {
-  const known = await openKnown(options);
+  const registry = await openKnown(options);
   const hosts = clients.addresses;
   const tree = await connectAndRead(clients, clients.chroot || '/', TESTED_TIMEOUT_MS);
   if (current !== null) {
     if (tree === null) throw new ZooKeeperError(ErrorCode.connectionLoss);
-    if (known.isSame(current, hosts, tree)) return current;
+    if (registry.isSame(current, hosts, tree)) return current;
   }
-  const name = await known.register(wanted, hosts, tree);
+  const name = await registry.register(wanted, hosts, tree);
   const { folders } = await twinFolders(options.dataDir, name, clients.below(''));
   if ((await Promise.all(folders.map(isLockStored))).includes(true))
     await storeLock(ensembleFolder(options.dataDir, name));
@@ -117,7 +117,7 @@ export async function twinFolders(
   name: string,
   clients: ClientFactory,
 ): Promise<{ readonly folders: string[]; readonly isComplete: boolean }> {
-  const known = await KnownEnsembles.open(dataDir, Date.now);
+  const registry = await KnownEnsembles.open(dataDir, Date.now);
   const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: READ_TIMEOUT_MS });
   let connecting: Promise<unknown> | undefined;
   let isComplete = true;
@@ -128,7 +128,7 @@ export async function twinFolders(
     return found === true;
   };
   try {
-    const twins = await known.twinsOf(name, has);
+    const twins = await registry.twinsOf(name, has);
     return { folders: twins.map((twin) => ensembleFolder(dataDir, twin)), isComplete };
   } finally {
     await client.close({ deadlineMs: 500 });
@@ -145,18 +145,18 @@ export async function openSeparateState(
   return { state, known, check: checkOf(known, state) };
 }
 
-function checkOf(known: KnownEnsembles, state: EnsembleStorage): TreeCheck {
+function checkOf(registry: KnownEnsembles, state: EnsembleStorage): TreeCheck {
   return new TreeCheck({
     root: state.root,
-    known: known.factsOf(state),
-    store: (reading) => known.recordTree(state.name, reading),
+    known: registry.factsOf(state),
+    store: (reading) => registry.recordTree(state.name, reading),
   });
 }
 
 async function openKnown({ dataDir, log }: StateOptions): Promise<KnownEnsembles> {
-  const known = await KnownEnsembles.open(dataDir, Date.now);
-  await moveFirstLayout(dataDir, known, log);
-  return known;
+  const registry = await KnownEnsembles.open(dataDir, Date.now);
+  await moveFirstLayout(dataDir, registry, log);
+  return registry;
 }
 
 /** Connects and reads the facts that identify the znode tree (see `treeFacts`). Null if no server answers. */

@@ -74,13 +74,13 @@ export async function hasZnodeOf(client: ZooKeeper, { nodes }: TreeFingerprint):
 
 /** Checks whether the tree `now` can have developed from the tree `earlier`. */
 export function compareTrees(earlier: TreeFingerprint, now: TreeObservation): TreeMatch {
-  const known = new Map(earlier.nodes.map((node) => [node.path, node]));
+  const earlierByPath = new Map(earlier.nodes.map((node) => [node.path, node]));
   const knownZxid = BigInt(earlier.zxid);
   const knowsAll = earlier.isComplete && earlier.root === now.root;
   let isFound = false;
   let isMisfit = now.isSynced && BigInt(now.zxid) < knownZxid;
   for (const { path, czxid, ctimeMs } of now.nodes) {
-    const before = known.get(path);
+    const before = earlierByPath.get(path);
     if (before?.czxid === czxid && before.ctimeMs === ctimeMs) isFound = true;
     // A znode with czxid <= `knownZxid` existed when `earlier` was recorded. It is a mismatch if `earlier` lacks it.
     else if (BigInt(czxid) <= knownZxid && (before !== undefined || knowsAll)) isMisfit = true;

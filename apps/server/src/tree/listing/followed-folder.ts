@@ -13,8 +13,10 @@ export interface UpdateSource {
   readonly most: number;
 }
 
-const isSame = (known: Stat, now: StatView): boolean =>
-  known.mzxid === Number(now.mzxid) && known.cversion === now.cversion && known.aversion === now.aversion;
+const isSame = (previous: Stat, now: StatView): boolean =>
+  previous.mzxid === Number(now.mzxid) &&
+  previous.cversion === now.cversion &&
+  previous.aversion === now.aversion;
 
 /** Collects what has changed among the children of a znode since its latest listing, and makes the next one from that. */
 export class FollowedFolder {
@@ -68,9 +70,9 @@ export class FollowedFolder {
     } else if (change !== 'stat') this.touch(name);
     else {
       // A row in view is read on its own, which also finds what no event has reported.
-      const known = this.latest?.child(name)?.stat;
-      if (known === undefined || this.#deleted.has(name)) return;
-      if (known === null ? !isDenied : stat === null || !isSame(known, stat)) this.touch(name);
+      const previous = this.latest?.child(name)?.stat;
+      if (previous === undefined || this.#deleted.has(name)) return;
+      if (previous === null ? !isDenied : stat === null || !isSame(previous, stat)) this.touch(name);
     }
   }
 

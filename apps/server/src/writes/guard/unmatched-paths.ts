@@ -111,9 +111,9 @@ export class UnmatchedPaths {
   #report(found: readonly UnmatchedPath[]): void {
     if (found.length > 0) this.#compareIn(AGAIN_MS);
     if (isDeepStrictEqual(found, this.#current)) return;
-    const known = this.#current.map(unmatchedText);
+    const previous = this.#current.map(unmatchedText);
     this.#current = found;
-    for (const text of found.map(unmatchedText)) if (!known.includes(text)) this.#options.warn(text);
+    for (const text of found.map(unmatchedText)) if (!previous.includes(text)) this.#options.warn(text);
     this.#options.onChange();
   }
 }

@@ -55,10 +55,12 @@ export async function readSelection(
   const tree = inBulk(context.tree, job.reading());
   const stats = new Map(
     await inParallel([...checked.entries()], IN_FLIGHT, async ([index, { path }]) => {
-      const known = listed?.[index]?.stat;
+      const listedStat = listed?.[index]?.stat;
       return [
         path,
-        known === null ? 'NOAUTH' : await job.withRetry(() => cheapStat(tree, path, known?.dataLength)),
+        listedStat === null
+          ? 'NOAUTH'
+          : await job.withRetry(() => cheapStat(tree, path, listedStat?.dataLength)),
       ] as const;
     }),
   );

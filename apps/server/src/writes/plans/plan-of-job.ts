@@ -65,7 +65,7 @@ export function readSinceMs(id: string, spec: JobSpec | null): number {
   return spec === null || readsPast(spec) ? 0 : timeOfId(previewOf(spec) ?? id);
 }
 
-const known = new WeakMap<Job, Promise<JobSteps>>();
+const cache = new WeakMap<Job, Promise<JobSteps>>();
 
 /**
  * Returns the plan of a job that writes: that of its earlier run, or the ticked rows of its preview. Without either, `planner`
@@ -87,8 +87,8 @@ export function planOfJob(job: Job, context: JobContext, planner: Planner): Prom
     const shown = preview === undefined ? null : await StoredPlan.open(context.jobs.folder(preview));
     return { plan: await (shown?.shareWith(dir) ?? makePlan(job, context, planner)), spec, isResumed: false };
   };
-  const steps = known.get(job) ?? find();
-  known.set(job, steps);
+  const steps = cache.get(job) ?? find();
+  cache.set(job, steps);
   return steps;
 }
 

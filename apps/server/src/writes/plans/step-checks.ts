@@ -126,14 +126,14 @@ export class StepChecks {
 
   /** Returns why an ACL cannot be set; null if it can. */
   refusalOf(acl: readonly AclView[]): 'INVALIDACL' | null {
-    const known = acl.filter(({ scheme }) => KNOWN.has(scheme) && scheme !== 'auth');
+    const knownEntries = acl.filter(({ scheme }) => KNOWN.has(scheme) && scheme !== 'auth');
     const isAnonymous = this.#us.identities?.every(({ scheme }) => scheme === 'ip') === true;
     // An ACL whose hashes are hidden would lock out the users that it names.
     const isInvalid =
       acl.length === 0 ||
       isMaskedAcl(acl) ||
       (isAnonymous && hasAuth(acl)) ||
-      (known.length > 0 && fixAcl(known, [], KNOWN) === null);
+      (knownEntries.length > 0 && fixAcl(knownEntries, [], KNOWN) === null);
     return isInvalid ? 'INVALIDACL' : null;
   }
 

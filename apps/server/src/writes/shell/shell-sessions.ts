@@ -103,12 +103,12 @@ export class ShellSessions {
    */
   #session(id: string | null, author: Author, timeZone: string | undefined): readonly [string, ShellSession] {
     const owner = idOf(author);
-    const known = id === null ? undefined : this.#sessions.get(id);
-    if (id !== null && known !== undefined && known.owner === owner) {
+    const existing = id === null ? undefined : this.#sessions.get(id);
+    if (id !== null && existing !== undefined && existing.owner === owner) {
       this.#idle.get(id)?.refresh();
       this.#sessions.delete(id);
-      this.#sessions.set(id, known);
-      return [id, known];
+      this.#sessions.set(id, existing);
+      return [id, existing];
     }
     if (this.#sessions.size >= SESSIONS_MAX) this.#makeRoom();
     const fresh = randomBytes(16).toString('hex');

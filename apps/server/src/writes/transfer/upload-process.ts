@@ -9,8 +9,10 @@ async function convert([from = '', to = '', choice = '{}']: readonly string[]): 
   try {
     return { head: await convertUpload(from, to, JSON.parse(choice)) };
   } catch (error) {
-    const known = error instanceof FaultError ? error : diskFault(error);
-    return known === null ? { bug: (error as Error).stack ?? String(error) } : { fault: known.fault };
+    const knownError = error instanceof FaultError ? error : diskFault(error);
+    return knownError === null
+      ? { bug: (error as Error).stack ?? String(error) }
+      : { fault: knownError.fault };
   }
 }
 

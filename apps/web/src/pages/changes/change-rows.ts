@@ -74,8 +74,11 @@ export function changeRows(
   for (const record of records) {
     const key = (record.kind === 'job' || record.kind === 'write' ? record.job : null) ?? String(record.seq);
     // A resumed job has a record for each run. A write to the very znode of the filter says more than those.
-    const known = rows.get(key)?.record;
-    if (known === undefined || (known.kind === 'write' && known.path !== query.path && record.kind === 'job'))
+    const existing = rows.get(key)?.record;
+    if (
+      existing === undefined ||
+      (existing.kind === 'write' && existing.path !== query.path && record.kind === 'job')
+    )
       rows.set(key, { ...recordRow(record), key });
   }
   for (const job of jobs) {

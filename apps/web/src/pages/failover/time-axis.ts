@@ -85,13 +85,13 @@ function endOf({ summary }: FailoverView, nowMs: number): number {
 
 /** Returns the times of all events except repeated votes, which members send again and again during a long outage. */
 function eventTimes(marks: readonly FailoverMark[]): number[] {
-  const known = new Set<string>();
+  const seen = new Set<string>();
   return inOrder(marks).flatMap((mark) => {
     if (mark.kind === 'voteSent' || mark.kind === 'voteReceived') {
       const { kind, member, round, vote } = mark;
       const key = JSON.stringify([kind, member, kind === 'voteSent' ? mark.to : mark.from, round, vote]);
-      if (known.has(key)) return [];
-      known.add(key);
+      if (seen.has(key)) return [];
+      seen.add(key);
     }
     return [mark.tMs];
   });

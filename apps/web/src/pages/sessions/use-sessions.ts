@@ -32,10 +32,10 @@ export function isOfOwners(list: SessionPage | undefined): boolean {
 export function useHeldRecipes(paths: readonly string[]): readonly RecipeView[] {
   const parents = [...new Set(paths.map((path) => parentOf(path)))];
   const recipes = useLiveRecipes(parents.length > 0 ? RECIPES_MS : null);
-  const known = new Set(recipes?.map(({ path }) => path));
+  const knownPaths = new Set(recipes?.map(({ path }) => path));
   return useQueries({
     queries: parents
-      .filter((path) => known.has(path))
+      .filter((path) => knownPaths.has(path))
       .slice(0, RECIPES_MAX)
       .map(recipeQuery),
     combine: (results) => results.flatMap(({ data }) => (data === undefined ? [] : [data])),

@@ -78,8 +78,12 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
  * link.
  */
 function Watcher({ session }: { readonly session: string }) {
-  const known = useSessionRoles().get(session);
-  return <SessionName session={session}>{known?.role === 'member' ? known.text : undefined}</SessionName>;
+  const sessionRoles = useSessionRoles().get(session);
+  return (
+    <SessionName session={session}>
+      {sessionRoles?.role === 'member' ? sessionRoles.text : undefined}
+    </SessionName>
+  );
 }
 
 function ThunderingHerds({ list }: { readonly list: WatchList }) {

@@ -21,11 +21,11 @@ export const changes = {
   },
   /** Subscribes to changes of one kind. Returns a function that unsubscribes. */
   on<K extends Kind>(kind: K, listener: (change: ChangeOfKind<K>) => void): () => void {
-    const known = listeners.get(kind) ?? new Set();
-    listeners.set(kind, known);
+    const existing = listeners.get(kind) ?? new Set();
+    listeners.set(kind, existing);
     const each = listener as (change: Change) => void;
-    known.add(each);
-    return () => known.delete(each);
+    existing.add(each);
+    return () => existing.delete(each);
   },
   /** Subscribes to the notice that changes may have been missed, after which listeners must reload their data. */
   onMissed(reread: () => void): () => void {

@@ -11,7 +11,7 @@ const PAUSE_MS = 400;
 /** The effect of the stream's changes on the result of a query. */
 interface QueryRules<Result> {
   /** Returns the result after a change that carries it, or a part of it; undefined for any other change. */
-  readonly update?: (change: Change, known: Result | undefined) => Result | undefined;
+  readonly update?: (change: Change, previous: Result | undefined) => Result | undefined;
   /** Chooses the changes after which the result must be read again. */
   readonly isOutdatedBy?: (change: Change) => boolean;
   /** Further pause after a costly read, as a multiple of its duration. */

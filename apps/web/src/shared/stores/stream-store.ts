@@ -218,7 +218,7 @@ function foldChange(state: StreamState, change: Change): StreamState {
 }
 
 function withMember(ensemble: EnsembleView, member: MemberView): EnsembleView {
-  const members = ensemble.members.map((known) => (known.id === member.id ? member : known));
+  const members = ensemble.members.map((existing) => (existing.id === member.id ? member : existing));
   return { ...ensemble, members };
 }
 
@@ -235,7 +235,7 @@ function withClient(ensemble: EnsembleView, client: ClientView): EnsembleView {
 
 /** Adds a failover to the ensemble's list, or replaces the entry with the same id. The list is sorted oldest first. */
 function withFailover(ensemble: EnsembleView, failover: FailoverSummary): EnsembleView {
-  const others = ensemble.failovers.filter((known) => known.id !== failover.id);
+  const others = ensemble.failovers.filter((existing) => existing.id !== failover.id);
   if (failover.isWithdrawn) return { ...ensemble, failovers: others };
   const failovers = [...others, failover].sort((a, b) => a.id - b.id).slice(-FAILOVERS_KEPT);
   return { ...ensemble, failovers };
@@ -247,8 +247,8 @@ function withFailover(ensemble: EnsembleView, failover: FailoverSummary): Ensemb
  */
 export function noteJob(job: JobView): void {
   const now = streamStore.get();
-  const known = now.jobs.find(({ id }) => id === job.id);
-  if (known !== undefined && known.startedAtMs >= job.startedAtMs) return;
+  const existing = now.jobs.find(({ id }) => id === job.id);
+  if (existing !== undefined && existing.startedAtMs >= job.startedAtMs) return;
   streamStore.set({ ...now, jobs: withJob(now.jobs, job) });
 }
 
@@ -276,7 +276,7 @@ export async function noteGuard(send: () => Promise<GuardView>): Promise<GuardVi
 function withJob(jobs: readonly JobView[], job: JobView): readonly JobView[] {
   const isKnown = jobs.some(({ id }) => id === job.id);
   if (!isKnown) return [...jobs, job].slice(-JOBS_KEPT);
-  return jobs.map((known) => (known.id === job.id ? job : known));
+  return jobs.map((existing) => (existing.id === job.id ? job : existing));
 }
 
 /** Returns whether an event concerns members or sessions instead of a znode. */

@@ -75,8 +75,8 @@ export class ZnodeStore {
   }
 
   entry(path: string): Readonly<ZnodeEntry> {
-    const known = this.#find(path);
-    if (known !== undefined) return known;
+    const znodeEntry = this.#find(path);
+    if (znodeEntry !== undefined) return znodeEntry;
     const entry: ZnodeEntry = { state: undefined, lastStat: null, reportedAt: 0 };
     this.#entries.set(path, new WeakRef(entry));
     this.#collected.register(entry, path);
@@ -105,12 +105,12 @@ export class ZnodeStore {
     const changed: string[] = [];
     for (const [path, report] of reports) {
       const entry = this.entry(path);
-      const known = entry.state;
+      const state = entry.state;
       if (isOutdated(report, entry, requestedAt)) continue;
       // A login or a mask may have changed what can be read since the request.
       const isSuperseded = requestedAt < this.#invalidatedAt && typeof report.text === 'string';
-      this.#apply(path, isSuperseded ? { stat: report.stat } : report, known?.isLive ?? false);
-      if (entry.state !== known) changed.push(path);
+      this.#apply(path, isSuperseded ? { stat: report.stat } : report, state?.isLive ?? false);
+      if (entry.state !== state) changed.push(path);
     }
     this.#notify(changed);
   }
@@ -144,26 +144,26 @@ export class ZnodeStore {
 
   #apply(path: string, report: ZnodeReport, isLive: boolean): void {
     const entry: ZnodeEntry = this.entry(path);
-    const known = entry.state;
+    const state = entry.state;
     const stat = report.stat && reuseIfEqual(entry.lastStat, report.stat);
-    const isSameValue = stat !== null && known?.stat?.mzxid === stat.mzxid;
+    const isSameValue = stat !== null && state?.stat?.mzxid === stat.mzxid;
     const changesAccess =
       report.isMasked ||
       report.isDenied ||
-      (report.text !== undefined && (known?.isMasked || known?.isDenied));
+      (report.text !== undefined && (state?.isMasked || state?.isDenied));
     const keepsValue =
       isSameValue &&
       entry.reportedAt > this.#invalidatedAt &&
       !changesAccess &&
-      known.stat?.aversion === stat.aversion;
-    const isWrite = known?.isLive && known.stat !== null && !isSameValue;
-    entry.state = reuseIfEqual<ZnodeState>(known, {
-      ...(keepsValue && known),
+      state.stat?.aversion === stat.aversion;
+    const isWrite = state?.isLive && state.stat !== null && !isSameValue;
+    entry.state = reuseIfEqual<ZnodeState>(state, {
+      ...(keepsValue && state),
       ...report,
       stat,
       isLive,
       czxid: stat?.czxid ?? entry.lastStat?.czxid,
-      flash: isWrite ? stat?.mzxid : known?.flash,
+      flash: isWrite ? stat?.mzxid : state?.flash,
     });
     if (stat !== null || report.isDenied) entry.lastStat = stat;
     this.#clock += 1;

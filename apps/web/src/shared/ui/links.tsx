@@ -42,16 +42,16 @@ export function SessionName({
   readonly children?: ReactNode;
 }) {
   const id = useSessionId()(session);
-  const known = useSessionRoles().get(session);
+  const sessionRoles = useSessionRoles().get(session);
   // Do not show the role if it is `member` (of a group). Its text is just the name of the member's znode, which is
   // already shown next to this link.
-  const role = known?.role === 'member' ? undefined : known?.text;
+  const role = sessionRoles?.role === 'member' ? undefined : sessionRoles?.text;
   return (
     <Link
       to={sourceHas('sessions') ? '/c/$conn/sessions' : '/c/$conn/activity'}
       params={{ conn: currentEnsemble }}
       search={sourceHas('sessions') ? (owns === undefined ? { id: session } : { of: owns }) : { session }}
-      className={known !== undefined && (children ?? role) === known.text ? undefined : 'mono'}
+      className={sessionRoles !== undefined && (children ?? role) === sessionRoles.text ? undefined : 'mono'}
       title={role === undefined ? undefined : id}
     >
       {children ?? role ?? id}

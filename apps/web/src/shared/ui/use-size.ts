@@ -33,9 +33,10 @@ export function useSize<E extends HTMLElement>(
 }
 
 /** Returns an update of the state. It rounds, because `clientWidth` does, and both ways to measure must agree. */
-function roundedTo(measured: Size): (known: Size) => Size {
+function roundedTo(measured: Size): (previous: Size) => Size {
   const [width, height] = [Math.round(measured.width), Math.round(measured.height)];
-  return (known) => (known.width === width && known.height === height ? known : { width, height });
+  return (previous) =>
+    previous.width === width && previous.height === height ? previous : { width, height };
 }
 
 function contentSizeOf(element: HTMLElement): Size {

@@ -69,8 +69,8 @@ export class ApplicationSearch {
     const ids = new Set(detectedApplications.applications.map(idOf));
     const sample = new LimitedSample(tree, readsMax);
     const applications = [...detectedApplications.applications];
-    for (const known of this.#last?.applications ?? [])
-      if (!ids.has(idOf(known)) && (await isStillThere(known, sample))) applications.push(known);
+    for (const instance of this.#last?.applications ?? [])
+      if (!ids.has(idOf(instance)) && (await isStillThere(instance, sample))) applications.push(instance);
     return { ...detectedApplications, applications };
   }
 }

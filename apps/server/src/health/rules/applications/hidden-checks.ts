@@ -59,8 +59,8 @@ function isUrgent({ model: { problems = [] } }: ApplicationState): boolean {
 
 function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean {
   const { model } = now;
-  const known = new Set(unreadPaths(before));
-  const denied = unreadPaths(now).filter((path) => !known.has(path));
+  const knownPaths = new Set(unreadPaths(before));
+  const denied = unreadPaths(now).filter((path) => !knownPaths.has(path));
   // A mask or a long list under which the check has failed does not hide its subject.
   const hasMaskedValues = now.hasMaskedValues && !before.hasMaskedValues;
   const coverage = { ...now.coverage, unlisted: [] };

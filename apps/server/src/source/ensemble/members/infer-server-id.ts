@@ -41,15 +41,15 @@ export async function serverIdByIp(
 }
 
 /**
- * Returns the server id whose address this is by the numbering of the `known` ones. If server 1 answers at
+ * Returns the server id whose address this is by the numbering of the `endpoints` ones. If server 1 answers at
  * localhost:2181 and server 2 at localhost:2182, then localhost:2183 is server 3, and localhost:2184 is not.
  */
 export function serverIdByNumbering(
   where: Where,
   lines: ServerLines,
-  known: ReadonlyMap<number, Where>,
+  endpoints: ReadonlyMap<number, Where>,
 ): number | null {
-  const [first, second] = known;
+  const [first, second] = endpoints;
   if (first === undefined || second === undefined) return null;
   const [from, to] = [partsOf(first[1]), partsOf(second[1])];
   const follows = (sid: number, address: Where): boolean => {
@@ -60,7 +60,7 @@ export function serverIdByNumbering(
     };
     return text === from.text && numbers.every(isInLine);
   };
-  if (![...known].every(([sid, address]) => follows(sid, address))) return null;
+  if (![...endpoints].every(([sid, address]) => follows(sid, address))) return null;
   return [...lines.keys()].find((sid) => follows(sid, where)) ?? null;
 }
 

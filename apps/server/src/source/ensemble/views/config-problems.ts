@@ -10,9 +10,9 @@ export function reasonsOf({ members }: EnsembleView, derived: readonly ReasonVie
   for (const { id, faults, thread } of members) {
     const means = thread === null ? 'srvr' : 'member-feed';
     for (const fault of faults) {
-      const known = reasons.get(faultKey(fault));
-      if (known === undefined) reasons.set(faultKey(fault), { ...fault, seenBy: [id], means });
-      else known.seenBy.push(id);
+      const previous = reasons.get(faultKey(fault));
+      if (previous === undefined) reasons.set(faultKey(fault), { ...fault, seenBy: [id], means });
+      else previous.seenBy.push(id);
     }
   }
   for (const each of derived) if (!reasons.has(faultKey(each))) reasons.set(faultKey(each), each);

@@ -103,13 +103,13 @@ export function changeOf(search: EnsembleSearch, configuration: ServerConfigurat
   const byHand = isByHand(configuration);
   const takesId = byHand && old !== null;
   const id = takesId ? old : Number(search.id ?? Number.NaN);
-  const known = takesId ? undefined : servers.find((each) => each.id === id);
-  if (known !== undefined) {
+  const server = takesId ? undefined : servers.find((each) => each.id === id);
+  if (server !== undefined) {
     // The new id is already in the configuration. An observer can always be the replacement. A voter is accepted only
     // if the old member has already left the configuration.
-    const isFree = !known.isVoter || !servers.some((each) => each.id === old);
+    const isFree = !server.isVoter || !servers.some((each) => each.id === old);
     // Without `reconfigEnabled`, no steps turn an observer into a voter.
-    return isFree && (known.isVoter || !byHand) ? { old, next: known } : null;
+    return isFree && (server.isVoter || !byHand) ? { old, next: server } : null;
   }
   // Without `reconfigEnabled`, the form needs no client port, because that port is set in the server's own zoo.cfg.
   const isWhole = AT.test(at) && (byHand || CLIENT.test(client));

@@ -94,13 +94,13 @@ export function ChildrenTable(props: ChildrenTableProps) {
   };
   useListedRows([...loaded.values()].map(current));
   const read = async (low: number, high: number, rowAt = at): Promise<readonly SheetRow[]> => {
-    const known = Array.from({ length: high + 1 - low }, (_, nth) => rowAt(low + nth));
-    if (known.every((row) => row !== undefined)) return known;
+    const sheetRows = Array.from({ length: high + 1 - low }, (_, nth) => rowAt(low + nth));
+    if (sheetRows.every((row) => row !== undefined)) return sheetRows;
     const rows = rowsOf(
       path,
       await queries.fetchQuery(listingRowsQuery({ ...query, toSelect: 'true', from: String(low) }, 0)),
     );
-    return known.flatMap((row, nth) => row ?? rows[nth] ?? []);
+    return sheetRows.flatMap((row, nth) => row ?? rows[nth] ?? []);
   };
   const withAll = async (base: Selection): Promise<Selection> => {
     // A request names each ticked znode twice, and adds its version.

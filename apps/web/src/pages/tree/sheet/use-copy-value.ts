@@ -16,8 +16,8 @@ export function useCopyValue(): (row: SheetRow) => Promise<void> {
   const tValue = useValueTexts();
   const faultText = useFaultText();
   return async (row) => {
-    const known = drafts.get(row.path)?.text ?? storedOf(row)?.text;
-    if (known != null && !row.isMasked) return copyText(known, t('cell.copied'));
+    const cached = drafts.get(row.path)?.text ?? storedOf(row)?.text;
+    if (cached != null && !row.isMasked) return copyText(cached, t('cell.copied'));
     try {
       const { data, isMasked } = await fetchNode(row.path, null);
       if (isMasked) return showToast(t('cell.masked'));

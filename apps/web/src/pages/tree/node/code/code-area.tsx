@@ -160,14 +160,14 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
   const latest = useRef(props);
   latest.current = props;
   /** The last text that the editor received or passed on. */
-  const known = useRef(text);
+  const lastText = useRef(text);
   const received = useRef(text);
   // Use a layout effect, so that no key is lost when this editor replaces the plain one.
   // biome-ignore lint/correctness/useExhaustiveDependencies: changes of `isReadOnly` are dispatched below.
   useLayoutEffect(() => {
-    known.current = latest.current.text;
-    const { extension, flush } = passingOn(latest, known);
-    const doc = linesOf(known.current, lineBreak);
+    lastText.current = latest.current.text;
+    const { extension, flush } = passingOn(latest, lastText);
+    const doc = linesOf(lastText.current, lineBreak);
     const state = EditorState.create({
       doc,
       extensions: [
@@ -185,7 +185,7 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
         placeholder(hint),
         keymap.of(KEY_BINDINGS),
         passingTab(),
-        indentUnit.of(indentUnitOf(known.current)),
+        indentUnit.of(indentUnitOf(lastText.current)),
         EditorView.contentAttributes.of({ id: 'editor', 'aria-label': label, spellcheck: 'false' }),
         grammar.of(language === 'json' ? jsonColours : NO_GRAMMAR),
         readOnly.of(EditorState.readOnly.of(isReadOnly)),
@@ -214,8 +214,8 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
   useLayoutEffect(() => {
     const editor = view.current;
     if (editor === null) return;
-    if (received.current !== text && known.current !== text) {
-      known.current = text;
+    if (received.current !== text && lastText.current !== text) {
+      lastText.current = text;
       const changes = changeTo(editor.state.doc, linesOf(text, lineBreak));
       editor.dispatch({ changes, annotations: RECEIVED.of(true) });
     }
@@ -256,17 +256,17 @@ function storedHistory(caret: RefObject<Caret | null>, doc: Text): Extension {
 const RECEIVED = Annotation.define<true>();
 
 /** Passes typed text to `onChange`: a short one at once, a long one after a pause or when the editor loses the focus. */
-function passingOn(latest: RefObject<CodeAreaProps>, known: RefObject<string>) {
+function passingOn(latest: RefObject<CodeAreaProps>, lastText: RefObject<string>) {
   let typed: EditorState | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const flush = (): void => {
     if (typed === null) return;
     const { typing, onChange } = latest.current;
     clearTimeout(timer);
-    known.current = typed.sliceDoc();
+    lastText.current = typed.sliceDoc();
     typed = null;
     if (typing !== undefined) typing.flush.current = null;
-    onChange(known.current);
+    onChange(lastText.current);
   };
   const listener = EditorView.updateListener.of(({ docChanged, transactions, state }) => {
     if (!docChanged || transactions.some((each) => each.annotation(RECEIVED))) return;
