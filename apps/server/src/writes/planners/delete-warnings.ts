@@ -125,16 +125,16 @@ async function readAcls(job: Retrier, sources: Sources, nodes: readonly NodeToDe
   const note = (path: string, acl: Acl): void => {
     if (acl === null || !isOpenAcl(acl)) restricted.set(path, acl);
   };
-  const unread = new Set<string>();
+  const unreadPaths = new Set<string>();
   for (const { path, storedAcl } of nodes) {
-    unread.add(parentOf(path));
-    if (storedAcl === undefined) unread.add(path);
+    unreadPaths.add(parentOf(path));
+    if (storedAcl === undefined) unreadPaths.add(path);
     else {
       note(path, storedAcl);
-      unread.delete(path);
+      unreadPaths.delete(path);
     }
   }
-  const paths = [...unread];
+  const paths = [...unreadPaths];
   for (let from = 0; from < paths.length; from += PAUSE_EVERY) {
     await inParallel(paths.slice(from, from + PAUSE_EVERY), IN_FLIGHT, async (path) => {
       note(path, orNull(await job.withRetry(() => tree.acl(path)))?.acl ?? null);

@@ -23,7 +23,11 @@ type LastTree = NonNullable<OpenedCopyView['tree']['last']>;
 
 export function WithActivity({ children }: { readonly children: ReactNode }) {
   const { data, error } = useQuery(openedCopyQuery('activity'));
-  return data?.activity.state === 'ready' ? children : <Unread part="activity" copy={data} error={error} />;
+  return data?.activity.state === 'ready' ? (
+    children
+  ) : (
+    <ReadPlaceholder part="activity" copy={data} error={error} />
+  );
 }
 
 /**
@@ -42,7 +46,7 @@ export function WithTree({
   const { data, error } = useQuery(openedCopyQuery('tree'));
   const last = data?.tree.last ?? null;
   const moment = useMemo(() => last && { at: last.zxid, zxid: last.zxid, atMs: last.atMs }, [last]);
-  if (data?.tree.state !== 'ready') return <Unread part="tree" copy={data} error={error} />;
+  if (data?.tree.state !== 'ready') return <ReadPlaceholder part="tree" copy={data} error={error} />;
   if (last === null)
     return (
       <>
@@ -64,13 +68,13 @@ export function WithTree({
   );
 }
 
-interface UnreadProps {
+interface ReadPlaceholderProps {
   readonly part: 'tree' | 'activity';
   readonly copy: OpenedCopyView | undefined;
   readonly error: Error | null;
 }
 
-function Unread({ part, copy, error }: UnreadProps) {
+function ReadPlaceholder({ part, copy, error }: ReadPlaceholderProps) {
   const t = useFilesFrameTexts();
   const tCommon = useTranslate();
   const title = t(`reading.${part}`, { name: currentEnsemble });

@@ -170,13 +170,13 @@ export class DrawnTree {
     const requested = new Set<string>();
     for (;;) {
       const tree = this.#tree();
-      const unread = openIds(tree).filter((id) => {
+      const unloadedIds = openIds(tree).filter((id) => {
         const node = this.#store.model.node(id);
         return node?.names === null && node.fault === null && !requested.has(id);
       });
-      if (unread.length === 0) return tree;
-      for (const path of unread) requested.add(path);
-      await Promise.all(unread.map((path) => this.#store.open(path)));
+      if (unloadedIds.length === 0) return tree;
+      for (const path of unloadedIds) requested.add(path);
+      await Promise.all(unloadedIds.map((path) => this.#store.open(path)));
     }
   }
 

@@ -47,9 +47,9 @@ export const rowOf = ({ stat, text = null, ...hit }: Hit): SheetRow => ({
 
 /** Returns the rows that can be selected. One that was never in view gets its current version, if it still matches. */
 export async function readUnread(search: SearchBody, rows: SheetRow[]): Promise<SheetRow[]> {
-  const unread = rows.flatMap(({ path, isUnread }) => (isUnread ? path : []));
-  while (unread.length > 0) {
-    const { matches } = await fetchMatches({ ...search, paths: unread.splice(0, PATHS_PER_READ) });
+  const unloadedPaths = rows.flatMap(({ path, isUnread }) => (isUnread ? path : []));
+  while (unloadedPaths.length > 0) {
+    const { matches } = await fetchMatches({ ...search, paths: unloadedPaths.splice(0, PATHS_PER_READ) });
     rows.push(...matches.map(rowOf));
   }
   return rows.filter((row) => !isLocked(row));

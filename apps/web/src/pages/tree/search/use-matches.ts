@@ -86,8 +86,8 @@ export function useMatches({
   const read = async (signal: AbortSignal): Promise<void> => {
     const { due, results } = checks;
     for (const [path, when] of due) if (when === 'ifChanged' && isTested(results.get(path))) due.delete(path);
-    const unread = inView.filter(isUnread);
-    const paths = [...new Set([...unread, ...due.keys()])].slice(0, PATHS_PER_READ);
+    const unloadedPaths = inView.filter(isUnread);
+    const paths = [...new Set([...unloadedPaths, ...due.keys()])].slice(0, PATHS_PER_READ);
     if (search === null || paths.length === 0) return;
     for (const path of paths) due.delete(path);
     const store = isLive ? znodes : new ZnodeStore();
@@ -150,10 +150,10 @@ export function useMatches({
     for (const event of streamStore.get().events) if (event.path !== null) onEvent(event);
     return changes.on('event', ({ event }) => onEvent(event));
   }, [key]);
-  const unread = search === null ? '' : inView.filter(isUnread).join('\n');
+  const unloadedPaths = search === null ? '' : inView.filter(isUnread).join('\n');
   // biome-ignore lint/correctness/useExhaustiveDependencies: another search may have the same rows.
   useEffect(() => {
-    if (unread !== '') void view.reload();
-  }, [view, unread, key]);
+    if (unloadedPaths !== '') void view.reload();
+  }, [view, unloadedPaths, key]);
   return checks;
 }
