@@ -34,7 +34,7 @@ export function alertHeading(alert: AlertView, language: TextLanguage): string {
 }
 
 /** Returns the ensemble of an alert, with its start or how long it lasted. */
-export function alertPlace(
+export function alertLocation(
   { sinceMs, endedMs }: AlertView,
   ensemble: string,
   language: TextLanguage,

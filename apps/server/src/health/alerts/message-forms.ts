@@ -4,7 +4,7 @@ import type { AlertView, Finding, FindingLevel } from '@vivarium/contract';
 import type { ReportLine } from '../report/fix-lines.ts';
 import { escapeInvisible } from '../report/print-report.ts';
 import { reportedFindings } from '../report/report.ts';
-import { alertDetails, alertHeading, alertPlace, alertText, type Details } from './alert-text.ts';
+import { alertDetails, alertHeading, alertLocation, alertText, type Details } from './alert-text.ts';
 import { CHAT_SERVICES, type ChatService, type ChatText } from './chat-services.ts';
 import { localize } from './localize.ts';
 
@@ -140,9 +140,9 @@ function chatMessage(
   language: TextLanguage,
 ) {
   const heading = alertHeading(alert, language);
-  const place = alertPlace(alert, clipped(escapeInvisible(sender.title), TITLE_MAX), language);
+  const location = alertLocation(alert, clipped(escapeInvisible(sender.title), TITLE_MAX), language);
   const texts = choicesOf(details, language).map((lines) =>
-    chatText(heading, [place, ...lines.map(plainLine)], sender, language),
+    chatText(heading, [location, ...lines.map(plainLine)], sender, language),
   );
   return chat.body(texts.find(chat.fits) ?? chatText(heading, [], sender, language));
 }
@@ -168,7 +168,7 @@ function slackText(
   const { level = 'now', endedMs, isUnconfirmed } = alert;
   const sign =
     endedMs === null ? SLACK_SIGNS[level] : isUnconfirmed ? ':grey_question:' : ':white_check_mark:';
-  const what = `${alertHeading(alert, language)} (${alertPlace(alert, title, language)})`;
+  const what = `${alertHeading(alert, language)} (${alertLocation(alert, title, language)})`;
   const first = `${sign} ${escaped(escapeInvisible(what))}. <${url}|${localize((t) => t.open)[language]}>`;
   const marked = (line: ReportLine): string => {
     const text = escaped(plainLine(line));

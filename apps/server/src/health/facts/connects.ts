@@ -100,10 +100,10 @@ export function steadily(
 ): { readonly count: number; readonly spanMs: number; readonly perMinute: number } | null {
   const startMs = Math.min(...steps.map(({ fromMs }) => fromMs));
   const spanMs = Math.max(...steps.map(({ atMs }) => atMs)) - startMs;
-  const place = ({ fromMs, atMs }: ConnectStep): number => ((fromMs + atMs) / 2 - startMs) / spanMs;
+  const positionOf = ({ fromMs, atMs }: ConnectStep): number => ((fromMs + atMs) / 2 - startMs) / spanMs;
   const edges = [
-    steps.filter((each) => place(each) <= EDGE),
-    steps.filter((each) => place(each) >= 1 - EDGE),
+    steps.filter((each) => positionOf(each) <= EDGE),
+    steps.filter((each) => positionOf(each) >= 1 - EDGE),
   ];
   if (spanMs < SPAN_MIN_MS || edges.some(({ length }) => length === 0)) return null;
   const least = Math.min(...edges.map(countIn));

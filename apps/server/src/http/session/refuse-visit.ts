@@ -15,17 +15,17 @@ export function refuseVisit(
   error: FaultError,
 ): FastifyReply {
   const { code } = error.fault;
-  const place = cookieScopeOf(deps);
+  const scope = cookieScopeOf(deps);
   const isWithoutSession =
     code === 'SESSION_ENDED' || (code === 'NO_SESSION' && !request.url.startsWith('/enter'));
   // A browser omits a SameSite=Strict cookie when the user follows a link from another site, such as a chat. Reply with
   // a page that navigates to the same URL again; the browser then sends the cookie.
   const isFromElsewhere = ['cross-site', 'same-site'].includes(String(request.headers['sec-fetch-site']));
-  if (isWithoutSession && isFromElsewhere && cookieOf(request.headers.cookie, place.cookie) === undefined)
-    return sendOnward(reply, place.path + request.url.slice(1));
-  if (code !== 'SESSION_ENDED') return showRefusal(request, reply, error, place.path);
-  const isAtProvider = deps.login?.provider.declared != null && usesProvider(request, place);
+  if (isWithoutSession && isFromElsewhere && cookieOf(request.headers.cookie, scope.cookie) === undefined)
+    return sendOnward(reply, scope.path + request.url.slice(1));
+  if (code !== 'SESSION_ENDED') return showRefusal(request, reply, error, scope.path);
+  const isAtProvider = deps.login?.provider.declared != null && usesProvider(request, scope);
   return reply
     .header('cache-control', 'no-store')
-    .redirect(`${place.path}sign-in${isAtProvider ? '/oidc' : ''}?to=${encodeURIComponent(request.url)}`);
+    .redirect(`${scope.path}sign-in${isAtProvider ? '/oidc' : ''}?to=${encodeURIComponent(request.url)}`);
 }

@@ -28,13 +28,13 @@ export function enter(
   { secret, key }: SessionSecrets,
   to = '/',
 ): FastifyReply {
-  const place = cookieScopeOf(deps);
-  const target = place.path + to.slice(1);
-  reply.header('set-cookie', sessionCookie(place, secret));
+  const scope = cookieScopeOf(deps);
+  const target = scope.path + to.slice(1);
+  reply.header('set-cookie', sessionCookie(scope, secret));
   if (key === null) return sendOnward(reply, target);
   return sendDocument(
     reply,
-    `<body data-key="${key}" data-to="${inert(target)}"><script src="${place.path}entered.js"></script></body>`,
+    `<body data-key="${key}" data-to="${inert(target)}"><script src="${scope.path}entered.js"></script></body>`,
   );
 }
 

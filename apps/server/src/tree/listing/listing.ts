@@ -68,7 +68,7 @@ export class ChildListing {
   }
 
   child(name: string): ListingEntry | undefined {
-    const entry = this.children[placeOf(this.children, name)];
+    const entry = this.children[insertionIndex(this.children, name)];
     return entry?.name === name ? entry : undefined;
   }
 
@@ -79,7 +79,7 @@ export class ChildListing {
     now: Pick<ListingParts, 'parent' | 'readAtMs'>,
   ): ChildListing {
     const retained = this.children.filter(({ name }) => !dropped.has(name));
-    const places = read.map(({ name }) => placeOf(retained, name));
+    const places = read.map(({ name }) => insertionIndex(retained, name));
     const runs = read.flatMap((child, index) => [[child], retained.slice(places[index], places[index + 1])]);
     return new ChildListing({
       ...this.#parts,
@@ -246,7 +246,7 @@ export class ChildListing {
 const NO_DATA = new Uint8Array(0);
 
 /** Returns the index of a name among sorted children, or that at which it would be inserted. */
-function placeOf(children: readonly ListingEntry[], name: string): number {
+function insertionIndex(children: readonly ListingEntry[], name: string): number {
   let [low, high] = [0, children.length];
   while (low < high) {
     const middle = (low + high) >>> 1;

@@ -89,11 +89,11 @@ export function TimelineField({ box, buckets, children, faults }: TimelineFieldP
           className={css.mark}
           data-kept="true"
           data-testid="timeline-page"
-          style={placeOf(onPage, buckets.length)}
+          style={boundsOf(onPage, buckets.length)}
         />
       )}
       {bars === null ? null : (
-        <span className={css.mark} data-kept={range !== null} style={placeOf(bars, buckets.length)} />
+        <span className={css.mark} data-kept={range !== null} style={boundsOf(bars, buckets.length)} />
       )}
       {children}
       <div
@@ -143,7 +143,7 @@ function useBarsOfPage(buckets: readonly TxnBucket[]): Bars | null {
   return from === undefined || to === undefined ? null : barsWithin(buckets, Number(from), Number(to));
 }
 
-function placeOf({ first, last }: Bars, bars: number) {
+function boundsOf({ first, last }: Bars, bars: number) {
   return { right: (bars - 1 - last) * BAR_PX, width: (last - first + 1) * BAR_PX };
 }
 

@@ -30,7 +30,7 @@ interface ElectionAxisProps {
 export function ElectionAxis({ axis, steps, replay: { tMs, seek } }: ElectionAxisProps) {
   const t = useTranslate();
   const tFailover = useFailoverTexts();
-  const place = tMs === null ? 1 : axis.placeOf(tMs);
+  const position = tMs === null ? 1 : axis.placeOf(tMs);
 
   return (
     <>
@@ -44,7 +44,7 @@ export function ElectionAxis({ axis, steps, replay: { tMs, seek } }: ElectionAxi
             title={tFailover('folded', { took: formatTook(toTMs - fromTMs, t) })}
           />
         ))}
-        {tMs === null ? null : <i className={css.ahead} style={{ left: percent(place) }} />}
+        {tMs === null ? null : <i className={css.ahead} style={{ left: percent(position) }} />}
       </div>
       <div className={css.axis}>
         <span className={css.first}>{tFailover('axis.before')}</span>
@@ -60,7 +60,7 @@ export function ElectionAxis({ axis, steps, replay: { tMs, seek } }: ElectionAxi
           title={tFailover('keys')}
           max={1}
           step="any"
-          value={place}
+          value={position}
           onChange={({ target: { value } }) => seek(Number(value) < 1 ? axis.timeAt(Number(value)) : null)}
         />
       </div>

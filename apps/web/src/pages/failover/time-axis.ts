@@ -20,7 +20,7 @@ export interface TimeAxis {
   readonly fromTMs: number;
   readonly toTMs: number;
   readonly placeOf: (tMs: number) => number;
-  readonly timeAt: (place: number) => number;
+  readonly timeAt: (placeLabel: number) => number;
   readonly ticks: readonly number[];
   /** Quiet periods that are left out. */
   readonly breaks: readonly Break[];

@@ -43,7 +43,7 @@ export function TimeAxis({ window, marks }: TimeAxisProps) {
     const span = width - SCALE_PX;
     const x = scaleLinear([window.fromMs, window.toMs], [SCALE_PX, width]);
     const placed: Label[] = [];
-    const place = (key: string, text: string, ms: number, share: number, show: Label['show']): void => {
+    const placeLabel = (key: string, text: string, ms: number, share: number, show: Label['show']): void => {
       const long = pen(text, FONT);
       const left = Math.min(width - long, Math.max(0, x(ms) - share * long));
       const isFree = placed.every(
@@ -55,14 +55,15 @@ export function TimeAxis({ window, marks }: TimeAxisProps) {
     const newest = marks.toReversed();
     for (const mark of newest.filter(({ kind }) => kind === 'election')) {
       const text = isShort ? t('electionShort') : t('election', { time: momentText(mark.atMs, window) });
-      place(`e${mark.atMs}`, text, mark.atMs, 1, linkTo('failover' in mark ? mark.failover : null));
+      placeLabel(`e${mark.atMs}`, text, mark.atMs, 1, linkTo('failover' in mark ? mark.failover : null));
     }
     for (const mark of newest) {
       if (mark.kind !== 'restart') continue;
       const text = isShort ? t('restartShort') : t('restart', { name: mark.member });
-      place(`r${mark.atMs}`, text, mark.atMs, 0, plain);
+      placeLabel(`r${mark.atMs}`, text, mark.atMs, 0, plain);
     }
-    for (const { atMs: ms, text } of timeTicks(window, span / TICK_PX)) place(`t${ms}`, text, ms, 0.5, tick);
+    for (const { atMs: ms, text } of timeTicks(window, span / TICK_PX))
+      placeLabel(`t${ms}`, text, ms, 0.5, tick);
     return placed;
   }, [width, window, marks, t, pen]);
   return (

@@ -44,7 +44,7 @@ export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
         rows={holders.map((session) => ({
           name: shownId(session),
           role: nameOf(session)?.text,
-          aside: placeOf(session),
+          aside: clientHostOf(session),
           share: (session.ephemeralCount ?? 0) / most,
           onPick: () => onChoose(session.alias),
           figure: formatCount(session.ephemeralCount ?? 0),
@@ -66,7 +66,7 @@ export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
   );
 }
 
-function placeOf({ address }: SessionView): string | null {
+function clientHostOf({ address }: SessionView): string | null {
   return address === null ? null : hostOf(address);
 }
 

@@ -37,9 +37,9 @@ function Resume(): null {
   const go = useEffectEvent(useTreeParams().go);
   useEffect(() => {
     let isShown = true;
-    const place = lastTreeLocation.get();
-    void nodeExists(place.path ?? '/', null).then(
-      (exists) => isShown && void go({ ...(exists && place), resume: undefined }, true),
+    const location = lastTreeLocation.get();
+    void nodeExists(location.path ?? '/', null).then(
+      (exists) => isShown && void go({ ...(exists && location), resume: undefined }, true),
     );
     return () => {
       isShown = false;

@@ -6,7 +6,7 @@ export function keyOfEntry(entry: ActivityEntry): string {
     case 'write':
       return `w${entry.write.position}`;
     case 'event':
-      return `e${Math.round(entry.atMs)}-${entry.facts.what.toLowerCase()}${placeOf(entry)}`;
+      return `e${Math.round(entry.atMs)}-${entry.facts.what.toLowerCase()}${keySuffixOf(entry)}`;
     case 'alert':
       return `a${Math.round(entry.atMs)}-${entry.alert.rule}${suffixOf(entry.alert.about)}`;
     case 'application':
@@ -34,7 +34,7 @@ export function entryByKey(
 }
 
 /** Tells apart the events of recipes or members that one check has found. */
-function placeOf({ facts, who }: Extract<ActivityEntry, { kind: 'event' }>): string {
+function keySuffixOf({ facts, who }: Extract<ActivityEntry, { kind: 'event' }>): string {
   if ('path' in facts) return suffixOf(who === null ? JSON.stringify(facts) : null);
   // Further members can join an entry later.
   return suffixOf('name' in facts && facts.what !== 'elected' ? facts.name.split(', ')[0] : null);

@@ -12,7 +12,7 @@ import {
   OTHER_PLACE,
   otherFolders,
   PLACE,
-  placeOf,
+  shardPathOf,
   type Table,
   type TableLocation,
 } from './tables.ts';
@@ -114,7 +114,7 @@ function awaitingDrops(tables: readonly Table[], lives: ProcessStates): Unit[] {
 }
 
 function unknownUnit({ path }: Folder): Unit {
-  return { name: placeOf(path), path, needs: 'unknown', copies: [] };
+  return { name: shardPathOf(path), path, needs: 'unknown', copies: [] };
 }
 
 /**

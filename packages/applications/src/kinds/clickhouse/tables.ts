@@ -71,12 +71,12 @@ const placeReader = (partOf: (path: string) => string): PartReader<TableLocation
   },
 });
 
-export const PLACE = placeReader(placeOf);
+export const PLACE = placeReader(shardPathOf);
 /** Outside the root's `tables`, only the whole path tells the shards of two clusters apart. */
 export const OTHER_PLACE = placeReader((path) => path);
 
 /** Returns the path of a znode below `tables`, which tells the shards of a table apart. */
-export function placeOf(path: string): string {
+export function shardPathOf(path: string): string {
   const at = path.indexOf('/tables/');
   return at < 0 ? path : path.slice(at + '/tables/'.length);
 }
@@ -146,7 +146,7 @@ function namesOf(path: string, host: SampledNode | ReadMiss): { table: string; n
   const [, database, table] = /^database: (.+)\ntable: (.+)$/m.exec(textIn(host) ?? '') ?? [];
   if (database !== undefined && table !== undefined)
     return { table: decoded(table), name: `${decoded(database)}.${decoded(table)}` };
-  const parts = placeOf(path).split('/');
+  const parts = shardPathOf(path).split('/');
   const guess = parts.findLast((part) => !/^\d+$/.test(part)) ?? parts.join('/');
   return { table: guess, name: guess };
 }

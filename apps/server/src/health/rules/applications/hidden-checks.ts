@@ -19,7 +19,7 @@ interface Comparison {
 }
 
 const unitPaths = memoized(({ units = [] }: Model) => new Set(units.map(({ path }) => path)));
-const unitPlaces = memoized(
+const unitIndexes = memoized(
   ({ units = [] }: Model) => new Map(units.map((unit, index) => [unitName(unit), index])),
 );
 
@@ -36,7 +36,7 @@ export function isHidden(check: FailedCheck, comparison: Comparison): boolean {
 
 function hasWorsened(check: FailedCheck, { before, now }: Comparison): boolean {
   if ('unit' in check) {
-    const index = placeOf(check.unit, now);
+    const index = unitIndexOf(check.unit, now);
     const refusesWrites = now.model.units?.[index]?.refusesWrites === true;
     return refusesWrites || ['noCopy', 'noLeader'].includes(now.statuses[index] ?? '');
   }
@@ -69,7 +69,7 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
   if ('unit' in check) {
     // A service seems unused without its consumers, and served by old metadata without its providers.
     if (check.kind === 'noProvider' && mayConcern(denied, check.unit.path, model)) return true;
-    const index = placeOf(check.unit, now);
+    const index = unitIndexOf(check.unit, now);
     const status = now.statuses[index];
     if (status === 'degraded') return isBelowHiddenMinimum(check.unit, model.units?.[index]);
     return status === undefined ? isIncomplete : status === 'unknown';
@@ -98,8 +98,8 @@ function unreadPaths({ refusals, coverage }: ApplicationState): string[] {
   return [...refusals, ...coverage.unlisted];
 }
 
-function placeOf(unit: Unit, { model }: ApplicationState): number {
-  return unitPlaces(model).get(unitName(unit)) ?? -1;
+function unitIndexOf(unit: Unit, { model }: ApplicationState): number {
+  return unitIndexes(model).get(unitName(unit)) ?? -1;
 }
 
 /** Whether one of `paths` may say something about the znode `subject`, because it lies in no other unit. */

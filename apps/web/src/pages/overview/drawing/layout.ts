@@ -57,7 +57,7 @@ export function layOut(
 ): PositionedBranch[] {
   const offsets = new Map(retained.map(({ branch, offset }) => [branch.id, offset]));
   const placed: PositionedBranch[] = [];
-  const place = (branch: Branch, parent: PositionedBranch | null, top: number): number => {
+  const placeBranch = (branch: Branch, parent: PositionedBranch | null, top: number): number => {
     const below = heightBelow(branch);
     const height = Math.max(branch.rows, below);
     if (branch.kind === 'gap') return height;
@@ -69,10 +69,10 @@ export function layOut(
     placed.push(own);
     // Centre children that take fewer rows than the card of their parent.
     let next = top + (height - below) / 2;
-    for (const child of branch.children) next += place(child, own, next);
+    for (const child of branch.children) next += placeBranch(child, own, next);
     return height;
   };
-  place(tree, null, 0);
+  placeBranch(tree, null, 0);
   return placed;
 }
 

@@ -108,14 +108,14 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
     return placed.find(({ branch }) => branch.id === id);
   };
   const onClick = (event: SyntheticEvent): void => {
-    const place = targetOf(event);
-    if (place !== undefined) press(place.branch);
+    const target = targetOf(event);
+    if (target !== undefined) press(target.branch);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    const place = targetOf(event);
-    if (place === undefined) return;
-    const { branch } = place;
-    const action = actionOfKey(event, placed, placed.indexOf(place));
+    const target = targetOf(event);
+    if (target === undefined) return;
+    const { branch } = target;
+    const action = actionOfKey(event, placed, placed.indexOf(target));
     if (action === null) return;
     event.preventDefault();
     if (action === 'press') press(branch);
@@ -133,8 +133,8 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
       onClick={onClick}
       onKeyDown={onKeyDown}
     >
-      {placed.flatMap((place, index) => {
-        const { branch, x, row, depth, parent } = place;
+      {placed.flatMap((target, index) => {
+        const { branch, x, row, depth, parent } = target;
         const card = branch.rows > 1 ? cards.get(branch.id) : undefined;
         const problem = troubles.find(({ path }) => standsFor(branch, path));
         const isJustOpened = placed[index - 1] === parent && parent?.branch.id === selected;
@@ -160,13 +160,13 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
             level={depth + 1}
             left={x}
             top={top}
-            width={isFixed ? place.width : undefined}
+            width={isFixed ? target.width : undefined}
             maxWidth={isFixed ? undefined : room}
             tone={(card?.trouble ?? problem)?.tone}
             isLit={isLit}
             isSelected={branch.id === selected}
             isScrolledTo={branch.id === selected || isJustOpened}
-            isTabStop={place === tabStop}
+            isTabStop={target === tabStop}
           />,
         ];
       })}

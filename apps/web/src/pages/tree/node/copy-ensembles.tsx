@@ -15,7 +15,7 @@ import { useNodeTexts } from '../en.ts';
 export function useCrossing(from: string, path: string, to: string, target: string) {
   const cards = useEnsembles(from !== to).data?.ensembles ?? [];
   const own = ownCard(cards);
-  const place = (name: string, at: string): string => {
+  const locationText = (name: string, at: string): string => {
     const card = name === '' ? own : cards.find((each) => each.name === name);
     return from === to
       ? titlePath(at)
@@ -26,7 +26,7 @@ export function useCrossing(from: string, path: string, to: string, target: stri
     const text = query.map(([key, value]) => `${key}=${encodeURIComponent(value)}`).join('&');
     location.assign(pageAddress(`/c/${encodeURIComponent(to)}/tree?${text}`));
   };
-  return { places: { path: place(from, path), target: place(to, target) }, open };
+  return { places: { path: locationText(from, path), target: locationText(to, target) }, open };
 }
 
 /** The address `/c/local` stands for the first ensemble, whatever its name is. */

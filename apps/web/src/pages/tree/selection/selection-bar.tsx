@@ -23,8 +23,8 @@ export function SelectionBar() {
   if (selection === NOTHING) return null;
   const scope = scopeOfSelection(selection);
   const bytes = bytesOf(selection);
-  const place = tNode('events.under', { path: shortPath(displayPath(scope.path), 24) });
-  const detail = selection.isLeft ? place : inherited === 0 && bytes > 0 && formatBytes(bytes, t);
+  const scopeText = tNode('events.under', { path: shortPath(displayPath(scope.path), 24) });
+  const detail = selection.isLeft ? scopeText : inherited === 0 && bytes > 0 && formatBytes(bytes, t);
   return (
     <div className={css.bar} data-testid="selection">
       <span role="status">

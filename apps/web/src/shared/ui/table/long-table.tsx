@@ -106,7 +106,7 @@ function Window<Row>({ props, model, hold, lines, paged }: WindowProps<Row>) {
   useEffect(() => {
     if (savedTop.current === null) {
       const first = Math.min(props.scroll?.first ?? 0, count - 1);
-      if (first > 0) for (const place of [startAt, cursor.put]) place(first);
+      if (first > 0) for (const moveTo of [startAt, cursor.put]) moveTo(first);
     } else if (savedTop.current !== top) props.scroll?.onTop(top);
     savedTop.current = top;
   });

@@ -20,15 +20,16 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
   const { selection, onOpen, menu, onMenu, current } = props;
   const id = useId();
   const grid = useRef<HTMLTableElement>(null);
-  const [place, setPlace] = useState({ at: 0, key: String(current), current });
+  const [position, setPosition] = useState({ at: 0, key: String(current), current });
   const [opened, setOpened] = useState<OpenedMenu<Row> | null>(null);
-  const found = lines.at(place.at)?.key === place.key ? place.at : lines.indexOf(place.key);
-  const cursor = found >= 0 ? found : Math.max(0, Math.min(place.at, lines.count - 1));
+  const found = lines.at(position.at)?.key === position.key ? position.at : lines.indexOf(position.key);
+  const cursor = found >= 0 ? found : Math.max(0, Math.min(position.at, lines.count - 1));
   // Continue from a row that was opened from outside, by a link for example.
-  if (place.current !== current) setPlace({ at: cursor, key: String(current ?? place.key), current });
-  else if (found >= 0 && found !== place.at) setPlace({ ...place, at: found });
+  if (position.current !== current)
+    setPosition({ at: cursor, key: String(current ?? position.key), current });
+  else if (found >= 0 && found !== position.at) setPosition({ ...position, at: found });
   const idOf = (at: number): string => `${id}${at}`;
-  const put = (at: number): void => setPlace({ at, key: lines.at(at)?.key ?? '', current });
+  const put = (at: number): void => setPosition({ at, key: lines.at(at)?.key ?? '', current });
   const focusAt = (at: number): void => {
     // Move the cursor first, because a table that gets the focus may scroll to it.
     flushSync(() => put(at));
@@ -90,7 +91,7 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
     closeMenu: () => setOpened(null),
     put,
     moveTo: (to: number) => move(to, false),
-    reset: () => setPlace({ at: 0, key: '', current }),
+    reset: () => setPosition({ at: 0, key: '', current }),
     onFocus({ target, currentTarget, relatedTarget }: FocusEvent): void {
       if (target !== currentTarget) return;
       // From here on, the cursor stays with its row if others appear above it.
