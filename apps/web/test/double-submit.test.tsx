@@ -7,9 +7,9 @@ import type { ReactNode } from 'react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DoubtBanner } from '../src/app-shell/doubt-banner.tsx';
 import { SignOut } from '../src/app-shell/sign-out.tsx';
-import { AclPart } from '../src/pages/tree/node/acl-part.tsx';
+import { AclTab } from '../src/pages/tree/node/acl-tab.tsx';
 import { CopyDialog } from '../src/pages/tree/node/copy-dialog.tsx';
-import { MaskedPart } from '../src/pages/tree/node/masked-part.tsx';
+import { MaskedDataTab } from '../src/pages/tree/node/masked-data-tab.tsx';
 import { ExportDialog } from '../src/pages/tree/transfer/export-dialog.tsx';
 import { GuardDialog } from '../src/shared/guard/guard-dialog.tsx';
 import { JobProgress } from '../src/shared/jobs/job-progress.tsx';
@@ -76,7 +76,7 @@ async function doubleClick(name: string): Promise<void> {
 
 it.each([
   ['Export', '/transfer/export', <ExportDialog key="" path="/a" onClose={ignore} />],
-  ['Reveal', '/tree/node', <MaskedPart key="" node={node} canWrite />],
+  ['Reveal', '/tree/node', <MaskedDataTab key="" node={node} canWrite />],
   ['Cancel', '/jobs/cancel', <JobProgress key="" job={heldJob} />],
   ['Lock now', '/guard', <GuardDialog key="" guard={{ ...guard, unlockedUntilMs: 1 }} onClose={ignore} />],
 ])('sends one request for a double click on "%s"', async (name, route, part) => {
@@ -86,7 +86,7 @@ it.each([
 });
 
 it.each([
-  ['Save', 'Edit ACL', '/tree/acl', <AclPart key="" node={node} canWrite />],
+  ['Save', 'Edit ACL', '/tree/acl', <AclTab key="" node={node} canWrite />],
   ['Sign out', 'Sign out', '/leave', <SignOut key="" />],
 ])('sends one request for a double click on "%s" after "%s"', async (name, opener, route, part) => {
   show(part);

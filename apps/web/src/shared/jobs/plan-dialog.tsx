@@ -10,7 +10,7 @@ import { JobReport } from './job-report.tsx';
 import { isOutdated } from './outcome.ts';
 import css from './plan.module.css';
 import { hasWrites } from './plan-counts.ts';
-import { PreviewPart } from './preview-part.tsx';
+import { PreviewSection } from './preview-section.tsx';
 import type { PlanJob } from './use-plan-job.ts';
 
 interface PlanFrameProps {
@@ -115,7 +115,7 @@ export function PlanReview(props: PlanReviewProps) {
           {form}
         </fieldset>
       ) : null}
-      <PreviewPart preview={preview} summary={summary} overwrite={overwrite} mayRepeat={!isStale} />
+      <PreviewSection preview={preview} summary={summary} overwrite={overwrite} mayRepeat={!isStale} />
       {plan === undefined || hasWrites(preview.job) ? null : <p>{props.nothing ?? t('preview.nothing')}</p>}
       {props.children}
       {action === null ? null : <GuardFields draft={guard} />}

@@ -4,7 +4,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import type { ListingRow } from '@vivarium/contract';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { pendingAction } from '../../../src/pages/tree/actions/pending-action.ts';
-import { ChildrenPart } from '../../../src/pages/tree/children/children-part.tsx';
+import { ChildrenTab } from '../../../src/pages/tree/children/children-tab.tsx';
 import { CleanupDialog } from '../../../src/pages/tree/children/cleanup-dialog.tsx';
 import { DeleteDialog } from '../../../src/pages/tree/node/delete-dialog.tsx';
 import { SaveBar } from '../../../src/pages/tree/save/save-bar.tsx';
@@ -73,7 +73,7 @@ async function showTable(search = '', total = ROWS.length): Promise<void> {
   list('l1', ROWS, total);
   await bench.show(
     <>
-      <ChildrenPart node={nodeOf('', 3, { numChildren: 3 })} />
+      <ChildrenTab node={nodeOf('', 3, { numChildren: 3 })} />
       <SelectionBar />
       <SaveBar />{' '}
     </>,

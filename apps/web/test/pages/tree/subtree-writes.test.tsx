@@ -4,7 +4,7 @@ import { act, fireEvent, screen } from '@testing-library/react';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { pendingAction } from '../../../src/pages/tree/actions/pending-action.ts';
 import { ZnodeActions } from '../../../src/pages/tree/actions/znode-actions.tsx';
-import { AclPart } from '../../../src/pages/tree/node/acl-part.tsx';
+import { AclTab } from '../../../src/pages/tree/node/acl-tab.tsx';
 import { CopyDialog, type CopyDialogProps } from '../../../src/pages/tree/node/copy-dialog.tsx';
 import { drafts } from '../../../src/shared/stores/drafts.ts';
 import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
@@ -27,7 +27,7 @@ describe('an ACL for a whole subtree', () => {
 
   async function preview(): Promise<void> {
     bench.answers['/bulk/acl-plan'] = () => finishedJob('aclPlan', { change: 2 });
-    await bench.show(<AclPart node={nodeOf('', 3, { numChildren: 1 })} canWrite />);
+    await bench.show(<AclTab node={nodeOf('', 3, { numChildren: 1 })} canWrite />);
     await press('Edit ACL');
     fireEvent.click(screen.getByLabelText('write'));
     fireEvent.click(screen.getByLabelText(/^Also set this ACL/));

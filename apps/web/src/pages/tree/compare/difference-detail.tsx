@@ -13,7 +13,7 @@ import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
 import { DeleteDialog } from '../node/delete-dialog.tsx';
-import { nullChange } from '../past/now-part.tsx';
+import { nullChange } from '../past/current-state-section.tsx';
 import css from './compare.module.css';
 import type { ComparisonSides } from './compare-form.tsx';
 import { useCompareTexts } from './en.ts';

@@ -6,20 +6,20 @@ import { drafts } from '../../../shared/stores/drafts.ts';
 import { Tabs } from '../../../shared/ui/tabs.tsx';
 import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
-import { ChildrenPart } from '../children/children-part.tsx';
+import { ChildrenTab } from '../children/children-tab.tsx';
 import { FilterBar } from '../children/filter-bar.tsx';
 import { useNodeTexts } from '../en.ts';
-import { AclPart } from './acl-part.tsx';
+import { AclTab } from './acl-tab.tsx';
 import { AclTable } from './acl-table.tsx';
 import { CodeArea } from './code/lazy-code-area.ts';
-import { DataPart } from './data-part.tsx';
-import { HistoryPart } from './history-part.tsx';
-import { MaskedPart } from './masked-part.tsx';
+import { DataTab } from './data-tab.tsx';
+import { HistoryTab } from './history-tab.tsx';
+import { MaskedDataTab } from './masked-data-tab.tsx';
 import { NodeFacts, ReadFrom } from './node-head.tsx';
-import { QuotaPart } from './quota-part.tsx';
+import { QuotaTab } from './quota-tab.tsx';
 import { StatTable } from './stat-table.tsx';
 import { useUnusedTabs } from './use-unused-tabs.ts';
-import { WatchesPart } from './watches-part.tsx';
+import { WatchesTab } from './watches-tab.tsx';
 
 export interface NodeTabProps {
   readonly node: NodeView;
@@ -29,20 +29,20 @@ export interface NodeTabProps {
   readonly isGone: boolean;
 }
 
-/** The content of each tab. It is mounted anew for each znode, except for the bar of `DataPart`. */
+/** The content of each tab. It is mounted anew for each znode, except for the bar of `DataTab`. */
 const CONTENT: Readonly<Record<Tab, ComponentType<NodeTabProps>>> = {
   data: (props) =>
     props.node.isMasked === true ? (
-      <MaskedPart key={props.node.path} {...props} />
+      <MaskedDataTab key={props.node.path} {...props} />
     ) : (
-      <DataPart {...props} isPast={!sourceHas('writes')} />
+      <DataTab {...props} isPast={!sourceHas('writes')} />
     ),
-  children: ChildrenPart,
+  children: ChildrenTab,
   stat: ({ node }) => <StatTable stat={node.stat} />,
-  acl: sourceHas('writes') ? AclPart : AclTable,
-  watches: WatchesPart,
-  quota: ({ node, isGone }) => <QuotaPart node={node} canWrite={!isGone} />,
-  history: HistoryPart,
+  acl: sourceHas('writes') ? AclTab : AclTable,
+  watches: WatchesTab,
+  quota: ({ node, isGone }) => <QuotaTab node={node} canWrite={!isGone} />,
+  history: HistoryTab,
 };
 
 /** Files know no watches, and show a quota as the znodes below /zookeeper/quota. */

@@ -8,7 +8,7 @@ import { sourceHas } from '../../../shared/source.ts';
 import { Button, buttonClass } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { useNodeTexts } from '../en.ts';
-import { Identities } from './acl-part.tsx';
+import { Identities } from './acl-tab.tsx';
 import { AclTable } from './acl-table.tsx';
 import { AuthButton } from './auth-button.tsx';
 import css from './node.module.css';

@@ -15,15 +15,15 @@ import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclTable } from '../node/acl-table.tsx';
-import { DataPart } from '../node/data-part.tsx';
-import { MaskedPart } from '../node/masked-part.tsx';
+import { DataTab } from '../node/data-tab.tsx';
+import { MaskedDataTab } from '../node/masked-data-tab.tsx';
 import nodeCss from '../node/node.module.css';
 import { NodeHead } from '../node/node-head.tsx';
 import { StatTable } from '../node/stat-table.tsx';
 import { ExportDialog } from '../transfer/export-dialog.tsx';
 import { type MomentPair, momentText } from './compare-menu.tsx';
+import { CurrentStateSection, LaterStateSection } from './current-state-section.tsx';
 import { usePastTreeTexts } from './en.ts';
-import { LaterPart, NowPart } from './now-part.tsx';
 import css from './past.module.css';
 import { RestoreActions, type RestoreSelection } from './restore-actions.tsx';
 
@@ -75,15 +75,19 @@ export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
           <h3 className={css.heading}>{t('node.then', { time })}</h3>
           <div className={css.then}>
             {part !== 'data' ? null : then.isMasked === true ? (
-              <MaskedPart key={path} node={then} canWrite={false} at={moment.at} />
+              <MaskedDataTab key={path} node={then} canWrite={false} at={moment.at} />
             ) : (
-              <DataPart key={path} node={then} canWrite={false} isPast />
+              <DataTab key={path} node={then} canWrite={false} isPast />
             )}
             {part === 'stat' ? <StatTable stat={then.stat} /> : null}
             {part === 'acl' ? <AclTable node={then} /> : null}
           </div>
           <RestoreActions node={then} moment={moment} onRestore={onRestore} />
-          {later === null ? <NowPart then={then} moment={moment} /> : <LaterPart then={then} later={later} />}
+          {later === null ? (
+            <CurrentStateSection then={then} moment={moment} />
+          ) : (
+            <LaterStateSection then={then} later={later} />
+          )}
         </Tabs>
       )}
     </Pane>

@@ -8,8 +8,8 @@ import { sourceHas } from '../../../shared/source.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
+import { useCurrentNode } from './current-state-section.tsx';
 import { usePastTreeTexts } from './en.ts';
-import { useNow } from './now-part.tsx';
 import css from './past.module.css';
 
 /** The znode or subtree that the user chose to restore. */
@@ -30,7 +30,7 @@ export interface RestoreActionsProps {
 export function RestoreActions({ node, moment, onRestore }: RestoreActionsProps) {
   const t = usePastTreeTexts();
   const disabledReason = useWriteDisabledReason('edit', node.path);
-  const now = useNow(node.path);
+  const now = useCurrentNode(node.path);
   const { path, stat } = node;
   const { data: changes, isError } = useQuery(pastChangesQuery(moment.at, null, path));
   if (!sourceHas('writes')) return null;

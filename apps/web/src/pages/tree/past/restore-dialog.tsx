@@ -17,8 +17,8 @@ import { Field } from '../../../shared/ui/field.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
 import { momentText } from './compare-menu.tsx';
+import { nullChange, useCurrentNode } from './current-state-section.tsx';
 import { usePastTreeTexts } from './en.ts';
-import { nullChange, useNow } from './now-part.tsx';
 import type { RestoreSelection } from './restore-actions.tsx';
 import { RestoreWarnings } from './restore-warnings.tsx';
 
@@ -91,7 +91,7 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
 /** Names the version that the restore of one znode overwrites. Its row shows the difference only for texts. */
 function Overwritten({ path, moment }: { readonly path: string; readonly moment: PastMoment }) {
   const t = usePastTreeTexts();
-  const now = useNow(path);
+  const now = useCurrentNode(path);
   const { data: then } = useQuery(pastNodeQuery(moment.at, path));
   if (now === undefined || now === 'gone' || then === undefined) return null;
   const { version, mtimeMs } = now.stat;

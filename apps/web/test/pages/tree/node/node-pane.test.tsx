@@ -5,7 +5,7 @@ import { QueryObserver } from '@tanstack/react-query';
 import { act, fireEvent, screen } from '@testing-library/react';
 import type { NodeView } from '@vivarium/contract';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { AclPart } from '../../../../src/pages/tree/node/acl-part.tsx';
+import { AclTab } from '../../../../src/pages/tree/node/acl-tab.tsx';
 import { CodeArea } from '../../../../src/pages/tree/node/code/lazy-code-area.ts';
 import { CreateDialog } from '../../../../src/pages/tree/node/create-dialog.tsx';
 import { DeleteDialog } from '../../../../src/pages/tree/node/delete-dialog.tsx';
@@ -408,13 +408,13 @@ it('no longer takes a znode for null after a value was saved in it', async () =>
 
 it('does not edit an ACL whose hashes are hidden', async () => {
   const acl = [{ scheme: 'digest', id: 'ann:x', perms: 31 }];
-  await bench.show(<AclPart node={{ ...nodeOf('old'), acl }} canWrite />);
+  await bench.show(<AclTab node={{ ...nodeOf('old'), acl }} canWrite />);
   expect(button('Edit ACL').disabled).toBe(true);
 });
 
 it('sets an ACL that locks everybody out only after a confirmation', async () => {
   bench.answers['/tree/acl'] = () => refusal('LOCKS_EVERYBODY');
-  await bench.show(<AclPart node={nodeOf('old')} canWrite />);
+  await bench.show(<AclTab node={nodeOf('old')} canWrite />);
   await press('Edit ACL');
   await press('Save');
   expect(button('Save').disabled).toBe(true);

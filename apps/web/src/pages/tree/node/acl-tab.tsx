@@ -24,7 +24,7 @@ import { AuthButton } from './auth-button.tsx';
 import css from './node.module.css';
 
 /** Shows a znode's ACL and the dashboard's permissions under it. The user can edit the ACL, optionally recursively. */
-export function AclPart({ node, canWrite }: { readonly node: NodeView; readonly canWrite: boolean }) {
+export function AclTab({ node, canWrite }: { readonly node: NodeView; readonly canWrite: boolean }) {
   const t = useNodeTexts();
   const disabledReason = useWriteDisabledReason('edit', node.path);
   const [draft, setDraft] = useState<AclView[] | null>(null);

@@ -7,7 +7,7 @@ import css from './plan.module.css';
 import { PlanView } from './plan-view.tsx';
 import type { SelectedPreview } from './use-plan-selection.ts';
 
-export interface PreviewPartProps {
+export interface PreviewSectionProps {
   readonly preview: SelectedPreview;
   readonly summary: ReactNode;
   /** False for an import that will not make the changes of its plan. */
@@ -17,7 +17,12 @@ export interface PreviewPartProps {
 }
 
 /** Shows a preview in a form: its progress, then its plan or the reason why there is none. */
-export function PreviewPart({ preview, summary, overwrite = true, mayRepeat = true }: PreviewPartProps) {
+export function PreviewSection({
+  preview,
+  summary,
+  overwrite = true,
+  mayRepeat = true,
+}: PreviewSectionProps) {
   const t = useJobTexts();
   const { job, ticking, isPending } = preview;
   const fault = preview.fault ?? job?.fault ?? null;

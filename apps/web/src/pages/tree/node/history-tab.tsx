@@ -19,13 +19,13 @@ import { FailedSheet, Sheet } from './sheet.tsx';
 const CONFIRM_MS = 1_000;
 const CONFIRM_READS = 10;
 
-export interface HistoryPartProps {
+export interface HistoryTabProps {
   readonly node: NodeView;
   readonly canWrite: boolean;
 }
 
 /** Lists the changes of a znode that were made through Vivarium, and those that the tap has recorded. */
-export function HistoryPart({ node, canWrite }: HistoryPartProps) {
+export function HistoryTab({ node, canWrite }: HistoryTabProps) {
   const t = useTranslate();
   const tNode = useNodeTexts();
   const tHistory = useHistoryTexts();

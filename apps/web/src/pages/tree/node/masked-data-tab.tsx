@@ -7,23 +7,23 @@ import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.t
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { useNodeTexts } from '../en.ts';
-import { DataPart, type DataPartProps } from './data-part.tsx';
+import { DataTab, type DataTabProps } from './data-tab.tsx';
 import css from './node.module.css';
 
-interface MaskedPartProps extends DataPartProps {
+interface MaskedDataTabProps extends DataTabProps {
   /** Zxid of the past moment that `node` is from. Default: the present. */
   readonly at?: string | null;
 }
 
 /** Hides the data of a masked znode until an authorised user reveals it. Each reveal is recorded. */
-export function MaskedPart({ node, canWrite, at = null }: MaskedPartProps) {
+export function MaskedDataTab({ node, canWrite, at = null }: MaskedDataTabProps) {
   const t = useTranslate();
   const tNode = useNodeTexts();
   const disabledReason = useRightDisabledReason('reveal');
   const { submit: reveal, data: shown, fault } = useSubmit(revealNodeMutation);
   // Show revealed data only until the znode changes; the new version is masked again.
   if (shown?.stat.mzxid === node.stat.mzxid)
-    return <DataPart node={shown} canWrite={canWrite} isPast={at !== null} isRevealed />;
+    return <DataTab node={shown} canWrite={canWrite} isPast={at !== null} isRevealed />;
   return (
     <div className={css.inset} data-testid="masked">
       <div className={css.masked}>

@@ -36,7 +36,7 @@ import { type ListingState, useListing } from './use-listing.ts';
 const CleanupDialog = lazyComponent(async () => (await import('./cleanup-dialog.tsx')).CleanupDialog);
 
 /** The children of a znode as a table that the server filters and sorts. */
-export function ChildrenPart({ node }: { readonly node: NodeView }) {
+export function ChildrenTab({ node }: { readonly node: NodeView }) {
   const { search, go } = useTreeParams();
   const { path } = node;
   const [inUse, setInUse] = useState(-1);

@@ -24,7 +24,7 @@ import { useValueTexts } from './value/en.ts';
 import { type LoadedFile, ValueMenu } from './value/files.tsx';
 import { HEX_BYTES_MAX, Integer, NoText, Noted, ReadOnlyText } from './value/read-only.tsx';
 
-export interface DataPartProps {
+export interface DataTabProps {
   readonly node: NodeView;
   readonly canWrite: boolean;
   /** Whether the data is from a past state of the znode. If so, there is no editor and no draft. */
@@ -34,7 +34,7 @@ export interface DataPartProps {
 }
 
 /** Shows a znode's data after a chain of decoding steps. Text and bytes can be edited if all steps can be reversed. */
-export function DataPart({ node, canWrite, isPast = false, isRevealed = false }: DataPartProps) {
+export function DataTab({ node, canWrite, isPast = false, isRevealed = false }: DataTabProps) {
   const t = useNodeTexts();
   const tValue = useValueTexts();
   const { search, go } = useTreeParams();

@@ -12,7 +12,7 @@ import { FailedSheet, Sheet } from './sheet.tsx';
  * Shows the sessions that own or watch a znode. They are fetched only when the user opens this part, because `wchc` is
  * costly for the members.
  */
-export function WatchesPart({ node }: { readonly node: NodeView }) {
+export function WatchesTab({ node }: { readonly node: NodeView }) {
   const t = useNodeTexts();
   const idOf = useSessionId();
   const { data, error, refetch, isFetching } = useQuery(nodeSessionsQuery(node.path));

@@ -20,7 +20,7 @@ const FIELDS = ['nodesSoft', 'nodesHard', 'bytesSoft', 'bytesHard'] as const;
 type Limit = (typeof FIELDS)[number];
 
 /** Shows the limits and the usage of a subtree. The quota may be set on an ancestor. */
-export function QuotaPart({ node, canWrite }: { readonly node: NodeView; readonly canWrite: boolean }) {
+export function QuotaTab({ node, canWrite }: { readonly node: NodeView; readonly canWrite: boolean }) {
   const t = useNodeTexts();
   const { data, error } = useQuery(quotaQuery(node.path));
   if (error !== null) return <FailedSheet error={error} />;

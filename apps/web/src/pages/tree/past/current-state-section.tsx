@@ -14,16 +14,22 @@ import { usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
 
 /** Returns the znode's current state: `gone` if it does not exist, undefined while its state is unknown. */
-export function useNow(path: string): NodeView | 'gone' | undefined {
+export function useCurrentNode(path: string): NodeView | 'gone' | undefined {
   const { data, error } = useNode(path);
   if (error !== null && faultOf(error).code === 'NONODE') return 'gone';
   return data;
 }
 
 /** Compares a past state of a znode with its current state. */
-export function NowPart({ then, moment }: { readonly then: NodeView; readonly moment: PastMoment }) {
+export function CurrentStateSection({
+  then,
+  moment,
+}: {
+  readonly then: NodeView;
+  readonly moment: PastMoment;
+}) {
   const t = usePastTreeTexts();
-  const now = useNow(then.path);
+  const now = useCurrentNode(then.path);
   if (now === undefined) return null;
   return (
     <section className={css.part} aria-label={t('tree.now')} data-testid="past-now">
@@ -34,7 +40,7 @@ export function NowPart({ then, moment }: { readonly then: NodeView; readonly mo
 }
 
 /** Compares a past state of a znode with its state at a later time. */
-export function LaterPart({ then, later }: { readonly then: NodeView; readonly later: PastMoment }) {
+export function LaterStateSection({ then, later }: { readonly then: NodeView; readonly later: PastMoment }) {
   const t = usePastTreeTexts();
   const { data, error } = useQuery(pastNodeQuery(later.at, then.path));
   const isGone = error !== null && faultOf(error).code === 'NONODE';
