@@ -12,14 +12,14 @@ import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
-import { ConfigurationPart } from './configuration-part.tsx';
+import { ConfigurationPanel } from './configuration-panel.tsx';
 import { declarationOf } from './declaration.ts';
-import { ElectionPart } from './election-part.tsx';
+import { ElectionPanel } from './election-panel.tsx';
 import type { RecipeTranslate } from './en.ts';
 import { Confidence } from './found-pane.tsx';
-import { GroupPart } from './group-part.tsx';
-import { LockPart } from './lock-part.tsx';
-import { QueuePart } from './queue-part.tsx';
+import { GroupPanel } from './group-panel.tsx';
+import { LockPanel } from './lock-panel.tsx';
+import { QueuePanel } from './queue-panel.tsx';
 import css from './recipes.module.css';
 import { type RecipeClock, useMoment } from './standing.ts';
 import { useHosts } from './use-hosts.ts';
@@ -120,11 +120,11 @@ function Drawing({ view, kind, isGone, tRecipe }: DrawingProps) {
           </Link>
         </p>
       )}
-      {facts.kind === 'lock' ? <LockPart {...shared} facts={facts} /> : null}
-      {facts.kind === 'election' ? <ElectionPart {...shared} facts={facts} /> : null}
-      {facts.kind === 'queue' ? <QueuePart {...shared} facts={facts} /> : null}
-      {facts.kind === 'group' ? <GroupPart {...shared} facts={facts} /> : null}
-      {facts.kind === 'configuration' ? <ConfigurationPart {...shared} facts={facts} /> : null}
+      {facts.kind === 'lock' ? <LockPanel {...shared} facts={facts} /> : null}
+      {facts.kind === 'election' ? <ElectionPanel {...shared} facts={facts} /> : null}
+      {facts.kind === 'queue' ? <QueuePanel {...shared} facts={facts} /> : null}
+      {facts.kind === 'group' ? <GroupPanel {...shared} facts={facts} /> : null}
+      {facts.kind === 'configuration' ? <ConfigurationPanel {...shared} facts={facts} /> : null}
       {'observedSinceMs' in facts && !moment.isPast ? (
         <p className={`label ${css.since}`}>
           {tRecipe('watched', { age: spanText(shown.nowMs - facts.observedSinceMs, tRecipe) })}

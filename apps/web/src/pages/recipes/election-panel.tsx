@@ -15,7 +15,7 @@ import { type ReignBand, reignBands } from './reigns.ts';
 import { valueText } from './value-text.ts';
 
 /** Shows the previous leaders in a row. Below that row, lists the current leader and the candidates. */
-export function ElectionPart({ facts, moment, hosts, tRecipe }: RecipeViewProps<ElectionFacts>) {
+export function ElectionPanel({ facts, moment, hosts, tRecipe }: RecipeViewProps<ElectionFacts>) {
   const { leader, candidates } = facts;
   const next = candidates[0];
   return (

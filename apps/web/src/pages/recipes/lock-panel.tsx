@@ -7,7 +7,7 @@ import css from './parts.module.css';
 import type { RecipeViewProps } from './recipe-view-props.ts';
 
 /** Shows who holds the lock, who waits and who is next. */
-export function LockPart({ facts, moment, hosts, tRecipe }: RecipeViewProps<LockFacts>) {
+export function LockPanel({ facts, moment, hosts, tRecipe }: RecipeViewProps<LockFacts>) {
   return (
     <>
       <p className={`caption ${css.fact}`}>{nextSentence(facts, tRecipe)}</p>

@@ -11,7 +11,7 @@ import { SessionLink } from './session-link.tsx';
 import { valueText } from './value-text.ts';
 
 /** Shows the members of a group, and who joined and left. */
-export function GroupPart({ facts, moment, hosts, tRecipe }: RecipeViewProps<GroupFacts>) {
+export function GroupPanel({ facts, moment, hosts, tRecipe }: RecipeViewProps<GroupFacts>) {
   const strip = presenceStrip(facts, moment.nowMs);
   return (
     <>

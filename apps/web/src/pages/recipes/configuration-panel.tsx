@@ -15,7 +15,7 @@ const TEXT_MAX = 200;
 const OPEN_FIRST = 2;
 
 /** Lists the versions of a configuration with their changes, and the sessions that watch it. */
-export function ConfigurationPart({ path, facts, moment, tRecipe }: RecipeViewProps<ConfigurationFacts>) {
+export function ConfigurationPanel({ path, facts, moment, tRecipe }: RecipeViewProps<ConfigurationFacts>) {
   const t = useTranslate();
   const { current, versions } = facts;
   const isCut = versions.some(({ text }) => text !== null && text.length >= TEXT_MAX);

@@ -20,7 +20,7 @@ const GROWS_ABOVE = 0.2;
 const STRIP_MAX = 60;
 
 /** Shows the length of a queue, the waiting time and whether the backlog is growing. */
-export function QueuePart({ facts, moment, tRecipe }: RecipeViewProps<QueueFacts>) {
+export function QueuePanel({ facts, moment, tRecipe }: RecipeViewProps<QueueFacts>) {
   const { depth, items, inPerSecond, outPerSecond, ratesOverMs } = facts;
   const [head] = items;
   const growth = inPerSecond === null || outPerSecond === null ? 0 : inPerSecond - outPerSecond;
