@@ -413,18 +413,21 @@ export class SessionDriver {
         const type = watchEventName(delivery.eventType);
         if (type === null) return;
         const zxid = delivery.zxid > 0 ? delivery.zxid : null;
-        this.tell(delivery.watchers, { type, path: this.options.strip(delivery.path), zxid });
+        this.notifyWatchers(delivery.watchers, { type, path: this.options.strip(delivery.path), zxid });
         return;
       }
       case 'watchNotice': {
         const { notice, watchers } = delivery;
-        this.tell(watchers, notice === 'restored' ? { type: 'restored' } : { type: 'lost', cause: notice });
+        this.notifyWatchers(
+          watchers,
+          notice === 'restored' ? { type: 'restored' } : { type: 'lost', cause: notice },
+        );
         return;
       }
     }
   }
 
-  private tell(watchers: readonly object[], event: WatchEvent): void {
+  private notifyWatchers(watchers: readonly object[], event: WatchEvent): void {
     callEach(watchers as readonly WatchCallback[], event, this.options.onCallbackError);
   }
 

@@ -170,7 +170,7 @@ export class MemberLinks {
   }
 
   private lost(link: Link): void {
-    this.tellSilent(link, true);
+    this.reportSilent(link, true);
     link.connectedAtMs = null;
     // An answer that arrived together with the end of the connection must not end the silence.
     link.askedAtMs = null;
@@ -209,7 +209,7 @@ export class MemberLinks {
       if (nowMs - askedAtMs < PATIENCE_MS) return;
       // Check again on the next event loop turn: if this process was paused, the answer may be waiting in the socket.
       clock.after(0, () => {
-        if (link.client === client && link.askedAtMs === askedAtMs) this.tellSilent(link);
+        if (link.client === client && link.askedAtMs === askedAtMs) this.reportSilent(link);
       });
       return;
     }
@@ -233,7 +233,7 @@ export class MemberLinks {
     });
   }
 
-  private tellSilent(link: Link, isClosed = false): void {
+  private reportSilent(link: Link, isClosed = false): void {
     if (link.isSilent) return;
     link.isSilent = true;
     const { askedAtMs, answeredAtMs } = link;

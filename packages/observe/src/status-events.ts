@@ -47,12 +47,12 @@ export class StatusEvents {
     const refusal =
       each.last === 'text' && answer.outcome !== 'timeout' ? each.session.refusedAt(nowMs, seen) : null;
     each.last = answer.outcome;
-    this.tellFaults(each, answer);
+    this.reportFaults(each, answer);
     if (answer.outcome !== 'text') {
       const since = isDatedBySession ? { ...seen, ...refusal, ...each.session.silence } : seen;
       if (isAbsent(answer.outcome)) each.session.absent(nowMs);
       if (answer.outcome === 'not-serving') this.changeMode(each, 'looking', since);
-      if (this.tellFullDisk(each, answer.rest ?? '', since)) return;
+      if (this.reportFullDisk(each, answer.rest ?? '', since)) return;
       const { outcome: kind, cause, reason } = answer;
       this.emit(id, { type: 'statusUnavailable', kind, cause, reason }, since);
       return;
@@ -79,7 +79,7 @@ export class StatusEvents {
   }
 
   /** Emits the member's configuration problems if they changed. If it did not answer, the previous list stays valid. */
-  private tellFaults(each: PollState, answer: Answer): void {
+  private reportFaults(each: PollState, answer: Answer): void {
     const text = answer.outcome === 'text' ? answer.text : answer.rest;
     if (this.options.tellsFaults === false || text === undefined) return;
     const faults = parseFaults(text);
@@ -90,7 +90,7 @@ export class StatusEvents {
   }
 
   /** Reports a full disk once. Returns true while a full disk keeps the member from serving. */
-  private tellFullDisk(each: PollState, rest: string, since: EstimatedStart): boolean {
+  private reportFullDisk(each: PollState, rest: string, since: EstimatedStart): boolean {
     const reason = this.options.tellsFaults === false ? null : parseFullDisk(rest);
     if (reason !== null && !each.isDiskFull)
       this.emit(each.member.id, { type: 'diskFailed', ...because(reason) }, since);

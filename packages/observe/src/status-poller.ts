@@ -209,7 +209,7 @@ export class StatusPoller {
         ask());
       if (answer.outcome === 'text' && this.isMntrDue(each)) await this.monitor(each);
       if (!this.isWatching(each)) return;
-      this.tellShared(each, survey?.isShared === true);
+      this.reportShared(each, survey?.isShared === true);
       this.take(each, answer, askedAtMs, answeredAtMs);
     } finally {
       each.busy = false;
@@ -268,7 +268,7 @@ export class StatusPoller {
     return session.signAt(this.options.clock.nowMs());
   }
 
-  private tellShared(each: PollState, isShared: boolean): void {
+  private reportShared(each: PollState, isShared: boolean): void {
     if (each.isShared === isShared) return;
     each.isShared = isShared;
     each.mntr.forget();

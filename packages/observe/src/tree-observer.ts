@@ -107,7 +107,7 @@ export class TreeObserver {
       if (event.type !== 'childrenChanged') this.watched.data.delete(event.path);
       if (event.type !== 'dataChanged') this.watched.children.delete(event.path);
       // Watches that are left from a narrowed period repeat what the recursive watch reports.
-      if (this.watchKind === 'one-shot') this.tell(event);
+      if (this.watchKind === 'one-shot') this.emitChange(event);
     });
     this.client = options.open();
   }
@@ -278,7 +278,7 @@ export class TreeObserver {
       if (this.client !== client) return;
       this.widening.noteEvent(this.clock.nowMs());
       if (event.type === 'restored') this.reset('reconnected');
-      else if (event.type !== 'lost') this.tell(event);
+      else if (event.type !== 'lost') this.emitChange(event);
     }
   }
 
@@ -320,7 +320,7 @@ export class TreeObserver {
     this.options.onChange({ type: 'reset', cause });
   }
 
-  private tell({ type, path, zxid }: ChangeEvent): void {
+  private emitChange({ type, path, zxid }: ChangeEvent): void {
     const { onChange } = this.options;
     if (type === 'dataChanged') onChange({ type: 'data', path, zxid });
     else if (type === 'childrenChanged') onChange({ type: 'children', path, zxid });

@@ -176,7 +176,7 @@ export class Shell {
   async connect(): Promise<void> {
     this.unsubscribe = this.client.subscribe((state) => {
       const event = eventOfState(state);
-      if (event !== null) this.tell(event);
+      if (event !== null) this.emitEvent(event);
     });
     await this.client.connect({ deadlineMs: this.options.connectDeadlineMs });
   }
@@ -357,17 +357,17 @@ export class Shell {
       this.lastEvent = event;
       if (event.type === 'lost' && event.cause === 'fell-behind') this.err(FELL_BEHIND);
       const reported = eventOfWatch(event);
-      if (reported !== null) this.tell(reported);
+      if (reported !== null) this.emitEvent(reported);
     };
   }
 
   private async watchesRemoved(path: string, remove: () => Promise<void>): Promise<void> {
     this.removedKinds.clear();
     await remove();
-    for (const type of this.removedKinds) this.tell({ state: 'SyncConnected', type, path });
+    for (const type of this.removedKinds) this.emitEvent({ state: 'SyncConnected', type, path });
   }
 
-  private tell(event: ShellEvent): void {
+  private emitEvent(event: ShellEvent): void {
     this.options.onEvent?.(event);
     if (!this.printsWatches) return;
     const { state, type, path } = event;

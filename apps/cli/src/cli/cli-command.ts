@@ -80,7 +80,7 @@ class CliSession {
   async run(): Promise<number> {
     const { command, output } = this.#args;
     this.#output.say(`Connecting to ${this.#connectString}`);
-    const telling = setInterval(() => this.#reportCause(), CAUSE_EVERY_MS);
+    const reportTimer = setInterval(() => this.#reportCause(), CAUSE_EVERY_MS);
     try {
       await this.#shell.connect();
       await this.#checkChroot();
@@ -89,7 +89,7 @@ class CliSession {
       process.stderr.write(`KeeperErrorCode = ${error.message}\n`);
       return 1;
     } finally {
-      clearInterval(telling);
+      clearInterval(reportTimer);
     }
     if (command !== null) this.#ended(await this.#shell.runWords(command));
     else if (process.stdin.isTTY) await this.#fromTerminal();

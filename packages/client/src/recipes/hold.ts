@@ -35,7 +35,7 @@ export class SessionHold implements Hold {
     this.told = this.state;
     const look = () => {
       const cause = finalCause(client.state);
-      if (cause === null) this.tell();
+      if (cause === null) this.notifyListeners();
       else this.end(new SessionLostError(cause));
     };
     this.subscriptions = [client.subscribe(look), client.confirmation.subscribe(look)];
@@ -63,10 +63,10 @@ export class SessionHold implements Hold {
     for (const unsubscribe of this.subscriptions.splice(0)) unsubscribe();
     if (error === undefined) this.isReleased = true;
     else this.controller.abort(error);
-    this.tell();
+    this.notifyListeners();
   }
 
-  private tell(): void {
+  private notifyListeners(): void {
     const { state, told } = this;
     if (state === told) return;
     this.told = state;

@@ -198,7 +198,7 @@ export class TreeCache {
     const isOver = hasCode(error, ErrorCode.sessionExpired);
     this.failure = isOver ? (this.term.reason ?? new SessionLostError('expired')) : error;
     this.isCurrent = false;
-    this.tell({ type: 'lost', error: this.failure });
+    this.notifyListeners({ type: 'lost', error: this.failure });
   }
 
   /**
@@ -246,7 +246,7 @@ export class TreeCache {
   private settle(): void {
     if (this.reading.size > 0 || this.isCurrent || this.hasGap || this.failure !== null) return;
     this.isCurrent = true;
-    this.tell({ type: 'current' });
+    this.notifyListeners({ type: 'current' });
   }
 
   private async read(path: string, depth: Depth): Promise<void> {
@@ -298,11 +298,11 @@ export class TreeCache {
         const parent = parentOf(path);
         this.names.set(parent, (this.names.get(parent) ?? new Set()).add(nameOf(path)));
       }
-      this.tell({ type: 'added', path, node });
+      this.notifyListeners({ type: 'added', path, node });
       return;
     }
     const isSame = before.stat.mzxid === node.stat.mzxid && before.stat.czxid === node.stat.czxid;
-    if (!isSame) this.tell({ type: 'changed', path, node });
+    if (!isSame) this.notifyListeners({ type: 'changed', path, node });
   }
 
   private remove(path: string): void {
@@ -313,10 +313,10 @@ export class TreeCache {
     const siblings = this.names.get(parentOf(path));
     siblings?.delete(nameOf(path));
     if (siblings?.size === 0) this.names.delete(parentOf(path));
-    this.tell({ type: 'removed', path, node });
+    this.notifyListeners({ type: 'removed', path, node });
   }
 
-  private tell(change: CacheChange): void {
+  private notifyListeners(change: CacheChange): void {
     for (const listener of [...this.listeners]) listener(change);
   }
 

@@ -147,7 +147,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.begin(at, outbox);
     if (mode === 'looking' || this.isReadOnly) this.dismissClients(reason);
     this.mode = mode;
-    this.tell({ type: 'modeChanged', mode, ...because(reason) });
+    this.emitEvent({ type: 'modeChanged', mode, ...because(reason) });
     if (mode === 'looking') return;
     this.sessions.setExpiring(mode === 'leader' || mode === 'read-only', at.monotonicMs);
     this.sweep.start(at.monotonicMs);
@@ -174,7 +174,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.holdWrites(true, at, outbox);
     this.pipeline.disband();
     this.pipeline.toLeader.recall(this.connections.values());
-    this.tell({ type: 'modeChanged', mode: 'looking', ...because(reason) });
+    this.emitEvent({ type: 'modeChanged', mode: 'looking', ...because(reason) });
   }
 
   /** Shuts this service down before a new `Service` replaces it: disconnects all clients and stops writing. */
@@ -222,7 +222,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.statistics.sent++;
     connection.sent++;
     writeAccepted(outbox.replyTo(connection.id), connection, session.id);
-    this.tellSessionOpened(connection, session, 'created');
+    this.emitSessionOpened(connection, session, 'created');
     this.intake.takeHeld(connection, at, outbox);
   }
 
@@ -234,7 +234,7 @@ export class Service implements PipelineOwner, IntakeOwner {
   }
 
   sessionReattached(connection: Connection, session: Session): void {
-    this.tellSessionOpened(connection, session, 'reattached');
+    this.emitSessionOpened(connection, session, 'reattached');
   }
 
   sessionClosed(session: Session, asked: boolean): void {
@@ -242,7 +242,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     session.connection = null;
     const cause = asked ? 'closed' : 'expired';
     if (connection !== null) this.close(connection, { code: asked ? 'sessionClosed' : 'sessionExpired' });
-    this.tell({ type: 'sessionClosed', session: hex64(session.id), cause });
+    this.emitEvent({ type: 'sessionClosed', session: hex64(session.id), cause });
   }
 
   openLocalSession(connection: Connection, session: Session, at: Instant): void {
@@ -257,7 +257,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.started = true;
     this.sessions.start(at.monotonicMs, at.wallMs, this.tree.lastProcessedZxid);
     this.sweep.start(at.monotonicMs);
-    this.tell({ type: 'modeChanged', mode: this.mode, ...because({ code: 'started' }) });
+    this.emitEvent({ type: 'modeChanged', mode: this.mode, ...because({ code: 'started' }) });
   }
 
   private clientConnected(id: ConnectionId, origin: ClientOrigin, at: Instant, outbox: Outbox): void {
@@ -351,7 +351,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.pipeline.dropAll();
     this.snapshotting.stop();
     for (const connection of [...this.connections.values()]) this.close(connection, { code: 'diskFailed' });
-    this.tell({ type: 'diskFailed', ...because(reason) });
+    this.emitEvent({ type: 'diskFailed', ...because(reason) });
   }
 
   private noteLogged(outbox: Outbox): void {
@@ -371,7 +371,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.sessionless.delete(connection);
     this.paused.delete(connection);
     if (connection.session?.connection === connection) connection.session.connection = null;
-    this.tell({ type: 'connectionClosed', address: addressOf(connection), ...because(reason) });
+    this.emitEvent({ type: 'connectionClosed', address: addressOf(connection), ...because(reason) });
   }
 
   /**
@@ -393,12 +393,12 @@ export class Service implements PipelineOwner, IntakeOwner {
     return this.outbox;
   }
 
-  private tell(event: EventBody): void {
+  private emitEvent(event: EventBody): void {
     if (this.outbox?.eventsWanted) this.outbox.events.push(event);
   }
 
-  private tellSessionOpened(connection: Connection, session: Session, cause: 'created' | 'reattached'): void {
-    this.tell({
+  private emitSessionOpened(connection: Connection, session: Session, cause: 'created' | 'reattached'): void {
+    this.emitEvent({
       type: 'sessionOpened',
       session: hex64(session.id),
       timeoutMs: connection.timeoutMs,

@@ -41,7 +41,7 @@ export function restoreWatches(
   writer: ByteWriter,
 ): void {
   const { tree, watches } = state;
-  const tell = (type: EventType, path: string, node: NodeId): void => {
+  const notify = (type: EventType, path: string, node: NodeId): void => {
     if (node !== NO_NODE && !mayOn(state, node, Perms.read, connection.ids)) return;
     const bytes = writeEvent(writer, NO_ZXID, type, KeeperState.syncConnected, path);
     state.statistics.responded(bytes);
@@ -49,19 +49,19 @@ export function restoreWatches(
   };
   for (const path of request.dataWatches) {
     const node = tree.find(path);
-    if (node === NO_NODE) tell(EventType.nodeDeleted, path, node);
-    else if (tree.mzxid(node) > request.relativeZxid) tell(EventType.nodeDataChanged, path, node);
+    if (node === NO_NODE) notify(EventType.nodeDeleted, path, node);
+    else if (tree.mzxid(node) > request.relativeZxid) notify(EventType.nodeDataChanged, path, node);
     else watches.addData(path, connection);
   }
   for (const path of request.existWatches) {
     const node = tree.find(path);
-    if (node !== NO_NODE) tell(EventType.nodeCreated, path, node);
+    if (node !== NO_NODE) notify(EventType.nodeCreated, path, node);
     else watches.addData(path, connection);
   }
   for (const path of request.childWatches) {
     const node = tree.find(path);
-    if (node === NO_NODE) tell(EventType.nodeDeleted, path, node);
-    else if (tree.pzxid(node) > request.relativeZxid) tell(EventType.nodeChildrenChanged, path, node);
+    if (node === NO_NODE) notify(EventType.nodeDeleted, path, node);
+    else if (tree.pzxid(node) > request.relativeZxid) notify(EventType.nodeChildrenChanged, path, node);
     else watches.addChild(path, connection);
   }
   for (const path of request.persistentWatches) watches.addPersistent(path, connection);

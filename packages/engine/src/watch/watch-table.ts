@@ -156,7 +156,7 @@ export class WatchTable<W extends object> {
     this.collect(path, IN_DATA_SET, DATA);
     if (this.recursiveCount !== 0) this.collectAncestors(path);
     this.collect(path, IN_CHILD_SET, CHILD);
-    this.tell(path, EventType.nodeDeleted, sink);
+    this.notifyWatchers(path, EventType.nodeDeleted, sink);
   }
 
   /** Call with the parent's path when a child was created or deleted. */
@@ -164,7 +164,7 @@ export class WatchTable<W extends object> {
     if (this.childSetSize === 0) return;
     this.trigger++;
     this.collect(path, IN_CHILD_SET, CHILD);
-    this.tell(path, EventType.nodeChildrenChanged, sink);
+    this.notifyWatchers(path, EventType.nodeChildrenChanged, sink);
   }
 
   /** Number of data watches plus child watches, as in `zk_watch_count`. A persistent watch counts as one of each. */
@@ -278,7 +278,7 @@ export class WatchTable<W extends object> {
     this.trigger++;
     this.collect(path, IN_DATA_SET, DATA);
     if (this.recursiveCount !== 0) this.collectAncestors(path);
-    this.tell(path, type, sink);
+    this.notifyWatchers(path, type, sink);
   }
 
   /**
@@ -320,7 +320,7 @@ export class WatchTable<W extends object> {
     this.due.push(holder.watcher);
   }
 
-  private tell(path: string, type: EventType, sink: WatchSink<W>): void {
+  private notifyWatchers(path: string, type: EventType, sink: WatchSink<W>): void {
     const due = this.due;
     for (let i = 0; i < due.length; i++) sink.watchFired(due[i] as W, type, path);
     due.length = 0;

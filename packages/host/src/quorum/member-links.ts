@@ -104,7 +104,7 @@ export class MemberSockets {
       if (link.stream.writableLength === 0) outbox.recycle(writer);
       else if (link.stream.writableLength > UNSENT_MAX_BYTES)
         link.stream.destroy(new ReasonedError({ code: 'readsTooSlowly' }));
-      if (isLarge) this.tellWhenDrained(link);
+      if (isLarge) this.notifyWhenDrained(link);
     }
     for (const { link, reason } of closing) this.hangUp(link, reason);
   }
@@ -284,7 +284,7 @@ export class MemberSockets {
     });
   }
 
-  private tellWhenDrained(link: Link): void {
+  private notifyWhenDrained(link: Link): void {
     link.drainWanted = true;
     // Defer `linkDrained`, because the member's state machine is still inside the call that sent the bytes.
     if (link.stream.writableLength === 0) setImmediate(() => this.drained(link));

@@ -145,7 +145,7 @@ export class MemberDriver {
     if (outbox.linkOrders.length > 0) sinks.links(outbox);
     if (outbox.replies.size >= UNSENT_CLIENTS_MAX) this.send();
     if (!outbox.isEmpty) this.sendSoon();
-    if (outbox.events.length > 0) this.tell(outbox.events.splice(0));
+    if (outbox.events.length > 0) this.emitEvents(outbox.events.splice(0));
   }
 
   /** Starts the disk operations that cannot wait. A snapshot's later chunks do not depend on the log, and overtake it. */
@@ -158,7 +158,7 @@ export class MemberDriver {
     else this.write();
   }
 
-  private tell(events: Outbox['events']): void {
+  private emitEvents(events: Outbox['events']): void {
     const mode = events.findLast((event) => event.type === 'modeChanged')?.mode;
     const isServing = mode === undefined ? this.isServing : mode !== 'looking' && mode !== 'read-only';
     if (isServing !== this.isServing) {

@@ -203,7 +203,7 @@ export class ElectionProbe {
     try {
       for (const notification of each.dialogue?.received(chunk) ?? []) {
         each.isAnswered = true;
-        this.tellMember(each, { name: 'on' });
+        this.reportMemberState(each, { name: 'on' });
         // A member first sends what it had queued for our previous connection, which may be of a past election.
         if (each.isRedialled && notification.state === 'looking') this.hurry();
         else this.compare(each, notification);
@@ -241,10 +241,10 @@ export class ElectionProbe {
     // Do not overwrite an earlier failure reason with "connection closed", which is only its consequence.
     const isConsequence = reason.code === 'electionPortClosed' || reason.code === 'electionPortClosedFirst';
     if (each.sourceState.name === 'failed' && (each.socket === null || isConsequence)) return;
-    this.tellMember(each, { name: 'failed', ...because(reason) });
+    this.reportMemberState(each, { name: 'failed', ...because(reason) });
   }
 
-  private tellMember(each: ProbeState, state: DataSourceState): void {
+  private reportMemberState(each: ProbeState, state: DataSourceState): void {
     const before = each.sourceState;
     if (isSameState(before, state)) return;
     each.sourceState = state;

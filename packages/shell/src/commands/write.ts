@@ -45,7 +45,7 @@ const create: Command = {
       call.world.err('Created ', linkTo(made.path));
       return { path: made.path, stat: statJson(made.stat) };
     } catch (error) {
-      tellMore(call, error);
+      explainError(call, error);
       throw error;
     }
   },
@@ -79,7 +79,7 @@ function kindOf(call: CommandCall): { readonly mode: CreateModeName; readonly tt
 const emptyAcl = (): ShellError => new ShellError('Acl is not valid : null', { code: 'INVALIDACL' });
 
 /** Prints the extra line that zkCli.sh prints for an invalid ACL or an ephemeral node on a local session. */
-function tellMore(call: CommandCall, error: unknown): void {
+function explainError(call: CommandCall, error: unknown): void {
   if (!(error instanceof ZooKeeperError)) return;
   if (error.code === ErrorCode.invalidACL) call.world.err(keeperMessage(error));
   if (error.code === ErrorCode.ephemeralOnLocalSession) {

@@ -44,8 +44,8 @@ interface Context {
 
 /** Says who went, who noticed it, who won and why, and when writes worked again. It leaves out what was not seen. */
 export function explain(view: FailoverView, context: Context): ElectionStep[] {
-  const tellers = view.summary.isUnobserved ? [unobserved] : [fault, noticed, winner, writes];
-  return [...tellers, clients].flatMap((tell) => tell(view, context) ?? []);
+  const describers = view.summary.isUnobserved ? [unobserved] : [fault, noticed, winner, writes];
+  return [...describers, clients].flatMap((tell) => tell(view, context) ?? []);
 }
 
 function unobserved(view: FailoverView, { t, tFailover }: Context): ElectionStep {

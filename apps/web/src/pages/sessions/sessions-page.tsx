@@ -59,7 +59,7 @@ export function SessionsPage() {
   const sessions = useSessionPage(text, { by, open: open.wanted, ...selected }, roles);
   const { list, isSearching } = sessions;
   // If some member did not answer, an empty list does not prove that there are no sessions.
-  const isUntold = list?.counts.all === 0 && list.blind.length > 0;
+  const isUnreported = list?.counts.all === 0 && list.blind.length > 0;
   const chosen = list?.named.find(({ alias }) => alias === search.id);
   const chosenName = chosen === undefined ? null : clientName(chosen, roles.get(chosen.alias));
   const hasLink = list?.blind.some(isBlocked) === true;
@@ -86,7 +86,7 @@ export function SessionsPage() {
           {search.of === undefined ? null : (
             <ZnodeNote path={search.of} hasLink={!hasLink} onClose={() => go({ of: undefined }, true)} />
           )}
-          <div className={css.tools} hidden={isUntold && text === ''}>
+          <div className={css.tools} hidden={isUnreported && text === ''}>
             <SearchField
               ref={field}
               className={css.filter}
@@ -119,7 +119,7 @@ export function SessionsPage() {
           </div>
           {list === undefined ? null : <Notes list={list} />}
           <ErrorNote error={sessions.error} />
-          {isUntold ? null : list === undefined ? (
+          {isUnreported ? null : list === undefined ? (
             sessions.error === null && <Loading>{t('reading')}</Loading>
           ) : (
             <SessionTable

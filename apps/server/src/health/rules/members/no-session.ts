@@ -19,9 +19,9 @@ export const noSession = defineRule({
     if (state === 'connected' && problem === undefined) return {};
     // Without a leader nobody gets a session, which `no-leader` reports. A failed handshake or login says more.
     const isDnsReported = standing.verdict.kind === 'unreachable' && members.some(isUnresolved);
-    const tellingSteps = isDnsReported ? ['tls', 'login'] : ['resolve', 'tls', 'login'];
-    const isTelling = problem !== undefined && tellingSteps.includes(problem.step);
-    if (!acceptsWrites(standing.verdict) && !isTelling)
+    const conclusiveSteps = isDnsReported ? ['tls', 'login'] : ['resolve', 'tls', 'login'];
+    const isConclusive = problem !== undefined && conclusiveSteps.includes(problem.step);
+    if (!acceptsWrites(standing.verdict) && !isConclusive)
       return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const step = problem && { ...problem, kind: problem.kind.replace(/[A-Z]/g, ' $&').toLowerCase() };
     const texts = localize((t) => t.noSession.found(step ?? null));
