@@ -125,7 +125,7 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
       default:
         this.service.step(input, outbox);
     }
-    if (this.mayTurnReadOnly) this.judgeReadOnly(turn);
+    if (this.mayTurnReadOnly) this.updateReadOnly(turn);
   }
 
   // Methods of `ZabReplica`: they give `Peer`, which runs Zab, access to the log, the tree and the sessions.
@@ -270,7 +270,7 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
    * Enters read-only mode after a grace period without a leader. When a leader is elected, leaves that mode and
    * disconnects the read-only clients.
    */
-  private judgeReadOnly({ at, outbox }: StepContext): void {
+  private updateReadOnly({ at, outbox }: StepContext): void {
     const { service } = this;
     if (this.peer.state !== 'looking') {
       this.leaderlessSinceMs = null;

@@ -249,11 +249,11 @@ export class ElectionProbe {
     if (isSameState(before, state)) return;
     each.sourceState = state;
     this.emit(each.member.id, { type: 'meansChanged', means: 'election-probe', state });
-    this.judge();
+    this.updateOverallState();
   }
 
   /** Updates the probe's overall state: `on` if any member answers, `failed` if probing fails for every member. */
-  private judge(): void {
+  private updateOverallState(): void {
     const failed = this.probed.filter(({ sourceState }) => sourceState.name === 'failed');
     const [first] = failed;
     if (this.probed.some(({ sourceState }) => sourceState.name === 'on')) this.reportState({ name: 'on' });

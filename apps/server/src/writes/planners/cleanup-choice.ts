@@ -102,14 +102,14 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandida
   const { anyDepth, withoutData } = rule;
   const top = job.spec.path;
   const times = new ChangeTimes();
-  const judge = new UsageEvaluator(rule, times, context.wallMs());
+  const evaluator = new UsageEvaluator(rule, times, context.wallMs());
   const leaves: CleanupCandidate[] = [];
   const see = ({ path, stat, made, fault, hasStat }: SubtreeNode): void => {
     if (hasStat) times.see(stat);
     if (path === top && fault !== null) throw apiError('NOAUTH');
     if (path === top) return;
     job.advance(1);
-    judge.see({ path, stat });
+    evaluator.see({ path, stat });
     if (fault !== null) keep('hidden', path);
     else if (stat.numChildren > 0 || (withoutData === true && stat.dataLength > 0)) return;
     else if (survey.isProtected(path)) job.add('protected');
@@ -125,7 +125,8 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandida
     if (wanted.length < chunk.length) break;
   }
   const owners = await ownersOf(survey, leaves);
-  const verdictAt = (leaf: CleanupCandidate, index: number) => judge.verdictOf(leaf, owners[index] ?? null);
+  const verdictAt = (leaf: CleanupCandidate, index: number) =>
+    evaluator.verdictOf(leaf, owners[index] ?? null);
   if (leaves.some((leaf, index) => verdictAt(leaf, index) === 'undated'))
     for (const stat of await sampleStats(job, context)) times.see(stat);
   const unused = leaves.filter((leaf, index) => {

@@ -38,7 +38,7 @@ export interface DeleteScope {
   readonly mayEdit: (path: string) => boolean;
 }
 
-export interface JudgedDeletes {
+export interface EvaluatedDeletes {
   /** The znodes that would stay missing, each with the nearest ancestor that is the cause. */
   readonly lost: ReadonlyMap<string, string>;
   readonly aclOf: AclOf;
@@ -53,7 +53,7 @@ export async function evaluateDeletes(
   checks: StepChecks,
   all: readonly NodeToDelete[],
   { target, mayEdit }: DeleteScope,
-): Promise<JudgedDeletes> {
+): Promise<EvaluatedDeletes> {
   const deleted = new Set(all.map(({ path }) => path));
   const above = await emptiedAncestors(deleted, async (path) => {
     if (target !== null && isWithin(target, path)) return null;

@@ -46,9 +46,9 @@ export class QuotaForecast {
     if (quota === undefined) return null;
     const { limits, usage, peak } = quota;
     // Servers add each write to the committed usage, so earlier writes of the same transaction or batch free no space.
-    const judgedBytes = bytes + (isAtomic ? quota.startBytes : peak.bytes);
+    const effectiveBytes = bytes + (isAtomic ? quota.startBytes : peak.bytes);
     // They also refuse to shrink a value if the usage stays above the limit, but never refuse a delete.
-    const isRefused = nodes >= 0 && bytes !== 0 && judgedBytes > (limits.bytesHard ?? Infinity);
+    const isRefused = nodes >= 0 && bytes !== 0 && effectiveBytes > (limits.bytesHard ?? Infinity);
     if (nodes <= 0 && bytes !== 0) quota.undoGrowth = Math.max(quota.undoGrowth, -bytes);
     usage.nodes += nodes;
     usage.bytes += bytes;
@@ -71,10 +71,10 @@ export class QuotaForecast {
     if (quota === undefined || nodes > 0) return false;
     const { limits, usage, peak, undoGrowth } = quota;
     // The reverse of an earlier step may be judged before that of this one has freed its space.
-    const judgedBytes = Math.max(peak.bytes, bytes > 0 ? usage.bytes + bytes + undoGrowth : 0);
+    const effectiveBytes = Math.max(peak.bytes, bytes > 0 ? usage.bytes + bytes + undoGrowth : 0);
     return (
       (nodes < 0 && peak.nodes + Number(needsSpareNode) > (limits.nodesHard ?? Infinity)) ||
-      (bytes !== 0 && judgedBytes > (limits.bytesHard ?? Infinity))
+      (bytes !== 0 && effectiveBytes > (limits.bytesHard ?? Infinity))
     );
   }
 

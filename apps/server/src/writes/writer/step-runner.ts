@@ -123,7 +123,7 @@ export class StepRunner {
     await syncWithLeader(this.#job, this.#maker);
     const parents = new Map<string, Promise<CurrentNodeResult>>();
     const missing = await this.#newParents.stillMissing(steps, (path) => this.#maker.stat(path).then(orNull));
-    const judged = steps.map(async (step): Promise<StepWithNode> => {
+    const evaluated = steps.map(async (step): Promise<StepWithNode> => {
       const now = missing.has(step.path) ? null : await this.#maker.read(step);
       const verdict = this.#verdictOf(step, now);
       if (verdict.is !== 'due' || step.op !== 'create' || step.parent === undefined)
@@ -134,7 +134,7 @@ export class StepRunner {
       const isSame = parent === 'NOAUTH' || (parent != null && mismatch(step.parent, parent.stat) === null);
       return { step, now, verdict: isSame ? verdict : changed('PARENT_CHANGED') };
     });
-    return Promise.all(judged);
+    return Promise.all(evaluated);
   }
 
   /** Writes what is due of a judged batch. Changes come first, because a new ACL may permit the creates. */

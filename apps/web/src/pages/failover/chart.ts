@@ -218,7 +218,7 @@ function lanesUntil(
     return withoutRepeats([...changes.filter((each) => each.tMs < present.tMs), present]);
   };
   const history = liveLanes(members, failovers);
-  const judged = writeStateOf(standing);
+  const writeState = writeStateOf(standing);
   return {
     members: members.map((member, index) => ({
       id: member.id,
@@ -226,8 +226,8 @@ function lanesUntil(
     })),
     writes: endedBy(
       standing.verdict.kind === 'split' && members.length === 1 ? history.writes.slice(0, 1) : history.writes,
-      judged === 'writable' ? stateAt(history.writes, Number.POSITIVE_INFINITY) : judged,
-      judged === 'blocked' ? (standing.gapSinceMs ?? nowMs) : nowMs,
+      writeState === 'writable' ? stateAt(history.writes, Number.POSITIVE_INFINITY) : writeState,
+      writeState === 'blocked' ? (standing.gapSinceMs ?? nowMs) : nowMs,
     ),
   };
 }

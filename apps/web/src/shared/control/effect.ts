@@ -35,7 +35,7 @@ export function effectOf(
   let gravest: Outcome = 'nothing';
   let last: ResolvedConsequence | null = null;
   for (const control of controls) {
-    last = judge(ensemble, cuts, control);
+    last = evaluateControl(ensemble, cuts, control);
     if (GRAVITY.indexOf(last.outcome) > GRAVITY.indexOf(gravest)) gravest = last.outcome;
     cuts = cutsAfter(cuts, control, ids);
   }
@@ -52,7 +52,11 @@ export function effectOf(
   return { text: sentences.join(t('gap')), stopsWrites: gravest === 'quorumLost' || gravest === 'notInSync' };
 }
 
-function judge(ensemble: EnsembleView, cuts: readonly CutLink[], control: ControlBody): ResolvedConsequence {
+function evaluateControl(
+  ensemble: EnsembleView,
+  cuts: readonly CutLink[],
+  control: ControlBody,
+): ResolvedConsequence {
   const { members, standing } = ensemble;
   const { leader } = standing;
   const isRestart = control.action === 'restart' && isRunning(ensemble, control.member);

@@ -206,7 +206,7 @@ export class Election {
       this.answer(sid, this.cast(this.proposal, 'looking'));
     }
     this.thisRound.cast(sid, { ...notification });
-    return this.judge(nowMs);
+    return this.evaluateVotes(nowMs);
   }
 
   /**
@@ -243,11 +243,11 @@ export class Election {
     const own = this.cast(this.proposal, 'looking');
     if (this.candidate.verifier.voters.has(this.candidate.sid)) this.thisRound.cast(this.candidate.sid, own);
     this.broadcast();
-    return this.judge(nowMs);
+    return this.evaluateVotes(nowMs);
   }
 
   /** Starts the finalize timer once a quorum supports our vote. A better vote restarts the timer. */
-  private judge(nowMs: number): ElectionOutcome | null {
+  private evaluateVotes(nowMs: number): ElectionOutcome | null {
     const own = this.cast(this.proposal, 'looking');
     if (!this.thisRound.carries(own, this.candidate.verifier)) {
       this.finalAtMs = null;

@@ -60,11 +60,11 @@ export const filesMissing = defineRule({
   needs: { status },
   uses: { storedFiles },
   check({ status, storedFiles: all = [] }, { gapsOf }) {
-    const judged = status.members.filter(
+    const candidates = status.members.filter(
       ({ version, isShared }) => !isShared && apacheRelease(version) !== null,
     );
-    if (judged.length === 0) return { isUnused: true };
-    const serving = judged.filter(isServing).map(({ address }) => address);
+    if (candidates.length === 0) return { isUnused: true };
+    const serving = candidates.filter(isServing).map(({ address }) => address);
     const stored = all.filter(({ member }) => serving.includes(member.address));
     const emptied = stored.filter(areTooSmall);
     const small = stored.filter(

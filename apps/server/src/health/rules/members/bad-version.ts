@@ -18,12 +18,12 @@ export const badVersion = defineRule({
   procedure: 'restart',
   needs: { status },
   check({ status: { members } }) {
-    const judged = members.filter(({ version, embedded }) => !embedded && !isOurs(version));
-    if (judged.length === 0) return { isUnused: true };
-    const releases = [...new Set(judged.flatMap(({ version }) => apacheRelease(version) ?? []))];
+    const candidates = members.filter(({ version, embedded }) => !embedded && !isOurs(version));
+    if (candidates.length === 0) return { isUnused: true };
+    const releases = [...new Set(candidates.flatMap(({ version }) => apacheRelease(version) ?? []))];
     const [newest = ''] = releases.sort((a, b) => ordinal(b) - ordinal(a));
     const found = releases.flatMap((release): FindingDraft[] => {
-      const running = judged.filter(({ version }) => apacheRelease(version) === release);
+      const running = candidates.filter(({ version }) => apacheRelease(version) === release);
       const faults = {
         losesData: release === LOSES_DATA,
         newer: release === newest ? null : newest,
@@ -44,8 +44,8 @@ export const badVersion = defineRule({
         },
       ];
     });
-    const unknown = judged.filter(({ version }) => version === null);
-    const others = judged.filter(({ version }) => version !== null && apacheRelease(version) === null);
+    const unknown = candidates.filter(({ version }) => version === null);
+    const others = candidates.filter(({ version }) => version !== null && apacheRelease(version) === null);
     const unlisted =
       others.length === 0
         ? []

@@ -85,7 +85,7 @@ interface Leak {
 }
 
 /** Returns a judge that has seen the sample, and the number of children that each of its znodes stands for. */
-function judgeOf(
+function evaluatorOf(
   { stat, sample }: FollowedNode,
   { times, walkedAtMs }: TreeTrends,
 ): { judge: UsageEvaluator; weight: number } {
@@ -98,7 +98,7 @@ function judgeOf(
 /** ClickHouse Keeper does not record when a child was deleted, so its parents of locks cannot be judged. */
 function hasUndatedLocks(node: FollowedNode, limit: number, trends: TreeTrends): boolean {
   if (node.stat.isKeeper !== true || node.owner?.isKnown === true) return false;
-  const { judge, weight } = judgeOf(node, trends);
+  const { judge, weight } = evaluatorOf(node, trends);
   return node.sample.filter((each) => judge.verdictOf(each, null) === 'undated').length * weight >= limit;
 }
 
@@ -113,7 +113,7 @@ function leakOf(node: FollowedNode, limit: number, trends: TreeTrends): Leak | n
     const level = isGrowing ? 'soon' : 'advice';
     return children < DOUBT_FACTOR * limit ? null : { level, idle: 0, isGrowing, isWaste: false };
   }
-  const { judge, weight } = judgeOf(node, trends);
+  const { judge, weight } = evaluatorOf(node, trends);
   const isOld = (each: ScannedNode): boolean => trends.walkedAtMs - each.stat.ctime >= IDLE_DAYS * DAY_MS;
   const locks = sample.filter((each) => judge.isLockParent(each));
   const idle = locks.filter((each) => judge.verdictOf(each, null) === 'unused').length;
