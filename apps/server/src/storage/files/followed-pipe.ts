@@ -3,7 +3,7 @@ import { Socket } from 'node:net';
 import { CHECK_INTERVAL_MS, type FollowedFileOptions, splitLines } from './followed-file.ts';
 
 /** A writer that never pauses, or never writes, counts as having sent its backlog after this many intervals. */
-const BACKLOG_LOOKS = 10;
+const BACKLOG_POLLS = 10;
 
 /** Follows the UTF-8 text in a pipe, such as `<(kubectl logs -f zk-0)`, with the callbacks of a followed file. */
 export class FollowedPipe {
@@ -28,7 +28,7 @@ export class FollowedPipe {
     let rest = '';
     let modifiedMs = 0;
     let isIdle = true;
-    let looksLeft = BACKLOG_LOOKS;
+    let pollsLeft = BACKLOG_POLLS;
     this.#socket = new Socket({ fd, writable: false })
       .setEncoding('utf8')
       .on('data', (chunk: string) => {
@@ -38,12 +38,12 @@ export class FollowedPipe {
       })
       .on('end', () => {
         if (rest !== '') onText(`${rest}\n`);
-        looksLeft = 0;
+        pollsLeft = 0;
       })
       .on('error', ({ message }) => onFault(message));
     this.#timer = setInterval(() => {
-      looksLeft = isIdle && modifiedMs > 0 ? 0 : looksLeft - 1;
-      if (looksLeft <= 0) onEnd?.({ modifiedMs, isIdle });
+      pollsLeft = isIdle && modifiedMs > 0 ? 0 : pollsLeft - 1;
+      if (pollsLeft <= 0) onEnd?.({ modifiedMs, isIdle });
       isIdle = true;
     }, lookMs);
   }

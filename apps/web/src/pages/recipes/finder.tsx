@@ -1,6 +1,6 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { lookEverywhere } from '../../shared/api/recipes.ts';
+import { searchWholeTree } from '../../shared/api/recipes.ts';
 import type { DetectedRecipes } from '../../shared/recipes/use-found.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
@@ -47,7 +47,7 @@ function ScanAll({ tRecipe }: { readonly tRecipe: RecipeTranslate }) {
   const [isBusy, setBusy] = useState(false);
   const scan = () => {
     setBusy(true);
-    void lookEverywhere(queries).finally(() => setBusy(false));
+    void searchWholeTree(queries).finally(() => setBusy(false));
   };
   return (
     <Button disabled={isBusy} onClick={scan}>

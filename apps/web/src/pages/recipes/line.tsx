@@ -43,7 +43,7 @@ export function Line({ kind, label, rows, total, moment, hosts, tRecipe }: Waiti
             </g>
           ))}
           {rows.map((row, index) => (
-            <Leaf key={row.path} x={LEAF_PX} y={middleOf(index)} variant={lookOf(row, moment)} />
+            <Leaf key={row.path} x={LEAF_PX} y={middleOf(index)} variant={variantOf(row, moment)} />
           ))}
         </svg>
         <ol>
@@ -57,7 +57,7 @@ export function Line({ kind, label, rows, total, moment, hosts, tRecipe }: Waiti
                 {row.access === null ? null : (
                   <span className={css.access}>{tRecipe(`access.${row.access}`)}</span>
                 )}
-                <span className={css.state} data-look={lookOf(row, moment)}>
+                <span className={css.state} data-look={variantOf(row, moment)}>
                   {stateOf(row, kind, moment, tRecipe)}
                 </span>
               </span>
@@ -81,7 +81,7 @@ export function Line({ kind, label, rows, total, moment, hosts, tRecipe }: Waiti
   );
 }
 
-function lookOf({ watches }: RecipeParticipant, { isUnconfirmed }: RecipeClock) {
+function variantOf({ watches }: RecipeParticipant, { isUnconfirmed }: RecipeClock) {
   if (watches !== null) return 'waits';
   return isUnconfirmed ? 'unconfirmed' : 'holds';
 }

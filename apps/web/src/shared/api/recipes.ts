@@ -18,7 +18,7 @@ export const foundRecipesQuery = (at: string | null) =>
   });
 
 /** Searches the whole tree for recipes, however large it is. Later searches do the same until the page is reloaded. */
-export function lookEverywhere(queries: QueryClient): Promise<void> {
+export function searchWholeTree(queries: QueryClient): Promise<void> {
   isAll = true;
   return rereadQuery(queries, foundRecipesQuery(null));
 }

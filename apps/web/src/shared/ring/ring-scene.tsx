@@ -104,7 +104,7 @@ export function RingScene(props: RingSceneProps) {
             key={`${pair.a}-${pair.b}`}
             from={bodies.get(pair.a)}
             to={bodies.get(pair.b)}
-            variant={isCut(pair) ? 'cut' : lookOf(pair, members, leader)}
+            variant={isCut(pair) ? 'cut' : variantOf(pair, members, leader)}
           />
         ))}
         {members.map(({ id, votesFor }) =>
@@ -146,7 +146,7 @@ function useUnlessEqual<T>(value: T): T {
   return last.current;
 }
 
-function lookOf(pair: Pair, members: readonly DrawnMember[], leader: number | null): string {
+function variantOf(pair: Pair, members: readonly DrawnMember[], leader: number | null): string {
   if (pair.a !== leader && pair.b !== leader) return 'mesh';
   const other = members.find(({ id }) => id === (pair.a === leader ? pair.b : pair.a));
   if (other === undefined || other.glyph === 'observer') return 'observer';

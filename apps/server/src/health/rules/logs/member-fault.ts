@@ -37,7 +37,7 @@ export const memberFault = defineRule({
           return event.kind === 'disk-full' ? t.diskFull(where) : t.outOfMemory(where);
         });
         const key = [about.key, event.kind].filter(Boolean).join(' ');
-        const draft = { ...about, key, texts, copy: lookFor(event) };
+        const draft = { ...about, key, texts, copy: diagnosticFor(event) };
         // None of these faults puts the member's data in doubt. Damaged files have their own rule.
         return event.kind === 'out-of-memory' ? { ...draft, procedure: 'restart' } : draft;
       });
@@ -47,7 +47,7 @@ export const memberFault = defineRule({
 
 type Fault = LogFindingInput<'disk-full' | 'out-of-memory' | 'cannot-listen'>['event'];
 
-function lookFor(fault: Fault): DiagnosticCommand {
+function diagnosticFor(fault: Fault): DiagnosticCommand {
   if (fault.kind === 'disk-full') return 'df -h';
   if (fault.kind === 'out-of-memory') return HEAP_FLAGS;
   const isTaken = fault.cause === 'in-use';
