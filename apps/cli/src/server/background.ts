@@ -61,10 +61,10 @@ export async function startInBackground(paths: ServerPaths): Promise<number> {
     child.once('exit', () => resolve(false));
     child.once('error', () => resolve(false));
   });
-  const patience = new AbortController();
-  const late = delay(START_TIMEOUT_MS, true, { signal: patience.signal }).catch(() => true);
+  const timeout = new AbortController();
+  const late = delay(START_TIMEOUT_MS, true, { signal: timeout.signal }).catch(() => true);
   const started = await Promise.race([serving, late]);
-  patience.abort();
+  timeout.abort();
   if (child.connected) child.disconnect();
   child.unref();
   if (started) {

@@ -12,7 +12,7 @@ const POLL_MS = { least: 20_000, perZnode: 10, most: 60_000 };
 /** A result is overdue once it has been stale for this much longer than its polls and pauses explain, ms. */
 const GRACE_MS = 30_000;
 /** Each refresh computes the whole result, so it waits this many times as long for a sweep that is under way. */
-const SWEEP_PATIENCE = 5;
+const SWEEP_TIMEOUT_FACTOR = 5;
 const NEVER = Number.POSITIVE_INFINITY;
 
 /** The tree as a view's function sees it. It withholds masked values. */
@@ -186,17 +186,17 @@ export class IndexView<T> {
 
   async #update(own: Computation<T>, parts: Parts, nowMs: number, partsFromMs: number): Promise<void> {
     const { patienceMs } = this.#deps;
-    const patience = patienceOf(patienceMs && patienceMs * (parts.isSweeping ? SWEEP_PATIENCE : 1));
+    const timeout = lazyTimeout(patienceMs && patienceMs * (parts.isSweeping ? SWEEP_TIMEOUT_FACTOR : 1));
     const isDue = own.dueMs <= nowMs || own.needsSweep(this.#terms.fromMs);
     if (isDue) this.#refreshedAtMs = nowMs;
     const holds = !isDue || (await own.verify(this.#terms));
-    await parts.refresh(partsFromMs, patience);
+    await parts.refresh(partsFromMs, timeout);
     const invalidSinceMs = Math.min(this.#invalidSinceMs, this.#replacedSinceMs);
     if (holds && !parts.hasChanges && invalidSinceMs === NEVER) return;
     this.#replacedSinceMs = Math.min(invalidSinceMs, parts.age.staleSinceMs, nowMs);
     this.#invalidSinceMs = NEVER;
     await own.run(
-      (tree) => this.#compute({ ...tree, parts: (source, paths) => parts.results(source, paths, patience) }),
+      (tree) => this.#compute({ ...tree, parts: (source, paths) => parts.results(source, paths, timeout) }),
       this.#terms,
     );
     this.#replacedSinceMs = NEVER;
@@ -205,7 +205,7 @@ export class IndexView<T> {
 }
 
 /** Returns a function whose promise resolves `ms` after the first call. */
-function patienceOf(ms: number | undefined): () => Promise<void> {
+function lazyTimeout(ms: number | undefined): () => Promise<void> {
   let end: Promise<void> | undefined;
   return () => {
     end ??= ms === undefined ? new Promise(() => undefined) : delay(ms, undefined, { ref: false });
