@@ -222,7 +222,7 @@ export class DashboardServer {
       const app = stack.use(await appOf(dashboard(deps), this.shared));
       const running = { name: deps.name, deps, close: () => stack.close() };
       this.#running.set(deps.name, running);
-      this.shared.comparable.set(deps.name, deps.sides.here);
+      this.shared.comparable.set(deps.name, deps.ensembleHandles.current);
       stack.defer(() => void this.shared.comparable.delete(deps.name));
       this.#dispatcher.set(deps.name, app);
       if (demo !== false) deps.demo.start(demo === true ? 'small' : demo);

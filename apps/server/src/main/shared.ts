@@ -14,7 +14,7 @@ import { AuditLog } from '../storage/audit/audit-log.ts';
 import { FileNotices } from '../storage/files/file-notices.ts';
 import { SessionAliases } from '../storage/session-aliases.ts';
 import { SharedLocks } from '../writes/guard/shared-locks.ts';
-import type { Side } from '../writes/jobs/sides.ts';
+import type { EnsembleHandle } from '../writes/jobs/ensemble-handles.ts';
 
 const WEB_ROOT = fileURLToPath(new URL('../../../web/dist', import.meta.url));
 
@@ -31,7 +31,7 @@ export interface SharedServices extends AddressSettings {
   readonly aliases: SessionAliases;
   readonly fileNotices: FileNotices;
   /** The served ensembles by name, for comparisons between them. */
-  readonly comparable: Map<string, Side>;
+  readonly comparable: Map<string, EnsembleHandle>;
   readonly locks: SharedLocks;
   /** Prints a new sign-in URL for the operator, after somebody tried an already used one. */
   readonly printNewUrl: () => void;

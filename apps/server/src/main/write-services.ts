@@ -19,10 +19,10 @@ import type { SharedLocks } from '../writes/guard/shared-locks.ts';
 import { declaredPaths, UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
 import { allHandlers, planFor } from '../writes/handlers/all-handlers.ts';
 import { uncheckedMembersOf } from '../writes/handlers/unchecked-members.ts';
+import { type EnsembleHandle, EnsembleHandles } from '../writes/jobs/ensemble-handles.ts';
 import type { JobContext } from '../writes/jobs/job-context.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
 import type { Moves } from '../writes/jobs/moves.ts';
-import { type Side, Sides } from '../writes/jobs/sides.ts';
 import { Uploads } from '../writes/jobs/uploads.ts';
 import { memberActions } from '../writes/members/member-actions.ts';
 import { UndoStore } from '../writes/undo/undo-store.ts';
@@ -147,7 +147,7 @@ export async function openJobs(
     moves,
   }: Awaited<ReturnType<typeof openGuard>> & { readonly moves: Moves },
   { alerts, past }: HistoryServices,
-  comparable: ReadonlyMap<string, Side>,
+  comparable: ReadonlyMap<string, EnsembleHandle>,
   { listings }: Readers,
 ) {
   const { stack, hub, source, state, connection, audit, aliases, may, rules, wallMs, log } = context;
@@ -158,7 +158,10 @@ export async function openJobs(
     replica: () => source.transactions.replica(),
     kindOf: source.znodes.kindOf,
   };
-  const sides = new Sides({ ...reading, writes, rules, may, audit, connection }, comparable);
+  const ensembleHandles = new EnsembleHandles(
+    { ...reading, writes, rules, may, audit, connection },
+    comparable,
+  );
   const uploads = await Uploads.open(join(state.recordsDir, 'uploads'), wallMs, (id) =>
     missing('uploads', id, 'BAD_UPLOAD'),
   );
@@ -173,7 +176,7 @@ export async function openJobs(
     quotas,
     jobs: runner,
     uploads,
-    sides,
+    ensembleHandles,
     pastAt: past.treeAt,
     unfinished,
     listings,
@@ -203,7 +206,7 @@ export async function openJobs(
     connection,
     writes,
     approvals,
-    sides,
+    ensembleHandles,
     pastAt: past.treeAt,
     uncheckedMembersOf: (spec, resumedId) => uncheckedMembersOf(jobContextOf(jobs), spec, resumedId),
   });
@@ -219,5 +222,5 @@ export async function openJobs(
     onChange: (job) => hub.publish({ kind: 'job', job }),
     log,
   });
-  return { jobs: stack.use(jobs), approvals, checks, uploads, sides };
+  return { jobs: stack.use(jobs), approvals, checks, uploads, ensembleHandles };
 }

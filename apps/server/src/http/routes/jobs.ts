@@ -9,6 +9,7 @@ import type { Principal } from '../../base/principal.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { permits, proven, type SessionIdentities } from '../../writes/acl/lock-out.ts';
 import type { Approvals } from '../../writes/approval/approvals.ts';
+import type { EnsembleHandles } from '../../writes/jobs/ensemble-handles.ts';
 import { exportFormatOf, wholeExport } from '../../writes/jobs/export-file.ts';
 import {
   type JobAccessDeps,
@@ -22,7 +23,6 @@ import {
 import { permitMoments } from '../../writes/jobs/job-moment.ts';
 import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
-import type { Sides } from '../../writes/jobs/sides.ts';
 import { readSinceMs, storedPlanOf } from '../../writes/plans/plan-of-job.ts';
 import { planRows } from '../../writes/plans/plan-rows.ts';
 import { selectedView } from '../../writes/plans/selected-plan.ts';
@@ -35,7 +35,7 @@ import { implement, implementSome, type Routes, type SomeHandlers } from './impl
 interface JobReadingDeps extends MaskDeps {
   readonly jobs: JobRunner;
   /** Absent where there is nothing to compare with. */
-  readonly sides?: Sides;
+  readonly ensembleHandles?: EnsembleHandles;
 }
 
 const jobReading = (deps: JobReadingDeps) =>
@@ -93,7 +93,7 @@ interface JobRouteDeps extends JobReadingDeps {
   readonly approvals: Approvals;
   readonly identity: SessionLogins;
   readonly undo: UndoStore;
-  readonly sides: Sides;
+  readonly ensembleHandles: EnsembleHandles;
 }
 
 export const jobRoutes = (deps: JobRouteDeps): Routes =>
@@ -114,7 +114,7 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
         steps,
         query,
         (path) => isClosed || isMasked(path),
-        deps.sides.masksOfSource(steps.spec, since),
+        deps.ensembleHandles.masksOfSource(steps.spec, since),
         (acl) => us === null || permits(acl, Perms.read, proven(us)),
       );
     },
@@ -184,10 +184,10 @@ function permitResults(deps: JobReadingDeps, principal: Principal, id: string): 
   const { who, path, kind } = readableJob(deps, principal, id);
   permitMoments(deps.may, principal, deps.jobs.spec(id)?.body);
   if (who !== principal.who) permitCopy(forPast(deps, sinceOf(deps, id)), path, principal);
-  if (kind !== 'compare' || deps.sides === undefined) return;
+  if (kind !== 'compare' || deps.ensembleHandles === undefined) return;
   // The results name znodes of the other side too.
   const body = deps.jobs.body(id, kind);
-  const other = deps.sides.other(body, principal);
+  const other = deps.ensembleHandles.other(body, principal);
   if (who !== principal.who) permitCopy(forPast(other, sinceOf(deps, id)), body.otherPath, principal);
 }
 

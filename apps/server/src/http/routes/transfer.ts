@@ -29,7 +29,8 @@ export const transferReadingRoutes = (deps: TransferReadingDeps): Routes =>
 export const transferRoutes = (deps: ChoiceDeps): Routes =>
   implement('transfer', {
     ...transferReading(deps),
-    'POST /api/transfer/upload': ({ raw, query }) => deps.uploads.save(raw, deps.sides.here.client, query),
+    'POST /api/transfer/upload': ({ raw, query }) =>
+      deps.uploads.save(raw, deps.ensembleHandles.current.client, query),
     'POST /api/transfer/import-plan': async (request) => {
       const { root, source } = await deps.uploads.head(request.body.upload);
       const target = targetPath(request.body.target ?? root);
@@ -38,7 +39,7 @@ export const transferRoutes = (deps: ChoiceDeps): Routes =>
     },
     'POST /api/transfer/compare': (request) => {
       const { body, principal } = request;
-      deps.sides.other(body, principal);
+      deps.ensembleHandles.other(body, principal);
       return startJob(deps, request, 'compare', request.body, body.path, { query: body.otherPath });
     },
     'POST /api/transfer/choose-differences': (request) => storeChosen(deps, request.body, authorOf(request)),
@@ -46,7 +47,7 @@ export const transferRoutes = (deps: ChoiceDeps): Routes =>
       const planned = finishedPreview(deps.jobs, request.body.plan, 'importPlan');
       // The plan's `path` is the root inside the file, which says nothing about the tree.
       const target = planned.target ?? planned.path;
-      const verify = (): void => permitPreview(deps.sides.here, planned, request.principal);
+      const verify = (): void => permitPreview(deps.ensembleHandles.current, planned, request.principal);
       const namesAction = isFolderFormat(planned.query) || planned.query?.startsWith(COMPARISON_QUERY);
       const query = namesAction ? planned.query : null;
       return startJob(deps, request, 'import', request.body, target, {

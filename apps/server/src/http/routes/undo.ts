@@ -6,10 +6,10 @@ import { apiError } from '../../base/faults.ts';
 import { orRefusal } from '../../tree/tree-reader.ts';
 import type { JobChecks } from '../../writes/approval/job-checks.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
+import type { EnsembleHandles } from '../../writes/jobs/ensemble-handles.ts';
 import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import type { JobSpec } from '../../writes/jobs/job-spec.ts';
-import type { Sides } from '../../writes/jobs/sides.ts';
 import { type ChangedValuesDeps, changedValues, stepsAt } from '../../writes/own-changes/changed-values.ts';
 import { ownHistory } from '../../writes/own-changes/own-history.ts';
 import { singleWriteWarnings, undoWarningIn } from '../../writes/planners/single-write.ts';
@@ -25,7 +25,7 @@ import { implement, type Routes } from './implement.ts';
 const STEPS_SHOWN = 100;
 
 interface UndoRouteDeps extends ChangedValuesDeps, MaskDeps {
-  readonly sides: Sides;
+  readonly ensembleHandles: EnsembleHandles;
   readonly writes: GuardedWrites;
   readonly checks: JobChecks;
   readonly writer: ZnodeWriter;
@@ -54,8 +54,8 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
     },
     'GET /api/undo/forecast': async (request) => {
       const { op, path, bytes = '0' } = request.query;
-      const { sides, writes, identity, quotas } = deps;
-      const tools = { ...sides.here, writes, identity, quotas };
+      const { ensembleHandles, writes, identity, quotas } = deps;
+      const tools = { ...ensembleHandles.current, writes, identity, quotas };
       const warnings = await singleWriteWarnings(
         tools,
         { op, path, bytes: Number(bytes), acl: null },

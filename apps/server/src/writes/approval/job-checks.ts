@@ -5,11 +5,11 @@ import { forPast, isMovedUnder } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
+import type { EnsembleHandles } from '../jobs/ensemble-handles.ts';
 import type { Job } from '../jobs/job.ts';
 import { permitMoments, readsPast } from '../jobs/job-moment.ts';
 import type { JobGate } from '../jobs/job-runner.ts';
 import type { JobSpec } from '../jobs/job-spec.ts';
-import type { Sides } from '../jobs/sides.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
 import { requireConfirmed } from '../znodes/write-limits.ts';
 import type { Approvals } from './approvals.ts';
@@ -22,7 +22,7 @@ const COMPARING_KINDS: readonly JobKind[] = ['importPlan', 'import', 'restorePla
 export interface JobChecksOptions extends MaskDeps {
   readonly writes: GuardedWrites;
   readonly approvals: Approvals;
-  readonly sides: Sides;
+  readonly ensembleHandles: EnsembleHandles;
   readonly pastAt: (at: string) => Promise<PastTree>;
   readonly uncheckedMembersOf: (spec: JobSpec, resumedId?: string) => Promise<string[] | null>;
 }
@@ -41,7 +41,7 @@ export class JobChecks implements JobGate {
    * @throws the errors of `GuardedWrites.permit`
    */
   permit(spec: JobSpec): void {
-    const { may, writes, sides } = this.#options;
+    const { may, writes, ensembleHandles } = this.#options;
     const { kind, path, target, author, body } = spec;
     permitMoments(may, author, body);
     const written = writtenPaths(spec);
@@ -55,7 +55,7 @@ export class JobChecks implements JobGate {
     if (plansCopy && !may(author, 'edit', target)) throw apiError('NO_RIGHT', { about: 'edit' });
     if (kind !== 'copy' && kind !== 'move' && !plansCopy) return;
     const { paths = [path] } = body;
-    for (const each of paths) permitCopy(sides.sourceOf(spec), each, author);
+    for (const each of paths) permitCopy(ensembleHandles.sourceOf(spec), each, author);
   }
 
   /**
@@ -104,15 +104,15 @@ export class JobChecks implements JobGate {
   /** Audits a job that will show, copy or compare masked data. Returns whether it will. */
   async #recordReveal(spec: JobSpec): Promise<boolean> {
     const { kind, path, target, author } = spec;
-    const side = this.#options.sides.sourceOf(spec);
-    const { rules, may } = readsPast(spec) ? forPast(side) : side;
+    const sourceEnsemble = this.#options.ensembleHandles.sourceOf(spec);
+    const { rules, may } = readsPast(spec) ? forPast(sourceEnsemble) : sourceEnsemble;
     const read = COMPARING_KINDS.includes(kind)
       ? (target ?? path)
       : REVEALING_KINDS.includes(kind)
         ? path
         : null;
     if (read === null || !rules().masksBelow(read) || !may(author, 'reveal')) return false;
-    await recordReveal(side, read, author);
+    await recordReveal(sourceEnsemble, read, author);
     return true;
   }
 }

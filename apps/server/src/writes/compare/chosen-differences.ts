@@ -17,21 +17,21 @@ import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
+import { type EnsembleHandle, type EnsembleHandles, systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { readNode, type SubtreeNode } from '../jobs/read-subtree.ts';
-import { type Side, type Sides, systemPathOf } from '../jobs/sides.ts';
 import type { Uploads } from '../jobs/uploads.ts';
 import { aclText, dataField } from '../transfer/node-line.ts';
 
 export interface ChoiceDeps {
-  readonly sides: Sides;
+  readonly ensembleHandles: EnsembleHandles;
   readonly jobs: JobRunner;
   readonly uploads: Uploads;
 }
 
 interface DifferenceSelection {
-  readonly here: Side;
-  readonly other: Side;
+  readonly here: EnsembleHandle;
+  readonly other: EnsembleHandle;
   readonly compared: CompareBody;
   readonly withAcls: boolean;
   /** The last zxid of this side and of the other one when the comparison began. */
@@ -45,14 +45,14 @@ interface DifferenceSelection {
  * @throws PLAN_NOT_READY, NO_RIGHT, SUBTREE_CHANGED, NOAUTH, and the errors of `Uploads.save`
  */
 export async function storeChosen(
-  { sides, jobs, uploads }: ChoiceDeps,
+  { ensembleHandles, jobs, uploads }: ChoiceDeps,
   { id, paths, withAcls }: ChooseDifferencesBody,
   author: Author,
 ): Promise<UploadResult> {
   const { state, digest } = jobs.view(id);
   const compared = jobs.body(id, 'compare');
   if (state !== 'done' || !fits(compareBody, compared)) throw apiError('PLAN_NOT_READY');
-  const [here, other] = [sides.here, sides.other(compared, author)];
+  const [here, other] = [ensembleHandles.current, ensembleHandles.other(compared, author)];
   if (other !== here && !other.may(author, 'export')) throw apiError('NO_RIGHT', { about: 'export' });
   const wanted = new Set(paths);
   const items = (await jobs.allItems(id)).filter(
@@ -134,7 +134,7 @@ async function* linesOf(
 }
 
 /** Returns the ACL of a znode or, if it does not exist, of its nearest ancestor that does. */
-async function nearestAcl(side: Side, path: string): Promise<readonly AclView[]> {
+async function nearestAcl(side: EnsembleHandle, path: string): Promise<readonly AclView[]> {
   const found = await side.tree.acl(path);
   if (typeof found === 'object') return found.acl;
   const parent = parentOrNull(path);

@@ -5,9 +5,9 @@ import { hiddenFrom } from '../../auth/access/masks.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
+import { type EnsembleHandle, type EnsembleHandles, systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { Job } from '../jobs/job.ts';
 import { readNode, type SubtreeNode, syncWithLeader } from '../jobs/read-subtree.ts';
-import { type Side, type Sides, systemPathOf } from '../jobs/sides.ts';
 import { nodeDifference } from './node-difference.ts';
 
 /** A subtree that exists on one side only. */
@@ -24,16 +24,19 @@ interface Pair {
 }
 
 /** Compares two subtrees: data, ACLs, sequence counters and kinds. It reads both ensembles, not their replicas. */
-export async function compareTrees(job: Job<'compare'>, sides: Sides): Promise<void> {
+export async function compareTrees(job: Job<'compare'>, ensembleHandles: EnsembleHandles): Promise<void> {
   const body = job.spec.body;
   const { author } = job;
-  const [here, other] = [sides.here, sides.other(body, author)];
+  const [here, other] = [ensembleHandles.current, ensembleHandles.other(body, author)];
   const toOther = (path: string): string => movedPath(path, body.path, body.otherPath);
   job.names('differs', 'onlyHere', 'onlyOther', 'uncompared', 'equal', 'skipped');
   const isMaskedHere = await begin(job, here, body.path);
   const isMaskedInOther = await begin(job, other, body.otherPath);
   job.digest([here, other].map(({ client }) => hex64(client().lastZxid)).join(' '));
-  const forWalk = (side: Side): Side => ({ ...side, tree: inBulk(side.tree, job.reading()) });
+  const forWalk = (side: EnsembleHandle): EnsembleHandle => ({
+    ...side,
+    tree: inBulk(side.tree, job.reading()),
+  });
   const [ours, theirs] = [forWalk(here), forWalk(other)];
   const visit: Visit<Pair> = async (path) => {
     const [a, b] = await Promise.all([read(ours, path), read(theirs, toOther(path))]);
@@ -60,7 +63,7 @@ export async function compareTrees(job: Job<'compare'>, sides: Sides): Promise<v
     for await (const { found, queued } of walk([body.path], visit, options)) {
       if (queued + job.view.done > JOB_NODES_MAX) throw apiError('TOO_MANY_NODES');
       // The author may have lost the right to view the other ensemble meanwhile.
-      sides.other(body, author);
+      ensembleHandles.other(body, author);
       for (const { path, here: a, other: b } of found) {
         if ([a, b].every((node) => node === null || node.made.kind === 'ephemeral')) job.add('skipped');
         else if (a === null || b === null) job.add(missing.add(a === null ? 'onlyOther' : 'onlyHere', path));
@@ -79,7 +82,11 @@ export async function compareTrees(job: Job<'compare'>, sides: Sides): Promise<v
 }
 
 /** Prepares one side, and returns the test for values that stay masked. */
-async function begin(job: Job<'compare'>, side: Side, root: string): Promise<(path: string) => boolean> {
+async function begin(
+  job: Job<'compare'>,
+  side: EnsembleHandle,
+  root: string,
+): Promise<(path: string) => boolean> {
   const reveals = side.rules().masksBelow(root) && side.may(job.author, 'reveal');
   if (reveals) await recordReveal(side, root, job.author);
   await syncWithLeader(job, side);
@@ -87,7 +94,7 @@ async function begin(job: Job<'compare'>, side: Side, root: string): Promise<(pa
   return (path) => (reveals ? hiddenFrom(side, job.author)(path) : side.rules().isMasked(path));
 }
 
-async function read(side: Side, path: string): ReturnType<typeof readNode> {
+async function read(side: EnsembleHandle, path: string): ReturnType<typeof readNode> {
   const found = await readNode(side, path, { data: true, acl: true });
   if (found === null || path !== '/') return found;
   return { ...found, children: found.children.filter((name) => `/${name}` !== systemPathOf(side)) };

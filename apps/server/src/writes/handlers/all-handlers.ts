@@ -63,7 +63,7 @@ export function allHandlers(context: JobContext): JobHandlers {
     context.moves.during(job, () => context.undo.stamp(job.author).atMs ?? context.wallMs(), run, sources);
   return {
     ...readHandlers(async () => context),
-    compare: (job) => compareTrees(job, context.sides),
+    compare: (job) => compareTrees(job, context.ensembleHandles),
     aclPlan: preview(planAcls),
     cleanupPlan: preview(planCleanup),
     copyPlan: preview(planCopy),

@@ -20,7 +20,7 @@ const ADDING: readonly JobKind[] = ['copy', 'import', 'restore'];
 export async function undoAll(job: Job<'undo'>, context: JobContext, steps: JobSteps): Promise<void> {
   const { id } = job.spec.body;
   const record = await context.undo.record(id);
-  const { here } = context.sides;
+  const { current: here } = context.ensembleHandles;
   if (permitUndo(here, record.steps, job.author)) await recordReveal(here, job.spec.path, job.author);
   if (record.lost > 0) {
     job.add('undoLost', record.lost);

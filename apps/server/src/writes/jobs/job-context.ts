@@ -8,10 +8,10 @@ import type { UnfinishedMark } from '../acl/unfinished-mark.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { UndoStore } from '../undo/undo-store.ts';
 import type { Quotas } from '../znodes/quotas.ts';
+import type { EnsembleHandles } from './ensemble-handles.ts';
 import type { JobRunner } from './job-runner.ts';
 import type { Moves } from './moves.ts';
 import type { Sources } from './read-subtree.ts';
-import type { Sides } from './sides.ts';
 import type { Uploads } from './uploads.ts';
 
 /** Dependencies of the jobs. */
@@ -25,7 +25,7 @@ export interface JobContext extends Required<Sources> {
   readonly quotas: Quotas;
   readonly jobs: JobRunner;
   readonly uploads: Uploads;
-  readonly sides: Sides;
+  readonly ensembleHandles: EnsembleHandles;
   readonly listings: Listings;
   /** Returns who owns the znodes of a tree, as it is from now on. */
   readonly ownersIn: (tree: TreeReader) => OwnerLookup;

@@ -2,11 +2,11 @@ import { isMaskedAcl } from '@vivarium/contract';
 import { isWithin, movedPath } from '@vivarium/jute';
 import { hiddenFrom } from '../../auth/access/masks.ts';
 import { apiError } from '../../base/faults.ts';
+import { systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { readSubtree, STATS_ONLY, type SubtreeNode, sourceNodeOf } from '../jobs/read-subtree.ts';
 import { selectedTops } from '../jobs/selection.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
-import { systemPathOf } from '../jobs/sides.ts';
 import { currentReaderOf } from '../plans/current-node.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { everythingOf } from '../plans/step.ts';
@@ -36,8 +36,8 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   const isMasked = (path: string): boolean => context.isMasked(job.author, path);
   const checks = await StepChecks.open(job, context, target, ...(kind === 'move' ? [from] : []));
   const read = currentReaderOf(job, context);
-  const side = context.sides.sourceOf(job.spec);
-  const isForeign = side !== context.sides.here;
+  const sourceEnsemble = context.ensembleHandles.sourceOf(job.spec);
+  const isForeign = sourceEnsemble !== context.ensembleHandles.current;
   const planner = new TargetPlanner(draft, {
     kind: 'copy',
     read,
@@ -47,7 +47,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
     isForeign,
   });
   const containers = new LikelyContainers();
-  const except = [systemPathOf(side), ...(isForeign ? [] : [target])];
+  const except = [systemPathOf(sourceEnsemble), ...(isForeign ? [] : [target])];
   const compared = body.selection && !body.selection.asListed ? { path: from } : body;
   const { kept, isTicked, hasChanged } = await readSelection(job, context, compared, {
     deletes: kind === 'move',
@@ -58,8 +58,14 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   const tops =
     selected === undefined ? [from].filter(only) : await placeSelection(planning, planner, selected, target);
   const source: NodeToDelete[] = [];
-  for await (const chunk of readSubtree(job, side, from, { data: true, acl: true, except, tops, only })) {
-    const isSourceMasked = hiddenFrom(side, job.author);
+  for await (const chunk of readSubtree(job, sourceEnsemble, from, {
+    data: true,
+    acl: true,
+    except,
+    tops,
+    only,
+  })) {
+    const isSourceMasked = hiddenFrom(sourceEnsemble, job.author);
     if (chunk.some(({ path }) => isSourceMasked(path))) throw apiError('NO_RIGHT', { about: 'reveal' });
     for (const node of chunk) {
       const { path, stat, made, acl, fault } = node;

@@ -1,8 +1,8 @@
 import { inParallel } from '@vivarium/base';
 import { isWithin, isWithinAny, movedPath, parentOf } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
+import { systemPathOf } from '../jobs/ensemble-handles.ts';
 import { syncWithLeader } from '../jobs/read-subtree.ts';
-import { systemPathOf } from '../jobs/sides.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { missingParent } from '../plans/wanted-node.ts';
 import type { TargetPlanner } from './target-planner.ts';
@@ -34,7 +34,8 @@ export async function placeSelection(
   const [areThere, areTaken] = [await exist(selected), await exist(selected.map(placeOf))];
   const free: string[] = [];
   for (const [index, path] of selected.entries()) {
-    if (isWithin(path, systemPathOf(context.sides.here))) draft.leaveOut('failed', path, 'PROTECTED');
+    if (isWithin(path, systemPathOf(context.ensembleHandles.current)))
+      draft.leaveOut('failed', path, 'PROTECTED');
     else if (!areThere[index]) draft.leaveOut('failed', path, 'NONODE');
     else if (areTaken[index]) draft.leaveOut('failed', placeOf(path), 'NODEEXISTS');
     else free.push(path);

@@ -22,7 +22,7 @@ export async function planEdit({ job, context, draft }: PlannerContext<'editPlan
   await syncWithLeader(job, context);
   const checks = await StepChecks.open(job, context, job.spec.path);
   const read = currentReaderOf(job, context);
-  const { isMasked } = context.sides.here.rules();
+  const { isMasked } = context.ensembleHandles.current.rules();
   const requests: number[] = [];
   for (let from = 0; from < edits.length; from += CHUNK) {
     const chunk = edits.slice(from, from + CHUNK);

@@ -3,8 +3,8 @@ import { type PlanReplacements, REPLACEMENTS_SHOWN } from '@vivarium/contract';
 import { isWithin, Perms } from '@vivarium/jute';
 import { type Bytes, isJson, type ReplacedText, replaceText } from '@vivarium/values';
 import { apiError } from '../../base/faults.ts';
+import { systemPathOf } from '../jobs/ensemble-handles.ts';
 import { syncWithLeader } from '../jobs/read-subtree.ts';
-import { systemPathOf } from '../jobs/sides.ts';
 import { type CurrentNodeResult, currentReaderOf, isSameData } from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
@@ -32,7 +32,7 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
   for (const [why, path] of kept) draft.leaveOut('kept', path, why);
   const paths = job.spec.body.paths.filter((path) => isTicked({ op: 'change', path }));
   // The plan could not show the differences of a masked value, and its row would say that the value has the text.
-  const { isMasked } = context.sides.here.rules();
+  const { isMasked } = context.ensembleHandles.current.rules();
   const open = paths.filter((path) => !isMasked(path));
   draft.report.add('masked', paths.length - open.length);
   await syncWithLeader(job, context);
@@ -62,7 +62,7 @@ async function planValue(
   node: CurrentNodeResult,
 ): Promise<string | null> {
   const wanted = job.spec.body;
-  if (isWithin(path, systemPathOf(context.sides.here))) return 'PROTECTED';
+  if (isWithin(path, systemPathOf(context.ensembleHandles.current))) return 'PROTECTED';
   if (node === null) return 'NONODE';
   if (node === 'NOAUTH' || node.data === undefined) return 'NOAUTH';
   if (node.made.kind === 'ephemeral') {

@@ -1,9 +1,9 @@
 import { isWithin, isWithinAny, parentOf } from '@vivarium/jute';
+import { systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { Job } from '../jobs/job.ts';
 import type { ReadJobContext } from '../jobs/job-context.ts';
 import { readSubtree, type SubtreeNode } from '../jobs/read-subtree.ts';
 import { markedBy, selectedTops } from '../jobs/selection.ts';
-import { systemPathOf } from '../jobs/sides.ts';
 import { releasedCleanupSteps } from '../plans/cleanup-file.ts';
 import { StoredPlan } from '../plans/plan-file.ts';
 

@@ -116,7 +116,7 @@ export class StepRunner {
     const { id, author, spec } = this.#job;
     // Since the plan was made, the author may have lost a right at the source, or the source may have been masked.
     const since = { sinceMs: readSinceMs(id, spec), exceptJob: id };
-    const isMasked = hiddenFrom(forPast(this.#context.sides.sourceOf(spec), since), author);
+    const isMasked = hiddenFrom(forPast(this.#context.ensembleHandles.sourceOf(spec), since), author);
     if (steps.some((step) => step.op === 'create' && step.from && isMasked(step.from)))
       throw apiError('NO_RIGHT', { about: 'reveal' });
     await this.#maker.learnIdentities(steps);
