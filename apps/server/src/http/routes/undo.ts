@@ -37,7 +37,7 @@ interface UndoRouteDeps extends ChangedValuesDeps, MaskDeps {
 export const undoRoutes = (deps: UndoRouteDeps): Routes =>
   implement('undo', {
     'GET /api/undo': async ({ principal, query: { id } }) => {
-      const { steps, lost } = await deps.undo.record(id);
+      const { steps, lost } = await deps.undo.readRecord(id);
       const shown = (await rebased(deps.undo, id, steps.slice(0, STEPS_SHOWN))).map((step) => ({
         op: step.op,
         path: step.path,
@@ -79,7 +79,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const { body } = request;
       const { id, guard } = body;
       const author = { ...authorOf(request, guard), undoes: id };
-      const { steps, lost } = await deps.undo.record(id);
+      const { steps, lost } = await deps.undo.readRecord(id);
       const [step] = steps.length === 1 ? await rebased(deps.undo, id, steps) : steps;
       if (step === undefined) throw apiError('NOT_UNDOABLE');
       const spec: JobSpec = { kind: 'undo', ...undoScope(steps), target: null, query: id, body, author };

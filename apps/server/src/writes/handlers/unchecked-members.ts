@@ -37,7 +37,7 @@ async function* plannedSteps(
   resumedId?: string,
 ): AsyncGenerator<PlannedStep[]> {
   if (spec.kind === 'undo') {
-    const { steps } = await undo.record(spec.body.id);
+    const { steps } = await undo.readRecord(spec.body.id);
     const parents = new Set<string>();
     yield steps.filter((step) => step.op !== 'setQuota').map((step) => stepOf(step, parents));
     return;

@@ -19,7 +19,7 @@ const ADDING: readonly JobKind[] = ['copy', 'import', 'restore'];
 /** Carries out an undo, and keeps the steps that were left in its record, so that it can be repeated for them. */
 export async function undoAll(job: Job<'undo'>, context: JobContext, steps: JobSteps): Promise<void> {
   const { id } = job.spec.body;
-  const record = await context.undo.record(id);
+  const record = await context.undo.readRecord(id);
   const { current: here } = context.ensembleHandles;
   if (permitUndo(here, record.steps, job.author)) await recordReveal(here, job.spec.path, job.author);
   if (record.lost > 0) {

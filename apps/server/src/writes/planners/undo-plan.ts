@@ -24,7 +24,7 @@ const PATHS_LISTED = 10;
 /** Plans an undo from its record. A step applies only if the znode is still as the undone write left it. */
 export async function planUndo({ job, context, draft }: PlannerContext<'undo'>): Promise<void> {
   const { id } = job.spec.body;
-  const { steps, lost } = await context.undo.record(id);
+  const { steps, lost } = await context.undo.readRecord(id);
   // Jobs never set quotas, so this filter only narrows the type.
   const stored = parentsFirst(
     (await rebased(context.undo, id, steps)).filter((step) => step.op !== 'setQuota'),

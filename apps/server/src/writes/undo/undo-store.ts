@@ -185,16 +185,16 @@ export class UndoStore {
     return steps && this.offer(id, steps.length);
   }
 
-  /** Returns the steps of `record`. */
+  /** Returns the steps of `readRecord`. */
   async read(id: string): Promise<UndoStep[]> {
-    return (await this.record(id)).steps;
+    return (await this.readRecord(id)).steps;
   }
 
   /**
    * Returns what undoes a job or a single write. Of a damaged file, it has the complete lines.
    * @throws NOT_UNDOABLE, OTHER_ENSEMBLE, NEWER_FORMAT; FILE_DAMAGED if no line is complete
    */
-  async record(id: string): Promise<UndoRecord> {
+  async readRecord(id: string): Promise<UndoRecord> {
     if (!this.has(id)) throw this.#missing(id);
     const file = this.#file(id);
     const steps = await this.#last.read(file);

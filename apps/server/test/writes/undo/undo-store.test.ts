@@ -61,7 +61,7 @@ describe('stored inverses of a job', () => {
     expect(await store.read('job')).toEqual(steps.slice(1).reverse());
     const file = join(dir, 'job.jsonl');
     await writeFile(file, (await readFile(file)).subarray(0, -10));
-    expect([(await store.record('job')).lost, (await store.record('job')).lost]).toEqual([1, 1]);
+    expect([(await store.readRecord('job')).lost, (await store.readRecord('job')).lost]).toEqual([1, 1]);
   });
 
   it('contain only the writes that happened once the job has ended, last write first', async () => {
@@ -108,7 +108,7 @@ describe('stored inverses of a job', () => {
     await appendFile(join(dir, 'job.jsonl'), '{"op":"del');
     const after = await open();
     expect(await after.offerOf('job')).toMatchObject({ writes: 1 });
-    expect(await after.record('job')).toEqual({ steps: [taken('/a')], lost: 0 });
+    expect(await after.readRecord('job')).toEqual({ steps: [taken('/a')], lost: 0 });
   });
 
   it.each([
@@ -120,12 +120,12 @@ describe('stored inverses of a job', () => {
     const file = join(dir, 'job.jsonl');
     await writeFile(file, cut(await readFile(file, 'utf8')));
     const store = await open();
-    expect(await store.record('job')).toEqual({ steps: ['/b', '/a'].map(taken), lost: 1 });
+    expect(await store.readRecord('job')).toEqual({ steps: ['/b', '/a'].map(taken), lost: 1 });
     const ledger = await store.begin('job');
     await ledger.plan([taken('/d')]);
     ledger.did(taken('/d'));
     expect(await ledger.close()).toMatchObject({ writes: 3 });
-    expect(await store.record('job')).toEqual({ steps: ['/d', '/b', '/a'].map(taken), lost: 1 });
+    expect(await store.readRecord('job')).toEqual({ steps: ['/d', '/b', '/a'].map(taken), lost: 1 });
   });
 
   it('keep every complete line and count the lost ones, wherever the file of a killed job is cut', async () => {
@@ -139,8 +139,8 @@ describe('stored inverses of a job', () => {
       const part = text.slice(0, end);
       await writeFile(file, part);
       const whole = steps.filter((step) => part.includes(JSON.stringify(step))).reverse();
-      if (whole.length === 0) await expect(store.record('job')).rejects.toThrow('FILE_DAMAGED');
-      else expect(await store.record('job')).toEqual({ steps: whole, lost: 3 - whole.length });
+      if (whole.length === 0) await expect(store.readRecord('job')).rejects.toThrow('FILE_DAMAGED');
+      else expect(await store.readRecord('job')).toEqual({ steps: whole, lost: 3 - whole.length });
     }
   });
 
@@ -165,7 +165,7 @@ describe('stored inverses of a job', () => {
     await ledger.plan([taken('/d')]);
     ledger.did(taken('/d'));
     await ledger.close();
-    expect(await store.record('job')).toEqual({ steps: ['/d', '/c', '/a'].map(taken), lost: 1 });
+    expect(await store.readRecord('job')).toEqual({ steps: ['/d', '/c', '/a'].map(taken), lost: 1 });
   });
 
   it('are deleted if no write happened', async () => {
@@ -184,7 +184,7 @@ describe('stored inverses of a job', () => {
     const large: UndoStep = { op: 'create', path: '/b', data, acl: [], kind: 'persistent', ttlMs: null };
     await expect(ledger.plan([large])).rejects.toThrow(UndoFull);
     expect(await ledger.close()).toMatchObject({ writes: 1 });
-    expect(await store.record('job')).toEqual({ steps: [taken('/a')], lost: 0 });
+    expect(await store.readRecord('job')).toEqual({ steps: [taken('/a')], lost: 0 });
   });
 });
 
@@ -196,7 +196,7 @@ describe('the history in the undo records', () => {
     expect([await paths(store, 'job'), store.isUndone('job')]).toEqual([['/b'], false]);
     await store.markUndone('job');
     const after = await open();
-    await expect(after.record('job')).rejects.toThrow('NOT_UNDOABLE');
+    await expect(after.readRecord('job')).rejects.toThrow('NOT_UNDOABLE');
     expect(after.bytes).toBe(store.bytes);
     for (const path of ['/a', '/b'])
       expect((await ownHistory(after, path, undefined)).changes).toMatchObject([
