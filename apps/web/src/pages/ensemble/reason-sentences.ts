@@ -45,7 +45,7 @@ function ofMembers(ensemble: EnsembleView, t: EnsembleTranslate): string[] {
   // The top bar says that no member answers, and each row of the table says why.
   if (standing.verdict.kind === 'unreachable') return [];
   const isolated = new Set(members.filter((each) => each.isolated).map(({ id }) => id));
-  const cuts = standing.cuts.filter(({ a, b }) => !isolated.has(a) && !isolated.has(b));
+  const cutLinks = standing.cuts.filter(({ a, b }) => !isolated.has(a) && !isolated.has(b));
   const sentences = members.flatMap((member): string[] => {
     const { name, phase } = member;
     // The row of a member that does not answer says so.
@@ -58,9 +58,9 @@ function ofMembers(ensemble: EnsembleView, t: EnsembleTranslate): string[] {
     if (standing.verdict.kind !== 'led') return [];
     return phase === 'discovery' || phase === 'synchronization' ? [t('reason.syncing', { name })] : [];
   });
-  if (cuts.length === 0) return sentences;
-  const names = cuts.map(({ a, b }) => `${nameOfMember(ensemble, a)} – ${nameOfMember(ensemble, b)}`);
-  return [...sentences, t('reason.cuts', { n: cuts.length, names: names.join(', ') })];
+  if (cutLinks.length === 0) return sentences;
+  const names = cutLinks.map(({ a, b }) => `${nameOfMember(ensemble, a)} – ${nameOfMember(ensemble, b)}`);
+  return [...sentences, t('reason.cuts', { n: cutLinks.length, names: names.join(', ') })];
 }
 
 function ofSetUp(ensemble: EnsembleView, t: EnsembleTranslate, explain: Explain): string[] {

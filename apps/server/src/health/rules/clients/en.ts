@@ -3,7 +3,7 @@ import type { LocalText } from '@vivarium/contract';
 import type { SilentSessionState } from '../../facts/session-ends.ts';
 import { limitsEn } from './limits-en.ts';
 import { listing } from './listing.ts';
-import type { Cuts } from './repeated-cuts.ts';
+import type { Cuts } from './repeated-disconnects.ts';
 
 export interface ClientHost {
   readonly host: string;

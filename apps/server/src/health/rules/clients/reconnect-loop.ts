@@ -12,7 +12,7 @@ import { hasLogs, isRecent, logged } from '../logs/logged.ts';
 import { byHost } from './busy-hosts.ts';
 import { awaitingRepeat, connectGaps, LOGGED_MS } from './connect-gaps.ts';
 import { localize } from './localize.ts';
-import { countedCuts, loggedCuts, mayBeCut } from './repeated-cuts.ts';
+import { countedCuts, loggedDisconnects, mayBeCut } from './repeated-disconnects.ts';
 
 /** A session that had this many connections in the last five answers to `cons` is in a loop. */
 const CONNECTIONS = 4;
@@ -77,12 +77,12 @@ export const reconnectLoop = defineRule({
     const gaps = connectGaps(answers, seen !== null, context);
     if (found.length > 0) return { found, gaps };
     const least = Math.ceil(CUT_SHARE * context.limit);
-    const cuts = loggedCuts(serverLogs ?? [], context.nowMs) ?? countedCuts(past, least);
-    if (cuts === null) {
+    const disconnects = loggedDisconnects(serverLogs ?? [], context.nowMs) ?? countedCuts(past, least);
+    if (disconnects === null) {
       const isSuspected = gaps.length === 0 && mayBeCut(answers ?? [], traffic, least, context.nowMs);
       return { gaps: isSuspected ? awaitingRepeat(context) : gaps };
     }
-    const texts = localize((t) => t.reconnectLoop.cut(cuts));
+    const texts = localize((t) => t.reconnectLoop.cut(disconnects));
     return { gaps, found: [{ ...aboutEnsemble(status.members), level: 'soon', texts, ...SEARCH }] };
   },
 });

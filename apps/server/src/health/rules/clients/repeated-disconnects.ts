@@ -27,7 +27,7 @@ const YOUNG_MS = 65_000;
 const SETTLED_MS = 15_000;
 
 /** Returns the sessions that the logs of all members show losing a connection at least three times. */
-export function loggedCuts(logs: readonly MemberLogFact[], nowMs: number): Cuts | null {
+export function loggedDisconnects(logs: readonly MemberLogFact[], nowMs: number): Cuts | null {
   const losses = logs.flatMap(({ path, lostConnections = [], lagMs = 0 }) =>
     lostConnections.flatMap(({ session, client, atMs }) =>
       atMs.flatMap((at) =>
