@@ -104,8 +104,8 @@ function verdictOf(
   target: string,
   { changed, missing, different, undeleted, unreadable }: ZnodesByOutcome,
 ): string {
-  const lost = missing.length + different.length;
-  if (lost > 0) return `${target} lacks writes to ${plural(lost, 'znode')}`;
+  const lostCount = missing.length + different.length;
+  if (lostCount > 0) return `${target} lacks writes to ${plural(lostCount, 'znode')}`;
   if (undeleted.length > 0) return `${target} may lack ${plural(undeleted.length, 'delete')}`;
   if (unreadable.length > 0) return 'not all znodes could be compared';
   return changed.length > 0

@@ -41,12 +41,12 @@ export function LinkBanner() {
   }
   const silentS = heardAtMs === null ? null : Math.max(0, Math.round((nowMs - heardAtMs) / 1_000));
   const retryS = Math.max(0, Math.ceil((link.retryAtMs - nowMs) / 1_000));
-  const lost = retryS > 0 ? t('link.lost', { s: retryS }) : t('link.lostNow');
+  const lostText = retryS > 0 ? t('link.lost', { s: retryS }) : t('link.lostNow');
   return (
     <div className={css.banner}>
       <div role="alert" className={css.line}>
         <Unplug size={16} />
-        <strong>{link.isStarting ? t('link.starting') : lost}</strong>
+        <strong>{link.isStarting ? t('link.starting') : lostText}</strong>
         {heardAtMs !== null && silentS !== null ? (
           <span>{t('link.asOf', { time: formatTime(heardAtMs), s: silentS })}</span>
         ) : null}

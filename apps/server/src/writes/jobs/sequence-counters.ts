@@ -118,7 +118,7 @@ export function isTooFar({ reached, wanted }: Pick<Shortfall, 'reached' | 'wante
 
 /** Summarises the counters for a plan that is not a job. */
 export function counterPlan(shortfalls: readonly Shortfall[]): CounterPlan {
-  const lost = shortfalls.filter(isTooFar);
-  const lostPaths = lost.slice(0, PATHS_LISTED).map(({ path }) => path);
-  return { due: shortfalls.length - lost.length, lost: lost.length, lostPaths };
+  const lostCounters = shortfalls.filter(isTooFar);
+  const lostPaths = lostCounters.slice(0, PATHS_LISTED).map(({ path }) => path);
+  return { due: shortfalls.length - lostCounters.length, lost: lostCounters.length, lostPaths };
 }

@@ -41,8 +41,8 @@ export async function planDelete(planning: PlannerContext<'deletePlan' | 'delete
     job.advance(chunk.length);
   }
   report.add('owners', owners.size);
-  const lost = (await counters.planned()).filter(isTooFar).length;
-  if (lost > 0) report.add('countersLost', lost);
+  const lostCounters = (await counters.planned()).filter(isTooFar).length;
+  if (lostCounters > 0) report.add('countersLost', lostCounters);
   const watches = await context.watchesOn(nodes.map(({ path }) => path));
   if (watches !== null) report.add('watches', watches);
   const actualDigest = digest.digest('hex');

@@ -63,9 +63,9 @@ function Outcome({ job }: { readonly job: JobView }) {
   const isOver = job.endedAtMs !== null;
   const changed = isOver ? sumOf(counts, 'changedSince', 'changedLater') : 0;
   const left = isOver ? sumOf(counts, 'failed', 'missed', 'undoFull') : 0;
-  const lost = sumOf(counts, 'undoLost');
+  const lostCount = sumOf(counts, 'undoLost');
   const isExplained =
-    job.state === 'waiting' || (job.fault?.code === 'PARTLY_DONE' && changed + left + lost > 0);
+    job.state === 'waiting' || (job.fault?.code === 'PARTLY_DONE' && changed + left + lostCount > 0);
   return (
     <>
       <JobCounts counts={counts} isAtMost={job.isAtMost === true} />
@@ -80,7 +80,7 @@ function Outcome({ job }: { readonly job: JobView }) {
       {left === 0 ? null : (
         <p className={css.warn}>{t(job.items > 0 ? 'says.partial' : 'says.unlisted', { n: left })}</p>
       )}
-      {lost === 0 ? null : <p className={css.warn}>{t('says.undoLost', { n: lost })}</p>}
+      {lostCount === 0 ? null : <p className={css.warn}>{t('says.undoLost', { n: lostCount })}</p>}
       {job.kind === 'move' && stateKey(job) === 'state.partial' ? (
         <p className={css.warn}>{t('says.halfMoved')}</p>
       ) : null}

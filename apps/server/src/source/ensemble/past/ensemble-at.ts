@@ -45,8 +45,9 @@ export function ensembleAt(past: EnsemblePast, atMs: number, timeoutMs: number |
     forMs: Math.round(lengthOf(period)),
     beforeMs: Math.round(Math.max(0, atMs - (period.toMs ?? atMs))),
   });
-  const lost = longest('noQuorum');
-  if (lost !== undefined && lengthOf(lost) >= NO_QUORUM_MIN_MS) return found('noQuorum', lost);
+  const quorumLoss = longest('noQuorum');
+  if (quorumLoss !== undefined && lengthOf(quorumLoss) >= NO_QUORUM_MIN_MS)
+    return found('noQuorum', quorumLoss);
   if (election !== undefined) return found('election', election);
   const pause = longest('pause') ?? recorded.findLast(isStall);
   if (pause !== undefined) return found('pause', pause);
