@@ -50,14 +50,14 @@ export async function backUpAndPrune(deps: CycleDeps): Promise<Cycle> {
   const { store, keep, signal } = deps;
   const pruned: PruneResult = { deleted: [], damaged: [], failures: [] };
   const attempt = async (): Promise<Cycle['made']> => {
-    const made = await deps.make().catch((error: unknown) => asBackupError(error, store.storage.label));
+    const backup = await deps.make().catch((error: unknown) => asBackupError(error, store.storage.label));
     // While backups fail, old ones are all there is. Only a full disk gets better by deleting them.
-    const mayDelete = made instanceof BackupError ? made.isDiskFull : stateOf(made).state !== 'damaged';
+    const mayDelete = backup instanceof BackupError ? backup.isDiskFull : stateOf(backup).state !== 'damaged';
     if (keep !== null && mayDelete && signal?.aborted !== true)
-      await prune(deps, keep, made instanceof BackupError ? null : made.manifest.id, pruned).catch(
+      await prune(deps, keep, backup instanceof BackupError ? null : backup.manifest.id, pruned).catch(
         (error: unknown) => pruned.failures.push(asBackupError(error, store.storage.label)),
       );
-    return made;
+    return backup;
   };
   const first = await attempt();
   const isWorthRetry = first instanceof BackupError && pruned.deleted.length > 0 && signal?.aborted !== true;

@@ -118,7 +118,7 @@ async function make(
     // A source that is switched off is not worth a line in each mail of cron.
     const isTried = { tap: watch.tap, admin: watch.adminPort !== 0, walk: true };
     const skipped: string[] = [];
-    const made = await takeBackup(
+    const backup = await takeBackup(
       { storage, ensemble: ensembleOf(external), clients, encryptTo, isKeyMissing, wallMs },
       {
         sources,
@@ -129,7 +129,7 @@ async function make(
       },
     );
     for (const reason of skipped) print?.(reason);
-    return made;
+    return backup;
   } finally {
     await stack.close();
   }

@@ -84,8 +84,8 @@ async function lock(path: string): Promise<() => Promise<void>> {
       return () => rm(path, { force: true });
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-      const made = await stat(path).catch(nullIf(...MISSING));
-      if (made !== null && Date.now() - made.mtimeMs > LOCK_MS) await rm(path, { force: true });
+      const stats = await stat(path).catch(nullIf(...MISSING));
+      if (stats !== null && Date.now() - stats.mtimeMs > LOCK_MS) await rm(path, { force: true });
       else if (tries === LOCK_TRIES)
         throw new StartError(`another program is changing this file: ${path} exists`);
       else await delay(LOCK_PAUSE_MS);

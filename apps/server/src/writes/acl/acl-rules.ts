@@ -35,8 +35,8 @@ export function isStoredAs(
 ): boolean {
   const logins = stored.filter((entry) => !['world', 'ip'].includes(entry.scheme) && mayBeOurs(entry, us));
   const expanded = sent.flatMap((entry) => {
-    const made = entry.scheme === 'auth' ? logins.filter(({ perms }) => perms === entry.perms) : [];
-    return made.length === 0 ? [entry] : made;
+    const resolved = entry.scheme === 'auth' ? logins.filter(({ perms }) => perms === entry.perms) : [];
+    return resolved.length === 0 ? [entry] : resolved;
   });
   return isSameAcl(stored, expanded);
 }

@@ -105,10 +105,15 @@ function wantedOf(parent: Parent, reached: number): number {
 }
 
 /** Whether a counter must not be raised. Servers delete an empty container as soon as its counter is above 0. */
-function mustStay(parent: Parent, made: NodeKind | undefined, reached: number, children: number): boolean {
-  if (made?.kind === 'ephemeral') return true;
+function mustStay(
+  parent: Parent,
+  nodeKind: NodeKind | undefined,
+  reached: number,
+  children: number,
+): boolean {
+  if (nodeKind?.kind === 'ephemeral') return true;
   if (children > 0) return false;
-  if (made?.isKnown === true) return made.kind === 'container';
+  if (nodeKind?.isKnown === true) return nodeKind.kind === 'container';
   return parent.isNew ? parent.source?.kind === 'container' : reached === 0;
 }
 

@@ -68,7 +68,7 @@ function follow(restored: RestoredRevisions, path: string, part: VersionedField,
 async function restoredBy(records: AsyncIterable<FoundSteps>): Promise<RestoredRevisions> {
   /** The states that each record's writes replaced and that their undo made, by record, part and path. */
   const replaced = new Map<string, string>();
-  const made = new Map<string, Revision>();
+  const revisions = new Map<string, Revision>();
   /** The revisions that each record found or left, and the records between whose writes somebody else wrote. */
   const passed = new Set<string>();
   const broken = new Set<string>();
@@ -83,12 +83,12 @@ async function restoredBy(records: AsyncIterable<FoundSteps>): Promise<RestoredR
         else if (before && !passed.has(`${id} ${keyOf(path, part, before)}`)) broken.add(key);
         for (const each of [before, after]) if (each) passed.add(`${id} ${keyOf(path, part, each)}`);
         if (after && write?.undoes !== undefined && !isUnconfirmed(step))
-          made.set(`${write.undoes} ${part} ${path}`, after);
+          revisions.set(`${write.undoes} ${part} ${path}`, after);
       }
     }
   }
   const restored = new Map<string, Revision>();
-  for (const [write, after] of made) {
+  for (const [write, after] of revisions) {
     const before = replaced.get(write);
     if (before !== undefined && !broken.has(write)) restored.set(before, after);
   }

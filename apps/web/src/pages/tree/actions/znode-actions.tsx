@@ -101,9 +101,9 @@ function ActionDialog({
     finish(isGone ? next(aroundOpen, open) : undefined);
   };
   // A watch does not report znodes that the dashboard may not read, so list the parent again.
-  const show = (made: string): void => {
-    if (tree.model.node(made) === undefined) void tree.reload(parentOf(made));
-    void tree.reveal(made);
+  const show = (createdPath: string): void => {
+    if (tree.model.node(createdPath) === undefined) void tree.reload(parentOf(createdPath));
+    void tree.reveal(createdPath);
   };
   switch (what) {
     case 'create':
@@ -111,9 +111,9 @@ function ActionDialog({
         <CreateDialog
           parent={path}
           {...{ name, like, onClose }}
-          onMade={(made) => {
-            show(made);
-            finish(made);
+          onMade={(createdPath) => {
+            show(createdPath);
+            finish(createdPath);
           }}
           onAdded={show}
         />
