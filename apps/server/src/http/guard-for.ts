@@ -41,10 +41,10 @@ function warningsFor(
 
 function accessHere({ may, team, name }: GuardViewDeps, principal: Principal, person: Person): AccessHere {
   const rights = RIGHTS.filter((each) => may(principal, each));
-  const now = team?.current();
-  const declared = now?.ensembles.find((each) => each.name === name);
-  if (now === undefined || declared === undefined) return { role: null, rights, below: [] };
-  const lines = linesOf(now, person).filter((line) => isOn(line, now, name));
+  const current = team?.current();
+  const declared = current?.ensembles.find((each) => each.name === name);
+  if (current === undefined || declared === undefined) return { role: null, rights, below: [] };
+  const lines = linesOf(current, person).filter((line) => isOn(line, current, name));
   const role: Role | null = highest(lines.map((line) => line.role));
   const root = declared.chroot ?? '/';
   const below = writeLimits(lines).flatMap((top) => seenFrom(root, top));

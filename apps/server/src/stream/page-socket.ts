@@ -260,13 +260,13 @@ export class PageSocket implements Subscriber {
       this.#stuckAtMs = hub.nowMs;
       return;
     }
-    const now = state();
-    if (!('ensemble' in now)) {
+    const current = state();
+    if (!('ensemble' in current)) {
       this.#seq = hub.seq;
-      this.#sendBatch(now.jobs.filter(this.#options.seesJob).map((job) => ({ kind: 'job', job })));
+      this.#sendBatch(current.jobs.filter(this.#options.seesJob).map((job) => ({ kind: 'job', job })));
       return;
     }
-    const message = hub.reset(now);
+    const message = hub.reset(current);
     const own = shown({ kind: 'guard', guard: message.guard });
     if (own.kind === 'guard') message.guard = own.guard;
     message.jobs = message.jobs.filter(this.#options.seesJob).map(this.#options.shownJob);

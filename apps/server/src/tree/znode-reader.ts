@@ -85,8 +85,8 @@ export class ZnodeReader {
   /** Returns a node for viewing. While no member answers, returns its last known state, without its ACL. */
   async node(path: string): Promise<NodeView> {
     this.#deps.observer?.watchNode(path);
-    const now = this.read(path).then(({ view }) => view);
-    return this.#orLastKnown(now, async ({ replica, inSyncAtMs }) => {
+    const current = this.read(path).then(({ view }) => view);
+    return this.#orLastKnown(current, async ({ replica, inSyncAtMs }) => {
       const read = orThrow(
         await maskedTree(
           replicaTree(() => replica),
@@ -166,10 +166,10 @@ export class ZnodeReader {
   ): Promise<ChildrenPage> {
     const wanted = { after: after ?? null, limit: PAGE_ROWS, order, isDescending };
     const isReversed = order === 'name' && isDescending;
-    const now = this.#fromReplica(path, wanted).then(
+    const current = this.#fromReplica(path, wanted).then(
       async (page) => page ?? sortedIfWhole(await this.#fromTree(path, after, isReversed), wanted),
     );
-    return this.#orLastKnown(now, ({ replica, inSyncAtMs }) =>
+    return this.#orLastKnown(current, ({ replica, inSyncAtMs }) =>
       pageOf(path, replica.children(path, wanted), inSyncAtMs),
     );
   }
@@ -185,9 +185,9 @@ export class ZnodeReader {
     return counterOf(seen) === 0 || (await replica?.reaches(seen, CATCH_UP_MS)) ? replica : null;
   }
 
-  async #orLastKnown<T>(now: Promise<T>, from: (replica: AgedReplica) => T | Promise<T>): Promise<T> {
+  async #orLastKnown<T>(current: Promise<T>, from: (replica: AgedReplica) => T | Promise<T>): Promise<T> {
     try {
-      return await now;
+      return await current;
     } catch (error) {
       const replica = isTransient(error) ? (this.#deps.lastKnown?.() ?? null) : null;
       if (replica === null) throw error;

@@ -15,7 +15,7 @@ import { FaultNote } from '../shared/ui/fault-note.tsx';
  * this is a new ensemble. Writes are blocked until the user answers.
  */
 export function DoubtBanner() {
-  const doubt = useStream((now) => now.guard?.doubt ?? null);
+  const doubt = useStream((state) => state.guard?.doubt ?? null);
   return doubt === null ? null : <Doubt doubt={doubt} />;
 }
 

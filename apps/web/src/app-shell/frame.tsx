@@ -61,7 +61,7 @@ export function Frame() {
   const isDark = useStream(isLeaderless);
   const isMissing = useStream(({ link }) => link.state === 'refused' && link.fault.code === 'NOT_FOUND');
   const standing = useStandingSigns();
-  const isLoud = useStream((now) => now.guard?.tag === LOUD_TAG);
+  const isLoud = useStream((state) => state.guard?.tag === LOUD_TAG);
   const isPhone = useIsPhone();
   const at = useAt();
   const { isMoving } = useMotion();
@@ -107,11 +107,11 @@ export function Frame() {
 
 function Banners() {
   const hasProblem = useStream(hasConnectionProblem);
-  const isShared = useStream((now) => now.ensemble?.members.some((each) => each.isShared) === true);
+  const isShared = useStream((state) => state.ensemble?.members.some((each) => each.isShared) === true);
   const lacksOthers = useStream(
     ({ ensemble }) => ensemble !== null && lacksOtherAddresses(ensemble.standing.verdict, ensemble.members),
   );
-  const hasFileProblems = useStream((now) => now.fileProblems.length > 0);
+  const hasFileProblems = useStream((state) => state.fileProblems.length > 0);
   const warned = useStream(({ guard }) => (guard?.configWarnings || guard?.unmatched ? guard : null));
   return (
     <>

@@ -20,7 +20,7 @@ export function useLeaderNotice(verdict: VerdictView | undefined): void {
   const shorten = useShorten();
   const leader = useRef<string | null>(null);
   const wasLost = useRef(false);
-  const notice = useStore(titleNotice, (now) => now);
+  const notice = useStore(titleNotice, (state) => state);
   useEffect(() => {
     if (verdict === undefined || verdict.kind === 'unknown') return;
     const epoch = streamStore.get().ensemble?.standing.epoch;

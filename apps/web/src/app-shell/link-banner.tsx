@@ -14,9 +14,9 @@ import { signInAgain } from './sign-in-again.ts';
 export function LinkBanner() {
   const t = useTranslate();
   const tree = useTree();
-  const link = useStream((now) => now.link);
+  const link = useStream((state) => state.link);
   // Ignore `heardAtMs` while connected. It changes with every message, and each change would cause a re-render.
-  const heardAtMs = useStream((now) => (now.link.state === 'live' ? null : now.heardAtMs));
+  const heardAtMs = useStream((state) => (state.link.state === 'live' ? null : state.heardAtMs));
   const nowMs = useNowMs();
   if (link.state === 'live' || link.state === 'connecting' || link.state === 'stale') return null;
   if (link.state === 'refused' && link.fault.code === 'SESSION_ENDED') {

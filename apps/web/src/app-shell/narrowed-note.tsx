@@ -7,7 +7,7 @@ import css from '../shared/ui/banner.module.css';
 /** Tells the user that the dashboard could not keep up with all changes, and watches only the open znodes. */
 export function NarrowedNote() {
   const t = useTranslate();
-  const sinceMs = useStream((now) => now.ensemble?.client.narrowedSinceMs);
+  const sinceMs = useStream((state) => state.ensemble?.client.narrowedSinceMs);
   if (sinceMs === undefined) return null;
   return (
     <div className={css.note} role="status" data-testid="narrowed-note">

@@ -11,7 +11,7 @@ const wanted = createStore(safeLocalStorage.get(STORED) === 'true' && isAllowed(
 export const canNotify = typeof Notification !== 'undefined' && globalThis.isSecureContext;
 
 export function useNotifications(): boolean {
-  return useStore(wanted, (now) => now);
+  return useStore(wanted, (state) => state);
 }
 
 /** Switches notifications on or off. The browser asks the user first. Returns false if the user has refused them. */

@@ -12,7 +12,7 @@ import { ErrorNote } from '../shared/ui/fault-note.tsx';
  */
 export function PageFault({ error }: { readonly error: unknown }) {
   const t = useTranslate();
-  const isNewer = useStore(isOutdated, (now) => now);
+  const isNewer = useStore(isOutdated, (state) => state);
   useEffect(() => {
     if (isNewer && !isTextAtStake()) location.reload();
   }, [isNewer]);

@@ -67,7 +67,7 @@ export function EntryLink({ entry, classes, isInBar = false }: EntryLinkProps) {
   const t = useTranslate();
   const name = t(nameOfEntry(entry));
   const [page] = entry.pages;
-  const location = useStore(lastTreeLocation, (now) => (page.to === '/c/$conn/tree' ? now : undefined));
+  const location = useStore(lastTreeLocation, (state) => (page.to === '/c/$conn/tree' ? state : undefined));
   return (
     <Link
       {...linkBack(page, location)}

@@ -14,8 +14,8 @@ import css from './shell.module.css';
 export function QuorumState({ at }: { readonly at: string | null }) {
   const t = useTranslate();
   const shorten = useShorten();
-  const standing = useStream((now) => now.ensemble?.standing);
-  const isLive = useStream((now) => now.link.state === 'live');
+  const standing = useStream((state) => state.ensemble?.standing);
+  const isLive = useStream((state) => state.link.state === 'live');
   const outage = useOutageSentence();
   const isInHeading = useIsOutageInHeading();
   // `PastView` fetches the moment. Without the observer tap, it shows the live page.

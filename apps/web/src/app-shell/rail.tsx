@@ -11,7 +11,7 @@ const railWidth = storedChoice('vivarium.rail', ['wide', 'narrow']);
 /** Navigation sidebar. It can be collapsed to icons; the browser remembers that choice. */
 export function Rail() {
   const t = useTranslate();
-  const width = useStore(railWidth, (now) => now);
+  const width = useStore(railWidth, (state) => state);
   const isNarrow = width === 'narrow';
   return (
     <nav aria-label={t('nav.label')} className={css.rail} data-width={width}>

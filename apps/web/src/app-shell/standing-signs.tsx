@@ -22,9 +22,9 @@ const TOLD_MS = 12_000;
  */
 export function useStandingSigns(): string {
   const t = useTranslate();
-  const verdict = useStream((now) => now.ensemble?.standing.verdict);
+  const verdict = useStream((state) => state.ensemble?.standing.verdict);
   const isLost = showsNoQuorum(verdict);
-  const isUrgent = useStream((now) => urgentCountOf(now) > 0);
+  const isUrgent = useStream((state) => urgentCountOf(state) > 0);
   useIcon(isLost, isUrgent);
   useLeaderNotice(verdict);
   return verdict === undefined ? '' : verdictSentence(verdict, t);
@@ -41,7 +41,7 @@ export function useIcon(isLost: boolean, isUrgent: boolean): void {
 /** After an outage, shows how long writes were unavailable and links to the failover recording. */
 export function GapNote() {
   const t = useTranslate();
-  const last = useStream((now) => now.ensemble?.failovers.at(-1));
+  const last = useStream((state) => state.ensemble?.failovers.at(-1));
   const endedMs = (last?.gapSinceMs ?? -Infinity) + (last?.gapMs ?? -Infinity);
   const isRecent = useClockValue((nowMs) => nowMs - endedMs <= TOLD_MS);
   const [dismissed, setDismissed] = useState<number | null>(null);

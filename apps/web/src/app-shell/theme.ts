@@ -9,7 +9,7 @@ const theme = createStore<Theme>(chosen === 'light' || chosen === 'dark' ? chose
 
 /** Returns the theme that the user chose, falling back to the system theme. */
 export function useTheme(): Theme {
-  return useStore(theme, (now) => now);
+  return useStore(theme, (state) => state);
 }
 
 export function chooseTheme(next: Theme): void {

@@ -11,7 +11,7 @@ import { Button } from '../shared/ui/button.tsx';
  */
 export function VersionNote() {
   const t = useTranslate();
-  const isShown = useStore(isOutdated, (now) => now);
+  const isShown = useStore(isOutdated, (state) => state);
   if (!isShown) return null;
   return (
     <div className={css.note} role="status" data-testid="version-note">

@@ -75,11 +75,11 @@ export const sessionEnds: Collector<ExpirySigns> = {
     return {
       everyMs: Number.POSITIVE_INFINITY,
       read({ nowMs }) {
-        const now = listed().value;
-        if (now !== undefined && before !== undefined && now !== before)
-          ends = ends.concat(ended(before, now));
-        if (now !== undefined && now !== before) noteUnheard(now, record);
-        before = now;
+        const current = listed().value;
+        if (current !== undefined && before !== undefined && current !== before)
+          ends = ends.concat(ended(before, current));
+        if (current !== undefined && current !== before) noteUnheard(current, record);
+        before = current;
         let isCounted = false;
         for (const { member, atMs, value: all } of metrics().value ?? []) {
           const value = metric(all, 'stale_sessions_expired');
@@ -92,7 +92,7 @@ export const sessionEnds: Collector<ExpirySigns> = {
         }
         ends = ends.filter(({ atMs }) => nowMs - atMs < ENDS_RETENTION_MS).slice(-ENDS_MAX);
         expired = expired.filter(({ atMs }) => nowMs - atMs < ENDS_RETENTION_MS);
-        const isListed = (now?.expiriesAtMs ?? null) !== null;
+        const isListed = (current?.expiriesAtMs ?? null) !== null;
         const known = new Set((isListed ? ends : []).map(({ alias }) => alias));
         const ownUnlisted = source.writer.clients.own.sessions.expired.filter(
           ({ id, atMs }) =>
@@ -140,11 +140,14 @@ export function overlapping<T extends Period>({ fromMs, atMs }: Period, all: rea
   return all.filter((each) => each.atMs >= fromMs && each.fromMs <= atMs);
 }
 
-function ended({ expiriesAtMs: fromMs, sessions: earlier }: SessionsFact, now: SessionsFact): SessionEnd[] {
-  const atMs = now.expiriesAtMs;
+function ended(
+  { expiriesAtMs: fromMs, sessions: earlier }: SessionsFact,
+  current: SessionsFact,
+): SessionEnd[] {
+  const atMs = current.expiriesAtMs;
   if (fromMs === null || atMs === null) return [];
   // A follower that is behind still lists the session, but without a time.
-  const alive = new Set(now.sessions.flatMap(({ id, expiresMs }) => (expiresMs === null ? [] : id)));
+  const alive = new Set(current.sessions.flatMap(({ id, expiresMs }) => (expiresMs === null ? [] : id)));
   return earlier.flatMap((session) => {
     const { id, alias, isOwn, address, timeoutMs, expiresMs } = session;
     if (alive.has(id) || expiresMs === null || expiresMs > atMs + CLOCK_ERROR_MS) return [];

@@ -115,17 +115,20 @@ function worstOf(member: MemberView, noticed: readonly ObservedStall[], nowMs: n
 }
 
 function stallIn(
-  now: MemberDurations,
+  current: MemberDurations,
   earlier: readonly MemberDurations[],
 ): Pick<ObservedStall, 'ms' | 'isEstimate' | 'afterMs'> | null {
-  if (now.maxMs < STALL_MS) return null;
+  if (current.maxMs < STALL_MS) return null;
   const before = earlier.at(-1);
-  const record = { ms: now.maxMs, isEstimate: false };
+  const record = { ms: current.maxMs, isEstimate: false };
   if (before === undefined)
-    return { ...record, afterMs: now.spanMs !== null && now.spanMs < HOUR_MS ? now.atMs - now.spanMs : null };
+    return {
+      ...record,
+      afterMs: current.spanMs !== null && current.spanMs < HOUR_MS ? current.atMs - current.spanMs : null,
+    };
   // A maximum that has fallen belongs to a restarted member.
-  if (now.maxMs !== before.maxMs) return { ...record, afterMs: before.atMs };
-  const interval = intervalOf(before, now);
+  if (current.maxMs !== before.maxMs) return { ...record, afterMs: before.atMs };
+  const interval = intervalOf(before, current);
   if (interval === null || before.total === null) return null;
   const { count, tookMs } = interval;
   const recent = intervalOf(earlier[0] ?? before, before);
@@ -139,7 +142,7 @@ function stallIn(
     : (before.total.ms - before.maxMs) / Math.max(1, before.total.count - 1);
   // Either one wait is long, or all are longer than usual. The sum cannot tell which.
   const isUnusual = isExcess || count === 1 || tookMs >= UNUSUAL_FACTOR * usualMs * count;
-  const ms = Math.round(Math.min(now.maxMs, tookMs - usualMs * (count - 1)));
+  const ms = Math.round(Math.min(current.maxMs, tookMs - usualMs * (count - 1)));
   return isUnusual && ms >= STALL_MS ? { ms, isEstimate: count > 1, afterMs: before.atMs } : null;
 }
 

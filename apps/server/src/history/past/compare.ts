@@ -101,18 +101,18 @@ export class Comparisons {
     return { ...counts, removed: then.counts.of(path)?.nodes ?? 1, isCut, list };
   }
 
-  #of(then: PastTree, { tree, zxid, origin }: LaterTree): Promise<TreeDifference> {
-    const existing = this.#compared.get(then);
+  #of(earlier: PastTree, { tree, zxid, origin }: LaterTree): Promise<TreeDifference> {
+    const existing = this.#compared.get(earlier);
     const startedMs = performance.now();
     const isFresh = existing !== undefined && (existing.zxid === zxid || startedMs < existing.untilMs);
     if (isFresh && existing.tree === tree) return existing.difference;
-    const ids = then.reader.identities;
+    const ids = earlier.reader.identities;
     const difference =
-      (then.origin ?? origin) === undefined
-        ? Promise.resolve(new TreeDifference(then.tree, then.zxid, tree, ids, this.#isMasked))
-        : TreeDifference.ofUnrelated(then.tree, tree, ids, this.#isMasked);
+      (earlier.origin ?? origin) === undefined
+        ? Promise.resolve(new TreeDifference(earlier.tree, earlier.zxid, tree, ids, this.#isMasked))
+        : TreeDifference.ofUnrelated(earlier.tree, tree, ids, this.#isMasked);
     const compared = { tree, zxid, difference, untilMs: Number.POSITIVE_INFINITY };
-    this.#compared.set(then, compared);
+    this.#compared.set(earlier, compared);
     return difference.finally(() => {
       const endedMs = performance.now();
       compared.untilMs = endedMs + Math.max(FRESH_MS, REST * (endedMs - startedMs));
@@ -121,9 +121,9 @@ export class Comparisons {
 }
 
 /** Returns a znode's stat from the earlier tree, or from the later tree if it did not exist yet. @throws NONODE */
-function statOf(then: PastTree, later: LaterTree, path: string) {
+function statOf(earlier: PastTree, later: LaterTree, path: string) {
   try {
-    return then.reader.node(path).stat;
+    return earlier.reader.node(path).stat;
   } catch (error) {
     if (!(error instanceof ZooKeeperError)) throw error;
     return later.reader.node(path).stat;

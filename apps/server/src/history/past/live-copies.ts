@@ -117,22 +117,22 @@ export class LiveCopies {
     const listed = await tree.children(path);
     if (listed === 'NONODE') return null;
     if (listed === 'NOAUTH') return this.#denied(backup, path);
-    const then = reader.isReadableNow(path) ? reader.node(path) : null;
+    const past = reader.isReadableNow(path) ? reader.node(path) : null;
     const thenAcl = reader.acl(path);
     // Zxids alone prove nothing, because the live tree may not descend from the backup.
     const isSame = (zxid: 'czxid' | 'mzxid', time: 'ctime' | 'mtime'): boolean =>
       listed.stat[time] > 0 &&
-      then?.stat[time] === listed.stat[time] &&
-      then.stat[zxid] === listed.stat[zxid];
-    const hasFirstAcl = isSame('czxid', 'ctime') && listed.stat.aversion === 0 && then?.stat.aversion === 0;
+      past?.stat[time] === listed.stat[time] &&
+      past.stat[zxid] === listed.stat[zxid];
+    const hasFirstAcl = isSame('czxid', 'ctime') && listed.stat.aversion === 0 && past?.stat.aversion === 0;
     const [read, acl] = await Promise.all([
-      isSame('mzxid', 'mtime') ? { data: then?.data ?? null, stat: listed.stat } : tree.data(path),
+      isSame('mzxid', 'mtime') ? { data: past?.data ?? null, stat: listed.stat } : tree.data(path),
       hasFirstAcl ? thenAcl : tree.acl(path).then((found) => orNull(found)?.acl ?? null),
     ]);
     if (read === 'NONODE') return null;
     if (read === 'NOAUTH' || acl === null) return this.#denied(backup, path);
     // Clients see containers and TTL nodes as persistent, so assume the kind in the backup.
-    const owner = then === null ? 0n : (reader.kindOf(path, then.stat.czxid)?.owner ?? 0n);
+    const owner = past === null ? 0n : (reader.kindOf(path, past.stat.czxid)?.owner ?? 0n);
     const ephemeralOwner = (read.stat.ephemeralOwner || (isSession(owner) ? 0n : owner)) as SessionId;
     const stat = { ...read.stat, ephemeralOwner };
     return {

@@ -63,13 +63,13 @@ export class SubtreeGrowth {
   }
 
   async view(): Promise<GrowthView> {
-    const now = await this.#sizes();
+    const current = await this.#sizes();
     const atMs = this.#options.clock.wallMs();
     const before =
       this.#records.findLast((record) => atMs - record.atMs >= DAY_MS) ??
       this.#records.find((record) => atMs - record.atMs >= HOUR_MS);
-    if (now === null || before === undefined) return { sinceMs: null, subtrees: null };
-    return { sinceMs: before.atMs, subtrees: growthOf(before.sizes, now, (atMs - before.atMs) / DAY_MS) };
+    if (current === null || before === undefined) return { sinceMs: null, subtrees: null };
+    return { sinceMs: before.atMs, subtrees: growthOf(before.sizes, current, (atMs - before.atMs) / DAY_MS) };
   }
 
   /** Resolves when no record is being written. */
@@ -121,8 +121,8 @@ async function readRecords(file: JsonFile<typeof schema>): Promise<SizeRecord[]>
 }
 
 /** Returns the subtrees that grew, fastest first. */
-export function growthOf(before: Sizes, now: Sizes, days: number): NonNullable<GrowthView['subtrees']> {
-  const grown = Object.entries(now)
+export function growthOf(before: Sizes, current: Sizes, days: number): NonNullable<GrowthView['subtrees']> {
+  const grown = Object.entries(current)
     .map(([path, [nodes, bytes]]) => {
       const nodesBefore = mostNodes(before, path);
       // If the earlier byte count was not recorded, estimate it from the current average size of a znode.

@@ -24,7 +24,7 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
     'GET /api/server/access': async ({ principal, query }) => {
       const reader = principal.person;
       if (team === null || people === null) return NO_LINES;
-      const now = team.current();
+      const current = team.current();
       const isAdmin = may(principal, 'admin');
       if (query.who !== undefined && query.who !== reader?.id && !isAdmin)
         throw apiError('NO_RIGHT', { about: 'admin' });
@@ -35,7 +35,7 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
       const others = isAdmin ? people.all.map(({ id, name }) => ({ id, name })) : [];
       if (requested === undefined) return { ...NO_LINES, people: others };
       const mayView = (name: string): boolean =>
-        reader === undefined || isAllowed(now, reader, 'view', name, undefined);
+        reader === undefined || isAllowed(current, reader, 'view', name, undefined);
       // Search only the newest part of the audit log, so that the request stays fast.
       const { records } = await searchAudit(
         audit.path,
@@ -43,16 +43,16 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
         () => false,
       );
       const { right, on, at } = query;
-      const ensemble = on ?? now.ensembles[0]?.name;
+      const ensemble = on ?? current.ensembles[0]?.name;
       const context = {
         people: people.all,
         isHere: people.isHere.bind(people),
-        showsSeen: reader === undefined || isAllowed(now, reader, 'operate', ensemble ?? null, undefined),
+        showsSeen: reader === undefined || isAllowed(current, reader, 'operate', ensemble ?? null, undefined),
       };
       return {
-        who: whoIs(now, requested),
-        rows: rowsOf(now, requested),
-        lines: linesOf(now, requested).map(({ to, on: ensembles, below, ...rest }) => ({
+        who: whoIs(current, requested),
+        rows: rowsOf(current, requested),
+        lines: linesOf(current, requested).map(({ to, on: ensembles, below, ...rest }) => ({
           ...rest,
           to: [...to],
           on: [...ensembles],
@@ -61,7 +61,7 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
         answer:
           right === undefined || ensemble === undefined
             ? null
-            : answer(now, requested, { right, ensemble, path: at }, context),
+            : answer(current, requested, { right, ensemble, path: at }, context),
         actions: records.slice(0, ACTIONS_MAX),
         people: others,
       };

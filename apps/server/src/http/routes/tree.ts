@@ -42,11 +42,11 @@ const treeReading = (deps: TreeReadingDeps) =>
       const { principal, body } = request;
       const { at } = body;
       const { unmasked } = await readersAt(deps, at);
-      const now = at === undefined ? deps : forPast(deps);
-      const masks = { unsearched: hiddenFrom(now, principal), unshown: now.rules().isMasked };
+      const current = at === undefined ? deps : forPast(deps);
+      const masks = { unsearched: hiddenFrom(current, principal), unshown: current.rules().isMasked };
       // Testing a masked value reveals something about it, whether or not it matches.
       for (const path of body.in.includes('data') ? body.paths : [])
-        if (!masks.unsearched(path)) await permitReveal(now, path, authorOf(request));
+        if (!masks.unsearched(path)) await permitReveal(current, path, authorOf(request));
       return { matches: await unmasked.matches(body, masks) };
     },
     'POST /api/tree/data': async ({ body }) => (await readersAt(deps, body.at)).reader.dataOf(body.paths),

@@ -64,16 +64,16 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       return { warning: undoWarningIn(warnings), warnings };
     },
     'GET /api/undo/history': async ({ query: { path } }) => {
-      const now = await orRefusal(() => deps.reader.stat(path));
-      return ownHistory(deps.undo, path, typeof now === 'string' ? undefined : now);
+      const current = await orRefusal(() => deps.reader.stat(path));
+      return ownHistory(deps.undo, path, typeof current === 'string' ? undefined : current);
     },
     'GET /api/undo/values': async (request) => {
       const { id, path, reveal } = request.query;
       const steps = await stepsAt(deps.undo, id, path);
       const times = steps.map(({ write }) => write?.atMs ?? 0);
-      const then = forPast(deps, { sinceMs: Math.min(...times) });
-      const isRevealed = reveal === 'true' && (await permitReveal(then, path, authorOf(request)));
-      return changedValues(deps, steps, !isRevealed && then.rules().isMasked(path));
+      const pastDeps = forPast(deps, { sinceMs: Math.min(...times) });
+      const isRevealed = reveal === 'true' && (await permitReveal(pastDeps, path, authorOf(request)));
+      return changedValues(deps, steps, !isRevealed && pastDeps.rules().isMasked(path));
     },
     'POST /api/undo': async (request) => {
       const { body } = request;

@@ -35,9 +35,13 @@ export function proxyPerson({ team }: Pick<AddressSettings, 'team'>, request: Fa
   };
 }
 
-/** Whether `now`, from the proxy's current headers, has the same id and groups as the person who began the session. */
-export function isSamePerson(previous: Person | undefined, now: Person | null): boolean {
-  return now !== null && previous?.id === now.id && previous.groups.join('\n') === now.groups.join('\n');
+/** Whether `current`, from the proxy's current headers, has the same id and groups as the person who began the session. */
+export function isSamePerson(previous: Person | undefined, current: Person | null): boolean {
+  return (
+    current !== null &&
+    previous?.id === current.id &&
+    previous.groups.join('\n') === current.groups.join('\n')
+  );
 }
 
 function headerOf({ headers }: FastifyRequest, name: string): string | null {

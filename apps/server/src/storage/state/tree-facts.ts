@@ -66,20 +66,20 @@ export async function readTreeFacts(client: ZooKeeper, root: string): Promise<Tr
 /** Whether the tree of a client without a chroot has one of the first znodes of a fingerprint. @throws ZooKeeperError */
 export async function hasZnodeOf(client: ZooKeeper, { nodes }: TreeFingerprint): Promise<boolean> {
   const isThere = async ({ path, czxid, ctimeMs }: Fact): Promise<boolean> => {
-    const [now] = factOf(path, await readable(client.exists(path), null));
-    return now?.czxid === czxid && now.ctimeMs === ctimeMs;
+    const [current] = factOf(path, await readable(client.exists(path), null));
+    return current?.czxid === czxid && current.ctimeMs === ctimeMs;
   };
   return (await Promise.all(nodes.slice(0, IN_FLIGHT).map(isThere))).includes(true);
 }
 
-/** Checks whether the tree `now` can have developed from the tree `earlier`. */
-export function compareTrees(earlier: TreeFingerprint, now: TreeObservation): TreeMatch {
+/** Checks whether the tree `current` can have developed from the tree `earlier`. */
+export function compareTrees(earlier: TreeFingerprint, current: TreeObservation): TreeMatch {
   const earlierByPath = new Map(earlier.nodes.map((node) => [node.path, node]));
   const knownZxid = BigInt(earlier.zxid);
-  const knowsAll = earlier.isComplete && earlier.root === now.root;
+  const knowsAll = earlier.isComplete && earlier.root === current.root;
   let isFound = false;
-  let isMisfit = now.isSynced && BigInt(now.zxid) < knownZxid;
-  for (const { path, czxid, ctimeMs } of now.nodes) {
+  let isMisfit = current.isSynced && BigInt(current.zxid) < knownZxid;
+  for (const { path, czxid, ctimeMs } of current.nodes) {
     const before = earlierByPath.get(path);
     if (before?.czxid === czxid && before.ctimeMs === ctimeMs) isFound = true;
     // A znode with czxid <= `knownZxid` existed when `earlier` was recorded. It is a mismatch if `earlier` lacks it.
@@ -90,14 +90,14 @@ export function compareTrees(earlier: TreeFingerprint, now: TreeObservation): Tr
 }
 
 /**
- * Checks whether `now` is still the tree that `earlier` describes, and returns null if it is. Returns the mismatch and
+ * Checks whether `current` is still the tree that `earlier` describes, and returns null if it is. Returns the mismatch and
  * an example znode if the tree was replaced or rolled back, or if all znodes in `earlier` are gone.
  */
-export function misfitOf(earlier: TreeFingerprint, now: TreeObservation): TreeDoubt | null {
-  const fit = compareTrees(earlier, now);
-  const isAllGone = fit === 'unknown' && now.isComplete && earlier.nodes.length > 0;
+export function misfitOf(earlier: TreeFingerprint, current: TreeObservation): TreeDoubt | null {
+  const fit = compareTrees(earlier, current);
+  const isAllGone = fit === 'unknown' && current.isComplete && earlier.nodes.length > 0;
   if (fit === 'same' || (fit === 'unknown' && !isAllGone)) return null;
-  const nodesByPath = new Map(now.nodes.map((node) => [node.path, node]));
+  const nodesByPath = new Map(current.nodes.map((node) => [node.path, node]));
   const changed = earlier.nodes.find(({ path, czxid, ctimeMs }) => {
     const node = nodesByPath.get(path);
     return node?.czxid !== czxid || node.ctimeMs !== ctimeMs;
@@ -109,7 +109,7 @@ export function misfitOf(earlier: TreeFingerprint, now: TreeObservation): TreeDo
   });
   return {
     expected: markOf(earlier.zxid, changed),
-    found: markOf(now.zxid, path === undefined ? undefined : nodesByPath.get(path)),
+    found: markOf(current.zxid, path === undefined ? undefined : nodesByPath.get(path)),
   };
 }
 

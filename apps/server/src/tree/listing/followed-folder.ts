@@ -13,10 +13,10 @@ export interface UpdateSource {
   readonly most: number;
 }
 
-const isSame = (previous: Stat, now: StatView): boolean =>
-  previous.mzxid === Number(now.mzxid) &&
-  previous.cversion === now.cversion &&
-  previous.aversion === now.aversion;
+const isSame = (previous: Stat, current: StatView): boolean =>
+  previous.mzxid === Number(current.mzxid) &&
+  previous.cversion === current.cversion &&
+  previous.aversion === current.aversion;
 
 /** Collects what has changed among the children of a znode since its latest listing, and makes the next one from that. */
 export class FollowedFolder {

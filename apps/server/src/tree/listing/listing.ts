@@ -76,14 +76,14 @@ export class ChildListing {
   updated(
     dropped: ReadonlySet<string>,
     read: readonly ListingEntry[],
-    now: Pick<ListingParts, 'parent' | 'readAtMs'>,
+    current: Pick<ListingParts, 'parent' | 'readAtMs'>,
   ): ChildListing {
     const retained = this.children.filter(({ name }) => !dropped.has(name));
     const places = read.map(({ name }) => insertionIndex(retained, name));
     const runs = read.flatMap((child, index) => [[child], retained.slice(places[index], places[index + 1])]);
     return new ChildListing({
       ...this.#parts,
-      ...now,
+      ...current,
       children: retained.slice(0, places[0]).concat(...runs),
     });
   }
@@ -258,13 +258,13 @@ function insertionIndex(children: readonly ListingEntry[], name: string): number
 
 function addedTo(
   before: readonly ListingEntry[],
-  now: readonly ListingEntry[],
+  current: readonly ListingEntry[],
 ): Pick<ListingRows, 'added' | 'unmoved'> {
-  const moved = before.findIndex(({ name }, index) => name !== now[index]?.name);
-  if (moved < 0 && before.length === now.length) return {};
+  const moved = before.findIndex(({ name }, index) => name !== current[index]?.name);
+  if (moved < 0 && before.length === current.length) return {};
   const known = new Set(before.map(({ name }) => name));
   return {
-    added: now.filter(({ name }) => !known.has(name)).length,
+    added: current.filter(({ name }) => !known.has(name)).length,
     unmoved: moved < 0 ? before.length : moved,
   };
 }

@@ -103,9 +103,9 @@ async function* linesOf(
   { what, path: top, detail }: JobItem,
 ): AsyncGenerator<{ found: object[] }> {
   const { here, other, compared, withAcls, zxids } = choice;
-  const now = await readNode(here, top, { data: false, acl: true });
+  const current = await readNode(here, top, { data: false, acl: true });
   const hasChanged = ({ stat }: SubtreeNode, side: 0 | 1): boolean => stat.mzxid > (zxids[side] ?? 0);
-  if (now === null ? what === 'differs' : hasChanged(now.node, 0)) throw apiError('SUBTREE_CHANGED');
+  if (current === null ? what === 'differs' : hasChanged(current.node, 0)) throw apiError('SUBTREE_CHANGED');
   const inheritedAcl = withAcls ? null : await nearestAcl(here, top);
   const hasCounter = what === 'onlyOther' || detail?.includes('counter') === true;
   const tree = inBulk(other.tree);

@@ -332,8 +332,8 @@ export class JobRunner {
  * Returns the confirmations that still count if a request to resume has none. They count only for the person who gave
  * them, and a reason is never taken over.
  */
-function confirmedBefore(before: Author, now: Author): Author['guard'] {
-  if (before.person?.id !== now.person?.id) return undefined;
+function confirmedBefore(before: Author, current: Author): Author['guard'] {
+  if (before.person?.id !== current.person?.id) return undefined;
   const { reason: _reason, ticket: _ticket, ...confirmations } = before.guard ?? {};
   return confirmations;
 }

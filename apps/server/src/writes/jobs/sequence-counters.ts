@@ -66,12 +66,12 @@ export class SequenceCounters {
   async planned(lookUp: LookUp = async () => null): Promise<Shortfall[]> {
     const candidates = [...this.#parents].filter(([, parent]) => parent.highest >= 0 || givenOut(parent) > 0);
     const found = await inParallel(candidates, IN_FLIGHT, async ([path, parent]) => {
-      const now = await lookUp(path);
-      if (now === null && !parent.isNew) return null;
-      const reached = (now === null ? 0 : counterBoundsOf(now.stat).least) + parent.newChildren;
-      const children = (now?.stat.numChildren ?? 0) + parent.newChildren;
+      const current = await lookUp(path);
+      if (current === null && !parent.isNew) return null;
+      const reached = (current === null ? 0 : counterBoundsOf(current.stat).least) + parent.newChildren;
+      const children = (current?.stat.numChildren ?? 0) + parent.newChildren;
       const wanted = wantedOf(parent, reached);
-      if (wanted <= reached || mustStay(parent, now?.made, reached, children)) return null;
+      if (wanted <= reached || mustStay(parent, current?.made, reached, children)) return null;
       return { path, reached, wanted, mayBeContainer: !parent.isNew || parent.source?.kind === 'container' };
     });
     return found.filter((each) => each !== null);

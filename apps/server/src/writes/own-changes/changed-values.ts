@@ -48,9 +48,9 @@ async function changedData(
   const change = CHANGE_OF[step.op];
   if (isMasked) return { change, withheld: 'masked' };
   const read = await orRefusal(() => reader.read(step.path));
-  const now = typeof read === 'string' ? null : read.view;
-  if (read === 'NOAUTH' || !(await couldRead(step, now, identity))) return { change, withheld: 'acl' };
-  const after = dataAfter(step, now);
+  const current = typeof read === 'string' ? null : read.view;
+  if (read === 'NOAUTH' || !(await couldRead(step, current, identity))) return { change, withheld: 'acl' };
+  const after = dataAfter(step, current);
   return {
     change,
     ...(step.op !== 'delete' && { before: step.data }),
@@ -60,21 +60,25 @@ async function changedData(
 }
 
 /** Whether the ACL of that time admits today's login. A login that was added on the page ends with the process. */
-async function couldRead(step: DataStep, now: NodeView | null, identity: SessionLogins): Promise<boolean> {
+async function couldRead(
+  step: DataStep,
+  current: NodeView | null,
+  identity: SessionLogins,
+): Promise<boolean> {
   // Earlier releases did not store the ACL of an edited znode, so only that znode itself can decide.
-  if (step.op === 'setData' && step.write === undefined) return now?.stat.czxid === step.czxid;
+  if (step.op === 'setData' && step.write === undefined) return current?.stat.czxid === step.czxid;
   const { readers } = step.op === 'create' ? readersOf(step.acl) : (step.write ?? {});
   if (readers === undefined) return true;
   const us = await identity.standing();
-  if (now !== null && isStoredAs(now.acl, readers, us)) return true;
+  if (current !== null && isStoredAs(current.acl, readers, us)) return true;
   const named = readers.filter(({ scheme }) => scheme !== 'auth');
   return named.length > 0 && permits(named, Perms.read, proven(us));
 }
 
 /** Returns the data that a write stored. If its record lacks them, the znode may still have them. */
-function dataAfter(step: DataStep, now: NodeView | null): string | null | undefined {
+function dataAfter(step: DataStep, current: NodeView | null): string | null | undefined {
   if (step.write?.data !== undefined) return step.write.data;
-  if (step.op === 'create' || now === null || now.isMasked || isUnconfirmed(step)) return undefined;
-  if (now.stat.czxid !== step.czxid || now.stat.version !== step.version) return undefined;
-  return now.isNull ? null : now.data;
+  if (step.op === 'create' || current === null || current.isMasked || isUnconfirmed(step)) return undefined;
+  if (current.stat.czxid !== step.czxid || current.stat.version !== step.version) return undefined;
+  return current.isNull ? null : current.data;
 }

@@ -17,12 +17,12 @@ interface Transition extends Omit<OwnChange, 'othersBefore'> {
 
 /**
  * Lists the changes of a znode that have an undo record, and the other writes between them.
- * @param now the znode's current state; null if it does not exist, undefined if that is unknown
+ * @param current the znode's current state; null if it does not exist, undefined if that is unknown
  */
 export async function ownHistory(
   store: UndoStore,
   path: string,
-  now: UndoZnodeState | null | undefined,
+  current: UndoZnodeState | null | undefined,
 ): Promise<OwnHistory> {
   const changes: OwnChange[] = [];
   /** The states in which the changes so far may have left the znode: several after an unconfirmed write. */
@@ -38,7 +38,7 @@ export async function ownHistory(
   return {
     changes: changes.slice(-CHANGES_MAX),
     more: changes.length > CHANGES_MAX,
-    othersSince: now === undefined ? null : othersUntil(now),
+    othersSince: current === undefined ? null : othersUntil(current),
     bytes: store.bytes,
     bytesMax: STORE_BYTES_MAX,
   };

@@ -108,10 +108,10 @@ async function addSteps(
     isMasked,
     checks,
     isExact: true,
-    onCompared(node, now) {
-      if (node.isImplied && now !== null) return;
+    onCompared(node, current) {
+      if (node.isImplied && current !== null) return;
       // The replica knows the stat of an unreadable znode, but a server may refuse it. Both must give the same digest.
-      const stat = now === 'NOAUTH' || now?.data === undefined ? null : now.stat;
+      const stat = current === 'NOAUTH' || current?.data === undefined ? null : current.stat;
       digest.update(`${node.path}\0${stat?.czxid ?? 0}\0${stat?.mzxid ?? 0}\0${stat?.aversion ?? 0}\0`);
     },
   });

@@ -23,12 +23,12 @@ export async function singleWriteWarnings(
   author: Author,
 ): Promise<PlanWarning[]> {
   const { path } = write;
-  const [checks, now] = await Promise.all([
+  const [checks, current] = await Promise.all([
     StepChecks.open(ONCE, context, path),
     readCurrent(context, write.op === 'create' ? parentOf(path) : path, false),
   ]);
-  if (now === null || now === 'NOAUTH') return [];
-  const { stat, made, acl } = now;
+  if (current === null || current === 'NOAUTH') return [];
+  const { stat, made, acl } = current;
   if (write.op === 'delete') {
     const { warnings } = await evaluateDeletes(ONCE, context, checks, [{ path, stat, made }], {
       target: null,

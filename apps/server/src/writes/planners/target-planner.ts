@@ -32,9 +32,9 @@ export interface TargetOptions {
   readonly isForeign?: boolean;
   readonly keepsAcls?: boolean;
   /** Returns whether a change is left out, because the user has not seen it. */
-  readonly isUnseen?: (now: CurrentNode, isWider: boolean) => boolean;
+  readonly isUnseen?: (current: CurrentNode, isWider: boolean) => boolean;
   /** Is told each znode of the source, and what is at its path. */
-  readonly onCompared?: (node: WantedNode, now: CurrentNodeResult) => void;
+  readonly onCompared?: (node: WantedNode, current: CurrentNodeResult) => void;
 }
 
 /** A znode of the target, as the plan leaves it for its children. */
@@ -93,9 +93,9 @@ export class TargetPlanner {
     );
     for (const node of nodes) {
       if (node.isImplied && this.#parents.has(node.path)) continue;
-      const now = currentNodes.get(node) ?? null;
-      this.#options.onCompared?.(node, now);
-      const parent = await this.#plan(node, now);
+      const current = currentNodes.get(node) ?? null;
+      this.#options.onCompared?.(node, current);
+      const parent = await this.#plan(node, current);
       if (node.hasChildren) this.#parents.set(node.path, parent);
     }
     await this.#draft.flush();
@@ -104,52 +104,52 @@ export class TargetPlanner {
   /** Plans the sequence counters, once all znodes are planned. */
   async finish(): Promise<void> {
     const shortfalls = await this.#counters.planned(async (path) => {
-      const now = this.#parents.get(path)?.state === 'new' ? null : await this.#options.read(path);
-      return now === 'NOAUTH' ? null : now;
+      const current = this.#parents.get(path)?.state === 'new' ? null : await this.#options.read(path);
+      return current === 'NOAUTH' ? null : current;
     });
     planCounters(this.#draft, shortfalls);
     await this.#draft.flush();
   }
 
-  #plan(node: WantedNode, now: CurrentNodeResult): Parent | Promise<Parent> {
+  #plan(node: WantedNode, current: CurrentNodeResult): Parent | Promise<Parent> {
     const { checks, kind } = this.#options;
-    if (now !== null && now !== 'NOAUTH') checks?.see(now.acl);
-    if (node.isImplied && now !== null) {
+    if (current !== null && current !== 'NOAUTH') checks?.see(current.acl);
+    if (node.isImplied && current !== null) {
       // The ancestors of a copy and the root are not part of the source, so its numbers prove nothing about them.
       if (kind !== 'copy' && node.path !== '/') this.#counters.see(node, false);
-      return existing(now);
+      return existing(current);
     }
-    if (checks?.isSystem(node.path)) return this.#leaveOut('skipped', node, 'KEEPER_SYSTEM_TREE', now);
-    const isUnreadable = now === 'NOAUTH' || (now !== null && now.data === undefined);
+    if (checks?.isSystem(node.path)) return this.#leaveOut('skipped', node, 'KEEPER_SYSTEM_TREE', current);
+    const isUnreadable = current === 'NOAUTH' || (current !== null && current.data === undefined);
     if (node.isHidden === true || isUnreadable)
-      return this.#leaveOut(kind === 'restore' ? 'hidden' : 'failed', node, 'NOAUTH', now);
+      return this.#leaveOut(kind === 'restore' ? 'hidden' : 'failed', node, 'NOAUTH', current);
     if (node.kind === 'ephemeral') {
       this.#counters.see(node, false);
-      return this.#leaveOut('skipped', node, node.owner ?? node.kind, now);
+      return this.#leaveOut('skipped', node, node.owner ?? node.kind, current);
     }
-    const isSame = now !== null && hasSameData(node, now, this.#options);
+    const isSame = current !== null && hasSameData(node, current, this.#options);
     // Creating an unfinished znode again only sets its final ACL.
-    if (now === null || (now.isUnfinished && isSame)) return this.#create(node, now);
+    if (current === null || (current.isUnfinished && isSame)) return this.#create(node, current);
     this.#counters.see(node, false);
-    return this.#change(node, now, isSame);
+    return this.#change(node, current, isSame);
   }
 
-  async #create(node: WantedNode, now: CurrentNode | null): Promise<Parent> {
+  async #create(node: WantedNode, current: CurrentNode | null): Promise<Parent> {
     const { path, data, kind, ttlMs, hasChildren, counter } = node;
     const { checks } = this.#options;
     const parent = this.#parents.get(parentOf(path));
     // The source got its first child while it was read.
-    if (parent === undefined) return this.#leaveOut('failed', node, 'PARENT_CHANGED', now);
+    if (parent === undefined) return this.#leaveOut('failed', node, 'PARENT_CHANGED', current);
     if (parent.state !== 'existing' && parent.state !== 'new')
-      return this.#leaveOut('failed', node, PARENT_FAULTS[parent.state], now);
-    const inherited = node.acl === null && now === null ? inheritable(parent.acl) : null;
-    const acl = this.#storable(node.acl ?? now?.acl ?? inherited ?? OPEN_ACL);
-    if (typeof acl === 'string') return this.#leaveOut('failed', node, acl, now);
+      return this.#leaveOut('failed', node, PARENT_FAULTS[parent.state], current);
+    const inherited = node.acl === null && current === null ? inheritable(parent.acl) : null;
+    const acl = this.#storable(node.acl ?? current?.acl ?? inherited ?? OPEN_ACL);
+    if (typeof acl === 'string') return this.#leaveOut('failed', node, acl, current);
     const limit = limitOfPath(path);
     if (limit !== null && this.#options.kind !== 'restore')
-      return this.#leaveOut('failed', node, `TOO_LARGE ${limit}`, now);
+      return this.#leaveOut('failed', node, `TOO_LARGE ${limit}`, current);
     if ((await checks?.fits(createRequestBytes(path, data?.length ?? 0, acl, ttlMs))) === false)
-      return this.#leaveOut('failed', node, TOO_LARGE_DATA, now);
+      return this.#leaveOut('failed', node, TOO_LARGE_DATA, current);
     const isOpener = parent.bound === null || isWider(acl, parent.bound);
     const of = parent.expects === undefined ? null : parent.acl;
     const undo = toUndoCreate(acl, parent.possibleAcls ?? [parent.acl]);
@@ -173,53 +173,56 @@ export class TargetPlanner {
       ...(inherited === null ? {} : { inheritsAcl: true }),
       ...warned(warnings),
     });
-    this.#counters.see(node, now === null);
+    this.#counters.see(node, current === null);
     this.#list('create', node, isMissingParent ? 'PARENT' : null);
-    return { state: now === null ? 'new' : 'existing', acl, bound: isOpener ? parent.bound : acl };
+    return { state: current === null ? 'new' : 'existing', acl, bound: isOpener ? parent.bound : acl };
   }
 
-  async #change(node: WantedNode, now: CurrentNode, isDataSame: boolean): Promise<Parent> {
+  async #change(node: WantedNode, current: CurrentNode, isDataSame: boolean): Promise<Parent> {
     const { path, data, hasChildren, counter } = node;
     const { checks, kind, keepsAcls, isMasked, isUnseen } = this.#options;
-    const wanted = (keepsAcls === true ? null : node.acl) ?? (now.isUnfinished ? now.acl : null);
-    const acl = wanted === null ? null : this.#storable(wanted, now.acl);
+    const wanted = (keepsAcls === true ? null : node.acl) ?? (current.isUnfinished ? current.acl : null);
+    const acl = wanted === null ? null : this.#storable(wanted, current.acl);
     const isAclSame =
       acl === null ||
-      (typeof acl !== 'string' && !now.isUnfinished && now.acl !== null && isSameAcl(acl, now.acl));
-    const isKindSame = hasSameKind(node, now);
+      (typeof acl !== 'string' &&
+        !current.isUnfinished &&
+        current.acl !== null &&
+        isSameAcl(acl, current.acl));
+    const isKindSame = hasSameKind(node, current);
     if (isDataSame && isAclSame && isKindSame) {
-      this.#draft.addSame(path, contentOf(now.stat));
-      return existing(now);
+      this.#draft.addSame(path, contentOf(current.stat));
+      return existing(current);
     }
-    if (kind === 'copy') return { ...this.#leaveOut('failed', node, 'NODEEXISTS', now), state: 'taken' };
-    if (!isKindSame) return this.#leaveOut('conflict', node, null, now);
-    if (typeof acl === 'string') return this.#leaveOut('failed', node, acl, now);
+    if (kind === 'copy') return { ...this.#leaveOut('failed', node, 'NODEEXISTS', current), state: 'taken' };
+    if (!isKindSame) return this.#leaveOut('conflict', node, null, current);
+    if (typeof acl === 'string') return this.#leaveOut('failed', node, acl, current);
     if (!isDataSame && (await checks?.fits(setRequestBytes(path, data?.length ?? 0))) === false)
-      return this.#leaveOut('failed', node, TOO_LARGE_DATA, now);
+      return this.#leaveOut('failed', node, TOO_LARGE_DATA, current);
     const after = isAclSame ? undefined : acl;
-    const widens = after !== undefined && (now.acl === null || isWider(after, now.acl));
-    if (isUnseen?.(now, widens)) return this.#leaveOut('failed', node, 'SUBTREE_CHANGED', now);
-    const bytes = now.stat.dataLength;
+    const widens = after !== undefined && (current.acl === null || isWider(after, current.acl));
+    if (isUnseen?.(current, widens)) return this.#leaveOut('failed', node, 'SUBTREE_CHANGED', current);
+    const bytes = current.stat.dataLength;
     const perms = (isDataSame ? 0 : Perms.write) | (isAclSame ? 0 : Perms.admin);
     const growth = isDataSame ? 0 : (data?.length ?? 0) - bytes;
     const undo = toUndoChange(path, isDataSame ? undefined : bytes, after);
     const warnings =
-      (await checks?.warningsOf({ path, perms, of: now.acl, acl: after, bytes: growth, undo })) ?? [];
-    const before = isMasked(path) ? { bytes, at: 0, excerpt: null } : oldValueOf(now.data ?? null, data);
+      (await checks?.warningsOf({ path, perms, of: current.acl, acl: after, bytes: growth, undo })) ?? [];
+    const before = isMasked(path) ? { bytes, at: 0, excerpt: null } : oldValueOf(current.data ?? null, data);
     this.#draft.add({
       op: 'change',
       path,
-      expects: contentOf(now.stat),
+      expects: contentOf(current.stat),
       ...(isDataSame ? {} : { data: { before, after: base64(data) } }),
-      ...(after === undefined ? {} : { acl: { before: now.acl, after }, hasChildren, counter }),
+      ...(after === undefined ? {} : { acl: { before: current.acl, after }, hasChildren, counter }),
       ...warned(widens ? ['wider', ...warnings] : warnings),
     });
     const aspects = isDataSame ? 'acl' : isAclSame ? 'data' : 'data acl';
     this.#list('change', node, isMasked(path) && !isDataSame ? 'MASKED' : aspects);
-    if (after === undefined) return existing(now);
+    if (after === undefined) return existing(current);
     // The user may still choose not to overwrite, so children are judged by the narrower ACL.
-    const narrower = widens ? now.acl : after;
-    return { state: 'existing', acl: narrower, bound: narrower, possibleAcls: [now.acl, after] };
+    const narrower = widens ? current.acl : after;
+    return { state: 'existing', acl: narrower, bound: narrower, possibleAcls: [current.acl, after] };
   }
 
   /** Returns an ACL as the servers can store it, or the reason why they cannot. `current` is known to be stored. */
@@ -242,16 +245,16 @@ export class TargetPlanner {
     what: LeftOut['what'],
     { path, from }: WantedNode,
     detail: string | null,
-    now: CurrentNodeResult,
+    current: CurrentNodeResult,
   ): Parent {
     this.#draft.leaveOut(what, this.#options.isForeign ? path : (from ?? path), detail);
-    return now === null ? ABSENT : existing(now);
+    return current === null ? ABSENT : existing(current);
   }
 }
 
-function existing(now: CurrentNode | 'NOAUTH'): Parent {
-  if (now === 'NOAUTH') return { state: 'existing', acl: null, bound: null };
-  const { acl, made, stat } = now;
+function existing(current: CurrentNode | 'NOAUTH'): Parent {
+  if (current === 'NOAUTH') return { state: 'existing', acl: null, bound: null };
+  const { acl, made, stat } = current;
   const state = made.kind === 'ephemeral' ? 'ephemeral' : 'existing';
   return { state, acl, bound: acl, expects: { czxid: stat.czxid, aversion: stat.aversion } };
 }

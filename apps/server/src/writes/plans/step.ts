@@ -141,11 +141,14 @@ export function withoutChildren({
 }
 
 /** Returns the code that says how a znode differs from what is expected; null if it does not. */
-export function mismatch(expects: ExpectedStat, now: Stat): 'RECREATED' | 'NOTEMPTY' | 'BADVERSION' | null {
-  if (now.czxid !== (expects.czxid ?? now.czxid)) return 'RECREATED';
-  if (now.numChildren > (expects.numChildren ?? now.numChildren)) return 'NOTEMPTY';
+export function mismatch(
+  expects: ExpectedStat,
+  current: Stat,
+): 'RECREATED' | 'NOTEMPTY' | 'BADVERSION' | null {
+  if (current.czxid !== (expects.czxid ?? current.czxid)) return 'RECREATED';
+  if (current.numChildren > (expects.numChildren ?? current.numChildren)) return 'NOTEMPTY';
   let field: keyof ExpectedStat;
-  for (field in expects) if (now[field] !== expects[field]) return 'BADVERSION';
+  for (field in expects) if (current[field] !== expects[field]) return 'BADVERSION';
   return null;
 }
 

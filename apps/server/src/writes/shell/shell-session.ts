@@ -34,8 +34,8 @@ const UNAVAILABLE: ReadonlyMap<string, string> = new Map([
   ['quit', 'quit works at a terminal only: leave the page instead.'],
 ]);
 
-const isSame = (now: Plan, then: Plan | null): boolean =>
-  then !== null && now.right === then.right && now.line === then.line;
+const isSame = (current: Plan, previous: Plan | null): boolean =>
+  previous !== null && current.right === previous.right && current.line === previous.line;
 
 interface ShellDeps {
   readonly clients: EnsembleClients;
@@ -111,8 +111,9 @@ export class ShellSession {
   run(line: string, plan: Plan | null, writerOf?: (signal: AbortSignal) => TreeWriter): Promise<ShellReply> {
     return this.#queue.run(async () => {
       await this.#connect();
-      const now = this.#shell.plan(line);
-      if (now !== null && now.right !== 'view' && !isSame(now, plan)) throw apiError('BAD_REQUEST');
+      const current = this.#shell.plan(line);
+      if (current !== null && current.right !== 'view' && !isSame(current, plan))
+        throw apiError('BAD_REQUEST');
       const writes = plan !== null && plan.right !== 'view';
       this.#watches ||= plan?.command === 'addWatch' || plan?.options.has('w') === true;
       const abort = new AbortController();

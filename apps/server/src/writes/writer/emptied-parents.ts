@@ -38,9 +38,9 @@ export class EmptiedParents {
     const above = await ancestorsToStore(new Set(steps.map(({ path }) => path)), maker.lookUp);
     for (const path of above) parents.push({ op: 'delete', path, expects: {} });
     await inParallel(parents, IN_FLIGHT, async (step) => {
-      const now = await maker.read(step);
-      if (now === null || now === 'NOAUTH' || !mayBeReaped(now)) return;
-      const undoStep = recreationOf(step.path, now);
+      const current = await maker.read(step);
+      if (current === null || current === 'NOAUTH' || !mayBeReaped(current)) return;
+      const undoStep = recreationOf(step.path, current);
       if (undoStep !== null) this.#parents.set(step.path, { inverse: undoStep, hasLostChild: false });
     });
   }

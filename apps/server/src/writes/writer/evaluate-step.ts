@@ -39,19 +39,20 @@ export const failed = (code: string): Obstacle => ({ is: 'failed', code });
  */
 export function evaluateStep(
   step: WriteStep,
-  now: CurrentNodeResult,
+  current: CurrentNodeResult,
   mayCompare: boolean,
   us: SessionIdentities,
 ): StepVerdict {
-  if (now === 'NOAUTH') return failed(now);
-  if (step.op === 'create') return now === null ? { is: 'due' } : evaluateExisting(step, now, mayCompare, us);
-  if (step.op === 'delete') return now === null ? { is: 'gone' } : evaluateDelete(step, now);
-  return now === null ? changed('NONODE') : evaluateChange(step, now, mayCompare, us);
+  if (current === 'NOAUTH') return failed(current);
+  if (step.op === 'create')
+    return current === null ? { is: 'due' } : evaluateExisting(step, current, mayCompare, us);
+  if (step.op === 'delete') return current === null ? { is: 'gone' } : evaluateDelete(step, current);
+  return current === null ? changed('NONODE') : evaluateChange(step, current, mayCompare, us);
 }
 
 /** Whether a znode has an ACL, or will have it once its temporary entry is removed. */
-export function hasAcl(now: CurrentNode, acl: readonly AclView[], us: SessionIdentities): boolean {
-  return now.acl !== null && isStoredAs(now.acl, acl, proven(us));
+export function hasAcl(current: CurrentNode, acl: readonly AclView[], us: SessionIdentities): boolean {
+  return current.acl !== null && isStoredAs(current.acl, acl, proven(us));
 }
 
 function hasData({ data }: CurrentNode, stored: string | null, mayCompare: boolean): boolean {
@@ -60,57 +61,64 @@ function hasData({ data }: CurrentNode, stored: string | null, mayCompare: boole
 
 function evaluateExisting(
   step: CreateStep,
-  now: CurrentNode,
+  current: CurrentNode,
   mayCompare: boolean,
   us: SessionIdentities,
 ): StepVerdict {
-  if (now.stat.czxid === step.survivor) return { is: 'same' };
+  if (current.stat.czxid === step.survivor) return { is: 'same' };
   const isSame =
-    now.made.kind !== 'ephemeral' &&
-    hasData(now, step.data, mayCompare) &&
-    (now.isUnfinished || hasAcl(now, step.acl, us));
+    current.made.kind !== 'ephemeral' &&
+    hasData(current, step.data, mayCompare) &&
+    (current.isUnfinished || hasAcl(current, step.acl, us));
   return isSame ? { is: 'same' } : changed('NODEEXISTS');
 }
 
 function evaluateChange(
   step: ChangeStep,
-  now: CurrentNode,
+  current: CurrentNode,
   mayCompare: boolean,
   us: SessionIdentities,
 ): StepVerdict {
-  const { stat } = now;
+  const { stat } = current;
   const { czxid, version = stat.version, aversion = stat.aversion } = step.expects;
   if (stat.czxid !== czxid) return changed('RECREATED');
-  if (step.data !== undefined && now.data === undefined) return failed('NOAUTH');
+  if (step.data !== undefined && current.data === undefined) return failed('NOAUTH');
   // Only an undo finds a lower version: Vivarium was killed before it sent the write.
   if (stat.version < version || stat.aversion < aversion) return { is: 'same' };
-  if (step.sentSha256 !== undefined && stat.version === version && sha256(now.data ?? '') !== step.sentSha256)
+  if (
+    step.sentSha256 !== undefined &&
+    stat.version === version &&
+    sha256(current.data ?? '') !== step.sentSha256
+  )
     return { is: 'same' };
   if (
     step.sentAcl &&
     stat.aversion === aversion &&
-    now.acl !== null &&
-    !isStoredAs(now.acl, step.sentAcl, us)
+    current.acl !== null &&
+    !isStoredAs(current.acl, step.sentAcl, us)
   )
     return changed('BADVERSION');
   const isDataKnown =
-    stat.version === version || (step.data !== undefined && hasData(now, step.data.after, mayCompare));
+    stat.version === version || (step.data !== undefined && hasData(current, step.data.after, mayCompare));
   const isAclKnown =
-    stat.aversion === aversion || (step.acl !== undefined && hasAcl(now, step.acl.after, us));
+    stat.aversion === aversion || (step.acl !== undefined && hasAcl(current, step.acl.after, us));
   if (!isDataKnown || !isAclKnown) return changed('BADVERSION');
   const data = step.data !== undefined && stat.version === version;
   const acl = step.acl !== undefined && stat.aversion === aversion;
   return data || acl ? { is: 'due', data, acl } : { is: 'same' };
 }
 
-function evaluateDelete({ expects, unheard }: DeleteStep, now: CurrentNode): StepVerdict {
+function evaluateDelete({ expects, unheard }: DeleteStep, current: CurrentNode): StepVerdict {
   if (unheard !== undefined) {
-    if (now.data === undefined) return failed('NOAUTH');
-    if (!isUnheard(unheard, now.data, now.stat)) return { is: 'same' };
-    return now.stat.aversion > (unheard.aversion ?? Infinity) ? changed('BADVERSION') : { is: 'due' };
+    if (current.data === undefined) return failed('NOAUTH');
+    if (!isUnheard(unheard, current.data, current.stat)) return { is: 'same' };
+    return current.stat.aversion > (unheard.aversion ?? Infinity) ? changed('BADVERSION') : { is: 'due' };
   }
   // The job itself deletes the children of a znode that had any. An unfinished znode lacks its last ACL version.
   const own = expects.numChildren === 0 ? expects : withoutChildren(expects);
-  const code = mismatch(now.isUnfinished ? { ...own, aversion: now.stat.aversion } : own, now.stat);
+  const code = mismatch(
+    current.isUnfinished ? { ...own, aversion: current.stat.aversion } : own,
+    current.stat,
+  );
   return code === null ? { is: 'due' } : changed(code);
 }

@@ -82,9 +82,9 @@ async function shortfallOf(
   { path, wanted, mayBeContainer }: CounterStep,
   lookUp: LookUp,
 ): Promise<LaggingCounter[]> {
-  const now = await lookUp(path);
-  if (now === null || now.made.kind === 'ephemeral') return [];
-  const { made, stat } = now;
+  const current = await lookUp(path);
+  if (current === null || current.made.kind === 'ephemeral') return [];
+  const { made, stat } = current;
   const reached = counterBoundsOf(stat).least;
   const isContainer = made.isKnown ? made.kind === 'container' : mayBeContainer && reached === 0;
   return reached >= wanted || (isContainer && stat.numChildren === 0) ? [] : [{ path, reached, wanted }];

@@ -44,11 +44,16 @@ export class ReapedParents {
   async #inspect(parents: readonly CreateStep[]): Promise<CreateStep[]> {
     const nodes = await inParallel(parents, IN_FLIGHT, async (step) => {
       this.#unread.delete(step);
-      const now = await this.#maker.read(step);
+      const current = await this.#maker.read(step);
       // If the parent was never removed, its temporary ACL entry belongs to another job.
-      if (now !== null && now !== 'NOAUTH' && now.isUnfinished && now.stat.czxid !== step.survivor)
-        this.#maker.finishLater(step, now.stat);
-      return now;
+      if (
+        current !== null &&
+        current !== 'NOAUTH' &&
+        current.isUnfinished &&
+        current.stat.czxid !== step.survivor
+      )
+        this.#maker.finishLater(step, current.stat);
+      return current;
     });
     return parents.filter((_, index) => nodes[index] === null);
   }

@@ -160,18 +160,19 @@ export class StepRunner {
     await this.#delete(deletes);
   }
 
-  #verdictOf(step: WriteStep, now: CurrentNodeResult): StepVerdict {
+  #verdictOf(step: WriteStep, current: CurrentNodeResult): StepVerdict {
     const { author, spec } = this.#job;
-    if (step.op === 'create' && now === null && this.#ledger.createdEarlier(step.path))
+    if (step.op === 'create' && current === null && this.#ledger.createdEarlier(step.path))
       return changed('NONODE');
     // A resumed job may compare what it has written itself, and an undo compares no value of the user's.
-    const isOwn = now !== null && now !== 'NOAUTH' && this.#ledger.wroteEarlier(step.path, now.stat.version);
+    const isOwn =
+      current !== null && current !== 'NOAUTH' && this.#ledger.wroteEarlier(step.path, current.stat.version);
     const mayCompare = isOwn || spec.kind === 'undo' || !this.#context.isMasked(author, step.path);
-    const verdict = evaluateStep(step, now, mayCompare, this.#maker.us);
-    if (verdict.is !== 'due' || now === null || now === 'NOAUTH') return verdict;
+    const verdict = evaluateStep(step, current, mayCompare, this.#maker.us);
+    if (verdict.is !== 'due' || current === null || current === 'NOAUTH') return verdict;
     // An undo destroys only what its job wrote.
     const isAccepted = spec.kind === 'undo' || step.warnings?.includes('noUndo') === true;
-    return isAccepted || !isIrreversible(step, now) ? verdict : failed('NOAUTH');
+    return isAccepted || !isIrreversible(step, current) ? verdict : failed('NOAUTH');
   }
 
   async #change(all: readonly DueStep<ChangeStep>[]): Promise<void> {
@@ -220,9 +221,9 @@ export class StepRunner {
       else if (code !== 'NODEEXISTS') this.#conclude(step, null, failed(code));
       else {
         // The znode has appeared since it was read, possibly through an earlier attempt whose reply was lost.
-        const now = await this.#maker.read(step);
-        const verdict = this.#verdictOf(step, now);
-        this.#conclude(step, now, verdict.is === 'due' ? changed('NODEEXISTS') : verdict);
+        const current = await this.#maker.read(step);
+        const verdict = this.#verdictOf(step, current);
+        this.#conclude(step, current, verdict.is === 'due' ? changed('NODEEXISTS') : verdict);
       }
     }
   }
@@ -250,31 +251,31 @@ export class StepRunner {
 
   #conclude(
     step: WriteStep,
-    now: CurrentNodeResult,
+    current: CurrentNodeResult,
     result: Exclude<StepVerdict, { is: 'due' }> | 'written',
   ): void {
     if (result === 'written') this.#outcome.settle(step, result);
     else if ('code' in result && result.code === ROLLED_BACK) this.#outcome.spare(step.path);
-    else if ('code' in result) this.#obstruct(step, now, result);
+    else if ('code' in result) this.#obstruct(step, current, result);
     else {
       if (result.is === 'gone') this.#emptied.gone(step.path);
-      if (step.op !== 'delete' && now !== null && now !== 'NOAUTH' && now.isUnfinished)
-        this.#maker.finishLater(step, now.stat);
+      if (step.op !== 'delete' && current !== null && current !== 'NOAUTH' && current.isUnfinished)
+        this.#maker.finishLater(step, current.stat);
       this.#outcome.settle(step, result.is);
     }
   }
 
-  #obstruct(step: WriteStep, now: CurrentNodeResult, obstacle: Obstacle): void {
+  #obstruct(step: WriteStep, current: CurrentNodeResult, obstacle: Obstacle): void {
     if (this.#busy?.retry(step.path, obstacle)) return;
     // An import that does not overwrite asks only that the znode exists.
-    if (isCheck(step) && now !== null && !overwrites(this.#job.spec))
+    if (isCheck(step) && current !== null && !overwrites(this.#job.spec))
       this.#outcome.leaveOut({ op: 'none', what: 'kept', path: step.path, detail: 'change' });
     else this.#outcome.obstruct(step.path, obstacle);
     if (step.op === 'delete' && obstacle.is === 'failed') this.#occupied.add(parentOf(step.path));
     if (step.op !== 'create') return;
     this.uncreated.add(step.path);
-    if (now === null) this.incomplete.add(parentOf(step.path));
-    if (!this.#mayEnter(step, now))
+    if (current === null) this.incomplete.add(parentOf(step.path));
+    if (!this.#mayEnter(step, current))
       this.#closed.set(step.path, obstacle.is === 'changed' ? changed('PARENT_CHANGED') : failed('NONODE'));
   }
 
@@ -283,11 +284,11 @@ export class StepRunner {
    * out of it, except for the children that were sent in one batch with their parent. An import or a restore needs the
    * planned ACL, with which it compared the children's.
    */
-  #mayEnter(step: CreateStep, now: CurrentNodeResult): boolean {
+  #mayEnter(step: CreateStep, current: CurrentNodeResult): boolean {
     const { kind } = this.#job.spec;
-    if (now === null || now === 'NOAUTH' || kind === 'copy' || kind === 'move') return false;
+    if (current === null || current === 'NOAUTH' || kind === 'copy' || kind === 'move') return false;
     return (
-      !this.#closed.has(parentOf(step.path)) && (kind === 'undo' || hasAcl(now, step.acl, this.#maker.us))
+      !this.#closed.has(parentOf(step.path)) && (kind === 'undo' || hasAcl(current, step.acl, this.#maker.us))
     );
   }
 }

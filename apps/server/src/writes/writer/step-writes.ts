@@ -67,12 +67,15 @@ export function createWrite(step: CreateStep, acl: readonly AclView[]): JobWrite
   };
 }
 
-export function dataWrite({ path, data: change, isAtomic }: ChangeStep, now: CurrentNode): JobWrite<Stat> {
+export function dataWrite(
+  { path, data: change, isAtomic }: ChangeStep,
+  current: CurrentNode,
+): JobWrite<Stat> {
   const stored = change?.after ?? null;
-  const { version, czxid, aversion } = now.stat;
+  const { version, czxid, aversion } = current.stat;
   const data = bytesOf(stored);
   const sent = sha256(data ?? '');
-  const old = base64(now.data ?? null);
+  const old = base64(current.data ?? null);
   const undoStep = {
     op: 'setData',
     path,
@@ -81,18 +84,18 @@ export function dataWrite({ path, data: change, isAtomic }: ChangeStep, now: Cur
     version: version + 1,
     czxid: hex64(czxid),
     sentBytes: data?.length ?? 0,
-    write: { aversion, ...readersOf(now.acl) },
+    write: { aversion, ...readersOf(current.acl) },
   } as const;
   return {
     intent: {
       op: 'setData',
       path,
       expectsVersion: version,
-      oldSha256: sha256(now.data ?? ''),
+      oldSha256: sha256(current.data ?? ''),
       newSha256: sent,
     },
     expects: { czxid, aversion },
-    oldBytes: now.stat.dataLength,
+    oldBytes: current.stat.dataLength,
     requestBytes: setRequestBytes(path, undoStep.sentBytes),
     write: (client) => client.setData(path, data, { version }),
     atomic: isAtomic && { addTo: (multi) => multi.setData(path, data, { version }), result: (stat) => stat },
@@ -154,11 +157,11 @@ export function aclWrite(
 }
 
 /** @param isLeaf whether the plan expects that no child has come and gone */
-export function deleteWrite(path: string, now: CurrentNode, isLeaf: boolean): JobWrite<Stat> {
-  const { stat, data } = now;
+export function deleteWrite(path: string, current: CurrentNode, isLeaf: boolean): JobWrite<Stat> {
+  const { stat, data } = current;
   const { version, czxid, aversion, cversion } = stat;
   const oldSha256 = data === undefined ? null : sha256(data ?? '');
-  const undoStep = recreationOf(path, now);
+  const undoStep = recreationOf(path, current);
   const operation: MultiWrite<Stat> = {
     path,
     bytes: 0,

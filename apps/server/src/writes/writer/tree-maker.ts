@@ -122,10 +122,10 @@ export class TreeMaker {
     if (op === 'create' && (await this.stat(path)) === 'NONODE') return null;
     const withData = op !== 'change' || step.data !== undefined;
     const wasIdentified = this.#session !== null;
-    const now = await this.#read(path, withData);
+    const current = await this.#read(path, withData);
     // An earlier run may have left the znode in a state in which only the temporary entry gives access.
-    const mayBeOurs = now === 'NOAUTH' || now?.acl === null || now?.isUnfinished === true;
-    return mayBeOurs && !wasIdentified && (await this.identify()) ? this.#read(path, withData) : now;
+    const mayBeOurs = current === 'NOAUTH' || current?.acl === null || current?.isUnfinished === true;
+    return mayBeOurs && !wasIdentified && (await this.identify()) ? this.#read(path, withData) : current;
   }
 
   /** @param bytes the size that the znode's value is expected to have */
@@ -257,8 +257,8 @@ export class TreeMaker {
   async #finishAll(batch: readonly UnfinishedNode[]): Promise<UnfinishedNode[]> {
     const writes = await inParallel(batch, IN_FLIGHT, async (node) => {
       // The server has expanded `auth` to concrete identities, so read such an ACL back.
-      const now = hasAuth(node.acl) ? await this.readAcl(node.path) : null;
-      return aclWrite(node, (now === 'NOAUTH' ? null : now?.acl) ?? node.acl, this.us);
+      const current = hasAuth(node.acl) ? await this.readAcl(node.path) : null;
+      return aclWrite(node, (current === 'NOAUTH' ? null : current?.acl) ?? node.acl, this.us);
     });
     const results = await this.send(writes);
     const again: UnfinishedNode[] = [];
@@ -271,10 +271,10 @@ export class TreeMaker {
         this.#job.item('failed', node.path, { detail: result.code });
         continue;
       }
-      const now = await this.readAcl(node.path);
+      const current = await this.readAcl(node.path);
       // The ACL is now the other client's, so an undo must not replace it.
-      if (now !== null && now !== 'NOAUTH' && now.isUnfinished && now.acl !== null)
-        again.push({ ...node, acl: now.acl, aversion: now.stat.aversion, before: null });
+      if (current !== null && current !== 'NOAUTH' && current.isUnfinished && current.acl !== null)
+        again.push({ ...node, acl: current.acl, aversion: current.stat.aversion, before: null });
     }
     return again;
   }

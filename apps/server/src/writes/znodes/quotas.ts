@@ -76,11 +76,11 @@ export class Quotas {
     // ZooKeeper does not store a quota for the root. `/zookeeper` and the nodes below it have no quotas either.
     if (path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/'))
       throw apiError('BAD_REQUEST');
-    const now = await this.read(path);
+    const current = await this.read(path);
     if (limits !== null) {
       if ((await this.#client().exists(path)) === null) throw apiError('NONODE');
-      await this.#checkNotNested(now);
-    } else if (now.at !== path) throw apiError('NONODE');
+      await this.#checkNotNested(current);
+    } else if (current.at !== path) throw apiError('NONODE');
     const undo = await this.store(path, limits && formatLimits(limits), { ...author, guard });
     return { ...(await this.read(path)), ...(undo === undefined ? {} : { undo }) };
   }
@@ -113,11 +113,11 @@ export class Quotas {
   /** Undoes a quota change by restoring the previous limits. @throws NOT_UNDOABLE if the quota has changed since */
   async undo({ path, limits, text, left }: QuotaUndoStep, author: Author): Promise<UndoOffer | undefined> {
     // The step of a quota does not say whether its write was confirmed.
-    const now = await afterLostReply(this.#client(), () => this.read(path));
-    const own = now.at === path ? now.limits : null;
+    const current = await afterLostReply(this.#client(), () => this.read(path));
+    const own = current.at === path ? current.limits : null;
     const isThat = own === null || left === null ? own === left : formatLimits(own) === formatLimits(left);
     if (!isThat) throw apiError('NOT_UNDOABLE');
-    if (limits !== null) await this.#checkNotNested(now);
+    if (limits !== null) await this.#checkNotNested(current);
     return this.store(path, text ?? (limits && formatLimits(limits)), author);
   }
 

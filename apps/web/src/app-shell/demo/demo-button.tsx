@@ -18,7 +18,7 @@ function LiveMenu({ onClose }: { readonly onClose: () => void }) {
 /** Button that pauses the demo, with a menu for its clients. Hidden when there is no demo. */
 export function DemoButton() {
   const t = useDemoTexts();
-  const isPaused = useStore(demo, (now) => presentDemoOf(now)?.isPaused);
+  const isPaused = useStore(demo, (state) => presentDemoOf(state)?.isPaused);
   const { button, popup } = usePopup();
   const pauseDemo = usePauseDemo();
   if (isPaused === undefined) return null;

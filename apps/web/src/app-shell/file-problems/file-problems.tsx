@@ -7,7 +7,7 @@ import { useFileProblemTexts } from './en.ts';
 /** Banner that lists the stored files which could not be read whole. */
 export function FileProblems() {
   const t = useFileProblemTexts();
-  const items = useStream((now) => now.fileProblems).map(({ file, store, problem, atMs }) => ({
+  const items = useStream((state) => state.fileProblems).map(({ file, store, problem, atMs }) => ({
     key: `${atMs} ${file}`,
     content: (
       <>

@@ -79,7 +79,7 @@ function Field({ bars }: { readonly bars: Bars }) {
     const next = dragged === end ? undefined : txn?.zxid;
     // The cast is needed because the route is not known statically.
     await (keepsPage
-      ? navigate({ to: '.', search: (now) => ({ ...now, at: next as undefined }) })
+      ? navigate({ to: '.', search: (current) => ({ ...current, at: next as undefined }) })
       : navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { at: next } }));
     setDragged(null);
   };

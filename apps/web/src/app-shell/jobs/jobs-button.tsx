@@ -12,7 +12,7 @@ const JobsMenu = lazyComponent(async () => (await import('./jobs-menu.tsx')).Job
 /** Button in the top bar that counts the unfinished jobs, and opens the list of the latest ones. */
 export function JobsButton() {
   const t = useTranslate();
-  const open = useStream((now) => now.jobs).filter(({ endedAtMs }) => endedAtMs === null);
+  const open = useStream((state) => state.jobs).filter(({ endedAtMs }) => endedAtMs === null);
   const { button, popup } = usePopup();
   const [only] = open.length === 1 ? open : [];
   return (

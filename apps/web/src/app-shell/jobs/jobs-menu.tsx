@@ -18,8 +18,8 @@ const ENDED_MAX = 4;
 export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
   const tJob = useJobTexts();
-  const jobs = useStream((now) => now.jobs);
-  const isKnown = useStream((now) => now.ensemble !== null);
+  const jobs = useStream((state) => state.jobs);
+  const isKnown = useStream((state) => state.ensemble !== null);
   // A job that ends while the list is open keeps its place.
   const [endedBefore] = useState(() =>
     jobs.filter(({ endedAtMs }) => endedAtMs !== null).map(({ id }) => id),

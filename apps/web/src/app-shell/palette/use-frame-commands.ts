@@ -30,7 +30,7 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
   const disabledReason = useRightDisabledReason('operate');
   const language = useLanguage();
   const navigate = useNavigate();
-  const ensemble = useStream((now) => now.ensemble);
+  const ensemble = useStream((state) => state.ensemble);
   const { isPaused, isReduced } = useMotion();
   return useMemo(() => {
     const pages = (isHome ? [] : PAGES).map((page) => ({

@@ -20,8 +20,8 @@ const SwitcherList = lazyComponent(async () => (await import('./switcher-list.ts
 export function Switcher() {
   const t = useTranslate();
   const label = useLabel();
-  const tag = useStream((now) => now.guard?.tag ?? null);
-  const link = useStream((now) => now.link.state);
+  const tag = useStream((state) => state.guard?.tag ?? null);
+  const link = useStream((state) => state.link.state);
   const visibility = useStream(visibilityOf);
   const { button, popup } = usePopup();
   const address = useLocation({ select: ({ href }) => href });

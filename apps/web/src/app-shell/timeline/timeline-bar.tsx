@@ -45,11 +45,11 @@ export function TimelineBar() {
   const buckets = useClockValue(() => streamStore.get().txnBuckets);
   // Redraw with the first bar of each second, in the frame that shows the rest of its message.
   useStream(({ txnBuckets }) => Math.floor((txnBuckets.at(-1)?.atMs ?? 0) / 1_000));
-  const failovers = useStream((now) => now.ensemble?.failovers ?? NO_FAILOVERS);
-  const gapSinceMs = useStream((now) => now.ensemble?.standing.gapSinceMs ?? null);
+  const failovers = useStream((state) => state.ensemble?.failovers ?? NO_FAILOVERS);
+  const gapSinceMs = useStream((state) => state.ensemble?.standing.gapSinceMs ?? null);
   const isKeeper = useIsKeeper();
-  const poll = useStream((now) => now.ensemble?.poll);
-  const link = useStream((now) => now.link.state);
+  const poll = useStream((state) => state.ensemble?.poll);
+  const link = useStream((state) => state.link.state);
   // Seconds would make the browser draw a frame each second on a page where nothing else changes.
   const time = useClockValue((nowMs) => formatTime(nowMs, 'minutes'));
   const faults = useMemo(() => faultsOf(failovers, gapSinceMs), [failovers, gapSinceMs]);
@@ -178,7 +178,7 @@ function DelayNote() {
 /** Says "live", or how old the page is. */
 function Liveness() {
   const t = useTranslate();
-  const link = useStream((now) => now.link.state);
+  const link = useStream((state) => state.link.state);
   const age = usePageAge();
   return (
     <span className={`mono ${css.live}`} data-link={age && link === 'live' ? 'behind' : link}>

@@ -61,7 +61,7 @@ export function TimelineField({ box, buckets, children, faults }: TimelineFieldP
     const atMs = under(event);
     setHoverMs(atMs);
     const isDragging = field.current?.hasPointerCapture(event.pointerId) === true;
-    if (isDragging && atMs !== null) setRange((now) => now && { ...now, headMs: atMs });
+    if (isDragging && atMs !== null) setRange((current) => current && { ...current, headMs: atMs });
   };
   const onPointerUp = () => {
     if (!isPhone || range === null || pick === null) return;
@@ -78,7 +78,10 @@ export function TimelineField({ box, buckets, children, faults }: TimelineFieldP
     const atMs = next === null ? undefined : buckets[next]?.atMs;
     if (atMs === undefined) return;
     event.preventDefault();
-    setRange((now) => ({ anchorMs: event.shiftKey && now !== null ? now.anchorMs : atMs, headMs: atMs }));
+    setRange((current) => ({
+      anchorMs: event.shiftKey && current !== null ? current.anchorMs : atMs,
+      headMs: atMs,
+    }));
   };
   const onPage = useBarsOfPage(buckets);
   const words = pick === null ? '' : pickLabel(pick, t);

@@ -35,7 +35,7 @@ export function ActivityPage() {
   const search: ActivitySearch = useSearch({ from: '/c/$conn/activity', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/activity' });
   const [areUnfolded, setUnfolded] = useState(false);
-  const go: ActivityNavigator = (next) => void navigate({ search: (now) => ({ ...now, ...next }) });
+  const go: ActivityNavigator = (next) => void navigate({ search: (current) => ({ ...current, ...next }) });
   const { data: page, error, errorUpdatedAt, dataUpdatedAt } = useActivity(search);
   // Until a request has succeeded, each new attempt clears `error`.
   const hasFailed = error !== null || errorUpdatedAt > dataUpdatedAt;

@@ -69,7 +69,7 @@ function Application({ id, shown, search, isPartial }: ApplicationProps) {
     );
   if (details === undefined) return <Waiting error={error} />;
   const go = (next: ApplicationsSearch) =>
-    void navigate({ search: (now: ApplicationsSearch) => ({ ...now, ...next }), replace: true });
+    void navigate({ search: (current: ApplicationsSearch) => ({ ...current, ...next }), replace: true });
   return (
     <div className={css.page}>
       <Toolbar details={details} />

@@ -38,7 +38,9 @@ export function Heading({ details, problems, hasFailed }: HeadingProps) {
   const tApplications = useApplicationsTexts();
   const local = useLocalText();
   const isPast = usePastMoment() !== null;
-  const isCut = useStream((now) => now.link.state !== 'live' || now.health === null || isReadingOff(now));
+  const isCut = useStream(
+    (state) => state.link.state !== 'live' || state.health === null || isReadingOff(state),
+  );
   const worst = problems.find((each) => !isMuted(each));
   const claim = claimOf(details, problems, isPast ? 'past' : isCut || hasFailed ? 'stale' : 'live');
   const first = worst

@@ -50,8 +50,10 @@ export function useRows<Table extends keyof RowsOf>(
       const [from = 0, to = 0] = [fromRow, Math.max(fromRow, toRow - 1)].map((n) =>
         Math.floor(n / PAGE_ROWS),
       );
-      setView((now) =>
-        now.question === question && now.from === from && now.to === to ? now : { question, from, to },
+      setView((current) =>
+        current.question === question && current.from === from && current.to === to
+          ? current
+          : { question, from, to },
       );
     },
     [question],

@@ -37,8 +37,8 @@ export function ChangesPage() {
   const query = queryOf(search);
   const { pages, events, rows, searchedTo } = useChanges(query);
   const open = useOpenChange(rows, search);
-  const unfinished = useStream((now) => now.jobs).filter(({ endedAtMs }) => endedAtMs === null);
-  const isKnown = useStream((now) => now.ensemble !== null);
+  const unfinished = useStream((state) => state.jobs).filter(({ endedAtMs }) => endedAtMs === null);
+  const isKnown = useStream((state) => state.ensemble !== null);
   // Keep the id here, so that the dialog can show the outcome after the row has lost its undo.
   const [undoId, setUndoId] = useState<string | null>(null);
   const isAudited = sourceHas('writes');

@@ -24,7 +24,7 @@ const FOLLOW_MS = 10_000;
 /** Reads the changes that match a query, and keeps them current. Opened files have jobs, but no audit log. */
 export function useChanges(query: AuditQuery) {
   const audit = auditQuery(wantsRecords(query) ? query : { ...query, actions: 'true' });
-  const jobs = useStream((now) => now.jobs);
+  const jobs = useStream((state) => state.jobs);
   const pages = useInfiniteQuery({
     ...audit,
     enabled: sourceHas('writes'),

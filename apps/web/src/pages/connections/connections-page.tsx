@@ -57,7 +57,7 @@ export function ConnectionsPage() {
 
 function WhatPane() {
   const t = useConnectionTexts();
-  const ensemble = useStream((now) => now.ensemble);
+  const ensemble = useStream((state) => state.ensemble);
   const label = useLabel() ?? '';
   if (ensemble === null) return null;
   const { embedded, members, client } = ensemble;
@@ -93,7 +93,7 @@ function broken(label: string): string {
 function GuardPane() {
   const t = useConnectionTexts();
   const tGuard = useGuardTexts();
-  const guard = useStream((now) => now.guard);
+  const guard = useStream((state) => state.guard);
   if (guard === null) return null;
   return (
     <Pane title={t('guard')} end={<GuardButton />}>

@@ -60,7 +60,7 @@ function useNames(): (members: readonly { readonly id: number }[]) => string {
 function useMemberGaps(): VisibilityGap[] {
   const t = useConnectionTexts();
   const namesOf = useNames();
-  const members = useStream((now) => now.ensemble?.members) ?? [];
+  const members = useStream((state) => state.ensemble?.members) ?? [];
   const unseen = members.filter((each) => isUnobserved(each) || isUnreachable(each));
   if (unseen.length === 0) return [];
   const change = t(unseen.some(isUnreachable) ? 'sight.members.check' : 'sight.members.add');

@@ -17,13 +17,13 @@ import { Margin } from './reasons.tsx';
 export function EnsemblePage() {
   const t = useTranslate();
   usePageTitle(t('nav.ensemble'));
-  const ensemble = useStream((now) => now.ensemble);
+  const ensemble = useStream((state) => state.ensemble);
   // Do not throw: during a navigation, the route changes while this component is still mounted.
   const search = useSearch({ from: '/c/$conn/ensemble', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/ensemble' });
   const selected = search.member === undefined ? null : Number(search.member);
   const go = (next: EnsembleSearch) =>
-    void navigate({ search: (now) => ({ ...now, ...next }), replace: true });
+    void navigate({ search: (current) => ({ ...current, ...next }), replace: true });
   const select = (id: number | null) =>
     go(
       id === null

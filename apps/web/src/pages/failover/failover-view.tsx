@@ -84,7 +84,7 @@ export function FailoverView(props: FailoverViewProps) {
   const input = { ensemble, view, axis, showsPhases };
   const chart = isLive ? liveChart(ensemble, nowMs, lostAtMs) : recordedChart(input, tMs ?? undefined);
   const { gapSinceMs } = ensemble.standing;
-  const isStuck = useStream((now) => isLeaderless(now) && now.link.state === 'live') && isRunning;
+  const isStuck = useStream((state) => isLeaderless(state) && state.link.state === 'live') && isRunning;
   const steps = view === undefined ? [] : explain(view, { t, tFailover, isStuck });
   const blockedMs =
     isStuck && gapSinceMs !== null ? Math.max(0, nowMs - (summary.gapSinceMs ?? gapSinceMs)) : null;
@@ -160,7 +160,7 @@ export function FailoverView(props: FailoverViewProps) {
 /** Returns the server's time. */
 function useClock(runningSinceMs: number | null): number {
   const { isMoving } = useMotion();
-  const skewMs = useStream((now) => now.skewMs);
+  const skewMs = useStream((state) => state.skewMs);
   const slowMs = useNowMs() + skewMs;
   const isSmooth = isMoving && runningSinceMs !== null && slowMs - runningSinceMs < SMOOTH_MS;
   return Math.max(slowMs, useTickMs(isSmooth) + skewMs);

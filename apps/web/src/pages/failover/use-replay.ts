@@ -66,9 +66,9 @@ export function useReplay(
     const timer = setInterval(() => {
       const step = (performance.now() - beforeMs) / REPLAY_MS;
       beforeMs = performance.now();
-      setState((now) => {
-        const next = (now.place ?? 1) + step;
-        return { ...now, place: next < 1 ? next : undefined };
+      setState((current) => {
+        const next = (current.place ?? 1) + step;
+        return { ...current, place: next < 1 ? next : undefined };
       });
     }, frameMs);
     return () => clearInterval(timer);

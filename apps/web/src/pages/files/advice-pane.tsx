@@ -21,7 +21,7 @@ export function AdvicePane({ verdict: { advice } }: { readonly verdict: FilesVer
   const local = useLocalText();
   const disabledReason = useRightDisabledReason('export');
   const [isRepairing, setRepairing] = useState(false);
-  const result = useStore(repaired, (now) => now);
+  const result = useStore(repaired, (state) => state);
   const { repair } = advice;
   const onRepaired = (next: RepairResult): void => {
     repaired.set(next);

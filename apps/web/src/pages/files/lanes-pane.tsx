@@ -20,7 +20,8 @@ export function LanesPane({ verdict }: { readonly verdict: FilesVerdict }) {
   const t = useFilesTexts();
   const { zoom, list } = useSearch({ from: '/c/$conn/files', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/files' });
-  const go = (next: FilesSearch) => void navigate({ search: (now) => ({ ...now, ...next }), replace: true });
+  const go = (next: FilesSearch) =>
+    void navigate({ search: (current) => ({ ...current, ...next }), replace: true });
   const [box, { width }] = useSize<HTMLDivElement>({ width: 240, height: 0 });
   const { copies, newest, agree, marks } = verdict;
   const isOne = copies.length === 1;

@@ -27,7 +27,7 @@ const DETAIL = { variant: 'mono', className: css.detail, hideBelow: 620 } as con
 
 /** Returns the members that did not answer a command, whether that is all of them, and whether they block it. */
 function useBlind({ blind: all }: LoadView, word: 'cons' | 'mntr') {
-  const members = useStream((now) => now.ensemble?.members);
+  const members = useStream((state) => state.ensemble?.members);
   const nameOf = useMemberName();
   const isWithheld = useIsWithheld()(all, word);
   const blind = all.filter((each) => each.word === word);

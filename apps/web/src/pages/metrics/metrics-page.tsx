@@ -34,7 +34,7 @@ export function MetricsPage() {
   const search: MetricsSearch = useSearch({ from: '/c/$conn/metrics', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/metrics' });
   const go: MetricsNavigator = (next, replace = false) =>
-    void navigate({ search: (now: MetricsSearch) => ({ ...now, ...next }), replace });
+    void navigate({ search: (current: MetricsSearch) => ({ ...current, ...next }), replace });
   const { data, error, isFetchedAfterMount, isFetching } = useSeries(search);
   const isReading = data === undefined || (isFetching && !isFetchedAfterMount);
   const toolbar = (
@@ -85,7 +85,7 @@ interface ChartsProps {
 function Charts({ page, search, go, toolbar, error }: ChartsProps) {
   const tMetrics = useMetricsTexts();
   const t = useTranslate();
-  const failovers = useStream((now) => now.ensemble?.failovers);
+  const failovers = useStream((state) => state.ensemble?.failovers);
   const fsyncLimitMs = useStream(({ health }) => health?.limits['slow-disk']);
   const isBlocked = useBlocked().byAny('mntr');
   const isJoined = search.by === 'ensemble';

@@ -49,7 +49,7 @@ function PastOverview({ moment }: { readonly moment: PastMoment }) {
 }
 
 function LiveOverview() {
-  const ensemble = useStream((now) => now.ensemble);
+  const ensemble = useStream((state) => state.ensemble);
   const verdict = ensemble?.standing.verdict;
   // If enough voters run, only the findings can say what to do.
   const isOut = verdict?.kind === 'unreachable' || (verdict?.kind === 'noQuorum' && lacksVoters(ensemble));

@@ -24,9 +24,9 @@ export interface RecipeClock {
  * be outdated, it is `atMs`, the time of the last read. If the page shows the past, it is the time being viewed.
  */
 export function useMoment(atMs: number): RecipeClock {
-  const isLive = useStream((now) => now.link.state === 'live');
-  const unconfirmed = useStream((now) => isUnconfirmed(now.ensemble));
-  const hasSession = useStream((now) => now.ensemble?.client.state === 'connected');
+  const isLive = useStream((state) => state.link.state === 'live');
+  const unconfirmed = useStream((state) => isUnconfirmed(state.ensemble));
+  const hasSession = useStream((state) => state.ensemble?.client.state === 'connected');
   const past = usePastMoment();
   const nowMs = useServerNowMs();
   if (past !== null) return { nowMs: atMs, isOld: false, isUnconfirmed: false, isPast: true };

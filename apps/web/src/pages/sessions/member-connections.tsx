@@ -9,7 +9,7 @@ import { useSessionTexts } from './en.ts';
 export function MemberConnections() {
   const t = useSessionTexts();
   const nameOf = useMemberName();
-  const members = useStream((now) => now.ensemble?.members);
+  const members = useStream((state) => state.ensemble?.members);
   return (
     <Pane title={t('members.title')}>
       <Table

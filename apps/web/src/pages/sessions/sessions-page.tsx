@@ -46,9 +46,9 @@ export function SessionsPage() {
   const search: SessionsSearch = useSearch({ from: '/c/$conn/sessions', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/sessions' });
   const go = (next: SessionsSearch, replace: boolean) =>
-    void navigate({ search: (now) => ({ ...now, ...next }), replace });
+    void navigate({ search: (current) => ({ ...current, ...next }), replace });
   const roles = useSessionRoles({ isLive: true });
-  const lastBy = useStore(grouping, (now) => now);
+  const lastBy = useStore(grouping, (state) => state);
   const by = search.by ?? lastBy;
   const blast = useQuery(blastQuery(search.id ?? null));
   const [isClosing, setClosing] = useState(false);

@@ -29,7 +29,10 @@ export function useOpenGroups() {
     wanted: all.map(({ key, rows }) => ({ key, rows })),
     /** Returns the group to its first state if `next` is null. */
     set: (key: string, next: Omit<OpenGroup, 'key'> | null): void =>
-      setAll((now) => [...now.filter((each) => each.key !== key), ...(next ? [{ key, ...next }] : [])]),
+      setAll((current) => [
+        ...current.filter((each) => each.key !== key),
+        ...(next ? [{ key, ...next }] : []),
+      ]),
   };
 }
 

@@ -155,7 +155,7 @@ function Prefix({ entry, prefix }: EntryProps & { readonly prefix: string }) {
 /** Asks for the reason and the ticket that each write to this ensemble needs. */
 function Why({ entry }: EntryProps) {
   const t = useShellTexts();
-  const unlock = useStream((now) => now.guard?.unlock);
+  const unlock = useStream((state) => state.guard?.unlock);
   const [reason, setReason] = useState(unlock?.reason ?? '');
   const [ticket, setTicket] = useState(unlock?.ticket ?? '');
   return (

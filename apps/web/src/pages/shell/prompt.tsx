@@ -30,8 +30,8 @@ export interface PromptProps {
 export function Prompt({ field, onClear, onResize }: PromptProps) {
   const t = useShellTexts();
   const list = useId();
-  const history = useStore(shell, (now) => now.history);
-  const line = useStore(typedText, (now) => now);
+  const history = useStore(shell, (state) => state.history);
+  const line = useStore(typedText, (state) => state);
   const [offer, setOffer] = useState<Offer | null>(null);
   /** Whether the user pressed Escape. If so, Tab moves the focus instead of completing. */
   const [lets, setLets] = useState(false);

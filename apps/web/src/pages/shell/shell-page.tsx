@@ -23,7 +23,7 @@ const AGAIN_MS = 5_000;
 export function ShellPage() {
   const t = useShellTexts();
   usePageTitle(t('title'));
-  const entries = useStore(shell, (now) => now.entries);
+  const entries = useStore(shell, (state) => state.entries);
   const end = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   useWatchEvents();
@@ -113,10 +113,10 @@ function useKeysForField(field: RefObject<HTMLTextAreaElement | null>): void {
 
 /** Fetches watch notifications while the shell has watches and the page is visible. */
 function useWatchEvents(): void {
-  const session = useStore(shell, (now) => now.session);
+  const session = useStore(shell, (state) => state.session);
   const watches = useStore(
     shell,
-    (now) => now.entries.findLast((each) => each.result !== null)?.result?.watches === true,
+    (state) => state.entries.findLast((each) => each.result !== null)?.result?.watches === true,
   );
   useEffect(() => {
     if (session === null || !watches) return;

@@ -96,9 +96,9 @@ function runEach(lines: readonly string[], run: (id: number, line: string) => Pr
 /** Runs the line of an entry with further confirmations, in place of that entry, unless it is still running. */
 export function confirm(entry: TranscriptEntry, guard: WriteGuard = {}, consent: ShellConsent = {}): void {
   const { line, notRun, impact } = entry;
-  const now = shell.get();
-  if (line === null || now.entries.some((each) => each.line === line && isRunning(each))) return;
-  shell.set({ ...now, entries: now.entries.filter(({ id }) => id !== entry.id) });
+  const current = shell.get();
+  if (line === null || current.entries.some((each) => each.line === line && isRunning(each))) return;
+  shell.set({ ...current, entries: current.entries.filter(({ id }) => id !== entry.id) });
   const id = begin(line);
   // A later question still needs the effects, unless the user has just accepted them.
   if (impact !== undefined && !isHeld(entry)) change(id, { impact });
@@ -164,7 +164,7 @@ async function send(
 /** Appends watch notifications to the transcript. */
 export function addEvents(lines: readonly ShellLine[]): void {
   if (lines.length === 0) return;
-  const now = shell.get();
+  const current = shell.get();
   const result = {
     lines: [...lines],
     cut: null,
@@ -174,7 +174,7 @@ export function addEvents(lines: readonly ShellLine[]): void {
     watches: true,
   };
   const entry: TranscriptEntry = { id: nextId++, line: null, result, fault: null, isAnew: false, notRun: [] };
-  shell.set({ ...now, entries: [...now.entries, entry].slice(-RETAINED_ENTRIES_MAX) });
+  shell.set({ ...current, entries: [...current.entries, entry].slice(-RETAINED_ENTRIES_MAX) });
 }
 
 export function setHistory(history: LineHistory): void {
@@ -186,9 +186,9 @@ export function clearEntries(): void {
 }
 
 function change(id: number, fields: Partial<TranscriptEntry>): void {
-  const now = shell.get();
-  const entries = now.entries.map((each) => (each.id === id ? { ...each, ...fields } : each));
-  shell.set({ ...now, entries });
+  const current = shell.get();
+  const entries = current.entries.map((each) => (each.id === id ? { ...each, ...fields } : each));
+  shell.set({ ...current, entries });
 }
 
 function stored(): Pick<ShellState, 'session' | 'history'> {

@@ -80,7 +80,7 @@ function WholeTree() {
   const tree = useTree();
   const { path } = useTreeParams();
   const rows = useSyncExternalStore(tree.model.subscribe, tree.model.rows);
-  const isUnsorted = useStore(tree.unsorted, (now) => now);
+  const isUnsorted = useStore(tree.unsorted, (state) => state);
   const dispatch = useTreeDispatch(rows, (each, isOpen) =>
     isOpen ? void tree.open(each) : tree.close(each),
   );

@@ -47,9 +47,9 @@ function Node({
   const t = useNodeTexts();
   const isParent = (row.stat?.numChildren ?? 0) > 0 || row.hit === null || !!row.hitsBelow;
   const isEphemeral = row.stat !== null && ownerKind(row.stat.ephemeralOwner) === 'session';
-  const isChecked = useStore(selected, (now) => hasPath(now, row.path));
+  const isChecked = useStore(selected, (state) => hasPath(state, row.path));
   // Only its table knows which rows such a selection has.
-  const hasNoBox = useStore(selected, (now) => now.all !== undefined);
+  const hasNoBox = useStore(selected, (state) => state.all !== undefined);
   const isPast = row.since !== undefined;
   const hasDraft = useHasDraft(row.path, !row.open) && !isPast;
   const isBookmarked = useIsBookmarked(row.path);

@@ -64,9 +64,9 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
     startAt,
     onMore,
   });
-  const hasCheckboxes = useStore(selected, (now) => now !== NOTHING);
+  const hasCheckboxes = useStore(selected, (state) => state !== NOTHING);
   useListedRows(useMemo(() => (hasCheckboxes ? rows.flatMap(selectableOf) : []), [hasCheckboxes, rows]));
-  const isCursorIdle = useStore(selected, (now) => isInCharge(now, cursor));
+  const isCursorIdle = useStore(selected, (state) => isInCharge(state, cursor));
   // Scroll only when the cursor moves; new rows must not move what the user is reading.
   const cursorAt = useMemo(
     () => rows.findIndex((row) => row.kind === 'node' && row.path === cursor),

@@ -23,7 +23,7 @@ export function useLoadingAbove(
   if (frozen !== null && frozen.cursor !== cursor) setFrozen(null);
   useEffect(() => {
     const listeners = new AbortController();
-    const freeze = (): void => setFrozen((now) => now ?? { cursor, key });
+    const freeze = (): void => setFrozen((current) => current ?? { cursor, key });
     for (const type of ['wheel', 'pointerdown', 'keydown'])
       list.current?.parentElement?.addEventListener(type, freeze, {
         passive: true,

@@ -22,7 +22,7 @@ import { WithheldLogin } from './withheld-login.tsx';
 /** Note on every page while the ensemble cannot be reached or read. It says why, and what to do. */
 export function ProblemNote() {
   const t = useProblemTexts();
-  const problem = useStream((now) => now.ensemble?.client.problem);
+  const problem = useStream((state) => state.ensemble?.client.problem);
   const shorten = useShorten();
   if (problem === undefined) return null;
   const isAboutName =

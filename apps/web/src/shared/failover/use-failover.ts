@@ -8,7 +8,7 @@ import { useStream } from '../stores/stream-store.ts';
 /** Fetches the record of an election. Refetches it when new events are recorded. */
 export function useFailover(id: number | null) {
   const queries = useQueryClient();
-  const summary = useStream((now) => now.ensemble?.failovers.find((each) => each.id === id));
+  const summary = useStream((state) => state.ensemble?.failovers.find((each) => each.id === id));
   const query = useQuery(failoverQuery(id));
   useFollowedQuery(failoverQuery(id), {
     isOutdatedBy: (change) => change.kind === 'failoverMarks' && change.id === id,

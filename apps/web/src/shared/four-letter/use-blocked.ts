@@ -33,7 +33,7 @@ export function blockedIn({ whitelist, refusedWords }: ConnectionView): { id: nu
 /** Polls the connection for its blocked commands. This sends nothing to the members. Embedded members block none. */
 export function useBlocked() {
   const enabled = useStream(({ ensemble }) => ensemble?.embedded === false);
-  const members = useStream((now) => now.ensemble?.members);
+  const members = useStream((state) => state.ensemble?.members);
   const { data, isLoading } = useQuery({ ...connectionQuery, enabled });
   useSummaryView(connectionQuery, enabled ? { intervalMs: REFETCH_MS } : null);
   const blocked = data === undefined ? [] : blockedIn(data);

@@ -16,7 +16,7 @@ const ICONS = { open: LockOpen, review: Eye, locked: Lock } as const;
 /** Button that shows the ensemble's write protection mode and opens the dialog to change it. */
 export function GuardButton() {
   const t = useGuardTexts();
-  const guard = useStream((now) => now.guard);
+  const guard = useStream((state) => state.guard);
   // Only a lock can count down. Otherwise do not render every second.
   const isTimed = guard !== null && (guard.mode === 'locked' || guard.unlockedUntilMs !== null);
   const nowMs = useClockValue((ms) => (isTimed ? ms : 0));

@@ -52,9 +52,9 @@ export function useGuardDraftFor(
 ): GuardDraft {
   const disabledReason = useWriteDisabledReason(right, ...about);
   const hold = useHold(right, ...about);
-  const prefixes = useStream((now) => now.guard?.prefixes);
-  const needsReason = useStream((now) => now.guard?.needsReason === true);
-  const unlock = useStream((now) => now.guard?.unlock);
+  const prefixes = useStream((state) => state.guard?.prefixes);
+  const needsReason = useStream((state) => state.guard?.needsReason === true);
+  const unlock = useStream((state) => state.guard?.unlock);
   const [changed, setTyped] = useState<Partial<GuardInput>>({});
   // Prefill the reason and ticket that the user gave when unlocking writes, because they usually apply here too.
   const typed: GuardInput = {
@@ -85,7 +85,7 @@ export function useGuardDraftFor(
     hold,
     prefix,
     typed,
-    set: (next) => setTyped((now) => ({ ...now, ...next })),
+    set: (next) => setTyped((current) => ({ ...current, ...next })),
   };
 }
 

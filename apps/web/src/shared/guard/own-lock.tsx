@@ -30,7 +30,7 @@ export interface OwnLockProps {
 export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
   const t = useGuardTexts();
   const faultText = useFaultText();
-  const step = useStore(unlockStep, (now) => now);
+  const step = useStore(unlockStep, (state) => state);
   const lacking = useRightDisabledReason('unlock');
   const disabledReason = useWriteDisabledReason();
   const { unlockedUntilMs, unlock, connection } = guard;

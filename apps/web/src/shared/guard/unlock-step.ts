@@ -7,8 +7,8 @@ import { type StreamState, useStream } from '../stores/stream-store.ts';
 export const unlockStep = createStore<{ readonly next: () => void } | null>(null);
 
 /** Whether only the lock blocks a write, on an ensemble where each user must unlock writes separately. */
-function isHeld(now: StreamState, right: Right, paths: readonly string[]): boolean {
-  return now.guard?.unlock !== undefined && writeDisabledReason(now, right, paths) === 'write.locked';
+function isHeld(current: StreamState, right: Right, paths: readonly string[]): boolean {
+  return current.guard?.unlock !== undefined && writeDisabledReason(current, right, paths) === 'write.locked';
 }
 
 /**
@@ -19,5 +19,5 @@ export function useHold(
   right: Right = 'edit',
   ...paths: readonly string[]
 ): ((next: () => void) => void) | null {
-  return useStream((now) => isHeld(now, right, paths)) ? (next) => unlockStep.set({ next }) : null;
+  return useStream((state) => isHeld(state, right, paths)) ? (next) => unlockStep.set({ next }) : null;
 }

@@ -75,11 +75,11 @@ export function languageAtStart(): UiLanguage {
 }
 
 export function useLanguage(): UiLanguage {
-  return useStore(locale, (now) => now).language;
+  return useStore(locale, (state) => state).language;
 }
 
 export function useTranslate(): Translate {
-  const { messages } = useStore(locale, (now) => now);
+  const { messages } = useStore(locale, (state) => state);
   return translate(messages);
 }
 
@@ -91,7 +91,7 @@ export function currentTranslate(): Translate {
 /** Returns a function that translates an API error. It falls back to the server's English texts for unknown codes. */
 export function useFaultText(): (fault: Fault) => FaultText {
   const t = useTranslate();
-  const faults = useStore(locale, (now) => now.faults);
+  const faults = useStore(locale, (state) => state.faults);
   return (fault) => {
     const text = faults?.(fault) ?? fault;
     const lacksUnlock = fault.code === 'LOCKED' && fault.about === 'unlock';
@@ -108,7 +108,7 @@ export type Explain = (why: FailureDetails) => string;
 
 /** Returns a function that translates a failure reason, falling back to the server's English text. */
 export function useExplain(): Explain {
-  const texts = useStore(locale, (now) => now.reasons);
+  const texts = useStore(locale, (state) => state.reasons);
   return ({ cause, reason }) => {
     if (reason === null) return cause ?? '';
     if (texts === null || !Object.hasOwn(texts, reason.code)) return plainReason(reason) ?? cause ?? '';

@@ -15,7 +15,7 @@ const LargeWriteDialog = lazyComponent(async () => {
 
 /** Shows the dialog of a large write that is waiting for confirmation, whichever page sent it. */
 export function LargeWriteConfirmation() {
-  const prompt = useStore(largeWritePrompt, (now) => now);
+  const prompt = useStore(largeWritePrompt, (state) => state);
   if (prompt === null) return null;
   return (
     <LazyBoundary fallback={null}>

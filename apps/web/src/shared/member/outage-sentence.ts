@@ -103,10 +103,10 @@ export function outageSentence(ensemble: EnsembleView, took: string | null, t: T
 /** Returns the sentence about the present outage, with its length so far; null if there is none. */
 export function useOutageSentence(): string | null {
   const t = useTranslate();
-  const ensemble = useStream((now) => {
-    if (now.ensemble === null || now.link.state !== 'live') return null;
-    const { standing, members } = now.ensemble;
-    return isLeaderless(now) || isDownUnlessRestarted(standing.verdict, members) ? now.ensemble : null;
+  const ensemble = useStream((state) => {
+    if (state.ensemble === null || state.link.state !== 'live') return null;
+    const { standing, members } = state.ensemble;
+    return isLeaderless(state) || isDownUnlessRestarted(standing.verdict, members) ? state.ensemble : null;
   });
   const sinceMs = ensemble?.standing.gapSinceMs ?? null;
   const took = useClockValue((nowMs) =>
@@ -128,5 +128,5 @@ export function useHeadingShowsOutage(tells: boolean): void {
 }
 
 export function useIsOutageInHeading(): boolean {
-  return useStore(isInHeading, (now) => now);
+  return useStore(isInHeading, (state) => state);
 }

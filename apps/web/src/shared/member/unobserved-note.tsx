@@ -9,7 +9,7 @@ import css from './unobserved-note.module.css';
 export function UnobservedNote() {
   const t = useTranslate();
   const tMember = useMemberTexts();
-  const ensemble = useStream((now) => now.ensemble);
+  const ensemble = useStream((state) => state.ensemble);
   if (ensemble === null) return null;
   const { members, standing } = ensemble;
   const names = members.filter(isUnobserved).map(({ id }) => nameOfMember(ensemble, id));

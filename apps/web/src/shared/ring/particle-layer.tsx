@@ -41,9 +41,9 @@ export function ParticleLayer({ bodies, size, centre, radius, isMoving, members 
         palette = paletteOf(swatches.current);
         paletteAtMs = nowMs;
       }
-      const now = drawn.current;
-      fit(element, pen, now.box);
-      drawParticles(pen, field.advance(nowMs), now.bodies, palette, nowMs, pointer.current, now.box);
+      const current = drawn.current;
+      fit(element, pen, current.box);
+      drawParticles(pen, field.advance(nowMs), current.bodies, palette, nowMs, pointer.current, current.box);
     });
     return () => {
       stop();

@@ -51,6 +51,6 @@ export function useServerNowMs(): number {
  * Calls `derive` with the server's time on every clock tick and returns its result. Re-renders only if the result changes.
  */
 export function useClockValue<T>(derive: (nowMs: number) => T): T {
-  const skewMs = useStream((now) => now.skewMs);
+  const skewMs = useStream((state) => state.skewMs);
   return useStore(ticking, (nowMs) => derive(nowMs + skewMs));
 }

@@ -74,7 +74,7 @@ export function isReadingOff({ link, ensemble }: StreamState): boolean {
 
 /** Returns why a write with `right` to `paths` is blocked, as text for disabled controls; null if it is allowed. */
 export function useWriteDisabledReason(right: Right = 'edit', ...paths: readonly string[]): string | null {
-  return useReasonText(right, (now) => writeDisabledReason(now, right, paths));
+  return useReasonText(right, (current) => writeDisabledReason(current, right, paths));
 }
 
 /** Like `useWriteDisabledReason`, for an action that needs only the right, and neither a quorum nor an unlocked ensemble. */
@@ -82,7 +82,10 @@ export function useRightDisabledReason(right: Right, ...paths: readonly string[]
   return useReasonText(right, ({ guard }) => rightDisabledReason(guard?.access, right, paths));
 }
 
-function useReasonText(right: Right, reasonOf: (now: StreamState) => DisabledReason | null): string | null {
+function useReasonText(
+  right: Right,
+  reasonOf: (current: StreamState) => DisabledReason | null,
+): string | null {
   const t: Translate = useTranslate();
   const reason = useStream(reasonOf);
   const below = useStream(

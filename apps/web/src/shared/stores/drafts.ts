@@ -45,7 +45,7 @@ export function useDraftOf(path: string): Draft | undefined {
 
 /** Returns all drafts, sorted by path. */
 export function useDrafts(): DraftMap {
-  const paths = useStore(edited, (now) => now);
+  const paths = useStore(edited, (state) => state);
   return useMemo(() => drafts.pick([...paths].sort(compareNames)), [paths]);
 }
 

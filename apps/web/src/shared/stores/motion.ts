@@ -16,7 +16,7 @@ function onReduced(listener: () => void): () => void {
 
 /** Returns the animation state. `isMoving` is false if animations are paused or the system asks for reduced motion. */
 export function useMotion() {
-  const isPaused = useStore(motion, (now) => now === 'paused');
+  const isPaused = useStore(motion, (state) => state === 'paused');
   const isReduced = useSyncExternalStore(onReduced, () => matchMedia(REDUCED).matches);
   return { isMoving: !isPaused && !isReduced, isPaused, isReduced };
 }

@@ -41,9 +41,9 @@ export const setDataMutation = mutationOptions({
   mutationFn: sendData,
   onSuccess: ({ stat }, { path, data, isNull }, _, { client }) => {
     // The WebSocket may have reported a later write before this answer arrived.
-    const now = znodes.node(path);
-    if (now === undefined || isNewerStat(now.stat, stat)) znodes.record([[path, { stat }]]);
-    else cacheNode(client, path, { ...now, data, isNull: isNull === true && data === '', stat });
+    const current = znodes.node(path);
+    if (current === undefined || isNewerStat(current.stat, stat)) znodes.record([[path, { stat }]]);
+    else cacheNode(client, path, { ...current, data, isNull: isNull === true && data === '', stat });
   },
   onError: (error, { path }, _, { client }) => {
     const { current, code } = faultOf(error);

@@ -16,7 +16,7 @@ const waiting: string[] = [];
  * id has arrived, and to users who may not see ids. Links must keep the alias, because an id is a credential.
  */
 export function useSessionId(): (alias: string) => string {
-  const knownIds = useStore(ids, (now) => now);
+  const knownIds = useStore(ids, (state) => state);
   return (alias) => {
     if (!knownIds.has(alias) && ALIAS.test(alias) && sourceHas('sessions')) ask(alias);
     return knownIds.get(alias) ?? alias;

@@ -110,10 +110,10 @@ export function isLeaderless({ ensemble }: StreamState): boolean {
 const OF_OUTAGE: readonly string[] = ['notServing', 'refused', 'noAnswer', 'closed'];
 
 /** Returns whether Vivarium cannot connect or read, for another reason than an outage of members that it knows. */
-export function hasConnectionProblem(now: StreamState): boolean {
-  const problem = now.ensemble?.client.problem;
-  if (now.ensemble === null || problem === undefined) return false;
-  const { members, standing } = now.ensemble;
+export function hasConnectionProblem(current: StreamState): boolean {
+  const problem = current.ensemble?.client.problem;
+  if (current.ensemble === null || problem === undefined) return false;
+  const { members, standing } = current.ensemble;
   // The diagnosis is repeated less often than the members are polled.
   const isOutdated =
     (problem.kind === 'notServing' || problem.kind === 'refused') &&
@@ -129,7 +129,7 @@ export function hasConnectionProblem(now: StreamState): boolean {
   if (isOutdated || (isOfAnyMember && hasQuorum(standing.verdict) === true)) return false;
   const isOutage =
     'answering' in standing.verdict ||
-    (isQuorumLost(now) && members.some(({ polledAtMs }) => polledAtMs !== null));
+    (isQuorumLost(current) && members.some(({ polledAtMs }) => polledAtMs !== null));
   return !(isOutage && OF_OUTAGE.includes(problem.kind));
 }
 
@@ -246,10 +246,10 @@ function withFailover(ensemble: EnsembleView, failover: FailoverSummary): Ensemb
  * updates it, because an answer can arrive after newer messages.
  */
 export function noteJob(job: JobView): void {
-  const now = streamStore.get();
-  const existing = now.jobs.find(({ id }) => id === job.id);
+  const current = streamStore.get();
+  const existing = current.jobs.find(({ id }) => id === job.id);
   if (existing !== undefined && existing.startedAtMs >= job.startedAtMs) return;
-  streamStore.set({ ...now, jobs: withJob(now.jobs, job) });
+  streamStore.set({ ...current, jobs: withJob(current.jobs, job) });
 }
 
 let guardRequests = 0;
@@ -263,11 +263,11 @@ export async function noteGuard(send: () => Promise<GuardView>): Promise<GuardVi
   const before = streamStore.get().guard;
   const request = ++guardRequests;
   const guard = await send();
-  const now = streamStore.get();
-  const showsEarlierAnswer = now.guard === lastGuardAnswer?.guard && lastGuardAnswer.request < request;
-  if (now.guard === before || showsEarlierAnswer) {
+  const current = streamStore.get();
+  const showsEarlierAnswer = current.guard === lastGuardAnswer?.guard && lastGuardAnswer.request < request;
+  if (current.guard === before || showsEarlierAnswer) {
     lastGuardAnswer = { request, guard };
-    streamStore.set({ ...now, guard });
+    streamStore.set({ ...current, guard });
   }
   return guard;
 }

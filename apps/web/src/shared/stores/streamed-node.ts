@@ -21,7 +21,7 @@ export function useEarliestNode(path: string | null, { data, error }: NodeResult
 
 /** Returns a znode whose whole value the stream has sent, as it does for the rows of a table. The ACL is missing. */
 function useStreamedNode(path: string | null): NodeView | undefined {
-  const isCurrent = useStream((now) => treeAsOfMs(now) === null);
+  const isCurrent = useStream((current) => treeAsOfMs(current) === null);
   const state = useZnode(isCurrent ? path : null);
   return useMemo(() => {
     if (path === null || !state?.isLive || state.stat === null || state.isDenied) return undefined;

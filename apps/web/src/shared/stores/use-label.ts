@@ -7,7 +7,7 @@ import { useStream } from './stream-store.ts';
  */
 export function useLabel(): string | undefined {
   const t = useTranslate();
-  const label = useStream((now) => now.ensemble?.label);
-  const size = useStream((now) => now.ensemble?.embeddedSize);
+  const label = useStream((state) => state.ensemble?.label);
+  const size = useStream((state) => state.ensemble?.embeddedSize);
   return size === undefined ? label : t('label.embedded', size);
 }

@@ -7,6 +7,6 @@ export const besideTabs = createStore<HTMLElement | null>(null);
 
 /** Shows a page's own controls in the row of its tabs. */
 export function BesideTabs({ children }: { readonly children: ReactNode }) {
-  const slot = useStore(besideTabs, (now) => now);
+  const slot = useStore(besideTabs, (state) => state);
   return slot === null ? null : createPortal(children, slot);
 }

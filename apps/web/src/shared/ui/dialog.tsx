@@ -100,8 +100,8 @@ export function DialogActions({ autoFocus = false, children, ...exit }: DialogAc
  * which are marked by `data-writes`.
  */
 function DialogBand() {
-  const tag = useStream((now) => now.guard?.tag);
-  const label = useStream((now) => now.ensemble?.label);
+  const tag = useStream((state) => state.guard?.tag);
+  const label = useStream((state) => state.ensemble?.label);
   if (tag !== LOUD_TAG) return null;
   return (
     <div className={css.band} data-band="true">

@@ -10,7 +10,7 @@ export function takesLetters(target: EventTarget | null): boolean {
 }
 
 export function useLetterKeys(): boolean {
-  return useStore(letterKeys, (now) => now === 'on');
+  return useStore(letterKeys, (state) => state === 'on');
 }
 
 export function chooseLetterKeys(isOn: boolean): void {

@@ -12,7 +12,7 @@ export interface PageHeadingProps {
 
 /** Heads a page about a running ensemble with its summary, or else with its name. */
 export function PageHeading({ answer, caption }: PageHeadingProps) {
-  const name = useStore(pageName, (now) => now);
+  const name = useStore(pageName, (state) => state);
   const isComplete = useStream(({ ensemble }) => isWhole(ensemble?.standing.verdict));
   if (!sourceHas('status')) return null;
   return (
@@ -25,5 +25,5 @@ export function PageHeading({ answer, caption }: PageHeadingProps) {
 
 /** Names a page for screen readers, if the titles of its panes say enough on the screen. */
 export function UnseenHeading() {
-  return <h1 className="unseen">{useStore(pageName, (now) => now)}</h1>;
+  return <h1 className="unseen">{useStore(pageName, (state) => state)}</h1>;
 }

@@ -16,8 +16,8 @@ export function usePageTitle(what: string): void {
   const label = useLabel();
   const isLost = useStream(isQuorumLost);
   const n = useStream(urgentCountOf);
-  const change = useStore(titleNotice, (now) => now);
-  const tag = useStream((now) => now.guard?.tag);
+  const change = useStore(titleNotice, (state) => state);
+  const tag = useStream((state) => state.guard?.tag);
   const parts = isLost
     ? [t('title.noQuorum'), label, what]
     : [change ?? (n > 0 && t('title.problems', { n })), what, t('page.title')];

@@ -9,7 +9,7 @@ import css from './toast-line.module.css';
 /** Shows the latest toast message, below the latest one whose action is still offered. */
 export function ToastLine() {
   const t = useTranslate();
-  const latest = useStore(toast, (now) => now);
+  const latest = useStore(toast, (state) => state);
   const retained = useStore(keptToasts, (all) => all.at(-1));
   const origin = useRef<HTMLElement | null>(null);
   const onFocus = ({ currentTarget, relatedTarget }: FocusEvent): void => {

@@ -25,5 +25,5 @@ const renew = (): void => pen.set(createPen());
  * loaded, so that callers measure again.
  */
 export function usePen(): TextMeasurer {
-  return useStore(pen, (now) => now);
+  return useStore(pen, (state) => state);
 }

@@ -24,7 +24,7 @@ export function useTravel(): (at: string | undefined, replace?: boolean) => void
     // The results of a search job belong to the tree that it read.
     void navigate({
       to: '.',
-      search: (now) => ({ ...now, at: at as undefined, job: undefined as never }),
+      search: (current) => ({ ...current, at: at as undefined, job: undefined as never }),
       replace,
     });
 }

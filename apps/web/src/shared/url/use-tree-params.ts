@@ -16,14 +16,14 @@ export function useTreeParams() {
       to: '/c/$conn/tree',
       search: (address: TreeSearch) => {
         // The parameters of another page mean something else.
-        const now = own === undefined ? {} : address;
+        const current = own === undefined ? {} : address;
         // The decoding steps and the filter of the children belong to one znode.
-        const stays = next.path === undefined || next.path === (now.path ?? '/');
+        const stays = next.path === undefined || next.path === (current.path ?? '/');
         // So does the choice of Data, or a folder without data would open on an empty editor.
-        const tab = now.tab === 'data' ? undefined : now.tab;
-        const leavesResults = next.path !== undefined && { ...now, ...next }.q !== undefined;
+        const tab = current.tab === 'data' ? undefined : current.tab;
+        const leavesResults = next.path !== undefined && { ...current, ...next }.q !== undefined;
         return {
-          ...now,
+          ...current,
           ...(!stays && { as: undefined, find: undefined, tab, ...NO_FILTER }),
           ...(leavesResults && { pane: 'node' as const }),
           ...next,

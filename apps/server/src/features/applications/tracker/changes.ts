@@ -88,13 +88,13 @@ function worded(
 function leaderChange(
   before: ApplicationState,
   { application }: ApplicationState,
-  now: Leadership,
+  current: Leadership,
 ): ChangeDraft[] {
-  const { holder, path, role } = now;
-  const then = before.model.leaders?.find((each) => each.role === role);
-  if (then === undefined || then.holder.is === 'unknown' || holder.is === 'unknown') return [];
-  const [old, by] = [then.holder, holder].map((each) => (each.is === 'held' ? each.by : null));
-  if (old === by && (by === null || then.sinceMs === now.sinceMs)) return [];
+  const { holder, path, role } = current;
+  const previous = before.model.leaders?.find((each) => each.role === role);
+  if (previous === undefined || previous.holder.is === 'unknown' || holder.is === 'unknown') return [];
+  const [old, by] = [previous.holder, holder].map((each) => (each.is === 'held' ? each.by : null));
+  if (old === by && (by === null || previous.sinceMs === current.sinceMs)) return [];
   const session = before.model.processes?.find(({ name }) => name === old)?.sessions[0] ?? null;
   const texts: ChangeTextBuilder = (t, language, isMasked) => {
     const noun = application.texts[language].leaders?.[role] ?? role;
@@ -119,10 +119,10 @@ export function unitChangesOf(before: ApplicationState, after: ApplicationState)
     const isAligned = earlier[position]?.name === unit.name && earlier[position]?.part === unit.part;
     if (!isAligned) index ??= new Map(earlier.map((each, place) => [key(each), place]));
     const place = isAligned ? position : (index?.get(key(unit)) ?? -1);
-    const [old, then, now] = [earlier[place], before.statuses[place], after.statuses[position]];
-    if (old === undefined || then === 'unknown' || now === 'unknown' || now === 'idle') continue;
-    if (isDown(now) !== isDown(then)) counts[isDown(now) ? 'unitsDown' : 'unitsBack'] += 1;
-    else if (!isDown(now) && old !== unit && unit.needs === 'leader' && leaderOf(old) !== leaderOf(unit))
+    const [old, previous, current] = [earlier[place], before.statuses[place], after.statuses[position]];
+    if (old === undefined || previous === 'unknown' || current === 'unknown' || current === 'idle') continue;
+    if (isDown(current) !== isDown(previous)) counts[isDown(current) ? 'unitsDown' : 'unitsBack'] += 1;
+    else if (!isDown(current) && old !== unit && unit.needs === 'leader' && leaderOf(old) !== leaderOf(unit))
       counts.unitsMoved += 1;
   }
   const parts = (['unitsDown', 'unitsBack', 'unitsMoved'] as const)

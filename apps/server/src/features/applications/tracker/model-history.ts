@@ -72,7 +72,9 @@ export class ModelHistory {
 
 const holderOf = ({ holder }: Leadership): string | null => (holder.is === 'held' ? holder.by : null);
 
-function isTakeover(then: Leadership, now: Leadership): boolean {
-  const isNew = holderOf(now) !== holderOf(then) || (now.term === undefined && now.sinceMs !== then.sinceMs);
-  return now.holder.is === 'held' && then.holder.is !== 'unknown' && isNew;
+function isTakeover(previous: Leadership, current: Leadership): boolean {
+  const isNew =
+    holderOf(current) !== holderOf(previous) ||
+    (current.term === undefined && current.sinceMs !== previous.sinceMs);
+  return current.holder.is === 'held' && previous.holder.is !== 'unknown' && isNew;
 }

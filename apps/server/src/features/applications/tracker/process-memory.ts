@@ -43,10 +43,10 @@ export class ProcessMemory {
     const listed = new Map(processes.map((process) => [keyOf(process), process]));
     const present = new Map([...listed].filter(([, { state }]) => state !== 'gone'));
     const left: Process[] = [];
-    for (const [key, then] of this.#present ?? []) {
-      const now = present.get(key);
-      if (now === undefined && !isComplete && !listed.has(key)) present.set(key, then);
-      else if (now === undefined || isRestarted(then, now)) left.push(then);
+    for (const [key, previous] of this.#present ?? []) {
+      const current = present.get(key);
+      if (current === undefined && !isComplete && !listed.has(key)) present.set(key, previous);
+      else if (current === undefined || isRestarted(previous, current)) left.push(previous);
     }
     for (const process of left) this.#left.set(keyOf(process), { process, atMs: nowMs });
     const isNew = (key: string): boolean => this.#left.has(key) || (isComplete && this.#wasComplete);
@@ -99,8 +99,8 @@ export class ProcessMemory {
     const names = new Set(gone.map(({ name }) => name));
     const current = new Map(units.map((unit) => [unit.path, unit]));
     for (const [path, unit] of this.#units) {
-      const now = current.get(path);
-      if (now !== undefined && (now.copies.length > 0 || now.needs === 'unknown')) continue;
+      const latest = current.get(path);
+      if (latest !== undefined && (latest.copies.length > 0 || latest.needs === 'unknown')) continue;
       const copies = unit.copies.filter(({ process }) => names.has(process));
       if (copies.length === 0) this.#units.delete(path);
       else current.set(path, { ...unit, copies });
@@ -111,7 +111,7 @@ export class ProcessMemory {
 }
 
 /** Whether a process has ended and registered again between two reads. */
-function isRestarted(then: Process, now: Process): boolean {
-  const isKnown = then.sessions.length > 0 && now.sessions.length > 0;
-  return isKnown && !then.sessions.some((session) => now.sessions.includes(session));
+function isRestarted(previous: Process, current: Process): boolean {
+  const isKnown = previous.sessions.length > 0 && current.sessions.length > 0;
+  return isKnown && !previous.sessions.some((session) => current.sessions.includes(session));
 }

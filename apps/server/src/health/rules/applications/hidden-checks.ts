@@ -88,10 +88,10 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
 }
 
 /** Without its settings, a unit that refuses writes seems only to lack a copy. */
-function isBelowHiddenMinimum({ refusesWrites, minimum }: Unit, now: Unit | undefined): boolean {
-  if (!refusesWrites || minimum === undefined || now?.minimum?.copies !== null) return false;
-  const wasRemoved = now.minimum.isDefault && !minimum.isDefault;
-  return !wasRemoved && workingCopies(now) < (minimum.copies ?? 0);
+function isBelowHiddenMinimum({ refusesWrites, minimum }: Unit, current: Unit | undefined): boolean {
+  if (!refusesWrites || minimum === undefined || current?.minimum?.copies !== null) return false;
+  const wasRemoved = current.minimum.isDefault && !minimum.isDefault;
+  return !wasRemoved && workingCopies(current) < (minimum.copies ?? 0);
 }
 
 function unreadPaths({ refusals, coverage }: ApplicationState): string[] {

@@ -54,7 +54,7 @@ export class MemberEventPublisher {
     }
     if (before?.what !== what) this.#hub.addEvent(what, { member: name });
     if (member.isShared === true && mode !== 'looking') return;
-    const now = mode === null ? {} : { mode };
-    this.#hub.addEvent('modeChanged', { member: name, detail: `Mode: ${mode ?? 'unknown'}`, ...now });
+    const current = mode === null ? {} : { mode };
+    this.#hub.addEvent('modeChanged', { member: name, detail: `Mode: ${mode ?? 'unknown'}`, ...current });
   }
 }

@@ -196,26 +196,26 @@ export class EnsembleViewModel {
   /** Returns the changes since the last call. */
   changes(): Change[] {
     const before = this.#published;
-    const now = this.#view;
+    const current = this.#view;
     const isDerivedNew = this.#publishedDerived !== this.#derived || this.#publishedAdvice !== this.#advice;
-    if (before === now && !isDerivedNew) return [];
-    this.#published = now;
+    if (before === current && !isDerivedNew) return [];
+    this.#published = current;
     this.#publishedDerived = this.#derived;
     this.#publishedAdvice = this.#advice;
-    const hasStatusChanged = isDerivedNew || !isSameStatus(before, now);
+    const hasStatusChanged = isDerivedNew || !isSameStatus(before, current);
     return [
-      ...this.#memberChanges(before, now),
+      ...this.#memberChanges(before, current),
       ...(hasStatusChanged ? [{ kind: 'standing', standing: this.standing() } as const] : []),
-      ...failoverChanges(before, now),
+      ...failoverChanges(before, current),
     ];
   }
 
-  #memberChanges(before: EnsembleView, now: EnsembleView): Change[] {
+  #memberChanges(before: EnsembleView, current: EnsembleView): Change[] {
     const { embedded } = this.#options;
-    const isLeaderNew = zxidOfLeader(before) !== zxidOfLeader(now) || before.cuts !== now.cuts;
-    return now.members
+    const isLeaderNew = zxidOfLeader(before) !== zxidOfLeader(current) || before.cuts !== current.cuts;
+    return current.members
       .filter((member) => isLeaderNew || !before.members.includes(member))
-      .map((member): Change => ({ kind: 'member', member: memberForPage(member, now, embedded) }));
+      .map((member): Change => ({ kind: 'member', member: memberForPage(member, current, embedded) }));
   }
 }
 
@@ -225,33 +225,33 @@ function zxidOfLeader({ members, verdict }: EnsembleView): number | null {
   return members.find(({ id }) => id === verdict.leader)?.zxid ?? null;
 }
 
-function isSameStatus(before: EnsembleView, now: EnsembleView): boolean {
+function isSameStatus(before: EnsembleView, current: EnsembleView): boolean {
   return (
-    before.verdict === now.verdict &&
-    before.epoch === now.epoch &&
-    before.cuts === now.cuts &&
-    isSameFaults(before, now) &&
-    before.gap === now.gap &&
-    before.unobserved === now.unobserved &&
-    before.otherTree === now.otherTree &&
-    before.canary === now.canary
+    before.verdict === current.verdict &&
+    before.epoch === current.epoch &&
+    before.cuts === current.cuts &&
+    isSameFaults(before, current) &&
+    before.gap === current.gap &&
+    before.unobserved === current.unobserved &&
+    before.otherTree === current.otherTree &&
+    before.canary === current.canary
   );
 }
 
-function isSameFaults(before: EnsembleView, now: EnsembleView): boolean {
+function isSameFaults(before: EnsembleView, current: EnsembleView): boolean {
   return (
-    before.members === now.members ||
-    (before.members.length === now.members.length &&
-      now.members.every(({ faults }, index) => faults === before.members[index]?.faults))
+    before.members === current.members ||
+    (before.members.length === current.members.length &&
+      current.members.every(({ faults }, index) => faults === before.members[index]?.faults))
   );
 }
 
-function failoverChanges(before: EnsembleView, now: EnsembleView): Change[] {
-  if (before.failovers === now.failovers) return [];
+function failoverChanges(before: EnsembleView, current: EnsembleView): Change[] {
+  if (before.failovers === current.failovers) return [];
   const changes = before.failovers
-    .filter(({ id, state }) => state === 'running' && !now.failovers.some((each) => each.id === id))
+    .filter(({ id, state }) => state === 'running' && !current.failovers.some((each) => each.id === id))
     .map((record): Change => ({ kind: 'failover', failover: withdrawalOf(record) }));
-  for (const record of now.failovers) {
+  for (const record of current.failovers) {
     const old = before.failovers.find(({ id }) => id === record.id);
     if (old === record) continue;
     changes.push({ kind: 'failover', failover: failoverSummaryOf(record) });

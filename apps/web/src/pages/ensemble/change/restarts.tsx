@@ -21,8 +21,8 @@ export interface RestartsProps {
 /** Tracks a rolling restart: marks the members that have restarted, and the next one once all are in sync. */
 export function Restarts({ addresses, extraVoter, states: { views, inSync }, since, onGo }: RestartsProps) {
   const t = useMembersTexts();
-  const skewMs = useStream((now) => now.skewMs);
-  const members = useStream((now) => now.ensemble?.members);
+  const skewMs = useStream((state) => state.skewMs);
+  const members = useStream((state) => state.ensemble?.members);
   const shorten = useShorten();
   if (since === undefined)
     return (

@@ -73,7 +73,7 @@ function MemberEvents({ name }: { readonly name: string }) {
   const t = useTranslate();
   const tWord = useWordTexts();
   const explain = useExplain();
-  const events = useStream((now) => now.events);
+  const events = useStream((state) => state.events);
   return (
     <Table
       label={tWord('panel.log')}

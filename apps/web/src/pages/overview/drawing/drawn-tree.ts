@@ -133,12 +133,12 @@ export class DrawnTree {
     return this.#work;
   }
 
-  #publish(now: Branch, link: number, isPointedAt: boolean): void {
+  #publish(current: Branch, link: number, isPointedAt: boolean): void {
     let waiting = 0;
     const count = (n: number): void => {
       waiting += n;
     };
-    const tree = keepPlaces(this.#shown ?? now, now, isPointedAt ? count : undefined);
+    const tree = keepPlaces(this.#shown ?? current, current, isPointedAt ? count : undefined);
     const before = this.drawing.get();
     if (waiting === before?.waiting && JSON.stringify(tree) === JSON.stringify(this.#shown)) return;
     const retained = this.#chosen.size > 0 && this.#shown !== null ? before : null;

@@ -89,13 +89,13 @@ export function linkFor(tree: Branch, paneWidth: number): number {
 }
 
 /**
- * Returns `now` with every branch in the rows that it had `before`. A deleted znode leaves a gap, which the next one
+ * Returns `current` with every branch in the rows that it had `before`. A deleted znode leaves a gap, which the next one
  * fills. A znode that finds no gap moves the others, unless `onWaiting` is given: then it is reported and left out.
  */
-export function keepPlaces(before: Branch, now: Branch, onWaiting?: (count: number) => void): Branch {
-  if (before.id !== now.id || !before.isOpen || !now.isOpen) return now;
+export function keepPlaces(before: Branch, current: Branch, onWaiting?: (count: number) => void): Branch {
+  if (before.id !== current.id || !before.isOpen || !current.isOpen) return current;
   const earlier = new Map(before.children.map((child) => [child.id, child]));
-  const present = now.children.map((child) => {
+  const present = current.children.map((child) => {
     const old = earlier.get(child.id);
     return old === undefined ? child : keepPlaces(old, child, onWaiting);
   });
@@ -108,8 +108,8 @@ export function keepPlaces(before: Branch, now: Branch, onWaiting?: (count: numb
     const [successor] = index === -1 ? [] : added.splice(index, 1);
     return successor ?? { ...old, kind: 'gap', rows, children: [] };
   });
-  const isFirstChild = children.length === 0 && heightOf(now) === now.rows;
-  if (isFirstChild || (added.length > 0 && onWaiting === undefined)) return { ...now, children: present };
+  const isFirstChild = children.length === 0 && heightOf(current) === current.rows;
+  if (isFirstChild || (added.length > 0 && onWaiting === undefined)) return { ...current, children: present };
   onWaiting?.(added.length);
-  return { ...now, children };
+  return { ...current, children };
 }

@@ -79,9 +79,10 @@ export class LiveDrawing {
       unsubscribe();
       store.stop();
       this.#hiddenAtMs = Date.now();
-      const now = streamStore.get();
-      const wasLive = now.link.state === 'live' && !isReadingOff(now) && store.readAtMs.get() !== null;
-      const followedUntilMs = wasLive ? Date.now() + now.skewMs : store.readAtMs.get();
+      const current = streamStore.get();
+      const wasLive =
+        current.link.state === 'live' && !isReadingOff(current) && store.readAtMs.get() !== null;
+      const followedUntilMs = wasLive ? Date.now() + current.skewMs : store.readAtMs.get();
       this.asOfMs.set(
         this.asOfMs.get() ?? (this.#hasOutdatedList() ? outdatedAtMs : null) ?? followedUntilMs,
       );

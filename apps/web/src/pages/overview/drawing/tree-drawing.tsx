@@ -42,7 +42,7 @@ export function TreeDrawing(props: TreeDrawingProps) {
   const [isUrgent] = useState(() => !wasDrawn(queries));
   const [box, size] = useSize<HTMLDivElement>({ width: 0, height: 0 }, { isUrgent });
   const [tree, lit, asOfMs] = useDrawnTree(box, outline);
-  const drawing = useStore(tree.drawing, (now) => now);
+  const drawing = useStore(tree.drawing, (state) => state);
   const heights = [...cards].map(([path, { rows }]) => [path, rows] as const);
   // biome-ignore lint/correctness/useExhaustiveDependencies: other texts, clients or findings must not move branches.
   useEffect(() => {

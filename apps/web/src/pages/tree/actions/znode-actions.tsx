@@ -34,8 +34,8 @@ interface ZnodeActionsProps {
 
 /** The menu of a row, and the dialogs of the actions on znodes. */
 export function ZnodeActions(props: ZnodeActionsProps) {
-  const menu = useStore(rowMenu, (now) => now);
-  const action = useStore(pendingAction, (now) => now);
+  const menu = useStore(rowMenu, (state) => state);
+  const action = useStore(pendingAction, (state) => state);
   useEffect(() => {
     // A held arrow key can be a row ahead of the address.
     if (steppedTo.get() === null) leaveSelection();
@@ -43,10 +43,10 @@ export function ZnodeActions(props: ZnodeActionsProps) {
   }, [props.open]);
   useEffect(() => {
     const stop = changes.on('znode', ({ change, path, stat, isDenied }) => {
-      const now = selected.get();
+      const current = selected.get();
       const isGone = change === 'deleted' || (change === 'stat' && stat === null && !isDenied);
-      if (isGone && now.picked.has(path))
-        setSelection({ ...now, ...withRows(now, [{ path, facts: null }], false) });
+      if (isGone && current.picked.has(path))
+        setSelection({ ...current, ...withRows(current, [{ path, facts: null }], false) });
     });
     return () => {
       stop();

@@ -40,7 +40,7 @@ export function ChildrenTab({ node }: { readonly node: NodeView }) {
   const { search, go } = useTreeParams();
   const { path } = node;
   const [inUse, setInUse] = useState(-1);
-  const hasAll = useStore(selected, (now) => now.all !== undefined);
+  const hasAll = useStore(selected, (current) => current.all !== undefined);
   const state = useListing(node, hasAll || inUse >= 0);
   const { error } = state;
   const catchUp = useEffectEvent(state.catchUp);

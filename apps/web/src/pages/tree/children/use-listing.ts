@@ -69,7 +69,7 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
   const fail = (cause: Error): void => {
     // Keep the rows during an outage, with their age.
     if (isReady && cause instanceof ApiFault && cause.isTransient)
-      setLatest((now) => now && { ...now, behind: 'names' });
+      setLatest((current) => current && { ...current, behind: 'names' });
     else setError(cause);
   };
   const view = useZnodeView(

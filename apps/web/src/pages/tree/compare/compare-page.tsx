@@ -39,7 +39,7 @@ export function ComparePage() {
     );
   };
   // A link names a comparison without a job, or with one that the server has dropped or that is somebody else's.
-  const isKnown = useStream((now) => now.ensemble !== null);
+  const isKnown = useStream((state) => state.ensemble !== null);
   const followed = useRef('');
   useEffect(() => {
     const key = JSON.stringify(compared);

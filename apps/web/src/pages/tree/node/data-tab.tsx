@@ -157,7 +157,7 @@ function useLoading(node: NodeView) {
 /** Gives the value the whole page, which the style sheet of `Workbench` carries out. */
 function MaximiseButton() {
   const label = useValueTexts()('maximise');
-  const isOn = useStore(isMaximised, (now) => now);
+  const isOn = useStore(isMaximised, (state) => state);
   useLayoutEffect(() => () => isMaximised.set(false), []);
   const Icon = isOn ? Minimize2 : Maximize2;
   return <IconButton icon={Icon} label={label} aria-pressed={isOn} onClick={() => isMaximised.set(!isOn)} />;

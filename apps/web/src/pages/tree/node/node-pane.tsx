@@ -102,7 +102,7 @@ export function NodePane({ onCreate }: NodePaneProps) {
 /** Says why the person's role cannot write here. The tooltips of disabled buttons reach neither touch nor keyboard. */
 function RoleNote({ path }: { readonly path: string }) {
   const t = useNodeTexts();
-  const kind = useStream((now) => writeDisabledReason(now, 'edit', [path]));
+  const kind = useStream((state) => writeDisabledReason(state, 'edit', [path]));
   const disabledReason = useWriteDisabledReason('edit', path);
   const isLacking = useRightDisabledReason('edit', path) !== null;
   if (!isLacking && kind !== 'write.lockedForRole') return null;

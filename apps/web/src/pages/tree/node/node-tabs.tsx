@@ -95,11 +95,11 @@ function useFirstTab({ path, stat, data }: NodeView) {
   // Curator, and with it Dubbo, stores the creator's IP address in a znode that was given no data.
   const hasNoData = stat.dataLength === 0 || (stat.dataLength < 16 && /^\d+(\.\d+){3}$/.test(atob(data)));
   const isFolder = hasNoData && stat.numChildren > 0 && drafts.get(path) === undefined;
-  const now = { path, first: isFolder ? 'children' : 'data', isLeaf: stat.numChildren === 0 } as const;
-  const [opened, setOpened] = useState(now);
-  if (opened.path !== path) setOpened(now);
+  const current = { path, first: isFolder ? 'children' : 'data', isLeaf: stat.numChildren === 0 } as const;
+  const [opened, setOpened] = useState(current);
+  if (opened.path !== path) setOpened(current);
   return {
-    ...(opened.path === path ? opened : now),
+    ...(opened.path === path ? opened : current),
     onChoose: () => setOpened((known) => (known.path === path ? { ...known, isLeaf: false } : known)),
   };
 }

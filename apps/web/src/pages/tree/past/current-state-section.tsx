@@ -22,27 +22,37 @@ export function useCurrentNode(path: string): NodeView | 'gone' | undefined {
 
 /** Compares a past state of a znode with its current state. */
 export function CurrentStateSection({
-  then,
+  pastNode,
   moment,
 }: {
-  readonly then: NodeView;
+  readonly pastNode: NodeView;
   readonly moment: PastMoment;
 }) {
   const t = usePastTreeTexts();
-  const now = useCurrentNode(then.path);
-  if (now === undefined) return null;
+  const currentNode = useCurrentNode(pastNode.path);
+  if (currentNode === undefined) return null;
   return (
     <section className={css.part} aria-label={t('tree.now')} data-testid="past-now">
       <h3>{t('tree.now')}</h3>
-      {now === 'gone' ? <Gone path={then.path} moment={moment} /> : <Present then={then} now={now} />}
+      {currentNode === 'gone' ? (
+        <Gone path={pastNode.path} moment={moment} />
+      ) : (
+        <Present pastNode={pastNode} currentNode={currentNode} />
+      )}
     </section>
   );
 }
 
 /** Compares a past state of a znode with its state at a later time. */
-export function LaterStateSection({ then, later }: { readonly then: NodeView; readonly later: PastMoment }) {
+export function LaterStateSection({
+  pastNode,
+  later,
+}: {
+  readonly pastNode: NodeView;
+  readonly later: PastMoment;
+}) {
   const t = usePastTreeTexts();
-  const { data, error } = useQuery(pastNodeQuery(later.at, then.path));
+  const { data, error } = useQuery(pastNodeQuery(later.at, pastNode.path));
   const isGone = error !== null && faultOf(error).code === 'NONODE';
   if (data === undefined && !isGone) return null;
   const time = momentText(later);
@@ -54,7 +64,7 @@ export function LaterStateSection({ then, later }: { readonly then: NodeView; re
           <strong>{t('now.gone')}</strong>
         </div>
       ) : (
-        <Present then={then} now={data} />
+        <Present pastNode={pastNode} currentNode={data} />
       )}
     </section>
   );
@@ -78,28 +88,34 @@ function Gone({ path, moment }: { readonly path: string; readonly moment: PastMo
 }
 
 /** Returns the key of a sentence if one state has no data and the other has empty data, which a diff cannot show. */
-export function nullChange(then: NodeView, now: NodeView): 'now.wasNull' | 'now.wasEmpty' | null {
-  if (then.isMasked === true || now.isMasked === true) return null;
-  if (then.data !== now.data || (then.isNull === true) === (now.isNull === true)) return null;
-  return then.isNull === true ? 'now.wasNull' : 'now.wasEmpty';
+export function nullChange(pastNode: NodeView, currentNode: NodeView): 'now.wasNull' | 'now.wasEmpty' | null {
+  if (pastNode.isMasked === true || currentNode.isMasked === true) return null;
+  if (pastNode.data !== currentNode.data || (pastNode.isNull === true) === (currentNode.isNull === true))
+    return null;
+  return pastNode.isNull === true ? 'now.wasNull' : 'now.wasEmpty';
 }
 
-function Present({ then, now }: { readonly then: NodeView; readonly now: NodeView }) {
+function Present({ pastNode, currentNode }: { readonly pastNode: NodeView; readonly currentNode: NodeView }) {
   const t = usePastTreeTexts();
-  const change = nullChange(then, now);
+  const change = nullChange(pastNode, currentNode);
   if (change !== null) return <p>{t(change)}</p>;
-  const isMasked = then.isMasked === true || now.isMasked === true;
-  const isUnwritten = then.stat.mzxid === now.stat.mzxid && then.stat.mtimeMs === now.stat.mtimeMs;
-  if (isMasked ? isUnwritten : then.data === now.data) {
+  const isMasked = pastNode.isMasked === true || currentNode.isMasked === true;
+  const isUnwritten =
+    pastNode.stat.mzxid === currentNode.stat.mzxid && pastNode.stat.mtimeMs === currentNode.stat.mtimeMs;
+  if (isMasked ? isUnwritten : pastNode.data === currentNode.data) {
     const acl =
-      now.aclFault !== null ? 'now.sameData' : isSameAcl(then.acl, now.acl) ? 'now.sameWhy' : 'now.acl';
+      currentNode.aclFault !== null
+        ? 'now.sameData'
+        : isSameAcl(pastNode.acl, currentNode.acl)
+          ? 'now.sameWhy'
+          : 'now.acl';
     return (
       <p>
         <strong>{t('now.same')}</strong> {t(acl)}
       </p>
     );
   }
-  const { version, mtimeMs } = now.stat;
+  const { version, mtimeMs } = currentNode.stat;
   return (
     <>
       <p>{t('now.changed', { version, time: formatTime(mtimeMs) })}</p>
@@ -107,8 +123,8 @@ function Present({ then, now }: { readonly then: NodeView; readonly now: NodeVie
         <p>{t('now.masked')}</p>
       ) : (
         <DataDiff
-          before={then.data}
-          after={now.data}
+          before={pastNode.data}
+          after={currentNode.data}
           beforeLabel={t('dialog.then')}
           afterLabel={t('tree.now')}
         />

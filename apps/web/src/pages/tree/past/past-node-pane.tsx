@@ -38,7 +38,7 @@ export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
   const t = usePastTreeTexts();
   const tNode = useNodeTexts();
   const { path, search, go } = useTreeParams();
-  const { data: then, error } = useQuery(pastNodeQuery(moment.at, path));
+  const { data: pastNode, error } = useQuery(pastNodeQuery(moment.at, path));
   const part = PARTS.find((each) => each === search.tab) ?? 'data';
   const time = momentText(moment);
   const fault = error === null ? null : faultOf(error);
@@ -46,8 +46,8 @@ export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
     <Pane
       title={t('node')}
       head={
-        <NodeHead path={path} caption={then && <Caption node={then} moment={moment} />}>
-          {then === undefined ? null : <ExportButton path={path} at={moment.at} />}
+        <NodeHead path={path} caption={pastNode && <Caption node={pastNode} moment={moment} />}>
+          {pastNode === undefined ? null : <ExportButton path={path} at={moment.at} />}
         </NodeHead>
       }
       className={nodeCss.pane}
@@ -65,7 +65,7 @@ export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
           <FaultNote fault={fault} />
         </div>
       )}
-      {then === undefined ? null : (
+      {pastNode === undefined ? null : (
         <Tabs
           label={t('node.parts')}
           value={part}
@@ -74,19 +74,19 @@ export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
         >
           <h3 className={css.heading}>{t('node.then', { time })}</h3>
           <div className={css.then}>
-            {part !== 'data' ? null : then.isMasked === true ? (
-              <MaskedDataTab key={path} node={then} canWrite={false} at={moment.at} />
+            {part !== 'data' ? null : pastNode.isMasked === true ? (
+              <MaskedDataTab key={path} node={pastNode} canWrite={false} at={moment.at} />
             ) : (
-              <DataTab key={path} node={then} canWrite={false} isPast />
+              <DataTab key={path} node={pastNode} canWrite={false} isPast />
             )}
-            {part === 'stat' ? <StatTable stat={then.stat} /> : null}
-            {part === 'acl' ? <AclTable node={then} /> : null}
+            {part === 'stat' ? <StatTable stat={pastNode.stat} /> : null}
+            {part === 'acl' ? <AclTable node={pastNode} /> : null}
           </div>
-          <RestoreActions node={then} moment={moment} onRestore={onRestore} />
+          <RestoreActions node={pastNode} moment={moment} onRestore={onRestore} />
           {later === null ? (
-            <CurrentStateSection then={then} moment={moment} />
+            <CurrentStateSection pastNode={pastNode} moment={moment} />
           ) : (
-            <LaterStateSection then={then} later={later} />
+            <LaterStateSection pastNode={pastNode} later={later} />
           )}
         </Tabs>
       )}

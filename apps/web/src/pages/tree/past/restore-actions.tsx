@@ -30,13 +30,13 @@ export interface RestoreActionsProps {
 export function RestoreActions({ node, moment, onRestore }: RestoreActionsProps) {
   const t = usePastTreeTexts();
   const disabledReason = useWriteDisabledReason('edit', node.path);
-  const now = useCurrentNode(node.path);
+  const current = useCurrentNode(node.path);
   const { path, stat } = node;
   const { data: changes, isError } = useQuery(pastChangesQuery(moment.at, null, path));
   if (!sourceHas('writes')) return null;
   if (ownerKind(stat.ephemeralOwner) === 'session') return <p className="note">{t('restore.ephemeral')}</p>;
-  if ((changes === undefined && !isError) || now === undefined) return null;
-  const isGone = now === 'gone';
+  if ((changes === undefined && !isError) || current === undefined) return null;
+  const isGone = current === 'gone';
   // Without a comparison, offer everything. The review then finds what differs.
   const isOwn = isGone || changes === undefined || isChanged(path, changes);
   const below =

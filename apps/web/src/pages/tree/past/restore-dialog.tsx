@@ -91,21 +91,21 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
 /** Names the version that the restore of one znode overwrites. Its row shows the difference only for texts. */
 function Overwritten({ path, moment }: { readonly path: string; readonly moment: PastMoment }) {
   const t = usePastTreeTexts();
-  const now = useCurrentNode(path);
+  const current = useCurrentNode(path);
   const { data: then } = useQuery(pastNodeQuery(moment.at, path));
-  if (now === undefined || now === 'gone' || then === undefined) return null;
-  const { version, mtimeMs } = now.stat;
-  const change = nullChange(then, now);
+  if (current === undefined || current === 'gone' || then === undefined) return null;
+  const { version, mtimeMs } = current.stat;
+  const change = nullChange(then, current);
   return (
     <>
       <p className="caution">{t('dialog.changedSince', { version, time: formatTime(mtimeMs) })}</p>
-      {then.isMasked === true || now.isMasked === true ? (
+      {then.isMasked === true || current.isMasked === true ? (
         <p>{t('now.masked')}</p>
       ) : change !== null ? (
         <p>{t(change)}</p>
-      ) : [now, then].every(({ data }) => isText(bytesOfBase64(data))) ? null : (
+      ) : [current, then].every(({ data }) => isText(bytesOfBase64(data))) ? null : (
         <DataDiff
-          before={now.data}
+          before={current.data}
           after={then.data}
           beforeLabel={t('tree.now')}
           afterLabel={t('dialog.then')}

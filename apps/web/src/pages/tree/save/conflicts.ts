@@ -48,7 +48,7 @@ export function useConflict(path: string, draft: Draft | undefined): Conflict | 
 }
 
 export function useConflictCount(all: DraftMap): number {
-  useStore(savingDrafts, (now) => now);
+  useStore(savingDrafts, (state) => state);
   return useSyncExternalStore(
     znodes.subscribe,
     () => [...all].filter(([path, draft]) => conflictOf(path, draft) !== null).length,

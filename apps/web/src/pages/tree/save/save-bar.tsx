@@ -28,7 +28,7 @@ const SaveReview = lazyComponent(async () => (await import('./save-review.tsx'))
 /** Counts the unsaved changes of all cells and of the editor, and saves them together. */
 export function SaveBar() {
   const all = useDrafts();
-  const request = useStore(saveRequest, (now) => now);
+  const request = useStore(saveRequest, (state) => state);
   useFollowedDrafts(all);
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
@@ -66,7 +66,7 @@ function Bar({ all }: { readonly all: DraftMap }) {
   const discard = useDiscard();
   const conflicts = useConflictCount(all);
   const paths = [...all.keys()];
-  const isDirect = useStore(saveRequest, (now) => now === 'direct');
+  const isDirect = useStore(saveRequest, (state) => state === 'direct');
   const isSaving = useStore(savingDrafts, (sent) => paths.every((path) => sent.has(path))) || isDirect;
   const bar = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -121,7 +121,7 @@ function Elsewhere({ paths }: { readonly paths: readonly string[] }) {
   const t = useChildrenTexts();
   const { path: open, go } = useTreeParams();
   const showsResults = useStore(resultsSlot, (slot) => slot !== null);
-  const listed = useStore(listedEdits, (now) => now);
+  const listed = useStore(listedEdits, (state) => state);
   const others = paths.filter((path) =>
     showsResults ? !listed.includes(path) : path !== open && parentOf(path) !== open,
   );

@@ -34,7 +34,7 @@ export interface SaveFlow {
 /** Takes the unsaved changes through their checks and, where it is needed, their review. */
 export function useSave(): SaveFlow {
   const t = useSaveTexts();
-  const showsReview = useStore(saveRequest, (now) => now === 'review');
+  const showsReview = useStore(saveRequest, (state) => state === 'review');
   const isDirectMode = useStream(({ guard }) => guard?.mode === 'open');
   const [isSending, setSending] = useState(false);
   const [isQueued, setQueued] = useState(!showsReview);

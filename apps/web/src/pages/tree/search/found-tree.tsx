@@ -120,7 +120,7 @@ function ByValue({ search }: { readonly search: SearchBody }) {
   const t = useSearchTexts();
   const { job, fault, submit } = useJobSubmit(searchMutation);
   const onAgain = (): void => void submit(search);
-  const isConnected = useStream((now) => now.heardAtMs !== null);
+  const isConnected = useStream((state) => state.heardAtMs !== null);
   const start = useEffectEvent(onAgain);
   useEffect(() => (isConnected ? start() : undefined), [isConnected]);
   // If this request fails, the job stays listed under Jobs, where it can be stopped.
@@ -168,7 +168,7 @@ function Results({ status, action, children, onShow, ...table }: ResultsProps) {
   const navigate = useNavigate();
   const copyPaths = useCopyPaths();
   const isPhone = useIsPhone();
-  const slot = useStore(resultsSlot, (now) => now);
+  const slot = useStore(resultsSlot, (state) => state);
   const {
     search: { within },
     path,
@@ -256,7 +256,7 @@ function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTa
     return foundRows({ text: query, hits, gone, toggled, whole });
   }, [query, hits, held, toggled, whole]);
   const dispatch = useTreeDispatch(rows, (path, isOpen) => {
-    setToggled((now) => new Map(now).set(path, isOpen));
+    setToggled((current) => new Map(current).set(path, isOpen));
     if (isOpen) void tree.reveal(path).then(() => tree.open(path));
   });
   const select = useSelect();

@@ -88,7 +88,7 @@ function bodyOf(requested: SearchSearch): SearchBody | SizesBody {
  * still has.
  */
 function useFollowLink(search: SearchSearch, start: (requested: SearchSearch) => void): void {
-  const isKnown = useStream((now) => now.heardAtMs !== null);
+  const isKnown = useStream((state) => state.heardAtMs !== null);
   const retained = useStream(({ jobs }) => jobs.some(({ id }) => id === search.job));
   const followed = useRef('');
   useEffect(() => {

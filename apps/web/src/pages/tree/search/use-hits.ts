@@ -95,7 +95,7 @@ function useEditedHits(
   inView: readonly string[],
   searchKey: string,
 ): Pick<Hits, 'rows' | 'error'> {
-  const unsaved = useStore(edited, (now) => now);
+  const unsaved = useStore(edited, (state) => state);
   const [retained, setKept] = useState({ searchKey, paths: new Set<string>() });
   const matching = useMemo(() => new Set(hits.map(({ path }) => path)), [hits]);
   const added = [...unsaved].filter((path) => matching.has(path) && !retained.paths.has(path));

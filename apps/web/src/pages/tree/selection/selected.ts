@@ -7,7 +7,7 @@ import { countOf, NOTHING, type Selection } from './selection.ts';
 /** The selection that the tree, the table and the results of a search share. An empty one is always `NOTHING`. */
 export const selected = createStore<Selection>(NOTHING);
 
-export const useSelection = (): Selection => useStore(selected, (now) => now);
+export const useSelection = (): Selection => useStore(selected, (state) => state);
 
 export function setSelection(next: Selection): void {
   selected.set(countOf(next) === 0 ? NOTHING : next);
@@ -24,8 +24,8 @@ export function useSelect(): (next: Selection) => void {
 
 /** Notes that the user opens a znode. Ticks stay, so that those of another folder can join them. */
 export function leaveSelection(): void {
-  const now = selected.get();
-  setSelection(now.isFleeting ? NOTHING : { ...now, isLeft: true });
+  const current = selected.get();
+  setSelection(current.isFleeting ? NOTHING : { ...current, isLeft: true });
 }
 
 /** The znode to which the tree itself is moving the cursor. Every other way to a znode leaves the selection. */

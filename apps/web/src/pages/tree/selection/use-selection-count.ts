@@ -12,7 +12,7 @@ const lists = createStore<Readonly<Record<string, readonly ListedRow[]>>>({});
 /** Includes these rows in the selection's count if they are selected through a parent. */
 export function useListedRows(rows: readonly ListedRow[]): void {
   const id = useId();
-  const hasSelection = useStore(selected, (now) => now !== NOTHING);
+  const hasSelection = useStore(selected, (state) => state !== NOTHING);
   useLayoutEffect(() => {
     if (!hasSelection) return;
     lists.set({ ...lists.get(), [id]: rows });
@@ -27,7 +27,7 @@ export function useListedRows(rows: readonly ListedRow[]): void {
 export function useSelectionCount(): { readonly label: string; readonly inherited: number } {
   const t = useNodeTexts();
   const selection = useSelection();
-  const listed = useStore(lists, (now) => now);
+  const listed = useStore(lists, (state) => state);
   const { count, isLowerBound } = useMemo(() => {
     const rows = Object.values(listed).flatMap((list) => list.filter((row) => !row.isDeleted));
     return totalOf(selection, rows);

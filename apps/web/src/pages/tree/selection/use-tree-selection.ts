@@ -25,11 +25,11 @@ export function useTreeSelection(rows: readonly Row[], cursor: string): (action:
   const select = useSelect();
   const anchor = useRef<Anchor | null>(null);
   return ({ by, path }) => {
-    const now = selected.get();
-    if (now.all !== undefined) return showToast(t('selection.inTable'));
+    const current = selected.get();
+    if (current.all !== undefined) return showToast(t('selection.inTable'));
     const tickable = rows.filter(isTickable);
     const indexOf = (wanted: string): number => tickable.findIndex((row) => row.path === wanted);
-    const isFleeting = by !== 'box' && (now === NOTHING || now.isFleeting === true);
+    const isFleeting = by !== 'box' && (current === NOTHING || current.isFleeting === true);
     const put = (base: Selection, chosen: readonly NodeRow[], isOn: boolean): Selection => {
       const znodes = chosen.map(({ path, stat }) => ({ path, facts: stat && factsOf(stat) }));
       select({ ...withRows(base, znodes, isOn), isFleeting });
@@ -37,13 +37,13 @@ export function useTreeSelection(rows: readonly Row[], cursor: string): (action:
     };
     if (by === 'all') {
       const siblings = tickable.filter((row) => parentOf(row.path) === parentOf(path));
-      put(now, siblings, true);
+      put(current, siblings, true);
       return;
     }
     const to = indexOf(path);
     if (to < 0) return;
     if (by === 'range') {
-      const start = anchor.current?.result === now ? anchor.current : { path: cursor, base: now };
+      const start = anchor.current?.result === current ? anchor.current : { path: cursor, base: current };
       const from = indexOf(start.path) < 0 ? to : indexOf(start.path);
       const range = tickable.slice(Math.min(from, to), Math.max(from, to) + 1);
       // A folder whose rows go on below the range would bring those along.
@@ -56,10 +56,10 @@ export function useTreeSelection(rows: readonly Row[], cursor: string): (action:
     const isLeaf = tickable[indexOf(cursor)]?.stat?.numChildren === 0;
     const joins =
       by === 'ctrl' &&
-      now === NOTHING &&
+      current === NOTHING &&
       (parentOf(cursor) === parentOf(path) || (isLeaf && !isWithin(cursor, path)));
     const chosen = tickable.filter((row) => row.path === path || (joins && row.path === cursor));
-    const result = put(now, chosen, !hasPath(now, path));
+    const result = put(current, chosen, !hasPath(current, path));
     anchor.current = { path, base: result, result };
   };
 }

@@ -37,7 +37,7 @@ function Changed({ row: { path, facts } }: { readonly row: SheetRow }) {
   const draft = useDraftOf(path);
   const conflict = useConflict(path, draft);
   const isRejected = useStore(rejectedDrafts, (all) => draft !== undefined && all.has(draft));
-  const blocksUndo = useStore(toast, (now) => now?.path === path);
+  const blocksUndo = useStore(toast, (state) => state?.path === path);
   if (draft === undefined && blocksUndo) return <span className={css.error}>{t('edit.blocksUndo')}</span>;
   if (draft === undefined) return <Age ms={facts?.modifiedMs} />;
   if (conflict === null && !isRejected) return <span className={css.unsaved}>{t('edit.unsaved')}</span>;

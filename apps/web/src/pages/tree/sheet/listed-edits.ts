@@ -8,7 +8,7 @@ import type { SheetRow } from './sheet-row.ts';
 export const listedEdits = createStore<readonly string[]>([]);
 
 export function useReportListedEdits(rows: PagedRows<SheetRow> | undefined): void {
-  const paths = useStore(edited, (now) => now);
+  const paths = useStore(edited, (state) => state);
   useEffect(() => {
     listedEdits.set([...paths].filter((path) => (rows?.indexOf?.(path) ?? -1) >= 0));
     return () => listedEdits.set([]);

@@ -48,7 +48,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
   const { cell, setCell, column } = cells;
   useReportListedEdits(rows);
   const [pointed, setPointed] = useState(-1);
-  const inUse = Math.max(pointed, indexOf(cell?.path), indexOf(useStore(rowMenu, (now) => now?.path)));
+  const inUse = Math.max(pointed, indexOf(cell?.path), indexOf(useStore(rowMenu, (state) => state?.path)));
   useEffect(() => onUse(inUse), [onUse, inUse]);
   useEffect(() => {
     // React reports no leave if the element under the pointer was just removed, as the field of a cell is.

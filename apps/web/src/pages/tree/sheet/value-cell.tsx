@@ -57,7 +57,7 @@ export function ValueCell({ row, mark, canWrite, onPick, children }: ValueCellPr
   const discard = useDiscard();
   const { path } = row;
   const draft = useDraftOf(path);
-  const blocksUndo = useStore(toast, (now) => now?.path === path);
+  const blocksUndo = useStore(toast, (state) => state?.path === path);
   const conflict = useConflict(path, draft);
   return (
     <div className={css.cell} data-edited={draft && path} data-conflict={conflict !== null || blocksUndo}>

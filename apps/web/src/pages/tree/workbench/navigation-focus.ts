@@ -30,7 +30,7 @@ export async function focusAfter(navigation: Promise<unknown>): Promise<void> {
 
 /** Serves `focusAfter`, and restores the focus when any other navigation removes the focused element. */
 export function useNavigationFocus(location: string): void {
-  const requested = useStore(request, (now) => now);
+  const requested = useStore(request, (state) => state);
   const previous = useRef(location);
   const stop = useRef<(() => void) | null>(null);
   useEffect(() => {

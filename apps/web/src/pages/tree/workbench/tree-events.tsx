@@ -23,7 +23,7 @@ function onRoomy(listener: () => void): () => void {
 export function TreeEvents({ folder }: { readonly folder: string }) {
   const t = useTranslate();
   const tNode = useNodeTexts();
-  const choice = useStore(chosen, (now) => now);
+  const choice = useStore(chosen, (state) => state);
   const isRoomy = useSyncExternalStore(onRoomy, () => roomy.matches);
   const isOpen = choice === 'bySize' ? isRoomy : choice === 'open';
   const head = (

@@ -30,7 +30,7 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
   usePaneKey();
   const { path, search } = useTreeParams();
   useNavigationFocus(JSON.stringify([path, search.pane]));
-  const isValueMaximised = useStore(isMaximised, (now) => now);
+  const isValueMaximised = useStore(isMaximised, (state) => state);
   return (
     <>
       {isPast || !sourceHas('status') ? null : <h1 className="unseen">{t('nav.tree')}</h1>}

@@ -87,7 +87,7 @@ export function ValueMenu(props: ValueMenuProps) {
   const items = [
     useCopyValueItem(stored?.length ? () => stored : null),
     ...props.shows,
-    ...useStore(editorCommands, (now) => now),
+    ...useStore(editorCommands, (state) => state),
     ...(canLoad ? [{ id: 'load', text: t('file.load'), disabledReason, run: choose }] : []),
     ...(stored?.length ? [{ id: 'save', text: t('file.save'), run: () => download(path, stored) }] : []),
   ];
