@@ -125,10 +125,10 @@ export class ActivityReader {
         return true;
       });
     const isCounted = !isTapped && !isWatched && isPlain && isListed('writes');
-    const marks = log.events.flatMap((event) => (event.kind === 'zxid' ? [event] : []));
+    const zxidMarks = log.events.flatMap((event) => (event.kind === 'zxid' ? [event] : []));
     const latest = this.#deps.newest();
     const reported = isCounted
-      ? countFolds([...marks, ...(latest === null ? [] : [latest])], listed, fromMs, toMs)
+      ? countFolds([...zxidMarks, ...(latest === null ? [] : [latest])], listed, fromMs, toMs)
       : isPlain
         ? joinEntries(list.end(), (session) => clients.view(session).role?.role ?? null)
         : list.end();

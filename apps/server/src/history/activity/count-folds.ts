@@ -10,10 +10,10 @@ export interface ZxidMark {
 /**
  * Builds the activity list when individual transactions are not available. Returns the events, and between them a
  * `Fold` (a summary entry) for each interval that had writes. The number of writes is estimated from the zxid samples
- * in `marks`.
+ * in `zxidMarks`.
  */
 export function countFolds(
-  marks: readonly ZxidMark[],
+  zxidMarks: readonly ZxidMark[],
   events: readonly TimedEntry[],
   fromMs: number,
   toMs: number,
@@ -21,7 +21,7 @@ export function countFolds(
   const entries: ListItem[] = [];
   let sinceMs = fromMs;
   for (const event of [...events, null]) {
-    const fold = foldOf(marks, sinceMs, event?.atMs ?? toMs);
+    const fold = foldOf(zxidMarks, sinceMs, event?.atMs ?? toMs);
     if (fold !== null) entries.push(fold);
     if (event !== null) entries.push(event.told);
     sinceMs = event?.atMs ?? toMs;
@@ -29,9 +29,9 @@ export function countFolds(
   return entries;
 }
 
-function foldOf(marks: readonly ZxidMark[], fromMs: number, toMs: number): Fold | null {
-  const before = marks.findLast(({ atMs }) => atMs <= fromMs);
-  const inside = marks.filter(({ atMs }) => atMs > fromMs && atMs <= toMs);
+function foldOf(zxidMarks: readonly ZxidMark[], fromMs: number, toMs: number): Fold | null {
+  const before = zxidMarks.findLast(({ atMs }) => atMs <= fromMs);
+  const inside = zxidMarks.filter(({ atMs }) => atMs > fromMs && atMs <= toMs);
   let [last, writes] = [before?.zxid ?? null, 0];
   const bars = new Map<number, number>();
   for (const [index, { zxid }] of inside.entries()) {

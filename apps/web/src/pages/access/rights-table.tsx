@@ -54,7 +54,7 @@ export function RightsTable({ rows, asked }: RightsTableProps) {
 function Names({ row: { ensembles, through } }: { readonly row: AccessRow }) {
   const t = useAccessTexts();
   const tags = [...new Set(ensembles.flatMap(({ tag }) => (tag === null ? [] : [tag])))];
-  const marks = tags.map((tag) => <Tag key={tag} tag={tag} />);
+  const badges = tags.map((tag) => <Tag key={tag} tag={tag} />);
   const names = ensembles.map(({ name, title }) => title ?? name);
   const source =
     through.length === 0 ? null : (
@@ -64,7 +64,7 @@ function Names({ row: { ensembles, through } }: { readonly row: AccessRow }) {
     return (
       <>
         <span className={css.named}>
-          <strong>{names[0]}</strong> {marks}
+          <strong>{names[0]}</strong> {badges}
         </span>
         {source}
       </>
@@ -73,7 +73,7 @@ function Names({ row: { ensembles, through } }: { readonly row: AccessRow }) {
     <details>
       <summary>
         <span className={css.named}>
-          <strong>{t('ensembles', { n: names.length })}</strong> {marks}
+          <strong>{t('ensembles', { n: names.length })}</strong> {badges}
         </span>
         {source}
       </summary>

@@ -133,10 +133,10 @@ export function missingPart(
 }
 
 /** Chooses marks of the axis whose labels neither overlap nor leave the drawing. */
-export function ticksOf(marks: readonly ZxidPoint[], x: PositionScale, width: number): ZxidPoint[] {
+export function ticksOf(points: readonly ZxidPoint[], x: PositionScale, width: number): ZxidPoint[] {
   const ticks: ZxidPoint[] = [];
   let free = 0;
-  for (const mark of marks) {
+  for (const mark of points) {
     const at = x(mark.position);
     if (at < free || at > width - 0.8 * TICK_PX) continue;
     ticks.push(mark);
