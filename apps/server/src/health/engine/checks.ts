@@ -178,8 +178,8 @@ const awaited = (gap: MissingData): MissingData =>
   COMING.includes(gap.code) ? { ...gap, isPending: true } : gap;
 
 /** Passes the pending gaps of a rule through their life cycle. Returns whether none of them has lasted. */
-function followWaits(track: Track, gaps: readonly MissingData[], nowMs: number): boolean {
-  const pending = gaps.filter(({ isPending }) => isPending);
+function followWaits(track: Track, missingData: readonly MissingData[], nowMs: number): boolean {
+  const pending = missingData.filter(({ isPending }) => isPending);
   if (pending.length === 0)
     track.waits ??= new LifeCycle(({ value }) => ({ forMs: CATCH_UP_MS, datedMs: value.sinceMs }));
   const { waits } = track;
@@ -268,16 +268,19 @@ function withAdvice(finding: FindingDraft, rule: Rule, latest: FactLookup): Find
 
 function outcomeOf(rule: Rule, latest: FactLookup, context: RuleContext): RuleOutcome {
   const needed = Object.values(rule.needs).map(latest);
-  const gaps = needed.flatMap((reading) => reading.gaps ?? []);
+  const missingData = needed.flatMap((reading) => reading.gaps ?? []);
   if (needed.some(({ value }) => value === undefined))
     return {
-      gaps: gaps.length > 0 ? gaps : [{ code: 'pending', reason: localizeCommon((t) => t.pending(rule.id)) }],
+      gaps:
+        missingData.length > 0
+          ? missingData
+          : [{ code: 'pending', reason: localizeCommon((t) => t.pending(rule.id)) }],
       isUnknown: () => true,
     };
   const all = Object.entries({ ...rule.uses, ...rule.needs });
   const facts = Object.fromEntries(all.map(([name, each]) => [name, latest(each).value]));
   const outcome = rule.check(facts, context);
-  return { ...outcome, gaps: [...gaps, ...(outcome.gaps ?? [])] };
+  return { ...outcome, gaps: [...missingData, ...(outcome.gaps ?? [])] };
 }
 
 function aboutOf({ subject, key, isSummary }: FindingDraft): string | null {

@@ -160,17 +160,17 @@ export function findingOf(rule: Rule, check: HealthCheck): Finding {
   };
 }
 
-function uncheckedOf({ id, title }: Rule, gaps: readonly MissingData[]): UncheckedRule {
+function uncheckedOf({ id, title }: Rule, missingData: readonly MissingData[]): UncheckedRule {
   const distinct = (texts: readonly string[]): string[] => [...new Set(texts)];
   return {
     rule: id,
     title,
     reason: {
-      en: distinct(gaps.map(({ reason }) => reason.en)).join(' '),
-      zh: distinct(gaps.map(({ reason }) => reason.zh)).join(''),
+      en: distinct(missingData.map(({ reason }) => reason.en)).join(' '),
+      zh: distinct(missingData.map(({ reason }) => reason.zh)).join(''),
     },
-    gaps: gaps.map(({ code, reason, setting = null }) => ({ code, reason, setting })),
-    setting: distinct(gaps.flatMap(({ setting }) => setting ?? [])).join('\n') || null,
-    isPending: gaps.some(({ isPending }) => isPending === true),
+    gaps: missingData.map(({ code, reason, setting = null }) => ({ code, reason, setting })),
+    setting: distinct(missingData.flatMap(({ setting }) => setting ?? [])).join('\n') || null,
+    isPending: missingData.some(({ isPending }) => isPending === true),
   };
 }

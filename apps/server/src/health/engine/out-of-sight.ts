@@ -6,12 +6,12 @@ import type { MissingData } from './collector.ts';
  */
 export function isOutOfSight(
   about: string | null,
-  gaps: readonly MissingData[],
+  missingData: readonly MissingData[],
   knownGaps: readonly MissingData[] = [],
 ): boolean {
   const concerns = ({ members }: MissingData): boolean =>
     members === undefined || about === null || members.some((name) => about.split(' ').includes(name));
-  return gaps.some((gap) => concerns(gap) && !knownGaps.some((old) => covers(old, gap)));
+  return missingData.some((gap) => concerns(gap) && !knownGaps.some((old) => covers(old, gap)));
 }
 
 function covers(old: MissingData, { code, about, members = [] }: MissingData): boolean {

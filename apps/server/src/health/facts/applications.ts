@@ -79,9 +79,9 @@ function deniedOf({ refusals }: ApplicationState): LocalText | null {
 export function gapsOf(states: readonly ApplicationState[]): MissingData[] {
   const all = states.flatMap((state) => gapOf(state) ?? []);
   // A pending gap withholds the verdict, so it must be among the named ones.
-  const gaps = all.toSorted((a, b) => Number(b.isPending === true) - Number(a.isPending === true));
-  const decisive = gaps.find(({ withholdsVerdict }) => withholdsVerdict);
-  return gaps.filter((gap, index) => index < NAMED_MAX || gap === decisive);
+  const missingData = all.toSorted((a, b) => Number(b.isPending === true) - Number(a.isPending === true));
+  const decisive = missingData.find(({ withholdsVerdict }) => withholdsVerdict);
+  return missingData.filter((gap, index) => index < NAMED_MAX || gap === decisive);
 }
 
 function gapOf(state: ApplicationState): MissingData | null {

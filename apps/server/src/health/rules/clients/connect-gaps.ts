@@ -29,8 +29,8 @@ export function connectGaps(
   { gapsOf }: RuleContext,
 ): MissingData[] {
   const lacking = (answers ?? []).flatMap((answer) => (countsResumed(answer) ? [] : answer.member));
-  const gaps = [...gapsOf(mntr), ...notReported(RESUMED, lacking)];
-  return gaps.length > 0 || hasRate
-    ? gaps
+  const missingData = [...gapsOf(mntr), ...notReported(RESUMED, lacking)];
+  return missingData.length > 0 || hasRate
+    ? missingData
     : [{ code: 'measuring', reason: localizeCommon((t) => t.measuring) }];
 }

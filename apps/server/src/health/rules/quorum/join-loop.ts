@@ -50,7 +50,7 @@ export const joinLoop = defineRule({
     const found = pasted.flatMap((log) =>
       failing({ ...aboutEnsemble([]), key: log.path }, log.path, log, null, null),
     );
-    const gaps: MissingData[] = [];
+    const missingData: MissingData[] = [];
     for (const member of members.filter(
       (each) => !isAwaited(each) && !isSilent(each) && each.isPolled !== false,
     )) {
@@ -67,9 +67,12 @@ export const joinLoop = defineRule({
       found.push(...all);
       if (all.length > 0 || isServing(member) || log !== undefined) continue;
       const reason = localize((t) => t.joinLoop.noLog(member.name));
-      gaps.push({ code: 'noLog', reason, members: [member.name], setting: '--server-log FILE' });
+      missingData.push({ code: 'noLog', reason, members: [member.name], setting: '--server-log FILE' });
     }
-    return { found, gaps: [...gaps, ...(leader !== undefined && metrics === undefined ? gapsOf(mntr) : [])] };
+    return {
+      found,
+      gaps: [...missingData, ...(leader !== undefined && metrics === undefined ? gapsOf(mntr) : [])],
+    };
   },
 });
 

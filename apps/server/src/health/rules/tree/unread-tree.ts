@@ -18,8 +18,8 @@ export const unreadTree = defineRule({
   uses: { treeWalk, applicationStates },
   check({ treeWalk: walk, applicationStates: states }, { gapsOf }) {
     if (walk === undefined || states === undefined) {
-      const gaps = gapsOf(walk === undefined ? treeWalk : applicationStates);
-      return { gaps: gaps.map((gap) => ({ ...gap, withholdsVerdict: !INTENDED.includes(gap.code) })) };
+      const missingData = gapsOf(walk === undefined ? treeWalk : applicationStates);
+      return { gaps: missingData.map((gap) => ({ ...gap, withholdsVerdict: !INTENDED.includes(gap.code) })) };
     }
     const paths = walk.refused.filter((path) => !isWithin(path, '/zookeeper'));
     if (paths.length === 0) return {};
