@@ -2,9 +2,9 @@ import { PLANT_NODES_MAX, type PlantNode, type PlantView } from '@vivarium/contr
 import { joinPath, nameOf, parentOrNull } from '@vivarium/jute';
 import {
   type CachedOutlineNode,
-  type KnownNodes,
   LISTED_CHILDREN_MAX,
-} from '../features/outline/known-nodes.ts';
+  type NodeCache,
+} from '../features/outline/node-cache.ts';
 import { Recency } from '../features/outline/recency.ts';
 import { Redrawer } from '../features/outline/redrawer.ts';
 import type { Hub } from '../stream/hub.ts';
@@ -57,7 +57,7 @@ export class Plant {
     this.#redrawer.close();
   }
 
-  async #nodes(nodeCache: KnownNodes): Promise<PlantNode[]> {
+  async #nodes(nodeCache: NodeCache): Promise<PlantNode[]> {
     const alive = this.#alive();
     const visit = async (path: string) => {
       const node = await nodeCache.read(path);

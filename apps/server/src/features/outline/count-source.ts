@@ -1,6 +1,6 @@
 import { inParallel } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
-import type { KnownNodes } from './known-nodes.ts';
+import type { NodeCache } from './node-cache.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
 const READS_IN_FLIGHT = 8;
@@ -27,7 +27,7 @@ export function countSource({
   count,
   mayCount,
   wallMs,
-}: CountSourceOptions): (nodeCache: KnownNodes) => TreeSource {
+}: CountSourceOptions): (nodeCache: NodeCache) => TreeSource {
   const counts = new Map<string, { readonly atMs: number; readonly znodes: number | null }>();
   const countBelow = async (path: string): Promise<number | null> => {
     const cached = counts.get(path);
@@ -42,7 +42,7 @@ export function countSource({
   return (nodeCache) => sourceOf(nodeCache, countBelow);
 }
 
-function sourceOf(nodeCache: KnownNodes, countBelow: CountSourceOptions['count']): TreeSource {
+function sourceOf(nodeCache: NodeCache, countBelow: CountSourceOptions['count']): TreeSource {
   const size = async (path: string): Promise<PartSize | null> => {
     const node = await nodeCache.read(path);
     if (node === null) return null;

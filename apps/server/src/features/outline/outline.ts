@@ -4,7 +4,7 @@ import { MINUTE_MS } from '@vivarium/timeline';
 import type { Hub } from '../../stream/hub.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
-import type { KnownNodes } from './known-nodes.ts';
+import type { NodeCache } from './node-cache.ts';
 import { readOutline } from './read-outline.ts';
 import { Recency } from './recency.ts';
 import { Redrawer } from './redrawer.ts';
@@ -24,7 +24,7 @@ export interface OutlineDeps {
   readonly index: TreeIndex;
   readonly kindOf: KindSource;
   /** Returns an object that supplies subtree sizes. Used if the tree is too large to read completely. */
-  readonly sizes: (nodeCache: KnownNodes) => Promise<TreeSource>;
+  readonly sizes: (nodeCache: NodeCache) => Promise<TreeSource>;
   /** Number of znodes that the members report; null if unknown. */
   readonly nodeCount: () => number | null;
   /** Whether the dashboard sees every write, not only writes to znodes that a page shows. */
@@ -108,7 +108,7 @@ export class Outline {
     this.#text = text;
   }
 
-  #read(known: KnownNodes): Promise<OutlineView> {
+  #read(known: NodeCache): Promise<OutlineView> {
     this.#drawnAtMs = performance.now();
     const { hub, nodeCount, sizes, isApplication, recipesBelow } = this.#deps;
     const hasWrites = this.#deps.areWritesReported();

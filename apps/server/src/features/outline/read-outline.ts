@@ -8,7 +8,7 @@ import {
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { divide, OWN_NODES, partsOf } from './choose-applications.ts';
-import type { KnownNodes } from './known-nodes.ts';
+import type { NodeCache } from './node-cache.ts';
 import type { Recency } from './recency.ts';
 import { recipeStateOf } from './recipe-state.ts';
 import { readSmallTree } from './small-tree.ts';
@@ -40,12 +40,12 @@ interface CountedWrites {
 /** The tree to outline, and what is known about it. */
 export interface OutlineSources {
   readonly atMs: number;
-  readonly known: KnownNodes;
+  readonly known: NodeCache;
   readonly recency: Recency;
   /** Total number of znodes; null if unknown. */
   readonly nodeCount: number | null;
   /** Returns a source of subtree sizes, for a tree that is too large to read completely. */
-  readonly sizes: (nodeCache: KnownNodes) => Promise<TreeSource>;
+  readonly sizes: (nodeCache: NodeCache) => Promise<TreeSource>;
   /** Whether the path is the root znode of a recognised system that uses ZooKeeper, such as Kafka. */
   readonly isApplication: (path: string) => boolean;
   readonly recipesBelow: (path: string) => readonly RecipeView[];

@@ -5,7 +5,7 @@ import type { Hub } from '../../stream/hub.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { IndexView } from '../../tree/index/view.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
-import { KnownNodes } from './known-nodes.ts';
+import { NodeCache } from './node-cache.ts';
 import type { Recency } from './recency.ts';
 
 /** A change of an ACL sends no event, so the drawn znodes are checked at this age, ms. */
@@ -20,7 +20,7 @@ export interface RedrawerOptions<T> {
   readonly isSeen: () => boolean;
   /** Returns how long to wait before the next update, ms. */
   readonly delayMs: () => number;
-  readonly draw: (nodeCache: KnownNodes) => Promise<T>;
+  readonly draw: (nodeCache: NodeCache) => Promise<T>;
   readonly show: (drawing: T) => void;
 }
 
@@ -36,7 +36,7 @@ export class Redrawer<T> {
   constructor(options: RedrawerOptions<T>) {
     const { index, kindOf, draw } = options;
     this.#options = options;
-    this.#drawing = index.view((tree) => draw(new KnownNodes(tree, kindOf)), { keptMs: MAX_AGE_MS });
+    this.#drawing = index.view((tree) => draw(new NodeCache(tree, kindOf)), { keptMs: MAX_AGE_MS });
     this.#unfollow = options.hub.follow((changes, isRenewed) => {
       if (isRenewed) this.#isDirty = true;
       for (const change of changes) this.#apply(change);

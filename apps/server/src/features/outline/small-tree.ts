@@ -2,7 +2,7 @@ import { OUTLINE_NODES_MAX, type PlantNode } from '@vivarium/contract';
 import { joinPath, parentOrNull } from '@vivarium/jute';
 import { collect } from '../../tree/walk.ts';
 import { OWN_NODES } from './choose-applications.ts';
-import type { CachedOutlineNode, KnownNodes } from './known-nodes.ts';
+import type { CachedOutlineNode, NodeCache } from './node-cache.ts';
 import type { Recency } from './recency.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
@@ -18,7 +18,7 @@ export interface SmallTree {
  * Reads every znode except the internal ones of ZooKeeper and Vivarium. Returns null if the tree has more than
  * `OUTLINE_NODES_MAX` such znodes, which is too many to draw.
  */
-export async function readSmallTree(nodeCache: KnownNodes, recency: Recency): Promise<SmallTree | null> {
+export async function readSmallTree(nodeCache: NodeCache, recency: Recency): Promise<SmallTree | null> {
   let isTooWide = false;
   const visit = async (path: string) => {
     const found = await nodeCache.read(path);

@@ -3,7 +3,7 @@ import type { OutlineView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import { countedSource } from '../../features/outline/counted-source.ts';
-import { KnownNodes } from '../../features/outline/known-nodes.ts';
+import { NodeCache } from '../../features/outline/node-cache.ts';
 import { readOutline } from '../../features/outline/read-outline.ts';
 import { Recency } from '../../features/outline/recency.ts';
 import { PastRecipes } from '../../features/recipes/past-recipes.ts';
@@ -55,7 +55,7 @@ export function readersOf(
     const views = replica.nodeCount <= SEARCHED_MAX ? await recipes.all() : [];
     return readOutline({
       atMs: deps.wallMs(),
-      known: new KnownNodes(tree, reader.kindOf),
+      known: new NodeCache(tree, reader.kindOf),
       recency: new Recency(),
       nodeCount: replica.nodeCount,
       async sizes() {

@@ -24,7 +24,7 @@ const CLOSED: CachedOutlineNode = {
 };
 
 /** Reads the znodes that the Overview draws. */
-export class KnownNodes {
+export class NodeCache {
   readonly #tree: TreeReader;
   readonly #kindOf: KindSource;
 
