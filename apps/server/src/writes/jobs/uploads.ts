@@ -9,7 +9,7 @@ import { apiError, FaultError, tooLarge } from '../../base/faults.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import { endsEarly, readOn } from '../../storage/files/whole-lines.ts';
 import { convertApart } from '../transfer/convert-apart.ts';
-import type { UploadChoice } from '../transfer/found-node.ts';
+import type { UploadChoice } from '../transfer/parsed-node.ts';
 import { checkedHead } from '../transfer/stored-upload.ts';
 import { type Conversion, type UploadLine, uploadLineOf } from '../transfer/upload-file.ts';
 import type { UploadHead } from '../transfer/upload-head.ts';

@@ -4,7 +4,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { Fault } from '@vivarium/contract';
 import { FaultError, tooLarge } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
-import type { UploadChoice } from './found-node.ts';
+import type { UploadChoice } from './parsed-node.ts';
 import type { Conversion } from './upload-file.ts';
 
 /** Entry point of the process. Always the compiled file, because Node.js needs plain JavaScript. */

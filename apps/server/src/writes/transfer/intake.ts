@@ -14,9 +14,9 @@ import { checkPath, ShellError } from '@vivarium/shell';
 import { tooLarge } from '../../base/faults.ts';
 import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import { limitOfPath } from '../znodes/write-limits.ts';
-import type { FindingCode, Findings, FoundNode } from './found-node.ts';
 import { ImportSize } from './import-size.ts';
 import { aclText, dataField } from './node-line.ts';
+import type { FindingCode, Findings, ParsedNode } from './parsed-node.ts';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
 /** Errors that make the import skip a node, and therefore also the nodes below it. */
@@ -86,7 +86,7 @@ export class ImportSink implements Findings {
     return [...this.#notes.values()];
   }
 
-  node(node: FoundNode, line: number): boolean {
+  node(node: ParsedNode, line: number): boolean {
     const { path, data, acl, kind, kindKnown, ttlMs } = node;
     if (!this.#accepts(path, line)) return false;
     const dataBytes = data?.length ?? 0;

@@ -1,7 +1,7 @@
 import { Tokenizer, TokenType } from '@streamparser/json';
 import { PATH_DEPTH_MAX, WRITE_BYTES_MAX } from '@vivarium/contract';
 import { FaultError, tooLarge } from '../../base/faults.ts';
-import type { FormatReader } from './found-node.ts';
+import type { FormatReader } from './parsed-node.ts';
 import type { MappingEntry, Value } from './plain-tree.ts';
 import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
 

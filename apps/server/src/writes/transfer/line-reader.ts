@@ -1,5 +1,5 @@
 import { tooLarge } from '../../base/faults.ts';
-import type { FormatReader } from './found-node.ts';
+import type { FormatReader } from './parsed-node.ts';
 
 const LF = 0x0a;
 /** Largest line, bytes. Znodes are far smaller: `jute.maxbuffer` is 1 MiB by default. */

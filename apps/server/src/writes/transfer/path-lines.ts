@@ -1,5 +1,5 @@
-import type { Findings, FormatReader } from './found-node.ts';
 import { LineReader } from './line-reader.ts';
+import type { Findings, FormatReader } from './parsed-node.ts';
 import { childPath } from './plain-tree.ts';
 import { addValue } from './properties-file.ts';
 

@@ -1,6 +1,6 @@
 import { PATH_BYTES_MAX } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
-import { type FindingCode, type Findings, plainNode } from './found-node.ts';
+import { type FindingCode, type Findings, plainNode } from './parsed-node.ts';
 
 /** Half of a character, which an escape such as `\ud800` can write but UTF-8 cannot hold. */
 const LONE_SURROGATE = /\p{Surrogate}/u;

@@ -1,6 +1,6 @@
 import { MalformedEscape, parseProperties } from '@vivarium/config';
-import type { Findings, FormatReader } from './found-node.ts';
 import { isPath } from './intake.ts';
+import type { Findings, FormatReader } from './parsed-node.ts';
 import { childPath, plantTree } from './plain-tree.ts';
 import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
 

@@ -1,6 +1,6 @@
 import { FaultError } from '../../base/faults.ts';
-import type { Findings, FormatReader, UploadChoice } from './found-node.ts';
 import { jsonTrees } from './json-trees.ts';
+import type { Findings, FormatReader, UploadChoice } from './parsed-node.ts';
 import { pathLines } from './path-lines.ts';
 import { propertiesFile } from './properties-file.ts';
 import { FENCE, syntaxFault } from './syntax-fault.ts';

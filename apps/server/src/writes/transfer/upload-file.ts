@@ -11,11 +11,11 @@ import {
 } from '@vivarium/contract';
 import { apiError, tooLarge } from '../../base/faults.ts';
 import { cleanText } from './clean-text.ts';
-import type { FormatReader, FoundNode, UploadChoice } from './found-node.ts';
 import { inOrder } from './in-order.ts';
 import { ImportSink, type Slice } from './intake.ts';
 import { type LegacyEncoding, NotUtf8, sampleOf } from './legacy-encoding.ts';
 import { aclOf } from './node-line.ts';
+import type { FormatReader, ParsedNode, UploadChoice } from './parsed-node.ts';
 import { readerFor, recognise, START_BYTES } from './recognise.ts';
 import type { UploadHead } from './upload-head.ts';
 
@@ -31,7 +31,7 @@ type Reading = Pick<UploadResult, 'otherFormat' | 'encoding' | 'isRelative'>;
 export type Conversion = UploadHead & Reading;
 
 /** A node to import. Parents precede their children. */
-export interface UploadNode extends Omit<FoundNode, 'kindKnown'> {
+export interface UploadNode extends Omit<ParsedNode, 'kindKnown'> {
   readonly kindKnown: boolean;
   /** True if the file only implies this node, for example as a parent. If the node exists, it is left unchanged. */
   readonly isImplied: boolean;
@@ -214,7 +214,7 @@ export function uploadLineOf(line: string): UploadLine {
       path,
       data,
       acl: entries,
-      kind: (kind ?? 'persistent') as FoundNode['kind'],
+      kind: (kind ?? 'persistent') as ParsedNode['kind'],
       kindKnown: kind !== undefined,
       ttlMs,
       isImplied: implied,

@@ -1,9 +1,9 @@
 import { parseObject, sequenceCounterOf } from '@vivarium/base';
 import { OPEN_ACL } from '@vivarium/client';
 import { apiError } from '../../base/faults.ts';
-import type { Findings, FormatReader, FoundNode } from './found-node.ts';
 import { LineReader } from './line-reader.ts';
 import { aclEntry, aclOf, bytesOf } from './node-line.ts';
+import type { Findings, FormatReader, ParsedNode } from './parsed-node.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -60,7 +60,7 @@ function rootOf({ format, version, root }: Fields, line: number): string | null 
   return typeof root === 'string' && root.startsWith('/') ? root : null;
 }
 
-function nodeOf(fields: Fields, line: number, into: Findings): FoundNode | null {
+function nodeOf(fields: Fields, line: number, into: Findings): ParsedNode | null {
   const { path, data, text = null, base64, acl } = fields;
   if (typeof path !== 'string') {
     into.found('FIELD', line, 'path');
@@ -90,7 +90,7 @@ function nodeOf(fields: Fields, line: number, into: Findings): FoundNode | null 
     path,
     data: text === null ? decoded : Buffer.from(text),
     acl: entries.filter((entry) => entry !== null),
-    kind: kind as FoundNode['kind'],
+    kind: kind as ParsedNode['kind'],
     // Export version 1 has a `kindKnown` field. Version 2 omits `kind` instead if the node's kind is unknown.
     kindKnown: data === undefined ? fields.kind !== undefined : fields.kindKnown === true,
     ttlMs,

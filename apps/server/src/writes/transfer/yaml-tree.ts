@@ -2,7 +2,7 @@ import { yamlMistakeOf } from '@vivarium/config';
 import { YAML_BYTES_MAX, YAML_VALUES_MAX } from '@vivarium/contract';
 import { Lexer, LineCounter, parseAllDocuments, type YAMLError } from 'yaml';
 import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
-import type { Findings, FormatReader } from './found-node.ts';
+import type { Findings, FormatReader } from './parsed-node.ts';
 import { plantTree } from './plain-tree.ts';
 import { syntaxFault } from './syntax-fault.ts';
 import { MISTYPED_ENTRY, YamlValues } from './yaml-values.ts';

@@ -3,8 +3,8 @@ import { ARCHIVE_ENTRIES_MAX, UPLOAD_BYTES_MAX, type UploadResult } from '@vivar
 import { hasCode } from '@vivarium/platform';
 import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
 import { DATA_FILE, EXPORT_COMMENT, isHiddenName, MAC_FOLDER } from './folder-layout.ts';
-import { type Findings, plainNode, type UploadChoice } from './found-node.ts';
 import { isPath } from './intake.ts';
+import { type Findings, plainNode, type UploadChoice } from './parsed-node.ts';
 
 /** The `line` of findings, because an archive has no lines. */
 const NO_LINE = 0;

@@ -1,7 +1,7 @@
 import { joinPath } from '@vivarium/jute';
-import { type Findings, type FormatReader, plainNode } from './found-node.ts';
 import { isPath } from './intake.ts';
 import { LineReader } from './line-reader.ts';
+import { type Findings, type FormatReader, plainNode } from './parsed-node.ts';
 
 /** Placeholder that zkui exports instead of the value if the name suggests a password. Admins get the real value. */
 const HIDDEN = 'SOPA/PIPA BLACKLISTED VALUE';

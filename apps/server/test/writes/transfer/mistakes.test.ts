@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
-import type { UploadChoice } from '../../../src/writes/transfer/found-node.ts';
+import type { UploadChoice } from '../../../src/writes/transfer/parsed-node.ts';
 import { read, refusal } from './read-upload.ts';
 
 const notesOf = async (text: string, choice?: UploadChoice): Promise<string[]> =>

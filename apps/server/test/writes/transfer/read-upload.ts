@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Fault } from '@vivarium/contract';
 import { onTestFinished } from 'vitest';
-import type { UploadChoice } from '../../../src/writes/transfer/found-node.ts';
+import type { UploadChoice } from '../../../src/writes/transfer/parsed-node.ts';
 import { type Conversion, convertUpload } from '../../../src/writes/transfer/upload-file.ts';
 
 export const dir = join(tmpdir(), `vivarium-formats-${randomUUID()}`);

@@ -10,7 +10,7 @@ export type UploadChoice = RouteQuery<'POST /api/transfer/upload'> & {
 export type FindingCode = (typeof IMPORT_FAILURES)[number] | (typeof IMPORT_NOTES)[number];
 
 /** A znode read from an import file. If the znode already exists, properties that the file omits stay unchanged. */
-export interface FoundNode {
+export interface ParsedNode {
   readonly path: string;
   readonly data: Uint8Array | null;
   /** Null if the file contains no ACL. */
@@ -23,7 +23,7 @@ export interface FoundNode {
 }
 
 /** Returns a persistent node of which only the data are known. */
-export function plainNode(path: string, data: string | Uint8Array | null): FoundNode {
+export function plainNode(path: string, data: string | Uint8Array | null): ParsedNode {
   const bytes = typeof data === 'string' ? Buffer.from(data) : data;
   return { path, data: bytes, acl: null, kind: 'persistent', kindKnown: false, ttlMs: null };
 }
@@ -37,7 +37,7 @@ export interface Findings {
   /** False if the file shows that it is incomplete. */
   isWhole: boolean;
   /** Adds a znode. Returns false if it is left out. */
-  node(node: FoundNode, line: number): boolean;
+  node(node: ParsedNode, line: number): boolean;
   /** Adds a znode that the file names without giving its data, such as a parent of other znodes. */
   folder(path: string, line: number): void;
   /**
