@@ -18,7 +18,11 @@ import { apiError } from '../../base/faults.ts';
 import { watchSumsIn } from '../../source/four-letter/admin-lists.ts';
 import { parseWchs } from '../../source/four-letter/parse-watches.ts';
 import { ConnectionLimits } from '../../source/sessions/connection-limits.ts';
-import type { MergedSession, SessionSources, SessionsFound } from '../../source/sessions/session-sources.ts';
+import type {
+  MergedSession,
+  SessionSources,
+  SessionsSnapshot,
+} from '../../source/sessions/session-sources.ts';
 import type { Source } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
@@ -53,7 +57,7 @@ export interface SessionReading {
   /** Whether any data source reported sessions. Members without a leader report none. */
   readonly hasSource: boolean;
   readonly count: number;
-  /** See `SessionsFound.pauseMs`. */
+  /** See `SessionsSnapshot.pauseMs`. */
   readonly pauseMs: number;
   list(withIds: boolean): SessionList;
   find(body: FindSessionsBody): Promise<FoundSessions>;
@@ -96,7 +100,7 @@ export class SessionRegistry {
   }
 
   #readingOf(
-    snapshot: SessionsFound,
+    snapshot: SessionsSnapshot,
     limits: readonly ConnectionLimit[],
     readAtMs: number,
     owners: EphemeralOwners | null,
@@ -322,7 +326,7 @@ export class SessionRegistry {
 }
 
 /** Whether a member blocks `dump`, and no other data source has listed the ephemeral nodes. */
-function lacksEphemerals({ blind, sessions }: SessionsFound): boolean {
+function lacksEphemerals({ blind, sessions }: SessionsSnapshot): boolean {
   const isBlocked = blind.some(({ word, line }) => word === 'dump' && line !== null);
   return isBlocked && [...sessions.values()].every(({ ephemerals }) => ephemerals === null);
 }

@@ -62,7 +62,7 @@ export interface MergedSession {
   readonly watches: readonly string[] | null;
 }
 
-export interface SessionsFound {
+export interface SessionsSnapshot {
   readonly sessions: ReadonlyMap<bigint, MergedSession>;
   /**
    * Index for finding the sessions that a change notifies. Null if watches were not requested, or if no member reports
@@ -140,7 +140,7 @@ export class SessionSources {
   }
 
   /** Reads all sessions. Sends `wchc` only if `wantsWatches`, because it is expensive on members with many watches. */
-  async read(wantsWatches: boolean): Promise<SessionsFound> {
+  async read(wantsWatches: boolean): Promise<SessionsSnapshot> {
     const [cons, dumps, watches, own] = await Promise.all([
       this.connections(),
       this.dumps(),
