@@ -94,7 +94,7 @@ function stepOf(
  * Returns a count over all steps, and its lower rate of the beginning and the end of that time, which one burst does not
  * raise. Null if the time is too short.
  */
-export function steadily(
+export function sustainedRate(
   steps: readonly ConnectStep[],
   countIn: (steps: readonly ConnectStep[]) => number,
 ): { readonly count: number; readonly spanMs: number; readonly perMinute: number } | null {

@@ -6,7 +6,7 @@ import { CONNECTIONS } from '../../source/sessions/session-sources.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { Collector } from '../engine/collector.ts';
 import { cons } from './commands.ts';
-import { type ConnectStep, connects, steadily } from './connects.ts';
+import { type ConnectStep, connects, sustainedRate } from './connects.ts';
 
 /** Below this many sessions a minute, `cons` would hardly ever list one. */
 const SAMPLED_FROM = 120;
@@ -21,7 +21,7 @@ const SEEN_MIN = 2;
 
 export interface ShortSessions {
   /** Sessions that were opened and closed; null while the time is too short for a rate. */
-  readonly rate: ReturnType<typeof steadily>;
+  readonly rate: ReturnType<typeof sustainedRate>;
   /** The hosts whose short sessions were seen, most first. */
   readonly hosts: readonly string[];
 }
@@ -42,7 +42,7 @@ export const shortSessions: Collector<ShortSessions> = {
       read({ nowMs, pace }) {
         const { value: steps, gaps = [] } = attempts();
         if (steps === undefined) return { gaps };
-        const rate = steadily(steps, shortIn);
+        const rate = sustainedRate(steps, shortIn);
         const isHigh = rate !== null && rate.perMinute >= SAMPLED_FROM;
         if (!isHigh && nowMs - sampledMs > AGAIN_MS.known) seen = [];
         const hosts = hostsOf(seen);

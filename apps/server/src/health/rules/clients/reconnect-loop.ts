@@ -2,7 +2,7 @@ import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum/quorum
 import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, namesOf } from '../../engine/subjects.ts';
-import { connects, pastConnects, steadily } from '../../facts/connects.ts';
+import { connects, pastConnects, sustainedRate } from '../../facts/connects.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
 import { polls, stallsIn } from '../../facts/polls.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
@@ -47,7 +47,7 @@ export const reconnectLoop = defineRule({
       )
     )
       return { isUnused: true };
-    const seen = steadily(steps, (some) => some.reduce((sum, { resumed }) => sum + resumed, 0));
+    const seen = sustainedRate(steps, (some) => some.reduce((sum, { resumed }) => sum + resumed, 0));
     const rate = seen !== null && seen.perMinute >= context.limit ? seen : null;
     const largest = Math.max(
       0,

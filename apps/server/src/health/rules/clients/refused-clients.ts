@@ -1,7 +1,7 @@
 import { diagnostic, inServerLog } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
-import { type ConnectStep, connects, steadily } from '../../facts/connects.ts';
+import { type ConnectStep, connects, sustainedRate } from '../../facts/connects.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
@@ -27,7 +27,7 @@ export const refusedClients = defineRule({
       logged({ status, serverLogs }, 'later-zxid').some((each) => isRecent(each, context.nowMs, LOGGED_MS, 2))
     )
       return { isUnused: true };
-    const rate = answers.every(countsResumed) ? steadily(steps, refusedIn) : null;
+    const rate = answers.every(countsResumed) ? sustainedRate(steps, refusedIn) : null;
     const gaps = connectGaps(answers, rate !== null, context);
     // The attempts of Vivarium's own session cannot be told from those of others.
     if (
