@@ -15,7 +15,7 @@ export interface MaskDeps {
   readonly connection: string;
 }
 
-export interface PastMasks extends Pick<Masks, 'isMasked' | 'masksBelow'> {
+export interface HistoryMaskRules extends Pick<Masks, 'isMasked' | 'masksBelow'> {
   onChange(listener: () => void): void;
 }
 
@@ -63,7 +63,7 @@ export class Masks {
     this.#known.rules.masksNamesBelow(path) || this.#rules().masksNamesBelow(path);
 
   /** The masks for earlier values, which follow moves. They also change with each move. */
-  readonly past: PastMasks = {
+  readonly past: HistoryMaskRules = {
     isMasked: (path) => [this.#known.rules, this.#rules()].some((each) => pastRules(each).isMasked(path)),
     masksBelow: (path) =>
       [this.#known.rules, this.#rules()].some((each) => pastRules(each).masksNamesBelow(path)),

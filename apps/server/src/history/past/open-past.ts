@@ -10,7 +10,7 @@ import {
 } from '@vivarium/contract';
 import { hex64, type Zxid } from '@vivarium/jute';
 import { type PastTree, subtreeSteps } from '@vivarium/observe';
-import type { PastMasks } from '../../auth/access/masks.ts';
+import type { HistoryMaskRules } from '../../auth/access/masks.ts';
 import { apiError } from '../../base/faults.ts';
 import { snapshotSource } from '../../source/snapshot-source.ts';
 import type { Status, Transactions, Writer } from '../../source/source.ts';
@@ -67,7 +67,7 @@ export interface PastTreeReader {
 export type PastReader = Omit<PastTreeReader, 'members' | 'restorePlan'>;
 
 export interface PastReaderDeps extends MomentsDeps {
-  readonly masks: PastMasks;
+  readonly masks: HistoryMaskRules;
   readonly aliases: SessionAliases;
   readonly declaredApplications?: readonly ApplicationInstance[];
 }
