@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { type GuardView, JOB_NODES_MAX, keeperReleaseOf } from '@vivarium/contract';
 import { maySeeHashes } from '../auth/access/acl-hashes.ts';
 import { hiddenFrom } from '../auth/access/masks.ts';
-import { forPast } from '../auth/access/past-rules.ts';
+import { withPastRules } from '../auth/access/past-rules.ts';
 import { protectedBelow } from '../base/chroot.ts';
 import { ApplicationOwners } from '../features/applications/ownership/application-owners.ts';
 import type { WatchedEnsemble } from '../source/ensemble/settings/watched-ensemble.ts';
@@ -184,7 +184,7 @@ export async function openJobs(
     connection,
     wallMs,
     isMasked: (author, path) => hiddenFrom(context, author)(path),
-    masksPast: (author, path) => hiddenFrom(forPast(context), author)(path),
+    masksPast: (author, path) => hiddenFrom(withPastRules(context), author)(path),
     showsHashes: (author, path) => maySeeHashes(may, author, path),
     aliasOf: (session) => aliases.of(session),
     watchesOn: (paths) => source.sessions.watchesOn(paths),

@@ -40,7 +40,7 @@ export function pastRules(rules: EnsembleRules, since?: MoveFilter): EnsembleRul
 }
 
 /** Returns `deps` with the `pastRules`. */
-export function forPast<Deps extends { readonly rules: () => EnsembleRules }>(
+export function withPastRules<Deps extends { readonly rules: () => EnsembleRules }>(
   deps: Deps,
   since?: MoveFilter,
 ): Deps {

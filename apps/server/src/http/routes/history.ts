@@ -1,5 +1,5 @@
 import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
-import { forPast } from '../../auth/access/past-rules.ts';
+import { withPastRules } from '../../auth/access/past-rules.ts';
 import type { Observation } from '../../source/ensemble/txns/txn-history.ts';
 import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
@@ -13,7 +13,8 @@ export const historyRoutes = (deps: HistoryRouteDeps): Routes =>
     'GET /api/txns': ({ query }) => deps.observation.txns(query),
     'GET /api/history': async (request) => {
       const { path, reveal } = request.query;
-      const isRevealed = reveal === 'true' && (await permitReveal(forPast(deps), path, authorOf(request)));
+      const isRevealed =
+        reveal === 'true' && (await permitReveal(withPastRules(deps), path, authorOf(request)));
       return deps.observation.history(path, isRevealed);
     },
   });

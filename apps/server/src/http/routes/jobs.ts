@@ -3,7 +3,7 @@ import { backupOfMoment, isReadOnlyJob, type JobView, ROUTES } from '@vivarium/c
 import { Perms } from '@vivarium/jute';
 import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
 import { hiddenFrom, type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
-import { forPast, type MoveFilter, pastRules } from '../../auth/access/past-rules.ts';
+import { type MoveFilter, pastRules, withPastRules } from '../../auth/access/past-rules.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
@@ -51,7 +51,7 @@ const jobReading = (deps: JobReadingDeps) =>
       permitResults(deps, principal, id);
       const page = await deps.jobs.items(id, Number(from));
       // A search has found masked values if the mask was set after it.
-      const isMasked = hiddenFrom(forPast(deps, sinceOf(deps, id)), principal);
+      const isMasked = hiddenFrom(withPastRules(deps, sinceOf(deps, id)), principal);
       if (page.items.some(({ what, path }) => what === 'data' && isMasked(path)))
         throw apiError('NO_RIGHT', { about: 'reveal' });
       return page;
@@ -183,12 +183,12 @@ function managedJob(deps: JobReadingDeps, principal: Principal, id: string): Job
 function permitResults(deps: JobReadingDeps, principal: Principal, id: string): void {
   const { who, path, kind } = readableJob(deps, principal, id);
   permitMoments(deps.may, principal, deps.jobs.spec(id)?.body);
-  if (who !== principal.who) permitCopy(forPast(deps, sinceOf(deps, id)), path, principal);
+  if (who !== principal.who) permitCopy(withPastRules(deps, sinceOf(deps, id)), path, principal);
   if (kind !== 'compare' || deps.ensembleHandles === undefined) return;
   // The results name znodes of the other side too.
   const body = deps.jobs.body(id, kind);
   const other = deps.ensembleHandles.other(body, principal);
-  if (who !== principal.who) permitCopy(forPast(other, sinceOf(deps, id)), body.otherPath, principal);
+  if (who !== principal.who) permitCopy(withPastRules(other, sinceOf(deps, id)), body.otherPath, principal);
 }
 
 /** Names an export after its subtree. Programs that read only `filename`, such as curl, get the job's id. */

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { JobKind, JobResult, JobView, WriteGuard } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
-import { forPast } from '../../auth/access/past-rules.ts';
+import { withPastRules } from '../../auth/access/past-rules.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { type JobRunner, timeOfId } from '../../writes/jobs/job-runner.ts';
@@ -53,5 +53,9 @@ export function permitPreview(
   principal: Principal,
 ): void {
   if (preview.who !== principal.who)
-    permitCopy(forPast(deps, { sinceMs: timeOfId(preview.id) }), preview.target ?? preview.path, principal);
+    permitCopy(
+      withPastRules(deps, { sinceMs: timeOfId(preview.id) }),
+      preview.target ?? preview.path,
+      principal,
+    );
 }

@@ -1,6 +1,6 @@
 import { withShownAcl } from '../../auth/access/acl-hashes.ts';
 import { hiddenFrom, type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
-import { forPast } from '../../auth/access/past-rules.ts';
+import { withPastRules } from '../../auth/access/past-rules.ts';
 import { readChildLists } from '../../tree/child-lists.ts';
 import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { NameFinder } from '../../tree/name-finder.ts';
@@ -31,7 +31,7 @@ const treeReading = (deps: TreeReadingDeps) =>
     }),
     'GET /api/tree/node': async (request) => {
       const { path, at, reveal } = request.query;
-      const masks = at === undefined ? deps : forPast(deps);
+      const masks = at === undefined ? deps : withPastRules(deps);
       const isRevealed = reveal === 'true' && (await permitReveal(masks, path, authorOf(request)));
       const { reader, unmasked } = await readersAt(deps, at);
       return withShownAcl(deps.may, request.principal, await (isRevealed ? unmasked : reader).node(path));
@@ -42,7 +42,7 @@ const treeReading = (deps: TreeReadingDeps) =>
       const { principal, body } = request;
       const { at } = body;
       const { unmasked } = await readersAt(deps, at);
-      const current = at === undefined ? deps : forPast(deps);
+      const current = at === undefined ? deps : withPastRules(deps);
       const masks = { unsearched: hiddenFrom(current, principal), unshown: current.rules().isMasked };
       // Testing a masked value reveals something about it, whether or not it matches.
       for (const path of body.in.includes('data') ? body.paths : [])

@@ -1,6 +1,6 @@
 import type { Fault, UndoOffer } from '@vivarium/contract';
 import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
-import { forPast } from '../../auth/access/past-rules.ts';
+import { withPastRules } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import { orRefusal } from '../../tree/tree-reader.ts';
@@ -71,7 +71,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const { id, path, reveal } = request.query;
       const steps = await stepsAt(deps.undo, id, path);
       const times = steps.map(({ write }) => write?.atMs ?? 0);
-      const pastDeps = forPast(deps, { sinceMs: Math.min(...times) });
+      const pastDeps = withPastRules(deps, { sinceMs: Math.min(...times) });
       const isRevealed = reveal === 'true' && (await permitReveal(pastDeps, path, authorOf(request)));
       return changedValues(deps, steps, !isRevealed && pastDeps.rules().isMasked(path));
     },

@@ -1,7 +1,7 @@
 import { type JobKind, type JobView, writtenPaths } from '@vivarium/contract';
 import type { PastTree } from '@vivarium/observe';
 import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
-import { forPast, isMovedUnder } from '../../auth/access/past-rules.ts';
+import { isMovedUnder, withPastRules } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
@@ -105,7 +105,7 @@ export class JobChecks implements JobGate {
   async #recordReveal(spec: JobSpec): Promise<boolean> {
     const { kind, path, target, author } = spec;
     const sourceEnsemble = this.#options.ensembleHandles.sourceOf(spec);
-    const { rules, may } = readsPast(spec) ? forPast(sourceEnsemble) : sourceEnsemble;
+    const { rules, may } = readsPast(spec) ? withPastRules(sourceEnsemble) : sourceEnsemble;
     const read = COMPARING_KINDS.includes(kind)
       ? (target ?? path)
       : REVEALING_KINDS.includes(kind)
