@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { type GuardView, JOB_NODES_MAX, keeperReleaseOf } from '@vivarium/contract';
 import { maySeeHashes } from '../auth/access/acl-hashes.ts';
-import { hiddenFrom } from '../auth/access/masks.ts';
+import { maskPredicateFor } from '../auth/access/masks.ts';
 import { withPastRules } from '../auth/access/past-rules.ts';
 import { protectedBelow } from '../base/chroot.ts';
 import { ApplicationOwners } from '../features/applications/ownership/application-owners.ts';
@@ -183,8 +183,8 @@ export async function openJobs(
     ownersIn: (reader) => new ApplicationOwners(reader, JOB_NODES_MAX, context.declaredApplications),
     connection,
     wallMs,
-    isMasked: (author, path) => hiddenFrom(context, author)(path),
-    masksPast: (author, path) => hiddenFrom(withPastRules(context), author)(path),
+    isMasked: (author, path) => maskPredicateFor(context, author)(path),
+    masksPast: (author, path) => maskPredicateFor(withPastRules(context), author)(path),
     showsHashes: (author, path) => maySeeHashes(may, author, path),
     aliasOf: (session) => aliases.of(session),
     watchesOn: (paths) => source.sessions.watchesOn(paths),

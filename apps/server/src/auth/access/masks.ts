@@ -101,7 +101,7 @@ export class Masks {
 }
 
 /** Returns whether a znode's value stays masked for this person, who may lack the right `reveal`. */
-export function hiddenFrom(
+export function maskPredicateFor(
   { rules, may }: Pick<MaskDeps, 'rules' | 'may'>,
   principal: Principal,
 ): MaskPredicate {

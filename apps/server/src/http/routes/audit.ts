@@ -1,6 +1,6 @@
 import type { AuditQuery, AuditRecord } from '@vivarium/contract';
 import { isAllowed } from '../../auth/access/lines.ts';
-import { hiddenFrom } from '../../auth/access/masks.ts';
+import { maskPredicateFor } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { apiError } from '../../base/faults.ts';
@@ -34,7 +34,7 @@ export const auditRoutes = (deps: AuditRouteDeps): Routes =>
         }),
       );
       const maskPredicateOf = ({ at }: AuditRecord): MaskPredicate =>
-        hiddenFrom(withPastRules(deps, { sinceMs: Date.parse(at) }), principal);
+        maskPredicateFor(withPastRules(deps, { sinceMs: Date.parse(at) }), principal);
       return {
         ...page,
         records: records.map((record) => withoutMaskedHashes(record, maskPredicateOf(record))),

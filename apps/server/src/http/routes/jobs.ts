@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { backupOfMoment, isReadOnlyJob, type JobView, ROUTES } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
 import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
-import { hiddenFrom, type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
+import { type MaskDeps, maskPredicateFor, permitCopy } from '../../auth/access/masks.ts';
 import { type MoveFilter, pastRules, withPastRules } from '../../auth/access/past-rules.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
@@ -51,7 +51,7 @@ const jobReading = (deps: JobReadingDeps) =>
       permitResults(deps, principal, id);
       const page = await deps.jobs.items(id, Number(from));
       // A search has found masked values if the mask was set after it.
-      const isMasked = hiddenFrom(withPastRules(deps, sinceOf(deps, id)), principal);
+      const isMasked = maskPredicateFor(withPastRules(deps, sinceOf(deps, id)), principal);
       if (page.items.some(({ what, path }) => what === 'data' && isMasked(path)))
         throw apiError('NO_RIGHT', { about: 'reveal' });
       return page;

@@ -1,6 +1,6 @@
 import { TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
-import { hiddenFrom, type MaskDeps } from '../../auth/access/masks.ts';
+import { type MaskDeps, maskPredicateFor } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import { apiError } from '../../base/faults.ts';
 import { oldTreeWarnings } from '../../features/applications/old-tree-warnings.ts';
@@ -40,7 +40,7 @@ export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
         query.at,
         query.path,
         query.below === 'true',
-        hiddenFrom(withPastRules({ rules, may }), principal),
+        maskPredicateFor(withPastRules({ rules, may }), principal),
       ),
     'GET /api/past/warnings': async ({ query }) => {
       const applications = await (await past.readersAt(query.at)).applications.instances();
@@ -64,7 +64,12 @@ export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
       const verify = async (): Promise<void> => {
         const plan =
           body.plan === undefined
-            ? await past.restorePlan(at, path, below, hiddenFrom(withPastRules({ rules, may }), principal))
+            ? await past.restorePlan(
+                at,
+                path,
+                below,
+                maskPredicateFor(withPastRules({ rules, may }), principal),
+              )
             : await previewed(body.plan);
         if (plan.digest !== digest) throw apiError('SUBTREE_CHANGED');
         const name = nameOf(path);

@@ -1,5 +1,5 @@
 import { withShownAcl } from '../../auth/access/acl-hashes.ts';
-import { hiddenFrom, type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
+import { type MaskDeps, maskPredicateFor, permitReveal } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import { readChildLists } from '../../tree/child-lists.ts';
 import type { LargestNodesList } from '../../tree/largest-nodes.ts';
@@ -43,7 +43,7 @@ const treeReading = (deps: TreeReadingDeps) =>
       const { at } = body;
       const { unmasked } = await readersAt(deps, at);
       const current = at === undefined ? deps : withPastRules(deps);
-      const masks = { unsearched: hiddenFrom(current, principal), unshown: current.rules().isMasked };
+      const masks = { unsearched: maskPredicateFor(current, principal), unshown: current.rules().isMasked };
       // Testing a masked value reveals something about it, whether or not it matches.
       for (const path of body.in.includes('data') ? body.paths : [])
         if (!masks.unsearched(path)) await permitReveal(current, path, authorOf(request));

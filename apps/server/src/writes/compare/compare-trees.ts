@@ -1,7 +1,7 @@
 import { type Visit, type WalkOptions, walk } from '@vivarium/client';
 import { JOB_NODES_MAX } from '@vivarium/contract';
 import { hex64, joinPath, movedPath } from '@vivarium/jute';
-import { hiddenFrom } from '../../auth/access/masks.ts';
+import { maskPredicateFor } from '../../auth/access/masks.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
@@ -91,7 +91,7 @@ async function begin(
   if (reveals) await recordReveal(side, root, job.author);
   await syncWithLeader(job, side);
   // A mask that is set while the job runs holds for everybody, because no reveal was recorded.
-  return (path) => (reveals ? hiddenFrom(side, job.author)(path) : side.rules().isMasked(path));
+  return (path) => (reveals ? maskPredicateFor(side, job.author)(path) : side.rules().isMasked(path));
 }
 
 async function read(side: EnsembleHandle, path: string): ReturnType<typeof readNode> {

@@ -1,6 +1,6 @@
 import { isMaskedAcl } from '@vivarium/contract';
 import { isWithin, movedPath } from '@vivarium/jute';
-import { hiddenFrom } from '../../auth/access/masks.ts';
+import { maskPredicateFor } from '../../auth/access/masks.ts';
 import { apiError } from '../../base/faults.ts';
 import { systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { JobContext } from '../jobs/job-context.ts';
@@ -65,7 +65,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
     tops,
     only,
   })) {
-    const isSourceMasked = hiddenFrom(sourceEnsemble, job.author);
+    const isSourceMasked = maskPredicateFor(sourceEnsemble, job.author);
     if (chunk.some(({ path }) => isSourceMasked(path))) throw apiError('NO_RIGHT', { about: 'reveal' });
     for (const node of chunk) {
       const { path, stat, made, acl, fault } = node;

@@ -1,6 +1,6 @@
 import type { WritingJob } from '@vivarium/contract';
 import { parentOf, type Stat } from '@vivarium/jute';
-import { hiddenFrom } from '../../auth/access/masks.ts';
+import { maskPredicateFor } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import { apiError } from '../../base/faults.ts';
 import { orNull } from '../../tree/tree-reader.ts';
@@ -116,7 +116,10 @@ export class StepRunner {
     const { id, author, spec } = this.#job;
     // Since the plan was made, the author may have lost a right at the source, or the source may have been masked.
     const since = { sinceMs: readSinceMs(id, spec), exceptJob: id };
-    const isMasked = hiddenFrom(withPastRules(this.#context.ensembleHandles.sourceOf(spec), since), author);
+    const isMasked = maskPredicateFor(
+      withPastRules(this.#context.ensembleHandles.sourceOf(spec), since),
+      author,
+    );
     if (steps.some((step) => step.op === 'create' && step.from && isMasked(step.from)))
       throw apiError('NO_RIGHT', { about: 'reveal' });
     await this.#maker.learnIdentities(steps);
