@@ -1,7 +1,7 @@
 import type { CloseStack } from '@vivarium/base';
 import type { DeclaredAlerts } from '@vivarium/config';
 import type { EnsembleStorage } from '../storage/state/ensemble-state.ts';
-import type { Hub } from '../stream/hub.ts';
+import type { StreamHub } from '../stream/hub.ts';
 import { AlertService, type Alerts } from './alerts/alert-service.ts';
 import { AlertsFile } from './alerts/stored-alerts.ts';
 import type { CollectorDeps } from './engine/collector.ts';
@@ -22,7 +22,7 @@ export interface HealthOptions {
 
 export interface HealthDeps extends Omit<CollectorDeps, 'znodeCounts'> {
   readonly stack: CloseStack;
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly state: EnsembleStorage;
   readonly connection: string;
   readonly wallMs: () => number;

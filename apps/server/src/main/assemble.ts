@@ -19,7 +19,7 @@ import { capabilitiesOf } from '../source/source.ts';
 import { folderMeter } from '../storage/files/folder-use.ts';
 import type { EnsembleStorage } from '../storage/state/ensemble-state.ts';
 import type { TreeObservation } from '../storage/state/tree-facts.ts';
-import { Hub, type PageState } from '../stream/hub.ts';
+import { type PageState, StreamHub } from '../stream/hub.ts';
 import { Moves } from '../writes/jobs/moves.ts';
 import { ShellSessions } from '../writes/shell/shell-sessions.ts';
 import { type BackupOptions, openBackups } from './backup-services.ts';
@@ -60,7 +60,7 @@ export async function assemble(options: AssembleOptions, shared: SharedServices,
   const may: EnsembleAuthorizer = (principal, right, path) => shared.may(principal, right, name, path);
   const moves = new Moves(state.recordsDir, () => masks.moved());
   const rules = () => ({ ...rulesNow(shared.team, name, tag, isSecret), laterPaths: moves.laterPaths });
-  const hub = stack.use(new Hub(wallMs));
+  const hub = stack.use(new StreamHub(wallMs));
   const declared = () => shared.team?.current().ensembles.find((each) => each.name === name);
   const masks: Masks = new Masks(rules, declared);
   // A page that resumes the stream must not get changes that were read under the earlier masks.

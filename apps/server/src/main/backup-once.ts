@@ -23,7 +23,7 @@ import {
 } from '../source/connection/connected-ensemble.ts';
 import { connectedWatch } from '../source/ensemble/settings/watch-settings.ts';
 import { openLiveSource } from '../source/live-source.ts';
-import { Hub } from '../stream/hub.ts';
+import { StreamHub } from '../stream/hub.ts';
 import { MASKS_NOTHING } from '../tree/masked-tree.ts';
 import { markOf, sourcesOf, withFlags } from './backup-services.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
@@ -108,7 +108,7 @@ async function make(
       const { dir, release } = await openScratch(tmpdir());
       stack.defer(release);
       watched = connectedWatch(withWatch(external, { probe: false, tap: true }), dir);
-      const hub = stack.use(new Hub(wallMs));
+      const hub = stack.use(new StreamHub(wallMs));
       live = stack.use(
         await openLiveSource(watched, { hub, wallMs, port: () => 0, isMasked: MASKS_NOTHING }),
       );

@@ -7,13 +7,13 @@ import type { LiveSource } from '../source/source.ts';
 import type { AuditLog } from '../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../storage/session-aliases.ts';
 import type { EnsembleStorage } from '../storage/state/ensemble-state.ts';
-import type { Hub } from '../stream/hub.ts';
+import type { StreamHub } from '../stream/hub.ts';
 
 /** The values that most services of one ensemble are constructed from. */
 export interface EnsembleContext {
   /** Closes the services in the reverse order of their construction. */
   readonly stack: CloseStack;
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   /** Withholds masked values. Only the services that write get a context with the unmasked source. */
   readonly source: LiveSource;
   readonly masks: Masks;

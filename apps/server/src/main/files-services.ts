@@ -16,7 +16,7 @@ import { openPastReader } from '../history/past/open-past.ts';
 import { Observation } from '../source/ensemble/txns/txn-history.ts';
 import { type OpenedCopy, OWNER_OF_FILES } from '../source/opened-copy.ts';
 import { snapshotSource } from '../source/snapshot-source.ts';
-import { Hub } from '../stream/hub.ts';
+import { StreamHub } from '../stream/hub.ts';
 import { TreeIndex } from '../tree/index/tree-index.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
 import { Listings } from '../tree/listing/listings.ts';
@@ -43,7 +43,7 @@ export async function assembleCopy(
   const { wallMs, aliases, audit, log } = shared;
   const { name } = copy.files;
   await mkdir(dir, { mode: 0o700 });
-  const hub = stack.use(new Hub(wallMs));
+  const hub = stack.use(new StreamHub(wallMs));
   const rules = () => rulesOfOne(null);
   const masks = new Masks(rules, () => undefined);
   const may: EnsembleAuthorizer = (principal, right, path) => shared.may(principal, right, name, path);
@@ -95,7 +95,7 @@ export async function assembleCopy(
 /** Creates the readers of the last tree and of earlier ones. Each waits until the last tree is loaded. */
 function openTreeServices(
   copy: OpenedCopy,
-  { hub, masks, shared: { wallMs, aliases } }: { hub: Hub; masks: Masks; shared: SharedServices },
+  { hub, masks, shared: { wallMs, aliases } }: { hub: StreamHub; masks: Masks; shared: SharedServices },
   stack: CloseStack,
 ) {
   const { isMasked } = masks;

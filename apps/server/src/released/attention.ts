@@ -1,7 +1,7 @@
 import type { AttentionItem, Finding } from '@vivarium/contract';
 import type { FactLookup, RuleResult } from '../health/engine/checks.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
-import type { Hub } from '../stream/hub.ts';
+import type { StreamHub } from '../stream/hub.ts';
 import { ITEM_OF_RULE } from './attention-items.ts';
 
 /** Returns the findings that the stream's `attention` message has a form for, most urgent first. */
@@ -24,7 +24,7 @@ export class Attention {
   readonly close: () => void;
   #sent: string | null = '[]';
 
-  constructor(hub: Pick<Hub, 'publish'>, health: Pick<HealthEngine, 'onStep' | 'latest'>) {
+  constructor(hub: Pick<StreamHub, 'publish'>, health: Pick<HealthEngine, 'onStep' | 'latest'>) {
     this.close = health.onStep((results, { findings }) => {
       const items = attentionOf(results, findings, health.latest);
       const text = JSON.stringify(items);

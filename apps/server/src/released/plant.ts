@@ -7,7 +7,7 @@ import {
 } from '../features/outline/node-cache.ts';
 import { Recency } from '../features/outline/recency.ts';
 import { Redrawer } from '../features/outline/redrawer.ts';
-import type { Hub } from '../stream/hub.ts';
+import type { StreamHub } from '../stream/hub.ts';
 import type { TreeIndex } from '../tree/index/tree-index.ts';
 import type { KindSource } from '../tree/node-kind.ts';
 import { collect } from '../tree/walk.ts';
@@ -25,12 +25,12 @@ const DEPTH_MAX = 8;
  * the root. A znode is read again only after it changed, and only while a program subscribes.
  */
 export class Plant {
-  readonly #hub: Hub;
+  readonly #hub: StreamHub;
   readonly #recency = new Recency();
   readonly #redrawer: Redrawer<PlantNode[]>;
   #view: PlantView | null = null;
 
-  constructor(hub: Hub, index: TreeIndex, kindOf: KindSource) {
+  constructor(hub: StreamHub, index: TreeIndex, kindOf: KindSource) {
     this.#hub = hub;
     this.#redrawer = new Redrawer({
       hub,

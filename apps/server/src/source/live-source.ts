@@ -1,4 +1,4 @@
-import type { Hub } from '../stream/hub.ts';
+import type { StreamHub } from '../stream/hub.ts';
 import type { MaskPredicate } from '../tree/masked-tree.ts';
 import { EnsembleClients } from './connection/ensemble-clients.ts';
 import type { WatchedEnsemble } from './ensemble/settings/watched-ensemble.ts';
@@ -13,7 +13,7 @@ import { SessionSources } from './sessions/session-sources.ts';
 import type { LiveSource } from './source.ts';
 
 export interface LiveSourceDeps {
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly wallMs: () => number;
   /** Port of the dashboard itself, which is never asked as an AdminServer. */
   readonly port: () => number;

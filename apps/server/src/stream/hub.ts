@@ -38,7 +38,7 @@ export interface Subscriber {
   recipes?(): readonly FollowedRecipe[];
 }
 
-/** @param isRenewed whether pages get the complete state in place of this batch; see `Hub.renew` */
+/** @param isRenewed whether pages get the complete state in place of this batch; see `StreamHub.renew` */
 type Follower = (changes: readonly Change[], isRenewed: boolean) => void;
 
 /** The parts of a page's complete state that the hub does not hold itself. */
@@ -48,7 +48,7 @@ export type PageState = Pick<
 >;
 
 /** Gives each change a sequence number and broadcasts it to all connected pages. Each page receives at its own pace. */
-export class Hub {
+export class StreamHub {
   /** Id of this run of the server. Sequence numbers from another run are invalid here. */
   readonly stream = randomBytes(9).toString('base64url');
   readonly #wallMs: () => number;

@@ -17,7 +17,7 @@ import type { WebSocket } from 'ws';
 import { faultOf } from '../base/faults.ts';
 import { fits } from '../base/fits.ts';
 import { batchBytes, textOf } from './batch-text.ts';
-import type { Hub, PageState, Subscriber } from './hub.ts';
+import type { PageState, StreamHub, Subscriber } from './hub.ts';
 import { isOnlyForInView, ShownZnodes } from './shown-znodes.ts';
 import { merged, Throttle } from './throttle.ts';
 
@@ -30,7 +30,7 @@ const MESSAGES_PER_SECOND_MAX = 50;
 
 export interface PageSocketOptions {
   readonly socket: WebSocket;
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   /** Only the jobs, if there is no running ensemble to describe. */
   readonly state: () => PageState | Pick<PageState, 'jobs'>;
   /** Name of the signed-in user; missing if the page was opened with a sign-in URL from the terminal. */
@@ -159,7 +159,7 @@ export class PageSocket implements Subscriber {
     const fresh = hub.since(Math.max(this.#seq, this.#notedSeq));
     this.#notedSeq = hub.seq;
     // If the unsent changes are no longer in the hub's ring buffer, the page needs the complete state again. This
-    // happens after `Hub.renew` or a burst of changes.
+    // happens after `StreamHub.renew` or a burst of changes.
     if (fresh === null) return true;
     for (const change of fresh) if (this.#concerns(change)) this.#throttle.note(change);
     return this.#throttle.isDue(hub.nowMs, hub.seq - this.#seq);

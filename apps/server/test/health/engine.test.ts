@@ -17,7 +17,7 @@ import { rise, withHistory } from '../../src/health/facts/member-history.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
 import { reportOf } from '../../src/health/report/report.ts';
 import { slowDisk } from '../../src/health/rules/members/slow-disk.ts';
-import { Hub } from '../../src/stream/hub.ts';
+import { StreamHub } from '../../src/stream/hub.ts';
 import { answersOf, judge, member, metricsOf, settingOf } from './rule-bench.ts';
 
 const findingText = (text: string) => ({ text, evidence: 'E', source: 'S', consequence: 'C', fix: 'F' });
@@ -197,7 +197,7 @@ it('applies the rules every five seconds while nothing happens, and every second
   const viewModel = { current: { verdict: { kind: 'led' } }, view: () => ({ treeMeans: 'recursive watch' }) };
   const source = { status: { viewModel, subscribe: () => () => undefined }, sessions: {} };
   const deps = { source } as unknown as CollectorDeps;
-  const hub = new Hub(Date.now);
+  const hub = new StreamHub(Date.now);
   const mutes = { of: () => null } as unknown as Mutes;
   const engine = new HealthEngine({ settings, deps, hub, mutes, wallMs: Date.now });
   onTestFinished(() => engine.close());

@@ -19,7 +19,7 @@ import { StateLog } from '../../src/history/activity/state-log.ts';
 import { membersThen } from '../../src/history/past/members-then.ts';
 import { MemberEventPublisher } from '../../src/source/ensemble/views/member-event-publisher.ts';
 import { memberForPage } from '../../src/source/ensemble/views/member-views.ts';
-import type { Hub } from '../../src/stream/hub.ts';
+import type { StreamHub } from '../../src/stream/hub.ts';
 import { judge, statusOf } from './rule-bench.ts';
 
 const step = fc.tuple(
@@ -37,9 +37,9 @@ it('lanes, events, findings, status and the past view tell a silent member alike
       add: (facts, atMs = 0) => void logged.push({ ...facts, atMs }),
     });
     const events = new Map<unknown, unknown>();
-    const addEvent: Hub['addEvent'] = (_, { member, condition } = {}) =>
+    const addEvent: StreamHub['addEvent'] = (_, { member, condition } = {}) =>
       void events.set(member, condition && stateName(condition));
-    const news = new MemberEventPublisher({ addEvent, nowMs: 0 } as Hub);
+    const news = new MemberEventPublisher({ addEvent, nowMs: 0 } as StreamHub);
     for (const [id, answer, ms] of steps) {
       const { view } =
         answer === 'serves'

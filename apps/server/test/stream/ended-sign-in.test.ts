@@ -2,14 +2,14 @@ import { EventEmitter } from 'node:events';
 import { HEARTBEAT_MS, type ServerMessage } from '@vivarium/contract';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { WebSocket } from 'ws';
-import { Hub } from '../../src/stream/hub.ts';
+import { StreamHub } from '../../src/stream/hub.ts';
 import { PageSocket } from '../../src/stream/page-socket.ts';
 
 it.each([0, 1, 2, 3, 4, 5])(
   'tells a page that its sign-in has ended, if it ends after %i checks',
   (checks) => {
     vi.useFakeTimers();
-    const hub = new Hub(Date.now);
+    const hub = new StreamHub(Date.now);
     onTestFinished(() => {
       hub.close();
       vi.useRealTimers();

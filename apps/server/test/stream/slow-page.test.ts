@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
 import { until } from '../../../../e2e/harness/until.ts';
 import { EnsembleViewModel } from '../../src/source/ensemble/views/view-model.ts';
-import { Hub, type PageState } from '../../src/stream/hub.ts';
+import { type PageState, StreamHub } from '../../src/stream/hub.ts';
 import { PageSocket } from '../../src/stream/page-socket.ts';
 
 /** Enough batches to fill the system's socket buffers several times. */
@@ -24,7 +24,7 @@ const STATE: PageState = {
   means: [],
 };
 
-let hub: Hub;
+let hub: StreamHub;
 let http: Server;
 let sockets: WebSocketServer;
 let pages: Page[];
@@ -101,7 +101,7 @@ class Page {
 
 beforeEach(async () => {
   nowMs = 1_000_000;
-  hub = new Hub(() => nowMs);
+  hub = new StreamHub(() => nowMs);
   http = createServer().listen(0, '127.0.0.1');
   sockets = new WebSocketServer({ server: http, perMessageDeflate: false });
   pages = [];

@@ -13,7 +13,7 @@ import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import { createDemo } from './create-demo.ts';
 import { factView } from './fact-view.ts';
 import { DemoScenarioRun } from './scenario-run.ts';
@@ -34,7 +34,7 @@ export type DemoSize = 'small' | 'large';
 export interface DemoRunnerOptions {
   /** Connect string for the demo clients; null for an external ensemble, which has no demo. */
   readonly connectString: string | null;
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly audit: AuditLog;
   readonly aliases: SessionAliases;
   readonly connection: string;

@@ -1,6 +1,6 @@
 import { ZooKeeperError } from '@vivarium/client';
 import type { LiveSource } from '../../source/source.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { ApplicationRegistry } from '../applications/application-registry.ts';
 import type { RecipeRegistry } from '../recipes/recipe-registry.ts';
@@ -23,7 +23,7 @@ const COUNTED_MAX = 200_000;
  * of the tree if there is one, otherwise from the ensemble.
  */
 export function openOutline(
-  hub: Hub,
+  hub: StreamHub,
   { znodes, status: { viewModel }, transactions, writer: { client } }: LiveSource,
   index: TreeIndex,
   applications: ApplicationRegistry,

@@ -1,7 +1,7 @@
 import type { OutlineView, RecipeView } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 import { MINUTE_MS } from '@vivarium/timeline';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
 import type { NodeCache } from './node-cache.ts';
@@ -20,7 +20,7 @@ const REDRAW_MS = 1_000;
 const IDLE_MS = 3_000;
 
 export interface OutlineDeps {
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly index: TreeIndex;
   readonly kindOf: KindSource;
   /** Returns an object that supplies subtree sizes. Used if the tree is too large to read completely. */

@@ -1,7 +1,7 @@
 import type { Change } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 import { detach } from '../../base/detach.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { IndexView } from '../../tree/index/view.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
@@ -12,7 +12,7 @@ import type { Recency } from './recency.ts';
 const MAX_AGE_MS = 60_000;
 
 export interface RedrawerOptions<T> {
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly index: TreeIndex;
   readonly kindOf: KindSource;
   readonly recency: Recency;

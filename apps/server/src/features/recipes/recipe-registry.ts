@@ -14,7 +14,7 @@ import { nullIf } from '@vivarium/platform';
 import { detach } from '../../base/detach.ts';
 import { apiError, FaultError } from '../../base/faults.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum/quorum-observer.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import { type Age, ageOf, failureOf, type IndexResult, isRead } from '../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, IndexView } from '../../tree/index/view.ts';
@@ -63,7 +63,7 @@ export interface TrackedRecipe {
 }
 
 export interface RecipeRegistryDeps {
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly index: TreeIndex;
   readonly reader: RecipeReader;
   readonly tree: TreeReader;

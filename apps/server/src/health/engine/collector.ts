@@ -7,7 +7,7 @@ import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import type { IndexResult } from '../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 
@@ -70,7 +70,7 @@ export interface CollectorDeps {
   /** Withholds masked values. */
   readonly source: LiveSource;
   readonly index: TreeIndex;
-  readonly hub: Pick<Hub, 'followEach' | 'nowMs'>;
+  readonly hub: Pick<StreamHub, 'followEach' | 'nowMs'>;
   readonly applications: ApplicationRegistry;
   readonly recipes: RecipeRegistry;
   readonly sessionEnds: SessionEnds;

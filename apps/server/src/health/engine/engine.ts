@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Change, HealthState, HealthView, MuteBody } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import { Checks, collectorsOf, type FactLookup, type RuleResult, type RuleSetting } from './checks.ts';
 import type { CollectionPace, CollectorDeps } from './collector.ts';
 import { FactStore } from './fact-store.ts';
@@ -23,7 +23,7 @@ const CHECK_NOW_MS = 10_000;
 export interface EngineOptions {
   readonly settings: readonly RuleSetting[];
   readonly deps: CollectorDeps;
-  readonly hub: Pick<Hub, 'publish' | 'isOutlineSeen' | 'followEach' | 'size'>;
+  readonly hub: Pick<StreamHub, 'publish' | 'isOutlineSeen' | 'followEach' | 'size'>;
   readonly mutes: Mutes;
   readonly wallMs: () => number;
   /** Length of a run of `vivarium doctor`, ms. Facts are then read often, and a problem must last half of it at most. */

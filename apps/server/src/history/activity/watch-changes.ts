@@ -4,7 +4,7 @@ import { CANARY_PATH } from '@vivarium/observe';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import type { Status } from '../../source/source.ts';
 import { type AuditLog, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import type { EventLog } from './event-log.ts';
 import type { UnwatchedPeriod } from './gaps.ts';
 import { LATE_MS } from './person-actions.ts';
@@ -13,7 +13,7 @@ import { SeenChanges, WINDOW_MS } from './seen-changes.ts';
 const OPS = { created: 'create', changed: 'setData', deleted: 'delete' } as const;
 
 interface ChangeSources {
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly status: Pick<Status, 'viewModel'>;
   readonly audit: Pick<AuditLog, 'followWrites'>;
   readonly applications: Pick<ApplicationRegistry, 'lastOwned'>;

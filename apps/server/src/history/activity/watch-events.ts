@@ -3,7 +3,7 @@ import { hex64 } from '@vivarium/jute';
 import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { SessionSources } from '../../source/sessions/session-sources.ts';
 import type { Status, Transactions } from '../../source/source.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import type { ClientRegistry } from './client-registry.ts';
 import type { EventLog } from './event-log.ts';
 import { StateLog } from './state-log.ts';
@@ -17,7 +17,7 @@ const MARK_MS = 30_000;
 const CHECK_MS = 1_000;
 
 export interface EventSources {
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly status: Status;
   readonly transactions: Transactions;
   readonly sessions: SessionSources;

@@ -12,7 +12,7 @@ import {
 } from '@vivarium/timeline';
 import { LifeCycle, type ProblemState } from '../../base/life-cycle.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import {
   endOf,
   type FaultNotice,
@@ -72,7 +72,7 @@ export class MemberNotices {
   readonly #timers = new Set<ReturnType<typeof setTimeout>>();
   readonly #unfollow: () => void;
 
-  constructor({ hub, viewModel }: { readonly hub: Hub; readonly viewModel: EnsembleViewModel }) {
+  constructor({ hub, viewModel }: { readonly hub: StreamHub; readonly viewModel: EnsembleViewModel }) {
     this.#viewModel = viewModel;
     this.#wasLed = hasQuorum(viewModel.current.verdict) === true;
     this.#unfollow = hub.follow((changes) => {

@@ -10,7 +10,7 @@ import Type from 'typebox';
 import { fits } from '../../base/fits.ts';
 import type { DepartureOf } from '../../features/recipes/reign-end.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import type { EventLog } from '../activity/event-log.ts';
 import type { MemberNotices } from './member-notices.ts';
 import { NoticeList } from './notice-list.ts';
@@ -23,7 +23,7 @@ const CHECK_MS = 5_000;
 const schema = Type.Object({ events: Type.Array(noticeView) });
 
 export interface NoticesDeps {
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly members: MemberNotices;
   readonly log: EventLog;
   /** Folder of the ensemble's state. */

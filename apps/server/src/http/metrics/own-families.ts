@@ -3,7 +3,7 @@ import { hasQuorum } from '@vivarium/timeline';
 import type { BackupService } from '../../backups/backup-service.ts';
 import type { HealthEngine } from '../../health/engine/engine.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { ensembleFamilies } from './ensemble-families.ts';
 import { healthFamilies } from './health-families.ts';
@@ -23,7 +23,7 @@ export function processFamilies(): Family[] {
 export interface MetricsDeps {
   readonly health: Pick<HealthEngine, 'view'>;
   readonly backups?: Pick<BackupService, 'lastVerifiedAtMs' | 'standing'>;
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly jobs: JobRunner;
   readonly requests: RequestMeter;
   readonly tapLag: () => TapLag | null;

@@ -19,13 +19,13 @@ import type { TeamSettings } from '../../base/team-settings.ts';
 import { KIND_NAMES } from '../../features/applications/views/list.ts';
 import type { EnsembleSummary } from '../../health/ensemble-summary.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
 
 interface ListedEnsemble {
   readonly summary: EnsembleSummary;
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly may: EnsembleAuthorizer;
 }
 

@@ -3,7 +3,7 @@ import type { Principal } from '../../base/principal.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
 import type { Plant } from '../../released/plant.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
-import type { Hub, PageState } from '../../stream/hub.ts';
+import type { PageState, StreamHub } from '../../stream/hub.ts';
 import { PageSocket, type PageSocketOptions } from '../../stream/page-socket.ts';
 import { SocketCount } from '../../stream/socket-count.ts';
 import { hideIds } from '../../tree/hide-ids.ts';
@@ -14,7 +14,7 @@ import { shownTo } from '../shown-to.ts';
 import { implement, type Routes } from './implement.ts';
 
 interface JobStreamDeps extends JobAccessDeps, Pick<GuardViewDeps, 'team'> {
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly secrets: Secrets;
   readonly aliases: SessionAliases;
 }

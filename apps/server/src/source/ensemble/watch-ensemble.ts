@@ -1,6 +1,6 @@
 import type { Identity } from '@vivarium/client';
 import type { Ask } from '@vivarium/observe';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import { MASKS_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
 import { preferReplica } from '../../tree/replica-tree.ts';
 import { EnsembleClients } from '../connection/ensemble-clients.ts';
@@ -38,7 +38,7 @@ export interface EnsembleWatch extends Pick<LiveSource, 'tree' | 'znodes' | 'sta
  */
 export async function watchEnsemble(
   watched: WatchedEnsemble,
-  hub: Hub,
+  hub: StreamHub,
   wallMs: () => number,
   ask?: Ask,
   isMasked: MaskPredicate = MASKS_NOTHING,

@@ -1,6 +1,6 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type { EnsembleObserver, PolledMember } from '@vivarium/observe';
-import type { Hub } from '../../stream/hub.ts';
+import type { StreamHub } from '../../stream/hub.ts';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { MembersFile } from '../connection/members-file.ts';
 import { ProvenMembers } from '../connection/proven-members.ts';
@@ -22,7 +22,7 @@ interface Parts {
   readonly observer: EnsembleObserver;
   readonly quorumObserver: QuorumObserver;
   readonly viewModel: EnsembleViewModel;
-  readonly hub: Hub;
+  readonly hub: StreamHub;
 }
 
 export interface MembersWatch {

@@ -4,7 +4,7 @@ import { ErrorCode, isWithin } from '@vivarium/jute';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { RecipeReader } from '../../../src/features/recipes/recipe-reader.ts';
 import { RecipeRegistry } from '../../../src/features/recipes/recipe-registry.ts';
-import { Hub } from '../../../src/stream/hub.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
 import type { Replica } from '../../../src/tree/replica.ts';
 import { preferReplica, replicaTree } from '../../../src/tree/replica-tree.ts';
@@ -43,7 +43,7 @@ function open(hasReplica: boolean, isFreeToAsk = false) {
   const wallMs = () => Date.now();
   const index = new TreeIndex({ tree: preferReplica(replica, tree), wallMs });
   const reader = new RecipeReader({ aliasOf: String, wallMs, endOf: () => null });
-  const hub = new Hub(wallMs);
+  const hub = new StreamHub(wallMs);
   registry = new RecipeRegistry({
     hub,
     index,

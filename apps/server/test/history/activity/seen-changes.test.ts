@@ -13,7 +13,7 @@ import { seenEntries } from '../../../src/history/activity/seen-entries.ts';
 import { watchChanges } from '../../../src/history/activity/watch-changes.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
 import type { AuditLog } from '../../../src/storage/audit/audit-log.ts';
-import { Hub } from '../../../src/stream/hub.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 
 type Op = 'create' | 'setData' | 'delete';
 const numbered = (n: number): string => String(n).padStart(10, '0');
@@ -101,8 +101,8 @@ it('keeps the changes of other clients across a restart, with the time between a
   onTestFinished(() => rm(dir, { recursive: true }));
   let nowMs = 1_000;
   let onWrite: Parameters<AuditLog['followWrites']>[0] = () => {};
-  const run = async (action: (hub: Hub) => void): Promise<readonly LoggedEvent[]> => {
-    const [hub, log] = [new Hub(() => nowMs), await EventLog.open(dir, () => nowMs)];
+  const run = async (action: (hub: StreamHub) => void): Promise<readonly LoggedEvent[]> => {
+    const [hub, log] = [new StreamHub(() => nowMs), await EventLog.open(dir, () => nowMs)];
     const viewModel = new EnsembleViewModel({ label: '', embedded: false, pollIntervalMs: 1 }, nowMs);
     viewModel.client('connected', null, nowMs);
     const followWrites = (listener: typeof onWrite) => {

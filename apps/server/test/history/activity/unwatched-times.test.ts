@@ -7,7 +7,7 @@ import { ActivityReader, type ActivityReaderDeps } from '../../../src/history/ac
 import { EventLog } from '../../../src/history/activity/event-log.ts';
 import { watchChanges } from '../../../src/history/activity/watch-changes.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
-import { Hub } from '../../../src/stream/hub.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 import { storedFolder } from '../../storage/files/stored-folder.ts';
 
 const MINUTE = 60_000;
@@ -15,7 +15,7 @@ const MINUTE = 60_000;
 /** Starts to record at minute `start`. All times of its result are in minutes. */
 async function started(dir: string, start = 0, more: Partial<ActivityReaderDeps> = {}) {
   let nowMs = start * MINUTE;
-  const [hub, log] = [new Hub(() => nowMs), await EventLog.open(dir, () => nowMs)];
+  const [hub, log] = [new StreamHub(() => nowMs), await EventLog.open(dir, () => nowMs)];
   const viewModel = new EnsembleViewModel({ label: '', embedded: false, pollIntervalMs: 1 }, nowMs);
   const connected = viewModel.client('connected', null, nowMs);
   const audit = { followWrites: () => () => {} };

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { NoticeList } from '../../../src/history/notices/notice-list.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
-import { Hub } from '../../../src/stream/hub.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 
 const START_MS = 1_000_000;
 const SERVING: Condition = { state: 'serving', reason: 'answers', sinceMs: null };
@@ -20,7 +20,7 @@ afterEach(() => void vi.useRealTimers());
 /** Creates a `MemberNotices` and collects its notices in `told`, each with its time in ms since `START_MS`. */
 function watchMembers() {
   const viewModel = new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0);
-  const hub = new Hub(Date.now);
+  const hub = new StreamHub(Date.now);
   const members = new MemberNotices({ hub, viewModel });
   const told: (string | number)[][] = [];
   members.listen((facts, atMs) =>

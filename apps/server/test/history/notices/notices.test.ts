@@ -13,7 +13,7 @@ import { RecipeNotices } from '../../../src/history/notices/recipe-notices.ts';
 import { SubtreeNotices } from '../../../src/history/notices/subtree-notices.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
 import type { SessionEnds } from '../../../src/source/sessions/session-ends.ts';
-import { Hub } from '../../../src/stream/hub.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 import { endsBench } from '../../source/ends-bench.ts';
 
 describe('important events', () => {
@@ -133,7 +133,7 @@ describe('the list of important events', () => {
   /** Loads the notices (important events) from `dataDir` at the time `nowMs`, and collects what is sent to pages. */
   async function openIn(dataDir: string, nowMs: number) {
     const viewModel = new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0);
-    const hub = new Hub(() => nowMs);
+    const hub = new StreamHub(() => nowMs);
     const members = new MemberNotices({ hub, viewModel });
     const log = await EventLog.open(dataDir, () => nowMs);
     const notices = await Notices.open({

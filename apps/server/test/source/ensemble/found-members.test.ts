@@ -14,7 +14,7 @@ import { plainConnection, withOverrides } from '../../../src/source/connection/c
 import { connectedWatch } from '../../../src/source/ensemble/settings/watch-settings.ts';
 import { watchEnsemble } from '../../../src/source/ensemble/watch-ensemble.ts';
 import { openConnectedState } from '../../../src/storage/state/open-state.ts';
-import { Hub } from '../../../src/stream/hub.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 
 const PATIENT = { timeout: 30_000 };
 const LOGIN = 'ann:secret';
@@ -63,7 +63,7 @@ async function watch(serving: number, { hasLogin = false, trustFoundMembers = fa
   });
   const { state, check } = await openConnectedState({ dataDir, log: () => undefined }, external.clients);
   const watched = { ...connectedWatch(external, join(state.dir, 'history')), check };
-  const running = await watchEnsemble(watched, new Hub(Date.now), Date.now);
+  const running = await watchEnsemble(watched, new StreamHub(Date.now), Date.now);
   onTestFinished(running.close);
   const { viewModel } = running.status;
   const modes = () =>

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { Keeper } from '../../../../../e2e/harness/keeper.ts';
 import { watchEnsemble } from '../../../src/source/ensemble/watch-ensemble.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
-import { Hub } from '../../../src/stream/hub.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 import { Asker } from '../../asker.ts';
 import { enter, sessionStands } from '../../dashboard.ts';
 import { type Serving, serve } from '../../serve.ts';
@@ -180,7 +180,7 @@ it.each([
     const keeper = await Keeper.start({ backend: backend.clientPort as number, id, role, members });
     const polled = [{ id: 1, host: '127.0.0.1', port: keeper.port, name: 'named' }];
     const watched = { members: polled, label: 'test', embedded: false, canary: false, pollIntervalMs: 50 };
-    const hub = new Hub(Date.now);
+    const hub = new StreamHub(Date.now);
     const watch = await watchEnsemble(watched, hub, Date.now);
     const { viewModel, subscribe } = watch.status;
     await new Promise<void>((resolve) => subscribe(({ type }) => type === 'membersConfigured' && resolve()));

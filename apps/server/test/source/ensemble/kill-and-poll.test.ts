@@ -8,7 +8,7 @@ import { because } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { embeddedWatch } from '../../../src/source/ensemble/settings/watch-settings.ts';
 import { watchEnsemble } from '../../../src/source/ensemble/watch-ensemble.ts';
-import { Hub } from '../../../src/stream/hub.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 
 it('names the kill as the cause of a failover, even if a poll of the leader fails at once', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-kill-'));
@@ -18,7 +18,7 @@ it('names the kill as the cause of a failover, even if a poll of the leader fail
   let doomed: number | null = null;
   const watch = await watchEnsemble(
     embeddedWatch(ensemble, join(dataDir, 'history')),
-    new Hub(Date.now),
+    new StreamHub(Date.now),
     Date.now,
     async (at, word) => {
       const member = ensemble.members.find(({ clientPort }) => clientPort === at.port);

@@ -1,10 +1,10 @@
 import { EMPTY_VIEW, type MemberView } from '@vivarium/timeline';
 import { expect, it, vi } from 'vitest';
 import { MemberEventPublisher } from '../../../src/source/ensemble/views/member-event-publisher.ts';
-import { Hub } from '../../../src/stream/hub.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 
 it('reports a member that takes over the id of the given address, so that its outages count', () => {
-  const hub = new Hub(Date.now);
+  const hub = new StreamHub(Date.now);
   const addEvent = vi.spyOn(hub, 'addEvent');
   const news = new MemberEventPublisher(hub);
   for (const name of ['zk:2181', 'zk-0:2181', 'zk-0:2181']) {

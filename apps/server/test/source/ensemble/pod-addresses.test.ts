@@ -13,7 +13,7 @@ import { membersToPoll } from '../../../src/source/ensemble/members/members-to-p
 import { MembershipTracker } from '../../../src/source/ensemble/members/membership.ts';
 import { ServerIds } from '../../../src/source/ensemble/members/server-ids.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
-import { Hub } from '../../../src/stream/hub.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 
 const SIDS = [1, 2, 3];
 const hostOf = (sid: number): string => `zk-${sid - 1}.members`;
@@ -126,7 +126,7 @@ it('reports the end of a pod that got its name together with a new list of membe
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const viewModel = new EnsembleViewModel({ label: '', embedded: false, pollIntervalMs: 100 }, 0);
-  const hub = new Hub(Date.now);
+  const hub = new StreamHub(Date.now);
   const told: string[] = [];
   new MemberNotices({ hub, viewModel }).listen(({ what }) => told.push(what));
   const name = hostOf(1);

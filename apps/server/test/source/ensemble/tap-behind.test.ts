@@ -9,7 +9,7 @@ import { slowLeader } from '../../../../../packages/observe/test/tap/slow-leader
 import { QuorumObserver } from '../../../src/source/ensemble/quorum/quorum-observer.ts';
 import { connectionView } from '../../../src/source/ensemble/views/connection-view.ts';
 import { DataSourcePublisher } from '../../../src/source/ensemble/views/data-source-publisher.ts';
-import { Hub } from '../../../src/stream/hub.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 
 const CONNECTED = { label: '', embedded: false, pollIntervalMs: 1_000, off: {}, fed: false };
 
@@ -27,7 +27,7 @@ it('a tap that is behind says by how much, and its copy is not used until it has
     { probe: false, tap: true, directory },
     { accept: () => undefined, view: () => view, identities: () => [], wallMs: Date.now },
   );
-  const hub = new Hub(Date.now);
+  const hub = new StreamHub(Date.now);
   onTestFinished(async () => {
     hub.close();
     await observer.close();

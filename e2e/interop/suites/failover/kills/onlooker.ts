@@ -5,7 +5,7 @@ import {
   type EnsembleWatch,
   watchEnsemble,
 } from '../../../../../apps/server/src/source/ensemble/watch-ensemble.ts';
-import { Hub } from '../../../../../apps/server/src/stream/hub.ts';
+import { StreamHub } from '../../../../../apps/server/src/stream/hub.ts';
 import { fourLetterWord } from '../../../../harness/index.ts';
 
 const patienceMs = 60_000;
@@ -38,7 +38,7 @@ export class Onlooker {
         embedded: false,
         quorumObserver: { probe: true, tap: true, directory: dataDir },
       },
-      new Hub(Date.now),
+      new StreamHub(Date.now),
       Date.now,
     );
     return new Onlooker(watch);

@@ -1,7 +1,7 @@
 import { LINK_COUNTS_MS } from '@vivarium/contract';
 import type { EmbeddedEnsemble } from '@vivarium/host';
 import type { TimelineEvent } from '@vivarium/timeline';
-import type { Hub } from '../../../stream/hub.ts';
+import type { StreamHub } from '../../../stream/hub.ts';
 import { LinkMeter } from './link-meter.ts';
 
 /**
@@ -11,7 +11,7 @@ import { LinkMeter } from './link-meter.ts';
  */
 export function feedFrom(
   ensemble: EmbeddedEnsemble,
-  hub: Hub,
+  hub: StreamHub,
   wallMs: () => number,
   accept: (event: TimelineEvent) => void,
 ): () => void {

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeperError } from '@vivarium/client';
 import type { EventView, ZnodeChange } from '@vivarium/contract';
 import { CANARY_PATH, type TreeChange } from '@vivarium/observe';
-import type { Hub } from '../../../stream/hub.ts';
+import type { StreamHub } from '../../../stream/hub.ts';
 import type { ChangedNodes } from '../../../tree/changed-nodes.ts';
 
 /**
@@ -32,7 +32,7 @@ const CHANGES = {
  * the same way, so a page has its present state whenever it was loaded.
  */
 export class TreeFeed {
-  readonly #hub: Hub;
+  readonly #hub: StreamHub;
   readonly #readChanged: ChangedNodes;
   /** Paths that must be read again. */
   readonly #dirty = new Set<string>();
@@ -42,7 +42,7 @@ export class TreeFeed {
   #isReading = false;
   #rereadAtMs = 0;
 
-  constructor(hub: Hub, readChanged: ChangedNodes) {
+  constructor(hub: StreamHub, readChanged: ChangedNodes) {
     this.#hub = hub;
     this.#readChanged = readChanged;
     hub.onShown((paths) => this.#markDirty(paths));

@@ -1,4 +1,4 @@
-import type { Hub } from '../../../stream/hub.ts';
+import type { StreamHub } from '../../../stream/hub.ts';
 import type { TreeFeed } from './tree-feed.ts';
 
 /** A little less than the interval at which an idle session pings, so that a check can take the place of that ping, ms. */
@@ -12,7 +12,7 @@ const CHECK_MS = 4_900;
  * @param onBehind receives the time up to which all changes are known, or null if a check was answered in time
  */
 export function checkViews(
-  hub: Pick<Hub, 'shown' | 'nowMs'>,
+  hub: Pick<StreamHub, 'shown' | 'nowMs'>,
   feed: Pick<TreeFeed, 'check'>,
   onBehind: (sinceMs: number | null) => void,
 ): () => void {

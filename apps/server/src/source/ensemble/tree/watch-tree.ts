@@ -2,7 +2,7 @@ import { type ClientState, type Identity, type ZooKeeper, ZooKeeperError } from 
 import type { ClientView } from '@vivarium/contract';
 import { ErrorCode, type Zxid } from '@vivarium/jute';
 import { type TreeChange, TreeObserver } from '@vivarium/observe';
-import type { Hub } from '../../../stream/hub.ts';
+import type { StreamHub } from '../../../stream/hub.ts';
 import { changedNodes } from '../../../tree/changed-nodes.ts';
 import { clientTree } from '../../../tree/client-tree.ts';
 import type { MaskPredicate } from '../../../tree/masked-tree.ts';
@@ -45,7 +45,7 @@ export interface TreeDeps {
 export function watchTree(
   clients: EnsembleClients,
   viewModel: EnsembleViewModel,
-  hub: Hub,
+  hub: StreamHub,
   wallMs: () => number,
   { replica, lastKnown, isMasked, onState, onIdentities, onLost }: TreeDeps,
 ): WatchedTree {
@@ -162,7 +162,12 @@ const CLIENT_STATES: Readonly<Record<ClientState['name'], ClientView['state']>> 
   closed: 'lost',
 };
 
-function publishState(state: ClientState, viewModel: EnsembleViewModel, hub: Hub, wallMs: number): void {
+function publishState(
+  state: ClientState,
+  viewModel: EnsembleViewModel,
+  hub: StreamHub,
+  wallMs: number,
+): void {
   const before = viewModel.view().client.state;
   const session = 'sessionId' in state ? state.sessionId : null;
   const client = viewModel.client(CLIENT_STATES[state.name], session, wallMs, state.name === 'read-only');

@@ -1,7 +1,7 @@
 import { TXNS_MAX, type TxnView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { factsOf, type ReplicaReader, type TxnFacts, type TxnListener } from '@vivarium/observe';
-import type { Hub } from '../../../stream/hub.ts';
+import type { StreamHub } from '../../../stream/hub.ts';
 
 /**
  * Every `NOTIFY_MS`, the browsers receive one message with at most `REPORTED_AT_ONCE` transactions. Any further transactions
@@ -49,7 +49,7 @@ export class TxnViews {
 
 /** Sends committed transactions from the local replica of the tree to the browsers, and keeps the newest in memory. */
 export class TxnFeed implements TxnListener {
-  readonly #hub: Hub;
+  readonly #hub: StreamHub;
   readonly #views: TxnViews;
   readonly #reader: () => ReplicaReader | null;
   #timer: NodeJS.Timeout | undefined;
@@ -62,7 +62,7 @@ export class TxnFeed implements TxnListener {
    */
   #before: readonly string[] = [];
 
-  constructor(hub: Hub, views: TxnViews, reader: () => ReplicaReader | null) {
+  constructor(hub: StreamHub, views: TxnViews, reader: () => ReplicaReader | null) {
     this.#hub = hub;
     this.#views = views;
     this.#reader = reader;

@@ -3,7 +3,7 @@ import { TXNS_MAX, VERSION_BYTES_MAX, VERSIONS_MAX } from '@vivarium/contract';
 import { hex64, type SessionId } from '@vivarium/jute';
 import { findTxns, type NodeChange, nodeChanges } from '@vivarium/observe';
 import type { SessionAliases } from '../../../storage/session-aliases.ts';
-import type { Hub } from '../../../stream/hub.ts';
+import type { StreamHub } from '../../../stream/hub.ts';
 import type { MaskPredicate } from '../../../tree/masked-tree.ts';
 import type { RecordedHistory, Transactions } from '../../source.ts';
 import { TxnFeed, TxnViews } from './txn-feed.ts';
@@ -11,7 +11,7 @@ import { TxnFeed, TxnViews } from './txn-feed.ts';
 const NO_HISTORY = { more: false, keptFrom: null };
 
 export interface ObservationOptions {
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   readonly transactions: RecordedHistory & Partial<Pick<Transactions, 'listen'>>;
   readonly aliases: SessionAliases;
   readonly isMasked: MaskPredicate;

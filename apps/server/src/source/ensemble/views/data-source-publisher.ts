@@ -1,7 +1,7 @@
 import type { DataSourceName } from '@vivarium/contract';
 import type { TapLag } from '@vivarium/observe';
 import type { EnsembleView, Reason } from '@vivarium/timeline';
-import type { Hub } from '../../../stream/hub.ts';
+import type { StreamHub } from '../../../stream/hub.ts';
 import type { WatchedEnsemble } from '../settings/watched-ensemble.ts';
 import { type ConnectionFacts, dataSourcesOf } from './connection-view.ts';
 
@@ -20,12 +20,12 @@ export function connectedBy(watched: WatchedEnsemble): ConnectionFacts {
 
 /** Sends the state of the data sources to the connected browsers whenever that state changes. */
 export class DataSourcePublisher {
-  readonly #hub: Hub;
+  readonly #hub: StreamHub;
   readonly #connected: ConnectionFacts;
   #published: EnsembleView | null = null;
   #text = '';
 
-  constructor(hub: Hub, connected: ConnectionFacts) {
+  constructor(hub: StreamHub, connected: ConnectionFacts) {
     this.#hub = hub;
     this.#connected = connected;
   }

@@ -1,4 +1,4 @@
-import type { Hub } from '../../../stream/hub.ts';
+import type { StreamHub } from '../../../stream/hub.ts';
 import type { QuorumObserver } from '../quorum/quorum-observer.ts';
 import type { EnsembleViewModel } from './view-model.ts';
 
@@ -12,7 +12,7 @@ const TAPPED_MS = 250;
  * @returns a function that stops adding bars
  */
 export function fillTxnBuckets(
-  hub: Hub,
+  hub: StreamHub,
   viewModel: EnsembleViewModel,
   quorumObserver: QuorumObserver,
   txnBucketMs: number,

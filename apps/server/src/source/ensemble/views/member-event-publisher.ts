@@ -9,7 +9,7 @@ import {
   type StateName,
   stateName,
 } from '@vivarium/timeline';
-import type { Hub } from '../../../stream/hub.ts';
+import type { StreamHub } from '../../../stream/hub.ts';
 
 interface MemberSnapshot {
   readonly name: string;
@@ -20,10 +20,10 @@ interface MemberSnapshot {
 
 /** Adds an entry to the event list when a member goes up, down or out of reach, or changes its mode. */
 export class MemberEventPublisher {
-  readonly #hub: Hub;
+  readonly #hub: StreamHub;
   readonly #known = new Map<number, MemberSnapshot>();
 
-  constructor(hub: Hub) {
+  constructor(hub: StreamHub) {
     this.#hub = hub;
   }
 

@@ -2,7 +2,7 @@ import type { Change, PlantView } from '@vivarium/contract';
 import type { SessionId, Stat, Zxid } from '@vivarium/jute';
 import { afterEach, describe, expect, it } from 'vitest';
 import { Plant } from '../../../../src/released/plant.ts';
-import { Hub } from '../../../../src/stream/hub.ts';
+import { StreamHub } from '../../../../src/stream/hub.ts';
 import { TreeIndex } from '../../../../src/tree/index/tree-index.ts';
 import { kindsOf } from '../../../../src/tree/node-kind.ts';
 import type { TreeReader } from '../../../../src/tree/tree-reader.ts';
@@ -51,11 +51,11 @@ class MemoryTree implements TreeReader {
 
 /** A fake page that subscribes to the drawing of the znode tree (the "plant"). */
 class Onlooker {
-  readonly hub: Hub;
+  readonly hub: StreamHub;
   seq = 0;
   private waiting: ((plant: PlantView) => void)[] = [];
 
-  constructor(hub: Hub) {
+  constructor(hub: StreamHub) {
     this.hub = hub;
     hub.add(this);
   }
@@ -83,7 +83,7 @@ class Onlooker {
 describe('background of the overview', () => {
   const garden = () => {
     const reader = new MemoryTree();
-    const hub = new Hub(() => 7);
+    const hub = new StreamHub(() => 7);
     const index = new TreeIndex({ tree: reader, wallMs: () => 7 });
     hub.followEach((change) => change.kind === 'znode' && index.changed(change.path, true));
     const plant = new Plant(
