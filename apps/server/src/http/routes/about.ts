@@ -4,10 +4,10 @@ import { prometheusText } from '../metrics/prometheus.ts';
 import { openApi } from '../openapi.ts';
 import { contentPolicy } from '../session/policy.ts';
 import { type ApiDocument, apiDocsPage } from './api-docs-page.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 export const aboutRoutes = (deps: MetricsDeps): Routes =>
-  implement('about', {
+  implementRoutes('about', {
     'GET /api/openapi.json': async (_request, reply) =>
       reply.type('application/json; charset=utf-8').send(JSON.stringify(openApi())),
     'GET /api/docs': async (_request, reply) => {

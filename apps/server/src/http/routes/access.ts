@@ -7,7 +7,7 @@ import type { EnsembleAuthorizer, Person } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { searchAudit } from '../../storage/audit/audit-search.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 const ACTIONS_MAX = 6;
 const NO_LINES: AccessPage = { who: null, rows: [], lines: [], answer: null, actions: [], people: [] };
@@ -20,7 +20,7 @@ interface AccessRouteDeps {
 }
 
 export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Routes =>
-  implement('access', {
+  implementRoutes('access', {
     'GET /api/server/access': async ({ principal, query }) => {
       const reader = principal.person;
       if (team === null || people === null) return NO_LINES;

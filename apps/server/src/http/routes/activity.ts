@@ -1,7 +1,7 @@
 import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import type { Activity } from '../../history/activity/open-activity.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface ActivityRouteDeps {
   readonly activity: Omit<Activity, 'events'>;
@@ -10,7 +10,7 @@ interface ActivityRouteDeps {
 }
 
 export const activityRoutes = ({ activity, aliases, may }: ActivityRouteDeps): Routes =>
-  implement('activity', {
+  implementRoutes('activity', {
     'GET /api/activity': ({ query, principal }) => {
       // Without the right `audit`, the list of changes lacks other people's edits, so they stay among the events.
       const { countOwn: _, ...listingAll } = query;

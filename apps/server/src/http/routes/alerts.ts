@@ -1,10 +1,10 @@
 import { apiError } from '../../base/faults.ts';
 import type { Alerts } from '../../health/alerts/alert-service.ts';
 import { deliveryOutcome } from '../../health/alerts/delivery-outcome.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 export const alertsRoutes = ({ alerts }: { readonly alerts: Alerts }): Routes =>
-  implement('alerts', {
+  implementRoutes('alerts', {
     'GET /api/alerts': () => alerts.view(),
     'POST /api/alerts/test': async ({ body }) => {
       const reason = await alerts.test(body.to);

@@ -4,7 +4,7 @@ import type { SessionPages } from '../../features/sessions/session-pages.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { authorOf } from './author-of.ts';
-import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
+import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { type ReadersDeps, readersAt } from './readers-at.ts';
 
 interface ReadingDeps extends ReadersDeps {
@@ -38,10 +38,10 @@ function readingHandlers(deps: ReadingDeps) {
 }
 
 export const applicationReadingRoutes = (deps: ReadingDeps): Routes =>
-  implementSome('applications', readingHandlers(deps));
+  implementSomeRoutes('applications', readingHandlers(deps));
 
 export const applicationRoutes = (deps: ApplicationDeps): Routes =>
-  implement('applications', {
+  implementRoutes('applications', {
     ...readingHandlers(deps),
     async 'POST /api/applications/forget'(request) {
       const { id, process } = request.body;

@@ -11,7 +11,7 @@ import { type AuditSearch, checkAudit, searchAudit } from '../../storage/audit/a
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import type { UndoStore } from '../../writes/undo/undo-store.ts';
 import { undoId } from '../../writes/undo/undoable-write.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface AuditRouteDeps {
   readonly audit: AuditLog;
@@ -22,7 +22,7 @@ interface AuditRouteDeps {
 }
 
 export const auditRoutes = (deps: AuditRouteDeps): Routes =>
-  implement('audit', {
+  implementRoutes('audit', {
     'GET /api/audit': async ({ query, principal }) => {
       const request = { ...query, ...limitsOf(deps, principal, query) };
       const page = await searchAudit(deps.audit.path, request, (id) => deps.undo.has(id));

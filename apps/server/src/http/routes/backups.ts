@@ -3,7 +3,7 @@ import { type MaskDeps, mayCopy, permitCopy } from '../../auth/access/masks.ts';
 import type { BackupService } from '../../backups/backup-service.ts';
 import type { Principal } from '../../base/principal.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface BackupRouteDeps extends Pick<MaskDeps, 'rules' | 'may'> {
   readonly backups: BackupService;
@@ -15,7 +15,7 @@ export function backupRoutes(deps: BackupRouteDeps): Routes {
     ...(await backups.view()),
     mayDownload: mayCopy(deps, '/', principal),
   });
-  return implement('backups', {
+  return implementRoutes('backups', {
     'GET /api/backups': ({ principal }) => viewFor(principal),
     'GET /api/backups/file': async (request, reply) => {
       const { id } = request.query;

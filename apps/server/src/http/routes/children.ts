@@ -6,7 +6,7 @@ import { countsOf } from '../../writes/jobs/job-counts.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { checkSelection } from '../../writes/jobs/selection.ts';
 import { selectedView } from '../../writes/plans/selected-plan.ts';
-import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
+import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { finishedPreview, startJob } from './start-job.ts';
 
 interface ChildrenReadingDeps {
@@ -29,14 +29,14 @@ const childrenReading = (deps: ChildrenReadingDeps) =>
   }) satisfies SomeHandlers<'children'>;
 
 export const childrenReadingRoutes = (deps: ChildrenReadingDeps): Routes =>
-  implementSome('children', childrenReading(deps));
+  implementSomeRoutes('children', childrenReading(deps));
 
 interface ChildrenRouteDeps extends ChildrenReadingDeps {
   readonly jobs: JobRunner;
 }
 
 export const childrenRoutes = (deps: ChildrenRouteDeps): Routes =>
-  implement('children', {
+  implementRoutes('children', {
     ...childrenReading(deps),
     'POST /api/bulk/cleanup-plan': async (request) => {
       const { path, rule, applicationsToo } = request.body;

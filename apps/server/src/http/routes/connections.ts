@@ -9,7 +9,7 @@ import { checkServer } from '../../source/connection/server-check.ts';
 import type { FourLetterClient } from '../../source/four-letter/ask-members.ts';
 import type { Status } from '../../source/source.ts';
 import { TUNNEL_WAIT_MS } from '../../source/tunnels/tunnels.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 const HOSTS_MAX = 16;
 
@@ -22,7 +22,7 @@ interface ConnectionRouteDeps extends AddressSettings {
 }
 
 export const connectionRoutes = (deps: ConnectionRouteDeps): Routes =>
-  implement('connections', {
+  implementRoutes('connections', {
     'GET /api/connections': async () => ({
       ...(await deps.status.connection()),
       whitelist: deps.fourLetter.whitelist(),

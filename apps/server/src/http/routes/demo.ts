@@ -1,9 +1,9 @@
 import type { DemoRunner } from '../../features/demo/demo-runner.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 export const demoRoutes = ({ demo }: { readonly demo: DemoRunner }): Routes =>
-  implement('demo', {
+  implementRoutes('demo', {
     'GET /api/demo': () => demo.view(),
     'POST /api/demo/switch': (request) => demo.switch(request.body, authorOf(request)),
     'POST /api/demo/pause': (request) => demo.pause(request.body, authorOf(request)),

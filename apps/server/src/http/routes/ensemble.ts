@@ -2,7 +2,7 @@ import { apiError } from '../../base/faults.ts';
 import type { GuardedCanary } from '../../writes/guard/guarded-canary.ts';
 import type { MemberActions } from '../../writes/members/member-actions.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface EnsembleRouteDeps {
   readonly members: MemberActions;
@@ -10,7 +10,7 @@ interface EnsembleRouteDeps {
 }
 
 export const ensembleRoutes = ({ members, canary }: EnsembleRouteDeps): Routes =>
-  implement('ensemble', {
+  implementRoutes('ensemble', {
     'GET /api/ensemble/failover': ({ query }) => {
       const found = members.failover(Number(query.id));
       if (found === null) throw apiError('NOT_FOUND');

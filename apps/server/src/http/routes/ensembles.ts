@@ -21,7 +21,7 @@ import type { EnsembleSummary } from '../../health/ensemble-summary.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { StreamHub } from '../../stream/hub.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface ListedEnsemble {
   readonly summary: EnsembleSummary;
@@ -67,7 +67,7 @@ export function onlyEnsemble(deps: EnsemblesRouteDeps, principal: Principal): st
 }
 
 export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
-  implement('ensembles', {
+  implementRoutes('ensembles', {
     'GET /api/server/ensembles': ({ principal }) => ({
       nowMs: deps.wallMs(),
       ensembles: visibleTo(deps, principal).map((each) => {

@@ -2,7 +2,7 @@ import type { CopyPart, OpenedCopyView } from '@vivarium/contract';
 import { apiError } from '../../base/faults.ts';
 import type { FilesCheck } from '../../health/files/files-check.ts';
 import { filesReport } from '../../health/report/files-report.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 import { sendReport } from './send-report.ts';
 
 interface FilesRouteDeps {
@@ -17,7 +17,7 @@ export function filesRoutes({ filesCheck, openedCopy }: FilesRouteDeps): Routes 
     if (filesCheck === undefined) throw apiError('NOT_FOUND');
     return filesCheck;
   };
-  return implement('files', {
+  return implementRoutes('files', {
     'GET /api/files': () => check().view,
     'GET /api/files/copy': ({ query }) => {
       if (openedCopy === undefined) throw apiError('NOT_FOUND');

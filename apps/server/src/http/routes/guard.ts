@@ -6,7 +6,7 @@ import type { TreeObservation } from '../../storage/state/tree-facts.ts';
 import { auditedChange } from '../../writes/guard/audited-change.ts';
 import { type GuardViewDeps, guardFor } from '../guard-for.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface GuardRouteDeps extends GuardViewDeps {
   readonly audit: AuditLog;
@@ -19,7 +19,7 @@ interface GuardRouteDeps extends GuardViewDeps {
 }
 
 export const guardRoutes = (deps: GuardRouteDeps): Routes =>
-  implement('guard', {
+  implementRoutes('guard', {
     'GET /api/guard': ({ principal }) => guardFor(deps, principal),
     'POST /api/guard': async (request, reply) => {
       const { principal, body } = request;

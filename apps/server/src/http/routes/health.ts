@@ -4,7 +4,7 @@ import { membershipContextOf } from '../../health/membership/membership-context.
 import { planMembership } from '../../health/membership/plan.ts';
 import { reportOf } from '../../health/report/report.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 import { sendReport } from './send-report.ts';
 
 interface HealthRouteDeps {
@@ -13,7 +13,7 @@ interface HealthRouteDeps {
 }
 
 export const healthRoutes = ({ health, connection }: HealthRouteDeps): Routes =>
-  implement('health', {
+  implementRoutes('health', {
     'GET /api/health': () => health.watch(),
     'GET /api/health/report': ({ query: { format, language = 'en' } }, reply) =>
       sendReport(reply, reportOf(health.view, connection, language), format, language),

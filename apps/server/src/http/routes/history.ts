@@ -2,14 +2,14 @@ import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import type { Observation } from '../../source/ensemble/txns/txn-history.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface HistoryRouteDeps extends MaskDeps {
   readonly observation: Pick<Observation, 'txns' | 'history'>;
 }
 
 export const historyRoutes = (deps: HistoryRouteDeps): Routes =>
-  implement('history', {
+  implementRoutes('history', {
     'GET /api/txns': ({ query }) => deps.observation.txns(query),
     'GET /api/history': async (request) => {
       const { path, reveal } = request.query;

@@ -2,7 +2,7 @@ import { apiError } from '../../base/faults.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface IdentityRouteDeps {
   readonly identity: SessionLogins;
@@ -10,7 +10,7 @@ interface IdentityRouteDeps {
 }
 
 export const identityRoutes = ({ identity, team }: IdentityRouteDeps): Routes =>
-  implement('identity', {
+  implementRoutes('identity', {
     'GET /api/identity': ({ query: { path } }) => (path === undefined ? identity.read() : identity.at(path)),
     'POST /api/identity': (request) => {
       // Refuse on a team server. All users share one ZooKeeper session, so everyone would gain the identity's access.

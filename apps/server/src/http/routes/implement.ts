@@ -28,15 +28,15 @@ type Handlers<Table> = {
 export type SomeHandlers<Resource extends keyof typeof ROUTES> = Partial<Handlers<(typeof ROUTES)[Resource]>>;
 
 /** Returns the routes that the contract declares for a resource. The type requires one handler for each of them. */
-export function implement<Resource extends keyof typeof ROUTES>(
+export function implementRoutes<Resource extends keyof typeof ROUTES>(
   resource: Resource,
   handlers: NoInfer<Handlers<(typeof ROUTES)[Resource]>>,
 ): Routes {
-  return implementSome(resource, handlers);
+  return implementSomeRoutes(resource, handlers);
 }
 
-/** Like `implement`, for a source that lacks what the other routes need. Those answer 404. */
-export function implementSome<Resource extends keyof typeof ROUTES>(
+/** Like `implementRoutes`, for a source that lacks what the other routes need. Those answer 404. */
+export function implementSomeRoutes<Resource extends keyof typeof ROUTES>(
   resource: Resource,
   handlers: NoInfer<SomeHandlers<Resource>>,
 ): Routes {

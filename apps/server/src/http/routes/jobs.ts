@@ -30,7 +30,7 @@ import { containsMasked } from '../../writes/read-only/export-tree.ts';
 import { zipContainsMasked } from '../../writes/read-only/export-zip.ts';
 import type { UndoStore } from '../../writes/undo/undo-store.ts';
 import { authorOf } from './author-of.ts';
-import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
+import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 
 interface JobReadingDeps extends MaskDeps {
   readonly jobs: JobRunner;
@@ -85,7 +85,8 @@ const jobReading = (deps: JobReadingDeps) =>
     },
   }) satisfies SomeHandlers<'jobs'>;
 
-export const jobReadingRoutes = (deps: JobReadingDeps): Routes => implementSome('jobs', jobReading(deps));
+export const jobReadingRoutes = (deps: JobReadingDeps): Routes =>
+  implementSomeRoutes('jobs', jobReading(deps));
 
 const NO_LOGIN: SessionIdentities = { identities: [], digestIds: [] };
 
@@ -97,7 +98,7 @@ interface JobRouteDeps extends JobReadingDeps {
 }
 
 export const jobRoutes = (deps: JobRouteDeps): Routes =>
-  implement('jobs', {
+  implementRoutes('jobs', {
     ...jobReading(deps),
     'GET /api/jobs/plan': async ({ principal, query }) => {
       const { kind, query: moment } = jobWithRows(deps, principal, query.id);

@@ -5,7 +5,7 @@ import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import { noSession } from '../session/no-session.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface MeRouteDeps {
   readonly secrets: Secrets;
@@ -14,7 +14,7 @@ interface MeRouteDeps {
 }
 
 export const meRoutes = (deps: MeRouteDeps): Routes =>
-  implement('me', {
+  implementRoutes('me', {
     'GET /api/server/me': ({ principal, sessionSecret: secret }) => {
       const token = isApiToken(secret) ? deps.login?.tokens.find(secret) : null;
       if (token != null) {

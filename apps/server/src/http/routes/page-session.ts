@@ -7,7 +7,7 @@ import { type LeaveDeps, leave } from '../session/leave.ts';
 import { recordSignIn } from '../session/sign-in-log.ts';
 import { ENTERED_SCRIPT, enter } from '../sign-in/entered.ts';
 import { rememberProvider } from '../sign-in/return-cookie.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface PageSessionRouteDeps extends LeaveDeps {
   /** Prints a new sign-in URL for the operator, after somebody tried an already used one. */
@@ -48,7 +48,7 @@ export const pageSessionRoutes =
   };
 
 const apiRoutes = (deps: LeaveDeps): Routes =>
-  implement('pageSession', {
+  implementRoutes('pageSession', {
     'GET /healthz': (_request, reply) => {
       reply.header('cache-control', 'no-store');
       return { status: 'ok' };

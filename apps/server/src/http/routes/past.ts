@@ -8,7 +8,7 @@ import type { PastReader, PastTreeReader } from '../../history/past/open-past.ts
 import { countOf } from '../../writes/jobs/job-counts.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { selectedView } from '../../writes/plans/selected-plan.ts';
-import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
+import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { finishedPreview, permitPreview, startJob } from './start-job.ts';
 
 interface PastReadingDeps {
@@ -24,7 +24,8 @@ const pastReading = ({ past }: PastReadingDeps) =>
     'GET /api/past/steps': ({ query }) => past.steps(query.at, query.path),
   }) satisfies SomeHandlers<'past'>;
 
-export const pastReadingRoutes = (deps: PastReadingDeps): Routes => implementSome('past', pastReading(deps));
+export const pastReadingRoutes = (deps: PastReadingDeps): Routes =>
+  implementSomeRoutes('past', pastReading(deps));
 
 interface PastRouteDeps extends Pick<MaskDeps, 'rules' | 'may'> {
   readonly past: PastTreeReader;
@@ -32,7 +33,7 @@ interface PastRouteDeps extends Pick<MaskDeps, 'rules' | 'may'> {
 }
 
 export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
-  implement('past', {
+  implementRoutes('past', {
     ...pastReading({ past }),
     'GET /api/past/members': ({ query }) => past.members(query.at),
     'GET /api/past/restore-plan': ({ query, principal }) =>

@@ -1,8 +1,8 @@
 import type { Series } from '../../history/series/open-series.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 export const seriesRoutes = ({ series }: { readonly series: Series }): Routes =>
-  implement('series', {
+  implementRoutes('series', {
     'GET /api/series': ({ query: { from, to, points } }) =>
       series.read({
         from: Number(from),

@@ -12,7 +12,7 @@ import type { FourLetterClient } from '../../source/four-letter/ask-members.ts';
 import { adminPairs, withoutAdminIds, withoutIds } from '../../source/four-letter/command-answer.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface SessionRouteDeps {
   readonly sessions: SessionRegistry;
@@ -35,7 +35,7 @@ export const sessionRoutes = ({
   rules,
   wallMs,
 }: SessionRouteDeps): Routes =>
-  implement('sessions', {
+  implementRoutes('sessions', {
     'GET /api/sessions': ({ principal }) => sessions.list(may(principal, 'operate')),
     'POST /api/sessions/page': ({ body, principal }) => sessionPages.page(body, may(principal, 'operate')),
     'GET /api/sessions/blast': ({ query, principal }) =>

@@ -1,10 +1,10 @@
 import type { ShellSessions } from '../../writes/shell/shell-sessions.ts';
 import { authorOf, guardOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 /** Writes from the shell go through the same safety checks as all other writes. */
 export const shellRoutes = ({ shells }: { readonly shells: ShellSessions }): Routes =>
-  implement('shell', {
+  implementRoutes('shell', {
     'POST /api/shell': (request) =>
       shells.run(request.body, authorOf(request, guardOf(request, request.body.guard))),
     'POST /api/shell/complete': (request) =>

@@ -11,7 +11,7 @@ import { type JobAccessDeps, jobShownTo, maySeeJob } from '../../writes/jobs/job
 import type { GuardViewDeps } from '../guard-for.ts';
 import { noSession } from '../session/no-session.ts';
 import { shownTo } from '../shown-to.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 interface JobStreamDeps extends JobAccessDeps, Pick<GuardViewDeps, 'team'> {
   readonly hub: StreamHub;
@@ -44,7 +44,7 @@ export const jobStreamRoutes = (deps: JobStreamDeps): Routes =>
 function routesOf(deps: JobStreamDeps, ofSource: (principal: Principal) => SourceOptions): Routes {
   const sockets = new SocketCount();
   const hide = hideIds(deps.aliases);
-  return implement('stream', {
+  return implementRoutes('stream', {
     'GET /api/stream': (socket, { sessionSecret: secret, principal }) => {
       if (!sockets.take(secret)) return socket.close(1013, 'too many pages');
       socket.once('close', () => sockets.give(secret));

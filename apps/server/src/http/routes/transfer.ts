@@ -4,7 +4,7 @@ import { type ChoiceDeps, storeChosen } from '../../writes/compare/chosen-differ
 import { checkSelection } from '../../writes/jobs/selection.ts';
 import { targetPath } from '../../writes/transfer/target-path.ts';
 import { authorOf } from './author-of.ts';
-import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
+import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { finishedPreview, permitPreview, startJob } from './start-job.ts';
 
 type TransferReadingDeps = Pick<ChoiceDeps, 'jobs'>;
@@ -24,10 +24,10 @@ const transferReading = (deps: TransferReadingDeps) =>
   }) satisfies SomeHandlers<'transfer'>;
 
 export const transferReadingRoutes = (deps: TransferReadingDeps): Routes =>
-  implementSome('transfer', transferReading(deps));
+  implementSomeRoutes('transfer', transferReading(deps));
 
 export const transferRoutes = (deps: ChoiceDeps): Routes =>
-  implement('transfer', {
+  implementRoutes('transfer', {
     ...transferReading(deps),
     'POST /api/transfer/upload': ({ raw, query }) =>
       deps.uploads.save(raw, deps.ensembleHandles.current.client, query),

@@ -12,7 +12,7 @@ import { checkNewPath } from '../../writes/znodes/write-limits.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
 import { confirmedLockOut } from './acl-lock-out.ts';
 import { authorOf, guardOf } from './author-of.ts';
-import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
+import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { type ReadersDeps, readersAt } from './readers-at.ts';
 
 interface TreeReadingDeps extends ReadersDeps, MaskDeps {
@@ -55,7 +55,8 @@ const treeReading = (deps: TreeReadingDeps) =>
       withShownAcl(deps.may, principal, await (await readersAt(deps, query.at)).reader.access(query.path)),
   }) satisfies SomeHandlers<'tree'>;
 
-export const treeReadingRoutes = (deps: TreeReadingDeps): Routes => implementSome('tree', treeReading(deps));
+export const treeReadingRoutes = (deps: TreeReadingDeps): Routes =>
+  implementSomeRoutes('tree', treeReading(deps));
 
 interface TreeRouteDeps extends TreeReadingDeps {
   readonly writer: ZnodeWriter;
@@ -64,7 +65,7 @@ interface TreeRouteDeps extends TreeReadingDeps {
 }
 
 export const treeRoutes = (deps: TreeRouteDeps): Routes =>
-  implement('tree', {
+  implementRoutes('tree', {
     ...treeReading(deps),
     'GET /api/tree/size-check': async ({ query: { op, path, bytes } }) => ({
       warnings: await deps.writer.forecastSize(op, path, Number(bytes)),

@@ -20,7 +20,7 @@ import { rebased } from '../../writes/undo/rebase.ts';
 import type { Quotas } from '../../writes/znodes/quotas.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
 import { authorOf } from './author-of.ts';
-import { implement, type Routes } from './implement.ts';
+import { implementRoutes, type Routes } from './implement.ts';
 
 const STEPS_SHOWN = 100;
 
@@ -35,7 +35,7 @@ interface UndoRouteDeps extends ChangedValuesDeps, MaskDeps {
 }
 
 export const undoRoutes = (deps: UndoRouteDeps): Routes =>
-  implement('undo', {
+  implementRoutes('undo', {
     'GET /api/undo': async ({ principal, query: { id } }) => {
       const { steps, lost } = await deps.undo.readRecord(id);
       const shown = (await rebased(deps.undo, id, steps.slice(0, STEPS_SHOWN))).map((step) => ({
