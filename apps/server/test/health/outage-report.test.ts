@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Checks, type FactLookup } from '../../src/health/engine/checks.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
-import { unanswered } from '../../src/health/facts/status.ts';
+import { unansweredGaps } from '../../src/health/facts/status.ts';
 import { printSummary } from '../../src/health/report/print-report.ts';
 import { reportOf } from '../../src/health/report/report.ts';
 import { RULES } from '../../src/health/rules/all-rules.ts';
@@ -23,7 +23,7 @@ function outageOf(size: number, domain: string) {
   const standing = { verdict: { kind: 'unreachable' }, reasons: [] };
   const facts: Record<string, unknown> = { status: statusOf(members, { standing }), 'server logs': [] };
   const latest = (({ name }) =>
-    name in facts ? { value: facts[name] } : { gaps: unanswered(name, members) }) as FactLookup;
+    name in facts ? { value: facts[name] } : { gaps: unansweredGaps(name, members) }) as FactLookup;
   const results = new Checks(
     RULES.map((rule) => settingOf(rule)),
     0,

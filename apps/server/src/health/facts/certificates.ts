@@ -2,7 +2,7 @@ import { formatEndpoint } from '@vivarium/client';
 import { HOUR_MS } from '@vivarium/timeline';
 import { type CertificateEnd, certificateEnds } from '../../source/connection/certificate-ends.ts';
 import type { Collector } from '../engine/collector.ts';
-import { unanswered } from './status.ts';
+import { unansweredGaps } from './status.ts';
 
 /** When the certificates of the servers and the dashboard's own end; null without TLS. It costs one handshake each. */
 export const certificates: Collector<readonly CertificateEnd[] | null> = {
@@ -15,7 +15,7 @@ export const certificates: Collector<readonly CertificateEnd[] | null> = {
       const polled = [...status.members];
       const value = await certificateEnds(writer.clients, polled);
       const silent = polled.filter((member) => !value.some(({ name }) => name === formatEndpoint(member)));
-      return { value, gaps: unanswered('TLS', silent) };
+      return { value, gaps: unansweredGaps('TLS', silent) };
     },
   }),
 };

@@ -12,7 +12,7 @@ import type { CollectionPace, Collector, MissingData } from '../engine/collector
 import { localizeCommon } from '../engine/localize.ts';
 import { type MemberIdentity, namesOf } from '../engine/subjects.ts';
 import { type MemberAnswer, withHistory } from './member-history.ts';
-import { isServing, unanswered } from './status.ts';
+import { isServing, unansweredGaps } from './status.ts';
 
 /** For this long after a page was opened, commands skip the queue, so that rates are known soon. It may stay open for weeks. */
 const AT_ONCE_MS = 35_000;
@@ -59,11 +59,11 @@ export function command<T>(options: CommandCollectorOptions<T>): Collector<reado
           const serving = failed.filter(({ member }) => isServing(member));
           const gaps = [
             ...blocked(word, refusing, fourLetter, pace),
-            ...unanswered(
+            ...unansweredGaps(
               word,
               members.filter(({ isPolled }) => isPolled === false),
             ),
-            ...unanswered(
+            ...unansweredGaps(
               word,
               failed.flatMap(({ member }) => (isServing(member) ? [] : member)),
             ),

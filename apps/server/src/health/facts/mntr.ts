@@ -5,7 +5,7 @@ import { memoized } from '../../base/memoized.ts';
 import type { Collector } from '../engine/collector.ts';
 import { blocked, slowAdmin } from './command.ts';
 import { type MemberAnswer, withHistory } from './member-history.ts';
-import { isAwaited, isServing, unanswered } from './status.ts';
+import { isAwaited, isServing, unansweredGaps } from './status.ts';
 
 /** An answer to `mntr`. Names begin with `zk_`. */
 export type Metrics = ReadonlyMap<string, string>;
@@ -52,7 +52,7 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
         const gaps = [
           ...blocked('mntr', refusing, sessions.fourLetter, pace),
           ...slowAdmin(slow),
-          ...unanswered('mntr', silent).map((gap) => ({ ...gap, isPending })),
+          ...unansweredGaps('mntr', silent).map((gap) => ({ ...gap, isPending })),
         ];
         return value.length === 0 ? { gaps } : { value, gaps };
       },

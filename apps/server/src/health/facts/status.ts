@@ -94,7 +94,7 @@ export function missedUnseen({ members, standing: { verdict } }: StatusFact): nu
 }
 
 /** Returns the gaps for members that gave no answer to a command, or are not polled; none if there are no members. */
-export function unanswered(
+export function unansweredGaps(
   word: string,
   members: readonly Pick<MemberView, 'name' | 'isPolled'>[],
 ): MissingData[] {

@@ -1,7 +1,7 @@
 import { Samples } from '@vivarium/base';
 import { DAY_MS, HOUR_MS, isAnswering } from '@vivarium/timeline';
 import type { Collector } from '../engine/collector.ts';
-import { unanswered } from './status.ts';
+import { unansweredGaps } from './status.ts';
 
 /** The highest znode count that any member reports, now and a day ago. */
 export const znodeCount: Collector<{ readonly now: number; readonly dayAgo: number | null }> = {
@@ -15,7 +15,7 @@ export const znodeCount: Collector<{ readonly now: number; readonly dayAgo: numb
       read({ nowMs }) {
         const { members } = source.status.viewModel.view();
         const now = Math.max(0, ...members.map((each) => (isAnswering(each) ? (each.nodeCount ?? 0) : 0)));
-        if (now === 0) return { gaps: unanswered('srvr', members) };
+        if (now === 0) return { gaps: unansweredGaps('srvr', members) };
         const series = samples.add({ atMs: nowMs, value: now });
         znodeCounts.hourly = series.map(({ atMs, value }) => ({ atMs, count: value }));
         const dayAgo = series.find(

@@ -2,7 +2,7 @@ import { HOUR_MS } from '@vivarium/timeline';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease, isOurs, isWithin, ordinal } from '../../facts/releases.ts';
-import { status, unanswered } from '../../facts/status.ts';
+import { status, unansweredGaps } from '../../facts/status.ts';
 import { LISTED_IN, LOSES_DATA, OLDEST_SUPPORTED, VULNERABILITIES } from './known-faults.ts';
 import { localize } from './localize.ts';
 
@@ -52,7 +52,7 @@ export const badVersion = defineRule({
         : [{ code: 'unlisted', reason: localize((t) => t.badVersion.unlisted(namesOf(others))) }];
     return {
       found,
-      gaps: [...unanswered('srvr', unknown), ...unlisted],
+      gaps: [...unansweredGaps('srvr', unknown), ...unlisted],
       summary: localize((t) => t.badVersion.passed(newest)),
     };
   },

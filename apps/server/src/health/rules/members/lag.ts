@@ -1,7 +1,7 @@
 import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
-import { isServing, status, unanswered } from '../../facts/status.ts';
+import { isServing, status, unansweredGaps } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 
 /** Tolerated lag in seconds of writes. Members are polled at different times, so a healthy one seems to lag too. */
@@ -35,7 +35,7 @@ export const lag = defineRule({
     });
     return {
       found,
-      gaps: unanswered(
+      gaps: unansweredGaps(
         'srvr',
         members.filter((each) => !isServing(each)),
       ),

@@ -3,7 +3,7 @@ import { isElection, isSilent, seenCause, stateName } from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
-import { status, unanswered } from '../../facts/status.ts';
+import { status, unansweredGaps } from '../../facts/status.ts';
 import type { CauseCount } from './en.ts';
 import { localize } from './localize.ts';
 
@@ -45,7 +45,7 @@ export const leaderChanges = defineRule({
           },
         ],
       };
-    if (members.every(isSilent)) return { gaps: unanswered('srvr', members) };
+    if (members.every(isSilent)) return { gaps: unansweredGaps('srvr', members) };
     return {
       summary: localize((t) => t.leaderChanges.summary(changes.length, Math.min(watchedMs, WINDOW_MS))),
     };

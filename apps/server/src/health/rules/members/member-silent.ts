@@ -21,7 +21,7 @@ import {
   missedUnseen,
   type StatusFact,
   status,
-  unanswered,
+  unansweredGaps,
 } from '../../facts/status.ts';
 import { mayBeAtLimit } from '../clients/own-host.ts';
 import { localize } from './localize.ts';
@@ -49,7 +49,7 @@ export const memberSilent = defineRule({
         ...members.filter(isSilent).map((each) => silence(each, fact, mayBeAtLimit(each, fact, logs))),
         ...missingFollowers(fact),
       ],
-      gaps: unanswered('srvr', unknown).map((gap) => ({ ...gap, isPending: unknown.some(isAwaited) })),
+      gaps: unansweredGaps('srvr', unknown).map((gap) => ({ ...gap, isPending: unknown.some(isAwaited) })),
       summary: plain(`${members.length}/${members.length}`),
     };
   },

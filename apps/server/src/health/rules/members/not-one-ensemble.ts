@@ -2,7 +2,7 @@ import { isSilent } from '@vivarium/timeline';
 import { SERVER_LINES } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
-import { status, unanswered } from '../../facts/status.ts';
+import { status, unansweredGaps } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 
 export const notOneEnsemble = defineRule({
@@ -16,7 +16,7 @@ export const notOneEnsemble = defineRule({
   check({ status: { members, standing } }) {
     if (members.length < 2 && standing.verdict.kind !== 'split') return { isUnused: true };
     const alone = members.filter((each) => each.mode === 'standalone' && !isSilent(each));
-    if (alone.length === 0) return { gaps: unanswered('srvr', members.filter(isSilent)) };
+    if (alone.length === 0) return { gaps: unansweredGaps('srvr', members.filter(isSilent)) };
     if (members.some(({ mode }) => mode !== null && mode !== 'standalone'))
       return {
         found: alone.map((member) => ({

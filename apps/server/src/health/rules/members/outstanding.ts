@@ -1,7 +1,7 @@
 import { count, plain } from '@vivarium/base';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
-import { isServing, status, unanswered } from '../../facts/status.ts';
+import { isServing, status, unansweredGaps } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 
 export const outstanding = defineRule({
@@ -29,7 +29,7 @@ export const outstanding = defineRule({
     });
     return {
       found,
-      gaps: unanswered(
+      gaps: unansweredGaps(
         'srvr',
         members.filter((each) => !isServing(each) || each.outstanding === null),
       ),

@@ -4,7 +4,7 @@ import { aboutMember } from '../../engine/subjects.ts';
 import { mntr, summary } from '../../facts/mntr.ts';
 import { type Poll, polls } from '../../facts/polls.ts';
 import { stallOf, stalls } from '../../facts/stalls.ts';
-import { isServing, unanswered } from '../../facts/status.ts';
+import { isServing, unansweredGaps } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 import { stallFinding } from './stall-finding.ts';
 
@@ -37,7 +37,7 @@ export const slowRequests = defineRule({
       return [{ ...aboutMember(member), value: ms, texts, ...diagnostic('iostat -x 1') }];
     });
     const silent = others.flatMap(({ member }) => (isServing(member) ? [] : member));
-    return { found: [...findings, ...long], gaps: unanswered('srvr', silent) };
+    return { found: [...findings, ...long], gaps: unansweredGaps('srvr', silent) };
   },
 });
 

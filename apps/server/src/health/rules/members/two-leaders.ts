@@ -2,7 +2,7 @@ import { isAnswering } from '@vivarium/timeline';
 import { SERVER_LINES } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
-import { isServing, status, unanswered } from '../../facts/status.ts';
+import { isServing, status, unansweredGaps } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 
 export const twoLeaders = defineRule({
@@ -20,7 +20,7 @@ export const twoLeaders = defineRule({
     const leaders = members.filter(
       (each) => isAnswering(each) && each.mode === 'leader' && (each.thread ?? 'running') === 'running',
     );
-    if (leaders.length < 2) return { gaps: members.some(isServing) ? [] : unanswered('srvr', members) };
+    if (leaders.length < 2) return { gaps: members.some(isServing) ? [] : unansweredGaps('srvr', members) };
     const texts = localize((t) => t.twoLeaders.found(namesOf(leaders)));
     return { found: [{ ...aboutEnsemble(members), value: leaders.length, texts }] };
   },

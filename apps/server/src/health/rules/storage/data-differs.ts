@@ -6,7 +6,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
 import { hash } from '../../facts/commands.ts';
 import { type Differences, differences } from '../../facts/differences.ts';
-import { isServing, status, unanswered } from '../../facts/status.ts';
+import { isServing, status, unansweredGaps } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 
 /** Znodes that a finding names. */
@@ -44,7 +44,7 @@ export const dataDiffers = defineRule({
         gaps.push({ code: 'readFailed', reason: localizeCommon((t) => t.readFailed('znodes', error)) });
     }
     const silent = open.filter((each) => !isServing(each));
-    return { gaps: [...gaps, ...unanswered('hash', silent)] };
+    return { gaps: [...gaps, ...unansweredGaps('hash', silent)] };
   },
 });
 

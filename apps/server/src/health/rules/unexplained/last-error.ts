@@ -7,7 +7,7 @@ import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
-import { isAwaited, isServing, isUnseen, status, unanswered } from '../../facts/status.ts';
+import { isAwaited, isServing, isUnseen, status, unansweredGaps } from '../../facts/status.ts';
 import { locksUsOut, loggedRefusals } from '../clients/own-host.ts';
 import { failedDialsTo } from '../logs/peer-unreachable.ts';
 import { localize } from './localize.ts';
@@ -43,7 +43,7 @@ export const lastError = defineRule({
       return { isUnused: true };
     const errors: LoggedError[] = [];
     // The gap stays beside a finding. If it began with the recovery, it would keep the finding as unconfirmed.
-    const gaps = unanswered('srvr', unseen);
+    const gaps = unansweredGaps('srvr', unseen);
     const killed: MemberView[] = [];
     const atLimit = loggedRefusals(facts, nowMs).filter(locksUsOut);
     for (const member of out) {
