@@ -3,7 +3,7 @@ import type { FastifyRequest } from 'fastify';
 import { helpersFor, pathOf } from '../auth/access/explain.ts';
 import type { People } from '../auth/access/people.ts';
 import { roleFor } from '../auth/access/roles.ts';
-import { fits } from '../base/fits.ts';
+import { matchesSchema } from '../base/matches-schema.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 
 /** Adds the required role, and the people who have that role, to an error that is about a missing right. */
@@ -13,7 +13,7 @@ export function explainRefusal(
   request: FastifyRequest,
   fault: Fault,
 ): Fault {
-  const isAboutRight = ['NO_RIGHT', 'LOCKED'].includes(fault.code) && fits(right, fault.about);
+  const isAboutRight = ['NO_RIGHT', 'LOCKED'].includes(fault.code) && matchesSchema(right, fault.about);
   if (!isAboutRight || team === null || people === null || request.principal?.person === undefined)
     return fault;
   const wanted = fault.about as Right;

@@ -6,7 +6,7 @@ import Fastify, { type FastifyInstance, type FastifyPluginAsync } from 'fastify'
 import { entryUrl } from '../auth/entry-url.ts';
 import { addressOf, basePathOf } from '../auth/public-address.ts';
 import { detach } from '../base/detach.ts';
-import { STRICT } from '../base/fits.ts';
+import { STRICT } from '../base/matches-schema.ts';
 import type { Principal } from '../base/principal.ts';
 import { SerialQueue } from '../base/serial-queue.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';

@@ -15,7 +15,7 @@ import {
 } from '@vivarium/contract';
 import type { WebSocket } from 'ws';
 import { faultOf } from '../base/faults.ts';
-import { fits } from '../base/fits.ts';
+import { matchesSchema } from '../base/matches-schema.ts';
 import { batchBytes, textOf } from './batch-text.ts';
 import type { PageState, StreamHub, Subscriber } from './hub.ts';
 import { isOnlyForInView, ShownZnodes } from './shown-znodes.ts';
@@ -369,5 +369,5 @@ export class PageSocket implements Subscriber {
 
 function parse(text: string): PageMessage | null {
   const message: unknown = parseObject(text);
-  return fits(pageMessage, message) ? message : null;
+  return matchesSchema(pageMessage, message) ? message : null;
 }

@@ -7,7 +7,7 @@ import {
   type RecipeView,
 } from '@vivarium/contract';
 import Type from 'typebox';
-import { fits } from '../../base/fits.ts';
+import { matchesSchema } from '../../base/matches-schema.ts';
 import type { DepartureOf } from '../../features/recipes/reign-end.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { StreamHub } from '../../stream/hub.ts';
@@ -79,7 +79,7 @@ export class Notices {
     // A later release may have logged events that this one cannot describe.
     const { all } = new NoticeList([...earlier.toReversed(), ...logged.filter(({ facts }) => facts)]);
     deps.members.resume(logged.filter(({ kind, facts }) => kind === 'notice' && facts));
-    return new Notices(deps, new NoticeList(all.filter((line) => fits(noticeView, line)).reverse()));
+    return new Notices(deps, new NoticeList(all.filter((line) => matchesSchema(noticeView, line)).reverse()));
   }
 
   add(facts: NoticeFacts | null, atMs = this.#deps.hub.nowMs): void {
@@ -118,7 +118,7 @@ export async function readEarlierList(dir: string): Promise<NoticeView[]> {
   const file = new JsonFile(join(dir, 'events.json'), {
     version: 1,
     schema,
-    salvage: ({ events }) => ({ events: [events].flat().filter((each) => fits(noticeView, each)) }),
+    salvage: ({ events }) => ({ events: [events].flat().filter((each) => matchesSchema(noticeView, each)) }),
   });
   const events = (await file.read())?.events ?? [];
   // Saving sets the damaged file aside, so that it is not reported at every start.

@@ -4,7 +4,7 @@ import { isNewer, type JsonObject, parseObject } from '@vivarium/base';
 import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import type { Static, TSchema } from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
-import { fits } from '../../base/fits.ts';
+import { matchesSchema } from '../../base/matches-schema.ts';
 import { DataFile } from './data-file.ts';
 
 export interface JsonFormat<Schema extends TSchema> {
@@ -71,10 +71,10 @@ export class JsonFile<Schema extends TSchema> extends DataFile {
     const parsed = text === null ? null : parseObject(text);
     const content = parsed && (migrate?.(parsed) ?? parsed);
     if (isNewer(parsed?.version, version)) this.setProblem('newer');
-    else this.setProblem(text === null || fits(schema, content) ? null : 'damaged');
+    else this.setProblem(text === null || matchesSchema(schema, content) ? null : 'damaged');
     if (this.problem === null) return content as Static<Schema> | null;
     if (isRequired) this.throwProblem();
     const part = content && salvage?.(content);
-    return part && fits(schema, part) ? part : null;
+    return part && matchesSchema(schema, part) ? part : null;
   }
 }

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { isNewer, type JsonObject, parseObject } from '@vivarium/base';
 import { makeFolder, syncDirectory } from '@vivarium/platform';
 import type { Static, TSchema } from 'typebox';
-import { fits } from '../../base/fits.ts';
+import { matchesSchema } from '../../base/matches-schema.ts';
 import { DataFile, type ReadProblem } from './data-file.ts';
 import { EncodedLines } from './encoded-lines.ts';
 
@@ -169,7 +169,7 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
       if (isNewer(hasHeader ? head.version : parsed?.v, version)) return [{ kind: 'newer', text }];
       if (text === '' || (hasHeader && index === 0)) return [];
       const entry = parsed && (migrate?.(parsed) ?? parsed);
-      if (fits(schema, entry)) return [{ kind: 'valid', text, entry }];
+      if (matchesSchema(schema, entry)) return [{ kind: 'valid', text, entry }];
       return [{ kind: index === texts.length - 1 ? 'cut' : 'damaged', text }];
     });
     const count = hasHeader && typeof head.lines === 'number' ? head.lines : null;

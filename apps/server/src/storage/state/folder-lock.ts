@@ -14,7 +14,7 @@ import {
   rename,
 } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
-import { fits } from '../../base/fits.ts';
+import { matchesSchema } from '../../base/matches-schema.ts';
 
 export const LOCK_FILE = 'vivarium.lock';
 const VERSION = 1;
@@ -114,7 +114,7 @@ export class FolderLock {
 async function readHolder(file: string): Promise<Holder | null | 'none'> {
   try {
     const value = parseObject(await readFile(file, 'utf8'));
-    return fits(holderShape, value) ? value : null;
+    return matchesSchema(holderShape, value) ? value : null;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return 'none';
     throw error;

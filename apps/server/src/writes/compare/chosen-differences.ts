@@ -15,7 +15,7 @@ import { permitCopy } from '../../auth/access/masks.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
-import { fits } from '../../base/fits.ts';
+import { matchesSchema } from '../../base/matches-schema.ts';
 import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
 import { type EnsembleHandle, type EnsembleHandles, systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
@@ -51,7 +51,7 @@ export async function storeChosen(
 ): Promise<UploadResult> {
   const { state, digest } = jobs.view(id);
   const compared = jobs.body(id, 'compare');
-  if (state !== 'done' || !fits(compareBody, compared)) throw apiError('PLAN_NOT_READY');
+  if (state !== 'done' || !matchesSchema(compareBody, compared)) throw apiError('PLAN_NOT_READY');
   const [here, other] = [ensembleHandles.current, ensembleHandles.other(compared, author)];
   if (other !== here && !other.may(author, 'export')) throw apiError('NO_RIGHT', { about: 'export' });
   const wanted = new Set(paths);

@@ -4,7 +4,7 @@ import { isReadOnlyJob, type JobItem, type JobView, jobItem, jobView } from '@vi
 import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import Type, { type TSchema } from 'typebox';
 import { asFaultError, faultOf, StoredFileError } from '../../base/faults.ts';
-import { fits } from '../../base/fits.ts';
+import { matchesSchema } from '../../base/matches-schema.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
@@ -126,7 +126,7 @@ function knownPart(
   return Object.fromEntries(
     Object.entries(properties).map(([name, schema]) => {
       const part = withoutExtras(schema, (value as JsonObject | null)?.[name]);
-      return [name, fits(schema, part) ? part : defaults[name]];
+      return [name, matchesSchema(schema, part) ? part : defaults[name]];
     }),
   );
 }

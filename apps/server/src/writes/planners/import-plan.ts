@@ -1,7 +1,7 @@
 import { type ImportFinding, importPlanBody, isFolderFormat } from '@vivarium/contract';
 import { movedPath } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
-import { fits } from '../../base/fits.ts';
+import { matchesSchema } from '../../base/matches-schema.ts';
 import { syncWithLeader } from '../jobs/read-subtree.ts';
 import { currentReaderOf } from '../plans/current-node.ts';
 import type { PlanDraft, PlannerContext } from '../plans/plan-draft.ts';
@@ -20,7 +20,7 @@ export async function planImport({
   // An import plans for itself only if an earlier release made its preview, which stored no steps.
   const preview = job.spec.kind === 'import' ? context.jobs.view(job.spec.body.plan) : null;
   const body = preview === null ? job.spec.body : context.jobs.body(preview.id, 'importPlan');
-  if (!fits(importPlanBody, body)) throw apiError('PLAN_NOT_READY');
+  if (!matchesSchema(importPlanBody, body)) throw apiError('PLAN_NOT_READY');
   draft.report.names('create', 'change', 'same', 'conflict', 'skipped', 'failed');
   const { root, source } = await context.uploads.head(body.upload);
   const target = (preview ?? job.spec).target ?? root;

@@ -1,7 +1,7 @@
 import { isNewer, parseObject } from '@vivarium/base';
 import { importFinding, importFormat } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
-import { fits } from '../../base/fits.ts';
+import { matchesSchema } from '../../base/matches-schema.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 
 const VERSION = 1;
@@ -26,6 +26,6 @@ export type UploadHead = Static<typeof uploadHead>;
 export function headOf(path: string, line: string): UploadHead | null {
   const head = parseObject(line);
   if (head !== null && head.format !== 'vivarium-upload') return null;
-  if (fits(uploadHead, head)) return head;
+  if (matchesSchema(uploadHead, head)) return head;
   throw reportProblem(path, isNewer(head?.version, VERSION) ? 'newer' : 'damaged').refusal;
 }

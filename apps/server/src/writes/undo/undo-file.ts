@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { isNewer, parseObject } from '@vivarium/base';
 import { UNDO_BYTES_MAX } from '@vivarium/contract';
-import { fits } from '../../base/fits.ts';
+import { matchesSchema } from '../../base/matches-schema.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
 import { readOn } from '../../storage/files/whole-lines.ts';
 import { type UndoStep, undoStep } from './undo-step.ts';
@@ -43,7 +43,7 @@ export async function stepsIn(file: string, hashes: ReadonlySet<number>): Promis
   const steps: UndoStep[] = [];
   await scan(file, (hash, line) => {
     const step = hashes.has(hash) ? parseObject(line) : null;
-    if (step !== null && fits(undoStep, step)) steps.push(step);
+    if (step !== null && matchesSchema(undoStep, step)) steps.push(step);
   });
   return steps;
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { TEAM_SCHEMA } from '@vivarium/config';
 import type { TSchema } from 'typebox';
 import { afterAll, describe, expect, it } from 'vitest';
-import { fits } from '../../../src/base/fits.ts';
+import { matchesSchema } from '../../../src/base/matches-schema.ts';
 import { readTeamFile } from '../../../src/main/team/team-file.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'team-schema-'));
@@ -44,7 +44,7 @@ const WHOLE: Json = {
   alerts: { to: [{ webhook: SECRET }], rules: [{ when: 'no-leader', for: '10s' }] },
 };
 
-const isValid = (content: unknown): boolean => fits(TEAM_SCHEMA as unknown as TSchema, content);
+const isValid = (content: unknown): boolean => matchesSchema(TEAM_SCHEMA as unknown as TSchema, content);
 
 /** Writes `content` as JSON, which is valid YAML, and reads it as a configuration file. */
 function read(content: Json): Promise<unknown> {

@@ -22,7 +22,7 @@ let compile: Compile | undefined;
  * Whether a value matches a schema. Reuses Ajv, which is already loaded to validate HTTP requests. Each schema is
  * compiled on first use.
  */
-export function fits<T extends TSchema>(schema: T, value: unknown): value is Static<T> {
+export function matchesSchema<T extends TSchema>(schema: T, value: unknown): value is Static<T> {
   let check = checks.get(schema);
   if (check === undefined) {
     compile ??= ajvCompiler()({}, { customOptions: STRICT }) as unknown as Compile;

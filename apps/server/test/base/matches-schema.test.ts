@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import Type, { type TSchema } from 'typebox';
 import { Value } from 'typebox/value';
 import { describe, expect, it } from 'vitest';
-import { fits } from '../../src/base/fits.ts';
+import { matchesSchema } from '../../src/base/matches-schema.ts';
 import { undoStep } from '../../src/writes/undo/undo-step.ts';
 
 const SAMPLES: readonly (readonly [TSchema, object])[] = [
@@ -38,12 +38,14 @@ describe('schema check', () => {
           const value: Record<string, unknown> = { ...sample, ...changes };
           for (const name of removed) delete value[name];
           const before = JSON.stringify(value);
-          expect(fits(schema, value)).toBe(Value.Check(schema, value));
+          expect(matchesSchema(schema, value)).toBe(Value.Check(schema, value));
           expect(JSON.stringify(value)).toBe(before);
         },
       ),
     );
-    for (const [schema, sample] of SAMPLES) expect(fits(schema, sample)).toBe(Value.Check(schema, sample));
-    for (const value of [null, 1, 'x', [], undefined]) expect(fits(Type.Integer(), value)).toBe(value === 1);
+    for (const [schema, sample] of SAMPLES)
+      expect(matchesSchema(schema, sample)).toBe(Value.Check(schema, sample));
+    for (const value of [null, 1, 'x', [], undefined])
+      expect(matchesSchema(Type.Integer(), value)).toBe(value === 1);
   });
 });
