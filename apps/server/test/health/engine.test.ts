@@ -13,7 +13,7 @@ import { healthOf } from '../../src/health/engine/health-view.ts';
 import { Mutes } from '../../src/health/engine/mutes.ts';
 import { defineRule, type Rule, type RuleOutcome } from '../../src/health/engine/rule.ts';
 import { aboutZnode } from '../../src/health/engine/subjects.ts';
-import { rise, withHistory } from '../../src/health/facts/member-history.ts';
+import { counterIncrease, withHistory } from '../../src/health/facts/member-history.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
 import { reportOf } from '../../src/health/report/report.ts';
 import { slowDisk } from '../../src/health/rules/members/slow-disk.ts';
@@ -128,11 +128,11 @@ describe('a collector', () => {
     const history = new Samples<number>({ kept: 3, apartMs: 10 });
     const add = (atMs: number, value: number) => withHistory(history, member(1), { atMs, value });
     const [first, , , fourth] = [add(0, 100), add(4, 104), add(10, 110), add(12, 112)];
-    expect(rise(first, Number, 60)).toBeNull();
+    expect(counterIncrease(first, Number, 60)).toBeNull();
     expect(fourth.history.map(({ atMs }) => atMs)).toEqual([0, 10, 12]);
-    expect(rise(fourth, Number, 60)).toEqual({ by: 12, spanMs: 12 });
+    expect(counterIncrease(fourth, Number, 60)).toEqual({ by: 12, spanMs: 12 });
     add(30, 1);
-    expect(rise(add(45, 8), Number, 60)).toEqual({ by: 7, spanMs: 15 });
+    expect(counterIncrease(add(45, 8), Number, 60)).toEqual({ by: 7, spanMs: 15 });
   });
 });
 

@@ -1,7 +1,7 @@
 import { keeperReleaseOf, type MemberView } from '@vivarium/contract';
 import type { MemberIdentity } from '../engine/subjects.ts';
 import { outliers } from './majority.ts';
-import { type MemberAnswer, rise } from './member-history.ts';
+import { counterIncrease, type MemberAnswer } from './member-history.ts';
 import { type Metrics, metric } from './mntr.ts';
 
 /** One mismatch can be a false alarm. A tree that differs causes one with every transaction. */
@@ -43,7 +43,7 @@ export function mismatchSign(
   serving: readonly MemberView[],
 ): DivergenceSign | null {
   const rising = answers.flatMap((answer) => {
-    const n = rise(answer, (each) => metric(each, 'digest_mismatches_count'), WINDOW_MS)?.by ?? 0;
+    const n = counterIncrease(answer, (each) => metric(each, 'digest_mismatches_count'), WINDOW_MS)?.by ?? 0;
     return n < MISMATCHES_MIN ? [] : [{ name: answer.member.name, n }];
   });
   if (rising.length === 0) return null;

@@ -20,7 +20,7 @@ export function withHistory<T>(
  * Returns how much a counter rose in about the last `windowMs`, and in which time. If the counter fell, as after a
  * restart, only later answers count. Null with fewer than two such answers.
  */
-export function rise<T>(
+export function counterIncrease<T>(
   { history, atMs, value }: Omit<MemberAnswer<T>, 'member'>,
   counter: (value: T) => number | null,
   windowMs: number,

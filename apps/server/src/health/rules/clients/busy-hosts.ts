@@ -3,7 +3,7 @@ import type { LocalText } from '@vivarium/contract';
 import { type NamespaceRates, namespaceRates } from '../../../source/four-letter/load-rates.ts';
 import { diagnostic } from '../../engine/diagnostic-command.ts';
 import type { MemberIdentity } from '../../engine/subjects.ts';
-import { type MemberAnswer, rise } from '../../facts/member-history.ts';
+import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
 import type { Metrics } from '../../facts/mntr.ts';
 import type { ProcessOf } from '../../facts/process-names.ts';
 import type { ClientTraffic } from '../../facts/traffic.ts';
@@ -48,7 +48,7 @@ export function counterRate(
   answer: MemberAnswer<Metrics>,
   read: (of: Metrics) => number | null,
 ): number | null {
-  const risen = rise(answer, read, answer.atMs - windowStart(answer).atMs);
+  const risen = counterIncrease(answer, read, answer.atMs - windowStart(answer).atMs);
   return risen === null ? null : (1_000 * risen.by) / risen.spanMs;
 }
 

@@ -5,7 +5,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import type { MemberIdentity } from '../../engine/subjects.ts';
 import { aboutClient, aboutMember } from '../../engine/subjects.ts';
 import { conf, cons } from '../../facts/commands.ts';
-import { rise } from '../../facts/member-history.ts';
+import { counterIncrease } from '../../facts/member-history.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { isServing, notReported, status } from '../../facts/status.ts';
@@ -32,7 +32,9 @@ export const hostConnections = defineRule({
     const { members } = status;
     const refusedBy = (id: number): number => {
       const answer = mntr.find(({ member }) => member.id === id);
-      return (answer && rise(answer, (each) => metric(each, 'connection_rejected'), WINDOW_MS)?.by) ?? 0;
+      return (
+        (answer && counterIncrease(answer, (each) => metric(each, 'connection_rejected'), WINDOW_MS)?.by) ?? 0
+      );
     };
     const found: FindingDraft[] = [];
     const unlimited: MemberIdentity[] = [];

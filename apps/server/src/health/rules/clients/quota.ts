@@ -1,7 +1,7 @@
 import { readNumber } from '@vivarium/observe';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
-import { rise } from '../../facts/member-history.ts';
+import { counterIncrease } from '../../facts/member-history.ts';
 import { type Metrics, mntr } from '../../facts/mntr.ts';
 import { shellLine } from '../shell-line.ts';
 import { localize } from './localize.ts';
@@ -24,7 +24,8 @@ export const quota = defineRule({
       for (const [path, names] of quotaNames(answer.value)) {
         const figure = (what: string, of = answer.value) => readNumber(of.get(names.get(what) ?? ''));
         // The counter appears with the first refusal.
-        const refused = rise(answer, (of) => figure('exceeded_error', of) ?? 0, WINDOW_MS)?.by ?? 0;
+        const refused =
+          counterIncrease(answer, (of) => figure('exceeded_error', of) ?? 0, WINDOW_MS)?.by ?? 0;
         const [fullest = null] = (['count', 'bytes'] as const)
           .map((unit) => ({ unit, used: figure(`${unit}_usage`) ?? 0, limit: figure(`${unit}_limit`) ?? 0 }))
           .filter(({ limit }) => limit > 0)

@@ -4,7 +4,7 @@ import { memoized } from '../../../base/memoized.ts';
 import { diagnostic, LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
-import { type MemberAnswer, rise } from '../../facts/member-history.ts';
+import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
@@ -82,7 +82,7 @@ function risenIn(
   for (const answer of answers) {
     const lostLeaders = elections.filter((each) => hasLostLeader(answer.member.id, each)).length;
     for (const [name, counter] of countersIn(answer.value)) {
-      const step = rise(answer, (each) => metric(each, name), WINDOW_MS);
+      const step = counterIncrease(answer, (each) => metric(each, name), WINDOW_MS);
       if (step === null || step.by <= (counter.risesInElection ? lostLeaders : 0)) continue;
       const { members = [], by = 0, spanMs = 0 } = risen.get(name) ?? {};
       risen.set(name, {

@@ -4,7 +4,7 @@ import type { MissingData } from '../../engine/collector.ts';
 import { diagnostic, inServerLog, LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
-import { type MemberAnswer, rise } from '../../facts/member-history.ts';
+import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { ownerChanges } from '../../facts/owner-changes.ts';
 import { type ProcessOf, processNames } from '../../facts/process-names.ts';
@@ -164,7 +164,8 @@ function areUnclosed(answers: readonly MemberAnswer<Metrics>[]): boolean {
   // A member's restart resets only its own total, so the recent drops must be few too.
   const recent = (name: string): number =>
     answers.reduce(
-      (all, each) => all + (rise(each, (value) => metric(value, name), RECURRING.withinMs)?.by ?? 0),
+      (all, each) =>
+        all + (counterIncrease(each, (value) => metric(value, name), RECURRING.withinMs)?.by ?? 0),
       0,
     );
   return (

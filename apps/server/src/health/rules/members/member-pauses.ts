@@ -4,7 +4,7 @@ import type { MissingData } from '../../engine/collector.ts';
 import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft, type RuleOutcome } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
-import { type MemberAnswer, rise } from '../../facts/member-history.ts';
+import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
 import { longestWait, POLLS_RETENTION_MS, polls, stallsIn } from '../../facts/polls.ts';
 import { stallOf, stalls } from '../../facts/stalls.ts';
@@ -104,12 +104,12 @@ export const memberPauses = defineRule({
 });
 
 function pausesOf(answer: MemberAnswer<Metrics>) {
-  const paused = rise(answer, (each) => summary(each, PAUSES, 'sum'), WINDOW_MS);
+  const paused = counterIncrease(answer, (each) => summary(each, PAUSES, 'sum'), WINDOW_MS);
   if (paused === null) return null;
   const longestOf = (metrics: Metrics): number | null => metric(metrics, `max_${PAUSES}`);
   // The Prometheus provider reports no maximum.
   const longestMs = longestOf(answer.value);
-  const isRecord = (rise(answer, longestOf, WINDOW_MS)?.by ?? 0) > 0;
+  const isRecord = (counterIncrease(answer, longestOf, WINDOW_MS)?.by ?? 0) > 0;
   return {
     pausedMs: paused.by,
     spanMs: paused.spanMs,

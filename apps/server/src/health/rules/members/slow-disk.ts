@@ -3,7 +3,7 @@ import type { MissingData } from '../../engine/collector.ts';
 import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
-import { rise } from '../../facts/member-history.ts';
+import { counterIncrease } from '../../facts/member-history.ts';
 import { mntr, summary } from '../../facts/mntr.ts';
 import { stallOf, stalls } from '../../facts/stalls.ts';
 import { notReported } from '../../facts/status.ts';
@@ -30,8 +30,8 @@ export const slowDisk = defineRule({
     let slowestMs = 0;
     for (const answer of mntr) {
       const { member, value: metrics } = answer;
-      const syncs = rise(answer, (each) => summary(each, 'fsynctime', 'count'), WINDOW_MS);
-      const took = rise(answer, (each) => summary(each, 'fsynctime', 'sum'), WINDOW_MS);
+      const syncs = counterIncrease(answer, (each) => summary(each, 'fsynctime', 'count'), WINDOW_MS);
+      const took = counterIncrease(answer, (each) => summary(each, 'fsynctime', 'sum'), WINDOW_MS);
       const isRecent = syncs !== null && took !== null && syncs.by > 0;
       // Without recent syncs, the average since the member's start can pass it, but not accuse it.
       const n = isRecent ? syncs.by : summary(metrics, 'fsynctime', 'count');

@@ -7,7 +7,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { cons, envi } from '../../facts/commands.ts';
 import { heapsOf } from '../../facts/heaps.ts';
-import { type MemberAnswer, rise } from '../../facts/member-history.ts';
+import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { localize } from './localize.ts';
 
@@ -82,7 +82,7 @@ function usedBytes(environment: ReadonlyMap<string, string>): number | null {
 function steadyGrowth(answer: MemberAnswer<Metrics>): number | null {
   const watches = (metrics: Metrics): number | null => metric(metrics, 'watch_count');
   const counts = answer.history.map(({ value }) => watches(value) ?? 0);
-  const risen = rise(answer, watches, WINDOW_MS);
+  const risen = counterIncrease(answer, watches, WINDOW_MS);
   const isSteady =
     counts.length > 2 && counts.every((each, index) => index === 0 || each > (counts[index - 1] ?? 0));
   return risen === null || !isSteady ? null : (1_000 * risen.by) / risen.spanMs;

@@ -7,7 +7,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { type JoinAttempts, joinAttempts } from '../../facts/join-attempts.ts';
-import { type MemberAnswer, rise } from '../../facts/member-history.ts';
+import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, status } from '../../facts/status.ts';
@@ -134,7 +134,7 @@ function dropped(
 ): FindingDraft[] {
   const spanMs = Math.min(RECENT_MS, ledMs);
   const logged = (log?.joins?.dropped ?? []).filter((each) => isWithin(each, nowMs, spanMs));
-  const elections = own && rise(own, (metrics) => metric(metrics, 'looking_count'), spanMs);
+  const elections = own && counterIncrease(own, (metrics) => metric(metrics, 'looking_count'), spanMs);
   const times = Math.max(logged.length, elections && elections.spanMs < ledMs ? elections.by : 0);
   if (times < DROPS_MIN) return [];
   const line = logged.at(-1)?.quote.replaceAll('\n', ' ') ?? null;

@@ -3,7 +3,7 @@ import { DAY_MS } from '@vivarium/timeline';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { dirs } from '../../facts/commands.ts';
-import { type MemberAnswer, rise } from '../../facts/member-history.ts';
+import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
 import { apacheRelease, isWithin } from '../../facts/releases.ts';
 import { notReported, status } from '../../facts/status.ts';
@@ -54,7 +54,7 @@ export const noPurge = defineRule({
       if (pile === null || pile.kept < limit) continue;
       const isGrowing = pile.written >= limit || pile.added >= 3;
       if (!isGrowing && pile.snapshotBytes < NOTABLE_BYTES) continue;
-      const growth = rise(sizes, totalOf, DAY_MS);
+      const growth = counterIncrease(sizes, totalOf, DAY_MS);
       const perDay = growth === null ? 0 : (growth.by * DAY_MS) / growth.spanMs;
       const texts = localize((t) =>
         t.noPurge.found({ ...pile, name: member.name, total: totalOf(sizes.value), perDay }),
@@ -82,11 +82,11 @@ function pileOf(sizes: MemberAnswer<Sizes>, metrics: MemberAnswer<Metrics>, isSw
   const writtenOf = (value: Metrics): number | null => summary(value, 'snapshottime', 'count');
   const dataBytes = metric(metrics.value, 'approximate_data_size') ?? 0;
   const treeBytes = Math.max(512, dataBytes + NODE_BYTES * (metric(metrics.value, 'znode_count') ?? 0));
-  const grown = rise(sizes, snapshotsOf, DAY_MS);
+  const grown = counterIncrease(sizes, snapshotsOf, DAY_MS);
   let eachBytes = treeBytes;
   if (sizes.value.dataBytes === sizes.value.logBytes) {
     // The folder has the logs too. Measure what a snapshot adds, if several were written just now.
-    const taken = rise(metrics, writtenOf, DAY_MS);
+    const taken = counterIncrease(metrics, writtenOf, DAY_MS);
     const isMeasured = grown !== null && grown.by > 0 && taken !== null && taken.by >= 3;
     eachBytes = isMeasured
       ? Math.max(treeBytes, (grown.by / grown.spanMs) * (taken.spanMs / taken.by))
