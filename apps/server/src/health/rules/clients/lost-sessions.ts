@@ -3,7 +3,7 @@ import { diagnostic, inServerLog } from '../../engine/diagnostic-command.ts';
 import type { FindingDraft, RuleContext, RuleOutcome } from '../../engine/rule.ts';
 import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
 import type { EphemeralRecreation } from '../../facts/owner-changes.ts';
-import { distinct, hasLogs, isRecent, type LogFacts, logged } from '../logs/logged.ts';
+import { distinct, hasLogs, isRecent, type LogFacts, loggedProblems } from '../logs/logged.ts';
 import { awaitingRepeat } from './connect-gaps.ts';
 import { localize } from './localize.ts';
 
@@ -24,9 +24,9 @@ const ON_SCHEDULE_MS = 3_000;
  */
 export function lateClients(facts: LogFacts, nowMs: number): FindingDraft[] {
   const timeouts = new Map(
-    logged(facts, 'session-expired').map(({ event }) => [event.session, event.timeoutMs]),
+    loggedProblems(facts, 'session-expired').map(({ event }) => [event.session, event.timeoutMs]),
   );
-  const refusals = logged(facts, 'session-invalid').filter(
+  const refusals = loggedProblems(facts, 'session-invalid').filter(
     (each) => timeouts.has(each.event.session) && isRecent(each, nowMs, RECENT_MS),
   );
   return [...grouped(refusals, ({ event }) => event.client)].map(([host, all]) => {
@@ -55,7 +55,8 @@ export function changingOwners(
   context: RuleContext,
 ): Required<Pick<RuleOutcome, 'found' | 'gaps'>> {
   const current = facts.serverLogs?.filter(({ isStale }) => !isStale);
-  const isRefuted = hasLogs(current, facts.status.members) && logged(facts, 'session-expired').length === 0;
+  const isRefuted =
+    hasLogs(current, facts.status.members) && loggedProblems(facts, 'session-expired').length === 0;
   const held = isRefuted ? [] : [...byPath].filter(([, all]) => isMostlyHeld(all));
   const recurring = held
     .filter(([, all]) => all.length >= COMEBACKS_MIN && !isScheduled(all))

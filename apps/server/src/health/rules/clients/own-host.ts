@@ -1,7 +1,7 @@
 import type { MemberView } from '@vivarium/contract';
 import { isDropped, isSilent } from '@vivarium/timeline';
 import type { StatusFact } from '../../facts/status.ts';
-import { hasLogs, isRecent, type LogFacts, type LogFindingInput, logged } from '../logs/logged.ts';
+import { hasLogs, isRecent, type LogFacts, type LogFindingInput, loggedProblems } from '../logs/logged.ts';
 
 export const WINDOW_MS = 60_000;
 /** This many refused connections within `WINDOW_MS` are a finding. */
@@ -11,7 +11,7 @@ export type ConnectionRefusal = LogFindingInput<'too-many-connections'>;
 
 /** Returns the refusals that the members keep logging. These name the host even if only `srvr` is allowed. */
 export function loggedRefusals(facts: LogFacts, nowMs: number): ConnectionRefusal[] {
-  return logged(facts, 'too-many-connections').filter(
+  return loggedProblems(facts, 'too-many-connections').filter(
     (each) => !each.isOver && isRecent(each, nowMs, WINDOW_MS, REFUSED_MIN),
   );
 }

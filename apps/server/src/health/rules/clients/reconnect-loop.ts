@@ -8,7 +8,7 @@ import { polls, stallsIn } from '../../facts/polls.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
-import { hasLogs, isRecent, logged } from '../logs/logged.ts';
+import { hasLogs, isRecent, loggedProblems } from '../logs/logged.ts';
 import { byHost } from './busy-hosts.ts';
 import { awaitingRepeat, connectGaps, LOGGED_MS } from './connect-gaps.ts';
 import { localize } from './localize.ts';
@@ -42,7 +42,7 @@ export const reconnectLoop = defineRule({
   ) {
     // The rule `oversized-request` reports this incident with its client.
     if (
-      logged({ status, serverLogs }, 'oversized-request').some((each) =>
+      loggedProblems({ status, serverLogs }, 'oversized-request').some((each) =>
         isRecent(each, context.nowMs, LOGGED_MS),
       )
     )
@@ -58,7 +58,7 @@ export const reconnectLoop = defineRule({
       traffic.filter(({ connections }) => connections >= (rate === null ? CONNECTIONS : 3)),
     );
     // One pause is no finding of its own, but it explains reconnecting clients better than a guess.
-    const pauses = logged({ status, serverLogs }, 'pause').filter((each) =>
+    const pauses = loggedProblems({ status, serverLogs }, 'pause').filter((each) =>
       isRecent(each, context.nowMs, LOGGED_MS),
     );
     const late = polls.filter((each) => stallsIn(each.polls).length > 0);

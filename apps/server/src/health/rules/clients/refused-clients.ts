@@ -5,7 +5,7 @@ import { type ConnectStep, connects, sustainedRate } from '../../facts/connects.
 import { mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { hasLogs, isRecent, logged } from '../logs/logged.ts';
+import { hasLogs, isRecent, loggedProblems } from '../logs/logged.ts';
 import { connectGaps, countsResumed, LOGGED_MS } from './connect-gaps.ts';
 import { localize } from './localize.ts';
 
@@ -24,7 +24,9 @@ export const refusedClients = defineRule({
     const { members, client } = status;
     // The rule `later-zxid` reports this incident with its clients.
     if (
-      logged({ status, serverLogs }, 'later-zxid').some((each) => isRecent(each, context.nowMs, LOGGED_MS, 2))
+      loggedProblems({ status, serverLogs }, 'later-zxid').some((each) =>
+        isRecent(each, context.nowMs, LOGGED_MS, 2),
+      )
     )
       return { isUnused: true };
     const rate = answers.every(countsResumed) ? sustainedRate(steps, refusedIn) : null;

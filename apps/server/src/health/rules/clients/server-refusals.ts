@@ -8,7 +8,14 @@ import { counterIncrease, type MemberAnswer } from '../../facts/member-history.t
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { aboutCrowd, aboutWriters, distinct, isRecent, type LogFacts, logged } from '../logs/logged.ts';
+import {
+  aboutCrowd,
+  aboutWriters,
+  distinct,
+  isRecent,
+  type LogFacts,
+  loggedProblems,
+} from '../logs/logged.ts';
 import { LOGGED_MS } from './connect-gaps.ts';
 import { localize } from './localize.ts';
 import { counterOf, isKnown, type RefusalCounter } from './refusal-counters.ts';
@@ -104,7 +111,7 @@ function hasLostLeader(id: number, { fromLeader, cause }: FailoverSummary): bool
 
 function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
   return LOGGED.flatMap(([kind, known]) => {
-    const all = logged(facts, kind).filter(
+    const all = loggedProblems(facts, kind).filter(
       (each) => !each.isOver && isRecent(each, nowMs, LOGGED_MS, LOGGED_MIN),
     );
     const hosts = distinct(all.flatMap(({ event }) => event.client ?? []));

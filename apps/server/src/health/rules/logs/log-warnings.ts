@@ -13,7 +13,7 @@ import {
   type LogFacts,
   type LogFindingInput,
   lifetimeOf,
-  logged,
+  loggedProblems,
   outcome,
   recurring,
 } from './logged.ts';
@@ -56,7 +56,7 @@ export const logWarnings = defineRule({
     const repeats = recurring(facts, nowMs);
     const findings = KINDS.flatMap((kind) => {
       const rate = repeats.findLast((each) => each.kind === kind)?.rate;
-      const all = logged(facts, kind).filter(
+      const all = loggedProblems(facts, kind).filter(
         (each) => each.isPasted || (!each.isOver && isRecent(each, nowMs, RECENT_MS)),
       );
       const tls = all.filter(

@@ -48,7 +48,7 @@ export function aboutLog(
 }
 
 /** Returns the logged problems of some kinds. */
-export function logged<K extends Kind>(
+export function loggedProblems<K extends Kind>(
   { status, serverLogs }: LogFacts,
   ...kinds: K[]
 ): LogFindingInput<K>[] {
@@ -123,7 +123,7 @@ export function isUnresolved(
 
 /** Returns the unresolved problems of some kinds. */
 export function unresolved<K extends Kind>(facts: LogFacts, ...kinds: K[]): LogFindingInput<K>[] {
-  return logged(facts, ...kinds).filter((each) => isUnresolved(facts, each));
+  return loggedProblems(facts, ...kinds).filter((each) => isUnresolved(facts, each));
 }
 
 /** Whether at least `times` of a problem's entries are younger than `spanMs`. */

@@ -8,7 +8,7 @@ import {
   isUnresolved,
   type LogFindingInput,
   lifetimeOf,
-  logged,
+  loggedProblems,
   outcome,
   recurring,
 } from './logged.ts';
@@ -24,7 +24,7 @@ export const memberFault = defineRule({
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
     const repeats = recurring(facts, nowMs);
-    const findings = logged(facts, 'disk-full', 'out-of-memory', 'cannot-listen')
+    const findings = loggedProblems(facts, 'disk-full', 'out-of-memory', 'cannot-listen')
       .filter(
         (each) =>
           isUnresolved(facts, each) ||

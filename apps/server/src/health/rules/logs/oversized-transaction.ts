@@ -3,7 +3,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { aboutWriters, isRecent, isUnresolved, logged, outcome } from './logged.ts';
+import { aboutWriters, isRecent, isUnresolved, loggedProblems, outcome } from './logged.ts';
 
 /** A member that fails on the transaction may rejoin and fail again, so a recent entry counts even after a recovery. */
 const RECENT_MS = 60_000;
@@ -16,7 +16,7 @@ export const oversizedTransaction = defineRule({
   command: OPEN_FILES,
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
-    const all = logged(facts, 'oversized-transaction')
+    const all = loggedProblems(facts, 'oversized-transaction')
       .filter((each) => isUnresolved(facts, each) || isRecent(each, nowMs, RECENT_MS))
       .sort((a, b) => b.event.bytes - a.event.bytes);
     const { about, name } = aboutWriters(facts, all);

@@ -10,7 +10,7 @@ import {
   distinct,
   type LogFacts,
   type LogFindingInput,
-  logged,
+  loggedProblems,
   outcome,
   unresolved,
 } from './logged.ts';
@@ -30,7 +30,7 @@ export function failedDialsTo(
 ): LogFindingInput<'peer-unreachable'>[] {
   const id = target.server ?? newestLogOf(facts.serverLogs, target.id)?.identity?.serverId;
   if (!id || !isElecting(target)) return [];
-  return logged(facts, 'peer-unreachable').filter(({ member, event, recentAtMs }) => {
+  return loggedProblems(facts, 'peer-unreachable').filter(({ member, event, recentAtMs }) => {
     if (member === null || !isServing(member) || event.peerId !== id) return false;
     const { trouble, lagMs = 0 } = newestLogOf(facts.serverLogs, member.id) ?? {};
     const electedMs = Math.max(
