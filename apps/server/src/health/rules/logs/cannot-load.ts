@@ -3,7 +3,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { outcome, unresolved } from './logged.ts';
+import { logRuleOutcome, unresolved } from './logged.ts';
 
 const lacksSnapshot = ({ cause }: { cause: string }): boolean => cause.includes('No snapshot found');
 
@@ -26,6 +26,6 @@ export const cannotLoad = defineRule({
       );
       return { ...about, texts, procedure: isDown ? 'restore' : 'replace' };
     });
-    return outcome(facts, findings);
+    return logRuleOutcome(facts, findings);
   },
 });

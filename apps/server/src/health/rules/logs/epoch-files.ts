@@ -3,7 +3,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { outcome, unresolved } from './logged.ts';
+import { logRuleOutcome, unresolved } from './logged.ts';
 
 export const epochFiles = defineRule({
   id: 'epoch-files',
@@ -22,6 +22,6 @@ export const epochFiles = defineRule({
         return { ...about, texts };
       },
     );
-    return outcome(facts, findings);
+    return logRuleOutcome(facts, findings);
   },
 });

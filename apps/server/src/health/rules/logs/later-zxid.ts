@@ -3,7 +3,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { aboutCrowd, distinct, isRecent, loggedProblems, outcome } from './logged.ts';
+import { aboutCrowd, distinct, isRecent, loggedProblems, logRuleOutcome } from './logged.ts';
 
 const RECENT_MS = 120_000;
 /** A single refusal is normal when a client moves to a follower that is a moment behind. */
@@ -31,6 +31,6 @@ export const laterZxid = defineRule({
           texts: localize((t) => t.laterZxid.found({ ...where, ...event, clients: clients.length })),
         }),
       );
-    return outcome(facts, findings);
+    return logRuleOutcome(facts, findings);
   },
 });

@@ -14,7 +14,7 @@ import {
   type LogFindingInput,
   lifetimeOf,
   loggedProblems,
-  outcome,
+  logRuleOutcome,
   recurring,
 } from './logged.ts';
 
@@ -80,7 +80,7 @@ export const logWarnings = defineRule({
         }),
       );
     });
-    return outcome(facts, findings);
+    return logRuleOutcome(facts, findings);
   },
 });
 

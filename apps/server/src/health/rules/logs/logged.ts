@@ -176,7 +176,10 @@ export function hasLogs(logs: LogFacts['serverLogs'] | undefined, members: reado
 }
 
 /** Returns a rule's outcome, with a gap for the members whose log is missing. */
-export function outcome({ status, serverLogs }: LogFacts, found: readonly FindingDraft[]): RuleOutcome {
+export function logRuleOutcome(
+  { status, serverLogs }: LogFacts,
+  found: readonly FindingDraft[],
+): RuleOutcome {
   if (serverLogs === null) return { isUnused: true };
   const missing = status.members.filter(({ id }) => !serverLogs.some(({ member }) => member?.id === id));
   if (missing.length === 0) return { found };

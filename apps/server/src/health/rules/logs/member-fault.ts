@@ -9,7 +9,7 @@ import {
   type LogFindingInput,
   lifetimeOf,
   loggedProblems,
-  outcome,
+  logRuleOutcome,
   recurring,
 } from './logged.ts';
 
@@ -41,7 +41,7 @@ export const memberFault = defineRule({
         // None of these faults puts the member's data in doubt. Damaged files have their own rule.
         return event.kind === 'out-of-memory' ? { ...draft, procedure: 'restart' } : draft;
       });
-    return outcome(facts, findings);
+    return logRuleOutcome(facts, findings);
   },
 });
 

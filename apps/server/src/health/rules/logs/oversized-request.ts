@@ -4,7 +4,7 @@ import { aboutClient } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { isRecent, lifetimeOf, loggedProblems, outcome, recurring } from './logged.ts';
+import { isRecent, lifetimeOf, loggedProblems, logRuleOutcome, recurring } from './logged.ts';
 
 const RECENT_MS = 300_000;
 
@@ -31,6 +31,6 @@ export const oversizedRequest = defineRule({
         texts: localize((t) => t.oversizedRequest.found({ ...where, client, size: bytes, times: count })),
       }),
     );
-    return outcome(facts, findings);
+    return logRuleOutcome(facts, findings);
   },
 });

@@ -3,7 +3,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { aboutWriters, isRecent, isUnresolved, loggedProblems, outcome } from './logged.ts';
+import { aboutWriters, isRecent, isUnresolved, loggedProblems, logRuleOutcome } from './logged.ts';
 
 /** A member that fails on the transaction may rejoin and fail again, so a recent entry counts even after a recovery. */
 const RECENT_MS = 60_000;
@@ -27,6 +27,6 @@ export const oversizedTransaction = defineRule({
         texts: localize((t) => t.oversizedTransaction.found({ ...where, name, size: bytes })),
       }),
     );
-    return outcome(facts, findings);
+    return logRuleOutcome(facts, findings);
   },
 });

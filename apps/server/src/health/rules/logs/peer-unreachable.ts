@@ -11,7 +11,7 @@ import {
   type LogFacts,
   type LogFindingInput,
   loggedProblems,
-  outcome,
+  logRuleOutcome,
   unresolved,
 } from './logged.ts';
 
@@ -84,6 +84,6 @@ export const peerUnreachable = defineRule({
     const unreached = facts.status.members
       .filter(({ id }) => !isExplained && !all.some(({ member }) => member?.id === id))
       .flatMap((target) => unreachedBy(failedDialsTo(facts, target, nowMs), target));
-    return outcome(facts, [...findings, ...unreached]);
+    return logRuleOutcome(facts, [...findings, ...unreached]);
   },
 });

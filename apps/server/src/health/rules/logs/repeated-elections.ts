@@ -5,7 +5,7 @@ import { aboutEnsemble } from '../../engine/subjects.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { outcome } from './logged.ts';
+import { logRuleOutcome } from './logged.ts';
 
 const RESOLVE_AFTER_MS = 600_000;
 
@@ -35,6 +35,6 @@ export const repeatedElections = defineRule({
       return [{ ...aboutEnsemble(members), value: rate.count, texts }];
     });
     // A single follower that keeps losing the leader logs elections too; see `join-loop`.
-    return outcome(facts, findings.length > logs.length / 2 ? findings.slice(0, 1) : []);
+    return logRuleOutcome(facts, findings.length > logs.length / 2 ? findings.slice(0, 1) : []);
   },
 });

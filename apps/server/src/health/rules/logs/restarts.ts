@@ -4,7 +4,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { aboutLog, outcome } from './logged.ts';
+import { aboutLog, logRuleOutcome } from './logged.ts';
 
 /** Kubernetes waits up to five minutes before it starts a container again. */
 const RESOLVE_AFTER_MS = 600_000;
@@ -29,6 +29,6 @@ export const restarts = defineRule({
         return [{ ...aboutLog(facts.status, path, member), value: rate.count, texts }];
       },
     );
-    return outcome(facts, findings);
+    return logRuleOutcome(facts, findings);
   },
 });

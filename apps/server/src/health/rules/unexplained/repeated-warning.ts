@@ -2,7 +2,7 @@ import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { aboutWriters, outcome, recurring } from '../logs/logged.ts';
+import { aboutWriters, logRuleOutcome, recurring } from '../logs/logged.ts';
 import { localize } from './localize.ts';
 
 export const repeatedWarning = defineRule({
@@ -22,6 +22,6 @@ export const repeatedWarning = defineRule({
       const { about, name } = aboutWriters(facts, same);
       return { ...about, key, texts: localize((t) => t.repeated({ ...where, name }, meaning, rate)) };
     });
-    return outcome(facts, findings);
+    return logRuleOutcome(facts, findings);
   },
 });
