@@ -15,7 +15,7 @@ import {
   lifetimeOf,
   loggedProblems,
   logRuleOutcome,
-  recurring,
+  recurringWarnings,
 } from './logged.ts';
 
 const RECENT_MS = 600_000;
@@ -53,7 +53,7 @@ export const logWarnings = defineRule({
   command: LAST_ERRORS,
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
-    const repeats = recurring(facts, nowMs);
+    const repeats = recurringWarnings(facts, nowMs);
     const findings = KINDS.flatMap((kind) => {
       const rate = repeats.findLast((each) => each.kind === kind)?.rate;
       const all = loggedProblems(facts, kind).filter(

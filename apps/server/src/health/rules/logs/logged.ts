@@ -85,7 +85,7 @@ const OF_REFUSALS: readonly (string | null)[] = [
 ];
 
 /** Returns the warnings that serving members keep logging. */
-export function recurring({ status, serverLogs }: LogFacts, nowMs: number): RecurringProblem[] {
+export function recurringWarnings({ status, serverLogs }: LogFacts, nowMs: number): RecurringProblem[] {
   const all = (serverLogs ?? [])
     .filter(({ member }) => (member === null ? status.members : [member]).some(isServing))
     .flatMap(({ path, member, trouble, lagMs = 0 }) =>

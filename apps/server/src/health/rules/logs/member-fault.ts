@@ -10,7 +10,7 @@ import {
   lifetimeOf,
   loggedProblems,
   logRuleOutcome,
-  recurring,
+  recurringWarnings,
 } from './logged.ts';
 
 /** A member can keep answering after a snapshot has failed or a thread has died. */
@@ -23,7 +23,7 @@ export const memberFault = defineRule({
   when: "a member's log reports a full disk, a full heap or a port that it cannot open, in the last 5 minutes, again and again, or since it last served",
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
-    const repeats = recurring(facts, nowMs);
+    const repeats = recurringWarnings(facts, nowMs);
     const findings = loggedProblems(facts, 'disk-full', 'out-of-memory', 'cannot-listen')
       .filter(
         (each) =>

@@ -4,7 +4,7 @@ import { aboutClient } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { isRecent, lifetimeOf, loggedProblems, logRuleOutcome, recurring } from './logged.ts';
+import { isRecent, lifetimeOf, loggedProblems, logRuleOutcome, recurringWarnings } from './logged.ts';
 
 const RECENT_MS = 300_000;
 
@@ -16,7 +16,7 @@ export const oversizedRequest = defineRule({
   command: inServerLog('Len error'),
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
-    const spanMs = lifetimeOf(recurring(facts, nowMs), 'oversized-request', RECENT_MS);
+    const spanMs = lifetimeOf(recurringWarnings(facts, nowMs), 'oversized-request', RECENT_MS);
     const recent = loggedProblems(facts, 'oversized-request').filter((each) => isRecent(each, nowMs, spanMs));
     // A client that retries has entries for several sessions and members.
     const byClient = new Map<string, (typeof recent)[number]>();

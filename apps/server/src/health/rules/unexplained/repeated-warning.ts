@@ -2,7 +2,7 @@ import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { aboutWriters, logRuleOutcome, recurring } from '../logs/logged.ts';
+import { aboutWriters, logRuleOutcome, recurringWarnings } from '../logs/logged.ts';
 import { localize } from './localize.ts';
 
 export const repeatedWarning = defineRule({
@@ -13,7 +13,7 @@ export const repeatedWarning = defineRule({
   command: LAST_ERRORS,
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
-    const all = recurring(facts, nowMs)
+    const all = recurringWarnings(facts, nowMs)
       .filter(({ kind }) => kind === null || kind === 'login-failed' || kind === 'quota-exceeded')
       .map((each) => ({ ...each, key: each.kind ?? each.meaning ?? each.id }));
     const byKey = new Map(all.map((each) => [each.key, each]));
