@@ -3,7 +3,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { logRuleOutcome, unresolved } from './logged.ts';
+import { logRuleOutcome, unresolvedProblems } from './logged.ts';
 
 const lacksSnapshot = ({ cause }: { cause: string }): boolean => cause.includes('No snapshot found');
 
@@ -16,7 +16,7 @@ export const cannotLoad = defineRule({
   needs: { status, serverLogs },
   check(facts) {
     // The rule oversized-transaction reports the others, with another fix.
-    const all = unresolved(facts, 'cannot-load').filter(({ event }) => event.damage !== 'oversized');
+    const all = unresolvedProblems(facts, 'cannot-load').filter(({ event }) => event.damage !== 'oversized');
     // Pasted lines come without members, and do not show that the whole ensemble is down.
     const isDown = facts.status.members.length > 0 && !facts.status.members.some(isServing);
     const findings = all.map(({ about, where, event }): FindingDraft => {

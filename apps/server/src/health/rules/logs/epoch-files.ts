@@ -3,7 +3,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { logRuleOutcome, unresolved } from './logged.ts';
+import { logRuleOutcome, unresolvedProblems } from './logged.ts';
 
 export const epochFiles = defineRule({
   id: 'epoch-files',
@@ -14,7 +14,7 @@ export const epochFiles = defineRule({
   procedure: 'replace',
   needs: { status, serverLogs },
   check(facts) {
-    const findings = unresolved(facts, 'epoch-files', 'epoch-ahead').map(
+    const findings = unresolvedProblems(facts, 'epoch-files', 'epoch-ahead').map(
       ({ about, where, event }): FindingDraft => {
         const texts = localize(({ epochFiles: t }) =>
           event.kind === 'epoch-ahead' ? t.ahead({ ...where, ...event }) : t.found({ ...where, ...event }),

@@ -122,7 +122,7 @@ export function isUnresolved(
 }
 
 /** Returns the unresolved problems of some kinds. */
-export function unresolved<K extends Kind>(facts: LogFacts, ...kinds: K[]): LogFindingInput<K>[] {
+export function unresolvedProblems<K extends Kind>(facts: LogFacts, ...kinds: K[]): LogFindingInput<K>[] {
   return loggedProblems(facts, ...kinds).filter((each) => isUnresolved(facts, each));
 }
 

@@ -12,7 +12,7 @@ import {
   type LogFindingInput,
   loggedProblems,
   logRuleOutcome,
-  unresolved,
+  unresolvedProblems,
 } from './logged.ts';
 
 /** An electing member calls the others at least once a minute, and each call makes them dial it. */
@@ -67,8 +67,9 @@ export const peerUnreachable = defineRule({
   check(facts, { nowMs }) {
     // A peer that cannot start is the cause, and has its own finding.
     const isExplained =
-      unresolved(facts, 'cannot-load', 'epoch-files', 'oversized-transaction', 'cannot-listen').length > 0;
-    const all = unresolved(facts, 'peer-unreachable').filter(
+      unresolvedProblems(facts, 'cannot-load', 'epoch-files', 'oversized-transaction', 'cannot-listen')
+        .length > 0;
+    const all = unresolvedProblems(facts, 'peer-unreachable').filter(
       ({ member, isPasted }) =>
         isPasted || (!isExplained && (member === null ? facts.status.members : [member]).some(isElecting)),
     );
