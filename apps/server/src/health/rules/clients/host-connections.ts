@@ -9,7 +9,7 @@ import { counterIncrease } from '../../facts/member-history.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { isServing, notReported, status } from '../../facts/status.ts';
-import { aboutWriters, distinct, type LogFacts } from '../logs/logged.ts';
+import { aboutWriters, type LogFacts, sortedUnique } from '../logs/logged.ts';
 import { portOf, processesOf } from './busy-hosts.ts';
 import { localize } from './localize.ts';
 import { locksUsOut, loggedRefusals, REFUSED_MIN, WINDOW_MS } from './own-host.ts';
@@ -107,7 +107,7 @@ function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
   const seen = {
     name,
     limit: own[0].event.limit,
-    hosts: distinct(own.flatMap(({ event }) => event.client ?? [])),
+    hosts: sortedUnique(own.flatMap(({ event }) => event.client ?? [])),
   };
   return [
     ...found,

@@ -3,7 +3,7 @@ import { diagnostic, inServerLog } from '../../engine/diagnostic-command.ts';
 import type { FindingDraft, RuleContext, RuleOutcome } from '../../engine/rule.ts';
 import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
 import type { EphemeralRecreation } from '../../facts/owner-changes.ts';
-import { distinct, hasLogs, isRecent, type LogFacts, loggedProblems } from '../logs/logged.ts';
+import { hasLogs, isRecent, type LogFacts, loggedProblems, sortedUnique } from '../logs/logged.ts';
 import { awaitingRepeat } from './connect-gaps.ts';
 import { localize } from './localize.ts';
 
@@ -36,7 +36,7 @@ export function lateClients(facts: LogFacts, nowMs: number): FindingDraft[] {
       host,
       n: sessions.length,
       timeoutMs: timeouts.get(all[0].event.session) ?? null,
-      paths: distinct(all.map(({ where }) => where.path)),
+      paths: sortedUnique(all.map(({ where }) => where.path)),
     };
     return {
       ...aboutClient(host),

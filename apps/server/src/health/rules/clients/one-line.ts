@@ -1,7 +1,7 @@
 import type { ByLanguage, FindingText } from '@vivarium/base';
 import { LEVELS } from '../../engine/levels.ts';
 import type { FindingDraft } from '../../engine/rule.ts';
-import { aboutClients, distinct } from '../logs/logged.ts';
+import { aboutClients, sortedUnique } from '../logs/logged.ts';
 
 /** Puts the findings about several clients below one summary, because workers are usually replaced together. */
 export function inOneLine(
@@ -11,10 +11,10 @@ export function inOneLine(
 ): readonly FindingDraft[] {
   const level = LEVELS.find((each) => findings.some((part) => part.level === each));
   if (findings.length < 2 || level === undefined) return findings;
-  const { subject } = hosts.length > 0 ? aboutClients(distinct(hosts)) : (findings[0] as FindingDraft);
+  const { subject } = hosts.length > 0 ? aboutClients(sortedUnique(hosts)) : (findings[0] as FindingDraft);
   const link = { page: 'sessions', search: {} };
   // A client that is only advice must not raise the alert of the others again.
-  const units = distinct(findings.flatMap((part) => (part.level === level ? part.subject.name : [])));
+  const units = sortedUnique(findings.flatMap((part) => (part.level === level ? part.subject.name : [])));
   return [
     {
       subject,

@@ -6,7 +6,7 @@ import type { MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric } from '../../facts/mntr.ts';
 import type { MemberLogFact } from '../../facts/server-logs.ts';
 import type { ClientTraffic } from '../../facts/traffic.ts';
-import { distinct } from '../logs/logged.ts';
+import { sortedUnique } from '../logs/logged.ts';
 
 /** Clients that lose their connections again and again, with calm times in between. */
 export interface Cuts {
@@ -42,10 +42,10 @@ export function loggedDisconnects(logs: readonly MemberLogFact[], nowMs: number)
   const [first] = repeated;
   if (first === undefined) return null;
   return {
-    hosts: distinct(repeated.flatMap(({ client }) => client ?? [])),
+    hosts: sortedUnique(repeated.flatMap(({ client }) => client ?? [])),
     count: repeated.length,
     spanMs: (repeated.at(-1) ?? first).atMs - first.atMs,
-    paths: distinct(repeated.map(({ path }) => path)),
+    paths: sortedUnique(repeated.map(({ path }) => path)),
   };
 }
 

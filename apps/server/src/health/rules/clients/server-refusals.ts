@@ -11,10 +11,10 @@ import { status } from '../../facts/status.ts';
 import {
   aboutCrowd,
   aboutWriters,
-  distinct,
   isRecent,
   type LogFacts,
   loggedProblems,
+  sortedUnique,
 } from '../logs/logged.ts';
 import { LOGGED_MS } from './connect-gaps.ts';
 import { localize } from './localize.ts';
@@ -114,7 +114,7 @@ function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
     const all = loggedProblems(facts, kind).filter(
       (each) => !each.isOver && isRecent(each, nowMs, LOGGED_MS, LOGGED_MIN),
     );
-    const hosts = distinct(all.flatMap(({ event }) => event.client ?? []));
+    const hosts = sortedUnique(all.flatMap(({ event }) => event.client ?? []));
     const { about, name } = aboutWriters(facts, all);
     return all.slice(-1).map(({ where }) => ({
       ...(hosts.length === 0 ? about : aboutCrowd(hosts)),

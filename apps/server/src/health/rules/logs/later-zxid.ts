@@ -3,7 +3,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
-import { aboutCrowd, distinct, isRecent, loggedProblems, logRuleOutcome } from './logged.ts';
+import { aboutCrowd, isRecent, loggedProblems, logRuleOutcome, sortedUnique } from './logged.ts';
 
 const RECENT_MS = 120_000;
 /** A single refusal is normal when a client moves to a follower that is a moment behind. */
@@ -21,7 +21,7 @@ export const laterZxid = defineRule({
     const refused = loggedProblems(facts, 'later-zxid')
       .filter((each) => isRecent(each, nowMs, RECENT_MS, REFUSALS_MIN))
       .filter(({ member, event }) => BigInt(event.seen) > BigInt(member?.zxid ?? event.last));
-    const clients = distinct(refused.map(({ event }) => event.client));
+    const clients = sortedUnique(refused.map(({ event }) => event.client));
     const findings = refused
       .filter(({ event }) => event.client === clients[0])
       .slice(0, 1)

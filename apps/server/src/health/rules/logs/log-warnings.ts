@@ -8,7 +8,6 @@ import type { Warning } from './en.ts';
 import { localize } from './localize.ts';
 import {
   aboutWriters,
-  distinct,
   isRecent,
   type LogFacts,
   type LogFindingInput,
@@ -16,6 +15,7 @@ import {
   loggedProblems,
   logRuleOutcome,
   recurringWarnings,
+  sortedUnique,
 } from './logged.ts';
 
 const RECENT_MS = 600_000;
@@ -90,7 +90,7 @@ function tlsOnPlainPort(
   rate?: RecurrenceRate,
 ): FindingDraft[] {
   const { about, name } = aboutWriters(facts, all);
-  const hosts = distinct(all.flatMap(({ event }) => ('client' in event ? (event.client ?? []) : [])));
+  const hosts = sortedUnique(all.flatMap(({ event }) => ('client' in event ? (event.client ?? []) : [])));
   return all.slice(-1).map(({ where, event }) => ({
     ...about,
     key: event.kind,

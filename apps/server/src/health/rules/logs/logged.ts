@@ -149,7 +149,7 @@ export function aboutWriters(
       : others.length > 0
         ? aboutEnsemble(members)
         : aboutMember(only);
-  const units = distinct(all.map(({ where }) => where.name));
+  const units = sortedUnique(all.map(({ where }) => where.name));
   return { about: { ...about, isSummary: true, units }, name: units.join(', ') };
 }
 
@@ -166,7 +166,7 @@ export function aboutCrowd(hosts: readonly string[]): FindingTarget {
 }
 
 /** Returns the texts sorted, each once. */
-export function distinct(texts: readonly string[]): string[] {
+export function sortedUnique(texts: readonly string[]): string[] {
   return [...new Set(texts)].sort();
 }
 

@@ -7,11 +7,11 @@ import { isServing, status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 import {
   aboutWriters,
-  distinct,
   type LogFacts,
   type LogFindingInput,
   loggedProblems,
   logRuleOutcome,
+  sortedUnique,
   unresolvedProblems,
 } from './logged.ts';
 
@@ -45,7 +45,7 @@ function unreachedBy(
   all: readonly LogFindingInput<'peer-unreachable'>[],
   target: MemberView,
 ): FindingDraft[] {
-  const name = distinct(all.map(({ where }) => where.name)).join(', ');
+  const name = sortedUnique(all.map(({ where }) => where.name)).join(', ');
   return all.slice(-1).map(({ where, event: { address, cause } }) => ({
     ...aboutMember(target),
     texts: localize(({ peerUnreachable: t }) => ({
@@ -74,7 +74,7 @@ export const peerUnreachable = defineRule({
         isPasted || (!isExplained && (member === null ? facts.status.members : [member]).some(isElecting)),
     );
     const { about, name } = aboutWriters(facts, all);
-    const addresses = distinct(all.map(({ event }) => event.address)).join(', ');
+    const addresses = sortedUnique(all.map(({ event }) => event.address)).join(', ');
     const shown = all.find(({ event }) => event.cause === 'unresolved') ?? all[0];
     const findings = (shown === undefined ? [] : [shown]).map(
       ({ where, event: { cause } }): FindingDraft => ({
