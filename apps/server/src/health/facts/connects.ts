@@ -1,7 +1,7 @@
 import { Samples, type TimedSample } from '@vivarium/base';
 import type { Collector } from '../engine/collector.ts';
 import type { MemberIdentity } from '../engine/subjects.ts';
-import { type Metrics, metric, mntr, summary } from './mntr.ts';
+import { type Metrics, metric, mntr, summaryMetric } from './mntr.ts';
 
 /** No rate is computed for a shorter time, ms. */
 const SPAN_MIN_MS = 8_000;
@@ -71,7 +71,7 @@ function stepOf(
   { atMs, value }: TimedSample<Metrics>,
 ): ConnectStep {
   const rose = (read: (of: Metrics) => number | null): number => (read(value) ?? 0) - (read(old.value) ?? 0);
-  const closes = (of: Metrics): number | null => summary(of, 'close_session_prep_time', 'count');
+  const closes = (of: Metrics): number | null => summaryMetric(of, 'close_session_prep_time', 'count');
   const seesAll =
     /^(leader|standalone)$/.test(value.get('zk_server_state') ?? '') &&
     closes(value) !== null &&
@@ -83,7 +83,7 @@ function stepOf(
     requests: rose((of) => metric(of, 'connection_request_count')),
     resumed: rose((of) => metric(of, 'connection_revalidate_count')),
     gained: rose((of) => metric(of, 'num_alive_connections')),
-    updates: rose((of) => summary(of, 'updatelatency', 'count')),
+    updates: rose((of) => summaryMetric(of, 'updatelatency', 'count')),
     opened: seesAll ? rose(closes) + rose((of) => metric(of, 'global_sessions')) : null,
     closed: seesAll ? rose(closes) : null,
     outstanding: metric(value, 'outstanding_requests') ?? 0,

@@ -67,6 +67,6 @@ export function metric(metrics: Metrics, name: string): number | null {
 }
 
 /** Returns the count or the sum of a summary such as `fsynctime`, under its name with either metrics provider. */
-export function summary(metrics: Metrics, name: string, part: 'count' | 'sum'): number | null {
+export function summaryMetric(metrics: Metrics, name: string, part: 'count' | 'sum'): number | null {
   return metric(metrics, `${part === 'count' ? 'cnt' : 'sum'}_${name}`) ?? metric(metrics, `${name}_${part}`);
 }

@@ -3,7 +3,7 @@ import { HOUR_MS, seenCause } from '@vivarium/timeline';
 import { STALL_MS } from '../../source/server-logs/log-event.ts';
 import type { Collector } from '../engine/collector.ts';
 import type { MemberIdentity } from '../engine/subjects.ts';
-import { type Metrics, metric, mntr, summary } from './mntr.ts';
+import { type Metrics, metric, mntr, summaryMetric } from './mntr.ts';
 import { type Poll, polls } from './polls.ts';
 import { status } from './status.ts';
 
@@ -158,7 +158,7 @@ function intervalOf(
 }
 
 function figuresOf(name: string, metrics: Metrics, atMs: number): MemberDurations | null {
-  const [ms, count] = [summary(metrics, name, 'sum'), summary(metrics, name, 'count')];
+  const [ms, count] = [summaryMetric(metrics, name, 'sum'), summaryMetric(metrics, name, 'count')];
   // The Prometheus provider reports no maximum.
   const maxMs = metric(metrics, `max_${name}`);
   if (maxMs === null || ms === null || count === null) return null;

@@ -1,7 +1,7 @@
 import type { Collector } from '../engine/collector.ts';
 import type { MemberIdentity } from '../engine/subjects.ts';
 import { dirs } from './commands.ts';
-import { type Metrics, metric, mntr, summary } from './mntr.ts';
+import { type Metrics, metric, mntr, summaryMetric } from './mntr.ts';
 import { notReported } from './status.ts';
 
 /** The sizes of a member's folders, and what it had written before they were measured. */
@@ -56,5 +56,5 @@ export const storedFiles: Collector<readonly StoredFiles[]> = {
 };
 
 function syncsOf(metrics: Metrics): number {
-  return summary(metrics, 'fsynctime', 'count') ?? 0;
+  return summaryMetric(metrics, 'fsynctime', 'count') ?? 0;
 }

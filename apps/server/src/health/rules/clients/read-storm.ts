@@ -2,7 +2,7 @@ import { count, plain } from '@vivarium/base';
 import { ensembleRates } from '../../../source/four-letter/load-rates.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
-import { mntr, summary } from '../../facts/mntr.ts';
+import { mntr, summaryMetric } from '../../facts/mntr.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { traffic } from '../../facts/traffic.ts';
 import {
@@ -49,7 +49,7 @@ export const readStorm = defineRule({
       const serving = mntr.filter(({ member }) => clients.some((each) => each.member.id === member.id));
       // Bursts of writes that end with a read look like reads in `cons`, so the members must have counted them too.
       const counted = serving.map((answer) =>
-        counterRate(answer, (of) => summary(of, 'readlatency', 'count')),
+        counterRate(answer, (of) => summaryMetric(of, 'readlatency', 'count')),
       );
       const isCounted = areCounted(clients, serving);
       if (isCounted && counted.reduce<number>((sum, rate) => sum + (rate ?? Infinity), 0) < perSecond / 2)

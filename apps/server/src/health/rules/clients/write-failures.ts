@@ -1,6 +1,6 @@
 import { countsNamespaces } from '../../../source/four-letter/load-rates.ts';
 import type { MemberAnswer } from '../../facts/member-history.ts';
-import { type Metrics, metric, summary } from '../../facts/mntr.ts';
+import { type Metrics, metric, summaryMetric } from '../../facts/mntr.ts';
 import type { ClientTraffic } from '../../facts/traffic.ts';
 import { areCounted, counterRate, pathRates, windowStart } from './busy-hosts.ts';
 
@@ -53,7 +53,7 @@ function estimateOf(answers: readonly MemberAnswer<Metrics>[]): WriteFailures['e
   let succeeded = 0;
   for (const answer of answers) {
     const paths = pathRates(answer);
-    const updates = counterRate(answer, (of) => summary(of, 'updatelatency', 'count'));
+    const updates = counterRate(answer, (of) => summaryMetric(of, 'updatelatency', 'count'));
     if (paths === null || updates === null) return null;
     // Opening and closing a session are writes without a path.
     const sessions = 2 * (counterRate(answer, (of) => metric(of, 'connection_request_count')) ?? 0);

@@ -5,7 +5,7 @@ import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft, type RuleOutcome } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
-import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
+import { type Metrics, metric, mntr, summaryMetric } from '../../facts/mntr.ts';
 import { longestWait, POLLS_RETENTION_MS, polls, stallsIn } from '../../facts/polls.ts';
 import { stallOf, stalls } from '../../facts/stalls.ts';
 import { notReported } from '../../facts/status.ts';
@@ -41,7 +41,7 @@ export const memberPauses = defineRule({
     for (const { member, polls: recent } of polls) {
       const { name } = member;
       const answer = answers.find((each) => each.member.id === member.id);
-      const samples = answer === undefined ? null : summary(answer.value, PAUSES, 'count');
+      const samples = answer === undefined ? null : summaryMetric(answer.value, PAUSES, 'count');
       const late = stallsIn(recent);
       const waitedMs = longestWait(recent);
       isMonitored &&= (samples ?? 0) > 0;
@@ -104,7 +104,7 @@ export const memberPauses = defineRule({
 });
 
 function pausesOf(answer: MemberAnswer<Metrics>) {
-  const paused = counterIncrease(answer, (each) => summary(each, PAUSES, 'sum'), WINDOW_MS);
+  const paused = counterIncrease(answer, (each) => summaryMetric(each, PAUSES, 'sum'), WINDOW_MS);
   if (paused === null) return null;
   const longestOf = (metrics: Metrics): number | null => metric(metrics, `max_${PAUSES}`);
   // The Prometheus provider reports no maximum.

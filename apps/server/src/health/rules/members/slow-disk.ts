@@ -4,7 +4,7 @@ import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { counterIncrease } from '../../facts/member-history.ts';
-import { mntr, summary } from '../../facts/mntr.ts';
+import { mntr, summaryMetric } from '../../facts/mntr.ts';
 import { stallOf, stalls } from '../../facts/stalls.ts';
 import { notReported } from '../../facts/status.ts';
 import { localize } from './localize.ts';
@@ -30,12 +30,12 @@ export const slowDisk = defineRule({
     let slowestMs = 0;
     for (const answer of mntr) {
       const { member, value: metrics } = answer;
-      const syncs = counterIncrease(answer, (each) => summary(each, 'fsynctime', 'count'), WINDOW_MS);
-      const took = counterIncrease(answer, (each) => summary(each, 'fsynctime', 'sum'), WINDOW_MS);
+      const syncs = counterIncrease(answer, (each) => summaryMetric(each, 'fsynctime', 'count'), WINDOW_MS);
+      const took = counterIncrease(answer, (each) => summaryMetric(each, 'fsynctime', 'sum'), WINDOW_MS);
       const isRecent = syncs !== null && took !== null && syncs.by > 0;
       // Without recent syncs, the average since the member's start can pass it, but not accuse it.
-      const n = isRecent ? syncs.by : summary(metrics, 'fsynctime', 'count');
-      const sumMs = isRecent ? took.by : summary(metrics, 'fsynctime', 'sum');
+      const n = isRecent ? syncs.by : summaryMetric(metrics, 'fsynctime', 'count');
+      const sumMs = isRecent ? took.by : summaryMetric(metrics, 'fsynctime', 'sum');
       const ms = Math.round((sumMs ?? 0) / Math.max(1, n ?? 0));
       slowestMs = Math.max(slowestMs, ms);
       const stall = stallOf(stalled, member, 'fsync');

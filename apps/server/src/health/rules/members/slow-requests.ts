@@ -1,7 +1,7 @@
 import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
-import { mntr, summary } from '../../facts/mntr.ts';
+import { mntr, summaryMetric } from '../../facts/mntr.ts';
 import { type Poll, polls } from '../../facts/polls.ts';
 import { stallOf, stalls } from '../../facts/stalls.ts';
 import { isServing, unansweredGaps } from '../../facts/status.ts';
@@ -21,7 +21,7 @@ export const slowRequests = defineRule({
   needs: { polls },
   uses: { mntr, stalls },
   check({ polls, mntr = [], stalls: stalled }, { limit }) {
-    const timed = mntr.filter(({ value }) => summary(value, 'fsynctime', 'count') !== null);
+    const timed = mntr.filter(({ value }) => summaryMetric(value, 'fsynctime', 'count') !== null);
     const others = polls.filter(({ member }) => !timed.some((each) => each.member.id === member.id));
     const long = polls.flatMap((each): FindingDraft[] => {
       const stall = stallOf(stalled, each.member, 'request');

@@ -4,7 +4,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { dirs } from '../../facts/commands.ts';
 import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
-import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
+import { type Metrics, metric, mntr, summaryMetric } from '../../facts/mntr.ts';
 import { apacheRelease, isWithin } from '../../facts/releases.ts';
 import { notReported, status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
@@ -79,7 +79,7 @@ function pileOf(sizes: MemberAnswer<Sizes>, metrics: MemberAnswer<Metrics>, isSw
   const totals = sizes.history.map(({ value }) => totalOf(value));
   if (totals.some((total, index) => total < 0.9 * (totals[index - 1] ?? 0))) return null;
   const snapshotsOf = (value: Sizes): number | null => (isSwapped ? value.logBytes : value.dataBytes);
-  const writtenOf = (value: Metrics): number | null => summary(value, 'snapshottime', 'count');
+  const writtenOf = (value: Metrics): number | null => summaryMetric(value, 'snapshottime', 'count');
   const dataBytes = metric(metrics.value, 'approximate_data_size') ?? 0;
   const treeBytes = Math.max(512, dataBytes + NODE_BYTES * (metric(metrics.value, 'znode_count') ?? 0));
   const grown = counterIncrease(sizes, snapshotsOf, DAY_MS);
