@@ -1,5 +1,5 @@
 import { PLANT_SIBLINGS_MAX } from '@vivarium/contract';
-import type { Recency } from '../features/outline/recency.ts';
+import type { RecencyTracker } from '../features/outline/recency.ts';
 
 /**
  * Chooses which children of a znode to draw, and returns them sorted by name. Prefers the most recently changed
@@ -8,7 +8,7 @@ import type { Recency } from '../features/outline/recency.ts';
 export function chooseChildren(
   parent: string,
   names: readonly string[],
-  recency: Recency,
+  recency: RecencyTracker,
   alive: ReadonlySet<string>,
 ): string[] {
   if (names.length <= PLANT_SIBLINGS_MAX) return [...names].sort();

@@ -5,7 +5,7 @@ import {
   LISTED_CHILDREN_MAX,
   type NodeCache,
 } from '../features/outline/node-cache.ts';
-import { Recency } from '../features/outline/recency.ts';
+import { RecencyTracker } from '../features/outline/recency.ts';
 import { Redrawer } from '../features/outline/redrawer.ts';
 import type { StreamHub } from '../stream/hub.ts';
 import type { TreeIndex } from '../tree/index/tree-index.ts';
@@ -26,7 +26,7 @@ const DEPTH_MAX = 8;
  */
 export class Plant {
   readonly #hub: StreamHub;
-  readonly #recency = new Recency();
+  readonly #recency = new RecencyTracker();
   readonly #redrawer: Redrawer<PlantNode[]>;
   #view: PlantView | null = null;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Recency } from '../../src/features/outline/recency.ts';
+import { RecencyTracker } from '../../src/features/outline/recency.ts';
 import { chooseChildren } from '../../src/released/plant-choice.ts';
 
 const names = (count: number) =>
@@ -7,11 +7,11 @@ const names = (count: number) =>
 
 describe('children drawn in the background', () => {
   it('are all of them, by name, if there are few', () => {
-    expect(chooseChildren('/a', ['c', 'b'], new Recency(), new Set())).toEqual(['b', 'c']);
+    expect(chooseChildren('/a', ['c', 'b'], new RecencyTracker(), new Set())).toEqual(['b', 'c']);
   });
 
   it('are the most recently changed ones if there are many', () => {
-    const recency = new Recency();
+    const recency = new RecencyTracker();
     recency.touch('/a/n40', 10);
     recency.touch('/a/n30', 20);
     const chosen = chooseChildren('/a', names(50), recency, new Set());
@@ -19,11 +19,13 @@ describe('children drawn in the background', () => {
   });
 
   it('include those with recent changes below them', () => {
-    const chosen = chooseChildren('/', names(50), new Recency(), new Set(['/n49']));
+    const chosen = chooseChildren('/', names(50), new RecencyTracker(), new Set(['/n49']));
     expect(chosen).toContain('n49');
   });
 
   it('include /zookeeper only if there is room', () => {
-    expect(chooseChildren('/', ['zookeeper', ...names(7)], new Recency(), new Set())).toEqual(names(7));
+    expect(chooseChildren('/', ['zookeeper', ...names(7)], new RecencyTracker(), new Set())).toEqual(
+      names(7),
+    );
   });
 });

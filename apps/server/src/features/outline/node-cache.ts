@@ -4,7 +4,7 @@ import { isKeeperTop } from '../../tree/client-tree.ts';
 import { type KindSource, type NodeKind, nodeKind } from '../../tree/node-kind.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { holders } from './holders.ts';
-import type { Recency } from './recency.ts';
+import type { RecencyTracker } from './recency.ts';
 
 /** If a node has more children than this, their names are not read. */
 export const LISTED_CHILDREN_MAX = 1_000;
@@ -55,7 +55,11 @@ export class NodeCache {
   }
 
   /** Converts a znode to the form that pages draw. */
-  async draw(path: string, { stat, made, names }: CachedOutlineNode, recency: Recency): Promise<PlantNode> {
+  async draw(
+    path: string,
+    { stat, made, names }: CachedOutlineNode,
+    recency: RecencyTracker,
+  ): Promise<PlantNode> {
     const isEphemeral = made.kind === 'ephemeral';
     const siblings = isEphemeral ? (await this.read(parentOf(path)))?.names : null;
     return {

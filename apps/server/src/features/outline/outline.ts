@@ -6,7 +6,7 @@ import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
 import type { NodeCache } from './node-cache.ts';
 import { readOutline } from './read-outline.ts';
-import { Recency } from './recency.ts';
+import { RecencyTracker } from './recency.ts';
 import { Redrawer } from './redrawer.ts';
 import type { TreeSource } from './tree-source.ts';
 import { WriteRates } from './write-rates.ts';
@@ -42,7 +42,7 @@ export interface OutlineDeps {
  */
 export class Outline {
   readonly #deps: OutlineDeps;
-  readonly #recency = new Recency();
+  readonly #recency = new RecencyTracker();
   readonly #rates = new WriteRates();
   readonly #redrawer: Redrawer<OutlineView>;
   readonly #idle: ReturnType<typeof setInterval>;

@@ -9,7 +9,7 @@ import {
 import { isWithin } from '@vivarium/jute';
 import { divide, OWN_NODES, partsOf } from './choose-applications.ts';
 import type { NodeCache } from './node-cache.ts';
-import type { Recency } from './recency.ts';
+import type { RecencyTracker } from './recency.ts';
 import { recipeStateOf } from './recipe-state.ts';
 import { readSmallTree } from './small-tree.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
@@ -41,7 +41,7 @@ interface CountedWrites {
 export interface OutlineSources {
   readonly atMs: number;
   readonly known: NodeCache;
-  readonly recency: Recency;
+  readonly recency: RecencyTracker;
   /** Total number of znodes; null if unknown. */
   readonly nodeCount: number | null;
   /** Returns a source of subtree sizes, for a tree that is too large to read completely. */

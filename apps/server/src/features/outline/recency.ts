@@ -4,7 +4,7 @@ const PATHS_MAX = 2_000;
 const EVICTED_AT_ONCE = 500;
 
 /** Remembers when each znode last changed, and in which order. */
-export class Recency {
+export class RecencyTracker {
   readonly #changedAtMs = new Map<string, number>();
 
   touch(path: string, atMs: number): void {

@@ -6,7 +6,7 @@ import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { IndexView } from '../../tree/index/view.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
 import { NodeCache } from './node-cache.ts';
-import type { Recency } from './recency.ts';
+import type { RecencyTracker } from './recency.ts';
 
 /** A change of an ACL sends no event, so the drawn znodes are checked at this age, ms. */
 const MAX_AGE_MS = 60_000;
@@ -15,7 +15,7 @@ export interface RedrawerOptions<T> {
   readonly hub: StreamHub;
   readonly index: TreeIndex;
   readonly kindOf: KindSource;
-  readonly recency: Recency;
+  readonly recency: RecencyTracker;
   /** Whether a page shows the drawing. */
   readonly isSeen: () => boolean;
   /** Returns how long to wait before the next update, ms. */

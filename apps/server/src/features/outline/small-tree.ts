@@ -3,7 +3,7 @@ import { joinPath, parentOrNull } from '@vivarium/jute';
 import { collect } from '../../tree/walk.ts';
 import { OWN_NODES } from './choose-applications.ts';
 import type { CachedOutlineNode, NodeCache } from './node-cache.ts';
-import type { Recency } from './recency.ts';
+import type { RecencyTracker } from './recency.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
 const READS_IN_FLIGHT = 16;
@@ -18,7 +18,10 @@ export interface SmallTree {
  * Reads every znode except the internal ones of ZooKeeper and Vivarium. Returns null if the tree has more than
  * `OUTLINE_NODES_MAX` such znodes, which is too many to draw.
  */
-export async function readSmallTree(nodeCache: NodeCache, recency: Recency): Promise<SmallTree | null> {
+export async function readSmallTree(
+  nodeCache: NodeCache,
+  recency: RecencyTracker,
+): Promise<SmallTree | null> {
   let isTooWide = false;
   const visit = async (path: string) => {
     const found = await nodeCache.read(path);

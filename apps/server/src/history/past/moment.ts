@@ -5,7 +5,7 @@ import { ApplicationRegistry } from '../../features/applications/application-reg
 import { countedSource } from '../../features/outline/counted-source.ts';
 import { NodeCache } from '../../features/outline/node-cache.ts';
 import { readOutline } from '../../features/outline/read-outline.ts';
-import { Recency } from '../../features/outline/recency.ts';
+import { RecencyTracker } from '../../features/outline/recency.ts';
 import { PastRecipes } from '../../features/recipes/past-recipes.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
 import { maskedSource } from '../../source/masked-source.ts';
@@ -56,7 +56,7 @@ export function readersOf(
     return readOutline({
       atMs: deps.wallMs(),
       known: new NodeCache(tree, reader.kindOf),
-      recency: new Recency(),
+      recency: new RecencyTracker(),
       nodeCount: replica.nodeCount,
       async sizes() {
         await counts.ready();
