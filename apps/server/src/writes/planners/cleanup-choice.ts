@@ -14,7 +14,7 @@ import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { readSubtree, STATS_ONLY, type SubtreeNode, syncWithLeader, upToDate } from '../jobs/read-subtree.ts';
 import { selectedTops } from '../jobs/selection.ts';
-import { everythingOf, mismatch } from '../plans/step.ts';
+import { everythingOf, mismatchCode } from '../plans/step.ts';
 import { CleanupNotes } from './cleanup-notes.ts';
 import { type CurrentSelection, readSelection } from './read-selection.ts';
 
@@ -225,7 +225,7 @@ async function subtreeOf(
         if (fault !== null) why ??= 'hidden';
         else if (made.kind === 'ephemeral' && !job.spec.body.inUseToo) why ??= 'inUse';
         else if (isProtected(path)) why ??= 'protected';
-        else if (path === top && mismatch(everythingOf(listed), stat) !== null) why ??= 'changedSince';
+        else if (path === top && mismatchCode(everythingOf(listed), stat) !== null) why ??= 'changedSince';
         else if (hasChanged(path, stat)) why ??= 'changedSince';
         candidates.push({ path, stat, made });
       }

@@ -6,7 +6,7 @@ import { syncWithLeader } from '../jobs/read-subtree.ts';
 import { type CurrentNodeResult, currentReaderOf } from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
-import { type ChangeStep, contentOf, mismatch } from '../plans/step.ts';
+import { type ChangeStep, contentOf, mismatchCode } from '../plans/step.ts';
 import { StepChecks, warned } from '../plans/step-checks.ts';
 import { toUndoChange } from '../plans/undo-needs.ts';
 import { breaksJson } from './replace-plan.ts';
@@ -53,7 +53,7 @@ async function stepOf(
 ): Promise<ChangeStep | string> {
   if (node === null) return 'NONODE';
   if (node === 'NOAUTH' || node.data === undefined) return 'NOAUTH';
-  const conflict = mismatch({ czxid: Number(czxid), version }, node.stat);
+  const conflict = mismatchCode({ czxid: Number(czxid), version }, node.stat);
   if (conflict !== null) return conflict;
   const before = Buffer.from(node.data ?? []);
   const after = Buffer.from(data, 'base64');

@@ -141,7 +141,7 @@ export function withoutChildren({
 }
 
 /** Returns the code that says how a znode differs from what is expected; null if it does not. */
-export function mismatch(
+export function mismatchCode(
   expects: ExpectedStat,
   current: Stat,
 ): 'RECREATED' | 'NOTEMPTY' | 'BADVERSION' | null {

@@ -4,7 +4,7 @@ import { joinPath, parentOf, type Stat } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import type { CurrentNode } from '../plans/current-node.ts';
-import { type DeleteStep, mismatch } from '../plans/step.ts';
+import { type DeleteStep, mismatchCode } from '../plans/step.ts';
 import type { Obstacle } from './evaluate-step.ts';
 import type { JobWrite } from './job-writes.ts';
 import { deleteWrite, recreationOf, sendDelete } from './step-writes.ts';
@@ -76,7 +76,7 @@ export function racingDelete(path: string, first: CurrentNode): JobWrite<Stat> {
   let last = first;
   const read = async (client: ZooKeeper): Promise<void> => {
     const { data, stat } = await client.getData(path);
-    const code = mismatch({ czxid, aversion }, stat);
+    const code = mismatchCode({ czxid, aversion }, stat);
     if (code !== null) throw apiError(code);
     last = { ...first, data, stat };
   };

@@ -10,7 +10,7 @@ import {
   type CreateStep,
   type DeleteStep,
   isAtomic,
-  mismatch,
+  mismatchCode,
   type WriteStep,
   withoutChildren,
 } from '../plans/step.ts';
@@ -207,7 +207,7 @@ class Run {
       async ({ path, expects, bytes }): Promise<Obstacle | null> => {
         const stat = await this.#maker.stat(path, bytes);
         if (typeof stat === 'string') return stat === 'NONODE' && !this.#hasDeleted ? changed(stat) : null;
-        const code = mismatch(
+        const code = mismatchCode(
           this.#hasDeleted && expects.numChildren !== 0 ? withoutChildren(expects) : expects,
           stat,
         );

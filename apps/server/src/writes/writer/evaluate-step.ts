@@ -8,7 +8,7 @@ import {
   type ChangeStep,
   type CreateStep,
   type DeleteStep,
-  mismatch,
+  mismatchCode,
   type WriteStep,
   withoutChildren,
 } from '../plans/step.ts';
@@ -116,7 +116,7 @@ function evaluateDelete({ expects, unheard }: DeleteStep, current: CurrentNode):
   }
   // The job itself deletes the children of a znode that had any. An unfinished znode lacks its last ACL version.
   const own = expects.numChildren === 0 ? expects : withoutChildren(expects);
-  const code = mismatch(
+  const code = mismatchCode(
     current.isUnfinished ? { ...own, aversion: current.stat.aversion } : own,
     current.stat,
   );

@@ -9,7 +9,7 @@ import { afterLostReply } from '../guard/lost-reply.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { cheapStat } from '../plans/current-node.ts';
-import { type ExpectedStat, mismatch } from '../plans/step.ts';
+import { type ExpectedStat, mismatchCode } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import type { UndoStep } from '../undo/undo-step.ts';
 import { requireConfirmed, TOO_LARGE_DATA, transactionBytes } from '../znodes/write-limits.ts';
@@ -176,7 +176,7 @@ function withLastCheck<T>(
     const check = async (): Promise<void> => {
       synced ??= client.sync('/');
       const [, stat] = await Promise.all([synced, cheapStat(tree, intent.path, oldBytes)]);
-      const code = stat === 'NONODE' ? stat : stat === 'NOAUTH' ? null : mismatch(expects, stat);
+      const code = stat === 'NONODE' ? stat : stat === 'NOAUTH' ? null : mismatchCode(expects, stat);
       if (code !== null) throw apiError(code);
     };
     return { intent, before: check, write: send };

@@ -1,6 +1,6 @@
 import { inParallel } from '@vivarium/base';
 import { parentOf, type Stat } from '@vivarium/jute';
-import { type CreateStep, mismatch, type WriteStep } from '../plans/step.ts';
+import { type CreateStep, mismatchCode, type WriteStep } from '../plans/step.ts';
 
 const IN_FLIGHT = 32;
 
@@ -30,7 +30,7 @@ export class NewParents {
       const { czxid, children } = parent;
       const stat = await statOf(path);
       const expects = { czxid, aversion: 0, cversion: children, numChildren: children };
-      return stat !== null && mismatch(expects, stat) === null ? [path] : [];
+      return stat !== null && mismatchCode(expects, stat) === null ? [path] : [];
     });
     const untouched = new Set(found.flat());
     const missing = new Set<string>();

@@ -15,7 +15,7 @@ import {
   type DeleteStep,
   isAtomic,
   isCheck,
-  mismatch,
+  mismatchCode,
   type WriteStep,
 } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
@@ -134,7 +134,8 @@ export class StepRunner {
       const path = parentOf(step.path);
       if (!parents.has(path)) parents.set(path, this.#maker.readAcl(path));
       const parent = await parents.get(path);
-      const isSame = parent === 'NOAUTH' || (parent != null && mismatch(step.parent, parent.stat) === null);
+      const isSame =
+        parent === 'NOAUTH' || (parent != null && mismatchCode(step.parent, parent.stat) === null);
       return { step, now, verdict: isSame ? verdict : changed('PARENT_CHANGED') };
     });
     return Promise.all(evaluated);
