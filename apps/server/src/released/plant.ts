@@ -10,7 +10,7 @@ import { Redrawer } from '../features/outline/redrawer.ts';
 import type { StreamHub } from '../stream/hub.ts';
 import type { TreeIndex } from '../tree/index/tree-index.ts';
 import type { KindSource } from '../tree/node-kind.ts';
-import { collect } from '../tree/walk.ts';
+import { collectFromTree } from '../tree/walk.ts';
 import { chooseChildren } from './plant-choice.ts';
 
 /** Shortest time between two updates of the tree drawing, ms. */
@@ -67,7 +67,7 @@ export class Plant {
         next: this.#branches(path, node, alive),
       };
     };
-    const { found: drawn } = await collect(visit, READS_IN_FLIGHT, (level, { depth, found }) => {
+    const { found: drawn } = await collectFromTree(visit, READS_IN_FLIGHT, (level, { depth, found }) => {
       // If there is not enough room, recently changed nodes come first.
       level.sort((a, b) => Number(alive.has(b)) - Number(alive.has(a)));
       return depth > DEPTH_MAX ? [] : level.slice(0, PLANT_NODES_MAX - found.length);

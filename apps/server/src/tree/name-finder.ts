@@ -14,7 +14,7 @@ import type { TreeIndex } from './index/tree-index.ts';
 import type { IndexView } from './index/view.ts';
 import type { Replica, ReplicaSource } from './replica.ts';
 import { namesOf, orNull, type TreeReader } from './tree-reader.ts';
-import { collect } from './walk.ts';
+import { collectFromTree } from './walk.ts';
 
 /** Maximum number of matches to collect from the replica. */
 const HITS_MAX = 100_000;
@@ -88,7 +88,7 @@ async function readNames(tree: TreeReader): Promise<Listing> {
     const next = orNull(await namesOf(tree, path))?.map((name) => joinPath(path, name)) ?? [];
     return { found: next, next };
   };
-  const { found, isPartial } = await collect(visit, READS_IN_FLIGHT, (level, { visits }) =>
+  const { found, isPartial } = await collectFromTree(visit, READS_IN_FLIGHT, (level, { visits }) =>
     level.slice(0, READS_MAX - visits),
   );
   return { paths: found.flat(), isComplete: !isPartial };

@@ -16,7 +16,7 @@ export interface WalkResult<T> {
  * Walks the whole tree, `size` znodes at a time, and collects the results. `select` chooses the paths to visit of each
  * level.
  */
-export async function collect<T>(
+export async function collectFromTree<T>(
   visit: Visit<T>,
   size: number,
   select: (level: string[], soFar: Readonly<WalkResult<T>>) => readonly string[],

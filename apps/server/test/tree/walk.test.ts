@@ -1,6 +1,6 @@
 import { joinPath } from '@vivarium/jute';
 import { expect, it } from 'vitest';
-import { collect, type Visit } from '../../src/tree/walk.ts';
+import { collectFromTree, type Visit } from '../../src/tree/walk.ts';
 
 const CHILDREN: Readonly<Record<string, readonly string[]>> = {
   '/': ['a', 'gone', 'b'],
@@ -17,7 +17,8 @@ const visit: Visit<string> = async (path) => {
 };
 
 it('reports a collected walk as partial only if a path was left out', async () => {
-  const upTo = (most: number) => collect(visit, 2, (level, { visits }) => level.slice(0, most - visits));
+  const upTo = (most: number) =>
+    collectFromTree(visit, 2, (level, { visits }) => level.slice(0, most - visits));
   expect(await upTo(7)).toMatchObject({ visits: 7, depth: 3, isPartial: false });
   expect(await upTo(5)).toMatchObject({ found: ['/', '/a', '/b', '/a/1'], visits: 5, isPartial: true });
 });

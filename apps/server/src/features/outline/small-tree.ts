@@ -1,6 +1,6 @@
 import { OUTLINE_NODES_MAX, type PlantNode } from '@vivarium/contract';
 import { joinPath, parentOrNull } from '@vivarium/jute';
-import { collect } from '../../tree/walk.ts';
+import { collectFromTree } from '../../tree/walk.ts';
 import { OWN_NODES } from './choose-applications.ts';
 import type { CachedOutlineNode, NodeCache } from './node-cache.ts';
 import type { RecencyTracker } from './recency.ts';
@@ -30,7 +30,7 @@ export async function readSmallTree(
     const children = [...(found.names ?? [])].sort().map((name) => joinPath(path, name));
     return { found: { path, found }, next: children.filter((child) => !OWN_NODES.has(child)) };
   };
-  const { found: read, isPartial } = await collect(visit, READS_IN_FLIGHT, (level, { found }) =>
+  const { found: read, isPartial } = await collectFromTree(visit, READS_IN_FLIGHT, (level, { found }) =>
     isTooWide || found.length + level.length > OUTLINE_NODES_MAX + 1 ? [] : level,
   );
   if (isTooWide || isPartial) return null;

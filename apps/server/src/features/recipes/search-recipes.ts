@@ -5,7 +5,7 @@ import { isWithin, joinPath, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { isSession } from '../../tree/node-kind.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
-import { collect, type Visit } from '../../tree/walk.ts';
+import { collectFromTree, type Visit } from '../../tree/walk.ts';
 import { isIdleLine } from './claims-path.ts';
 import { examine } from './recipe-reader.ts';
 
@@ -69,7 +69,7 @@ export async function searchRecipes(
     const children = names.slice(0, widthMax).map((name) => joinPath(path, name));
     return { found, next: children.filter((child) => !NOT_SEARCHED.has(child) && !isIdleLine(child)) };
   };
-  const { found, visits, isPartial } = await collect(visit, IN_FLIGHT, (level, { depth, visits }) => {
+  const { found, visits, isPartial } = await collectFromTree(visit, IN_FLIGHT, (level, { depth, visits }) => {
     if (isAll) return level;
     return depth > DEPTH_MAX ? [] : level.slice(0, nodesMax - visits);
   });

@@ -6,7 +6,7 @@ import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { IndexView } from '../../tree/index/view.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { namesOf, type TreeReader } from '../../tree/tree-reader.ts';
-import { collect } from '../../tree/walk.ts';
+import { collectFromTree } from '../../tree/walk.ts';
 
 const ZNODES_MAX = 10_000;
 /** A folder with more children is not listed, so that it cannot use up `ZNODES_MAX` alone. */
@@ -91,8 +91,10 @@ export async function searchOwners(tree: TreeReader, znodesMax = ZNODES_MAX): Pr
     if (names === null || typeof names === 'string') return null;
     return { found: null, next: names.map((name) => joinPath(path, name)).filter(isSearched) };
   };
-  const { found, isPartial } = await collect<OwnedZnode | null>(visit, READS_IN_FLIGHT, (level, { visits }) =>
-    level.slice(0, znodesMax - visits),
+  const { found, isPartial } = await collectFromTree<OwnedZnode | null>(
+    visit,
+    READS_IN_FLIGHT,
+    (level, { visits }) => level.slice(0, znodesMax - visits),
   );
   return { owned: found.filter((each) => each !== null), isPartial: isPartial || isCut };
 }

@@ -8,7 +8,7 @@ import { ChangeTimes } from '../../tree/listing/change-times.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import { orNull, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
 import { UsageEvaluator, whyOwned } from '../../tree/unused.ts';
-import { collect, type Visit } from '../../tree/walk.ts';
+import { collectFromTree, type Visit } from '../../tree/walk.ts';
 import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
@@ -148,7 +148,8 @@ async function sampleStats(job: Job<'cleanupPlan'>, { tree }: JobContext): Promi
     const listed = isListed ? orNull(await job.withRetry(() => tree.children(path))) : null;
     return { found: stat, next: (listed?.children ?? []).map((name) => joinPath(path, name)) };
   };
-  return (await collect(visit, 16, (level, { visits }) => level.slice(0, SAMPLE_NODES - visits))).found;
+  return (await collectFromTree(visit, 16, (level, { visits }) => level.slice(0, SAMPLE_NODES - visits)))
+    .found;
 }
 
 /** Returns the tops of the selected subtrees with their current stats. */

@@ -1,7 +1,7 @@
 import { APPLICATIONS, type ApplicationInstance, MANY_NAMES, type TreeSample } from '@vivarium/applications';
 import { joinPath, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
-import { collect } from '../../../tree/walk.ts';
+import { collectFromTree } from '../../../tree/walk.ts';
 
 /** Roots down to this depth are found, such as `/chroot/service/pg`, or the result says that it is partial. */
 const SURE_DEPTH = 3;
@@ -34,7 +34,7 @@ export async function findApplications(tree: TreeSample): Promise<DetectedApplic
     isPartial ||= isSure && (result.found.isPartial || tree.isSpent === true);
     return result;
   };
-  const { found } = await collect(visit, IN_FLIGHT, (level, { depth }) => {
+  const { found } = await collectFromTree(visit, IN_FLIGHT, (level, { depth }) => {
     isSure = depth <= SURE_DEPTH;
     isPartial ||= isSure && level.length > LEVEL_MAX;
     return depth > DEPTH_MAX || tree.isSpent ? [] : level.slice(0, LEVEL_MAX);
