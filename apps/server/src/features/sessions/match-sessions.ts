@@ -11,7 +11,7 @@ const LINE_WORDS = 4;
  *
  * If no session matches and the text may be a pasted log line, returns the sessions whose address is in that line.
  */
-export function matching(
+export function matchingSessions(
   sessions: readonly SessionView[],
   query: SessionSearch,
   matches: readonly string[],

@@ -12,7 +12,7 @@ import {
   type SessionView,
 } from '@vivarium/contract';
 import { memoized } from '../../base/memoized.ts';
-import { matching } from './match-sessions.ts';
+import { matchingSessions } from './match-sessions.ts';
 import { groupsOf, rolesOf } from './session-groups.ts';
 import { busiestHosts, expiringFirst, mostEphemerals } from './session-rankings.ts';
 import type { SessionReading, SessionRegistry } from './session-registry.ts';
@@ -138,7 +138,7 @@ export class SessionPages {
     const texts = new Map(labels.map(({ alias, text }) => [alias, text]));
     const describe = ({ alias, member }: SessionView): string =>
       `${member === null ? '' : this.#deps.nameOf(member)} ${texts.get(alias) ?? ''}`;
-    return matching(sessions, search, aliases, describe);
+    return matchingSessions(sessions, search, aliases, describe);
   }
 
   #groups(

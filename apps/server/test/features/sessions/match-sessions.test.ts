@@ -1,6 +1,6 @@
 import { readSessionSearch, type SessionView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { matching } from '../../../src/features/sessions/match-sessions.ts';
+import { matchingSessions } from '../../../src/features/sessions/match-sessions.ts';
 import { sessionView } from './session-view.ts';
 
 const ID = '0x100000f01170011';
@@ -11,7 +11,7 @@ const SESSIONS = [
 ];
 const memberName = ({ member }: SessionView) => (member === null ? '' : `zk-${member}`);
 const search = (text: string, found: readonly string[] = [], sessions: readonly SessionView[] = SESSIONS) =>
-  matching(sessions, readSessionSearch(text), found, memberName).map(({ alias }) => alias);
+  matchingSessions(sessions, readSessionSearch(text), found, memberName).map(({ alias }) => alias);
 
 describe('search for sessions', () => {
   it.each([
