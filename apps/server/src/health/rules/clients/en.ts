@@ -2,7 +2,7 @@ import { bytes, count, type FindingText, plural, span } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import type { SilentSessionState } from '../../facts/session-ends.ts';
 import { limitsEn } from './limits-en.ts';
-import { listing } from './listing.ts';
+import { truncatedNames } from './listing.ts';
 import type { Cuts } from './repeated-disconnects.ts';
 
 export interface ClientHost {
@@ -12,7 +12,7 @@ export interface ClientHost {
 
 /** Names the processes of applications if they are known, and otherwise only their host. */
 const who = ({ host, processes }: ClientHost, the = 'The'): string =>
-  `${processes.length === 0 ? `${the} client` : listing(processes, 'en')} at ${host}`;
+  `${processes.length === 0 ? `${the} client` : truncatedNames(processes, 'en')} at ${host}`;
 
 const SILENCE: Record<SilentSessionState, { evidence: string; fix: string }> = {
   open: {
@@ -66,7 +66,7 @@ export const en = {
     }),
     many: (hosts: readonly string[]): FindingText => ({
       text: `${count(hosts.length)} clients have gone silent`,
-      evidence: `They are ${listing(hosts, 'en')}. None was heard for two thirds of its session timeout.`,
+      evidence: `They are ${truncatedNames(hosts, 'en')}. None was heard for two thirds of its session timeout.`,
       source: 'dump of the leader',
       consequence: 'Their sessions expire unless they answer again.',
       fix: 'Check what they have in common: a deployment, a machine or a network.',
@@ -99,7 +99,7 @@ export const en = {
     }),
     own: (v: { name: string; hosts: readonly string[]; limit: number }): FindingText => ({
       text: `The limit of connections is reached at ${v.name}, so Vivarium is refused too`,
-      evidence: `Vivarium's connections are closed at once, and the log says "Too many connections". ${v.hosts.length === 0 ? `maxCnxns allows ${count(v.limit)} in all` : `maxClientCnxns allows ${count(v.limit)} from ${listing(v.hosts, 'en')}`}.`,
+      evidence: `Vivarium's connections are closed at once, and the log says "Too many connections". ${v.hosts.length === 0 ? `maxCnxns allows ${count(v.limit)} in all` : `maxClientCnxns allows ${count(v.limit)} from ${truncatedNames(v.hosts, 'en')}`}.`,
       source: 'srvr and server log',
       consequence:
         'Further clients on this host are refused. Those that are connected keep their connections.',
@@ -143,7 +143,7 @@ export const en = {
       isLogged: boolean;
     }): FindingText => ({
       text: `${count(v.n)} sessions of ${count(v.hosts.length)} hosts expired`,
-      evidence: `The hosts are ${listing(v.hosts, 'en')}.${v.processes.length === 0 ? '' : ` They ran ${listing(v.processes, 'en')}.`}${v.open === 0 ? '' : ` ${count(v.open)} stayed connected while silent, as after a pause or the loss of a network.`}`,
+      evidence: `The hosts are ${truncatedNames(v.hosts, 'en')}.${v.processes.length === 0 ? '' : ` They ran ${truncatedNames(v.processes, 'en')}.`}${v.open === 0 ? '' : ` ${count(v.open)} stayed connected while silent, as after a pause or the loss of a network.`}`,
       source: v.isLogged ? 'server log' : 'dump of the leader, and the last cons',
       consequence: 'Their clients lost their watches and ephemeral znodes.',
       fix: 'Check what they have in common: a deployment, a machine or a network. Processes that are killed leave their sessions to expire.',
@@ -162,7 +162,7 @@ export const en = {
     }),
     owners: (v: { path: string; n: number; spanMs: number; others: readonly string[] }): FindingText => ({
       text: `${v.path} keeps vanishing and coming back with another session`,
-      evidence: `This ephemeral znode had ${count(v.n)} owners within ${span(v.spanMs, 'en')}.${v.others.length === 0 ? '' : ` The owners of ${listing(v.others, 'en')} keep changing too.`} The tree does not show their hosts, or whether their sessions expired.`,
+      evidence: `This ephemeral znode had ${count(v.n)} owners within ${span(v.spanMs, 'en')}.${v.others.length === 0 ? '' : ` The owners of ${truncatedNames(v.others, 'en')} keep changing too.`} The tree does not show their hosts, or whether their sessions expired.`,
       source: 'watch events and ephemeralOwner',
       consequence: 'While it is missing, other clients take its owner for dead.',
       fix: 'Check the program that creates it for restarts, long pauses and a broken network. If it is the lock of a job that runs again and again, mute this finding.',
@@ -220,7 +220,7 @@ export const en = {
     }),
     many: (paths: readonly string[]): FindingText => ({
       text: `${count(paths.length)} owners of ephemeral znodes are gone, but their sessions have not expired`,
-      evidence: `They own ${listing(paths, 'en')}. They are connected to no member and send no heartbeats.`,
+      evidence: `They own ${truncatedNames(paths, 'en')}. They are connected to no member and send no heartbeats.`,
       source: 'dump of the leader, and cons of all members',
       consequence:
         'Until they expire, others take the owners for alive, and restarted processes get NodeExists.',
@@ -285,7 +285,7 @@ export const en = {
     }),
     many: (hosts: readonly string[]): FindingText => ({
       text: `Clients on ${count(hosts.length)} hosts keep failing to write`,
-      evidence: `The hosts are ${listing(hosts, 'en')}. Nearly every time, their last request was a failed write.`,
+      evidence: `The hosts are ${truncatedNames(hosts, 'en')}. Nearly every time, their last request was a failed write.`,
       source: 'cons',
       consequence:
         'They probably cannot do their work, unless they are standbys that keep trying to take a role.',
@@ -295,7 +295,7 @@ export const en = {
   sessionChurn: {
     title: 'Clients keep their sessions',
     found: (v: { hosts: readonly string[]; count: number; spanMs: number }): FindingText => ({
-      text: `Clients${v.hosts.length === 0 ? '' : ` at ${listing(v.hosts, 'en')}`} keep opening and closing sessions`,
+      text: `Clients${v.hosts.length === 0 ? '' : ` at ${truncatedNames(v.hosts, 'en')}`} keep opening and closing sessions`,
       evidence: `${count(v.count)} sessions came and went in ${span(v.spanMs, 'en')}. ${v.hosts.length === 0 ? 'Their hosts are unknown.' : 'The hosts are those whose short sessions cons caught.'}`,
       source: v.hosts.length === 0 ? 'mntr: connection_request_count' : 'mntr and cons',
       consequence:
@@ -333,7 +333,7 @@ export const en = {
           : `The usual causes are a member that pauses, and a request or a reply above jute.maxbuffer. For a request, "Len error" in the member's log names the client${logHint(v)}; for a reply, the client logs "Packet len". Otherwise check the network and any proxy.`,
     }),
     cut: (v: Cuts): FindingText => ({
-      text: `Clients${v.hosts.length === 0 ? '' : ` at ${listing(v.hosts, 'en')}`} keep losing their connections`,
+      text: `Clients${v.hosts.length === 0 ? '' : ` at ${truncatedNames(v.hosts, 'en')}`} keep losing their connections`,
       evidence: `Sessions ${v.paths.length === 0 ? 'reconnected' : 'lost a connection'} ${count(v.count)} times in ${span(v.spanMs, 'en')}.`,
       source: v.paths.length === 0 ? 'mntr: connection_revalidate_count' : v.paths.join(', '),
       consequence:

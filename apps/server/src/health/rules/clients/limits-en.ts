@@ -1,5 +1,5 @@
 import { bytes, count, type FindingText, plural, span } from '@vivarium/base';
-import { listing } from './listing.ts';
+import { truncatedNames } from './listing.ts';
 import type { RefusalCounterName } from './refusal-counters.ts';
 
 export type LimitText = Pick<FindingText, 'text' | 'consequence' | 'fix'>;
@@ -112,7 +112,7 @@ export const limitsEn = {
       hosts: readonly string[];
     }): FindingText => ({
       ...MEANINGS[v.known],
-      text: `${MEANINGS[v.known].text} at ${v.name}${v.hosts.length === 0 ? '' : `, for ${listing(v.hosts, 'en')}`}`,
+      text: `${MEANINGS[v.known].text} at ${v.name}${v.hosts.length === 0 ? '' : `, for ${truncatedNames(v.hosts, 'en')}`}`,
       evidence: `The log keeps saying: ${v.line}`,
       source: v.path,
     }),
@@ -173,7 +173,7 @@ export const limitsEn = {
         evidence: [
           v.hosts.length === 0
             ? []
-            : `${plural(v.hosts.length, 'session has', 'sessions have')} exactly this timeout, at ${listing(v.hosts, 'en')}.`,
+            : `${plural(v.hosts.length, 'session has', 'sessions have')} exactly this timeout, at ${truncatedNames(v.hosts, 'en')}.`,
           v.expired === 0 ? [] : `${plural(v.expired, 'session')} with this timeout expired while connected.`,
           `Members grant no ${isMax ? 'more' : 'less'}, and do not report what a client asked for.`,
         ]

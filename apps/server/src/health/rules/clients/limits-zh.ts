@@ -1,6 +1,6 @@
 import { bytes, count, span } from '@vivarium/base';
 import type { LimitText, limitsEn } from './limits-en.ts';
-import { listing } from './listing.ts';
+import { truncatedNames } from './listing.ts';
 import type { RefusalCounterName } from './refusal-counters.ts';
 
 const MEANINGS: Record<RefusalCounterName, LimitText> = {
@@ -98,7 +98,7 @@ export const limitsZh: typeof limitsEn = {
     },
     logged: (v) => ({
       ...MEANINGS[v.known],
-      text: `${v.name}：${MEANINGS[v.known].text}${v.hosts.length === 0 ? '' : `，涉及 ${listing(v.hosts, 'zh')}`}`,
+      text: `${v.name}：${MEANINGS[v.known].text}${v.hosts.length === 0 ? '' : `，涉及 ${truncatedNames(v.hosts, 'zh')}`}`,
       evidence: `日志中反复出现：${v.line}`,
       source: v.path,
     }),
@@ -146,7 +146,7 @@ export const limitsZh: typeof limitsEn = {
         evidence: [
           v.hosts.length === 0
             ? ''
-            : `${count(v.hosts.length)} 个会话的超时恰好是这个值，来自 ${listing(v.hosts, 'zh')}。`,
+            : `${count(v.hosts.length)} 个会话的超时恰好是这个值，来自 ${truncatedNames(v.hosts, 'zh')}。`,
           v.expired === 0 ? '' : `${count(v.expired)} 个使用该超时的会话在连接未关闭时过期。`,
           `成员不会给予更${isMax ? '长' : '短'}的超时，也不报告客户端请求的值。`,
         ].join(''),

@@ -4,7 +4,7 @@ import type { LocalText } from '@vivarium/contract';
 const NAMED_MAX = 3;
 
 /** Returns the first few different names, and how many more there are. */
-export function listing(names: readonly (string | LocalText)[], language: TextLanguage): string {
+export function truncatedNames(names: readonly (string | LocalText)[], language: TextLanguage): string {
   const all = [...new Set(names.map((name) => (typeof name === 'string' ? name : name[language])))];
   const more = all.length - NAMED_MAX;
   if (language === 'zh')

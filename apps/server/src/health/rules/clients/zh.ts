@@ -2,10 +2,10 @@ import { bytes, count, span } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import type { en } from './en.ts';
 import { limitsZh } from './limits-zh.ts';
-import { listing } from './listing.ts';
+import { truncatedNames } from './listing.ts';
 
 const who = (v: { host: string; processes: readonly LocalText[] }): string =>
-  `位于 ${v.host} 的${v.processes.length === 0 ? '客户端' : ` ${listing(v.processes, 'zh')} `}`;
+  `位于 ${v.host} 的${v.processes.length === 0 ? '客户端' : ` ${truncatedNames(v.processes, 'zh')} `}`;
 
 const SILENCE = {
   open: {
@@ -45,7 +45,7 @@ export const zh: typeof en = {
     }),
     many: (hosts) => ({
       text: `${count(hosts.length)} 个客户端失去联系`,
-      evidence: `涉及 ${listing(hosts, 'zh')}。它们没有消息的时间都已达到会话超时的三分之二。`,
+      evidence: `涉及 ${truncatedNames(hosts, 'zh')}。它们没有消息的时间都已达到会话超时的三分之二。`,
       source: 'leader 的 dump',
       consequence: '若不恢复，它们的会话将过期。',
       fix: '请查找它们的共同点：同一次发布、同一台机器或同一段网络。',
@@ -69,7 +69,7 @@ export const zh: typeof en = {
     }),
     own: (v) => ({
       text: `${v.name} 的连接数已达上限，Vivarium 也被拒绝`,
-      evidence: `Vivarium 的连接刚建立就被关闭，日志中出现“Too many connections”。${v.hosts.length === 0 ? 'maxCnxns 总共允许' : `maxClientCnxns 允许 ${listing(v.hosts, 'zh')} 建立`} ${count(v.limit)} 个连接。`,
+      evidence: `Vivarium 的连接刚建立就被关闭，日志中出现“Too many connections”。${v.hosts.length === 0 ? 'maxCnxns 总共允许' : `maxClientCnxns 允许 ${truncatedNames(v.hosts, 'zh')} 建立`} ${count(v.limit)} 个连接。`,
       source: 'srvr 和服务器日志',
       consequence: '本机上的新客户端会被拒绝，已有的连接不受影响。',
       fix: LEAK,
@@ -96,7 +96,7 @@ export const zh: typeof en = {
     }),
     many: (v) => ({
       text: `${count(v.hosts.length)} 台主机的 ${count(v.n)} 个会话过期`,
-      evidence: `主机为 ${listing(v.hosts, 'zh')}。${v.processes.length === 0 ? '' : `其上运行过 ${listing(v.processes, 'zh')}。`}${v.open === 0 ? '' : `其中 ${count(v.open)} 个会话失去联系期间连接未关闭，像是停顿或网络中断。`}`,
+      evidence: `主机为 ${truncatedNames(v.hosts, 'zh')}。${v.processes.length === 0 ? '' : `其上运行过 ${truncatedNames(v.processes, 'zh')}。`}${v.open === 0 ? '' : `其中 ${count(v.open)} 个会话失去联系期间连接未关闭，像是停顿或网络中断。`}`,
       source: v.isLogged ? '服务器日志' : 'leader 的 dump 和最近的 cons',
       consequence: '这些客户端失去了 watch 和临时节点。',
       fix: '请查找它们的共同点：同一次发布、同一台机器或同一段网络。被强制结束的进程，其会话只能等待过期。',
@@ -110,7 +110,7 @@ export const zh: typeof en = {
     }),
     owners: (v) => ({
       text: `${v.path} 反复消失，又由另一个会话重建`,
-      evidence: `这个临时节点在 ${span(v.spanMs, 'zh')}内先后属于 ${count(v.n)} 个会话。${v.others.length === 0 ? '' : `${listing(v.others, 'zh')} 的所有者也在不断变化。`}从树中看不出这些会话来自哪台主机，也看不出它们是否过期。`,
+      evidence: `这个临时节点在 ${span(v.spanMs, 'zh')}内先后属于 ${count(v.n)} 个会话。${v.others.length === 0 ? '' : `${truncatedNames(v.others, 'zh')} 的所有者也在不断变化。`}从树中看不出这些会话来自哪台主机，也看不出它们是否过期。`,
       source: 'watch 事件和 ephemeralOwner',
       consequence: '节点不存在期间，其他客户端会认为它的所有者已停止。',
       fix: '请检查创建它的程序是否反复重启、长时间停顿或网络中断。如果它只是某个反复运行的任务的锁，请静默此问题。',
@@ -152,7 +152,7 @@ export const zh: typeof en = {
     }),
     many: (paths) => ({
       text: `${count(paths.length)} 个临时节点的所有者已离开，但其会话尚未过期`,
-      evidence: `它们拥有 ${listing(paths, 'zh')}。它们未连接任何成员，也不发送心跳。`,
+      evidence: `它们拥有 ${truncatedNames(paths, 'zh')}。它们未连接任何成员，也不发送心跳。`,
       source: 'leader 的 dump 和所有成员的 cons',
       consequence: '会话过期前，其他客户端会以为所有者仍在运行，重启后的进程会收到 NodeExists。',
       fix: `请确认这些进程是否仍在运行。${WAIT}`,
@@ -207,7 +207,7 @@ export const zh: typeof en = {
     }),
     many: (hosts) => ({
       text: `${count(hosts.length)} 台主机上的客户端写入不断失败`,
-      evidence: `主机为 ${listing(hosts, 'zh')}。几乎每次查看时，它们最近一个请求都是失败的写入。`,
+      evidence: `主机为 ${truncatedNames(hosts, 'zh')}。几乎每次查看时，它们最近一个请求都是失败的写入。`,
       source: 'cons',
       consequence: '它们很可能无法工作，除非是不断尝试接管角色的备用进程。',
       fix: '请在它们的日志中查找错误和路径。若是 NoAuth，请比较该 znode 的 ACL 与它们的登录身份。',
@@ -216,7 +216,7 @@ export const zh: typeof en = {
   sessionChurn: {
     title: '客户端复用会话',
     found: (v) => ({
-      text: `${v.hosts.length === 0 ? '有' : `位于 ${listing(v.hosts, 'zh')} 的`}客户端在不断建立和关闭会话`,
+      text: `${v.hosts.length === 0 ? '有' : `位于 ${truncatedNames(v.hosts, 'zh')} 的`}客户端在不断建立和关闭会话`,
       evidence: `${span(v.spanMs, 'zh')}内有 ${count(v.count)} 个会话建立后又结束。${v.hosts.length === 0 ? '其主机未知。' : '这些主机的短会话被 cons 捕获到。'}`,
       source: v.hosts.length === 0 ? 'mntr：connection_request_count' : 'mntr 和 cons',
       consequence: '每个会话都会在所有成员上产生两次写入，既占用日志，又拖慢其他写入。',
@@ -241,7 +241,7 @@ export const zh: typeof en = {
           : `常见原因是成员停顿，或者请求、响应超过 jute.maxbuffer。若是请求，成员日志中的“Len error”会指出客户端${logHint(v)}；若是响应，客户端会记录“Packet len”。否则请检查网络和代理。`,
     }),
     cut: (v) => ({
-      text: `${v.hosts.length === 0 ? '' : `位于 ${listing(v.hosts, 'zh')} 的`}客户端反复断开连接`,
+      text: `${v.hosts.length === 0 ? '' : `位于 ${truncatedNames(v.hosts, 'zh')} 的`}客户端反复断开连接`,
       evidence: `会话在 ${span(v.spanMs, 'zh')}内${v.paths.length === 0 ? '重连' : '断开'}了 ${count(v.count)} 次。`,
       source: v.paths.length === 0 ? 'mntr：connection_revalidate_count' : v.paths.join('、'),
       consequence: '每次断开时，未完成的请求都会因 ConnectionLoss 而失败，客户端还可能放弃锁和角色。',

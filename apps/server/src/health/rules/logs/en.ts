@@ -1,7 +1,7 @@
 import { bytes, count, type FindingText, plural, span } from '@vivarium/base';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
-import { listing } from '../clients/listing.ts';
+import { truncatedNames } from '../clients/listing.ts';
 
 /** The member's name or else its log, the log, and the entry. */
 export type LogLocation = Readonly<Record<'name' | 'path' | 'line', string>> & {
@@ -203,7 +203,7 @@ export const en = {
       return { text: `${v.name} logged ${what}${length}`, ...quoted(v, rate), consequence, fix };
     },
     tlsOnPlainPort: (v: LogLocation & { hosts: readonly string[] }, rate?: RecurrenceRate): FindingText => ({
-      text: `${v.name} logged repeated TLS on the plain port${v.hosts.length === 0 ? '' : ` from ${listing(v.hosts, 'en')}`}`,
+      text: `${v.name} logged repeated TLS on the plain port${v.hosts.length === 0 ? '' : ` from ${truncatedNames(v.hosts, 'en')}`}`,
       ...quoted(v, rate),
       consequence: 'That client never connects. The length in the entry is not the size of a request.',
       fix: "The client's connect string should name secureClientPort. If the members have none, the client must not use TLS.",

@@ -1,6 +1,6 @@
 import { bytes, count, type FindingText, span } from '@vivarium/base';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
-import { listing } from '../clients/listing.ts';
+import { truncatedNames } from '../clients/listing.ts';
 import type { en, LogLocation, Warning } from './en.ts';
 
 const out = ({ isOutage }: LogLocation): string =>
@@ -191,7 +191,7 @@ export const zh: typeof en = {
       return { text: `${v.name} 的日志显示：${what}${length}`, ...quoted(v, rate), consequence, fix };
     },
     tlsOnPlainPort: (v, rate) => ({
-      text: `${v.name} 的明文端口不断收到${v.hosts.length === 0 ? '' : `来自 ${listing(v.hosts, 'zh')} 的`} TLS 连接`,
+      text: `${v.name} 的明文端口不断收到${v.hosts.length === 0 ? '' : `来自 ${truncatedNames(v.hosts, 'zh')} 的`} TLS 连接`,
       ...quoted(v, rate),
       consequence: '该客户端始终无法连接。日志中的长度并不是请求的大小。',
       fix: '客户端的连接串应指向 secureClientPort。如果成员没有配置该端口，客户端就不能使用 TLS。',
