@@ -1,5 +1,5 @@
-import { digest } from '../../../apps/server/src/auth/draw.ts';
 import { PageSessions } from '../../../apps/server/src/auth/page-sessions.ts';
+import { hashSecret } from '../../../apps/server/src/auth/random-secret.ts';
 import type { Sessions } from './messages.ts';
 
 /**
@@ -11,7 +11,7 @@ export function keepSessions(earlier: Sessions, save: (sessions: Sessions) => vo
   const { open, find, end } = PageSessions.prototype;
   PageSessions.prototype.open = function (session) {
     const entry = open.call(this, session);
-    const id = digest(entry.secret);
+    const id = hashSecret(entry.secret);
     const opened = find.call(this, id);
     if (opened !== null) save(kept.set(id, opened));
     return entry;

@@ -1,7 +1,7 @@
 import { timingSafeEqual } from 'node:crypto';
 import type { SignInWay } from '@vivarium/contract';
 import type { Principal } from '../base/principal.ts';
-import { digest, draw } from './draw.ts';
+import { hashSecret, randomSecret } from './random-secret.ts';
 
 /** Timeouts of sign-in sessions. An open page keeps its session from becoming idle. */
 export interface SessionTimes {
@@ -71,11 +71,11 @@ export class PageSessions {
   open(session: NewSession): SessionSecrets {
     this.#makeRoom(session.principal.person?.id);
     const nowMs = this.#nowMs();
-    const secret = draw();
-    const key = session.visitor === 'browser' ? draw() : null;
-    this.#byId.set(digest(secret), {
+    const secret = randomSecret();
+    const key = session.visitor === 'browser' ? randomSecret() : null;
+    this.#byId.set(hashSecret(secret), {
       ...session,
-      key: key === null ? null : digest(key),
+      key: key === null ? null : hashSecret(key),
       sinceMs: nowMs,
       usedAtMs: nowMs,
     });

@@ -1,7 +1,6 @@
 import type { Right } from '@vivarium/contract';
 import { DAY_MS, HOUR_MS } from '@vivarium/timeline';
 import type { Principal } from '../base/principal.ts';
-import { digest, draw } from './draw.ts';
 import {
   isSame,
   type NewSession,
@@ -11,6 +10,7 @@ import {
   type SessionTimes,
   type Visitor,
 } from './page-sessions.ts';
+import { hashSecret, randomSecret } from './random-secret.ts';
 
 /** Lifetime of the token in a one-time sign-in URL, ms. */
 export const TOKEN_MS = 12 * HOUR_MS;
@@ -61,14 +61,14 @@ export class Secrets {
   newToken(rights: Iterable<Right> = ['view', 'edit', 'operate', 'connections']): string {
     const nowMs = this.#nowMs();
     for (const [old, { untilMs }] of this.#tokens) if (untilMs <= nowMs) this.#spend(old);
-    const token = draw();
-    this.#tokens.set(digest(token), { rights: [...rights], untilMs: nowMs + TOKEN_MS });
+    const token = randomSecret();
+    this.#tokens.set(hashSecret(token), { rights: [...rights], untilMs: nowMs + TOKEN_MS });
     return token;
   }
 
   /** Exchanges a sign-in token for a login session. Returns null if the token is unknown, used or expired. */
   redeem(token: string, visitor: Visitor = 'program'): SessionSecrets | null {
-    const bought = digest(token);
+    const bought = hashSecret(token);
     const found = this.#tokens.get(bought);
     if (found === undefined) return null;
     this.#spend(bought);
@@ -85,7 +85,7 @@ export class Secrets {
 
   /** Whether a sign-in token has already been used or has expired. */
   isSpent(token: string): boolean {
-    return this.#spent.has(digest(token));
+    return this.#spent.has(hashSecret(token));
   }
 
   /**
@@ -99,7 +99,7 @@ export class Secrets {
 
   /** Returns the session with this secret, including when it expires; null if there is no such session. */
   details(secret: string): (OpenSession & { readonly untilMs: number }) | null {
-    const session = this.#sessions.find(digest(secret));
+    const session = this.#sessions.find(hashSecret(secret));
     return session === null ? null : { ...session, untilMs: this.#sessions.untilMs(session) };
   }
 
@@ -108,14 +108,14 @@ export class Secrets {
    * Sessions of non-browser clients need no key.
    */
   hasKey(secret: string, key: string | undefined): boolean {
-    const wanted = this.#sessions.find(digest(secret))?.key;
+    const wanted = this.#sessions.find(hashSecret(secret))?.key;
     if (wanted === undefined) return false;
-    return wanted === null || (key !== undefined && isSame(digest(key), wanted));
+    return wanted === null || (key !== undefined && isSame(hashSecret(key), wanted));
   }
 
   /** Ends a login session. Its WebSockets notice this within a second. */
   end(secret: string): void {
-    this.#sessions.end(digest(secret));
+    this.#sessions.end(hashSecret(secret));
   }
 
   newTicket(secret: string): string {
@@ -123,18 +123,18 @@ export class Secrets {
     for (const [key, ticket] of this.#tickets) if (ticket.untilMs <= nowMs) this.#tickets.delete(key);
     const oldest = this.#tickets.keys().next().value;
     if (this.#tickets.size >= TICKETS_MAX && oldest !== undefined) this.#tickets.delete(oldest);
-    const ticket = draw();
-    this.#tickets.set(digest(ticket), { session: digest(secret), untilMs: nowMs + TICKET_MS });
+    const ticket = randomSecret();
+    this.#tickets.set(hashSecret(ticket), { session: hashSecret(secret), untilMs: nowMs + TICKET_MS });
     return ticket;
   }
 
   /** Consumes a one-time ticket. Returns true if it was valid and was issued to the login session `secret`. */
   useTicket(ticket: string, secret: string): boolean {
-    const key = digest(ticket);
+    const key = hashSecret(ticket);
     const found = this.#tickets.get(key);
     this.#tickets.delete(key);
     if (found === undefined || found.untilMs <= this.#nowMs()) return false;
-    return isSame(found.session, digest(secret));
+    return isSame(found.session, hashSecret(secret));
   }
 
   #spend(token: string): void {

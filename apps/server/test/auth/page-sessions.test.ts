@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { digest } from '../../src/auth/draw.ts';
 import { PageSessions } from '../../src/auth/page-sessions.ts';
+import { hashSecret } from '../../src/auth/random-secret.ts';
 import { cookieScopeOf, sessionCookie } from '../../src/http/session/cookie.ts';
 import { signedIn, TestSettings } from './access/team.ts';
 
@@ -12,7 +12,7 @@ it('a person has five sessions: the sixth ends the one that was unused longest, 
   );
   const open = (id: string) => {
     nowMs += 1;
-    return digest(sessions.open({ principal: signedIn(id), how: 'password', visitor: 'browser' }).secret);
+    return hashSecret(sessions.open({ principal: signedIn(id), how: 'password', visitor: 'browser' }).secret);
   };
   const bob = open('local:bob');
   const ada = Array.from({ length: 5 }, () => open('local:ada'));

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { DAY_MS } from '@vivarium/timeline';
 import Type, { type Static } from 'typebox';
 import { SharedList } from '../../storage/files/shared-list.ts';
-import { digest, draw } from '../draw.ts';
+import { hashSecret, randomSecret } from '../random-secret.ts';
 import { hashPassword, isPassword } from './passwords.ts';
 
 /** Lifetime of a link that lets somebody choose a password, ms. */
@@ -67,8 +67,8 @@ export class Accounts {
 
   /** Creates a one-time link for choosing a password and returns its secret. Invalidates the old password. */
   async invite(name: string): Promise<string> {
-    const secret = draw();
-    const invitation = { digest: digest(secret), untilMs: this.#nowMs() + INVITATION_MS };
+    const secret = randomSecret();
+    const invitation = { digest: hashSecret(secret), untilMs: this.#nowMs() + INVITATION_MS };
     await this.#put({ name, hash: null, since: this.#now(), invitation });
     return secret;
   }
@@ -102,7 +102,7 @@ export class Accounts {
   }
 
   #invitedIn(accounts: readonly Account[], secret: string): Account | null {
-    const wanted = digest(secret);
+    const wanted = hashSecret(secret);
     const isMeant = ({ invitation }: Account): boolean =>
       invitation?.digest === wanted && invitation.untilMs > this.#nowMs();
     return accounts.find(isMeant) ?? null;

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import Type, { type Static } from 'typebox';
 import type { Principal } from '../../base/principal.ts';
 import { SharedList } from '../../storage/files/shared-list.ts';
-import { digest, draw } from '../draw.ts';
+import { hashSecret, randomSecret } from '../random-secret.ts';
 import { API_TOKEN_BEGIN } from '../secrets.ts';
 
 const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
@@ -44,11 +44,11 @@ export class ApiTokens {
 
   /** Creates a token, and revokes an older one with the same name. */
   async add(name: string, lifetimeMs: number): Promise<string> {
-    const token = API_TOKEN_BEGIN + draw();
+    const token = API_TOKEN_BEGIN + randomSecret();
     const nowMs = this.#nowMs();
     const entry: ApiToken = {
       name,
-      digest: digest(token),
+      digest: hashSecret(token),
       since: new Date(nowMs).toISOString(),
       until: new Date(nowMs + lifetimeMs).toISOString(),
     };
@@ -68,7 +68,7 @@ export class ApiTokens {
 
   /** Returns the entry of a token; null if it is unknown or has expired. */
   find(token: string): ApiToken | null {
-    return this.#withDigest(digest(token), this.list());
+    return this.#withDigest(hashSecret(token), this.list());
   }
 
   #withDigest(wanted: string, tokens: readonly ApiToken[]): ApiToken | null {

@@ -1,9 +1,9 @@
 import { readSecret } from '@vivarium/config';
 import { isWithinNetworks } from '@vivarium/platform';
 import type { FastifyRequest } from 'fastify';
-import { digest } from '../../auth/draw.ts';
 import { isSame } from '../../auth/page-sessions.ts';
 import type { AddressSettings } from '../../auth/public-address.ts';
+import { hashSecret } from '../../auth/random-secret.ts';
 import type { Person } from '../../base/principal.ts';
 
 export const PROXY_SECRET_HEADER = 'x-vivarium-proxy-secret';
@@ -21,7 +21,7 @@ export function proxyPerson({ team }: Pick<AddressSettings, 'team'>, request: Fa
   // Use the socket's address, because an address in a header can be forged.
   const peer = request.raw.socket.remoteAddress ?? '';
   if (name === null || shown === null || !isWithinNetworks(server.trustedProxies, peer)) return null;
-  if (!isSame(digest(shown), digest(readSecret(secret, 'login.proxy.secret')))) return null;
+  if (!isSame(hashSecret(shown), hashSecret(readSecret(secret, 'login.proxy.secret')))) return null;
   // A comma means that the proxy appended to a user header that the visitor sent, instead of replacing it. Reject it.
   if (name.includes(',')) return null;
   const listed = groups === null ? null : headerOf(request, groups);
