@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { People } from '../../apps/server/src/auth/access/people.ts';
+import { PeopleStore } from '../../apps/server/src/auth/access/people.ts';
 import { Accounts } from '../../apps/server/src/auth/login/accounts.ts';
 import { ApiTokens } from '../../apps/server/src/auth/login/api-tokens.ts';
 import { AlertsFile } from '../../apps/server/src/health/alerts/stored-alerts.ts';
@@ -24,7 +24,7 @@ async function rewrite<T>(file: { read(): Promise<T | null>; write(content: T): 
 const STORES: Record<string, (dir: string) => Promise<unknown>> = {
   'accounts.json': (dir) => new Accounts(dir, () => 0).remove('nobody'),
   'api-tokens.json': (dir) => new ApiTokens(dir, () => 0).remove('nobody'),
-  'people.json': async (dir) => (await People.open(dir, () => 0)).close(),
+  'people.json': async (dir) => (await PeopleStore.open(dir, () => 0)).close(),
   'alerts.json': (dir) => rewrite(new AlertsFile(dir)),
   'guard.json': (dir) => rewrite(new GuardFile(join(dir, 'guard.json'))),
   'events.jsonl': (dir) => Promise.all([EventLog.open(dir, () => 0), rewrite(ensembleFile(dir))]),

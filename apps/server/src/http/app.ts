@@ -1,7 +1,7 @@
 import websocket from '@fastify/websocket';
 import { MESSAGE_BYTES_MAX } from '@vivarium/contract';
 import type { FastifyError, FastifyInstance, FastifyPluginAsync, FastifyRequest } from 'fastify';
-import type { People } from '../auth/access/people.ts';
+import type { PeopleStore } from '../auth/access/people.ts';
 import type { TeamLogin } from '../auth/login/team-login.ts';
 import { apiError, asFaultError, type FaultError } from '../base/faults.ts';
 import type { EventLogger } from '../base/log-event.ts';
@@ -106,7 +106,7 @@ type DepsOf<Routes> = [Routes] extends [(deps: infer Deps, ...rest: never[]) => 
 
 interface HookDeps extends RequestGuardDeps {
   readonly login: TeamLogin | null;
-  readonly people: People | null;
+  readonly people: PeopleStore | null;
   readonly log: (text: string) => void;
   readonly logEvent: EventLogger;
 }

@@ -1,14 +1,14 @@
 import { type Fault, type Right, right } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import { helpersFor, pathOf } from '../auth/access/explain.ts';
-import type { People } from '../auth/access/people.ts';
+import type { PeopleStore } from '../auth/access/people.ts';
 import { roleFor } from '../auth/access/roles.ts';
 import { matchesSchema } from '../base/matches-schema.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 
 /** Adds the required role, and the people who have that role, to an error that is about a missing right. */
 export function explainRefusal(
-  { team, people }: { readonly team: TeamSettings | null; readonly people: People | null },
+  { team, people }: { readonly team: TeamSettings | null; readonly people: PeopleStore | null },
   ensemble: string | null,
   request: FastifyRequest,
   fault: Fault,

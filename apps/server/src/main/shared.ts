@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { CloseStack } from '@vivarium/base';
 import { authorizerForLines } from '../auth/access/lines.ts';
-import { People } from '../auth/access/people.ts';
+import { PeopleStore } from '../auth/access/people.ts';
 import { newUrlPrinter } from '../auth/entry-url.ts';
 import { openTeamLogin, type TeamLogin } from '../auth/login/team-login.ts';
 import { type AddressSettings, addressOf } from '../auth/public-address.ts';
@@ -26,7 +26,7 @@ export interface SharedServices extends AddressSettings {
   /** The sign-in methods; null for a single-user dashboard. */
   readonly login: TeamLogin | null;
   /** People who have signed in; null for a single-user dashboard. */
-  readonly people: People | null;
+  readonly people: PeopleStore | null;
   readonly audit: AuditLog;
   readonly aliases: SessionAliases;
   readonly fileNotices: FileNotices;
@@ -66,7 +66,7 @@ export async function openShared(
   );
   const login = team === undefined ? null : openTeamLogin(dataDir, team, wallMs);
   const secrets = new Secrets(wallMs, login?.secrets);
-  const people = team === undefined ? null : stack.use(await People.open(dataDir, wallMs));
+  const people = team === undefined ? null : stack.use(await PeopleStore.open(dataDir, wallMs));
   return {
     port,
     wallMs,

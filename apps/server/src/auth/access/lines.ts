@@ -5,7 +5,7 @@ import { seenFrom } from '../../base/chroot.ts';
 import type { Authorizer, Person } from '../../base/principal.ts';
 import { authorizerForSession } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
-import type { People } from './people.ts';
+import type { PeopleStore } from './people.ts';
 import { grants } from './roles.ts';
 
 /** Returns a test whether a name in an access rule's `to:` list is this person's id or group, in any letter case. */
@@ -77,7 +77,7 @@ export function reaches(
  * resources that belong to no ensemble. A user who signed in with a URL printed in the terminal has the rights of that
  * URL.
  */
-export function authorizerForLines(team: TeamSettings, people?: People): Authorizer {
+export function authorizerForLines(team: TeamSettings, people?: PeopleStore): Authorizer {
   return (principal, right, ensemble, path) => {
     const { person } = principal;
     if (person === undefined) return authorizerForSession(principal, right, ensemble);

@@ -29,7 +29,7 @@ export async function readPeople(dataDir: string): Promise<KnownPerson[]> {
 }
 
 /** Remembers who signed in and when they were last online, so that a user who lacks a right can see whom to ask. */
-export class People {
+export class PeopleStore {
   readonly #file: JsonFile<typeof schema>;
   readonly #wallMs: () => number;
   readonly #byId: Map<string, KnownPerson>;
@@ -41,9 +41,9 @@ export class People {
     this.#byId = new Map(known.map((each) => [each.id, each]));
   }
 
-  static async open(dataDir: string, wallMs: () => number): Promise<People> {
+  static async open(dataDir: string, wallMs: () => number): Promise<PeopleStore> {
     const file = peopleFile(dataDir);
-    return new People(file, wallMs, (await file.read())?.people ?? []);
+    return new PeopleStore(file, wallMs, (await file.read())?.people ?? []);
   }
 
   get all(): readonly KnownPerson[] {

@@ -1,7 +1,7 @@
 import type { AccessPage } from '@vivarium/contract';
 import { answer, rowsOf, whoIs } from '../../auth/access/explain.ts';
 import { isAllowed, linesOf } from '../../auth/access/lines.ts';
-import type { People } from '../../auth/access/people.ts';
+import type { PeopleStore } from '../../auth/access/people.ts';
 import { apiError } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Person } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
@@ -14,7 +14,7 @@ const NO_LINES: AccessPage = { who: null, rows: [], lines: [], answer: null, act
 
 interface AccessRouteDeps {
   readonly team: TeamSettings | null;
-  readonly people: People | null;
+  readonly people: PeopleStore | null;
   readonly may: EnsembleAuthorizer;
   readonly audit: AuditLog;
 }

@@ -2,7 +2,7 @@ import { mkdtemp, readlink, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { People } from '../../../src/auth/access/people.ts';
+import { PeopleStore } from '../../../src/auth/access/people.ts';
 import { AlertsFile } from '../../../src/health/alerts/stored-alerts.ts';
 import { Notices, type NoticesDeps } from '../../../src/history/notices/notices.ts';
 import { SessionAliases } from '../../../src/storage/session-aliases.ts';
@@ -11,7 +11,7 @@ import { UnfinishedMark } from '../../../src/writes/acl/unfinished-mark.ts';
 it.each<[string, (dir: string) => Promise<unknown>]>([
   ['alias.key', (dir) => SessionAliases.open(join(dir, 'alias.key'))],
   ['unfinished.key', (dir) => UnfinishedMark.open(join(dir, 'unfinished.key'))],
-  ['people.json', (dir) => People.open(dir, () => 0)],
+  ['people.json', (dir) => PeopleStore.open(dir, () => 0)],
   ['alerts.json', (dir) => new AlertsFile(dir).read()],
   ['events.json', (dir) => Notices.open({ dir, hub: { nowMs: 0 } } as NoticesDeps)],
 ])(
