@@ -1,11 +1,11 @@
 import type { Right } from '@vivarium/contract';
-import type { Secrets } from './secrets.ts';
+import type { SignInSecrets } from './secrets.ts';
 
 /** Minimum time between two sign-in URLs printed to the terminal, ms. */
 const PRINT_MS = 10_000;
 
 /** Returns a one-time sign-in URL. `address` is the server's base URL; `rights` defaults to all rights. */
-export function entryUrl(secrets: Secrets, address: string, rights?: Iterable<Right>): string {
+export function entryUrl(secrets: SignInSecrets, address: string, rights?: Iterable<Right>): string {
   return `${address}/enter?token=${secrets.newToken(rights)}`;
 }
 
@@ -14,7 +14,7 @@ export function entryUrl(secrets: Secrets, address: string, rights?: Iterable<Ri
  * safe, because only people who can read the server's output see the new URL.
  */
 export function newUrlPrinter(
-  secrets: Secrets,
+  secrets: SignInSecrets,
   address: () => string,
   print: (line: string) => void,
   nowMs: () => number,

@@ -41,7 +41,7 @@ export interface SecretsOptions {
  * can request tickets. Each ticket opens one socket or one download within 30 s. Only digests of the secrets are
  * stored, so timing a look-up reveals nothing about a secret.
  */
-export class Secrets {
+export class SignInSecrets {
   readonly #tokens = new Map<string, Token>();
   /** Used and expired sign-in tokens. Presenting one makes the server print a new sign-in URL. */
   readonly #spent = new Set<string>();

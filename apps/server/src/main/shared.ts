@@ -6,7 +6,7 @@ import { PeopleStore } from '../auth/access/people.ts';
 import { newUrlPrinter } from '../auth/entry-url.ts';
 import { openTeamLogin, type TeamLogin } from '../auth/login/team-login.ts';
 import { type AddressSettings, addressOf } from '../auth/public-address.ts';
-import { Secrets } from '../auth/secrets.ts';
+import { SignInSecrets } from '../auth/secrets.ts';
 import type { EventLogger } from '../base/log-event.ts';
 import { type Authorizer, authorizerForSession } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
@@ -21,7 +21,7 @@ const WEB_ROOT = fileURLToPath(new URL('../../../web/dist', import.meta.url));
 /** Parts that all ensembles of a server share. */
 export interface SharedServices extends AddressSettings {
   readonly wallMs: () => number;
-  readonly secrets: Secrets;
+  readonly secrets: SignInSecrets;
   readonly may: Authorizer;
   /** The sign-in methods; null for a single-user dashboard. */
   readonly login: TeamLogin | null;
@@ -65,7 +65,7 @@ export async function openShared(
     logEvent?.('file-problem', { file, problem, text: message }),
   );
   const login = team === undefined ? null : openTeamLogin(dataDir, team, wallMs);
-  const secrets = new Secrets(wallMs, login?.secrets);
+  const secrets = new SignInSecrets(wallMs, login?.secrets);
   const people = team === undefined ? null : stack.use(await PeopleStore.open(dataDir, wallMs));
   return {
     port,

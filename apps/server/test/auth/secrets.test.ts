@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { newUrlPrinter } from '../../src/auth/entry-url.ts';
-import { IDLE_MS, SESSION_MS, Secrets, TOKEN_MS } from '../../src/auth/secrets.ts';
+import { IDLE_MS, SESSION_MS, SignInSecrets, TOKEN_MS } from '../../src/auth/secrets.ts';
 
 let nowMs: number;
-let secrets: Secrets;
+let secrets: SignInSecrets;
 
 beforeEach(() => {
   nowMs = 1_000;
-  secrets = new Secrets(() => nowMs);
+  secrets = new SignInSecrets(() => nowMs);
 });
 
 const enter = () => secrets.redeem(secrets.newToken())?.secret;

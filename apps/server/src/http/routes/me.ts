@@ -1,6 +1,6 @@
 import type { Me } from '@vivarium/contract';
 import type { TeamLogin } from '../../auth/login/team-login.ts';
-import { isApiToken, type Secrets } from '../../auth/secrets.ts';
+import { isApiToken, type SignInSecrets } from '../../auth/secrets.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
@@ -8,7 +8,7 @@ import { noSession } from '../session/no-session.ts';
 import { implementRoutes, type Routes } from './implement.ts';
 
 interface MeRouteDeps {
-  readonly secrets: Secrets;
+  readonly secrets: SignInSecrets;
   readonly login: TeamLogin | null;
   readonly team: TeamSettings | null;
 }

@@ -1,4 +1,4 @@
-import type { Secrets } from '../../auth/secrets.ts';
+import type { SignInSecrets } from '../../auth/secrets.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
 import type { Plant } from '../../released/plant.ts';
@@ -15,7 +15,7 @@ import { implementRoutes, type Routes } from './implement.ts';
 
 interface JobStreamDeps extends JobAccessDeps, Pick<GuardViewDeps, 'team'> {
   readonly hub: StreamHub;
-  readonly secrets: Secrets;
+  readonly secrets: SignInSecrets;
   readonly aliases: SessionAliases;
 }
 

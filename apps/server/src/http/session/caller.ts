@@ -1,7 +1,7 @@
 import { KEY_HEADER } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import type { AddressSettings } from '../../auth/public-address.ts';
-import { isApiToken, type Secrets } from '../../auth/secrets.ts';
+import { isApiToken, type SignInSecrets } from '../../auth/secrets.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { cookieOf, cookieScopeOf } from './cookie.ts';
@@ -15,7 +15,7 @@ export interface Caller {
 }
 
 export interface CallerDeps extends AddressSettings {
-  readonly secrets: Secrets;
+  readonly secrets: SignInSecrets;
 }
 
 /** Returns the API token in the Authorization header; null if there is none, as in requests from browsers. */
@@ -45,7 +45,7 @@ export function callerOf(deps: CallerDeps, request: FastifyRequest): Caller {
   return { principal, secret };
 }
 
-function isProven(secrets: Secrets, request: FastifyRequest, secret: string): boolean {
+function isProven(secrets: SignInSecrets, request: FastifyRequest, secret: string): boolean {
   const { proof } = request.routeOptions.config;
   if (proof === 'cookie') return true;
   const key = request.headers[KEY_HEADER];
