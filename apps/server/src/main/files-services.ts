@@ -19,7 +19,7 @@ import { snapshotSource } from '../source/snapshot-source.ts';
 import { StreamHub } from '../stream/hub.ts';
 import { TreeIndex } from '../tree/index/tree-index.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
-import { Listings } from '../tree/listing/listings.ts';
+import { ListingCache } from '../tree/listing/listings.ts';
 import { NameFinder } from '../tree/name-finder.ts';
 import { replicaTree } from '../tree/replica-tree.ts';
 import { readHandlers } from '../writes/handlers/all-handlers.ts';
@@ -127,7 +127,7 @@ function openTreeServices(
     }),
   );
   const past = openPastReader({ trees, transactions: copy, masks, aliases });
-  const listings = stack.use(new Listings({ tree, replica, isMasked, wallMs }));
+  const listings = stack.use(new ListingCache({ tree, replica, isMasked, wallMs }));
   const names = new NameFinder(new TreeIndex({ tree, wallMs }), replica);
   const largest = new LargestNodesList({
     replica,

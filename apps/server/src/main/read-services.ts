@@ -19,7 +19,7 @@ import { Plant } from '../released/plant.ts';
 import { Observation } from '../source/ensemble/txns/txn-history.ts';
 import { SessionEnds } from '../source/sessions/session-ends.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
-import { Listings } from '../tree/listing/listings.ts';
+import { ListingCache } from '../tree/listing/listings.ts';
 import { NameFinder } from '../tree/name-finder.ts';
 import { unlessMissing } from '../tree/tree-reader.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
@@ -85,9 +85,9 @@ export function openReaders(context: EnsembleContext) {
 }
 
 /** Creates the listings behind the tables of children, and tells the pages when theirs are outdated. */
-function openListings({ stack, hub, source, masks, wallMs }: EnsembleContext): Listings {
+function openListings({ stack, hub, source, masks, wallMs }: EnsembleContext): ListingCache {
   const isShown = (path: string): boolean => hub.shown.some(({ focus }) => focus === path);
-  const listings = new Listings({
+  const listings = new ListingCache({
     tree: source.writer.tree,
     replica: () => source.transactions.replica(),
     isMasked: masks.isMaskedSince,

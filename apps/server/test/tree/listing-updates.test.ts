@@ -4,7 +4,7 @@ import { nameOf, type Stat, ZERO_ZXID } from '@vivarium/jute';
 import { ReplicaReader, TreeReplica } from '@vivarium/observe';
 import { expect, it, onTestFinished } from 'vitest';
 import { Entries } from '../../../../packages/observe/test/entries.ts';
-import { Listings } from '../../src/tree/listing/listings.ts';
+import { ListingCache } from '../../src/tree/listing/listings.ts';
 import { replicaTree } from '../../src/tree/replica-tree.ts';
 import type { TreeReader } from '../../src/tree/tree-reader.ts';
 
@@ -25,7 +25,7 @@ async function folder() {
       return value === undefined ? 'NONODE' : { data: Buffer.from(value), stat: stat() };
     },
   };
-  const listings = new Listings({ tree, replica: () => null, isMasked: () => false, wallMs: () => 0 });
+  const listings = new ListingCache({ tree, replica: () => null, isMasked: () => false, wallMs: () => 0 });
   onTestFinished(() => listings.close());
   const { id } = await listings.open('/f', false);
   await expect.poll(() => listings.progress(id).state).toBe('ready');
@@ -100,7 +100,7 @@ it('updates a listing from the ensemble after an event without a zxid, which the
   const [ensemble, replica, entries] = [emptyTree(), emptyTree(), new Entries()];
   for (const { zxid, entry } of [entries.create('/f'), entries.create('/f/k', 'old')])
     for (const tree of [ensemble, replica]) tree.apply(zxid, entry);
-  const listings = new Listings({
+  const listings = new ListingCache({
     tree: replicaTree(() => new ReplicaReader(ensemble, () => [])),
     replica: () => new ReplicaReader(replica, () => []),
     isMasked: () => false,

@@ -1,7 +1,7 @@
 import { SELECTION_QUERY, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
-import type { Listings } from '../../tree/listing/listings.ts';
+import type { ListingCache } from '../../tree/listing/listings.ts';
 import { countsOf } from '../../writes/jobs/job-counts.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { checkSelection } from '../../writes/jobs/selection.ts';
@@ -10,7 +10,7 @@ import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } 
 import { finishedPreview, startJob } from './start-job.ts';
 
 interface ChildrenReadingDeps {
-  readonly listings: Pick<Listings, 'open' | 'update' | 'openFirst' | 'progress' | 'get'>;
+  readonly listings: Pick<ListingCache, 'open' | 'update' | 'openFirst' | 'progress' | 'get'>;
 }
 
 const childrenReading = (deps: ChildrenReadingDeps) =>

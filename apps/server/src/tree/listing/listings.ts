@@ -80,7 +80,7 @@ function valuesIn(replica: Replica, path: string): Read['dataOf'] {
 const newId = (): string => randomBytes(12).toString('hex');
 
 /** Reads the children of znodes into listings, and keeps those that were used last. */
-export class Listings {
+export class ListingCache {
   readonly #deps: ListingsDeps;
   /** Least recently used first. */
   readonly #entries = new Map<string, Entry>();

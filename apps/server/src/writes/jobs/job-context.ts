@@ -1,7 +1,7 @@
 import type { OwnerLookup } from '@vivarium/applications';
 import type { PastTree } from '@vivarium/observe';
 import type { Author } from '../../base/author.ts';
-import type { Listings } from '../../tree/listing/listings.ts';
+import type { ListingCache } from '../../tree/listing/listings.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import type { SessionLogins } from '../acl/identity.ts';
 import type { UnfinishedMark } from '../acl/unfinished-mark.ts';
@@ -26,7 +26,7 @@ export interface JobContext extends Required<Sources> {
   readonly jobs: JobRunner;
   readonly uploads: Uploads;
   readonly ensembleHandles: EnsembleHandles;
-  readonly listings: Listings;
+  readonly listings: ListingCache;
   /** Returns who owns the znodes of a tree, as it is from now on. */
   readonly ownersIn: (tree: TreeReader) => OwnerLookup;
   /** Returns the tree at an earlier moment, or that of a backup. */
@@ -62,5 +62,5 @@ export type ReadJobContext = Partial<Pick<JobContext, 'client' | 'writes' | 'mas
     | 'showsHashes'
     | 'aliasOf'
   > & {
-    readonly listings: Pick<Listings, 'get'>;
+    readonly listings: Pick<ListingCache, 'get'>;
   };

@@ -1,7 +1,7 @@
 import { type ExportBody, type SelectionMarks, type TickableRow, tickedBy } from '@vivarium/contract';
 import { isWithin, joinPath, topmostPaths } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
-import type { Listings } from '../../tree/listing/listings.ts';
+import type { ListingCache } from '../../tree/listing/listings.ts';
 
 /** A subtree, or some of the subtrees below it. */
 type Scope = Pick<ExportBody, 'path' | 'paths' | 'selection' | 'marks'>;
@@ -26,7 +26,7 @@ export function markedBy(marks: SelectionMarks | undefined): (row: TickableRow) 
 
 /** Returns the tops of the selected subtrees; null if the request is for a whole one. */
 export async function selectedTops(
-  listings: Pick<Listings, 'get'>,
+  listings: Pick<ListingCache, 'get'>,
   { path, paths, selection }: Scope,
 ): Promise<string[] | null> {
   if (paths !== undefined) return topmostPaths(paths);
