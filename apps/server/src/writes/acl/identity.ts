@@ -5,7 +5,7 @@ import type { Author } from '../../base/author.ts';
 import { apiError, isTransient } from '../../base/faults.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
-import { type LockOut, lockOutOf, permsOf, proven, type SessionIdentities } from './lock-out.ts';
+import { type LockOut, lockOutOf, permsOf, provenIdentities, type SessionIdentities } from './lock-out.ts';
 
 const TRY_MS = 8_000;
 
@@ -43,7 +43,10 @@ export class SessionLogins {
         isMaskedAcl([entry]) && (entry.perms & Perms.admin) !== 0 ? { ...entry, perms: 0 } : entry,
       );
       const certain = possible.filter((entry) => !isMaskedAcl([entry]));
-      const [most, least] = [permsOf(possible, us), certain.length === 0 ? 0 : permsOf(certain, proven(us))];
+      const [most, least] = [
+        permsOf(possible, us),
+        certain.length === 0 ? 0 : permsOf(certain, provenIdentities(us)),
+      ];
       return most === least ? { identities, perms: most } : { identities };
     } catch (error) {
       if (error instanceof ZooKeeperError && !isTransient(error)) return { identities };

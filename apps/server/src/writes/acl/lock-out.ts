@@ -51,7 +51,7 @@ export function mayBeOurs(entry: AclView, us: SessionIdentities): boolean {
 }
 
 /** Returns a standing to which no entry applies merely because the servers cannot name the session's identities. */
-export function proven(us: SessionIdentities): SessionIdentities {
+export function provenIdentities(us: SessionIdentities): SessionIdentities {
   return { ...us, identities: us.identities ?? [] };
 }
 

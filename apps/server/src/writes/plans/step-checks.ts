@@ -11,7 +11,7 @@ import { isWithin, Perms } from '@vivarium/jute';
 import { fixAcl } from '@vivarium/observe';
 import { tooLarge } from '../../base/faults.ts';
 import { hasAuth } from '../acl/acl-rules.ts';
-import { permits, proven, type SessionIdentities } from '../acl/lock-out.ts';
+import { permits, provenIdentities, type SessionIdentities } from '../acl/lock-out.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
@@ -112,7 +112,7 @@ export class StepChecks {
 
   /** Whether an ACL is known to let the dashboard read. */
   isReadable(acl: readonly AclView[]): boolean {
-    return permits(acl, Perms.read, proven(this.#us));
+    return permits(acl, Perms.read, provenIdentities(this.#us));
   }
 
   /** Whether an ACL is known to refuse the dashboard one of these permissions. */

@@ -1,7 +1,7 @@
 import type { AclView } from '@vivarium/contract';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { isStoredAs } from '../acl/acl-rules.ts';
-import { proven, type SessionIdentities } from '../acl/lock-out.ts';
+import { provenIdentities, type SessionIdentities } from '../acl/lock-out.ts';
 import { type CurrentNode, type CurrentNodeResult, isSameData } from '../plans/current-node.ts';
 import {
   bytesOf,
@@ -52,7 +52,7 @@ export function evaluateStep(
 
 /** Whether a znode has an ACL, or will have it once its temporary entry is removed. */
 export function hasAcl(current: CurrentNode, acl: readonly AclView[], us: SessionIdentities): boolean {
-  return current.acl !== null && isStoredAs(current.acl, acl, proven(us));
+  return current.acl !== null && isStoredAs(current.acl, acl, provenIdentities(us));
 }
 
 function hasData({ data }: CurrentNode, stored: string | null, mayCompare: boolean): boolean {
