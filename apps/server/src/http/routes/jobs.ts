@@ -7,7 +7,7 @@ import { type MoveFilter, pastRules, withPastRules } from '../../auth/access/pas
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
-import { permits, provenIdentities, type SessionIdentities } from '../../writes/acl/lock-out.ts';
+import { aclMayGrant, provenIdentities, type SessionIdentities } from '../../writes/acl/lock-out.ts';
 import type { Approvals } from '../../writes/approval/approvals.ts';
 import type { EnsembleHandles } from '../../writes/jobs/ensemble-handles.ts';
 import { exportFormatOf, wholeExport } from '../../writes/jobs/export-file.ts';
@@ -116,7 +116,7 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
         query,
         (path) => isClosed || isMasked(path),
         deps.ensembleHandles.masksOfSource(steps.spec, since),
-        (acl) => us === null || permits(acl, Perms.read, provenIdentities(us)),
+        (acl) => us === null || aclMayGrant(acl, Perms.read, provenIdentities(us)),
       );
     },
     'POST /api/jobs/ticked': async ({ principal, body: { id, ticks } }) => {

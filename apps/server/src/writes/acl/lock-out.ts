@@ -39,7 +39,7 @@ export function permsOf(acl: readonly AclView[], us: SessionIdentities): number 
 }
 
 /** Whether an ACL may grant a session all of `perms`. */
-export function permits(acl: readonly AclView[], perms: number, us: SessionIdentities): boolean {
+export function aclMayGrant(acl: readonly AclView[], perms: number, us: SessionIdentities): boolean {
   return (perms & ~permsOf(acl, us)) === 0;
 }
 

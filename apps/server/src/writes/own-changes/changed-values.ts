@@ -4,7 +4,7 @@ import { orRefusal } from '../../tree/tree-reader.ts';
 import type { ZnodeReader } from '../../tree/znode-reader.ts';
 import { isStoredAs, withoutSecrets } from '../acl/acl-rules.ts';
 import type { SessionLogins } from '../acl/identity.ts';
-import { permits, provenIdentities } from '../acl/lock-out.ts';
+import { aclMayGrant, provenIdentities } from '../acl/lock-out.ts';
 import { type NodeUndoStep, readersOf } from '../undo/undo-step.ts';
 import type { UndoStore } from '../undo/undo-store.ts';
 import { CHANGE_OF, isUnconfirmed } from '../undo/znode-state.ts';
@@ -72,7 +72,7 @@ async function couldRead(
   const us = await identity.standing();
   if (current !== null && isStoredAs(current.acl, readers, us)) return true;
   const named = readers.filter(({ scheme }) => scheme !== 'auth');
-  return named.length > 0 && permits(named, Perms.read, provenIdentities(us));
+  return named.length > 0 && aclMayGrant(named, Perms.read, provenIdentities(us));
 }
 
 /** Returns the data that a write stored. If its record lacks them, the znode may still have them. */

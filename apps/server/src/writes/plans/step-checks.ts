@@ -11,7 +11,7 @@ import { isWithin, Perms } from '@vivarium/jute';
 import { fixAcl } from '@vivarium/observe';
 import { tooLarge } from '../../base/faults.ts';
 import { hasAuth } from '../acl/acl-rules.ts';
-import { permits, provenIdentities, type SessionIdentities } from '../acl/lock-out.ts';
+import { aclMayGrant, provenIdentities, type SessionIdentities } from '../acl/lock-out.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
@@ -112,12 +112,12 @@ export class StepChecks {
 
   /** Whether an ACL is known to let the dashboard read. */
   isReadable(acl: readonly AclView[]): boolean {
-    return permits(acl, Perms.read, provenIdentities(this.#us));
+    return aclMayGrant(acl, Perms.read, provenIdentities(this.#us));
   }
 
   /** Whether an ACL is known to refuse the dashboard one of these permissions. */
   denies(perms: number, acl: readonly AclView[] | null): boolean {
-    return acl !== null && !permits(acl, perms, this.#us);
+    return acl !== null && !aclMayGrant(acl, perms, this.#us);
   }
 
   get hasQuotas(): boolean {
