@@ -3,7 +3,7 @@ import { Perms } from '@vivarium/jute';
 import { isWider } from '../acl/acl-rules.ts';
 import { readSubtree } from '../jobs/read-subtree.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
-import { StepChecks, warned } from '../plans/step-checks.ts';
+import { StepChecks, warningsField } from '../plans/step-checks.ts';
 import { toUndoChange } from '../plans/undo-needs.ts';
 
 /** Plans setting the same ACL on every node of a subtree, because ACLs are not inherited. */
@@ -33,7 +33,7 @@ export async function planAcls({ job, context, draft }: PlannerContext<'aclPlan'
           undo,
         });
         if (before === null || isWider(after, before)) warnings.unshift('wider');
-        draft.add({ op: 'change', path, expects, acl: { before, after }, ...warned(warnings) });
+        draft.add({ op: 'change', path, expects, acl: { before, after }, ...warningsField(warnings) });
         report.add('change');
         report.item('change', path, { detail: 'acl' });
       }

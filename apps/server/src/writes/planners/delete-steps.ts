@@ -2,7 +2,7 @@ import { Perms, parentOf, type Stat } from '@vivarium/jute';
 import { isOpenAcl } from '../acl/acl-rules.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import type { ExpectedStat } from '../plans/step.ts';
-import { type StepChecks, warned } from '../plans/step-checks.ts';
+import { type StepChecks, warningsField } from '../plans/step-checks.ts';
 import { evaluateDeletes, type NodeToDelete } from './delete-warnings.ts';
 
 const CHUNK = 1_024;
@@ -41,7 +41,7 @@ export async function planDeletes(
           ...(checks.denies(Perms.create, aclOf(parentOf(path))) &&
             made.kind !== 'ephemeral' && { isCreateDenied: true }),
           ...(warnings.get(path)?.includes('undoNeedsParent') && { lostAncestor: lost.get(path) }),
-          ...warned(warnings.get(path) ?? []),
+          ...warningsField(warnings.get(path) ?? []),
         },
         { bytes: stat?.dataLength, acl: aclOf(path) },
       );

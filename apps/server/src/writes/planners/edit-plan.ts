@@ -7,7 +7,7 @@ import { type CurrentNodeResult, currentReaderOf } from '../plans/current-node.t
 import { oldValueOf } from '../plans/excerpt.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { type ChangeStep, contentOf, mismatchCode } from '../plans/step.ts';
-import { StepChecks, warned } from '../plans/step-checks.ts';
+import { StepChecks, warningsField } from '../plans/step-checks.ts';
 import { toUndoChange } from '../plans/undo-needs.ts';
 import { breaksJson } from './replace-plan.ts';
 
@@ -73,6 +73,6 @@ async function stepOf(
     data: { before: oldValueOf(before, after), after: isNull && data === '' ? null : data },
     isAtomic: true,
     // The request for the job confirms the protected path of each znode.
-    ...warned(warnings.filter((warning) => warning !== 'belowProtected')),
+    ...warningsField(warnings.filter((warning) => warning !== 'belowProtected')),
   };
 }

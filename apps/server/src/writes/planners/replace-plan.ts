@@ -9,7 +9,7 @@ import { type CurrentNodeResult, currentReaderOf, isSameData } from '../plans/cu
 import { oldValueOf } from '../plans/excerpt.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { base64, contentOf } from '../plans/step.ts';
-import { StepChecks, warned } from '../plans/step-checks.ts';
+import { StepChecks, warningsField } from '../plans/step-checks.ts';
 import { toUndoChange } from '../plans/undo-needs.ts';
 import { readSelection } from './read-selection.ts';
 
@@ -94,7 +94,7 @@ async function planValue(
     expects: contentOf(node.stat),
     data: { before: oldValueOf(old, bytes), after: base64(bytes) },
     replacements: shown(replaced, wanted.replacement),
-    ...warned(warnings),
+    ...warningsField(warnings),
   });
   draft.report.add('change');
   draft.report.add('replacements', matches.length);

@@ -9,7 +9,7 @@ import type { CurrentNode, CurrentNodeResult } from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import type { PlanDraft } from '../plans/plan-draft.ts';
 import { base64, contentOf, type ExpectedStat, type LeftOut } from '../plans/step.ts';
-import { type StepChecks, warned } from '../plans/step-checks.ts';
+import { type StepChecks, warningsField } from '../plans/step-checks.ts';
 import { toUndoChange, toUndoCreate } from '../plans/undo-needs.ts';
 import { hasSameData, hasSameKind, missingParent, type WantedNode } from '../plans/wanted-node.ts';
 import { limitOfPath, TOO_LARGE_DATA } from '../znodes/write-limits.ts';
@@ -171,7 +171,7 @@ export class TargetPlanner {
       from: node.from,
       ...(isMissingParent ? { isMissingParent } : {}),
       ...(inherited === null ? {} : { inheritsAcl: true }),
-      ...warned(warnings),
+      ...warningsField(warnings),
     });
     this.#counters.see(node, current === null);
     this.#list('create', node, isMissingParent ? 'PARENT' : null);
@@ -215,7 +215,7 @@ export class TargetPlanner {
       expects: contentOf(current.stat),
       ...(isDataSame ? {} : { data: { before, after: base64(data) } }),
       ...(after === undefined ? {} : { acl: { before: current.acl, after }, hasChildren, counter }),
-      ...warned(widens ? ['wider', ...warnings] : warnings),
+      ...warningsField(widens ? ['wider', ...warnings] : warnings),
     });
     const aspects = isDataSame ? 'acl' : isAclSame ? 'data' : 'data acl';
     this.#list('change', node, isMasked(path) && !isDataSame ? 'MASKED' : aspects);

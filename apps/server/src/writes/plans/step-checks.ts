@@ -177,6 +177,6 @@ export class StepChecks {
 }
 
 /** Returns the field `warnings` of a step, which is left out if there are none. */
-export function warned(warnings: readonly PlanWarning[]): { warnings?: readonly PlanWarning[] } {
+export function warningsField(warnings: readonly PlanWarning[]): { warnings?: readonly PlanWarning[] } {
   return warnings.length === 0 ? {} : { warnings };
 }
