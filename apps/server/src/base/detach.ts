@@ -1,4 +1,4 @@
 /** Lets work run that nobody awaits. A bug in it prints a warning, and does not end the server for everybody. */
-export function detach(work: Promise<unknown>): void {
+export function runDetached(work: Promise<unknown>): void {
   work.catch((error: unknown) => process.emitWarning(error instanceof Error ? error : String(error)));
 }

@@ -5,7 +5,7 @@ import type { Right } from '@vivarium/contract';
 import Fastify, { type FastifyInstance, type FastifyPluginAsync } from 'fastify';
 import { entryUrl } from '../auth/entry-url.ts';
 import { addressOf, basePathOf } from '../auth/public-address.ts';
-import { detach } from '../base/detach.ts';
+import { runDetached } from '../base/detach.ts';
 import { STRICT } from '../base/matches-schema.ts';
 import type { Principal } from '../base/principal.ts';
 import { SerialQueue } from '../base/serial-queue.ts';
@@ -226,7 +226,7 @@ export class DashboardServer {
       stack.defer(() => void this.shared.comparable.delete(deps.name));
       this.#dispatcher.set(deps.name, app);
       if (demo !== false) deps.demo.start(demo === true ? 'small' : demo);
-      if (this.shared.webRoot !== null) detach(compileAhead());
+      if (this.shared.webRoot !== null) runDetached(compileAhead());
       return running;
     });
   }

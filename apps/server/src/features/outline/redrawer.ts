@@ -1,6 +1,6 @@
 import type { Change } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
-import { detach } from '../../base/detach.ts';
+import { runDetached } from '../../base/detach.ts';
 import type { StreamHub } from '../../stream/hub.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { IndexView } from '../../tree/index/view.ts';
@@ -52,7 +52,7 @@ export class Redrawer<T> {
 
   /** Updates the drawing once, although no page may show it yet. */
   prepare(): void {
-    this.#timer ??= setTimeout(() => detach(this.#update()), this.#options.delayMs());
+    this.#timer ??= setTimeout(() => runDetached(this.#update()), this.#options.delayMs());
   }
 
   close(): void {

@@ -11,7 +11,7 @@ import {
 import { isWithin, parentOrNull } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { nullIf } from '@vivarium/platform';
-import { detach } from '../../base/detach.ts';
+import { runDetached } from '../../base/detach.ts';
 import { apiError, FaultError } from '../../base/faults.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum/quorum-observer.ts';
 import type { StreamHub } from '../../stream/hub.ts';
@@ -117,7 +117,7 @@ export class RecipeRegistry {
   refresh(): void {
     for (const recipe of this.#deps.hub.followedRecipes()) this.#request(recipe);
     this.#schedule();
-    detach(this.#searchIfFree());
+    runDetached(this.#searchIfFree());
   }
 
   /** Returns the current state of a recipe. @throws NONODE, and the errors of a read */
@@ -257,10 +257,10 @@ export class RecipeRegistry {
     const followed = new Set(this.#deps.hub.followedRecipes().map(keyOf));
     for (const [key, entry] of this.#remembered) {
       const { latest } = entry.state;
-      if (followed.has(key)) detach(this.#send(entry));
+      if (followed.has(key)) runDetached(this.#send(entry));
       else if (!this.#mayRead(entry)) continue;
       else if ('value' in latest && latest.value === null) this.#forget(key);
-      else if (latest.is !== 'current') detach(entry.state.read({ priority, pollMs: UNSEEN_POLL_MS }));
+      else if (latest.is !== 'current') runDetached(entry.state.read({ priority, pollMs: UNSEEN_POLL_MS }));
     }
   }
 

@@ -2,7 +2,7 @@ import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promi
 import { type WatchEvent, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { nameOf, parentOf } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
-import { detach } from '../../../base/detach.ts';
+import { runDetached } from '../../../base/detach.ts';
 
 /** A child watch costs a list of all names, so a wider folder is left to `checkViews`. */
 const CHILDREN_MAX = 1_000;
@@ -43,7 +43,7 @@ export class UnreadableChildren {
     if (this.#folders.has(path) || childCount > CHILDREN_MAX || !isOpen(path)) return;
     for (const other of this.#folders.keys()) if (!isOpen(other)) this.#folders.delete(other);
     // After an error, the next read of the folder's stat starts again.
-    detach(this.#follow(path).catch(nullIf(ZooKeeperError)));
+    runDetached(this.#follow(path).catch(nullIf(ZooKeeperError)));
   }
 
   /** Notes a create or a delete that the recursive watch has reported. */
