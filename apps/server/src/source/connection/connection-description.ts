@@ -15,7 +15,7 @@ import {
 } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import { loadClientConnection } from '@vivarium/host';
-import { strictest } from '../../base/strictest-mode.ts';
+import { strictestMode } from '../../base/strictest-mode.ts';
 import type { EnsembleClientOptions } from './ensemble-clients.ts';
 
 /** A connection as an entry of vivarium.yaml describes it. Flags and the page produce the same description. */
@@ -128,7 +128,7 @@ export async function describeFlags(
   const own = isOwn ? await loadEnsemble(file, ensemble, parseConnectString, warnOfGuard) : null;
   const { safeMode } = flags;
   const written = own?.writes.mode ?? null;
-  if (safeMode !== undefined && strictest([safeMode, written]) !== safeMode)
+  if (safeMode !== undefined && strictestMode([safeMode, written]) !== safeMode)
     warnOfGuard?.(`--safe-mode ${safeMode} replaces the stricter "writes.mode: ${written}" of ${file}`);
   const tunnel = withRoute(own?.tunnel, flags);
   const parameters = await loadClientConnection({

@@ -3,7 +3,7 @@ import { type SafeMode, safeMode } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
 import Type from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
-import { strictest } from '../../base/strictest-mode.ts';
+import { strictestMode } from '../../base/strictest-mode.ts';
 import { JsonFile } from '../files/json-file.ts';
 
 /** Safe mode and protected paths that users chose for one ensemble. The paths include any chroot. */
@@ -33,7 +33,7 @@ const firstShape = Type.Array(
 /** Merges guard settings: the union of their protected paths, and the strictest of their safe modes. */
 export function mergeChoices(choices: readonly GuardChoice[]): GuardChoice {
   return {
-    mode: strictest(choices.map(({ mode }) => mode)),
+    mode: strictestMode(choices.map(({ mode }) => mode)),
     prefixes: [...new Set(choices.flatMap(({ prefixes }) => prefixes))],
   };
 }

@@ -1,6 +1,6 @@
 import { isProdTag } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
-import { strictest } from '../../base/strictest-mode.ts';
+import { strictestMode } from '../../base/strictest-mode.ts';
 
 /** Everything that affects the safe mode of an ensemble. Null means not set. */
 export interface ModeSettings {
@@ -24,8 +24,8 @@ export interface DecidedMode {
 /** Decides the safe mode, for `up`, `serve` and the commands. */
 export function decideMode({ tag, declared, flag, chosen, otherwise }: ModeSettings): DecidedMode {
   const own = declared ?? (isProdTag(tag) ? 'locked' : null);
-  const least = strictest([own, flag]);
-  const mode = strictest([chosen ?? own ?? otherwise, least]) ?? otherwise;
+  const least = strictestMode([own, flag]);
+  const mode = strictestMode([chosen ?? own ?? otherwise, least]) ?? otherwise;
   if (least === null) return { mode, least };
   const ownSetting = declared === null ? 'tag: PROD' : `writes.mode: ${declared}`;
   return { mode, least: { mode: least, setting: least === flag ? `--safe-mode ${flag}` : ownSetting } };

@@ -4,7 +4,7 @@ import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { seenFrom } from '../../base/chroot.ts';
 import { apiError, FaultError, faultOf } from '../../base/faults.ts';
 import type { EnsembleAuthorizer } from '../../base/principal.ts';
-import { strictest } from '../../base/strictest-mode.ts';
+import { strictestMode } from '../../base/strictest-mode.ts';
 import { type GuardChoice, GuardFile } from '../../storage/state/guard-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import { ALWAYS_PROTECTED } from './always-protected.ts';
@@ -176,7 +176,7 @@ export class SafeModeGuard {
   async choose(mode: Mode, caller?: Requester): Promise<void> {
     if (mode !== 'locked' && this.#isLocked(caller)) throw this.#lockedFor(caller);
     const { least } = this.decided;
-    if (least !== null && strictest([mode, least.mode]) !== mode)
+    if (least !== null && strictestMode([mode, least.mode]) !== mode)
       throw apiError('SET_AT_START', { about: least.setting });
     await this.#set({ prefixes: this.#choice.prefixes, mode });
     await this.shareLock();
