@@ -16,7 +16,7 @@ import { singleWriteWarnings, undoWarningIn } from '../../writes/planners/single
 import { missingParentsOf, needsJob, undoLimits } from '../../writes/planners/undo-plan.ts';
 import type { ShellSessions } from '../../writes/shell/shell-sessions.ts';
 import { permitUndo } from '../../writes/undo/permit-undo.ts';
-import { rebased } from '../../writes/undo/rebase.ts';
+import { rebaseSteps } from '../../writes/undo/rebase.ts';
 import type { Quotas } from '../../writes/znodes/quotas.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
 import { authorOf } from './author-of.ts';
@@ -38,7 +38,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
   implementRoutes('undo', {
     'GET /api/undo': async ({ principal, query: { id } }) => {
       const { steps, lost } = await deps.undo.readRecord(id);
-      const shown = (await rebased(deps.undo, id, steps.slice(0, STEPS_SHOWN))).map((step) => ({
+      const shown = (await rebaseSteps(deps.undo, id, steps.slice(0, STEPS_SHOWN))).map((step) => ({
         op: step.op,
         path: step.path,
         expectsVersion: 'version' in step ? step.version : null,
@@ -80,7 +80,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const { id, guard } = body;
       const author = { ...authorOf(request, guard), undoes: id };
       const { steps, lost } = await deps.undo.readRecord(id);
-      const [step] = steps.length === 1 ? await rebased(deps.undo, id, steps) : steps;
+      const [step] = steps.length === 1 ? await rebaseSteps(deps.undo, id, steps) : steps;
       if (step === undefined) throw apiError('NOT_UNDOABLE');
       const spec: JobSpec = { kind: 'undo', ...undoScope(steps), target: null, query: id, body, author };
       const reveals = permitUndo(deps, steps, author);

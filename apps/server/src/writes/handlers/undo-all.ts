@@ -10,7 +10,7 @@ import type { JobSteps } from '../plans/plan-of-job.ts';
 import type { WriteStep } from '../plans/step.ts';
 import { storedParents } from '../undo/emptied-ancestors.ts';
 import { permitUndo } from '../undo/permit-undo.ts';
-import { rebased } from '../undo/rebase.ts';
+import { rebaseSteps } from '../undo/rebase.ts';
 import { carryOut, type SparedPaths } from '../writer/carry-out.ts';
 
 /** Kinds of jobs that delete nothing. */
@@ -31,7 +31,7 @@ export async function undoAll(job: Job<'undo'>, context: JobContext, steps: JobS
   const spared = async (unrestored: readonly string[]): Promise<SparedPaths> =>
     sparesAll ? 'all' : copiesOf(unrestored, id, here.audit);
   const all = record.steps.filter((each) => each.op !== 'setQuota');
-  const keys = (await rebased(context.undo, id, all)).map((each) => keyOf(stepOf(each, new Set())));
+  const keys = (await rebaseSteps(context.undo, id, all)).map((each) => keyOf(stepOf(each, new Set())));
   const settled = new Set<string>();
   const parents = [...storedParents(all).values()]
     .filter(({ path }) => context.writes.mayEdit(path, job.author))

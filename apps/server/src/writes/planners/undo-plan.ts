@@ -12,7 +12,7 @@ import type { PlannerContext } from '../plans/plan-draft.ts';
 import type { WriteStep } from '../plans/step.ts';
 import { type ReplacedContent, UndoSize } from '../plans/undo-size.ts';
 import { emptiedAncestors, storedParents } from '../undo/emptied-ancestors.ts';
-import { rebased } from '../undo/rebase.ts';
+import { rebaseSteps } from '../undo/rebase.ts';
 import type { NodeUndoStep, Recreation, UndoStep } from '../undo/undo-step.ts';
 import { planCounters } from './counter-steps.ts';
 import { withLostParents } from './lost-parents.ts';
@@ -27,7 +27,7 @@ export async function planUndo({ job, context, draft }: PlannerContext<'undo'>):
   const { steps, lost } = await context.undo.readRecord(id);
   // Jobs never set quotas, so this filter only narrows the type.
   const stored = parentsFirst(
-    (await rebased(context.undo, id, steps)).filter((step) => step.op !== 'setQuota'),
+    (await rebaseSteps(context.undo, id, steps)).filter((step) => step.op !== 'setQuota'),
   );
   const ancestors = storedParents(stored);
   const all =

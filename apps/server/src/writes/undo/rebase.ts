@@ -28,7 +28,7 @@ const PARTS: Readonly<Record<NodeUndoStep['op'], readonly VersionedField[]>> = {
  * state under a new version, or as a new znode, so the step that expects that state follows it there. It follows only
  * confirmed undos, never equal values, so any other write still makes it fail.
  */
-export async function rebased<Step extends UndoStep>(
+export async function rebaseSteps<Step extends UndoStep>(
   store: UndoStore,
   id: string,
   steps: readonly Step[],

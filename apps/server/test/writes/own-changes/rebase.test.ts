@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { rebased } from '../../../src/writes/undo/rebase.ts';
+import { rebaseSteps } from '../../../src/writes/undo/rebase.ts';
 import type { UndoStep, WriteFacts } from '../../../src/writes/undo/undo-step.ts';
 import { UndoStore } from '../../../src/writes/undo/undo-store.ts';
 
@@ -32,19 +32,19 @@ it.each([
   async ({ second, expected }) => {
     await store.keep('job', [wrote(2), wrote(second)]);
     await store.keep('undo', [wrote(second + 1, { undoes: 'job' })]);
-    expect(await rebased(store, 'w1', [wrote(1)])).toMatchObject([{ version: expected }]);
+    expect(await rebaseSteps(store, 'w1', [wrote(1)])).toMatchObject([{ version: expected }]);
   },
 );
 
 it('does not follow an undo whose write is unconfirmed', async () => {
   await store.keep('w2', [wrote(2)]);
   await store.keep('w3', [wrote(3, { undoes: 'w2', isUnconfirmed: true })]);
-  expect(await rebased(store, 'w1', [wrote(1)])).toMatchObject([{ version: 1 }]);
+  expect(await rebaseSteps(store, 'w1', [wrote(1)])).toMatchObject([{ version: 1 }]);
 });
 
 it('does not read single writes that are much older than the one to undo', async () => {
   const find = vi.spyOn(store, 'find');
-  await rebased(store, 'w5', [wrote(1, { atMs: WEEK_MS })]);
+  await rebaseSteps(store, 'w5', [wrote(1, { atMs: WEEK_MS })]);
   const isWanted = find.mock.calls[0]?.[1];
   expect([isWanted?.('w1', 0), isWanted?.('w7', WEEK_MS), isWanted?.('job', 0)]).toEqual([false, true, true]);
 });
