@@ -13,7 +13,7 @@ import { openFilesActivity } from '../history/activity/files-activity.ts';
 import type { Activity } from '../history/activity/open-activity.ts';
 import { type PastReaders, readersOf, type TreeReaders } from '../history/past/moment.ts';
 import { openPastReader } from '../history/past/open-past.ts';
-import { Observation } from '../source/ensemble/txns/txn-history.ts';
+import { TxnHistoryReader } from '../source/ensemble/txns/txn-history.ts';
 import { type OpenedCopy, OWNER_OF_FILES } from '../source/opened-copy.ts';
 import { snapshotSource } from '../source/snapshot-source.ts';
 import { StreamHub } from '../stream/hub.ts';
@@ -134,7 +134,7 @@ function openTreeServices(
     counts: () => copy.last.value?.tree.counts ?? null,
     wallMs,
   });
-  const observation = stack.use(new Observation({ hub, transactions: copy, aliases, isMasked }));
+  const observation = stack.use(new TxnHistoryReader({ hub, transactions: copy, aliases, isMasked }));
   return {
     lastReaders: readers,
     past: {

@@ -16,7 +16,7 @@ import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { Notices } from '../history/notices/notices.ts';
 import { Attention } from '../released/attention.ts';
 import { Plant } from '../released/plant.ts';
-import { Observation } from '../source/ensemble/txns/txn-history.ts';
+import { TxnHistoryReader } from '../source/ensemble/txns/txn-history.ts';
 import { SessionEnds } from '../source/sessions/session-ends.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
 import { ListingCache } from '../tree/listing/listings.ts';
@@ -36,7 +36,7 @@ export function openReaders(context: EnsembleContext) {
   const replica = () => transactions.replica();
   const index = openIndex(context);
   const observation = stack.use(
-    new Observation({
+    new TxnHistoryReader({
       hub,
       transactions,
       aliases,

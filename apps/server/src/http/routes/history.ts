@@ -1,11 +1,11 @@
 import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
-import type { Observation } from '../../source/ensemble/txns/txn-history.ts';
+import type { TxnHistoryReader } from '../../source/ensemble/txns/txn-history.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, type Routes } from './implement.ts';
 
 interface HistoryRouteDeps extends MaskDeps {
-  readonly observation: Pick<Observation, 'txns' | 'history'>;
+  readonly observation: Pick<TxnHistoryReader, 'txns' | 'history'>;
 }
 
 export const historyRoutes = (deps: HistoryRouteDeps): Routes =>

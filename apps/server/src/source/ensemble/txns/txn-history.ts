@@ -20,7 +20,7 @@ export interface ObservationOptions {
 }
 
 /** Lists the ensemble's transactions, and the earlier versions of a znode. */
-export class Observation {
+export class TxnHistoryReader {
   readonly #options: ObservationOptions;
   readonly #views: TxnViews;
   readonly #feed: TxnFeed;
