@@ -2,7 +2,7 @@ import { dial } from '@vivarium/client';
 import { isUnreachable, lastLine, serverError } from './faults.ts';
 import { type KubectlCommandOptions, kubeLogins } from './kube-logins.ts';
 import type { Kubectl } from './kubectl.ts';
-import { Program, sleep } from './program.ts';
+import { sleep, TunnelProcess } from './program.ts';
 import { kubectlFailure, PLUGIN_FAILED } from './run-kubectl.ts';
 import { established, LOOPBACK, type TunnelChannel } from './tunnel-stream.ts';
 
@@ -39,7 +39,7 @@ export class PortForward {
   readonly #started: Promise<void>;
   #localPort = 0;
   readonly #options: ForwardOptions;
-  readonly #program: Program;
+  readonly #program: TunnelProcess;
   /** Set once it takes no further connections. */
   #isRetired = false;
   #connections = 0;
@@ -65,7 +65,7 @@ export class PortForward {
     const printed = new Promise<number>((resolve) => {
       onPort = resolve;
     });
-    this.#program = new Program('kubectl', ['port-forward', ...flags, `pod/${pod}`, `:${port}`], {
+    this.#program = new TunnelProcess('kubectl', ['port-forward', ...flags, `pod/${pod}`, `:${port}`], {
       signal,
       onOutput(text) {
         const [, local] = /^Forwarding from [\d.]+:(\d+) /m.exec(text) ?? [];

@@ -14,7 +14,7 @@ export interface ProgramOptions {
 }
 
 /** One run of `ssh` or `kubectl`. */
-export class Program {
+export class TunnelProcess {
   /** Resolves with whether it succeeded. */
   readonly ended: Promise<boolean>;
   readonly stop: () => void;

@@ -1,5 +1,5 @@
 import { type FaultPatterns, failureIn, type TunnelFailure, tunnelFailure } from './faults.ts';
-import { Program, type ProgramOptions } from './program.ts';
+import { type ProgramOptions, TunnelProcess } from './program.ts';
 
 export const PLUGIN_FAILED = /getting credentials.*?(?= \(Client\.Timeout|$)/m;
 
@@ -22,14 +22,14 @@ const FAULTS: FaultPatterns = [
   ['kubeForbidden', /cannot \w+ resource "[^"]+"|\(Forbidden\).*/],
 ];
 
-interface KubectlResult extends Pick<Program, 'isMissing' | 'errors'> {
+interface KubectlResult extends Pick<TunnelProcess, 'isMissing' | 'errors'> {
   /** Null if kubectl failed. */
   readonly output: string | null;
 }
 
 export async function runKubectl(args: readonly string[], options: ProgramOptions): Promise<KubectlResult> {
   const chunks: string[] = [];
-  const kubectl = new Program('kubectl', args, { ...options, onOutput: (text) => chunks.push(text) });
+  const kubectl = new TunnelProcess('kubectl', args, { ...options, onOutput: (text) => chunks.push(text) });
   const output = (await kubectl.ended) ? chunks.join('') : null;
   return { output, errors: kubectl.errors, isMissing: kubectl.isMissing };
 }
@@ -47,7 +47,7 @@ export function parseOutput<T>(result: KubectlResult, at: string): T | null {
 }
 
 export function kubectlFailure(
-  { isMissing, errors }: Pick<Program, 'isMissing' | 'errors'>,
+  { isMissing, errors }: Pick<TunnelProcess, 'isMissing' | 'errors'>,
   at: string,
 ): TunnelFailure {
   return isMissing ? tunnelFailure('kubeMissing', at) : failureIn(errors, at, FAULTS, 'kubeOther');

@@ -13,7 +13,7 @@ import type { SshTarget } from '@vivarium/config';
 import { hasCode, nullIfSystemError, reservePrivateSocket } from '@vivarium/platform';
 import { type FaultPatterns, failureIn, serverError, type TunnelFailure, tunnelFailure } from './faults.ts';
 import type { Transport, TunnelAttempt, TunnelLink } from './managed-tunnel.ts';
-import { Program, sleep } from './program.ts';
+import { sleep, TunnelProcess } from './program.ts';
 import { established, LOOPBACK } from './tunnel-stream.ts';
 
 const LISTENING_POLL_MS = 50;
@@ -74,7 +74,7 @@ export class SshTransport implements Transport {
     const proxy = { host: LOOPBACK, port: socket === null ? await freePort() : 0, socketPath: socket?.path };
     const args = ['-N', '-D', socket?.path ?? formatEndpoint(proxy), ...options, ...this.#destination];
     let isListening = false;
-    const ssh: Program = new Program('ssh', args, {
+    const ssh: TunnelProcess = new TunnelProcess('ssh', args, {
       signal,
       usesTerminal,
       onErrors(text) {
@@ -103,7 +103,7 @@ export class SshTransport implements Transport {
     return this.#linkOf(ssh, proxy, attempt);
   }
 
-  #linkOf(ssh: Program, proxy: SocksProxy, attempt: TunnelAttempt): TunnelLink {
+  #linkOf(ssh: TunnelProcess, proxy: SocksProxy, attempt: TunnelAttempt): TunnelLink {
     const reached = new Set<string>();
     return {
       connect: async (server, signal) => {
@@ -135,7 +135,7 @@ export class SshTransport implements Transport {
   /** Returns the user's settings for this host. `ssh -G` does not connect. */
   async #readSettings(signal: AbortSignal): Promise<string> {
     const output: string[] = [];
-    const ssh = new Program('ssh', ['-G', ...this.#destination], {
+    const ssh = new TunnelProcess('ssh', ['-G', ...this.#destination], {
       signal,
       onOutput: (text) => output.push(text),
     });
@@ -143,7 +143,7 @@ export class SshTransport implements Transport {
     return output.join('');
   }
 
-  #whyNotStarted(ssh: Program): TunnelFailure {
+  #whyNotStarted(ssh: TunnelProcess): TunnelFailure {
     const dropped = ssh.errors.includes('exchange_identification') ? null : DROPPED_LOGIN.exec(ssh.errors);
     this.#droppedLogins = dropped === null ? 0 : this.#droppedLogins + 1;
     // Once, it may have been a restart of the jump host.
@@ -152,7 +152,7 @@ export class SshTransport implements Transport {
       : this.#failureOf(ssh);
   }
 
-  #failureOf({ isMissing, errors }: Program): TunnelFailure {
+  #failureOf({ isMissing, errors }: TunnelProcess): TunnelFailure {
     if (isMissing) return tunnelFailure('sshMissing', this.name);
     // These lines are about single servers.
     return failureIn(errors.replace(/^channel \d+: open failed.*$/gm, ''), this.name, FAULTS, 'sshOther');
