@@ -20,7 +20,7 @@ import { folderMeter } from '../storage/files/folder-use.ts';
 import type { EnsembleStorage } from '../storage/state/ensemble-state.ts';
 import type { TreeObservation } from '../storage/state/tree-facts.ts';
 import { type PageState, StreamHub } from '../stream/hub.ts';
-import { Moves } from '../writes/jobs/moves.ts';
+import { MoveHistory } from '../writes/jobs/moves.ts';
 import { ShellSessions } from '../writes/shell/shell-sessions.ts';
 import { type BackupOptions, openBackups } from './backup-services.ts';
 import type { EnsembleContext } from './context.ts';
@@ -58,7 +58,7 @@ export async function assemble(options: AssembleOptions, shared: SharedServices,
   // A team's rights refer to the name in its file, also after other servers got separate state under a generated name.
   const audit = await ensembleAudit(shared, shared.team === null ? state.name : name, connection, tag);
   const may: EnsembleAuthorizer = (principal, right, path) => shared.may(principal, right, name, path);
-  const moves = new Moves(state.recordsDir, () => masks.moved());
+  const moves = new MoveHistory(state.recordsDir, () => masks.moved());
   const rules = () => ({ ...rulesNow(shared.team, name, tag, isSecret), laterPaths: moves.laterPaths });
   const hub = stack.use(new StreamHub(wallMs));
   const declared = () => shared.team?.current().ensembles.find((each) => each.name === name);

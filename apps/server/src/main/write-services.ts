@@ -22,7 +22,7 @@ import { uncheckedMembersOf } from '../writes/handlers/unchecked-members.ts';
 import { type EnsembleHandle, EnsembleHandles } from '../writes/jobs/ensemble-handles.ts';
 import type { JobContext } from '../writes/jobs/job-context.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
-import type { Moves } from '../writes/jobs/moves.ts';
+import type { MoveHistory } from '../writes/jobs/moves.ts';
 import { Uploads } from '../writes/jobs/uploads.ts';
 import { memberActions } from '../writes/members/member-actions.ts';
 import { UndoStore } from '../writes/undo/undo-store.ts';
@@ -145,7 +145,7 @@ export async function openJobs(
     identity,
     quotas,
     moves,
-  }: Awaited<ReturnType<typeof openGuard>> & { readonly moves: Moves },
+  }: Awaited<ReturnType<typeof openGuard>> & { readonly moves: MoveHistory },
   { alerts, past }: HistoryServices,
   comparable: ReadonlyMap<string, EnsembleHandle>,
   { listings }: Readers,

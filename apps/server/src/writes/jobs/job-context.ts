@@ -10,7 +10,7 @@ import type { UndoStore } from '../undo/undo-store.ts';
 import type { Quotas } from '../znodes/quotas.ts';
 import type { EnsembleHandles } from './ensemble-handles.ts';
 import type { JobRunner } from './job-runner.ts';
-import type { Moves } from './moves.ts';
+import type { MoveHistory } from './moves.ts';
 import type { Sources } from './read-subtree.ts';
 import type { Uploads } from './uploads.ts';
 
@@ -20,7 +20,7 @@ export interface JobContext extends Required<Sources> {
   readonly chroot: string;
   readonly writes: GuardedWrites;
   readonly undo: UndoStore;
-  readonly moves: Moves;
+  readonly moves: MoveHistory;
   readonly identity: Pick<SessionLogins, 'standing'>;
   readonly quotas: Quotas;
   readonly jobs: JobRunner;

@@ -35,7 +35,7 @@ export interface MovesDeps {
 }
 
 /** The subtrees that jobs have moved, oldest first. Masks follow them, also those that are set later. */
-export class Moves {
+export class MoveHistory {
   readonly #file: JsonFile<typeof schema>;
   readonly #onChange: () => void;
   /** Null in a data folder that no team has used. Its first team finds the moves in the audit log. */
