@@ -23,7 +23,7 @@ import { type EnsembleHandle, EnsembleHandles } from '../writes/jobs/ensemble-ha
 import type { JobContext } from '../writes/jobs/job-context.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
 import type { MoveHistory } from '../writes/jobs/moves.ts';
-import { Uploads } from '../writes/jobs/uploads.ts';
+import { UploadStore } from '../writes/jobs/uploads.ts';
 import { memberActions } from '../writes/members/member-actions.ts';
 import { UndoStore } from '../writes/undo/undo-store.ts';
 import { Quotas } from '../writes/znodes/quotas.ts';
@@ -162,7 +162,7 @@ export async function openJobs(
     { ...reading, writes, rules, may, audit, connection },
     comparable,
   );
-  const uploads = await Uploads.open(join(state.recordsDir, 'uploads'), wallMs, (id) =>
+  const uploads = await UploadStore.open(join(state.recordsDir, 'uploads'), wallMs, (id) =>
     missing('uploads', id, 'BAD_UPLOAD'),
   );
   const unfinished = await UnfinishedMark.open(join(state.dir, 'unfinished.key'));

@@ -20,13 +20,13 @@ import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
 import { type EnsembleHandle, type EnsembleHandles, systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { readNode, type SubtreeNode } from '../jobs/read-subtree.ts';
-import type { Uploads } from '../jobs/uploads.ts';
+import type { UploadStore } from '../jobs/uploads.ts';
 import { aclText, dataField } from '../transfer/node-line.ts';
 
 export interface ChoiceDeps {
   readonly ensembleHandles: EnsembleHandles;
   readonly jobs: JobRunner;
-  readonly uploads: Uploads;
+  readonly uploads: UploadStore;
 }
 
 interface DifferenceSelection {
@@ -42,7 +42,7 @@ interface DifferenceSelection {
  * Stores the other side's state of the chosen differences as an upload. Importing it applies them, with the review,
  * approval and undo of any import.
  *
- * @throws PLAN_NOT_READY, NO_RIGHT, SUBTREE_CHANGED, NOAUTH, and the errors of `Uploads.save`
+ * @throws PLAN_NOT_READY, NO_RIGHT, SUBTREE_CHANGED, NOAUTH, and the errors of `UploadStore.save`
  */
 export async function storeChosen(
   { ensembleHandles, jobs, uploads }: ChoiceDeps,

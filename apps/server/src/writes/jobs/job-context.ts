@@ -12,7 +12,7 @@ import type { EnsembleHandles } from './ensemble-handles.ts';
 import type { JobRunner } from './job-runner.ts';
 import type { MoveHistory } from './moves.ts';
 import type { Sources } from './read-subtree.ts';
-import type { Uploads } from './uploads.ts';
+import type { UploadStore } from './uploads.ts';
 
 /** Dependencies of the jobs. */
 export interface JobContext extends Required<Sources> {
@@ -24,7 +24,7 @@ export interface JobContext extends Required<Sources> {
   readonly identity: Pick<SessionLogins, 'standing'>;
   readonly quotas: Quotas;
   readonly jobs: JobRunner;
-  readonly uploads: Uploads;
+  readonly uploads: UploadStore;
   readonly ensembleHandles: EnsembleHandles;
   readonly listings: ListingCache;
   /** Returns who owns the znodes of a tree, as it is from now on. */

@@ -21,7 +21,7 @@ const FINDINGS_REPORTED = 20;
 const ID = /^[a-z0-9-]{1,40}$/;
 
 /** Uploaded files for imports. They are kept, so that an import can be planned, carried out and resumed. */
-export class Uploads {
+export class UploadStore {
   readonly #dir: string;
   readonly #wallMs: () => number;
   readonly #missing: (id: string) => FaultError;
@@ -39,7 +39,7 @@ export class Uploads {
     dir: string,
     wallMs: () => number,
     missing = (_id: string): FaultError => apiError('BAD_UPLOAD'),
-  ): Promise<Uploads> {
+  ): Promise<UploadStore> {
     await mkdir(dir, { recursive: true, mode: 0o700 });
     // Remove partial files that were left because the server was killed while receiving or converting an upload.
     const names = (await readdir(dir)).filter((name) => !name.endsWith('.jsonl'));
@@ -48,7 +48,7 @@ export class Uploads {
     for (const name of await readdir(dir))
       if (await endsEarly(join(dir, name)))
         await checkedHead(join(dir, name)).catch(nullIf(FaultError)).catch(nullIfSystemError);
-    return new Uploads(dir, wallMs, missing);
+    return new UploadStore(dir, wallMs, missing);
   }
 
   /**

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startDashboard } from '../../../src/main/start-dashboard.ts';
 import { readStoredJob } from '../../../src/writes/jobs/stored-job.ts';
-import { Uploads } from '../../../src/writes/jobs/uploads.ts';
+import { UploadStore } from '../../../src/writes/jobs/uploads.ts';
 import { UndoStore } from '../../../src/writes/undo/undo-store.ts';
 
 let dataDir: string;
@@ -76,7 +76,7 @@ it.each([
   ['FILE_DAMAGED', '{"format":"vivarium-upload","vers\n{"path":"/a"}\n'],
 ])('refuses an upload with %s if its header is newer or damaged, and keeps its file', async (code, text) => {
   const file = await write('uploads/u1.jsonl', text);
-  const uploads = await Uploads.open(join(dataDir, 'uploads'), () => 0);
+  const uploads = await UploadStore.open(join(dataDir, 'uploads'), () => 0);
   await expect(uploads.head('u1')).rejects.toThrow(code);
   expect(await readFile(file, 'utf8')).toBe(text);
 });
