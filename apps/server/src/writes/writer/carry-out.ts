@@ -15,7 +15,7 @@ import {
   withoutChildren,
 } from '../plans/step.ts';
 import { UndoFull, type UndoLedger } from '../undo/undo-ledger.ts';
-import { changed, type Obstacle } from './evaluate-step.ts';
+import { changedObstacle, type Obstacle } from './evaluate-step.ts';
 import { StepResults } from './outcome.ts';
 import { StepBatch } from './step-batch.ts';
 import { StepRunner } from './step-runner.ts';
@@ -206,12 +206,13 @@ class Run {
       READS_IN_FLIGHT,
       async ({ path, expects, bytes }): Promise<Obstacle | null> => {
         const stat = await this.#maker.stat(path, bytes);
-        if (typeof stat === 'string') return stat === 'NONODE' && !this.#hasDeleted ? changed(stat) : null;
+        if (typeof stat === 'string')
+          return stat === 'NONODE' && !this.#hasDeleted ? changedObstacle(stat) : null;
         const code = mismatchCode(
           this.#hasDeleted && expects.numChildren !== 0 ? withoutChildren(expects) : expects,
           stat,
         );
-        return code === null ? null : changed(code);
+        return code === null ? null : changedObstacle(code);
       },
     );
     if (obstacles.every((each) => each === null)) return true;

@@ -30,8 +30,8 @@ export type StepVerdict =
   | { readonly is: 'gone' }
   | Obstacle;
 
-export const changed = (code: string): Obstacle => ({ is: 'changed', code });
-export const failed = (code: string): Obstacle => ({ is: 'failed', code });
+export const changedObstacle = (code: string): Obstacle => ({ is: 'changed', code });
+export const failedObstacle = (code: string): Obstacle => ({ is: 'failed', code });
 
 /**
  * Compares a step with its znode.
@@ -43,11 +43,11 @@ export function evaluateStep(
   mayCompare: boolean,
   us: SessionIdentities,
 ): StepVerdict {
-  if (current === 'NOAUTH') return failed(current);
+  if (current === 'NOAUTH') return failedObstacle(current);
   if (step.op === 'create')
     return current === null ? { is: 'due' } : evaluateExisting(step, current, mayCompare, us);
   if (step.op === 'delete') return current === null ? { is: 'gone' } : evaluateDelete(step, current);
-  return current === null ? changed('NONODE') : evaluateChange(step, current, mayCompare, us);
+  return current === null ? changedObstacle('NONODE') : evaluateChange(step, current, mayCompare, us);
 }
 
 /** Whether a znode has an ACL, or will have it once its temporary entry is removed. */
@@ -70,7 +70,7 @@ function evaluateExisting(
     current.made.kind !== 'ephemeral' &&
     hasData(current, step.data, mayCompare) &&
     (current.isUnfinished || hasAcl(current, step.acl, us));
-  return isSame ? { is: 'same' } : changed('NODEEXISTS');
+  return isSame ? { is: 'same' } : changedObstacle('NODEEXISTS');
 }
 
 function evaluateChange(
@@ -81,8 +81,8 @@ function evaluateChange(
 ): StepVerdict {
   const { stat } = current;
   const { czxid, version = stat.version, aversion = stat.aversion } = step.expects;
-  if (stat.czxid !== czxid) return changed('RECREATED');
-  if (step.data !== undefined && current.data === undefined) return failed('NOAUTH');
+  if (stat.czxid !== czxid) return changedObstacle('RECREATED');
+  if (step.data !== undefined && current.data === undefined) return failedObstacle('NOAUTH');
   // Only an undo finds a lower version: Vivarium was killed before it sent the write.
   if (stat.version < version || stat.aversion < aversion) return { is: 'same' };
   if (
@@ -97,12 +97,12 @@ function evaluateChange(
     current.acl !== null &&
     !isStoredAs(current.acl, step.sentAcl, us)
   )
-    return changed('BADVERSION');
+    return changedObstacle('BADVERSION');
   const isDataKnown =
     stat.version === version || (step.data !== undefined && hasData(current, step.data.after, mayCompare));
   const isAclKnown =
     stat.aversion === aversion || (step.acl !== undefined && hasAcl(current, step.acl.after, us));
-  if (!isDataKnown || !isAclKnown) return changed('BADVERSION');
+  if (!isDataKnown || !isAclKnown) return changedObstacle('BADVERSION');
   const data = step.data !== undefined && stat.version === version;
   const acl = step.acl !== undefined && stat.aversion === aversion;
   return data || acl ? { is: 'due', data, acl } : { is: 'same' };
@@ -110,9 +110,11 @@ function evaluateChange(
 
 function evaluateDelete({ expects, unheard }: DeleteStep, current: CurrentNode): StepVerdict {
   if (unheard !== undefined) {
-    if (current.data === undefined) return failed('NOAUTH');
+    if (current.data === undefined) return failedObstacle('NOAUTH');
     if (!isUnheard(unheard, current.data, current.stat)) return { is: 'same' };
-    return current.stat.aversion > (unheard.aversion ?? Infinity) ? changed('BADVERSION') : { is: 'due' };
+    return current.stat.aversion > (unheard.aversion ?? Infinity)
+      ? changedObstacle('BADVERSION')
+      : { is: 'due' };
   }
   // The job itself deletes the children of a znode that had any. An unfinished znode lacks its last ACL version.
   const own = expects.numChildren === 0 ? expects : withoutChildren(expects);
@@ -120,5 +122,5 @@ function evaluateDelete({ expects, unheard }: DeleteStep, current: CurrentNode):
     current.isUnfinished ? { ...own, aversion: current.stat.aversion } : own,
     current.stat,
   );
-  return code === null ? { is: 'due' } : changed(code);
+  return code === null ? { is: 'due' } : changedObstacle(code);
 }

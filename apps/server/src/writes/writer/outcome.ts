@@ -4,7 +4,7 @@ import type { Job } from '../jobs/job.ts';
 import { RESULT_NAMES, type ResultNames } from '../jobs/job-counts.ts';
 import { isAboutZnode } from '../plans/plan-draft.ts';
 import { isCheck, type LeftOut, type WriteStep } from '../plans/step.ts';
-import { changed, failed, type Obstacle } from './evaluate-step.ts';
+import { changedObstacle, failedObstacle, type Obstacle } from './evaluate-step.ts';
 
 /** Counts and lists what became of a plan's steps, and decides how the job ends. */
 export class StepResults {
@@ -53,7 +53,7 @@ export class StepResults {
 
   /** Counts a znode that stays because of what happened to others. */
   spare(path: string): void {
-    if (this.#job.spec.kind === 'cleanup') this.obstruct(path, changed('SUBTREE_CHANGED'));
+    if (this.#job.spec.kind === 'cleanup') this.obstruct(path, changedObstacle('SUBTREE_CHANGED'));
     else {
       this.#job.add('kept');
       this.#job.advance(1);
@@ -63,7 +63,10 @@ export class StepResults {
   leaveOut(step: LeftOut): void {
     const { what, path, detail } = step;
     if (what === 'failed' || what === 'hidden') {
-      this.obstruct(path, detail === 'SUBTREE_CHANGED' ? changed(detail) : failed(detail ?? ''));
+      this.obstruct(
+        path,
+        detail === 'SUBTREE_CHANGED' ? changedObstacle(detail) : failedObstacle(detail ?? ''),
+      );
       return;
     }
     const name = what === 'conflict' ? 'kept' : what;

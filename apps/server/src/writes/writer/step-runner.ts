@@ -22,7 +22,14 @@ import type { UndoLedger } from '../undo/undo-ledger.ts';
 import { ROLLED_BACK } from './atomic-writes.ts';
 import { BusySubtree, racingDelete } from './busy-subtree.ts';
 import { EmptiedParents } from './emptied-parents.ts';
-import { changed, evaluateStep, failed, hasAcl, type Obstacle, type StepVerdict } from './evaluate-step.ts';
+import {
+  changedObstacle,
+  evaluateStep,
+  failedObstacle,
+  hasAcl,
+  type Obstacle,
+  type StepVerdict,
+} from './evaluate-step.ts';
 import { WRITES_AT_ONCE } from './job-writes.ts';
 import { NewParents } from './new-parents.ts';
 import type { StepResults } from './outcome.ts';
@@ -136,7 +143,7 @@ export class StepRunner {
       const parent = await parents.get(path);
       const isSame =
         parent === 'NOAUTH' || (parent != null && mismatchCode(step.parent, parent.stat) === null);
-      return { step, now, verdict: isSame ? verdict : changed('PARENT_CHANGED') };
+      return { step, now, verdict: isSame ? verdict : changedObstacle('PARENT_CHANGED') };
     });
     return Promise.all(evaluated);
   }
@@ -167,7 +174,7 @@ export class StepRunner {
   #verdictOf(step: WriteStep, current: CurrentNodeResult): StepVerdict {
     const { author, spec } = this.#job;
     if (step.op === 'create' && current === null && this.#ledger.createdEarlier(step.path))
-      return changed('NONODE');
+      return changedObstacle('NONODE');
     // A resumed job may compare what it has written itself, and an undo compares no value of the user's.
     const isOwn =
       current !== null && current !== 'NOAUTH' && this.#ledger.wroteEarlier(step.path, current.stat.version);
@@ -176,7 +183,7 @@ export class StepRunner {
     if (verdict.is !== 'due' || current === null || current === 'NOAUTH') return verdict;
     // An undo destroys only what its job wrote.
     const isAccepted = spec.kind === 'undo' || step.warnings?.includes('noUndo') === true;
-    return isAccepted || !isIrreversible(step, current) ? verdict : failed('NOAUTH');
+    return isAccepted || !isIrreversible(step, current) ? verdict : failedObstacle('NOAUTH');
   }
 
   async #change(all: readonly DueStep<ChangeStep>[]): Promise<void> {
@@ -186,7 +193,8 @@ export class StepRunner {
         const result = results[index] ?? { code: 'INTERNAL' };
         if ('code' in result) refused.set(step, obstacleOf(result.code));
         // Servers compare only versions, so they accept a write to a znode that was replaced after the last read.
-        else if (result.value.czxid !== now.stat.czxid) refused.set(step, failed('REPLACED_WHILE_WRITTEN'));
+        else if (result.value.czxid !== now.stat.czxid)
+          refused.set(step, failedObstacle('REPLACED_WHILE_WRITTEN'));
       }
     };
     const withData = all.filter(({ data }) => data);
@@ -221,13 +229,17 @@ export class StepRunner {
     // These come last, because a cancelled job stops at its next read.
     for (const [step, code] of refused) {
       if (code === 'NONODE')
-        this.#conclude(step, null, this.#closed.get(parentOf(step.path)) ?? changed('PARENT_CHANGED'));
-      else if (code !== 'NODEEXISTS') this.#conclude(step, null, failed(code));
+        this.#conclude(
+          step,
+          null,
+          this.#closed.get(parentOf(step.path)) ?? changedObstacle('PARENT_CHANGED'),
+        );
+      else if (code !== 'NODEEXISTS') this.#conclude(step, null, failedObstacle(code));
       else {
         // The znode has appeared since it was read, possibly through an earlier attempt whose reply was lost.
         const current = await this.#maker.read(step);
         const verdict = this.#verdictOf(step, current);
-        this.#conclude(step, current, verdict.is === 'due' ? changed('NODEEXISTS') : verdict);
+        this.#conclude(step, current, verdict.is === 'due' ? changedObstacle('NODEEXISTS') : verdict);
       }
     }
   }
@@ -248,7 +260,7 @@ export class StepRunner {
       else {
         const isExplained =
           result.code === 'NOTEMPTY' && (this.#occupied.has(step.path) || now.data === undefined);
-        this.#conclude(step, now, isExplained ? failed(result.code) : obstacleOf(result.code));
+        this.#conclude(step, now, isExplained ? failedObstacle(result.code) : obstacleOf(result.code));
       }
     }
   }
@@ -280,7 +292,10 @@ export class StepRunner {
     this.uncreated.add(step.path);
     if (current === null) this.incomplete.add(parentOf(step.path));
     if (!this.#mayEnter(step, current))
-      this.#closed.set(step.path, obstacle.is === 'changed' ? changed('PARENT_CHANGED') : failed('NONODE'));
+      this.#closed.set(
+        step.path,
+        obstacle.is === 'changed' ? changedObstacle('PARENT_CHANGED') : failedObstacle('NONODE'),
+      );
   }
 
   /**
@@ -298,5 +313,5 @@ export class StepRunner {
 }
 
 function obstacleOf(code: string): Obstacle {
-  return CHANGES.includes(code) ? changed(code) : failed(code);
+  return CHANGES.includes(code) ? changedObstacle(code) : failedObstacle(code);
 }
