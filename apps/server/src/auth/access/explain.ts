@@ -58,7 +58,7 @@ export interface AccessContext {
 }
 
 /** Returns whether and why an action is allowed. If it is not, also lists people who have the right. */
-export function answer(
+export function explainDecision(
   team: DeclaredTeam,
   person: Person,
   question: Question,

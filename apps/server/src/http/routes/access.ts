@@ -1,5 +1,5 @@
 import type { AccessPage } from '@vivarium/contract';
-import { answer, rowsOf, whoIs } from '../../auth/access/explain.ts';
+import { explainDecision, rowsOf, whoIs } from '../../auth/access/explain.ts';
 import { isAllowed, linesOf } from '../../auth/access/lines.ts';
 import type { PeopleStore } from '../../auth/access/people.ts';
 import { apiError } from '../../base/faults.ts';
@@ -61,7 +61,7 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
         answer:
           right === undefined || ensemble === undefined
             ? null
-            : answer(current, requested, { right, ensemble, path: at }, context),
+            : explainDecision(current, requested, { right, ensemble, path: at }, context),
         actions: records.slice(0, ACTIONS_MAX),
         people: others,
       };

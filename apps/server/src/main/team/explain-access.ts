@@ -1,6 +1,6 @@
 import type { DeclaredTeam, TeamSource } from '@vivarium/config';
 import type { AccessStep, Right } from '@vivarium/contract';
-import { answer, rowsOf } from '../../auth/access/explain.ts';
+import { explainDecision, rowsOf } from '../../auth/access/explain.ts';
 import { type KnownPerson, readPeople } from '../../auth/access/people.ts';
 import type { Person } from '../../base/principal.ts';
 import { readTeamFile } from './team-file.ts';
@@ -39,7 +39,7 @@ export async function explainAccess(
   const who = `${person.id}, ${groups}`;
   if (right === undefined) return { lines: [who, ...rightsOf(team, person)], isAllowed: true };
   const context = { people, isHere: () => false, showsSeen: false };
-  const found = answer(team, person, { right, ensemble, path }, context);
+  const found = explainDecision(team, person, { right, ensemble, path }, context);
   const where = path === undefined ? ensemble : `${ensemble} at ${path}`;
   const verdict = found.isAllowed ? 'yes' : 'no';
   const helpers = found.helpers.map(({ id, role }) => `${id} (${role})`).join(', ');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { answer, rowsOf, whoIs } from '../../../src/auth/access/explain.ts';
+import { explainDecision, rowsOf, whoIs } from '../../../src/auth/access/explain.ts';
 import { declared, line, signedIn, TestSettings } from './team.ts';
 
 const team = new TestSettings(
@@ -15,7 +15,7 @@ const { person: mira } = signedIn('user:mira', 'developers', 'payments', 'paymen
 const ada = { ...signedIn('user:ada@example.com').person, groups: [], seenMs: 5_000 };
 const known = { people: [ada], isHere: () => true, showsSeen: true };
 const ask = (right: 'reveal' | 'edit' | 'view', ensemble: string, path?: string) =>
-  answer(team, mira, { right, ensemble, path }, known);
+  explainDecision(team, mira, { right, ensemble, path }, known);
 
 it('a refusal names the group, the line, the missing role and who can help', () => {
   const { isAllowed, steps, helpers } = ask('reveal', 'pay', '/secrets/card');
@@ -46,7 +46,7 @@ it('ensembles with the same rights share a row, and unused groups are listed', (
   ]);
   expect(whoIs(team, mira)?.unusedGroups).toEqual(['all-staff']);
   const { person: stranger } = signedIn('user:x', 'all-staff');
-  expect(answer(team, stranger, { right: 'view', ensemble: 'pay', path: undefined }, known).steps).toEqual([
-    { kind: 'name', isMet: false, name: null },
-  ]);
+  expect(
+    explainDecision(team, stranger, { right: 'view', ensemble: 'pay', path: undefined }, known).steps,
+  ).toEqual([{ kind: 'name', isMet: false, name: null }]);
 });
