@@ -1,6 +1,6 @@
 import type { AccessHere, GuardView, Role } from '@vivarium/contract';
 import { isAllowed, isOn, linesOf, writeLimits } from '../auth/access/lines.ts';
-import { grants, highest } from '../auth/access/roles.ts';
+import { grants, highestRole } from '../auth/access/roles.ts';
 import { seenFrom } from '../base/chroot.ts';
 import { type EnsembleAuthorizer, type Person, type Principal, RIGHTS } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
@@ -45,7 +45,7 @@ function accessHere({ may, team, name }: GuardViewDeps, principal: Principal, pe
   const declared = current?.ensembles.find((each) => each.name === name);
   if (current === undefined || declared === undefined) return { role: null, rights, below: [] };
   const lines = linesOf(current, person).filter((line) => isOn(line, current, name));
-  const role: Role | null = highest(lines.map((line) => line.role));
+  const role: Role | null = highestRole(lines.map((line) => line.role));
   const root = declared.chroot ?? '/';
   const below = writeLimits(lines).flatMap((top) => seenFrom(root, top));
   const writesNowhere = role !== null && grants(role, 'edit') && !rights.includes('edit');

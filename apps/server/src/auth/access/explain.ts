@@ -10,7 +10,7 @@ import type {
 import { isWrite, type Person, RIGHTS } from '../../base/principal.ts';
 import { isAllowed, isLimited, isOn, lineGrants, linesOf, matcherOf, reaches, writeLimits } from './lines.ts';
 import type { KnownPerson } from './people.ts';
-import { highest, roleFor } from './roles.ts';
+import { highestRole, roleFor } from './roles.ts';
 
 const HELPERS_MAX = 5;
 
@@ -29,7 +29,7 @@ export function explain(team: DeclaredTeam, person: Person, question: Question):
   const line =
     able.find((each) => reaches(each, team, right, ensemble, path)) ??
     able[0] ??
-    here.find(({ role }) => role === highest(here.map((each) => each.role)));
+    here.find(({ role }) => role === highestRole(here.map((each) => each.role)));
   const name = (line ?? named[0])?.to.find(matcherOf(person)) ?? null;
   const steps: AccessStep[] = [{ kind: 'name', isMet: name !== null, name }];
   if (name === null) return steps;
@@ -91,7 +91,7 @@ export function helpersFor(
     .map((each) => ({
       id: each.id,
       name: each.name,
-      role: highest(linesOn(team, each, ensemble).map(({ role }) => role)) ?? 'admin',
+      role: highestRole(linesOn(team, each, ensemble).map(({ role }) => role)) ?? 'admin',
       seenMs: showsSeen && each.seenMs > 0 ? each.seenMs : null,
       isHere: showsSeen && each.seenMs > 0 && isHere(each),
     }));
@@ -106,7 +106,7 @@ export function rowsOf(team: DeclaredTeam, person: Person): AccessRow[] {
   const rows = new Map<string, AccessRow>();
   for (const { name, title, tag } of team.ensembles) {
     const lines = linesOn(team, person, name);
-    const role = highest(lines.map((line) => line.role));
+    const role = highestRole(lines.map((line) => line.role));
     const through = lines.filter((line) => line.role === role).flatMap(({ to }) => to);
     const row = {
       role,

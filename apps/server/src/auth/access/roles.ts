@@ -12,6 +12,6 @@ export function grants(role: Role, right: Right): boolean {
 }
 
 /** Returns the role with the most rights; null if `roles` is empty. */
-export function highest(roles: readonly Role[]): Role | null {
+export function highestRole(roles: readonly Role[]): Role | null {
   return ROLES.findLast((role) => roles.includes(role)) ?? null;
 }
