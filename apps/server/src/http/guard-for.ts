@@ -1,6 +1,6 @@
 import type { AccessHere, GuardView, Role } from '@vivarium/contract';
 import { isAllowed, isOn, linesOf, writeLimits } from '../auth/access/lines.ts';
-import { grants, highestRole } from '../auth/access/roles.ts';
+import { highestRole, roleGrants } from '../auth/access/roles.ts';
 import { seenFrom } from '../base/chroot.ts';
 import { type EnsembleAuthorizer, type Person, type Principal, RIGHTS } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
@@ -48,6 +48,6 @@ function accessHere({ may, team, name }: GuardViewDeps, principal: Principal, pe
   const role: Role | null = highestRole(lines.map((line) => line.role));
   const root = declared.chroot ?? '/';
   const below = writeLimits(lines).flatMap((top) => seenFrom(root, top));
-  const writesNowhere = role !== null && grants(role, 'edit') && !rights.includes('edit');
+  const writesNowhere = role !== null && roleGrants(role, 'edit') && !rights.includes('edit');
   return { role, rights, below: [...new Set(below)], ...(writesNowhere ? { writesNowhere } : {}) };
 }

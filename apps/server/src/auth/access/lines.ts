@@ -6,7 +6,7 @@ import type { Authorizer, Person } from '../../base/principal.ts';
 import { authorizerForSession } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { PeopleStore } from './people.ts';
-import { grants } from './roles.ts';
+import { roleGrants } from './roles.ts';
 
 /** Returns a test whether a name in an access rule's `to:` list is this person's id or group, in any letter case. */
 export function matcherOf({ id, groups }: Pick<Person, 'id' | 'groups'>): (name: string) => boolean {
@@ -40,7 +40,7 @@ export function isOn({ on }: DeclaredAccess, { ensembles }: DeclaredTeam, ensemb
 
 /** Whether an access rule includes a right. Backups hold every secret, so no role includes theirs by itself. */
 export function lineGrants(line: DeclaredAccess, right: Right): boolean {
-  return grants(line.role, right) && (right !== 'backup' || line.hasBackups === true);
+  return roleGrants(line.role, right) && (right !== 'backup' || line.hasBackups === true);
 }
 
 /** Whether an access rule has `below`. */
@@ -50,7 +50,7 @@ export function isLimited({ below, writesNowhere }: DeclaredAccess): boolean {
 
 /** Returns the paths to which these rules limit writes; empty if one rule allows writes everywhere, or none allows any. */
 export function writeLimits(lines: readonly DeclaredAccess[]): string[] {
-  const writing = lines.filter(({ role }) => grants(role, 'edit'));
+  const writing = lines.filter(({ role }) => roleGrants(role, 'edit'));
   return writing.every(isLimited) ? [...new Set(writing.flatMap(({ below }) => below))] : [];
 }
 

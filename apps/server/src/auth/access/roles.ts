@@ -7,7 +7,7 @@ export function roleFor(right: Right): Role {
   return LOWEST_ROLE[right];
 }
 
-export function grants(role: Role, right: Right): boolean {
+export function roleGrants(role: Role, right: Right): boolean {
   return ROLES.indexOf(role) >= ROLES.indexOf(LOWEST_ROLE[right]);
 }
 

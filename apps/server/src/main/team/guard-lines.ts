@@ -1,6 +1,6 @@
 import type { DeclaredBackups, DeclaredEnsemble, DeclaredTeam } from '@vivarium/config';
 import { isLimited, isOn } from '../../auth/access/lines.ts';
-import { grants } from '../../auth/access/roles.ts';
+import { roleGrants } from '../../auth/access/roles.ts';
 import { seenFrom } from '../../base/chroot.ts';
 import { ALWAYS_PROTECTED } from '../../writes/guard/always-protected.ts';
 import { decideMode } from '../../writes/guard/decide-mode.ts';
@@ -45,7 +45,7 @@ function listed(paths: readonly string[]): string {
 function writersOf(team: DeclaredTeam, { name, chroot = '/' }: DeclaredEnsemble): string[] {
   const { local, oidc, proxy } = team.signIn;
   const writers = team.access
-    .filter((line) => grants(line.role, 'edit') && isOn(line, team, name))
+    .filter((line) => roleGrants(line.role, 'edit') && isOn(line, team, name))
     .map((line) => {
       const paths = line.below.filter((top) => seenFrom(chroot, top).length > 0);
       const where = paths.length === 0 ? 'nowhere' : `below ${listed(paths)}`;

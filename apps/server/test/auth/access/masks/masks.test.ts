@@ -21,7 +21,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { until } from '../../../../../../e2e/harness/until.ts';
 import { writeBackup } from '../../../../../../packages/backups/test/written-backup.ts';
-import { grants } from '../../../../src/auth/access/roles.ts';
+import { roleGrants } from '../../../../src/auth/access/roles.ts';
 import type { Asker } from '../../../asker.ts';
 import { MARKER, MASKS, MarkedTree, RECIPES, SECRET } from './marked-tree.ts';
 import { type MaskedTeam, PATIENTLY, startMaskedTeam, type Who } from './masked-team.ts';
@@ -246,7 +246,7 @@ describe('a marker in masked znodes', () => {
     );
     expect(unanswered.map(([key]) => key)).toEqual([]);
     const reads = routes.filter(
-      ([key, { right }]) => key.startsWith('GET') && right !== 'open' && grants(who, right),
+      ([key, { right }]) => key.startsWith('GET') && right !== 'open' && roleGrants(who, right),
     );
     const empty = reads.flatMap(([key]) => (isAnswered(key, (status) => status === 200) ? [] : key));
     // A busy machine can leave the record of a pause. No files are open, and a viewer has nothing to undo.

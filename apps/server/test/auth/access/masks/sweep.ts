@@ -7,7 +7,7 @@ import {
   type TicketResult,
 } from '@vivarium/contract';
 import { hex64, parentOf } from '@vivarium/jute';
-import { grants } from '../../../../src/auth/access/roles.ts';
+import { roleGrants } from '../../../../src/auth/access/roles.ts';
 import type { Asker } from '../../../asker.ts';
 import { SHELL_LINES } from '../../../http/routes/shell-lines.ts';
 import type { Sent } from '../../../send.ts';
@@ -84,7 +84,7 @@ export class Sweep {
 
   async route(key: string, route: Route): Promise<void> {
     const asker = this.#team.as(this.#who);
-    const isAllowed = route.right === 'open' || grants(this.#who, route.right);
+    const isAllowed = route.right === 'open' || roleGrants(this.#who, route.right);
     const schema = (route.query ?? route.body) as Schema | undefined;
     const requests = requestsFor(schema, isAllowed ? await this.#samples(key, route) : {}, ['at']);
     const done = new Set<string>();
