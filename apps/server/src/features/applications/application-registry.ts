@@ -11,7 +11,7 @@ import { ApplicationOwners } from './ownership/application-owners.ts';
 import { ApplicationSearch } from './search/application-search.ts';
 import type { ApplicationChange } from './tracker/changes.ts';
 import { type KnownClient, KnownClients, type StoreClient } from './tracker/known-clients.ts';
-import { Retirement } from './tracker/retirement.ts';
+import { RetirementTracker } from './tracker/retirement.ts';
 import { type ApplicationState, isComplete } from './tracker/state.ts';
 import { TrackedApplication } from './tracker/tracked-application.ts';
 import { clientsOf, listOf } from './views/list.ts';
@@ -45,7 +45,7 @@ type ChangeListener = (changes: readonly ApplicationChange[]) => void;
 export class ApplicationRegistry {
   readonly #deps: ApplicationRegistryDeps;
   readonly #search: ApplicationSearch;
-  readonly #retirement: Retirement;
+  readonly #retirement: RetirementTracker;
   readonly #clients: KnownClients;
   readonly #listeners = new Set<ChangeListener>();
   #tracked = new Map<string, TrackedApplication>();
@@ -61,7 +61,7 @@ export class ApplicationRegistry {
   constructor(deps: ApplicationRegistryDeps) {
     const { index, live, masks } = deps;
     this.#deps = deps;
-    this.#retirement = new Retirement(live?.dir ?? null);
+    this.#retirement = new RetirementTracker(live?.dir ?? null);
     this.#clients = new KnownClients(masks.masksBelow);
     this.#search = new ApplicationSearch(index);
   }

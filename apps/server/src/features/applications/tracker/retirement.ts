@@ -13,7 +13,7 @@ const schema = Type.Object({ applications: Type.Array(entry) });
 type Entry = Static<typeof entry>;
 
 /** Knows since when applications have had no live process, and which were declared retired. Both outlast a restart. */
-export class Retirement {
+export class RetirementTracker {
   readonly #file: JsonFile<typeof schema> | null;
   readonly #entries: Map<string, Entry>;
   /** The applications that were read since the dashboard started. */

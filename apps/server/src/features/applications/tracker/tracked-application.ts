@@ -15,7 +15,7 @@ import { type ApplicationChange, changesOf, type ProcessChanges, unitChangesOf }
 import { ModelHistory } from './model-history.ts';
 import { modelView, type ReadModel } from './model-view.ts';
 import { ProcessMemory } from './process-memory.ts';
-import type { Retirement } from './retirement.ts';
+import type { RetirementTracker } from './retirement.ts';
 import { type ApplicationState, isComplete, isOverdue } from './state.ts';
 
 const NO_MOVES: ProcessChanges = { left: [], joined: [] };
@@ -25,7 +25,7 @@ export class TrackedApplication {
   readonly id: string;
   instance: ApplicationInstance;
   readonly #view: IndexView<ReadModel>;
-  readonly #retirement: Retirement;
+  readonly #retirement: RetirementTracker;
   #memory: ProcessMemory;
   readonly #history = new ModelHistory();
   /** The model as it was read, without what is only remembered. */
@@ -36,7 +36,7 @@ export class TrackedApplication {
   /** The failed checks of the model itself. The others depend on the time, and are found again in each update. */
   #standing: readonly FailedCheck[] = [];
 
-  constructor(instance: ApplicationInstance, index: TreeIndex, retirement: Retirement) {
+  constructor(instance: ApplicationInstance, index: TreeIndex, retirement: RetirementTracker) {
     this.id = idOf(instance);
     this.instance = instance;
     this.#view = modelView(index, instance);
