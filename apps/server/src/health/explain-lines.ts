@@ -1,7 +1,7 @@
 import type { ExplainedLines, Finding } from '@vivarium/contract';
 import { readLogText } from '../source/server-logs/log-reader.ts';
 import type { LogReport } from '../source/server-logs/member-log.ts';
-import { Checks } from './engine/checks.ts';
+import { CheckRunner } from './engine/checks.ts';
 import type { Collector, Reading } from './engine/collector.ts';
 import { healthOf } from './engine/health-view.ts';
 import { type MemberLogFact, serverLogs } from './facts/server-logs.ts';
@@ -58,7 +58,7 @@ function findingsIn(logs: readonly MemberLogFact[]): Finding[] {
   const latest = <T>(collector: Collector<T>): Reading<T> => ({
     value: facts[collector.name] as T,
   });
-  const results = new Checks(settings, 0).step(latest, 0);
+  const results = new CheckRunner(settings, 0).step(latest, 0);
   return healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
 }
 

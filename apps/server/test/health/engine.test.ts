@@ -5,7 +5,7 @@ import { plain, Samples } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Author } from '../../src/base/author.ts';
-import { Checks } from '../../src/health/engine/checks.ts';
+import { CheckRunner } from '../../src/health/engine/checks.ts';
 import type { CollectionPace, Collector, CollectorDeps, Reading } from '../../src/health/engine/collector.ts';
 import { HealthEngine } from '../../src/health/engine/engine.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
@@ -39,7 +39,7 @@ const ruleOf = (
 
 /** Returns the health at each of the times. */
 function healthAt(rule: Rule, times: number[], reading: Reading<number> = { value: 1 }, waitMaxMs?: number) {
-  const checks = new Checks([settingOf(rule)], waitMaxMs);
+  const checks = new CheckRunner([settingOf(rule)], waitMaxMs);
   return times.map((nowMs) => {
     const results = checks.step(<T>() => reading as Reading<T>, nowMs);
     return healthOf({ results, muteOf: () => null, isUnreachable: false });
@@ -89,7 +89,7 @@ describe('the verdict', () => {
   it('is unknown if nothing answers, unless a finding names the cause', () => {
     const stateWith = (isOutage: boolean) => {
       const rule = ruleOf(() => problem('/a'), { isOutage });
-      const results = new Checks([settingOf(rule)]).step(<T>() => ({ value: 1 as T }), 0);
+      const results = new CheckRunner([settingOf(rule)]).step(<T>() => ({ value: 1 as T }), 0);
       return healthOf({ results, muteOf: () => null, isUnreachable: true }).verdict;
     };
     expect([true, false].map(stateWith).map(exitCodeOf)).toEqual([3, 2]);

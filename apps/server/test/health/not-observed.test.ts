@@ -3,7 +3,7 @@ import { because, type Reason } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { alertText } from '../../src/health/alerts/alert-text.ts';
 import { Notifier } from '../../src/health/alerts/notifier.ts';
-import { Checks } from '../../src/health/engine/checks.ts';
+import { CheckRunner } from '../../src/health/engine/checks.ts';
 import type { Collector, Reading } from '../../src/health/engine/collector.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { memberSilent } from '../../src/health/rules/members/member-silent.ts';
@@ -141,7 +141,7 @@ it.each([
   const frozen = member(3, { condition, ...because({ code: 'noAnswer', at: 'zk:2181', withinMs: 5_000 }) });
   const value: unknown = statusOf([member(1), member(2), frozen]);
   const latest = <T>({ name }: Collector<T>): Reading<T> => (name === 'status' ? { value: value as T } : {});
-  const checks = new Checks([settingOf(memberSilent)]);
+  const checks = new CheckRunner([settingOf(memberSilent)]);
   const found = [0, pendingMs - 1, pendingMs].map((nowMs) => {
     const results = checks.step(latest, nowMs);
     return healthOf({ results, muteOf: () => null, isUnreachable: false }).findings.length;

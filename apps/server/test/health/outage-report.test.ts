@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Checks, type FactLookup } from '../../src/health/engine/checks.ts';
+import { CheckRunner, type FactLookup } from '../../src/health/engine/checks.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { unansweredGaps } from '../../src/health/facts/status.ts';
 import { printSummary } from '../../src/health/report/print-report.ts';
@@ -24,7 +24,7 @@ function outageOf(size: number, domain: string) {
   const facts: Record<string, unknown> = { status: statusOf(members, { standing }), 'server logs': [] };
   const latest = (({ name }) =>
     name in facts ? { value: facts[name] } : { gaps: unansweredGaps(name, members) }) as FactLookup;
-  const results = new Checks(
+  const results = new CheckRunner(
     RULES.map((rule) => settingOf(rule)),
     0,
   ).step(latest, 0);

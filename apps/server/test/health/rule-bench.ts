@@ -1,5 +1,5 @@
 import type { AttentionItem, Finding, MemberView } from '@vivarium/contract';
-import { Checks, type FactLookup, type RuleSetting } from '../../src/health/engine/checks.ts';
+import { CheckRunner, type FactLookup, type RuleSetting } from '../../src/health/engine/checks.ts';
 import type {
   CollectionRound,
   Collector,
@@ -72,7 +72,7 @@ export function judge(rule: Rule, facts: Readonly<Record<string, unknown>>, nowM
     const name = named.find(([, each]) => each === collector)?.[0] ?? collector.name;
     return name in facts ? { value: facts[name] as T } : {};
   };
-  const results = new Checks([settingOf(rule, limit)], 0).step(latest, nowMs);
+  const results = new CheckRunner([settingOf(rule, limit)], 0).step(latest, nowMs);
   const health = healthOf({ results, muteOf: () => null, isUnreachable: false });
   return { ...health, items: attentionOf(results, health.findings, latest) };
 }
@@ -86,14 +86,14 @@ export async function readOnce<T>(reader: FactReader<T>, round: CollectionRound)
 export class RuleBench {
   findings: readonly Finding[] = [];
   readonly facts: FactStore;
-  readonly #checks: Checks;
+  readonly #checks: CheckRunner;
   readonly #hasStatus: boolean;
   #nowMs = 0;
 
   /** @param deps the parts of `CollectorDeps` that the rule's collectors use */
   constructor(rule: Rule, deps: object) {
     this.facts = new FactStore(Object.values(rule.needs), deps as CollectorDeps, () => this.#nowMs);
-    this.#checks = new Checks([settingOf(rule)]);
+    this.#checks = new CheckRunner([settingOf(rule)]);
     this.#hasStatus = (deps as Partial<CollectorDeps>).source?.status !== undefined;
   }
 

@@ -1,6 +1,6 @@
 import { plain } from '@vivarium/base';
 import type { FindingLevel, HealthView, MuteView } from '@vivarium/contract';
-import { Checks, type RuleResult, type RuleSetting } from '../../src/health/engine/checks.ts';
+import { CheckRunner, type RuleResult, type RuleSetting } from '../../src/health/engine/checks.ts';
 import type { MissingData } from '../../src/health/engine/collector.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { defineRule, type FindingDraft } from '../../src/health/engine/rule.ts';
@@ -36,7 +36,7 @@ export function staged(rule: string, about?: number, more: Partial<FindingDraft>
 
 /** Rules with real ids that report what the test says, and the engine's view of them. */
 export class Scene {
-  readonly #checks: Checks;
+  readonly #checks: CheckRunner;
   #moment: Moment = {};
 
   /** @param rules settings by the rule's id; by default a rule has the level now and alerts after a minute */
@@ -52,7 +52,7 @@ export class Scene {
       const rule = defineRule({ id, level, title: plain(id), when: '', needs: {}, check });
       return { rule, limit: null, alertAfterMs: 60_000, ...setting };
     });
-    this.#checks = new Checks(settings, waitMaxMs);
+    this.#checks = new CheckRunner(settings, waitMaxMs);
   }
 
   static of(...ids: string[]): Scene {

@@ -80,7 +80,7 @@ interface Track {
 }
 
 /** Applies the rules to the latest facts, passes their failures through the life cycle, and groups them. */
-export class Checks {
+export class CheckRunner {
   readonly #tracks: readonly Track[];
   readonly #waitMaxMs: number;
   #startedMs: number | null = null;

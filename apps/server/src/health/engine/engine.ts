@@ -3,7 +3,7 @@ import type { Change, HealthState, HealthView, MuteBody } from '@vivarium/contra
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import type { StreamHub } from '../../stream/hub.ts';
-import { Checks, collectorsOf, type FactLookup, type RuleResult, type RuleSetting } from './checks.ts';
+import { CheckRunner, collectorsOf, type FactLookup, type RuleResult, type RuleSetting } from './checks.ts';
 import type { CollectionPace, CollectorDeps } from './collector.ts';
 import { FactStore } from './fact-store.ts';
 import { healthOf } from './health-view.ts';
@@ -36,7 +36,7 @@ export type StepListener = (results: readonly RuleResult[], view: HealthView) =>
 export class HealthEngine {
   readonly #options: EngineOptions;
   readonly #facts: FactStore;
-  readonly #checks: Checks;
+  readonly #checks: CheckRunner;
   readonly #listeners = new Set<StepListener>();
   readonly #timer: ReturnType<typeof setInterval>;
   readonly #unfollow: () => void;
@@ -53,7 +53,7 @@ export class HealthEngine {
     const { settings, deps, wallMs, checkUpMs = Number.POSITIVE_INFINITY } = options;
     this.#options = options;
     this.#facts = new FactStore(collectorsOf(settings), deps, wallMs);
-    this.#checks = new Checks(settings, checkUpMs / 2);
+    this.#checks = new CheckRunner(settings, checkUpMs / 2);
     this.#view = this.evaluate();
     this.#timer = setInterval(() => this.#tick(), STEP_MS);
     this.#unfollow = options.hub.followEach(({ kind }) => {

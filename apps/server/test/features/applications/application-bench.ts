@@ -2,7 +2,7 @@ import type { AlertView, AttentionItem, Finding, HealthView } from '@vivarium/co
 import type { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import { ApplicationRegistry } from '../../../src/features/applications/application-registry.ts';
 import { Notifier } from '../../../src/health/alerts/notifier.ts';
-import { Checks } from '../../../src/health/engine/checks.ts';
+import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
@@ -62,7 +62,7 @@ export class ApplicationBench {
   notifier = new Notifier();
   readonly #mutes: Mutes | undefined;
   readonly #facts: FactStore;
-  readonly #checks: Checks;
+  readonly #checks: CheckRunner;
   readonly #pace;
 
   constructor(tree: RecordedTree, options: BenchOptions = {}) {
@@ -106,7 +106,7 @@ export class ApplicationBench {
     this.nowMs = startMs;
     const rules = [...SHARED_RULES, replicationQueue, shrunkIsr, ...(options.walks ? [unreadTree] : [])];
     const settings = rules.map((rule) => ({ ...settingOf(rule), alertAfterMs: 0 }));
-    this.#checks = new Checks(settings, doctorS === undefined ? undefined : doctorS * 500);
+    this.#checks = new CheckRunner(settings, doctorS === undefined ? undefined : doctorS * 500);
   }
 
   /** Lets time pass in steps, and returns the rules that have findings at the end. */

@@ -6,7 +6,7 @@ import { DAY_MS, MINUTE_MS } from '@vivarium/timeline';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Author } from '../../../src/base/author.ts';
 import { Notifier } from '../../../src/health/alerts/notifier.ts';
-import { Checks } from '../../../src/health/engine/checks.ts';
+import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import type { Collector, Reading } from '../../../src/health/engine/collector.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
 import { Mutes } from '../../../src/health/engine/mutes.ts';
@@ -24,7 +24,9 @@ async function expiries(pendingMs = 0) {
     await mutes.close();
     await rm(dir, { recursive: true });
   });
-  const checks = new Checks([{ ...settingOf({ ...sessionExpired, pendingMs }), alertAfterMs: pendingMs }]);
+  const checks = new CheckRunner([
+    { ...settingOf({ ...sessionExpired, pendingMs }), alertAfterMs: pendingMs },
+  ]);
   const notifier = new Notifier();
   const alerts: AlertView[] = [];
   let nowMs = 0;

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { alertText } from '../../../src/health/alerts/alert-text.ts';
 import { Notifier, REPEAT_MS } from '../../../src/health/alerts/notifier.ts';
 import type { SentAlert } from '../../../src/health/alerts/stored-alerts.ts';
-import { Checks } from '../../../src/health/engine/checks.ts';
+import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, Reading } from '../../../src/health/engine/collector.ts';
 import { znodeCount } from '../../../src/health/facts/znode-count.ts';
 import { settingsFor } from '../../../src/health/rule-settings.ts';
@@ -72,7 +72,7 @@ function run(
   settings = DEFAULTS,
 ): string[] {
   const told: string[] = [];
-  const rules = new Checks(settings);
+  const rules = new CheckRunner(settings);
   const unknown = { gaps: [{ code: 'staged', reason: plain('unknown') }] };
   for (let ms = 0; ms <= lastsMs; ms += 5 * S) {
     const moment = at(ms);

@@ -1,6 +1,6 @@
 import type { Finding } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
-import { Checks, collectorsOf } from '../../../src/health/engine/checks.ts';
+import { CheckRunner, collectorsOf } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
@@ -158,7 +158,7 @@ export async function watch(
   const { rules = CLIENT_RULES } = setting;
   const settings = rules.map((rule) => settingOf(rule));
   const facts = new FactStore(collectorsOf(settings), deps as unknown as CollectorDeps, () => nowMs);
-  const checks = new Checks(settings);
+  const checks = new CheckRunner(settings);
   const seen = new Map<string, Finding>();
   const silent = new Set<string>();
   let unchecked: string[] = [];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Checks } from '../../../src/health/engine/checks.ts';
+import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import { failingClient } from '../../../src/health/rules/clients/failing-client.ts';
 import { settingOf } from '../rule-bench.ts';
 import { type Client, OWN, START_MS, watch } from './client-bench.ts';
@@ -265,14 +265,14 @@ it.each([
   [500, 0, false],
   [Number.POSITIVE_INFINITY, 0, false],
 ])('waits for a rate with a longest wait of %d ms, after %d ms: %s', (waitMaxMs, nowMs, isPending) => {
-  const checks = new Checks([settingOf(failingClient)], waitMaxMs);
+  const checks = new CheckRunner([settingOf(failingClient)], waitMaxMs);
   const latest = () => ({ gaps: [{ code: 'measuring', reason: { en: '', zh: '' } }] });
   checks.step(latest, 0);
   expect(checks.step(latest, nowMs)[0]?.gaps.some((gap) => gap.isPending)).toBe(isPending);
 });
 
 it('stops waiting for a slow AdminServer when a check-up must give its verdict', () => {
-  const checks = new Checks([settingOf(failingClient)], 15_000);
+  const checks = new CheckRunner([settingOf(failingClient)], 15_000);
   const latest = () => ({ gaps: [{ code: 'slowAdmin', reason: { en: '', zh: '' } }] });
   const isPending = (nowMs: number) => checks.step(latest, nowMs)[0]?.gaps.some((gap) => gap.isPending);
   expect(isPending(0)).toBe(true);

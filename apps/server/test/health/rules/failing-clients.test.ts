@@ -3,7 +3,7 @@ import { gunzipSync } from 'node:zlib';
 import type { MemberView } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
-import { Checks, type FactLookup } from '../../../src/health/engine/checks.ts';
+import { CheckRunner, type FactLookup } from '../../../src/health/engine/checks.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
 import type { Rule } from '../../../src/health/engine/rule.ts';
 import { sumUp } from '../../../src/health/report/check-up.ts';
@@ -181,7 +181,7 @@ describe('a member that is out', () => {
 });
 
 it('does not list a finding as ended if it has spread to more members', () => {
-  const checks = new Checks([settingOf(badVersion)], 0);
+  const checks = new CheckRunner([settingOf(badVersion)], 0);
   const [, results = []] = [1, 3].map((known) => {
     const members = IDS.map((id) => member(id, { version: id <= known ? '3.9.6' : null }));
     return checks.step((() => ({ value: statusOf(members) })) as FactLookup, known);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Checks } from '../../../src/health/engine/checks.ts';
+import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import type { Collector } from '../../../src/health/engine/collector.ts';
 import type { Rule } from '../../../src/health/engine/rule.ts';
 import { type Poll, polls } from '../../../src/health/facts/polls.ts';
@@ -182,7 +182,7 @@ it('does not advise starting members if all run without a quorum', () => {
 describe('a member that falls silent', () => {
   /** Returns the state of the finding after each of these readings, which are two hours apart. */
   function course(rule: Rule, ...readings: ReadonlyMap<unknown, unknown>[]): string[] {
-    const checks = new Checks([settingOf(rule)], 0);
+    const checks = new CheckRunner([settingOf(rule)], 0);
     return readings.map((facts, index) => {
       const latest = <T>(collector: Collector<T>) => ({ value: (facts.get(collector) ?? []) as T });
       const check = checks.step(latest, index * 7_200_000)[0]?.checks[0];

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import type { MemberView } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Checks, type FactLookup } from '../../../src/health/engine/checks.ts';
+import { CheckRunner, type FactLookup } from '../../../src/health/engine/checks.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
 import { explainLines } from '../../../src/health/explain-lines.ts';
 import { electionPorts } from '../../../src/health/facts/election-ports.ts';
@@ -100,7 +100,7 @@ describe('last-error', () => {
     });
 
     it('ends the finding when the log shows that they serve again', () => {
-      const checks = new Checks([settingOf(lastError)], 0);
+      const checks = new CheckRunner([settingOf(lastError)], 0);
       const served = entry(9, 'INFO', 'Peer state changed: following - broadcast');
       const counts = [factsOf([FATAL]), factsOf([FATAL, served])].map((facts, index) => {
         const latest = (collector: unknown) => ({
@@ -120,7 +120,7 @@ describe('last-error', () => {
           const latest = (collector: unknown) => ({
             value: collector === status ? facts.status : facts.serverLogs.slice(0, crashes),
           });
-          const checks = new Checks([settingOf(lastError), settingOf(memberSilent)], 0);
+          const checks = new CheckRunner([settingOf(lastError), settingOf(memberSilent)], 0);
           checks.step(latest as FactLookup, NOW_MS);
           const results = checks.step(latest as FactLookup, NOW_MS + 60_000);
           const { findings } = healthOf({ results, muteOf: () => null, isUnreachable: false });

@@ -7,7 +7,7 @@ import { gunzipSync } from 'node:zlib';
 import { isWindows } from '@vivarium/platform';
 import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Checks, type FactLookup } from '../../../src/health/engine/checks.ts';
+import { CheckRunner, type FactLookup } from '../../../src/health/engine/checks.ts';
 import { status } from '../../../src/health/facts/status.ts';
 import { LOG_RULES } from '../../../src/health/rules/logs/list.ts';
 import { repeatedElections } from '../../../src/health/rules/logs/repeated-elections.ts';
@@ -148,7 +148,7 @@ describe('the log of a serving member', () => {
 
   it('keeps the finding about repeated elections while the next election lasts', () => {
     const report = readLogText(repeated(6, 20_000, () => [ELECTS, SERVES]))[0]!;
-    const checks = new Checks([settingOf(repeatedElections)]);
+    const checks = new CheckRunner([settingOf(repeatedElections)]);
     const phasesAt = (mode: 'leader' | 'looking', laterMs: number) => {
       const writer = member(1, { mode });
       const facts = (collector: object) =>
