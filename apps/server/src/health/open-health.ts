@@ -6,7 +6,7 @@ import { AlertService, type Alerts } from './alerts/alert-service.ts';
 import { AlertsFile } from './alerts/stored-alerts.ts';
 import type { CollectorDeps } from './engine/collector.ts';
 import { HealthEngine } from './engine/engine.ts';
-import { Mutes } from './engine/mutes.ts';
+import { MuteStore } from './engine/mutes.ts';
 import { settingsFor } from './rule-settings.ts';
 
 export interface HealthOptions {
@@ -42,7 +42,7 @@ export async function openHealth(
   const names = [name ?? state.name, ...(tag === undefined ? [] : [`tag:${tag}`])] as const;
   const all = settingsFor(declared ?? null, names);
   const settings = all.filter(({ rule }) => checkUpMs === undefined || rule.isAboutDashboard !== true);
-  const mutes = stack.use(await Mutes.open({ dir: state.dir, audit, connection, wallMs }));
+  const mutes = stack.use(await MuteStore.open({ dir: state.dir, audit, connection, wallMs }));
   const health = stack.use(
     new HealthEngine({ settings, deps: { ...deps, znodeCounts }, hub, mutes, wallMs, checkUpMs }),
   );

@@ -10,7 +10,7 @@ import type { CollectionPace, Collector, CollectorDeps, Reading } from '../../sr
 import { HealthEngine } from '../../src/health/engine/engine.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
-import { Mutes } from '../../src/health/engine/mutes.ts';
+import { MuteStore } from '../../src/health/engine/mutes.ts';
 import { defineRule, type Rule, type RuleOutcome } from '../../src/health/engine/rule.ts';
 import { aboutZnode } from '../../src/health/engine/subjects.ts';
 import { counterIncrease, withHistory } from '../../src/health/facts/member-history.ts';
@@ -163,7 +163,7 @@ it('keeps a mute over a restart, until its period ends or the level rises', asyn
   onTestFinished(() => rm(dir, { recursive: true }));
   let nowMs = 0;
   const audit = { beginControl: async () => 1, end: async () => undefined };
-  const open = () => Mutes.open({ dir, audit, connection: 'test', wallMs: () => nowMs });
+  const open = () => MuteStore.open({ dir, audit, connection: 'test', wallMs: () => nowMs });
   const first = await open();
   const mute = (id: string) =>
     first.mute({ id, level: 'soon' }, { id, reason: 'known', forMs: 60_000 }, { who: 'ann' } as Author);
@@ -198,7 +198,7 @@ it('applies the rules every five seconds while nothing happens, and every second
   const source = { status: { viewModel, subscribe: () => () => undefined }, sessions: {} };
   const deps = { source } as unknown as CollectorDeps;
   const hub = new StreamHub(Date.now);
-  const mutes = { of: () => null } as unknown as Mutes;
+  const mutes = { of: () => null } as unknown as MuteStore;
   const engine = new HealthEngine({ settings, deps, hub, mutes, wallMs: Date.now });
   onTestFinished(() => engine.close());
   const stepsAfter = (waitMs: number): number => {

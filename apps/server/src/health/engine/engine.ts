@@ -7,7 +7,7 @@ import { CheckRunner, collectorsOf, type FactLookup, type RuleResult, type RuleS
 import type { CollectionPace, CollectorDeps } from './collector.ts';
 import { FactStore } from './fact-store.ts';
 import { healthOf } from './health-view.ts';
-import type { Mutes } from './mutes.ts';
+import type { MuteStore } from './mutes.ts';
 
 const STEP_MS = 1_000;
 /** After this many steps without news or a change of the verdict, only one in `CALM_STRIDE` is taken while no page is open. */
@@ -24,7 +24,7 @@ export interface EngineOptions {
   readonly settings: readonly RuleSetting[];
   readonly deps: CollectorDeps;
   readonly hub: Pick<StreamHub, 'publish' | 'isOutlineSeen' | 'followEach' | 'size'>;
-  readonly mutes: Mutes;
+  readonly mutes: MuteStore;
   readonly wallMs: () => number;
   /** Length of a run of `vivarium doctor`, ms. Facts are then read often, and a problem must last half of it at most. */
   readonly checkUpMs?: number | undefined;

@@ -31,7 +31,7 @@ export interface MutesDeps {
  * The muted findings of an ensemble. A mute holds for everybody, until its period ends or the level rises. It stores
  * the names of its units, so that a known outage does not hide the next one.
  */
-export class Mutes {
+export class MuteStore {
   readonly #deps: MutesDeps;
   readonly #file: JsonFile<typeof schema>;
   readonly #queue = new SerialQueue();
@@ -44,10 +44,10 @@ export class Mutes {
     this.#mutes = mutes;
   }
 
-  static async open(deps: MutesDeps): Promise<Mutes> {
+  static async open(deps: MutesDeps): Promise<MuteStore> {
     const file = new JsonFile(join(deps.dir, 'mutes.json'), { version: 1, schema });
     const { mutes = [] } = (await file.read()) ?? {};
-    return new Mutes(
+    return new MuteStore(
       deps,
       file,
       mutes.map((each) => ({ ...each, units: each.units && new Set(each.units) })),

@@ -6,7 +6,7 @@ import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
-import type { Mutes } from '../../../src/health/engine/mutes.ts';
+import type { MuteStore } from '../../../src/health/engine/mutes.ts';
 import { applicationStates } from '../../../src/health/facts/applications.ts';
 import { treeWalk } from '../../../src/health/facts/tree-walk.ts';
 import { replicationQueue } from '../../../src/health/rules/applications/replication-queue.ts';
@@ -34,7 +34,7 @@ interface BenchOptions {
   readonly walks?: boolean;
   readonly dir?: string;
   readonly startMs?: number;
-  readonly mutes?: Mutes;
+  readonly mutes?: MuteStore;
 }
 
 /** The registry and the rules for applications on a recorded tree, with a clock that the test advances. */
@@ -60,7 +60,7 @@ export class ApplicationBench {
   /** The alert of each message so far. */
   readonly alerts: AlertView[] = [];
   notifier = new Notifier();
-  readonly #mutes: Mutes | undefined;
+  readonly #mutes: MuteStore | undefined;
   readonly #facts: FactStore;
   readonly #checks: CheckRunner;
   readonly #pace;

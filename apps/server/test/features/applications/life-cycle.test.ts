@@ -12,7 +12,7 @@ import { RecordedTree } from '../../../../../packages/applications/test/recorded
 import type { Author } from '../../../src/base/author.ts';
 import { messageFor } from '../../../src/health/alerts/message-forms.ts';
 import { Notifier } from '../../../src/health/alerts/notifier.ts';
-import { Mutes } from '../../../src/health/engine/mutes.ts';
+import { MuteStore } from '../../../src/health/engine/mutes.ts';
 import { seeded } from '../../seeded.ts';
 import { ApplicationBench } from './application-bench.ts';
 import { Kafka } from './kafka-cluster.ts';
@@ -76,12 +76,12 @@ async function folder(): Promise<string> {
   return dir;
 }
 
-function mutesIn(dir: string): Promise<Mutes> {
+function mutesIn(dir: string): Promise<MuteStore> {
   const audit = { beginControl: async () => 1, end: async () => undefined };
-  return Mutes.open({ dir, audit, connection: 'test', wallMs: () => 0 });
+  return MuteStore.open({ dir, audit, connection: 'test', wallMs: () => 0 });
 }
 
-async function muteAll({ findings }: ApplicationBench, mutes: Mutes): Promise<void> {
+async function muteAll({ findings }: ApplicationBench, mutes: MuteStore): Promise<void> {
   for (const finding of findings) {
     const { id, units = [] } = finding;
     await mutes.mute(finding, { id, units, reason: 'known', forMs: DAY_MS }, { who: 'ann' } as Author);

@@ -9,7 +9,7 @@ import { Notifier } from '../../../src/health/alerts/notifier.ts';
 import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import type { Collector, Reading } from '../../../src/health/engine/collector.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
-import { Mutes } from '../../../src/health/engine/mutes.ts';
+import { MuteStore } from '../../../src/health/engine/mutes.ts';
 import { sessionEnds } from '../../../src/health/facts/session-ends.ts';
 import { status } from '../../../src/health/facts/status.ts';
 import { sessionExpired } from '../../../src/health/rules/clients/session-expired.ts';
@@ -19,7 +19,7 @@ import { settingOf, statusOf } from '../rule-bench.ts';
 async function expiries(pendingMs = 0) {
   const dir = await mkdtemp(join(tmpdir(), 'vivarium-clients-'));
   const audit = { beginControl: async () => 1, end: async () => undefined };
-  const mutes = await Mutes.open({ dir, audit, connection: 'test', wallMs: () => 0 });
+  const mutes = await MuteStore.open({ dir, audit, connection: 'test', wallMs: () => 0 });
   onTestFinished(async () => {
     await mutes.close();
     await rm(dir, { recursive: true });
