@@ -13,7 +13,7 @@ import type { HealthEngine } from '../health/engine/engine.ts';
 import type { EventLog } from '../history/activity/event-log.ts';
 import { actionNotice } from '../history/notices/action-notice.ts';
 import type { MemberNotices } from '../history/notices/member-notices.ts';
-import { Notices } from '../history/notices/notices.ts';
+import { NoticeRecorder } from '../history/notices/notices.ts';
 import { Attention } from '../released/attention.ts';
 import { Plant } from '../released/plant.ts';
 import { TxnHistoryReader } from '../source/ensemble/txns/txn-history.ts';
@@ -178,7 +178,7 @@ export async function openOverview(
   const noted = () => recipes.latestBelow('/').filter(isNoted);
   const { masksBelow } = masks;
   const notices = stack.use(
-    await Notices.open({ hub, members, log, dir: state.dir, recipes: noted, masksBelow, departureOf }),
+    await NoticeRecorder.open({ hub, members, log, dir: state.dir, recipes: noted, masksBelow, departureOf }),
   );
   // Report unfinished elections and outages while they can still be recorded.
   stack.defer(() => members.flush());

@@ -37,7 +37,7 @@ export interface NoticesDeps {
 /**
  * Records events of members and recipes in the event log, and sends those of the last week as the stream's `notices`.
  */
-export class Notices {
+export class NoticeRecorder {
   readonly #deps: NoticesDeps;
   readonly #list: NoticeList;
   readonly #recipes = new RecipeNotices();
@@ -69,7 +69,7 @@ export class Notices {
     }, CHECK_MS);
   }
 
-  static async open(deps: NoticesDeps): Promise<Notices> {
+  static async open(deps: NoticesDeps): Promise<NoticeRecorder> {
     const earlier = await readEarlierList(deps.dir);
     // The releases that wrote that list also logged the events of members, which must not count twice.
     const listedMs = Math.max(...earlier.map(({ atMs }) => atMs));
@@ -79,7 +79,10 @@ export class Notices {
     // A later release may have logged events that this one cannot describe.
     const { all } = new NoticeList([...earlier.toReversed(), ...logged.filter(({ facts }) => facts)]);
     deps.members.resume(logged.filter(({ kind, facts }) => kind === 'notice' && facts));
-    return new Notices(deps, new NoticeList(all.filter((line) => matchesSchema(noticeView, line)).reverse()));
+    return new NoticeRecorder(
+      deps,
+      new NoticeList(all.filter((line) => matchesSchema(noticeView, line)).reverse()),
+    );
   }
 
   add(facts: NoticeFacts | null, atMs = this.#deps.hub.nowMs): void {

@@ -8,7 +8,7 @@ import { explainLosses } from '../../../src/features/recipes/reign-end.ts';
 import { EventLog } from '../../../src/history/activity/event-log.ts';
 import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { NoticeList } from '../../../src/history/notices/notice-list.ts';
-import { Notices } from '../../../src/history/notices/notices.ts';
+import { NoticeRecorder } from '../../../src/history/notices/notices.ts';
 import { RecipeNotices } from '../../../src/history/notices/recipe-notices.ts';
 import { SubtreeNotices } from '../../../src/history/notices/subtree-notices.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
@@ -136,7 +136,7 @@ describe('the list of important events', () => {
     const hub = new StreamHub(() => nowMs);
     const members = new MemberNotices({ hub, viewModel });
     const log = await EventLog.open(dataDir, () => nowMs);
-    const notices = await Notices.open({
+    const notices = await NoticeRecorder.open({
       hub,
       members,
       log,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { PeopleStore } from '../../../src/auth/access/people.ts';
 import { AlertsFile } from '../../../src/health/alerts/stored-alerts.ts';
-import { Notices, type NoticesDeps } from '../../../src/history/notices/notices.ts';
+import { NoticeRecorder, type NoticesDeps } from '../../../src/history/notices/notices.ts';
 import { SessionAliases } from '../../../src/storage/session-aliases.ts';
 import { UnfinishedMark } from '../../../src/writes/acl/unfinished-mark.ts';
 
@@ -13,7 +13,7 @@ it.each<[string, (dir: string) => Promise<unknown>]>([
   ['unfinished.key', (dir) => UnfinishedMark.open(join(dir, 'unfinished.key'))],
   ['people.json', (dir) => PeopleStore.open(dir, () => 0)],
   ['alerts.json', (dir) => new AlertsFile(dir).read()],
-  ['events.json', (dir) => Notices.open({ dir, hub: { nowMs: 0 } } as NoticesDeps)],
+  ['events.json', (dir) => NoticeRecorder.open({ dir, hub: { nowMs: 0 } } as NoticesDeps)],
 ])(
   'reports a read error of %s instead of replacing the file',
   { tags: ['needs-posix'] },
