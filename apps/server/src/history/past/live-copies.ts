@@ -10,7 +10,7 @@ import { isSession } from '../../tree/node-kind.ts';
 import { inBulk, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
 import { NO_STAT } from '../../writes/jobs/read-subtree.ts';
 import type { LaterTree } from './compare.ts';
-import { within } from './within.ts';
+import { withTimeout } from './with-timeout.ts';
 
 /** After a walk, the next one waits this many times its duration, to limit the load on the ensemble. */
 const REST = 10;
@@ -63,7 +63,7 @@ export class LiveCopies {
         entry.running = null;
       });
     if (entry.copy === null) await entry.running;
-    else if (entry.running !== null && entry.tookMs < WAIT_MS) await within(WAIT_MS, entry.running);
+    else if (entry.running !== null && entry.tookMs < WAIT_MS) await withTimeout(WAIT_MS, entry.running);
     return entry.copy;
   }
 

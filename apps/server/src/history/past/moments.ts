@@ -8,7 +8,7 @@ import { backupTree } from './backup-tree.ts';
 import type { LaterTree } from './compare.ts';
 import { LiveCopies } from './live-copies.ts';
 import { readMoment } from './past-time.ts';
-import { within } from './within.ts';
+import { withTimeout } from './with-timeout.ts';
 
 /** A backup that takes longer to open is reported as `loading`, ms. */
 const OPEN_MS = 5_000;
@@ -79,7 +79,7 @@ export class MomentResolver {
     const opening = this.#backup(id, (tree) => {
       loaded = tree;
     });
-    const tree = await within(OPEN_MS, opening);
+    const tree = await withTimeout(OPEN_MS, opening);
     if (tree === undefined) {
       const znodesRead = loaded === undefined ? 0 : (this.#copies?.znodesRead(loaded) ?? 0);
       return { state: 'loading', txn: null, from: null, znodesRead };
