@@ -4,11 +4,11 @@ import { makeFolder, rename } from '@vivarium/platform';
 import { asidePath, reportProblem } from '../../storage/files/data-file.ts';
 import type { SampleValues } from './member-sample.ts';
 import {
+  aggregateSlots,
   decodeRow,
   encodeRow,
   HEADER_BYTES,
   isRowOf,
-  joined,
   offsetOf,
   ROW_BYTES,
   type Spans,
@@ -105,7 +105,7 @@ export class RingFile {
           growing = { atMs: slotMs, parts: new Map() };
           this.#growing.set(tier, growing);
         }
-        spans = joined([...growing.parts.set(partMs, spans).values()]);
+        spans = aggregateSlots([...growing.parts.set(partMs, spans).values()]);
       }
       this.#waiting.set(offsetOf(tier, slotMs / tier.stepMs), encodeRow(slotMs, spans));
       partMs = slotMs;

@@ -84,7 +84,7 @@ export function spansOf(values: SampleValues): Spans {
 }
 
 /** Aggregates the metrics of consecutive, equally long time slots into one slot. */
-export function joined(slots: readonly Spans[]): Spans {
+export function aggregateSlots(slots: readonly Spans[]): Spans {
   const found: Partial<Record<SeriesName, ValueRange>> = {};
   for (const name of SERIES) {
     const spans = slots.flatMap((slot) => slot[name] ?? []);
