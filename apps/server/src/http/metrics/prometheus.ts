@@ -17,7 +17,7 @@ export function prometheusText(families: readonly Family[]): string {
 }
 
 /** Joins the metrics of several ensembles. Each sample gets a label with the name of its ensemble. */
-export function joined(lists: ReadonlyMap<string, readonly Family[]>): Family[] {
+export function mergeEnsembleMetrics(lists: ReadonlyMap<string, readonly Family[]>): Family[] {
   const byName = new Map<string, Family>();
   for (const [ensemble, families] of lists) {
     for (const family of families) {

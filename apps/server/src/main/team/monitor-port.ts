@@ -1,7 +1,7 @@
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { DeclaredServer } from '@vivarium/config';
 import { dashboardFamilies, gauge, processFamilies } from '../../http/metrics/own-families.ts';
-import { type Family, joined, prometheusText } from '../../http/metrics/prometheus.ts';
+import { type Family, mergeEnsembleMetrics, prometheusText } from '../../http/metrics/prometheus.ts';
 import type { ServedEnsemble } from '../server.ts';
 
 export interface MonitorPortOptions {
@@ -58,7 +58,7 @@ export class MonitorPort {
         'Whether the configuration file was valid when it was last read.',
         Number(isConfigOk()),
       ),
-      ...joined(new Map(each)),
+      ...mergeEnsembleMetrics(new Map(each)),
     ];
   }
 }
