@@ -3,7 +3,7 @@ import type { FastifyReply } from 'fastify';
 import type { SessionSecrets } from '../../auth/page-sessions.ts';
 import type { AddressSettings } from '../../auth/public-address.ts';
 import { cookieScopeOf, sessionCookie } from '../session/cookie.ts';
-import { inert } from './sign-in-document.ts';
+import { escapeHtml } from './sign-in-document.ts';
 
 const HEAD = '<!doctype html><html lang="en"><meta charset="utf-8"><title>Vivarium</title>';
 
@@ -34,13 +34,13 @@ export function enter(
   if (key === null) return sendOnward(reply, target);
   return sendDocument(
     reply,
-    `<body data-key="${key}" data-to="${inert(target)}"><script src="${scope.path}entered.js"></script></body>`,
+    `<body data-key="${key}" data-to="${escapeHtml(target)}"><script src="${scope.path}entered.js"></script></body>`,
   );
 }
 
 /** Sends a page that redirects to `target` on the client side. */
 export function sendOnward(reply: FastifyReply, target: string): FastifyReply {
-  const address = inert(target);
+  const address = escapeHtml(target);
   return sendDocument(
     reply,
     `<meta http-equiv="refresh" content="0;url=${address}"><p><a href="${address}">Vivarium</a></p>`,

@@ -30,7 +30,7 @@ export function texts(acceptLanguage: string | undefined): {
   const isChinese = /^\s*zh\b/i.test(acceptLanguage ?? '');
   const messages = isChinese ? zh : en;
   const t: SignInTranslator = (key, fill = {}) =>
-    messages[key].replace(/\{(\w+)\}/g, (_, name: string) => inert(String(fill[name] ?? '')));
+    messages[key].replace(/\{(\w+)\}/g, (_, name: string) => escapeHtml(String(fill[name] ?? '')));
   return { lang: isChinese ? 'zh-CN' : 'en', t };
 }
 
@@ -50,7 +50,7 @@ ${content}</section></main></body></html>`;
 }
 
 /** Escapes a text for HTML. */
-export function inert(text: string): string {
+export function escapeHtml(text: string): string {
   return text.replace(/[<>&"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 

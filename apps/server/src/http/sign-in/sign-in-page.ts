@@ -4,7 +4,7 @@ import type { AddressSettings } from '../../auth/public-address.ts';
 import { cookieScopeOf } from '../session/cookie.ts';
 import { contentPolicy } from '../session/policy.ts';
 import { proxyPerson } from '../session/proxy-person.ts';
-import { inert, type SignInTranslator, signInDocument, texts } from './sign-in-document.ts';
+import { escapeHtml, type SignInTranslator, signInDocument, texts } from './sign-in-document.ts';
 
 /** Message shown above the sign-in methods. */
 export interface SignInNote {
@@ -70,7 +70,7 @@ function formOf(
   const [onName, onPassword] = name === '' ? [' autofocus', ''] : ['', ' autofocus'];
   const pause = pauseMs > 0 ? ` data-pause="${Math.ceil(pauseMs / 1_000)}"` : '';
   return `<form method="post" action="${action}">${note}
-<label><span class="label">${t('name')}</span><input name="name" value="${inert(name)}" autocomplete="username" spellcheck="false" autocapitalize="off" maxlength="100" required${onName}></label>
+<label><span class="label">${t('name')}</span><input name="name" value="${escapeHtml(name)}" autocomplete="username" spellcheck="false" autocapitalize="off" maxlength="100" required${onName}></label>
 <label><span class="label">${t('password')}</span><input name="password" type="password" autocomplete="current-password" maxlength="200" required${onPassword}></label>
 <button class="button${isFirst ? ' primary' : ''}"${pause}>${t('submit')}</button></form>`;
 }
