@@ -15,7 +15,7 @@ import { actionNotice } from '../history/notices/action-notice.ts';
 import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { NoticeRecorder } from '../history/notices/notices.ts';
 import { Attention } from '../released/attention.ts';
-import { Plant } from '../released/plant.ts';
+import { RecentZnodesPublisher } from '../released/plant.ts';
 import { TxnHistoryReader } from '../source/ensemble/txns/txn-history.ts';
 import { SessionEnds } from '../source/sessions/session-ends.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
@@ -78,7 +78,7 @@ export function openReaders(context: EnsembleContext) {
     departureOf,
     applications,
     recipes,
-    plant: stack.use(new Plant(hub, index, znodes.kindOf)),
+    plant: stack.use(new RecentZnodesPublisher(hub, index, znodes.kindOf)),
     names: new NameFinder(index, replica),
     largest: new LargestNodesList({ replica, counts: () => transactions.counts, wallMs }),
   };

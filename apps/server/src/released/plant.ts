@@ -24,7 +24,7 @@ const DEPTH_MAX = 8;
  * Sends the stream's `plant` message, which the page does not read: up to 140 znodes that changed recently or are near
  * the root. A znode is read again only after it changed, and only while a program subscribes.
  */
-export class Plant {
+export class RecentZnodesPublisher {
   readonly #hub: StreamHub;
   readonly #recency = new RecencyTracker();
   readonly #redrawer: Redrawer<PlantNode[]>;

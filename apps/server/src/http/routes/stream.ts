@@ -1,7 +1,7 @@
 import type { SignInSecrets } from '../../auth/secrets.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
-import type { Plant } from '../../released/plant.ts';
+import type { RecentZnodesPublisher } from '../../released/plant.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { PageState, StreamHub } from '../../stream/hub.ts';
 import { PageSocket, type PageSocketOptions } from '../../stream/page-socket.ts';
@@ -21,7 +21,7 @@ interface JobStreamDeps extends JobAccessDeps, Pick<GuardViewDeps, 'team'> {
 
 interface StreamRouteDeps extends GuardViewDeps, JobStreamDeps {
   readonly pageState: () => PageState;
-  readonly plant: Plant;
+  readonly plant: RecentZnodesPublisher;
   readonly recipes: RecipeRegistry;
   readonly onOverviewOpened: () => void;
 }

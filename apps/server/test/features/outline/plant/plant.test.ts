@@ -1,7 +1,7 @@
 import type { Change, PlantView } from '@vivarium/contract';
 import type { SessionId, Stat, Zxid } from '@vivarium/jute';
 import { afterEach, describe, expect, it } from 'vitest';
-import { Plant } from '../../../../src/released/plant.ts';
+import { RecentZnodesPublisher } from '../../../../src/released/plant.ts';
 import { StreamHub } from '../../../../src/stream/hub.ts';
 import { TreeIndex } from '../../../../src/tree/index/tree-index.ts';
 import { kindsOf } from '../../../../src/tree/node-kind.ts';
@@ -86,7 +86,7 @@ describe('background of the overview', () => {
     const hub = new StreamHub(() => 7);
     const index = new TreeIndex({ tree: reader, wallMs: () => 7 });
     hub.followEach((change) => change.kind === 'znode' && index.changed(change.path, true));
-    const plant = new Plant(
+    const plant = new RecentZnodesPublisher(
       hub,
       index,
       kindsOf(() => null),
