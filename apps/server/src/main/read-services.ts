@@ -14,7 +14,7 @@ import type { EventLog } from '../history/activity/event-log.ts';
 import { actionNotice } from '../history/notices/action-notice.ts';
 import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { NoticeRecorder } from '../history/notices/notices.ts';
-import { Attention } from '../released/attention.ts';
+import { AttentionPublisher } from '../released/attention.ts';
 import { RecentZnodesPublisher } from '../released/plant.ts';
 import { TxnHistoryReader } from '../source/ensemble/txns/txn-history.ts';
 import { SessionEnds } from '../source/sessions/session-ends.ts';
@@ -187,7 +187,7 @@ export async function openOverview(
     health.forgetValues();
   });
   stack.defer(audit.listen((action) => notices.add(actionNotice(action, source.status.viewModel.nameOf))));
-  const attention = stack.use(new Attention(hub, health));
+  const attention = stack.use(new AttentionPublisher(hub, health));
   const onOverviewOpened = (): void => {
     outline.refresh();
     attention.repeat();

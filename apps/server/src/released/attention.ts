@@ -20,7 +20,7 @@ export function attentionOf(
 }
 
 /** Sends the stream's `attention` message, which the page does not read, whenever its items change. */
-export class Attention {
+export class AttentionPublisher {
   readonly close: () => void;
   #sent: string | null = '[]';
 
