@@ -6,11 +6,11 @@ import type { ApplicationRegistry } from '../applications/application-registry.t
 import type { RecipeRegistry } from '../recipes/recipe-registry.ts';
 import { countSource } from './count-source.ts';
 import { countedSource } from './counted-source.ts';
-import { Outline } from './outline.ts';
+import { OutlinePublisher } from './outline.ts';
 
 /**
  * Interval between searches of the tree for recipes and for applications such as Kafka, ms. The searches run only while
- * a page shows the tree summary (`Outline`).
+ * a page shows the tree summary (`OutlinePublisher`).
  */
 const SEARCH_MS = 10_000;
 /** Above this number of znodes, recipes are searched for only when a user opens a recipe page. */
@@ -19,7 +19,7 @@ const SEARCHED_MAX = 500;
 const COUNTED_MAX = 200_000;
 
 /**
- * Creates the `Outline`, which sends pages a size-limited summary of the znode tree. The data comes from the local copy
+ * Creates the `OutlinePublisher`, which sends pages a size-limited summary of the znode tree. The data comes from the local copy
  * of the tree if there is one, otherwise from the ensemble.
  */
 export function openOutline(
@@ -29,7 +29,7 @@ export function openOutline(
   applications: ApplicationRegistry,
   recipes: RecipeRegistry,
   wallMs: () => number,
-): Outline {
+): OutlinePublisher {
   const nodeCount = (): number | null => {
     const counts = viewModel.current.members.flatMap(({ nodeCount: count }) => count ?? []);
     return counts.length === 0 ? null : Math.max(...counts);
@@ -41,7 +41,7 @@ export function openOutline(
   });
   let roots: ReadonlySet<string> = new Set();
   let searchedAtMs = Number.NEGATIVE_INFINITY;
-  return new Outline({
+  return new OutlinePublisher({
     hub,
     index,
     kindOf: znodes.kindOf,

@@ -11,7 +11,7 @@ import { Redrawer } from './redrawer.ts';
 import type { TreeSource } from './tree-source.ts';
 import { WriteRates } from './write-rates.ts';
 
-/** Minimum time between two updates of the tree summary (`Outline`), ms. */
+/** Minimum time between two updates of the tree summary (`OutlinePublisher`), ms. */
 const REDRAW_MS = 1_000;
 /**
  * Update interval while nothing is written, ms. Updates are still needed, because the write counts cover the last
@@ -40,7 +40,7 @@ export interface OutlineDeps {
  * Sends browser pages an outline of the znode tree: its main subtrees (called "applications"), with their sizes and
  * write rates. The outline is built only while a page shows it, at most once a second.
  */
-export class Outline {
+export class OutlinePublisher {
   readonly #deps: OutlineDeps;
   readonly #recency = new RecencyTracker();
   readonly #rates = new WriteRates();
