@@ -4,7 +4,7 @@ import { type KubectlCommandOptions, kubeLogins } from './kube-logins.ts';
 import type { Kubectl } from './kubectl.ts';
 import { sleep, TunnelProcess } from './program.ts';
 import { kubectlFailure, PLUGIN_FAILED } from './run-kubectl.ts';
-import { established, LOOPBACK, type TunnelChannel } from './tunnel-stream.ts';
+import { LOOPBACK, type TunnelChannel, waitForConnection } from './tunnel-stream.ts';
 
 /** A start that takes longer raises doubt about the cluster, and then is given up, ms. */
 const [SLOW_START_MS, START_MS] = [3_000, 30_000];
@@ -96,7 +96,7 @@ export class PortForward {
 
   async connect(signal: AbortSignal): Promise<TunnelChannel> {
     const local = { host: LOOPBACK, port: this.#localPort };
-    const connection = await established(dial(local), signal).catch(async () => {
+    const connection = await waitForConnection(dial(local), signal).catch(async () => {
       // The refusal of the local port must not pass for that of the server.
       throw (await this.#whyClosed()) ?? serverError('ECONNRESET', 'kubectl port-forward has ended');
     });

@@ -14,7 +14,7 @@ import { hasCode, nullIfSystemError, reservePrivateSocket } from '@vivarium/plat
 import { type FaultPatterns, failureIn, serverError, type TunnelFailure, tunnelFailure } from './faults.ts';
 import type { Transport, TunnelAttempt, TunnelLink } from './managed-tunnel.ts';
 import { sleep, TunnelProcess } from './program.ts';
-import { established, LOOPBACK } from './tunnel-stream.ts';
+import { LOOPBACK, waitForConnection } from './tunnel-stream.ts';
 
 const LISTENING_POLL_MS = 50;
 /** Time for the message of `ssh` about a connection that it has closed, ms. */
@@ -89,7 +89,7 @@ export class SshTransport implements Transport {
       await sleep(LISTENING_POLL_MS);
       signal.throwIfAborted();
       const probe = socket === null ? dial(proxy) : connect(socket.path);
-      isListening = Boolean((await established(probe, signal).catch(nullIfSystemError))?.destroy());
+      isListening = Boolean((await waitForConnection(probe, signal).catch(nullIfSystemError))?.destroy());
     }
     if (!isListening) {
       if (socket === null || !cannotListen(ssh.errors, proxy)) throw this.#whyNotStarted(ssh);
@@ -110,7 +110,7 @@ export class SshTransport implements Transport {
         const address = formatEndpoint(server);
         const readNewErrors = ssh.markErrors();
         try {
-          const connection = await established(dial(server, { proxy }), signal);
+          const connection = await waitForConnection(dial(server, { proxy }), signal);
           reached.add(address);
           return { connection };
         } catch (error) {

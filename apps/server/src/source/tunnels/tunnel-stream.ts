@@ -79,7 +79,7 @@ export class TunnelStream extends RelayedSocket {
 }
 
 /** Resolves when a connection is established, and destroys it if that fails or is aborted. */
-export function established(connection: Dialled, signal: AbortSignal): Promise<Dialled> {
+export function waitForConnection(connection: Dialled, signal: AbortSignal): Promise<Dialled> {
   return new Promise((resolve, reject) => {
     const abort = (): void => void connection.destroy(signal.reason);
     connection.on('error', reject).once('connect', () => resolve(connection));
