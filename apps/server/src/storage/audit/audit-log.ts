@@ -8,7 +8,7 @@ import { SerialQueue } from '../../base/serial-queue.ts';
 import { readBack } from '../files/whole-lines.ts';
 import { AppendFile } from './append-file.ts';
 import { auditFiles, monthFile, monthOf } from './audit-files.ts';
-import { type ChainLink, chained, FIRST_HASH } from './chain-check.ts';
+import { type ChainLink, FIRST_HASH, parseChainLink } from './chain-check.ts';
 import { ChainEndFile } from './chain-end.ts';
 import { KnownLabels } from './known-labels.ts';
 
@@ -429,7 +429,7 @@ async function chainEnd(files: readonly string[]): Promise<ChainLink> {
   for (const file of files.toReversed()) {
     for await (const { bytes } of readBack(file)) {
       for (const line of bytes.toString('utf8').split('\n').reverse()) {
-        const record = chained(line);
+        const record = parseChainLink(line);
         if (record !== null) return record;
       }
     }

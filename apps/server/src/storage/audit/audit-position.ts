@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { readOn } from '../files/whole-lines.ts';
-import { chained } from './chain-check.ts';
+import { parseChainLink } from './chain-check.ts';
 
 const NEWLINE = 0x0a;
 /** The binary search stops at a range of this many bytes. The lines in that range are then read one by one. */
@@ -52,7 +52,7 @@ async function recordFrom(path: string, offset: number): Promise<{ seq: number; 
     for (let start = 0; start < bytes.length; ) {
       const end = bytes.indexOf(NEWLINE, start);
       const to = end === -1 ? bytes.length : end;
-      const record = isRest ? null : chained(bytes.toString('utf8', start, to));
+      const record = isRest ? null : parseChainLink(bytes.toString('utf8', start, to));
       if (record !== null) return { seq: record.seq, at: from + start };
       isRest = false;
       start = to + 1;

@@ -19,7 +19,7 @@ export interface ChainLink {
 }
 
 /** Parses a line for its sequence number and hash; null if the line is not an audit record. */
-export function chained(line: string): ChainLink | null {
+export function parseChainLink(line: string): ChainLink | null {
   const record: Partial<ChainLink> | null = parseObject(line);
   return typeof record?.seq === 'number' && typeof record.hash === 'string' ? (record as ChainLink) : null;
 }
@@ -56,7 +56,7 @@ export class ChainCheck {
   add(line: string): void {
     if (line === '') return;
     this.lines += 1;
-    const record = chained(line) as (ChainLink & { readonly prev?: string }) | null;
+    const record = parseChainLink(line) as (ChainLink & { readonly prev?: string }) | null;
     if (record === null) {
       this.torn += 1;
       this.#tornLine ??= this.lines;
