@@ -8,7 +8,16 @@ import type {
   Right,
 } from '@vivarium/contract';
 import { isWrite, type Person, RIGHTS } from '../../base/principal.ts';
-import { isAllowed, isLimited, isOn, lineGrants, linesOf, matcherOf, reaches, writeLimits } from './lines.ts';
+import {
+  coversPath,
+  isAllowed,
+  isLimited,
+  isOn,
+  lineGrants,
+  linesOf,
+  matcherOf,
+  writeLimits,
+} from './lines.ts';
 import type { KnownPerson } from './people.ts';
 import { highestRole, roleFor } from './roles.ts';
 
@@ -27,7 +36,7 @@ export function explain(team: DeclaredTeam, person: Person, question: Question):
   const here = named.filter((line) => isOn(line, team, ensemble));
   const able = here.filter((line) => lineGrants(line, right));
   const line =
-    able.find((each) => reaches(each, team, right, ensemble, path)) ??
+    able.find((each) => coversPath(each, team, right, ensemble, path)) ??
     able[0] ??
     here.find(({ role }) => role === highestRole(here.map((each) => each.role)));
   const name = (line ?? named[0])?.to.find(matcherOf(person)) ?? null;
@@ -36,7 +45,7 @@ export function explain(team: DeclaredTeam, person: Person, question: Question):
   steps.push({ kind: 'line', isMet: line !== undefined, role: line?.role ?? null, line: line?.line ?? null });
   if (line === undefined) return steps;
   steps.push({ kind: 'role', isMet: able.length > 0, role: roleFor(right) });
-  const isMet = reaches(line, team, right, ensemble, path);
+  const isMet = coversPath(line, team, right, ensemble, path);
   if (able.length > 0 && isLimited(line) && isWrite(right) && (path !== undefined || !isMet))
     steps.push({ kind: 'path', isMet, below: [...line.below] });
   return steps;

@@ -58,7 +58,7 @@ export function writeLimits(lines: readonly DeclaredAccess[]): string[] {
  * Whether the `below` of an access rule allows writes at and below `path`. Without a path, `edit` needs any path in the
  * ensemble, and other rights need none.
  */
-export function reaches(
+export function coversPath(
   line: DeclaredAccess,
   { ensembles }: DeclaredTeam,
   right: Right,
@@ -98,6 +98,6 @@ export function isAllowed(
 ): boolean {
   return linesOf(team, person).some(
     (line) =>
-      lineGrants(line, right) && isOn(line, team, ensemble) && reaches(line, team, right, ensemble, path),
+      lineGrants(line, right) && isOn(line, team, ensemble) && coversPath(line, team, right, ensemble, path),
   );
 }
