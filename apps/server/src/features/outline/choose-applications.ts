@@ -41,7 +41,7 @@ export interface Division {
  * Finds the subtrees that each belong to one application, such as `/kafka`, and lists the `most` largest. If
  * `isApplication` is true for a node, its subtree is never split further.
  */
-export async function divide(
+export async function splitByApplication(
   source: TreeSource,
   isApplication: (path: string) => boolean,
   most: number,

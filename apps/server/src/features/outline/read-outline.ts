@@ -7,7 +7,7 @@ import {
   type WriteSum,
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
-import { divide, OWN_NODES, partsOf } from './choose-applications.ts';
+import { OWN_NODES, partsOf, splitByApplication } from './choose-applications.ts';
 import type { NodeCache } from './node-cache.ts';
 import type { RecencyTracker } from './recency.ts';
 import { recipeStateOf } from './recipe-state.ts';
@@ -59,7 +59,11 @@ export async function readOutline(sources: OutlineSources): Promise<OutlineView>
   const isSmall = (nodeCount ?? 0) <= OUTLINE_NODES_MAX + UNDRAWN;
   const small = isSmall ? await readSmallTree(known, recency) : null;
   const source = small?.source ?? (await sizes(known));
-  const { root, found, znodes, others } = await divide(source, isApplication, OUTLINE_APPLICATIONS_MAX);
+  const { root, found, znodes, others } = await splitByApplication(
+    source,
+    isApplication,
+    OUTLINE_APPLICATIONS_MAX,
+  );
   const applications = await Promise.all(found.map((each) => applicationOf(sources, source, each)));
   return {
     readAtMs: atMs,

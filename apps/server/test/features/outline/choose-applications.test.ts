@@ -1,6 +1,6 @@
 import { parentOrNull } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
-import { divide, partsOf } from '../../../src/features/outline/choose-applications.ts';
+import { partsOf, splitByApplication } from '../../../src/features/outline/choose-applications.ts';
 import type { PartSize, TreeSource } from '../../../src/features/outline/tree-source.ts';
 
 /** Creates a tree with the given number of leaves below each path. A `*` in a path makes its leaves ephemeral. */
@@ -37,7 +37,7 @@ const none = () => false;
 describe('the applications of a tree', () => {
   it('are the paths below the root, without those of ZooKeeper and Vivarium', async () => {
     const tree = treeOf({ '/kafka': 50, '/solr': 40, '/zookeeper': 3, '/vivarium': 1 });
-    const { root, found, others, znodes } = await divide(tree, none, 10);
+    const { root, found, others, znodes } = await splitByApplication(tree, none, 10);
     expect([root, pathsOf(found), others, znodes]).toEqual([
       '/',
       ['/kafka', '/solr'],
@@ -48,18 +48,18 @@ describe('the applications of a tree', () => {
 
   it('are the paths below a node that holds almost everything, and those beside it', async () => {
     const tree = treeOf({ '/demo/locks': 50, '/demo/queue': 40, '/garden': 5 });
-    const { root, found } = await divide(tree, none, 10);
+    const { root, found } = await splitByApplication(tree, none, 10);
     expect([root, pathsOf(found)]).toEqual(['/demo', ['/demo/locks', '/demo/queue', '/garden']]);
   });
 
   it('are not divided if the node itself is an application', async () => {
     const tree = treeOf({ '/kafka/topics': 50, '/kafka/config': 40 });
-    expect((await divide(tree, (path) => path === '/kafka', 10)).root).toBe('/');
+    expect((await splitByApplication(tree, (path) => path === '/kafka', 10)).root).toBe('/');
   });
 
   it('are limited to the largest, and the others are counted', async () => {
     const tree = treeOf({ '/a': 1, '/b': 20, '/c': 30, '/d': 2 });
-    const { found, others } = await divide(tree, none, 2);
+    const { found, others } = await splitByApplication(tree, none, 2);
     expect([pathsOf(found), others]).toEqual([['/c', '/b'], { count: 2, znodes: 5 }]);
   });
 });
