@@ -32,7 +32,7 @@ export interface RecipeReaderDeps {
 }
 
 /** Returns a znode's children and the recipe recognized there; null if the znode does not exist. */
-export async function examine(
+export async function examineRecipe(
   tree: TreeReader,
   path: string,
   childrenMax = CHILDREN_MAX,
@@ -61,7 +61,7 @@ export class RecipeReader {
   ): Promise<RecipeView | null> {
     const [node, examined] = await Promise.all([
       nodeAt(tree, path),
-      examine(tree, path, Number.POSITIVE_INFINITY),
+      examineRecipe(tree, path, Number.POSITIVE_INFINITY),
     ]);
     if (node === null || examined === null) return null;
     const match = examined.recognised ?? memory.recognised;

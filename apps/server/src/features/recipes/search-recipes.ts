@@ -7,7 +7,7 @@ import { isSession } from '../../tree/node-kind.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import { collectFromTree, type Visit } from '../../tree/walk.ts';
 import { isIdleLine } from './claims-path.ts';
-import { examine } from './recipe-reader.ts';
+import { examineRecipe } from './recipe-reader.ts';
 
 /** Maximum depth of a limited search. */
 const DEPTH_MAX = 12;
@@ -49,7 +49,7 @@ export async function searchRecipes(
   const visit: Visit<FoundRecipe | null> = async (path) => {
     // A tree in memory answers at once, and would block the event loop.
     if (++started % IN_FLIGHT === 0) await nextTurn();
-    const examined = await examine(tree, path);
+    const examined = await examineRecipe(tree, path);
     if (examined === null) return null;
     const { names, stat } = examined;
     const listBytes = names.reduce((sum, name) => sum + LENGTH_BYTES + Buffer.byteLength(name), 0);
