@@ -29,7 +29,7 @@ import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { nodeKind } from '../../tree/node-kind.ts';
 import type { SafeModeGuard } from '../../writes/guard/safe-mode.ts';
 import { type EndedSessionsDeps, endedSessions } from './ended-sessions.ts';
-import { type EphemeralOwners, type TreeOwners, unseen, withOwners } from './tree-owners.ts';
+import { type EphemeralOwners, type TreeOwners, unknownSessionFacts, withOwners } from './tree-owners.ts';
 
 export interface SessionRegistryOptions {
   readonly sources: SessionSources;
@@ -111,7 +111,7 @@ export class SessionRegistry {
     // List the dashboard's own sessions even if no member reports them, but not among the owners.
     const missing = owners === null ? ownIds().filter((id) => !sessions.has(id)) : [];
     const viewsOf = (withIds: boolean): SessionView[] =>
-      [...sessions.values(), ...missing.map(unseen)]
+      [...sessions.values(), ...missing.map(unknownSessionFacts)]
         .map((facts) => this.#view(facts, withIds))
         .sort((a, b) => (a.establishedMs ?? 0) - (b.establishedMs ?? 0) || (a.alias < b.alias ? -1 : 1));
     const views: Partial<Record<'ids' | 'aliases', SessionView[]>> = {};

@@ -102,7 +102,7 @@ export async function searchOwners(tree: TreeReader, znodesMax = ZNODES_MAX): Pr
 const isSearched = (path: string): boolean => path !== '/zookeeper';
 
 /** Returns the facts of a session of which only the id is known. */
-export function unseen(id: bigint): MergedSession {
+export function unknownSessionFacts(id: bigint): MergedSession {
   return { id, connection: null, timeoutMs: null, expiresMs: null, ephemerals: null, watches: null };
 }
 
@@ -115,7 +115,7 @@ export function withOwners(
   return new Map(
     [...new Set([...listed.keys(), ...paths.keys()])].map((id) => [
       id,
-      { ...(listed.get(id) ?? unseen(id)), ephemerals: paths.get(id) ?? none },
+      { ...(listed.get(id) ?? unknownSessionFacts(id)), ephemerals: paths.get(id) ?? none },
     ]),
   );
 }
