@@ -32,7 +32,9 @@ export function parsedBy<T>(reader: ListReader<T>): Pick<CommandCollectorOptions
 }
 
 /** Returns a collector that sends a four-letter command to every member, or asks its AdminServer instead. */
-export function command<T>(options: CommandCollectorOptions<T>): Collector<readonly MemberAnswer<T>[]> {
+export function commandCollector<T>(
+  options: CommandCollectorOptions<T>,
+): Collector<readonly MemberAnswer<T>[]> {
   const { word, everyMs, kept = 1, apartMs = 0 } = options;
   return {
     name: word,

@@ -2,13 +2,13 @@ import type { Word } from '@vivarium/contract';
 import { answerPairs } from '../../source/four-letter/answer-pairs.ts';
 import type { ListReader } from '../../source/four-letter/ask-members.ts';
 import { pauseAfter } from '../../source/sessions/dump-pause.ts';
-import { command, parsedBy } from './command.ts';
+import { commandCollector, parsedBy } from './command.ts';
 
 const S = 1_000;
 const MIN = 60 * S;
 
 /** Each member's connections that have a session. The history covers at least a minute, or the run of `doctor`. */
-export const cons = command({
+export const cons = commandCollector({
   word: 'cons',
   ask: ({ sessions }, timing) => sessions.connections(timing),
   everyMs: { rest: MIN, watched: 15 * S, hurried: 3 * S },
@@ -17,7 +17,7 @@ export const cons = command({
 });
 
 /** The `dump` of each member, or of two if it is large (up to 16 MiB). Rules use `sessions`, which merges them. */
-export const dump = command({
+export const dump = commandCollector({
   word: 'dump',
   ask: ({ sessions }, timing) => sessions.dumps(timing),
   pauseAfter,
@@ -25,19 +25,19 @@ export const dump = command({
 });
 
 /** Each member's settings, by the names that the command `conf` prints: `tickTime`, `server.1`. */
-export const conf = command({
+export const conf = commandCollector({
   ...parsedBy(pairs('conf', (name) => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase()))),
   everyMs: { rest: 10 * MIN, watched: 5 * MIN, hurried: MIN },
 });
 
 /** Each member's environment: `java.version`, `os.memory.max`. When hurried, it is also read without a quorum. */
-export const envi = command({
+export const envi = commandCollector({
   ...parsedBy(pairs('envi', (name) => name)),
   everyMs: { rest: 30 * MIN, watched: 10 * MIN, hurried: MIN },
 });
 
 /** The sizes of each member's `datadir_size` and `logdir_size` in bytes, with a history of up to a day. */
-export const dirs = command({
+export const dirs = commandCollector({
   ...parsedBy<Readonly<Record<'dataBytes' | 'logBytes', number | null>>>({
     word: 'dirs',
     text: (text) => sizesOf((name) => new RegExp(`^${name}: (\\d+)`, 'm').exec(text)?.[1]),
@@ -49,7 +49,7 @@ export const dirs = command({
 });
 
 /** The digests of each member's tree at every 128th zxid, by zxid in hexadecimal. Empty if the member prints none. */
-export const hash = command({
+export const hash = commandCollector({
   ...parsedBy<ReadonlyMap<string, string>>({
     word: 'hash',
     text: (text) =>
