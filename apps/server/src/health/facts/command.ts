@@ -60,7 +60,7 @@ export function commandCollector<T>(
           );
           const serving = failed.filter(({ member }) => isServing(member));
           const gaps = [
-            ...blocked(word, refusing, fourLetter, pace),
+            ...blockedCommandGap(word, refusing, fourLetter, pace),
             ...unansweredGaps(
               word,
               members.filter(({ isPolled }) => isPolled === false),
@@ -85,7 +85,7 @@ export function commandCollector<T>(
 }
 
 /** Returns the gap for members whose whitelist blocks a command, with the line that allows it. */
-export function blocked(
+export function blockedCommandGap(
   word: Word,
   members: readonly MemberIdentity[],
   fourLetter: FourLetterClient,

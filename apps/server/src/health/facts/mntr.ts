@@ -3,7 +3,7 @@ import type { MemberView } from '@vivarium/contract';
 import { parseMntr, readNumber } from '@vivarium/observe';
 import { memoized } from '../../base/memoized.ts';
 import type { Collector } from '../engine/collector.ts';
-import { blocked, slowAdmin } from './command.ts';
+import { blockedCommandGap, slowAdmin } from './command.ts';
 import { type MemberAnswer, withHistory } from './member-history.ts';
 import { isAwaited, isServing, unansweredGaps } from './status.ts';
 
@@ -50,7 +50,7 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
           (status.mntr(member.id)?.outcome ?? 'not-serving') === 'not-serving';
         const isPending = silent.every((member) => isAwaited(member) || isComing(member));
         const gaps = [
-          ...blocked('mntr', refusing, sessions.fourLetter, pace),
+          ...blockedCommandGap('mntr', refusing, sessions.fourLetter, pace),
           ...slowAdmin(slow),
           ...unansweredGaps('mntr', silent).map((gap) => ({ ...gap, isPending })),
         ];
