@@ -1,5 +1,5 @@
 /** Returns a release such as "3.9.6" as one number that sorts correctly. */
-export function ordinal(release: string): number {
+export function releaseOrdinal(release: string): number {
   const [major = 0, minor = 0, patch = 0] = release.split('.').map(Number);
   return major * 1_000_000 + minor * 1_000 + patch;
 }
@@ -16,8 +16,8 @@ export function apacheRelease(version: string | null | undefined): string | null
 
 /** Whether a release is in one of the ranges. A range includes its first release, but not its second. */
 export function isWithin(release: string, ranges: readonly (readonly [string, string])[]): boolean {
-  const at = ordinal(release);
-  return ranges.some(([from, fixed]) => at >= ordinal(from) && at < ordinal(fixed));
+  const at = releaseOrdinal(release);
+  return ranges.some(([from, fixed]) => at >= releaseOrdinal(from) && at < releaseOrdinal(fixed));
 }
 
 /** Returns the heap limit of Apache's server from its answer to `envi`; null for other servers, and before 3.5. */

@@ -1,12 +1,12 @@
 import { HOUR_MS } from '@vivarium/timeline';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
-import { apacheRelease, isOurs, isWithin, ordinal } from '../../facts/releases.ts';
+import { apacheRelease, isOurs, isWithin, releaseOrdinal } from '../../facts/releases.ts';
 import { status, unansweredGaps } from '../../facts/status.ts';
 import { LISTED_IN, LOSES_DATA, OLDEST_SUPPORTED, VULNERABILITIES } from './known-faults.ts';
 import { localize } from './localize.ts';
 
-const lineOf = (release: string): number => Math.floor(ordinal(release) / 1_000);
+const lineOf = (release: string): number => Math.floor(releaseOrdinal(release) / 1_000);
 
 export const badVersion = defineRule({
   id: 'bad-version',
@@ -21,13 +21,13 @@ export const badVersion = defineRule({
     const candidates = members.filter(({ version, embedded }) => !embedded && !isOurs(version));
     if (candidates.length === 0) return { isUnused: true };
     const releases = [...new Set(candidates.flatMap(({ version }) => apacheRelease(version) ?? []))];
-    const [newest = ''] = releases.sort((a, b) => ordinal(b) - ordinal(a));
+    const [newest = ''] = releases.sort((a, b) => releaseOrdinal(b) - releaseOrdinal(a));
     const found = releases.flatMap((release): FindingDraft[] => {
       const running = candidates.filter(({ version }) => apacheRelease(version) === release);
       const faults = {
         losesData: release === LOSES_DATA,
         newer: release === newest ? null : newest,
-        isUnsupported: ordinal(release) < ordinal(OLDEST_SUPPORTED),
+        isUnsupported: releaseOrdinal(release) < releaseOrdinal(OLDEST_SUPPORTED),
         cves: Object.entries(VULNERABILITIES).flatMap(([id, ranges]) =>
           isWithin(release, ranges) ? id : [],
         ),
