@@ -3,7 +3,7 @@ import Type from 'typebox';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { cookieScopeOf, endedCookie } from '../session/cookie.ts';
-import { type LeaveDeps, leave } from '../session/leave.ts';
+import { type LeaveDeps, signOutUser } from '../session/leave.ts';
 import { recordSignIn } from '../session/sign-in-log.ts';
 import { ENTERED_SCRIPT, enter } from '../sign-in/entered.ts';
 import { rememberProvider } from '../sign-in/return-cookie.ts';
@@ -55,7 +55,7 @@ const apiRoutes = (deps: LeaveDeps): Routes =>
     },
     'POST /api/leave': async (request, reply) => {
       const scope = cookieScopeOf(deps);
-      const next = await leave(deps, request);
+      const next = await signOutUser(deps, request);
       reply.header('set-cookie', endedCookie(scope)).header('set-cookie', rememberProvider(scope, false));
       reply.header('cache-control', 'no-store');
       return next === null ? {} : { next };

@@ -11,7 +11,7 @@ export interface LeaveDeps extends SignInDeps {
  * Signs the user out. Returns the URL for the browser to open next: the OpenID provider's logout URL or the sign-in
  * page. Returns null if there is no sign-in page, that is, if users sign in with a URL printed in the terminal.
  */
-export async function leave(deps: LeaveDeps, request: FastifyRequest): Promise<string | null> {
+export async function signOutUser(deps: LeaveDeps, request: FastifyRequest): Promise<string | null> {
   const session = deps.secrets.details(request.sessionSecret);
   deps.secrets.end(request.sessionSecret);
   if (session === null || deps.team === null || deps.login === null) return null;
