@@ -48,10 +48,10 @@ export interface AssembleOptions extends WriteServiceOptions, HistoryOptions, He
 }
 
 /** The services of one ensemble's dashboard. */
-export type Services = Awaited<ReturnType<typeof assemble>>;
+export type Services = Awaited<ReturnType<typeof assembleServices>>;
 
 /** Creates all services of one ensemble's dashboard, and adds those that must be closed to `stack`. */
-export async function assemble(options: AssembleOptions, shared: SharedServices, stack: CloseStack) {
+export async function assembleServices(options: AssembleOptions, shared: SharedServices, stack: CloseStack) {
   const { port, wallMs, aliases } = shared;
   const { dataDir, state, watched, log, name = state.name, title = watched.label, tag = null } = options;
   const connection = watched.label;

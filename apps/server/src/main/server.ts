@@ -15,7 +15,7 @@ import { type Directory, Dispatcher, type UnavailableReason } from '../http/disp
 import { compileAhead, lazyCompilers } from '../http/lazy-compilers.ts';
 import { notePagePort } from '../source/connection/refusal-cause.ts';
 import { EMBEDDED_NAME } from '../storage/state/ensemble-state.ts';
-import { type AssembleOptions, assemble, type Services } from './assemble.ts';
+import { type AssembleOptions, assembleServices, type Services } from './assemble.ts';
 import { AddedEnsembles } from './ensembles/added-ensembles.ts';
 import { openShared, type SharedOptions, type SharedServices } from './shared.ts';
 import type { GuardFlags } from './write-services.ts';
@@ -218,7 +218,7 @@ export class DashboardServer {
 
   #add({ demo = false, ...options }: EnsembleOptions): Promise<ServedEnsemble> {
     return CloseStack.open(async (stack) => {
-      const deps = await assemble({ ...options, guardFlags: this.#guardFlags }, this.shared, stack);
+      const deps = await assembleServices({ ...options, guardFlags: this.#guardFlags }, this.shared, stack);
       const app = stack.use(await appOf(dashboard(deps), this.shared));
       const running = { name: deps.name, deps, close: () => stack.close() };
       this.#running.set(deps.name, running);

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { CONNECTION_LIMITS, HANDLER_TIMEOUT_MS } from '../../../src/base/timeouts.ts';
 import { dashboard } from '../../../src/http/app.ts';
 import { cookieName } from '../../../src/http/session/cookie.ts';
-import { assemble, type Services } from '../../../src/main/assemble.ts';
+import { assembleServices, type Services } from '../../../src/main/assemble.ts';
 import { openShared } from '../../../src/main/shared.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
 import { send } from '../../send.ts';
@@ -41,7 +41,7 @@ beforeAll(async () => {
     canary: false,
     pollIntervalMs: 1_000,
   };
-  services = await assemble(
+  services = await assembleServices(
     { dataDir, state: stateOf(dataDir, 'test'), watched, log: () => undefined },
     await openShared({ dataDir, port: () => PORT, log: () => undefined }, stack),
     stack,
