@@ -8,7 +8,7 @@ import {
   type ResetMessage,
 } from '@vivarium/contract';
 import { ChangeBuffer } from './change-buffer.ts';
-import { Ring } from './ring.ts';
+import { RingBuffer } from './ring.ts';
 import type { ShownZnodes } from './shown-znodes.ts';
 
 const RETAINED_CHANGES_MAX = 5_000;
@@ -52,7 +52,7 @@ export class StreamHub {
   /** Id of this run of the server. Sequence numbers from another run are invalid here. */
   readonly stream = randomBytes(9).toString('base64url');
   readonly #wallMs: () => number;
-  readonly #ring = new Ring<Change>(RETAINED_CHANGES_MAX);
+  readonly #ring = new RingBuffer<Change>(RETAINED_CHANGES_MAX);
   readonly #pending = new ChangeBuffer();
   /** Cache for `isSeen`, cleared with each batch and when a page changes what it shows. */
   readonly #seen = new Map<string, boolean>();

@@ -1,5 +1,5 @@
 /** Ring buffer of the newest values, each with a sequence number from which a reader can resume. */
-export class Ring<T> {
+export class RingBuffer<T> {
   readonly #limit: number;
   #first = 1;
   #values: T[] = [];
