@@ -19,7 +19,7 @@ import { matchesSchema } from '../base/matches-schema.ts';
 import { batchBytes, textOf } from './batch-text.ts';
 import type { PageState, StreamHub, Subscriber } from './hub.ts';
 import { isOnlyForInView, ShownZnodes } from './shown-znodes.ts';
-import { merged, Throttle } from './throttle.ts';
+import { mergeBatches, Throttle } from './throttle.ts';
 
 /** A socket whose send buffer stays full for this long is closed. The page reconnects by itself. */
 const STUCK_MS = 30_000;
@@ -150,7 +150,7 @@ export class PageSocket implements Subscriber {
     const mine = changes.filter((change) => this.#concerns(change));
     if (mine.length === 0) return;
     this.#throttle.sent(hub.nowMs);
-    this.#sendBatch(this.#throttle.isImmediate ? mine : merged(mine));
+    this.#sendBatch(this.#throttle.isImmediate ? mine : mergeBatches(mine));
   }
 
   #isDue(): boolean {

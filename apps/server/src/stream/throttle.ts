@@ -122,7 +122,7 @@ export class Throttle {
  * Merges the changes of several batches and drops superseded ones. The `links` changes, which count the messages
  * between members, are summed into one change.
  */
-export function merged(changes: readonly Change[]): readonly Change[] {
+export function mergeBatches(changes: readonly Change[]): readonly Change[] {
   const pending = new ChangeBuffer();
   const links: LinkCounts[] = [];
   for (const change of changes) {

@@ -1,6 +1,6 @@
 import type { Change, EventView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { merged, Throttle } from '../../src/stream/throttle.ts';
+import { mergeBatches, Throttle } from '../../src/stream/throttle.ts';
 
 const member = (fields: object): Change => ({ kind: 'member', member: { id: 1, ...fields } }) as Change;
 const standing = (verdict: string): Change =>
@@ -79,7 +79,7 @@ describe('changes of several batches', () => {
       links(1_100, 2, 4),
       links(1_200, 3, 1),
     ];
-    const [only, sum, ...more] = merged(changes);
+    const [only, sum, ...more] = mergeBatches(changes);
     expect(more).toEqual([]);
     expect(only).toEqual(member({ sent: 2 }));
     expect(sum).toMatchObject({
