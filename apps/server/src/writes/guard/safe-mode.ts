@@ -9,7 +9,7 @@ import { type GuardChoice, GuardFile } from '../../storage/state/guard-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import { ALWAYS_PROTECTED } from './always-protected.ts';
 import { type DecidedMode, decideMode } from './decide-mode.ts';
-import { type Requester, Unlocks } from './unlocks.ts';
+import { type Requester, UnlockTracker } from './unlocks.ts';
 
 /** Advice on LOCKED for somebody who may not unlock. Another person's unlock would not count for them. */
 const WITHOUT_UNLOCK =
@@ -53,7 +53,7 @@ export class SafeModeGuard {
   readonly check: TreeCheck | null;
   readonly #options: SafeModeOptions;
   readonly #file: GuardFile;
-  readonly #unlocks: Unlocks;
+  readonly #unlocks: UnlockTracker;
   #choice: GuardChoice;
   /** The protected paths for a choice. A job asks for them with each znode. */
   #protected: { readonly choice: GuardChoice; readonly prefixes: readonly string[] } | undefined;
@@ -65,7 +65,7 @@ export class SafeModeGuard {
     this.#choice = choice;
     this.#isFileDamaged = file.problem !== null;
     this.check = options.check ?? null;
-    this.#unlocks = new Unlocks({
+    this.#unlocks = new UnlockTracker({
       isPersonal: () => options.rules?.().isPersonal === true,
       wallMs: options.wallMs,
       onChange: () => options.onChange(this.view),

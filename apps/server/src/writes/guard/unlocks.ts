@@ -32,7 +32,7 @@ export interface UnlocksOptions {
  * Tracks who has temporarily unlocked writes to a write-locked ensemble, and until when. An unlock ends by whichever
  * clock is first: the wall clock may be set back, and the monotonic clock stands still while the machine sleeps.
  */
-export class Unlocks {
+export class UnlockTracker {
   readonly #options: UnlocksOptions;
   readonly #byId = new Map<string, ActiveUnlock>();
 

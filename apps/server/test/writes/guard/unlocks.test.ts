@@ -1,8 +1,8 @@
 import { HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Unlocks } from '../../../src/writes/guard/unlocks.ts';
+import { UnlockTracker } from '../../../src/writes/guard/unlocks.ts';
 
-let unlocks: Unlocks;
+let unlocks: UnlockTracker;
 /** Minutes left at each change that pages were told about; null for the end. */
 let changes: (number | null)[];
 
@@ -14,7 +14,7 @@ function minutesLeft(): number | null {
 beforeEach(() => {
   vi.useFakeTimers({ now: 100 * HOUR_MS });
   changes = [];
-  unlocks = new Unlocks({
+  unlocks = new UnlockTracker({
     isPersonal: () => false,
     wallMs: Date.now,
     onChange: () => changes.push(minutesLeft()),
