@@ -3,7 +3,7 @@ import type { AclView } from '@vivarium/contract';
 import { Perms, parentOf } from '@vivarium/jute';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import type { NodeUndoStep, Recreation } from '../undo/undo-step.ts';
-import { inheritable } from './target-planner.ts';
+import { inheritableAcl } from './target-planner.ts';
 
 type Acl = readonly AclView[];
 
@@ -39,5 +39,5 @@ export async function withLostParents(
 
 /** Returns the restricted ACL above a lost parent, or else the one below it, if somebody could correct that later. */
 function aclBetween(above: Acl | null, below: Acl): Acl {
-  return inheritable(above) ?? (below.some(({ perms }) => (perms & Perms.admin) !== 0) ? below : OPEN_ACL);
+  return inheritableAcl(above) ?? (below.some(({ perms }) => (perms & Perms.admin) !== 0) ? below : OPEN_ACL);
 }

@@ -142,7 +142,7 @@ export class TargetPlanner {
     if (parent === undefined) return this.#leaveOut('failed', node, 'PARENT_CHANGED', current);
     if (parent.state !== 'existing' && parent.state !== 'new')
       return this.#leaveOut('failed', node, PARENT_FAULTS[parent.state], current);
-    const inherited = node.acl === null && current === null ? inheritable(parent.acl) : null;
+    const inherited = node.acl === null && current === null ? inheritableAcl(parent.acl) : null;
     const acl = this.#storable(node.acl ?? current?.acl ?? inherited ?? OPEN_ACL);
     if (typeof acl === 'string') return this.#leaveOut('failed', node, acl, current);
     const limit = limitOfPath(path);
@@ -260,6 +260,6 @@ function existing(current: CurrentNode | 'NOAUTH'): Parent {
 }
 
 /** Returns the ACL of a restricted parent; null if the parent is open, or its ACL cannot be read in full. */
-export function inheritable(acl: readonly AclView[] | null): readonly AclView[] | null {
+export function inheritableAcl(acl: readonly AclView[] | null): readonly AclView[] | null {
   return acl === null || acl.length === 0 || acl.some(isOpenEntry) || isMaskedAcl(acl) ? null : acl;
 }
