@@ -122,7 +122,7 @@ export function* entries(each: (key: string, value: Token) => Grammar): Grammar 
 }
 
 /** Parses the items of an array after its `[`. */
-export function* items(each: (item: Token) => Grammar): Grammar {
+export function* parseItems(each: (item: Token) => Grammar): Grammar {
   let token = yield;
   if (token.kind === TokenType.RIGHT_BRACKET) return;
   for (;;) {
@@ -146,7 +146,7 @@ interface OpenList {
  * Parses the value that starts with this token.
  * @throws TOO_LARGE if it is nested too deeply, or as soon as a list in it is too large for a znode
  */
-export function* value(first: Token, depth = 0, list: OpenList | null = null): Grammar<Value> {
+export function* parseValue(first: Token, depth = 0, list: OpenList | null = null): Grammar<Value> {
   const { kind, text, line } = first;
   if (depth > PATH_DEPTH_MAX) throw tooLarge('PATH_DEPTH');
   if (list !== null) {
@@ -156,15 +156,15 @@ export function* value(first: Token, depth = 0, list: OpenList | null = null): G
   if (kind === TokenType.LEFT_BRACE) {
     const found: MappingEntry[] = [];
     yield* entries(function* (key, start) {
-      found.push({ key, value: yield* value(start, depth + 1, list) });
+      found.push({ key, value: yield* parseValue(start, depth + 1, list) });
     });
     return { kind: 'map', entries: found, line };
   }
   if (kind === TokenType.LEFT_BRACKET) {
     const values: Value[] = [];
     const outermost = list ?? { line, bytes: 0 };
-    yield* items(function* (start) {
-      values.push(yield* value(start, depth + 1, outermost));
+    yield* parseItems(function* (start) {
+      values.push(yield* parseValue(start, depth + 1, outermost));
     });
     return { kind: 'list', items: values, line };
   }

@@ -3,7 +3,7 @@ import { type AclView, PATH_DEPTH_MAX } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
 import { apiError, tooLarge } from '../../base/faults.ts';
 import { isSession } from '../../tree/node-kind.ts';
-import { entries, type Grammar, items, JsonReader, type Token, value } from './json-tokens.ts';
+import { entries, type Grammar, JsonReader, parseItems, parseValue, type Token } from './json-tokens.ts';
 import { aclEntry, bytesOf } from './node-line.ts';
 import { type Findings, type FormatReader, plainNode } from './parsed-node.ts';
 import { childPath, plainValue, plantTree, type Value } from './plain-tree.ts';
@@ -26,11 +26,11 @@ function* document(into: Findings): Grammar {
   const first = yield;
   if (first.kind === TokenType.LEFT_BRACKET) {
     into.format = 'zoonavigator';
-    yield* items((item) => listItem(item, into));
+    yield* parseItems((item) => listItem(item, into));
   } else if (first.kind === TokenType.LEFT_BRACE) {
     into.format = 'json';
     yield* entries(function* (key, start) {
-      if (key.startsWith('/')) pathEntry(childPath('/', key), yield* value(start), into);
+      if (key.startsWith('/')) pathEntry(childPath('/', key), yield* parseValue(start), into);
       else {
         // A key without a leading slash is imported below the target path, so the root path of the file is `/`.
         into.root = '/';
@@ -43,7 +43,7 @@ function* document(into: Findings): Grammar {
 /** Reads nested JSON objects as a znode tree, holding only one leaf value in memory at a time. */
 function* branch(path: string, start: Token, into: Findings, depth = 1): Grammar {
   if (depth > PATH_DEPTH_MAX + 1) throw tooLarge('PATH_DEPTH');
-  if (start.kind !== TokenType.LEFT_BRACE) plantTree(path, yield* value(start), into);
+  if (start.kind !== TokenType.LEFT_BRACE) plantTree(path, yield* parseValue(start), into);
   else {
     into.folder(path, start.line);
     yield* entries((key, child) => branch(childPath(path, key), child, into, depth + 1));
@@ -58,10 +58,11 @@ function* listItem(start: Token, into: Findings): Grammar {
   if (start.kind !== TokenType.LEFT_BRACE) throw apiError('BAD_UPLOAD', { about: `LIST ${start.line}` });
   const fields: [string, unknown][] = [];
   yield* entries(function* (key, first) {
-    if (key === 't' && first.kind === TokenType.LEFT_BRACKET) yield* items((item) => listItem(item, into));
-    else if (key !== 'h') fields.push([key, plainValue(yield* value(first))]);
+    if (key === 't' && first.kind === TokenType.LEFT_BRACKET)
+      yield* parseItems((item) => listItem(item, into));
+    else if (key !== 'h') fields.push([key, plainValue(yield* parseValue(first))]);
     else {
-      const parsed = yield* value(first);
+      const parsed = yield* parseValue(first);
       const node = fieldsOf(parsed);
       const acl = listOf(node.get('acl')).map((entry) => {
         const given = fieldsOf(entry);
