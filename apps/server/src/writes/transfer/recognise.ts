@@ -71,7 +71,7 @@ function yamlMeantAsJson(into: Findings, line: number): FormatReader {
  * @throws BAD_UPLOAD if the file is in a Markdown fence, is JSON after a comment, is a script for zkCli, or has
  *   a format that cannot be imported
  */
-export function recognise(start: string, { format, name = '' }: UploadChoice): DetectedFormat {
+export function detectFormat(start: string, { format, name = '' }: UploadChoice): DetectedFormat {
   if (format !== undefined) return { format };
   const all = start.split('\n');
   const lines = all.filter((line) => line.trim() !== '');

@@ -16,7 +16,7 @@ import { ImportSink, type Slice } from './intake.ts';
 import { type LegacyEncoding, NotUtf8, sampleOf } from './legacy-encoding.ts';
 import { aclOf } from './node-line.ts';
 import type { FormatReader, ParsedNode, UploadChoice } from './parsed-node.ts';
-import { readerFor, recognise, START_BYTES } from './recognise.ts';
+import { detectFormat, readerFor, START_BYTES } from './recognise.ts';
 import type { UploadHead } from './upload-head.ts';
 
 const WINDOW_BYTES = 1_048_576;
@@ -123,7 +123,7 @@ async function readAll(
   const begin = (): FormatReader => {
     const text = Buffer.concat(start);
     start = [];
-    const recognised = recognise(text.toString('utf8'), choice);
+    const recognised = detectFormat(text.toString('utf8'), choice);
     otherFormat = recognised.otherFormat;
     const chosen = readerFor(recognised, intake);
     chosen.write(text);
