@@ -13,7 +13,7 @@ import {
 import { readCopy } from '../backups/compare/read-copy.ts';
 import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { clientTree } from '../tree/client-tree.ts';
-import { inBulk } from '../tree/tree-reader.ts';
+import { bulkReader } from '../tree/tree-reader.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
 
 const CONNECT_MS = 30_000;
@@ -52,7 +52,7 @@ export async function compareCopies({
       await client.sync('/');
       const byOutcome = await outcomesOf(
         znodes,
-        inBulk(
+        bulkReader(
           clientTree(() => client),
           { signal },
         ),

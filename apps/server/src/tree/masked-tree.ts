@@ -1,4 +1,4 @@
-import { inBulk, namesOf, type TreeReader } from './tree-reader.ts';
+import { bulkReader, namesOf, type TreeReader } from './tree-reader.ts';
 
 /** Whether the value of the znode at `path` is masked. Ask at each read: the answer changes with the configuration. */
 export type MaskPredicate = (path: string) => boolean;
@@ -18,6 +18,6 @@ export function maskedTree(tree: TreeReader, isMasked: MaskPredicate): TreeReade
     children: (path) => tree.children(path),
     acl: (path) => tree.acl(path),
     names: (path) => namesOf(tree, path),
-    bulk: (options) => maskedTree(inBulk(tree, options), isMasked),
+    bulk: (options) => maskedTree(bulkReader(tree, options), isMasked),
   };
 }

@@ -1,7 +1,7 @@
 import { maskDigests } from '@vivarium/contract';
 import type { Acl } from '@vivarium/jute';
 import type { Replica, ReplicaNode, ReplicaSource } from './replica.ts';
-import { inBulk, namesOf, orNull, orRefusal, type Refusal, type TreeReader } from './tree-reader.ts';
+import { bulkReader, namesOf, orNull, orRefusal, type Refusal, type TreeReader } from './tree-reader.ts';
 
 /**
  * Reads a copy of the tree, present or past, without any request.
@@ -47,7 +47,7 @@ export function preferReplica(
     // Only the ensemble shows the hashes of digest ids to a session with the admin permission.
     acl: (path) => ensemble.acl(path),
     names: (path) => read((tree) => namesOf(tree, path)),
-    bulk: (bulk) => preferReplica(source, inBulk(ensemble, bulk), options),
+    bulk: (bulk) => preferReplica(source, bulkReader(ensemble, bulk), options),
   };
 }
 

@@ -24,7 +24,7 @@ export interface TreeReader {
   acl(path: string): Promise<AclRead | Refusal>;
   /** Present if names cost less without the stat; see `namesOf`. */
   readonly names?: (path: string) => Promise<string[] | Refusal>;
-  /** Present if reads can be requests; see `inBulk`. */
+  /** Present if reads can be requests; see `bulkReader`. */
   readonly bulk?: (options: BulkOptions) => TreeReader;
 }
 
@@ -32,7 +32,7 @@ export interface TreeReader {
  * Returns the same tree for reading many znodes. Its reads share requests, and slow down while the member is slow, so
  * use it for walks and not for what a person has clicked on.
  */
-export function inBulk(tree: TreeReader, options: BulkOptions = {}): TreeReader {
+export function bulkReader(tree: TreeReader, options: BulkOptions = {}): TreeReader {
   return tree.bulk?.(options) ?? tree;
 }
 

@@ -29,7 +29,7 @@ import { SEARCH_READS } from '../../features/applications/search/application-sea
 import { findApplications } from '../../features/applications/search/find-applications.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { clientTree } from '../../tree/client-tree.ts';
-import { inBulk } from '../../tree/tree-reader.ts';
+import { bulkReader } from '../../tree/tree-reader.ts';
 import { LimitedSample } from '../../tree/tree-sample.ts';
 import type { Capture, CaptureSource } from './capture.ts';
 import { serverOf } from './server-kind.ts';
@@ -244,7 +244,7 @@ function lineageOf({ children }: SnapshotFacts): Pick<Manifest, 'lineage' | 'ori
 
 /** Returns the kinds of the recognised applications. They are only a hint, so no error here may cost the backup. */
 async function applicationsOf(client: ZooKeeper): Promise<string[]> {
-  const tree = new LimitedSample(inBulk(clientTree(() => client)), SEARCH_READS);
+  const tree = new LimitedSample(bulkReader(clientTree(() => client)), SEARCH_READS);
   const instances = await findApplications(tree).catch(() => null);
   return [...new Set(instances?.applications.map(({ application }) => application.kind))];
 }

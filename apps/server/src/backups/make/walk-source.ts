@@ -6,7 +6,7 @@ import { snapshotChunks, TreeBuilder } from '@vivarium/host';
 import { type Acl, joinPath, type StatPersisted, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { isTransient } from '../../base/faults.ts';
 import { clientTree, isKeeperTop } from '../../tree/client-tree.ts';
-import { inBulk, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
+import { bulkReader, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
 import type { CaptureSource } from './capture.ts';
 
 const TRIES = 5;
@@ -35,7 +35,7 @@ export function walkSource(chroot: string): CaptureSource {
     standing: () => ({ isUsable: true, note: null }),
     async read({ client, signal, wallMs, onBytes }, write) {
       const [zxid, atMs] = [client.lastZxid as Zxid, wallMs()];
-      const tree = inBulk(
+      const tree = bulkReader(
         clientTree(() => client),
         { signal, prefersFollower: true },
       );

@@ -7,7 +7,7 @@ import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, IndexView } from '../../tree/index/view.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
-import { inBulk, orNull, type TreeReader } from '../../tree/tree-reader.ts';
+import { bulkReader, orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
 import { type RecipeSearchResult, searchRecipes } from './search-recipes.ts';
@@ -69,7 +69,7 @@ export class RecipeSurvey {
     this.#replica = deps.replica;
     this.#whole = new WholeSearch(async () => {
       const replica = deps.replica();
-      const tree = replica === null ? inBulk(deps.tree) : replicaTree(() => replica);
+      const tree = replica === null ? bulkReader(deps.tree) : replicaTree(() => replica);
       const searched = await searchRecipes(tree, { recognisedAt });
       onFound(searched.found);
       return searched;

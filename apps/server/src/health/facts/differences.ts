@@ -3,7 +3,7 @@ import { formatEndpoint } from '@vivarium/client';
 import type { MemberView } from '@vivarium/contract';
 import type { LiveSource } from '../../source/source.ts';
 import { clientTree } from '../../tree/client-tree.ts';
-import { inBulk } from '../../tree/tree-reader.ts';
+import { bulkReader } from '../../tree/tree-reader.ts';
 import type { CollectionPace, Collector } from '../engine/collector.ts';
 import { localizeCommon } from '../engine/localize.ts';
 import { hash } from './commands.ts';
@@ -134,7 +134,7 @@ class Comparer {
         this.#clients.push(client);
         return {
           member: { id, name, address },
-          tree: inBulk(clientTree(() => client)),
+          tree: bulkReader(clientTree(() => client)),
           sync: () => client.sync('/'),
         };
       });

@@ -7,7 +7,7 @@ import { DENY_ALL, hideIn, type PastTree, ReplicaReader, TreeReplica } from '@vi
 import { apiError } from '../../base/faults.ts';
 import type { Writer } from '../../source/source.ts';
 import { isSession } from '../../tree/node-kind.ts';
-import { inBulk, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
+import { bulkReader, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
 import { NO_STAT } from '../../writes/jobs/read-subtree.ts';
 import type { LaterTree } from './compare.ts';
 import { withTimeout } from './with-timeout.ts';
@@ -98,7 +98,7 @@ export class LiveCopies {
   async #walk(backup: PastTree, entry: Entry): Promise<TreeBuilder> {
     const copy = new TreeBuilder();
     entry.znodes = 0;
-    const tree = inBulk(this.#writer.tree, { prefersFollower: true });
+    const tree = bulkReader(this.#writer.tree, { prefersFollower: true });
     const sizeOf = (path: string) => valueBytes(tree, path);
     for await (const { found } of walk(['/'], (path) => this.#visit(tree, backup, path), { sizeOf })) {
       for (const { path, data, acl, stat } of found) {

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
-import { inBulk, type TreeReader } from '../tree-reader.ts';
+import { bulkReader, type TreeReader } from '../tree-reader.ts';
 
 /** Most urgent first. A `sweep` goes through all parts of a view: at first, after lost events, or as a poll. */
 const PRIORITIES = ['user', 'verdict', 'sweep', 'background'] as const;
@@ -67,7 +67,7 @@ export class ReadQueue {
   #isAsideBusy = false;
 
   constructor({ tree, aside, readsFromMemory = () => false, clock = SYSTEM_CLOCK }: ReadQueueDeps) {
-    this.#tree = inBulk(tree);
+    this.#tree = bulkReader(tree);
     this.#aside = aside;
     this.#readsFromMemory = readsFromMemory;
     this.#clock = clock;

@@ -1,7 +1,7 @@
 import { type Change, LISTING_MAX, type ListingView, type StatView } from '@vivarium/contract';
 import { nameOf, type Stat } from '@vivarium/jute';
 import { SerialQueue } from '../../base/serial-queue.ts';
-import { inBulk, orThrow, type TreeReader } from '../tree-reader.ts';
+import { bulkReader, orThrow, type TreeReader } from '../tree-reader.ts';
 import type { ChildListing } from './listing.ts';
 import { readChildren, retainedBytesOf } from './read-children.ts';
 
@@ -104,7 +104,7 @@ export class FollowedFolder {
       this.#deleted.clear();
       for (const name of names) this.#changed.delete(name);
       // Ask again, because the replica must also have the changes that were reported meanwhile.
-      const read = await readChildren(inBulk((await source()).tree), base.path, names, {
+      const read = await readChildren(bulkReader((await source()).tree), base.path, names, {
         keptBytes: retainedBytesOf(base.children),
         knownBytes: (name) => base.child(name)?.stat?.dataLength,
       });

@@ -12,7 +12,7 @@ import { apiError } from '../../base/faults.ts';
 import { TAP_WITHIN_MS } from '../changed-nodes.ts';
 import type { Replica, ReplicaSource } from '../replica.ts';
 import { preferReplica } from '../replica-tree.ts';
-import { inBulk, orNull, orRefusal, orThrow, type TreeReader } from '../tree-reader.ts';
+import { bulkReader, orNull, orRefusal, orThrow, type TreeReader } from '../tree-reader.ts';
 import { FollowedFolder, type UpdateSource } from './followed-folder.ts';
 import { ChildListing, type ListingParts } from './listing.ts';
 import { FEW_CHILDREN, readChildren, retainedBytesOf } from './read-children.ts';
@@ -309,7 +309,7 @@ export class ListingCache {
 
   async #fromEnsemble(entry: Entry, listed: string[] | undefined): Promise<Read> {
     const { path, view } = entry;
-    const tree = inBulk(this.#deps.tree, { prefersFollower: true });
+    const tree = bulkReader(this.#deps.tree, { prefersFollower: true });
     const names = listed ?? orThrow(await tree.children(path)).children;
     view.total = names.length;
     const onProgress = (done: number, keptBytes: number): void => {

@@ -16,7 +16,7 @@ import { recordReveal } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { matchesSchema } from '../../base/matches-schema.ts';
-import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
+import { bulkReader, valueBytes } from '../../tree/tree-reader.ts';
 import { type EnsembleHandle, type EnsembleHandles, systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { readNode, type SubtreeNode } from '../jobs/read-subtree.ts';
@@ -108,7 +108,7 @@ async function* linesOf(
   if (current === null ? what === 'differs' : hasChanged(current.node, 0)) throw apiError('SUBTREE_CHANGED');
   const inheritedAcl = withAcls ? null : await nearestAcl(here, top);
   const hasCounter = what === 'onlyOther' || detail?.includes('counter') === true;
-  const tree = inBulk(other.tree);
+  const tree = bulkReader(other.tree);
   const visit = async (source: string) => {
     const read = await readNode({ tree, kindOf: other.kindOf }, source, { data: true, acl: true });
     if (read?.node.made.kind === 'ephemeral') return null;

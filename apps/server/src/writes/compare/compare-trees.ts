@@ -4,7 +4,7 @@ import { hex64, joinPath, movedPath } from '@vivarium/jute';
 import { maskPredicateFor } from '../../auth/access/masks.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
-import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
+import { bulkReader, valueBytes } from '../../tree/tree-reader.ts';
 import { type EnsembleHandle, type EnsembleHandles, systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { Job } from '../jobs/job.ts';
 import { readNode, type SubtreeNode, syncWithLeader } from '../jobs/read-subtree.ts';
@@ -35,7 +35,7 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
   job.digest([here, other].map(({ client }) => hex64(client().lastZxid)).join(' '));
   const forWalk = (side: EnsembleHandle): EnsembleHandle => ({
     ...side,
-    tree: inBulk(side.tree, job.reading()),
+    tree: bulkReader(side.tree, job.reading()),
   });
   const [ours, theirs] = [forWalk(here), forWalk(other)];
   const visit: Visit<Pair> = async (path) => {

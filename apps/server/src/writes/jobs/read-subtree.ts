@@ -7,7 +7,7 @@ import { apiError } from '../../base/faults.ts';
 import { type KindSource, kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica, ReplicaNode, ReplicaSource } from '../../tree/replica.ts';
 import {
-  inBulk,
+  bulkReader,
   namesOf,
   orNull,
   type Refusal,
@@ -119,7 +119,7 @@ export async function* readSubtree(
     return;
   }
   await syncWithLeader(job, sources);
-  const reading = { kindOf: sources.kindOf, tree: inBulk(sources.tree, job.reading()) };
+  const reading = { kindOf: sources.kindOf, tree: bulkReader(sources.tree, job.reading()) };
   const visit: Visit<SubtreeNode> = async (path) => {
     const read = await readNode(reading, path, wants);
     if (read === null && path === top) throw apiError('NONODE');

@@ -2,7 +2,7 @@ import { inParallel } from '@vivarium/base';
 import type { CleanupPlanBody, Revision, SelectionMarks, TickableRow } from '@vivarium/contract';
 import { joinPath, type Stat } from '@vivarium/jute';
 import { revisionOf } from '../../tree/listing/listing.ts';
-import { inBulk, type Refusal } from '../../tree/tree-reader.ts';
+import { bulkReader, type Refusal } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { syncWithLeader } from '../jobs/read-subtree.ts';
@@ -52,7 +52,7 @@ export async function readSelection(
   };
   const checked = marks?.filter(({ isTicked }) => isTicked) ?? [];
   if (checked.length > 0) await syncWithLeader(job, context);
-  const tree = inBulk(context.tree, job.reading());
+  const tree = bulkReader(context.tree, job.reading());
   const stats = new Map(
     await inParallel([...checked.entries()], IN_FLIGHT, async ([index, { path }]) => {
       const listedStat = listed?.[index]?.stat;

@@ -4,7 +4,7 @@ import type { Stat } from '@vivarium/jute';
 import { clientTree } from '../../tree/client-tree.ts';
 import { kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica } from '../../tree/replica.ts';
-import { inBulk, orNull, orRefusal, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
+import { bulkReader, orNull, orRefusal, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
 import { hasMark, withoutMark } from '../acl/unfinished-mark.ts';
 import type { Job } from '../jobs/job.ts';
 import type { Sources } from '../jobs/read-subtree.ts';
@@ -61,7 +61,7 @@ export async function readBeforeDelete(
   return { stat, made: await sources.kindOf(path, stat), data, acl: OPEN_ACL, isUnfinished: false };
 }
 
-/** Reads a stat from a tree `inBulk`. `bytes` is the size that the znode's value is expected to have. */
+/** Reads a stat from a tree `bulkReader`. `bytes` is the size that the znode's value is expected to have. */
 export async function cheapStat(tree: TreeReader, path: string, bytes = Infinity): Promise<Stat | Refusal> {
   if (bytes > SMALL_VALUE_BYTES) return tree.stat(path);
   const read = await tree.data(path);
@@ -80,7 +80,7 @@ export function currentReaderOf(
   job: Job,
   { tree, kindOf }: Sources,
 ): (path: string) => Promise<CurrentNodeResult> {
-  const sources = { tree: inBulk(tree, job.reading()), kindOf };
+  const sources = { tree: bulkReader(tree, job.reading()), kindOf };
   return (path) => job.withRetry(() => readCurrent(sources, path));
 }
 

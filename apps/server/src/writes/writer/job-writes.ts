@@ -3,7 +3,7 @@ import { checkRequest, fitsRequest, type ZooKeeper } from '@vivarium/client';
 import type { WritingJob } from '@vivarium/contract';
 import { apiError, FaultError } from '../../base/faults.ts';
 import { clientTree } from '../../tree/client-tree.ts';
-import { inBulk } from '../../tree/tree-reader.ts';
+import { bulkReader } from '../../tree/tree-reader.ts';
 import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
 import { afterLostReply } from '../guard/lost-reply.ts';
 import type { Job } from '../jobs/job.ts';
@@ -166,7 +166,7 @@ function withLastCheck<T>(
   mayJoin: boolean,
 ): PlannedWrite<T>[] {
   const single = clientTree(() => client);
-  const tree = mayShare ? inBulk(single, { isUrgent: true }) : single;
+  const tree = mayShare ? bulkReader(single, { isUrgent: true }) : single;
   const isJoined = mayShare && mayJoin;
   const joined = new JoinedWrites(client, tree);
   let synced: Promise<unknown> | undefined;

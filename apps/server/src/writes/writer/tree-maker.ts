@@ -4,7 +4,7 @@ import type { AclView, WritingJob } from '@vivarium/contract';
 import { ErrorCode, Perms, type Stat } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
 import { clientTree } from '../../tree/client-tree.ts';
-import { inBulk, namesOf, orNull, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
+import { bulkReader, namesOf, orNull, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
 import { hasAuth } from '../acl/acl-rules.ts';
 import type { SessionIdentities } from '../acl/lock-out.ts';
 import type { Job } from '../jobs/job.ts';
@@ -61,7 +61,7 @@ export class TreeMaker {
     this.#context = context;
     this.#ledger = ledger;
     // A rest would separate the checks from their writes. Waiting for each batch already limits the load.
-    this.#tree = inBulk(clientTree(this.client), {
+    this.#tree = bulkReader(clientTree(this.client), {
       signal: job.signal,
       isUrgent: true,
       onHoldBack: (reason) => {

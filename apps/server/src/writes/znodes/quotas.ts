@@ -6,7 +6,7 @@ import type { Author } from '../../base/author.ts';
 import { apiError, isTransient } from '../../base/faults.ts';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { clientTree } from '../../tree/client-tree.ts';
-import { inBulk, namesOf, type TreeReader, unlessMissing } from '../../tree/tree-reader.ts';
+import { bulkReader, namesOf, type TreeReader, unlessMissing } from '../../tree/tree-reader.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import { afterLostReply } from '../guard/lost-reply.ts';
 import type { UndoStep } from '../undo/undo-step.ts';
@@ -61,7 +61,7 @@ export class Quotas {
       const own = await this.read(path);
       return own.at !== null
         ? [own]
-        : await Promise.all((await quotasBelow(inBulk(this.#tree), path)).map((at) => this.read(at)));
+        : await Promise.all((await quotasBelow(bulkReader(this.#tree), path)).map((at) => this.read(at)));
     } catch (error) {
       if (isTransient(error)) throw error;
       return [];
