@@ -10,9 +10,9 @@ import {
 } from '@vivarium/observe';
 import {
   compareTrees,
-  misfitOf,
   readTreeFacts,
   type TreeObservation,
+  treeMismatchOf,
 } from '../../storage/state/tree-facts.ts';
 import type { TreeFingerprint } from '../../storage/state/tree-facts-schema.ts';
 import type { EnsembleClients } from './ensemble-clients.ts';
@@ -78,7 +78,7 @@ export function kindByRecord(
   { tree, config }: EnsembleRecord,
   reading: TreeObservation,
 ): ServerIdentity['kind'] {
-  if (misfitOf(tree, reading) !== null) return 'foreign';
+  if (treeMismatchOf(tree, reading) !== null) return 'foreign';
   if (reading.servers.length === 0 && !reading.isComplete) return 'unknown';
   if (!haveSameLines(config, reading.servers.join('\n'))) return 'foreign';
   // An empty tree has no znode by which it could be recognised.

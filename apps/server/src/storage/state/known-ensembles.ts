@@ -6,7 +6,7 @@ import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from '../files/json-file.ts';
 import { EMBEDDED_NAME, type EnsembleStorage, NAME, randomName, stateOf } from './ensemble-state.ts';
 import { firstGuard, GuardFile, mergeChoices } from './guard-file.ts';
-import { compareTrees, misfitOf, type TreeMatch, type TreeObservation } from './tree-facts.ts';
+import { compareTrees, type TreeMatch, type TreeObservation, treeMismatchOf } from './tree-facts.ts';
 import { type TreeFingerprint, treeFacts } from './tree-facts-schema.ts';
 
 const HOSTS_MAX = 64;
@@ -182,7 +182,7 @@ export class KnownEnsembles {
     if (facts === null) return sharesHost && existing.trees.length === 0;
     const { fit, isSameSetUp } = fitOf(existing, tree);
     return sharesHost
-      ? misfitOf(facts, tree) === null
+      ? treeMismatchOf(facts, tree) === null
       : fit === 'same' && isSameSetUp && !areTunnelled(existing.hosts, hosts);
   }
 

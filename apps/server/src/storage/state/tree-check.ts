@@ -3,7 +3,7 @@ import type { TreeDoubt } from '@vivarium/contract';
 import { ErrorCode, hex64, type Stat } from '@vivarium/jute';
 import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import { apiError, StoredFileError } from '../../base/faults.ts';
-import { misfitOf, readTreeFacts, type TreeObservation } from './tree-facts.ts';
+import { readTreeFacts, type TreeObservation, treeMismatchOf } from './tree-facts.ts';
 import type { TreeFingerprint } from './tree-facts-schema.ts';
 
 /** Interval between checks for added or removed top-level znodes, ms. */
@@ -172,7 +172,7 @@ export class TreeCheck {
   }
 
   #misfitOf(reading: TreeObservation): TreeDoubt | null {
-    const misfit = this.#known === null ? null : misfitOf(this.#known, reading);
+    const misfit = this.#known === null ? null : treeMismatchOf(this.#known, reading);
     const zxid = hex64(Math.max(this.#reached, Number(this.#known?.zxid ?? 0)));
     if (misfit !== null) return { ...misfit, expected: { ...misfit.expected, zxid } };
     const hasFallen = reading.isSynced && Number(reading.zxid) < this.#reached;

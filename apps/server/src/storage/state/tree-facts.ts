@@ -93,7 +93,7 @@ export function compareTrees(earlier: TreeFingerprint, current: TreeObservation)
  * Checks whether `current` is still the tree that `earlier` describes, and returns null if it is. Returns the mismatch and
  * an example znode if the tree was replaced or rolled back, or if all znodes in `earlier` are gone.
  */
-export function misfitOf(earlier: TreeFingerprint, current: TreeObservation): TreeDoubt | null {
+export function treeMismatchOf(earlier: TreeFingerprint, current: TreeObservation): TreeDoubt | null {
   const fit = compareTrees(earlier, current);
   const isAllGone = fit === 'unknown' && current.isComplete && earlier.nodes.length > 0;
   if (fit === 'same' || (fit === 'unknown' && !isAllGone)) return null;

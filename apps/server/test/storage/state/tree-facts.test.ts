@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { misfitOf, type TreeObservation } from '../../../src/storage/state/tree-facts.ts';
+import { type TreeObservation, treeMismatchOf } from '../../../src/storage/state/tree-facts.ts';
 
 const app = { path: '/app', czxid: '0x5', ctimeMs: 5 };
 const db = { path: '/db', czxid: '0x8', ctimeMs: 8 };
@@ -20,12 +20,12 @@ describe('tree of a new session', () => {
     ['lost a known znode', reading('0x20', [db])],
     ['is read from a member that lags and has no leader', reading('0x9', [app], { isSynced: false })],
   ])('matches the known tree if it %s', (_case, now) => {
-    expect(misfitOf(before, now)).toBeNull();
+    expect(treeMismatchOf(before, now)).toBeNull();
   });
 
   it('is in doubt if it is older than before, for example after restoring a backup', () => {
     const now = reading('0x9', [app]);
-    expect(misfitOf(before, now)).toEqual({
+    expect(treeMismatchOf(before, now)).toEqual({
       expected: { zxid: '0x10', node: db },
       found: { zxid: '0x9', node: null },
     });
@@ -33,7 +33,7 @@ describe('tree of a new session', () => {
 
   it('is in doubt if another transaction created a known znode', () => {
     const other = { ...app, czxid: '0x6' };
-    expect(misfitOf(reading('0x10', [app]), reading('0x20', [other]))).toMatchObject({
+    expect(treeMismatchOf(reading('0x10', [app]), reading('0x20', [other]))).toMatchObject({
       expected: { node: app },
       found: { node: other },
     });
@@ -41,11 +41,11 @@ describe('tree of a new session', () => {
 
   it('is in doubt if none of the known znodes exists', () => {
     const now = reading('0x20', [{ path: '/other', czxid: '0x12', ctimeMs: 20 }]);
-    expect(misfitOf(before, now)?.found).toEqual({ zxid: '0x20', node: null });
+    expect(treeMismatchOf(before, now)?.found).toEqual({ zxid: '0x20', node: null });
   });
 
   it('matches if only an older transaction was known', () => {
-    expect(misfitOf(reading('0x10', []), reading('0x20', [app]))).not.toBeNull();
-    expect(misfitOf(reading('0x4', []), reading('0x20', [app]))).toBeNull();
+    expect(treeMismatchOf(reading('0x10', []), reading('0x20', [app]))).not.toBeNull();
+    expect(treeMismatchOf(reading('0x4', []), reading('0x20', [app]))).toBeNull();
   });
 });
