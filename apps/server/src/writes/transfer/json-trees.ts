@@ -6,7 +6,7 @@ import { isSession } from '../../tree/node-kind.ts';
 import { entries, type Grammar, JsonReader, parseItems, parseValue, type Token } from './json-tokens.ts';
 import { aclEntry, bytesOf } from './node-line.ts';
 import { type Findings, type FormatReader, plainNode } from './parsed-node.ts';
-import { childPath, plainValue, plantTree, type Value } from './plain-tree.ts';
+import { addValueTree, childPath, plainValue, type Value } from './plain-tree.ts';
 import { syntaxFault } from './syntax-fault.ts';
 import { vivariumFields } from './vivarium-lines.ts';
 
@@ -16,7 +16,7 @@ type Fields = ReadonlyMap<string, Value>;
  * Reads the JSON exports of other tools:
  * - ZooNavigator writes a list of nodes, each `{"h": node, "t": children}`.
  * - zk-shell (`cp` and `mirror` to `json://`) and zoocreeper write one object whose keys are paths.
- * - Any other object is read as nested znodes; see `plantTree`.
+ * - Any other object is read as nested znodes; see `addValueTree`.
  */
 export function jsonTrees(into: Findings): FormatReader {
   return new JsonReader(document(into));
@@ -43,7 +43,7 @@ function* document(into: Findings): Grammar {
 /** Reads nested JSON objects as a znode tree, holding only one leaf value in memory at a time. */
 function* branch(path: string, start: Token, into: Findings, depth = 1): Grammar {
   if (depth > PATH_DEPTH_MAX + 1) throw tooLarge('PATH_DEPTH');
-  if (start.kind !== TokenType.LEFT_BRACE) plantTree(path, yield* parseValue(start), into);
+  if (start.kind !== TokenType.LEFT_BRACE) addValueTree(path, yield* parseValue(start), into);
   else {
     into.folder(path, start.line);
     yield* entries((key, child) => branch(childPath(path, key), child, into, depth + 1));
@@ -81,7 +81,7 @@ function pathEntry(path: string, parsed: Value, into: Findings): void {
   const isShell = fields.has('content');
   const data = fields.get(isShell ? 'content' : 'data');
   if (acls?.kind !== 'list' || data === undefined) {
-    plantTree(path, parsed, into);
+    addValueTree(path, parsed, into);
     return;
   }
   into.format = isShell ? 'zk-shell' : 'zoocreeper';

@@ -37,13 +37,13 @@ export interface MappingEntry {
  * the znode's data, or a map of its children. A znode with children keeps its own data under the empty key, which is
  * not a valid znode name.
  */
-export function plantTree(path: string, value: Value, into: Findings): void {
+export function addValueTree(path: string, value: Value, into: Findings): void {
   const { line } = value;
   if (value.kind === 'map') {
     const { entries, problems = [] } = value;
     if (entries.length > 0 || problems.length === 0) into.folder(path, line);
     for (const problem of problems) into.found(problem.code, problem.line, path, null);
-    for (const { key, value: child } of entries) plantTree(childPath(path, key), child, into);
+    for (const { key, value: child } of entries) addValueTree(childPath(path, key), child, into);
     return;
   }
   const problem = problemIn(value);

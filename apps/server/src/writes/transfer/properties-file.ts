@@ -1,7 +1,7 @@
 import { MalformedEscape, parseProperties } from '@vivarium/config';
 import { isPath } from './intake.ts';
 import type { Findings, FormatReader } from './parsed-node.ts';
-import { childPath, plantTree } from './plain-tree.ts';
+import { addValueTree, childPath } from './plain-tree.ts';
 import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
 
 type Property = ReturnType<typeof parseProperties>[number];
@@ -67,7 +67,7 @@ function hasUnmeantEscape(lines: readonly string[], line: number): boolean {
 export function addValue(path: string, text: string, line: number, into: Findings): void {
   if (/^(["']).*\1$|[ \t\u00a0]$/.test(text)) into.found('AS_WRITTEN', line, path);
   if (/[^\S\n]#|#\s|#\p{Script=Han}/u.test(text) && !text.includes('\n')) into.found('REMARK', line, path);
-  plantTree(path, { kind: 'text', text, line }, into);
+  addValueTree(path, { kind: 'text', text, line }, into);
 }
 
 function parsed(text: string): Property[] {

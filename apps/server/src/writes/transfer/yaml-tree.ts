@@ -3,7 +3,7 @@ import { YAML_BYTES_MAX, YAML_VALUES_MAX } from '@vivarium/contract';
 import { Lexer, LineCounter, parseAllDocuments, type YAMLError } from 'yaml';
 import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
 import type { Findings, FormatReader } from './parsed-node.ts';
-import { plantTree } from './plain-tree.ts';
+import { addValueTree } from './plain-tree.ts';
 import { syntaxFault } from './syntax-fault.ts';
 import { MISTYPED_ENTRY, YamlValues } from './yaml-values.ts';
 
@@ -58,7 +58,7 @@ function readYaml(text: string, into: Findings): void {
     // If any top-level key does not start with `/`, treat the file's paths as relative. Setting `root` makes the
     // import create the nodes below the target path.
     if (tree.entries.some(({ key }) => !key.startsWith('/'))) into.root = '/';
-    plantTree('/', tree, into);
+    addValueTree('/', tree, into);
   }
 }
 
