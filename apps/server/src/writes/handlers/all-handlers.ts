@@ -22,7 +22,7 @@ import { exportTree } from '../read-only/export-tree.ts';
 import { exportZip } from '../read-only/export-zip.ts';
 import { searchTree } from '../read-only/search-tree.ts';
 import { sizeTree } from '../read-only/size-tree.ts';
-import { carryOut } from '../writer/carry-out.ts';
+import { executePlan } from '../writer/carry-out.ts';
 import { deleteAll } from './delete-all.ts';
 import { undoAll } from './undo-all.ts';
 
@@ -58,7 +58,7 @@ export function allHandlers(context: JobContext): JobHandlers {
       await makePlan(job, jobContextOf(job, context), planner as Planner);
     };
   const write: JobHandler<WritingJob> = async (job) =>
-    carryOut(job, jobContextOf(job, context), await planFor(job, context));
+    executePlan(job, jobContextOf(job, context), await planFor(job, context));
   const moving = (job: Job, run: () => Promise<void>, sources?: readonly string[]): Promise<void> =>
     context.moves.during(job, () => context.undo.stamp(job.author).atMs ?? context.wallMs(), run, sources);
   return {
@@ -79,13 +79,13 @@ export function allHandlers(context: JobContext): JobHandlers {
     import: write,
     async move(job) {
       const steps = await planFor(job, context);
-      await moving(job, () => carryOut(job, context, steps), await selectedSources(steps));
+      await moving(job, () => executePlan(job, context, steps), await selectedSources(steps));
     },
     replace: write,
     restore: write,
     async cleanup(job) {
       const { perSecond = CLEANUP_RATE } = job.spec.body;
-      await carryOut(job, context, await planFor(job, context), { perSecond });
+      await executePlan(job, context, await planFor(job, context), { perSecond });
     },
     async undo(job) {
       const steps = await planFor(job, context);

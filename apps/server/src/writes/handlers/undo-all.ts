@@ -11,7 +11,7 @@ import type { WriteStep } from '../plans/step.ts';
 import { storedParents } from '../undo/emptied-ancestors.ts';
 import { permitUndo } from '../undo/permit-undo.ts';
 import { rebaseSteps } from '../undo/rebase.ts';
-import { carryOut, type SparedPaths } from '../writer/carry-out.ts';
+import { executePlan, type SparedPaths } from '../writer/carry-out.ts';
 
 /** Kinds of jobs that delete nothing. */
 const ADDING: readonly JobKind[] = ['copy', 'import', 'restore'];
@@ -36,7 +36,7 @@ export async function undoAll(job: Job<'undo'>, context: JobContext, steps: JobS
   const parents = [...storedParents(all).values()]
     .filter(({ path }) => context.writes.mayEdit(path, job.author))
     .map((parent) => ({ ...parent, hasChildren: true, survivor: Number(parent.write?.czxid) }));
-  await carryOut(job, context, steps, { spared, parents, onSettled: (step) => settled.add(keyOf(step)) });
+  await executePlan(job, context, steps, { spared, parents, onSettled: (step) => settled.add(keyOf(step)) });
   const left = new Set(all.filter((_, index) => !settled.has(keys[index] as string)));
   // The parent of a znode that is still missing has kept its temporary ACL entry, which the next undo must remove.
   const unfinished = parentsIn([...left]);

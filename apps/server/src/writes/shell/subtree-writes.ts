@@ -39,7 +39,7 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
         if (path === '/') throw apiError('ROOT_UNDELETABLE');
         const plan = await reviewed(context, 'deletePlan', { path });
         checkDeleteIntent(await selectedView(jobs, plan, consent.ticks), consent);
-        await carryOut(context, 'delete', { path, plan: plan.id, digest: plan.digest ?? '', ...checked });
+        await executePlan(context, 'delete', { path, plan: plan.id, digest: plan.digest ?? '', ...checked });
         return true;
       }
       const plan = await planned(context, 'deletePlan', { path, isUnseen: true });
@@ -51,7 +51,7 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
       const left = await stepsLeftByZkCli(context, plan, batch);
       if (left.reduce((sum, { start, end }) => sum + end - start, 0) === plan.total) return false;
       const request = { path, plan: plan.id, digest: plan.digest ?? '', isUnseen: true, left };
-      return (await carryOut(context, 'delete', request)).fault === null;
+      return (await executePlan(context, 'delete', request)).fault === null;
     },
     async setAclBelow(path, acl, { version = -1 }, onRefused) {
       const request = { path, acl: [...acl], ...(version === -1 ? {} : { aversion: version }) };
@@ -60,7 +60,7 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
         consent === undefined
           ? await planned(context, 'aclPlan', { ...request, setsEqual: true })
           : await reviewed(context, 'aclPlan', request);
-      const job = await carryOut(context, 'acl', { ...request, plan: plan.id, ...checked });
+      const job = await executePlan(context, 'acl', { ...request, plan: plan.id, ...checked });
       if (consent !== undefined) return countOf(await selectedView(jobs, plan, consent.ticks), 'change');
       const left = (await jobs.allItems(job.id)).filter(({ what }) => what === 'failed');
       const unlisted = (await jobs.allItems(plan.id)).find(
@@ -114,7 +114,7 @@ async function startPreview<Kind extends JobKind>(
 }
 
 /** Starts the job of a plan. For a script, waits for its end. */
-async function carryOut<Kind extends JobKind>(
+async function executePlan<Kind extends JobKind>(
   context: LineContext,
   kind: Kind,
   request: SubtreeRequest<Kind>,

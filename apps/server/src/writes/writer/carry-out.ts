@@ -45,7 +45,7 @@ export interface PlanRunOptions {
  * Carries out a job's plan and nothing else. Every job that writes does so here. Unless the plan says that there is no
  * undo, the job stops before the first write whose inverse cannot be stored.
  */
-export async function carryOut(
+export async function executePlan(
   job: Job<WritingJob>,
   context: JobContext,
   steps: JobSteps,
