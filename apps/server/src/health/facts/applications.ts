@@ -13,7 +13,7 @@ import { asOldAs, type IndexResult } from '../../tree/index/index-result.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector, CollectorDeps, MissingData, Reading } from '../engine/collector.ts';
 import { localize } from '../rules/applications/localize.ts';
-import { BACKGROUND_OFF, demandAt } from './indexed.ts';
+import { BACKGROUND_OFF, indexDemandFor } from './indexed.ts';
 
 const NAMED_MAX = 3;
 
@@ -27,7 +27,7 @@ export const applicationStates: Collector<readonly ApplicationState[]> = {
     return {
       everyMs: 1_000,
       async read(round) {
-        if (demandAt(round, deps.index) === null) return BACKGROUND_OFF;
+        if (indexDemandFor(round, deps.index) === null) return BACKGROUND_OFF;
         await (round.isForced ? applications.updateNow() : applications.update(round.pace !== 'rest'));
         const value: ApplicationState[] = [];
         for (const state of applications.states)
@@ -104,7 +104,7 @@ export const applications: Collector<readonly RecognisedApplication[]> = {
   open: (deps) => ({
     everyMs: 10_000,
     async read(round) {
-      if (demandAt(round, deps.index) === null) return BACKGROUND_OFF;
+      if (indexDemandFor(round, deps.index) === null) return BACKGROUND_OFF;
       await deps.applications.update(round.pace !== 'rest');
       return withAge({ value: deps.applications.listed.applications }, deps.applications.states, deps);
     },

@@ -3,7 +3,7 @@ import type { MemberView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { isRead } from '../../tree/index/index-result.ts';
 import type { CollectionRound, Collector, FactReader } from '../engine/collector.ts';
-import { demandAt } from './indexed.ts';
+import { indexDemandFor } from './indexed.ts';
 import { mntr } from './mntr.ts';
 import { isServing } from './status.ts';
 import { type TreeWalk, treeWalk } from './tree-walk.ts';
@@ -66,7 +66,7 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
         if (perSecond <= ORDINARY_PER_CONNECTION * each * members.length) return { value: null };
         if (walked === null || round.nowMs - walked.atMs > WALK_AGAIN_MS) {
           walker ??= treeWalk.open(deps, follow);
-          const visibility = demandAt(round, deps.index) && (await visibilityOf(walker, round));
+          const visibility = indexDemandFor(round, deps.index) && (await visibilityOf(walker, round));
           walked = visibility && { atMs: round.nowMs, visibility };
         }
         if (walked === null || walked.visibility === 'refused') return { value: null };

@@ -11,7 +11,7 @@ export const BACKGROUND_OFF: Reading<never> = {
  * Returns the terms on which a collector reads the index; null if it may not read. While changes are not reported, it
  * checks its znodes in each of its rounds.
  */
-export function demandAt({ pace, isForced }: CollectionRound, index: TreeIndex): Demand | null {
+export function indexDemandFor({ pace, isForced }: CollectionRound, index: TreeIndex): Demand | null {
   if (index.readsInBackground && !isForced) return { priority: 'background', pollMs: 0 };
   return pace === 'rest' ? null : { priority: 'user', pollMs: 0 };
 }

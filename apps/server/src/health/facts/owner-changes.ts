@@ -2,7 +2,7 @@ import { putNewest } from '../../base/put-newest.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
-import { BACKGROUND_OFF, demandAt } from './indexed.ts';
+import { BACKGROUND_OFF, indexDemandFor } from './indexed.ts';
 
 const RETENTION_MS = 600_000;
 const PATHS_MAX = 2_000;
@@ -64,7 +64,7 @@ export const ownerChanges: Collector<ReadonlyMap<string, readonly EphemeralRecre
         else if (change.change === 'created') created(change.path, hub.nowMs);
       }),
       async read(round) {
-        if (demandAt(round, index) === null) return BACKGROUND_OFF;
+        if (indexDemandFor(round, index) === null) return BACKGROUND_OFF;
         const due = [...tracks].filter(([, { unread }]) => unread !== null);
         await Promise.all(due.slice(0, STATS_PER_READ).map(readOwner));
         const value = new Map<string, readonly EphemeralRecreation[]>();

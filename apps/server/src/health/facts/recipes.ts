@@ -11,7 +11,7 @@ import type { QueueDepth, SurveyResult } from '../../features/recipes/recipe-sur
 import { type Age, asOldAs, mapResult } from '../../tree/index/index-result.ts';
 import type { Collector, CollectorDeps } from '../engine/collector.ts';
 import { localizeCommon } from '../engine/localize.ts';
-import { BACKGROUND_OFF, demandAt } from './indexed.ts';
+import { BACKGROUND_OFF, indexDemandFor } from './indexed.ts';
 
 const FOLLOWED_MS = 10_000;
 /** The growth of a queue is measured over this time, which includes a reading at rest, ms. */
@@ -33,7 +33,7 @@ export const recipeSearch: Collector<SurveyResult> = {
     return {
       everyMs: { rest: 120_000, watched: 30_000, hurried: 5_000 },
       async read(round) {
-        const demand = demandAt(round, index);
+        const demand = indexDemandFor(round, index);
         if (demand === null) return BACKGROUND_OFF;
         const result = await recipes.survey(demand, round.isForced === true);
         return mapResult(result, (value) =>
@@ -118,7 +118,7 @@ export const heldLocks: Collector<readonly HeldLock[]> = {
       everyMs: FOLLOWED_MS,
       forgetValues: () => before.clear(),
       read(round) {
-        if (demandAt(round, deps.index) === null) return BACKGROUND_OFF;
+        if (indexDemandFor(round, deps.index) === null) return BACKGROUND_OFF;
         const { nowMs } = round;
         const { value: result, gaps = [] } = surveyed();
         if (result === undefined) return { gaps };
@@ -153,7 +153,7 @@ export const queues: Collector<readonly QueueFact[]> = {
     return {
       everyMs: FOLLOWED_MS,
       read(round) {
-        if (demandAt(round, deps.index) === null) return BACKGROUND_OFF;
+        if (indexDemandFor(round, deps.index) === null) return BACKGROUND_OFF;
         const { nowMs } = round;
         const { value: result, gaps = [] } = surveyed();
         if (result === undefined) return { gaps };

@@ -7,7 +7,7 @@ import { ChangeTimes } from '../../tree/listing/change-times.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
 import { localizeCommon } from '../engine/localize.ts';
-import { BACKGROUND_OFF, demandAt } from './indexed.ts';
+import { BACKGROUND_OFF, indexDemandFor } from './indexed.ts';
 import { LISTED_MAX, type ScannedNode, type TreeWalk, treeWalk } from './tree-walk.ts';
 
 /** Znodes that are reread between two walks: this many with the highest counters, and as many with the most children. */
@@ -75,7 +75,7 @@ export const treeTrends: Collector<TreeTrends> = {
         const atMs = round.nowMs;
         const { value: walk, gaps = [] } = walked();
         if (walk === undefined) return { gaps };
-        const demand = demandAt(round, index);
+        const demand = indexDemandFor(round, index);
         if (demand === null) return BACKGROUND_OFF;
         if (chosenIn !== walk) {
           chosen.invalidate();

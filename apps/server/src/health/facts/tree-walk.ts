@@ -6,7 +6,7 @@ import { mapResult } from '../../tree/index/index-result.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import type { Collector, Reading } from '../engine/collector.ts';
 import { localizeCommon } from '../engine/localize.ts';
-import { BACKGROUND_OFF, demandAt } from './indexed.ts';
+import { BACKGROUND_OFF, indexDemandFor } from './indexed.ts';
 
 /** Budgets in znodes, for the replica and for the ensemble. A znode costs up to three reads. */
 const FROM_MEMORY = 20_000;
@@ -54,7 +54,7 @@ export const treeWalk: Collector<TreeWalk> = {
       everyMs: { rest: 1_800_000, watched: 300_000, hurried: 60_000 },
       async read(round) {
         const { nowMs: atMs, pace } = round;
-        const demand = demandAt(round, index);
+        const demand = indexDemandFor(round, index);
         if (demand === null) return BACKGROUND_OFF;
         // A change of an ACL sends no event, so check each znode for somebody who looks.
         const maxAgeMs = pace === 'rest' ? RECHECK_MS : 0;
