@@ -1,6 +1,6 @@
 import { useApplications } from '../shared/applications/use-applications.ts';
 import { KIND_OF, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
-import { useLiveRecipes } from '../shared/recipes/use-found.ts';
+import { useLiveRecipes } from '../shared/recipes/use-detected-recipes.ts';
 import { useCan } from '../shared/stores/capabilities.ts';
 import { urgentCountOf, useStream } from '../shared/stores/stream-store.ts';
 

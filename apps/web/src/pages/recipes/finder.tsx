@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { searchWholeTree } from '../../shared/api/recipes.ts';
-import type { DetectedRecipes } from '../../shared/recipes/use-found.ts';
+import type { DetectedRecipes } from '../../shared/recipes/use-detected-recipes.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';

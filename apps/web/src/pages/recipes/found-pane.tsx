@@ -5,7 +5,7 @@ import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { KIND_OF, type RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
-import type { DetectedRecipes } from '../../shared/recipes/use-found.ts';
+import type { DetectedRecipes } from '../../shared/recipes/use-detected-recipes.ts';
 import { WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';

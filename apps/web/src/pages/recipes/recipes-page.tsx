@@ -5,7 +5,7 @@ import { usePresentDemo } from '../../shared/demo/demo-store.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { KIND_OF, recipePageOf, SCENARIO_OF } from '../../shared/recipes/recipe-kinds.ts';
-import { useFound } from '../../shared/recipes/use-found.ts';
+import { useDetectedRecipes } from '../../shared/recipes/use-detected-recipes.ts';
 import { useRecipe } from '../../shared/recipes/use-recipe.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -37,7 +37,7 @@ export function RecipesPage() {
   usePageTitle(t(`nav.${page}`));
   const search: RecipeSearch = useSearch({ from: '/c/$conn/recipes/$kind', shouldThrow: false }) ?? {};
   const navigate = useNavigate();
-  const detected = useFound();
+  const detected = useDetectedRecipes();
   const [typed, setTyped] = useState('');
   const isPast = usePastMoment() !== null;
   const hasDemo = usePresentDemo() !== null && !isPast;

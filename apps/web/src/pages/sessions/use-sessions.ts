@@ -2,7 +2,7 @@ import { useQueries } from '@tanstack/react-query';
 import type { RecipeView, SessionList, SessionPage } from '@vivarium/contract';
 import { recipeQuery } from '../../shared/api/recipes.ts';
 import { parentOf } from '../../shared/path.ts';
-import { useLiveRecipes } from '../../shared/recipes/use-found.ts';
+import { useLiveRecipes } from '../../shared/recipes/use-detected-recipes.ts';
 
 /** Maximum number of recipes that are read for a session. */
 const RECIPES_MAX = 8;

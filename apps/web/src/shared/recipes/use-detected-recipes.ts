@@ -17,7 +17,7 @@ const CHECK_INTERVAL_MS = 10_000;
 const CURRENT_MS = 120_000;
 
 /** Returns the detected recipes, live or at the past time that the page shows. Polls the live tree while mounted. */
-export function useFound(): DetectedRecipes {
+export function useDetectedRecipes(): DetectedRecipes {
   const at = usePastMoment()?.at ?? null;
   const { data, dataUpdatedAt, error, isFetchedAfterMount } = useQuery(foundRecipesQuery(at));
   const [outdatedAtMs] = useState(() =>

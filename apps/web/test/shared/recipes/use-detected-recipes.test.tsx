@@ -3,7 +3,7 @@ import { QueryClientProvider } from '@tanstack/react-query';
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { createQueryClient } from '../../../src/shared/api/query-client.ts';
-import { useFound, useLiveRecipes } from '../../../src/shared/recipes/use-found.ts';
+import { useDetectedRecipes, useLiveRecipes } from '../../../src/shared/recipes/use-detected-recipes.ts';
 
 const LIST = { recipes: [], looked: 7, isPartial: false, atMs: 1 };
 const FAULT = { code: 'CONNECTIONLOSS', meaning: 'The connection was lost.', next: 'Try again.' };
@@ -34,7 +34,7 @@ function start(searchMs: number) {
 
 describe.each([1_000, 4_000, 15_000])('if a search takes %i ms,', (searchMs) => {
   it('the page opens at its first answer', async () => {
-    const { result } = start(searchMs).open(useFound);
+    const { result } = start(searchMs).open(useDetectedRecipes);
     await pass(searchMs);
     expect(result.current).toEqual({ list: LIST, fault: null });
   });
@@ -42,7 +42,7 @@ describe.each([1_000, 4_000, 15_000])('if a search takes %i ms,', (searchMs) => 
   it('a fault stays until a search succeeds', async () => {
     const { server, open } = start(searchMs);
     server.isDown = true;
-    const { result } = open(useFound);
+    const { result } = open(useDetectedRecipes);
     await pass(searchMs);
     for (let second = 0; second < 40; second++) {
       expect(result.current).toMatchObject({ list: null, fault: { code: FAULT.code } });
@@ -56,7 +56,7 @@ describe.each([1_000, 4_000, 15_000])('if a search takes %i ms,', (searchMs) => 
   it.each([true, false])('a later visit shows only its own fault (still down: %s)', async (isDown) => {
     const { server, open } = start(searchMs);
     open(() => useLiveRecipes(null));
-    const first = open(useFound);
+    const first = open(useDetectedRecipes);
     await pass(searchMs);
     server.isDown = true;
     await pass(POLL_MS + searchMs);
@@ -64,7 +64,7 @@ describe.each([1_000, 4_000, 15_000])('if a search takes %i ms,', (searchMs) => 
     first.unmount();
     await pass(searchMs);
     server.isDown = isDown;
-    const { result } = open(useFound);
+    const { result } = open(useDetectedRecipes);
     expect(result.current).toEqual({ list: LIST, fault: null });
     await pass(searchMs);
     expect(result.current.fault !== null).toBe(isDown);
@@ -73,11 +73,11 @@ describe.each([1_000, 4_000, 15_000])('if a search takes %i ms,', (searchMs) => 
   it.each([3, 10, 60])('a list that is %i minutes old is not shown as current', async (minutes) => {
     const { open } = start(searchMs);
     open(() => useLiveRecipes(null));
-    const first = open(useFound);
+    const first = open(useDetectedRecipes);
     await pass(searchMs);
     first.unmount();
     await pass(minutes * 60_000);
-    const { result } = open(useFound);
+    const { result } = open(useDetectedRecipes);
     expect(result.current.list).toBeNull();
     await pass(searchMs);
     expect(result.current.list).toEqual(LIST);
@@ -88,12 +88,12 @@ describe.each([1_000, 4_000, 15_000])('if a search takes %i ms,', (searchMs) => 
     async (state) => {
       const { open } = start(searchMs);
       open(() => useLiveRecipes(null));
-      const first = open(useFound);
+      const first = open(useDetectedRecipes);
       await pass(state === 'left during a search' ? Math.max(POLL_MS, searchMs) + 500 : searchMs);
       if (state !== 'open') first.unmount();
       await pass(searchMs);
       vi.setSystemTime(Date.now() - 3_600_000);
-      const { result } = state === 'open' ? first : open(useFound);
+      const { result } = state === 'open' ? first : open(useDetectedRecipes);
       expect(result.current.list).toEqual(state === 'open' ? LIST : null);
       const requests = vi.spyOn(globalThis, 'fetch');
       await pass(POLL_MS + searchMs);
