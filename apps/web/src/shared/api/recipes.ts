@@ -7,7 +7,7 @@ import { rereadQuery } from './query-client.ts';
 let isAll = false;
 
 /** The detected recipes, at the past time `at` or, if that is null, now. Null before the first answer. */
-export const foundRecipesQuery = (at: string | null) =>
+export const detectedRecipesQuery = (at: string | null) =>
   queryOptions({
     queryKey: ['found recipes', at],
     queryFn: ({ signal }): Promise<FoundRecipes | null> =>
@@ -20,7 +20,7 @@ export const foundRecipesQuery = (at: string | null) =>
 /** Searches the whole tree for recipes, however large it is. Later searches do the same until the page is reloaded. */
 export function searchWholeTree(queries: QueryClient): Promise<void> {
   isAll = true;
-  return rereadQuery(queries, foundRecipesQuery(null));
+  return rereadQuery(queries, detectedRecipesQuery(null));
 }
 
 /** The recipe at a path, at the past time `at` or, if that is null, now. A null `as` detects its kind. */

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { Fault, FoundRecipes } from '@vivarium/contract';
 import { useState } from 'react';
-import { foundRecipesQuery } from '../api/recipes.ts';
+import { detectedRecipesQuery } from '../api/recipes.ts';
 import { faultOf } from '../http/fault.ts';
 import { useSummaryView } from '../stores/summary-view.ts';
 import { usePastMoment } from '../url/past-moment.ts';
@@ -19,13 +19,13 @@ const CURRENT_MS = 120_000;
 /** Returns the detected recipes, live or at the past time that the page shows. Polls the live tree while mounted. */
 export function useDetectedRecipes(): DetectedRecipes {
   const at = usePastMoment()?.at ?? null;
-  const { data, dataUpdatedAt, error, isFetchedAfterMount } = useQuery(foundRecipesQuery(at));
+  const { data, dataUpdatedAt, error, isFetchedAfterMount } = useQuery(detectedRecipesQuery(at));
   const [outdatedAtMs] = useState(() =>
     Math.abs(Date.now() - dataUpdatedAt) > CURRENT_MS ? dataUpdatedAt : null,
   );
   // No message announces the progress of the server's search, which the list of recipes shows.
   useSummaryView(
-    foundRecipesQuery(at),
+    detectedRecipesQuery(at),
     at === null ? { intervalMs: CHECK_INTERVAL_MS, isPolled: true } : null,
   );
   // The tabs' counts keep the query, and with it the list and the error of an earlier visit. Mounting repeats that search.
@@ -35,7 +35,7 @@ export function useDetectedRecipes(): DetectedRecipes {
 
 /** Returns the recipes of the last search of the live tree. Searches at most `intervalMs` after a change; with null, never. */
 export function useLiveRecipes(intervalMs: number | null): FoundRecipes['recipes'] | undefined {
-  const query = foundRecipesQuery(null);
+  const query = detectedRecipesQuery(null);
   const { data } = useQuery({ ...query, enabled: intervalMs !== null, select: (list) => list?.recipes });
   useSummaryView(query, intervalMs === null ? null : { intervalMs });
   return data;
