@@ -12,8 +12,8 @@ import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { SessionName, WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table, Unknown } from '../../shared/ui/table/table.tsx';
+import { Confidence } from './detected-recipes-pane.tsx';
 import type { RecipeTranslate } from './en.ts';
-import { Confidence } from './found-pane.tsx';
 import css from './recipes.module.css';
 import { useMoment } from './standing.ts';
 

@@ -12,9 +12,9 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import type { RecipeSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { AllPane } from './all-pane.tsx';
+import { DetectedRecipesPane } from './detected-recipes-pane.tsx';
 import { type RecipeTranslate, useRecipeTexts } from './en.ts';
 import { Finder } from './finder.tsx';
-import { FoundPane } from './found-pane.tsx';
 import { Heading } from './heading.tsx';
 import { inOrder } from './in-order.ts';
 import { RecipePane } from './recipe-pane.tsx';
@@ -76,9 +76,15 @@ export function RecipesPage() {
       <div className={`page ${css.page}`}>
         <div className={`column ${css.side}`}>
           {isCompared ? null : (
-            <FoundPane page={page} found={detected} recipes={recipes} shown={path} tRecipe={tRecipe}>
+            <DetectedRecipesPane
+              page={page}
+              found={detected}
+              recipes={recipes}
+              shown={path}
+              tRecipe={tRecipe}
+            >
               {finder}
-            </FoundPane>
+            </DetectedRecipesPane>
           )}
           {hasDemo ? (
             <ScenarioPane key={page} scenario={SCENARIO_OF[kind]} onShow={(next) => go({ path: next })} />

@@ -12,7 +12,7 @@ import { Table } from '../../shared/ui/table/table.tsx';
 import type { RecipeTranslate } from './en.ts';
 import css from './recipes.module.css';
 
-export interface FoundPaneProps {
+export interface DetectedRecipesPaneProps {
   readonly page: RecipePageName;
   readonly found: DetectedRecipes;
   /** Recipes of the kind that this page shows, such as locks, in display order. */
@@ -23,7 +23,14 @@ export interface FoundPaneProps {
 }
 
 /** Lists detected recipes with their confidence, beside the selected one. */
-export function FoundPane({ page, found, recipes, shown, tRecipe, children }: FoundPaneProps) {
+export function DetectedRecipesPane({
+  page,
+  found,
+  recipes,
+  shown,
+  tRecipe,
+  children,
+}: DetectedRecipesPaneProps) {
   const navigate = useNavigate();
   const { list, fault } = found;
   const linkTo = ({ path }: FoundRecipe) =>
