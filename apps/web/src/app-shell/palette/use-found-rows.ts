@@ -8,7 +8,7 @@ import { displayPath } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
-import { useFoundNodes } from '../../shared/ui/use-found-nodes.ts';
+import { useNodeSearch } from '../../shared/ui/use-node-search.ts';
 import type { TreeSearch } from '../../shared/url/tree-search.ts';
 import type { PaletteCommand } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
@@ -39,7 +39,7 @@ export function useFoundRows(typed: string): FoundRows {
   const text = isHome || /^[/>]/.test(trimmed) || !isSearchable(trimmed) ? '' : trimmed;
   // Do not link to Search with text that may be a session id. It is a credential and must not appear in a URL.
   const name = isPublicSearch(text) ? text : '';
-  const { paths, total } = useFoundNodes(text);
+  const { paths, total } = useNodeSearch(text);
   const idOf = useSessionId();
   const roles = useSessionRoles({ isEnabled: text !== '' && sourceHas('sessions') });
   const { list, isSearching } = useSessionPage(text, {}, roles, text !== '' && sourceHas('sessions'));

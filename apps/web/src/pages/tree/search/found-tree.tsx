@@ -21,8 +21,8 @@ import { Menu } from '../../../shared/ui/menu.tsx';
 import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { useDebounced } from '../../../shared/ui/use-debounced.ts';
-import { useFoundNodes } from '../../../shared/ui/use-found-nodes.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
+import { useNodeSearch } from '../../../shared/ui/use-node-search.ts';
 import { searchOfFilter } from '../../../shared/url/search-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useCopyPaths } from '../actions/use-action-keys.ts';
@@ -60,7 +60,7 @@ function ByName({ search: { query, under } }: { readonly search: SearchBody }) {
   const t = useSearchTexts();
   const { go } = useTreeParams();
   const name = query.replace(/^\/+(?=[^/])|(?<=[^/])\/+$/g, '');
-  const results = useFoundNodes(name, under);
+  const results = useNodeSearch(name, under);
   const pasted = usePasted(query);
   const [inView, setInView] = useState<readonly string[]>([]);
   // The index says which names match. Every name passes this search, which only reads the rows in view.

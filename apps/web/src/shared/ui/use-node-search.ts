@@ -23,7 +23,7 @@ interface FoundNodes {
 }
 
 /** Finds znodes by a part of their name while the user types, and follows those that are created or deleted. */
-export function useFoundNodes(name: string, under = '/'): FoundNodes {
+export function useNodeSearch(name: string, under = '/'): FoundNodes {
   const settled = useDebounced(name);
   const { data, isPending, isPlaceholderData, error, refetch } = useQuery(nodesByNameQuery(settled, under));
   const matches = useMemo(() => {
