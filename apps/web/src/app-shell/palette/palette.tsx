@@ -12,9 +12,9 @@ import css from './palette.module.css';
 import { isCloseFit, ranked } from './rank.ts';
 import { useDemoCommands } from './use-demo-commands.ts';
 import { useEnsembleCommands } from './use-ensemble-commands.ts';
-import { useFoundRows } from './use-found-rows.ts';
 import { useFrameCommands } from './use-frame-commands.ts';
 import { usePathRows } from './use-path-rows.ts';
+import { useSearchRows } from './use-search-rows.ts';
 
 const SHOWN_MAX = 60;
 
@@ -41,7 +41,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
       void focusAfter(navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path } })),
   }));
   const paths = usePathRows(isHome ? '' : typed);
-  const { found, count } = useFoundRows(typed);
+  const { found, count } = useSearchRows(typed);
   const isPath = !isHome && typed.startsWith('/');
   const rows = isPath
     ? paths

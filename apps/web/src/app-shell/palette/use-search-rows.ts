@@ -31,7 +31,7 @@ interface FoundRows {
  * Returns palette rows for the typed text: matching znodes, matching sessions, and a row that searches the whole tree.
  * Fetches nothing if the text starts with `/` (`usePathRows` completes paths) or `>` (commands).
  */
-export function useFoundRows(typed: string): FoundRows {
+export function useSearchRows(typed: string): FoundRows {
   const t = usePaletteTexts();
   const navigate = useNavigate();
   const nameOfMember = useMemberName();
