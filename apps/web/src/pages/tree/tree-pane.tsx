@@ -31,7 +31,9 @@ import { BookmarkMenu } from './workbench/bookmark-menu.tsx';
 /** This many open branches survive a reload. */
 const STORED_OPEN_MAX = 500;
 
-const FoundTree = lazyComponent(async () => (await import('./search/found-tree.tsx')).FoundTree);
+const FoundTree = lazyComponent(
+  async () => (await import('./search/search-result-tree.tsx')).SearchResultTree,
+);
 
 /** Shows the live znode tree, or the part of it that matches the search above it. */
 export function TreePane() {

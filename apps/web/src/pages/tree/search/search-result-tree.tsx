@@ -45,7 +45,7 @@ import { useHits } from './use-hits.ts';
 import { useMatches } from './use-matches.ts';
 
 /** The tree, reduced to the znodes that match a text. */
-export function FoundTree({ text }: { readonly text: string }) {
+export function SearchResultTree({ text }: { readonly text: string }) {
   const { values, within } = useTreeParams().search;
   const search = searchBodyOf({ ...searchOfFilter(text.slice(0, QUERY_MAX)), under: within });
   return values === undefined ? (
