@@ -33,12 +33,12 @@ import { TreeRows } from '../tree-rows.tsx';
 import { useTreeDispatch } from '../use-tree-dispatch.ts';
 import { resultsSlot } from '../workbench/workbench.tsx';
 import { useSearchTexts } from './en.ts';
-import { foundRows } from './found-rows.ts';
 import type { Hit } from './hit.ts';
 import { GapNote, ReplaceButton } from './hit-actions.tsx';
 import { HitTable, type HitTableProps, readUnread, rowOf } from './hit-table.tsx';
 import css from './search.module.css';
 import { EVERY_NAME, QUERY_MAX, searchBodyOf } from './search-body.ts';
+import { searchResultRows } from './search-result-rows.ts';
 import { znodeIn } from './tree-search-field.tsx';
 import { useHitFolder } from './use-hit-folder.ts';
 import { useHits } from './use-hits.ts';
@@ -253,7 +253,7 @@ function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTa
   const rows = useMemo(() => {
     const present = new Set(hits.map(({ path }) => path));
     const gone = held.filter(({ path }) => !present.has(path));
-    return foundRows({ text: query, hits, gone, toggled, whole });
+    return searchResultRows({ text: query, hits, gone, toggled, whole });
   }, [query, hits, held, toggled, whole]);
   const dispatch = useTreeDispatch(rows, (path, isOpen) => {
     setToggled((current) => new Map(current).set(path, isOpen));

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { foundRows } from '../../../src/pages/tree/search/found-rows.ts';
+import { searchResultRows } from '../../../src/pages/tree/search/search-result-rows.ts';
 import { isTickable } from '../../../src/pages/tree/selection/use-tree-selection.ts';
 import { lineageOf } from '../../../src/shared/path.ts';
 
@@ -11,7 +11,7 @@ it('gives each match and each ancestor one row in the order of the tree, and let
   fc.assert(
     fc.property(fc.uniqueArray(path), (paths) => {
       const hits = paths.map((each) => ({ path: each, what: 'name' as const, detail: null }));
-      const rows = foundRows({
+      const rows = searchResultRows({
         text: '',
         hits,
         gone: [],

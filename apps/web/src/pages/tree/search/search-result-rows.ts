@@ -14,7 +14,7 @@ export interface SearchState {
 }
 
 /** Returns the hits and their ancestors as the rows of a tree, by name. */
-export function foundRows({ text, hits, gone, toggled, whole }: SearchState): Row[] {
+export function searchResultRows({ text, hits, gone, toggled, whole }: SearchState): Row[] {
   const byPath = new Map([...gone, ...hits].map((hit) => [hit.path, hit]));
   const struck = new Set(gone);
   const childrenOf = new Map<string, Set<string>>();
