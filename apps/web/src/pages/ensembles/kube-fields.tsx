@@ -82,14 +82,18 @@ export function KubeFields({ form, choices }: KubeFieldsProps) {
         ))}
       </datalist>
       <div aria-live="polite" className={css.found} data-testid="kube-found">
-        {error === null ? <Found form={form} choices={choices} /> : <FaultNote fault={faultOf(error)} />}
+        {error === null ? (
+          <DiscoveryStatus form={form} choices={choices} />
+        ) : (
+          <FaultNote fault={faultOf(error)} />
+        )}
       </div>
       <LoginPrompt />
     </>
   );
 }
 
-function Found({ form, choices: { found, reload } }: KubeFieldsProps) {
+function DiscoveryStatus({ form, choices: { found, reload } }: KubeFieldsProps) {
   const t = useAddTexts();
   if (found === undefined) return <span className={css.note}>{t('kube.asking')}</span>;
   const { names, namespace, failure } = found;
