@@ -114,14 +114,14 @@ export function LaneDrawing({ copy, axis }: { readonly copy: CopyView; readonly 
         </g>
       ))}
       {damaged && damage ? (
-        <Words
+        <LaneLabel
           className={css.damage}
           at={tearOf(damaged, copy.last, x)}
           width={width}
           text={local(damage.label)}
         />
       ) : endX === null || isLackInside ? null : (
-        <Words className={css.words} at={endX} width={width} text={lacks} />
+        <LaneLabel className={css.words} at={endX} width={width} text={lacks} />
       )}
     </svg>
   );
@@ -160,7 +160,7 @@ function Log({
   );
 }
 
-interface WordsProps {
+interface LaneLabelProps {
   readonly className: string | undefined;
   readonly at: number;
   readonly width: number;
@@ -168,7 +168,7 @@ interface WordsProps {
 }
 
 /** Words above a point of the lane: to its right if they fit, and otherwise to its left. */
-function Words({ className, at, width, text }: WordsProps) {
+function LaneLabel({ className, at, width, text }: LaneLabelProps) {
   const room = textWidth(text);
   const isRight = at + room < width - 18;
   return (
