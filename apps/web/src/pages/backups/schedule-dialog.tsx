@@ -1,7 +1,7 @@
 import type { BackupsView } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { useState } from 'react';
-import { useSavedHere } from '../../shared/connection/use-saved.ts';
+import { useCurrentSavedConnection } from '../../shared/connection/use-saved.ts';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { SegmentedControl } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
@@ -24,7 +24,7 @@ export function ScheduleDialog({ view, onClose }: ScheduleDialogProps) {
   const [interval, choose] = useState<Interval>(INTERVALS.find((each) => each === current) ?? '6h');
   const [time, setTime] = useState(schedule?.at ?? NIGHT);
   // The flags for backups apply only to the ensemble of the command line.
-  const saved = useSavedHere();
+  const saved = useCurrentSavedConnection();
   const setting = scheduleSetting(view, interval, time || NIGHT);
   return (
     <Dialog title={t('schedule.title')} onClose={onClose}>

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { healthQuery } from '../../shared/api/health.ts';
 import { EditConnectionLink } from '../../shared/connection/edit-link.tsx';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
-import { useSavedHere } from '../../shared/connection/use-saved.ts';
+import { useCurrentSavedConnection } from '../../shared/connection/use-saved.ts';
 import { Copyable, useShortText } from '../../shared/health/finding-parts.tsx';
 import type { VisibilityGap } from './gap.ts';
 
@@ -30,7 +30,7 @@ export function useCheckGaps(): VisibilityGap[] {
 /** Shows a line for zoo.cfg or a flag. A saved connection ignores the flag for logs, and has a field instead. */
 function Setting({ line }: { readonly line: string }) {
   const t = useConnectionTexts();
-  const saved = useSavedHere();
+  const saved = useCurrentSavedConnection();
   if (saved && line.startsWith(LOG_FLAG))
     return (
       <>

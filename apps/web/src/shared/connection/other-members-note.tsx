@@ -7,7 +7,7 @@ import css from '../ui/banner.module.css';
 import { Button } from '../ui/button.tsx';
 import { Form } from '../ui/form.tsx';
 import { useSharedTexts } from './shared-note.tsx';
-import { useSavedHere } from './use-saved.ts';
+import { useCurrentSavedConnection } from './use-saved.ts';
 
 /** Note on every page while the only known address does not serve. It hands the other members to the Connect form. */
 export function OtherMembersNote() {
@@ -15,7 +15,7 @@ export function OtherMembersNote() {
   const name = useStream(({ ensemble }) => ensemble?.members[0]?.address ?? '');
   const label = useStream(({ ensemble }) => ensemble?.label ?? '');
   const canAdd = useQuery(ensemblesQuery).data?.canAdd === true;
-  const saved = useSavedHere();
+  const saved = useCurrentSavedConnection();
   const [others, setOthers] = useState('');
   const openForm = (): void => {
     const given = saved?.connect ?? (label.startsWith(`${name}/`) ? label : name);

@@ -3,7 +3,7 @@ import { useSubmit } from '../api/use-submit.ts';
 import { Button } from '../ui/button.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useSavedTexts } from './saved-en.ts';
-import { useSavedHere } from './use-saved.ts';
+import { useCurrentSavedConnection } from './use-saved.ts';
 
 interface SourceSwitchProps {
   readonly source: 'probe' | 'tap';
@@ -14,7 +14,7 @@ interface SourceSwitchProps {
 /** Turns the probe or the tap on and off. If the user cannot change the connection here, says where it is set. */
 export function SourceSwitch({ source, isOff = true }: SourceSwitchProps) {
   const t = useSavedTexts();
-  const saved = useSavedHere();
+  const saved = useCurrentSavedConnection();
   const { submit, isPending, fault } = useSubmit(switchEnsembleMutation);
   if (saved === undefined) return null;
   if (saved === null)

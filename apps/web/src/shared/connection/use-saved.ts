@@ -18,7 +18,7 @@ export function useSavedConnections(): SavedConnections {
 }
 
 /** Returns the connection of this page; null if this user cannot change it, and undefined until that is known. */
-export function useSavedHere(): SavedConnection | null | undefined {
+export function useCurrentSavedConnection(): SavedConnection | null | undefined {
   const { connections } = useSavedConnections();
   return (
     connections &&

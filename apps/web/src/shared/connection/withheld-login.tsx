@@ -7,12 +7,12 @@ import { Button } from '../ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useSavedTexts } from './saved-en.ts';
-import { useSavedHere } from './use-saved.ts';
+import { useCurrentSavedConnection } from './use-saved.ts';
 
 /** Names the found members that could take over the session, and asks whether they may get the login. */
 export function WithheldLogin({ addresses }: { readonly addresses: string }) {
   const t = useSavedTexts();
-  const saved = useSavedHere();
+  const saved = useCurrentSavedConnection();
   const shorten = useShorten();
   const [isAsking, setAsking] = useState(false);
   const { submit, isPending, fault } = useSubmit(switchEnsembleMutation);
