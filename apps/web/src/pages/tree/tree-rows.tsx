@@ -108,7 +108,7 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
     event.preventDefault();
     onAction(action);
   };
-  useMoreInSight(rows.slice(from, to + 1), cursor, onAction);
+  useMoreInView(rows.slice(from, to + 1), cursor, onAction);
   useEffect(
     () =>
       onShow?.(
@@ -202,7 +202,7 @@ function useSteady(dispatch: (action: TreeAction) => void): (action: TreeAction)
  * Loads the next page of a znode's children when the end of the loaded children scrolls into view. It does not if a
  * later child is selected, because the page would push that row out of view.
  */
-function useMoreInSight(shown: readonly Row[], cursor: string, onAction: (action: TreeAction) => void): void {
+function useMoreInView(shown: readonly Row[], cursor: string, onAction: (action: TreeAction) => void): void {
   const requested = useRef('');
   const more = shown.find(({ kind, path }, index) => {
     const next = shown[index + 1]?.path;
