@@ -28,7 +28,7 @@ import { PhoneTabs } from './phone/phone-tabs.tsx';
 import { QuorumState } from './quorum-state.tsx';
 import { Rail } from './rail.tsx';
 import { Shell } from './shell.tsx';
-import { GapNote, useStandingSigns } from './standing-signs.tsx';
+import { GapNote, useStatusIndicators } from './status-indicators.tsx';
 import { Switcher } from './switcher/switcher.tsx';
 import { TimelineBar } from './timeline/timeline-bar.tsx';
 import { VersionNote } from './version-note.tsx';
@@ -60,7 +60,7 @@ export function Frame() {
   const isLost = useStream(isQuorumLost);
   const isDark = useStream(isLeaderless);
   const isMissing = useStream(({ link }) => link.state === 'refused' && link.fault.code === 'NOT_FOUND');
-  const standing = useStandingSigns();
+  const standing = useStatusIndicators();
   const isLoud = useStream((state) => state.guard?.tag === LOUD_TAG);
   const isPhone = useIsPhone();
   const at = useAt();

@@ -2,7 +2,7 @@ import { Outlet } from '@tanstack/react-router';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { Shell } from '../shell.tsx';
-import { useIcon } from '../standing-signs.tsx';
+import { useStatusFavicon } from '../status-indicators.tsx';
 import { Switcher } from '../switcher/switcher.tsx';
 import { HomeRail } from './home-rail.tsx';
 import { HomeTabs } from './home-tabs.tsx';
@@ -13,7 +13,7 @@ export function HomeFrame() {
   const { data } = useEnsembles();
   const isLost = data?.ensembles.some(({ state }) => state === 'noQuorum') === true;
   const isPhone = useIsPhone();
-  useIcon(isLost, data?.ensembles.some(({ health }) => (health?.now ?? 0) > 0) === true);
+  useStatusFavicon(isLost, data?.ensembles.some(({ health }) => (health?.now ?? 0) > 0) === true);
   return (
     <Shell
       bar={<Switcher />}

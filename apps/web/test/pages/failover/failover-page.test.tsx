@@ -3,7 +3,7 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import type { EnsembleView, FailoverSummary, MemberView, VerdictView } from '@vivarium/contract';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { GapNote } from '../../../src/app-shell/standing-signs.tsx';
+import { GapNote } from '../../../src/app-shell/status-indicators.tsx';
 import { ElectionCost } from '../../../src/pages/failover/election-cost.tsx';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
 import { EnsemblePane } from '../../../src/pages/overview/ensemble-pane.tsx';

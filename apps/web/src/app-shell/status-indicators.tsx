@@ -20,18 +20,18 @@ const TOLD_MS = 12_000;
  * Shows urgent problems in the favicon, and announces new leaders. Returns the ensemble's health as
  * a sentence for screen readers.
  */
-export function useStandingSigns(): string {
+export function useStatusIndicators(): string {
   const t = useTranslate();
   const verdict = useStream((state) => state.ensemble?.standing.verdict);
   const isLost = showsNoQuorum(verdict);
   const isUrgent = useStream((state) => urgentCountOf(state) > 0);
-  useIcon(isLost, isUrgent);
+  useStatusFavicon(isLost, isUrgent);
   useLeaderNotice(verdict);
   return verdict === undefined ? '' : verdictSentence(verdict, t);
 }
 
 /** Switches the browser tab's favicon while the quorum is lost, or a problem needs action now. */
-export function useIcon(isLost: boolean, isUrgent: boolean): void {
+export function useStatusFavicon(isLost: boolean, isUrgent: boolean): void {
   useEffect(() => {
     const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]');
     if (icon !== null) icon.href = isLost ? noQuorumIcon : isUrgent ? problemIcon : `${base}favicon.svg`;
