@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import { hostOf, type LoadView } from '@vivarium/contract';
-import { BlindList } from '../../shared/four-letter/blind-list.tsx';
+import { UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { count } from '../../shared/i18n/plural.ts';
@@ -45,7 +45,7 @@ export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps
   if (clients === null)
     return (
       <NoRanking name="clients" text={t(isAll ? 'clients.needs' : 'measuring')}>
-        <BlindList blind={blind} isBrief />
+        <UnansweredCommands blind={blind} isBrief />
       </NoRanking>
     );
   const rate = rateColumns<ClientRow>(({ requests }) => requests, clients.requests);
@@ -86,7 +86,7 @@ export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps
         )
       }
     >
-      <BlindList blind={blind} isBrief />
+      <UnansweredCommands blind={blind} isBrief />
     </Ranking>
   );
 }
@@ -132,7 +132,7 @@ export function PathsPane({ view, period }: RequestPaneProps) {
   if (paths === null)
     return (
       <NoRanking name="paths" text={old ?? t(isAll ? 'paths.needs' : 'measuring')}>
-        <BlindList blind={blind} isBrief />
+        <UnansweredCommands blind={blind} isBrief />
       </NoRanking>
     );
   const reads = rateColumns<RowOf<'paths'>>((row) => row.reads, paths.reads);
@@ -161,7 +161,7 @@ export function PathsPane({ view, period }: RequestPaneProps) {
         writes.figure(t('writes')),
       ]}
     >
-      <BlindList blind={blind} isBrief />
+      <UnansweredCommands blind={blind} isBrief />
       {old === null ? null : <p className="note">{old}</p>}
     </Ranking>
   );

@@ -1,7 +1,7 @@
 import type { BlastRadius, Fault } from '@vivarium/contract';
 import { Copy, RefreshCw } from 'lucide-react';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
-import { BlindList, BlockedLink } from '../../shared/four-letter/blind-list.tsx';
+import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
 import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { useCan } from '../../shared/stores/capabilities.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
@@ -65,7 +65,7 @@ export function SessionPane(props: SessionPaneProps) {
           )}
           <Facts blast={blast} />
           <BlastLists blast={blast} />
-          <BlindList blind={blast.blind} isBrief />
+          <UnansweredCommands blind={blast.blind} isBrief />
           <div className={css.acts}>
             {fault === null ? <CloseButton onClose={onClose} /> : null}
             {blast.session.id === null ? null : <CopyId id={blast.session.id} />}

@@ -5,7 +5,7 @@ import { RefreshCw } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { blastQuery } from '../../shared/api/sessions.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
-import { BlindList, BlockedLink } from '../../shared/four-letter/blind-list.tsx';
+import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
 import { isBlocked } from '../../shared/four-letter/use-blocked.ts';
 import { faultOf } from '../../shared/http/fault.ts';
 import { formatAge, formatTime } from '../../shared/i18n/format.ts';
@@ -207,7 +207,7 @@ function Notes({ list }: { readonly list: SessionPage }) {
           {t('noTimeouts')}
         </p>
       ) : (
-        <BlindList blind={blind} isBrief />
+        <UnansweredCommands blind={blind} isBrief />
       )}
       {knownAtMs === null ? null : (
         <p className="note" data-testid="last-known">

@@ -8,7 +8,7 @@ import {
 } from '@vivarium/contract';
 import { Copy, CornerUpLeft, Eye } from 'lucide-react';
 import { memo, type ReactNode } from 'react';
-import { BlindList } from '../../shared/four-letter/blind-list.tsx';
+import { UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
 import { ImpactNote } from '../../shared/impact/impact.tsx';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
@@ -56,7 +56,7 @@ export const EntryView = memo(function EntryView({ entry, onWrite }: EntryProps)
       {entry.impact === undefined ? null : <ImpactNote check={entry.impact} />}
       {isAsking ? <Confirmation entry={entry} /> : <Answer entry={entry} lines={lines} onWrite={onWrite} />}
       {result?.job === undefined && result?.undo !== undefined ? <Undo id={result.undo.id} /> : null}
-      {entry.blind?.length ? <BlindList blind={entry.blind} /> : null}
+      {entry.blind?.length ? <UnansweredCommands blind={entry.blind} /> : null}
       {result?.cut === 'lines' ? <p className={css.note}>{t('cutLines', { n: SHELL_LINES_MAX })}</p> : null}
       {result?.cut === 'time' ? (
         <p className={css.note}>

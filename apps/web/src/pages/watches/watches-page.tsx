@@ -4,7 +4,7 @@ import type { WatchList } from '@vivarium/contract';
 import { RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { watchesQuery } from '../../shared/api/watches.ts';
-import { BlindList, BlockedLink } from '../../shared/four-letter/blind-list.tsx';
+import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
 import { formatAge, formatCount } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -68,7 +68,7 @@ export function WatchesPage() {
         >
           <Totals list={data} isFiltered={path !== undefined} />
           <ErrorNote error={error} />
-          <BlindList blind={blind} isBrief />
+          <UnansweredCommands blind={blind} isBrief />
           {isWithheld(blind, 'wchc') ? <p className="note">{tWatch('unlisted')}</p> : null}
           {isUnlisted ? null : (
             <div className={css.ask}>

@@ -8,14 +8,14 @@ import { useWordTexts } from './en.ts';
 import { joinBlind } from './join-blind.ts';
 import { isBlocked, useIsWithheld } from './use-blocked.ts';
 
-interface BlindListProps {
+interface UnansweredCommandsProps {
   readonly blind: readonly BlindSpot[];
   /** Leaves out the link, and the commands that all members block. The page then has a `BlockedLink`. */
   readonly isBrief?: boolean;
 }
 
 /** Lists the four-letter commands that members did not answer. Only failures are warnings; a whitelist is a choice. */
-export function BlindList({ blind, isBrief = false }: BlindListProps) {
+export function UnansweredCommands({ blind, isBrief = false }: UnansweredCommandsProps) {
   const t = useWordTexts();
   const explain = useExplain();
   const shorten = useShorten();
@@ -64,6 +64,6 @@ export function BlindList({ blind, isBrief = false }: BlindListProps) {
 }
 
 /** The one link of a page to what cannot be seen; nothing if no command is blocked. */
-export function BlockedLink({ blind }: Pick<BlindListProps, 'blind'>) {
+export function BlockedLink({ blind }: Pick<UnansweredCommandsProps, 'blind'>) {
   return blind.some(isBlocked) ? <VisibilityLink /> : null;
 }

@@ -2,7 +2,7 @@ import type { BlindSpot, ZnodeSessions } from '@vivarium/contract';
 import { SessionName } from '../ui/links.tsx';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
 import css from './blind-list.module.css';
-import { BlindList } from './blind-list.tsx';
+import { UnansweredCommands } from './blind-list.tsx';
 import { useWordTexts } from './en.ts';
 import { isBlocked } from './use-blocked.ts';
 
@@ -30,7 +30,7 @@ export function WatchGaps({ of: { possiblyWatchedBy = [], blind }, hasLink = tru
           ))}
         </p>
       )}
-      <BlindList blind={blind} isBrief />
+      <UnansweredCommands blind={blind} isBrief />
       {hasLink && blind.some(isBlocked) ? (
         <p>
           <VisibilityLink />

@@ -3,7 +3,7 @@ import { COSTLY_WORDS, type MemberView, WORDS, type Word, type WordView } from '
 import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
 import { wordQuery } from '../../../shared/api/members.ts';
-import { BlindList } from '../../../shared/four-letter/blind-list.tsx';
+import { UnansweredCommands } from '../../../shared/four-letter/blind-list.tsx';
 import { useWordTexts } from '../../../shared/four-letter/en.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
@@ -88,7 +88,8 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
 function Answer({ view, isRaw, filter }: { view: WordView; isRaw: boolean; filter: string }) {
   const t = useWordTexts();
   const { raw, pairs, member, word, cause, reason, line, url } = view;
-  if (cause !== null && reason !== null) return <BlindList blind={[{ member, word, cause, reason, line }]} />;
+  if (cause !== null && reason !== null)
+    return <UnansweredCommands blind={[{ member, word, cause, reason, line }]} />;
   const source = url === undefined ? null : <p className="note">{t('byAdminServer', { word, url })}</p>;
   if (isRaw || pairs.length === 0) {
     return (
