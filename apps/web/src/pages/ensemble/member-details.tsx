@@ -1,6 +1,6 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { isAnswering, isMute } from '@vivarium/timeline';
-import { useWordTexts } from '../../shared/four-letter/en.ts';
+import { useFourLetterTexts } from '../../shared/four-letter/en.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
@@ -23,7 +23,7 @@ export const formatMs = (ms: number): string => `${ms < 10 ? ms.toFixed(1) : Mat
 export function MemberDetails({ ensemble, member, panel, onPanel }: MemberDetailsProps) {
   const t = useTranslate();
   const tEnsemble = useEnsembleTexts();
-  const tWord = useWordTexts();
+  const tWord = useFourLetterTexts();
   const { address, uptimeMs, answerMs, nodeCount, connections, isPolled } = member;
   // Apache counts the uptime from the last election, and Vivarium's server from its start.
   const uptime = isVivariums(member) ? 'uptime.process' : 'uptime';

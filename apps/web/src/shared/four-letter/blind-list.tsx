@@ -4,7 +4,7 @@ import { useExplain } from '../i18n/language.ts';
 import { useMemberName, useShorten } from '../stores/member-names.ts';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
 import css from './blind-list.module.css';
-import { useWordTexts } from './en.ts';
+import { useFourLetterTexts } from './en.ts';
 import { joinBlind } from './join-blind.ts';
 import { isBlocked, useIsWithheld } from './use-blocked.ts';
 
@@ -16,7 +16,7 @@ interface UnansweredCommandsProps {
 
 /** Lists the four-letter commands that members did not answer. Only failures are warnings; a whitelist is a choice. */
 export function UnansweredCommands({ blind, isBrief = false }: UnansweredCommandsProps) {
-  const t = useWordTexts();
+  const t = useFourLetterTexts();
   const explain = useExplain();
   const shorten = useShorten();
   const nameOf = useMemberName();

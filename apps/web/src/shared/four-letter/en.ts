@@ -33,4 +33,4 @@ export const en = {
   event: 'Event',
 } satisfies Catalogue;
 
-export const useWordTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
+export const useFourLetterTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -3,7 +3,7 @@ import { SessionName } from '../ui/links.tsx';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
 import css from './blind-list.module.css';
 import { UnansweredCommands } from './blind-list.tsx';
-import { useWordTexts } from './en.ts';
+import { useFourLetterTexts } from './en.ts';
 import { isBlocked } from './use-blocked.ts';
 
 /** Whether the members have reported every watch with its kind, so that an empty list means that nobody watches. */
@@ -19,7 +19,7 @@ interface WatchGapsProps {
 
 /** Shows who else may watch a znode: the sessions that watch a parent, and what the members did not report. */
 export function WatchGaps({ of: { possiblyWatchedBy = [], blind }, hasLink = true }: WatchGapsProps) {
-  const t = useWordTexts();
+  const t = useFourLetterTexts();
   return (
     <>
       {possiblyWatchedBy.length === 0 ? null : (

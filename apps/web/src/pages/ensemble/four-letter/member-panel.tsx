@@ -1,7 +1,7 @@
 import type { MemberView, Word } from '@vivarium/contract';
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { useWordTexts } from '../../../shared/four-letter/en.ts';
+import { useFourLetterTexts } from '../../../shared/four-letter/en.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../../shared/i18n/language.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
@@ -23,7 +23,7 @@ export interface MemberPanelProps {
 
 /** Details of a member: answers to four-letter commands, configuration and events. */
 export function MemberPanel({ member, panel, word, isRaw, className, onGo }: MemberPanelProps) {
-  const t = useWordTexts();
+  const t = useFourLetterTexts();
   const shorten = useShorten();
   const box = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll again when another panel opens.
@@ -71,7 +71,7 @@ export function MemberPanel({ member, panel, word, isRaw, className, onGo }: Mem
 /** Events of this member. */
 function MemberEvents({ name }: { readonly name: string }) {
   const t = useTranslate();
-  const tWord = useWordTexts();
+  const tWord = useFourLetterTexts();
   const explain = useExplain();
   const events = useStream((state) => state.events);
   return (

@@ -4,7 +4,7 @@ import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
 import { wordQuery } from '../../../shared/api/members.ts';
 import { UnansweredCommands } from '../../../shared/four-letter/blind-list.tsx';
-import { useWordTexts } from '../../../shared/four-letter/en.ts';
+import { useFourLetterTexts } from '../../../shared/four-letter/en.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useServerNowMs } from '../../../shared/stores/clock.ts';
@@ -26,7 +26,7 @@ export interface WordAnswerProps {
 /** The answer to a four-letter command, parsed or raw. */
 export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerProps) {
   const t = useTranslate();
-  const tWord = useWordTexts();
+  const tWord = useFourLetterTexts();
   const disabledReason = useRightDisabledReason('inspect');
   const [filter, setFilter] = useState('');
   const nowMs = useServerNowMs();
@@ -86,7 +86,7 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
 }
 
 function Answer({ view, isRaw, filter }: { view: WordView; isRaw: boolean; filter: string }) {
-  const t = useWordTexts();
+  const t = useFourLetterTexts();
   const { raw, pairs, member, word, cause, reason, line, url } = view;
   if (cause !== null && reason !== null)
     return <UnansweredCommands blind={[{ member, word, cause, reason, line }]} />;
