@@ -1,9 +1,9 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
-  copies: ({ name, n }) => `${name}: one of ${count(n)} copies. Choose another`,
+  copies: ({ name, n }) => `${name}: one of ${formatInteger(n)} copies. Choose another`,
   readOnly: 'Read-only',
   'readOnly.why': 'Vivarium never writes to these files',
   region: 'State shown',
@@ -11,7 +11,7 @@ export const en = {
   'last.good': ({ name, time }) => `${name} at its last good transaction, ${time}`,
   'last.snapshot': ({ name, zxid }) => `${name} as of its snapshot, zxid ${zxid}`,
   damage: ({ file, byte }) =>
-    `${file} cannot be read from byte ${count(byte)} on, or does not continue the history there. Later transactions are not in this tree.`,
+    `${file} cannot be read from byte ${formatInteger(byte)} on, or does not continue the history there. Later transactions are not in this tree.`,
   skipped: ({ file }) => `${file} is newer, but cannot be loaded, and the logs do not reach it.`,
   fuzzy:
     'Not of one moment: the snapshot was taken while the tree could change, and no log completes it. Some later changes may be in this tree, and others not.',

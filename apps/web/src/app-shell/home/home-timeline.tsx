@@ -6,7 +6,7 @@ import { needsAttention, useEnsembles, useHours } from '../../shared/ensembles/u
 import { pageAddress } from '../../shared/http/address.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import barCss from '../timeline/timeline-bar.module.css';
 import { TimelineStrip } from '../timeline/timeline-strip.tsx';
@@ -46,7 +46,7 @@ export function HomeTimeline() {
       <div className={barCss.side}>
         <span className={`label ${barCss.detail}`}>{t('nav.ensembles')}</span>
         <span className={`mono ${barCss.zxid}`}>
-          {tEnsembles('writes', { n: count(Math.round(writes)) })}
+          {tEnsembles('writes', { n: formatInteger(Math.round(writes)) })}
         </span>
         <span className={`label ${barCss.detail}`}>{tEnsembles('hour')}</span>
       </div>

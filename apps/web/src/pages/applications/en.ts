@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
@@ -15,7 +15,7 @@ export const en = {
   'kafka.why':
     'Kafka 4 and later do not use ZooKeeper. Older versions keep a znode “brokers” at / or in a chroot.',
   chooser: ({ n, marked }) =>
-    `${plural(n, 'application', 'applications')}${marked ? `, ${count(marked)} with findings` : ''}`,
+    `${plural(n, 'application', 'applications')}${marked ? `, ${formatInteger(marked)} with findings` : ''}`,
   'chooser.filter': 'Filter by name or path',
   'chooser.none': 'No application matches.',
 
@@ -48,7 +48,7 @@ export const en = {
   'seen.then': 'seen at that time',
 
   processes: ({ live, gone, other }) =>
-    `${count(live)} live${gone ? `, ${count(gone)} gone` : ''}${other ? `, ${count(other)} in another state` : ''}`,
+    `${formatInteger(live)} live${gone ? `, ${formatInteger(gone)} gone` : ''}${other ? `, ${formatInteger(other)} in another state` : ''}`,
   'processes.none': 'None is registered.',
   'process.live': 'live',
   'process.starting': 'starting',
@@ -70,8 +70,8 @@ export const en = {
   behind: 'Rows have changed: show',
   order: 'worst first',
   show: 'Rows to show',
-  'show.problems': ({ n }) => `Problems ${count(n)}`,
-  'show.all': ({ n }) => `All ${count(n)}`,
+  'show.problems': ({ n }) => `Problems ${formatInteger(n)}`,
+  'show.all': ({ n }) => `All ${formatInteger(n)}`,
   'units.none': 'None was found.',
   'units.noProblems': 'No problem was found in what was read.',
   'copy.leader': 'leader',
@@ -80,7 +80,7 @@ export const en = {
   'copy.disabled': 'disabled',
   'copy.down': 'down',
   'copy.unknown': 'unknown',
-  'copies.more': ({ n }) => `and ${count(n)} more`,
+  'copies.more': ({ n }) => `and ${formatInteger(n)} more`,
   changes: 'Changes',
   'changes.order': 'newest first',
   'changes.all': 'All in Activity',
@@ -89,7 +89,8 @@ export const en = {
   'changes.none': ({ time }) => `No change of processes or leaders was seen since ${time}.`,
   'changes.noneThen': 'Vivarium has no record of a change before that time.',
   backlogs: 'Backlogs',
-  'backlogs.count': ({ n, problems }) => `${count(n)} in all${problems ? `, ${count(problems)} behind` : ''}`,
+  'backlogs.count': ({ n, problems }) =>
+    `${formatInteger(n)} in all${problems ? `, ${formatInteger(problems)} behind` : ''}`,
   'backlogs.none': 'None was found.',
   backlog: 'Queue',
   'backlog.waiting': 'Waiting',

@@ -1,5 +1,5 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import { SPAN_ZH } from '../../shared/i18n/span-text.ts';
 import type { en } from './en.ts';
 
@@ -13,13 +13,14 @@ export const zh: Record<keyof typeof en, Message> = {
   'kafka.none': '未找到 Kafka。',
   'kafka.noneAt': ({ root }) => `在 ${root} 未找到 Kafka。`,
   'kafka.why': 'Kafka 4 及更高版本不使用 ZooKeeper。较早的版本会在 / 或 chroot 下创建 znode“brokers”。',
-  chooser: ({ n, marked }) => `${count(n)} 个应用${marked ? `，${count(marked)} 个有问题` : ''}`,
+  chooser: ({ n, marked }) =>
+    `${formatInteger(n)} 个应用${marked ? `，${formatInteger(marked)} 个有问题` : ''}`,
   'chooser.filter': '按名称或路径筛选',
   'chooser.none': '没有匹配的应用。',
 
   sentence: ({ text }) => `${text}。`,
   'claim.well': '一切正常。',
-  'claim.muted': ({ n }) => `${count(n)} 个问题已静默。`,
+  'claim.muted': ({ n }) => `${formatInteger(n)} 个问题已静默。`,
   'claim.stale': '当前状态未知。最近一次读取时：',
   'claim.unread': '只读取了一部分。',
   'claim.forgotten': ({ name }) => `${name} 已标记为停用。`,
@@ -39,14 +40,14 @@ export const zh: Record<keyof typeof en, Message> = {
   'forget.failed': ({ name, code }) => `无法忽略 ${name}：${code}`,
 
   findings: '问题',
-  'findings.more': ({ n }) => `显示另外 ${count(n)} 个问题`,
+  'findings.more': ({ n }) => `显示另外 ${formatInteger(n)} 个问题`,
   'findings.fewer': '收起',
   'seen.since': ({ time }) => `自 ${time} 起`,
   'seen.now': '刚刚发现',
   'seen.then': '当时存在',
 
   processes: ({ live, gone, other }) =>
-    `${count(live)} 个在线${gone ? `，${count(gone)} 个离线` : ''}${other ? `，${count(other)} 个处于其他状态` : ''}`,
+    `${formatInteger(live)} 个在线${gone ? `，${formatInteger(gone)} 个离线` : ''}${other ? `，${formatInteger(other)} 个处于其他状态` : ''}`,
   'processes.none': '没有已注册的进程。',
   'process.live': '在线',
   'process.starting': '启动中',
@@ -64,12 +65,12 @@ export const zh: Record<keyof typeof en, Message> = {
   'filter.processes': '筛选',
   'filter.units': '名称或进程',
   noMatch: '没有符合筛选条件的结果。',
-  matches: ({ n }) => `${count(n)} 个匹配`,
+  matches: ({ n }) => `${formatInteger(n)} 个匹配`,
   behind: '列表已变化：点击更新',
   order: '严重的在前',
   show: '要显示的行',
-  'show.problems': ({ n }) => `有问题 ${count(n)}`,
-  'show.all': ({ n }) => `全部 ${count(n)}`,
+  'show.problems': ({ n }) => `有问题 ${formatInteger(n)}`,
+  'show.all': ({ n }) => `全部 ${formatInteger(n)}`,
   'units.none': '未找到任何条目。',
   'units.noProblems': '已读取的部分中未发现问题。',
   'copy.leader': 'leader',
@@ -78,7 +79,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'copy.disabled': '已禁用',
   'copy.down': '不可用',
   'copy.unknown': '未知',
-  'copies.more': ({ n }) => `另有 ${count(n)} 个`,
+  'copies.more': ({ n }) => `另有 ${formatInteger(n)} 个`,
   changes: '变化',
   'changes.order': '最新的在前',
   'changes.all': '在“活动”中查看全部',
@@ -87,7 +88,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'changes.none': ({ time }) => `自 ${time} 以来没有观测到进程或 leader 的变化。`,
   'changes.noneThen': 'Vivarium 没有该时刻之前的变化记录。',
   backlogs: '积压',
-  'backlogs.count': ({ n, problems }) => `共 ${count(n)} 个${problems ? `，${count(problems)} 个滞后` : ''}`,
+  'backlogs.count': ({ n, problems }) =>
+    `共 ${formatInteger(n)} 个${problems ? `，${formatInteger(problems)} 个滞后` : ''}`,
   'backlogs.none': '未找到任何队列。',
   backlog: '队列',
   'backlog.waiting': '待处理',

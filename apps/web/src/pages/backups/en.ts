@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
@@ -30,7 +30,7 @@ export const en = {
   weeks: ({ n }) => plural(n, 'week', 'weeks'),
   close: 'Close',
 
-  totals: ({ n, verified, size }) => `${count(n)} kept, ${count(verified)} verified, ${size}`,
+  totals: ({ n, verified, size }) => `${formatInteger(n)} kept, ${formatInteger(verified)} verified, ${size}`,
   empty:
     'A backup is a ZooKeeper snapshot of the whole tree. You can open it, compare it with the present, and restore a subtree or a whole ensemble from it.',
   'empty.unknown': 'It is unknown which backups exist.',
@@ -41,7 +41,7 @@ export const en = {
   'column.verified': 'Verified',
   'column.source': 'Source',
   'column.actions': 'Actions',
-  more: ({ n }) => `Show older ones (${count(n)})`,
+  more: ({ n }) => `Show older ones (${formatInteger(n)})`,
   'tier.all': 'Recent',
   'tier.daily': 'Daily',
   'tier.weekly': 'Weekly',

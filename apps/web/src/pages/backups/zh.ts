@@ -1,5 +1,5 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import { SPAN_ZH } from '../../shared/i18n/span-text.ts';
 import type { en } from './en.ts';
 
@@ -26,11 +26,12 @@ export const zh: Record<keyof typeof en, Message> = {
   'step.verifying': '第 3 步，共 3 步：重新加载以验证',
   failedAt: ({ time }) => `${time} 的备份失败。`,
   sentence: ({ text }) => `${text}。`,
-  days: ({ n }) => `${count(n)} 天`,
-  weeks: ({ n }) => `${count(n)} 周`,
+  days: ({ n }) => `${formatInteger(n)} 天`,
+  weeks: ({ n }) => `${formatInteger(n)} 周`,
   close: '关闭',
 
-  totals: ({ n, verified, size }) => `共 ${count(n)} 个，${count(verified)} 个已验证，${size}`,
+  totals: ({ n, verified, size }) =>
+    `共 ${formatInteger(n)} 个，${formatInteger(verified)} 个已验证，${size}`,
   empty: '备份是整棵节点树的 ZooKeeper 快照。可以打开它、与当前对比，也可以用它恢复一棵子树或整个集群。',
   'empty.unknown': '目前无法得知有哪些备份。',
   elsewhere: '查看成员的数据目录或别处的备份：',
@@ -40,7 +41,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'column.verified': '验证',
   'column.source': '来源',
   'column.actions': '操作',
-  more: ({ n }) => `显示更早的（${count(n)}）`,
+  more: ({ n }) => `显示更早的（${formatInteger(n)}）`,
   'tier.all': '近期',
   'tier.daily': '每天一个',
   'tier.weekly': '每周一个',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -11,13 +11,13 @@ export const en = {
   'head.end': '.',
   'head.more': ({ n }) => ` ${plural(n, 'more ensemble needs', 'more ensembles need')} attention.`,
   'head.well': ({ n }) =>
-    Number(n) === 1 ? 'The ensemble is healthy.' : `All ${count(n)} ensembles are healthy.`,
+    Number(n) === 1 ? 'The ensemble is healthy.' : `All ${formatInteger(n)} ensembles are healthy.`,
   'head.unconfirmed': 'No problems found so far.',
   unchecked: ({ n }) => `; ${plural(n, 'check', 'checks')} could not run`,
   'head.none': 'No ensemble to show',
   'head.reading': 'Reading the ensembles…',
   well: ({ n, all, members }) =>
-    `${count(n)} of ${plural(all, 'ensemble', 'ensembles')} ${Number(n) === 1 ? 'is' : 'are'} healthy, ${plural(members, 'member', 'members')} in total`,
+    `${formatInteger(n)} of ${plural(all, 'ensemble', 'ensembles')} ${Number(n) === 1 ? 'is' : 'are'} healthy, ${plural(members, 'member', 'members')} in total`,
 
   tag: 'Tag',
   allTags: 'All',

@@ -7,7 +7,7 @@ import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useHours } from '../../shared/ensembles/use-ensembles.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { pageAddress } from '../../shared/http/address.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import { shortenerOf } from '../../shared/short-names.ts';
 import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
@@ -20,7 +20,7 @@ export const addressOf = ({ name }: EnsembleCard): string => pageAddress(`/c/${e
 
 const lagOf = ({ lag, state }: EnsembleCard) => (state === 'unknown' ? null : (lag?.txns ?? null));
 const rateOf = ({ writesPerSecond, state }: EnsembleCard) => (state === 'unknown' ? null : writesPerSecond);
-const figure = (n: number | null) => (n === null ? <Unknown /> : count(Math.round(n)));
+const figure = (n: number | null) => (n === null ? <Unknown /> : formatInteger(Math.round(n)));
 
 /** Returns the columns of the list of ensembles. `nowMs` is the time by the server's clock. */
 export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false)[] {

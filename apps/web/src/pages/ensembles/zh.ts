@@ -1,5 +1,5 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -9,13 +9,14 @@ export const zh: Record<keyof typeof en, Message> = {
   'head.soon': ({ name }) => `${name} 需要尽早处理`,
   'head.for': ({ time }) => `，已持续 ${time}。`,
   'head.end': '。',
-  'head.more': ({ n }) => `另有 ${count(n)} 个集群需要处理。`,
-  'head.well': ({ n }) => (Number(n) === 1 ? '集群正常。' : `${count(n)} 个集群全部正常。`),
+  'head.more': ({ n }) => `另有 ${formatInteger(n)} 个集群需要处理。`,
+  'head.well': ({ n }) => (Number(n) === 1 ? '集群正常。' : `${formatInteger(n)} 个集群全部正常。`),
   'head.unconfirmed': '目前尚未发现问题。',
-  unchecked: ({ n }) => `；${count(n)} 项无法检查`,
+  unchecked: ({ n }) => `；${formatInteger(n)} 项无法检查`,
   'head.none': '没有可显示的集群',
   'head.reading': '正在读取集群…',
-  well: ({ n, all, members }) => `${count(all)} 个集群中 ${count(n)} 个正常，共 ${count(members)} 个成员`,
+  well: ({ n, all, members }) =>
+    `${formatInteger(all)} 个集群中 ${formatInteger(n)} 个正常，共 ${formatInteger(members)} 个成员`,
 
   tag: '标签',
   allTags: '全部',
@@ -25,7 +26,7 @@ export const zh: Record<keyof typeof en, Message> = {
   find: '按名称、主机或应用筛选',
   none: '没有匹配的集群。',
   clear: '清除筛选',
-  newAbove: ({ n }) => `上方有 ${count(n)} 个新问题`,
+  newAbove: ({ n }) => `上方有 ${formatInteger(n)} 个新问题`,
 
   open: '打开',
   list: '集群，问题最严重的在前',
@@ -44,7 +45,7 @@ export const zh: Record<keyof typeof en, Message> = {
   standalone: '单机',
   unseen: '看不到',
   'is.unobserved': ({ name }) => `${name}：未观测`,
-  alertCount: ({ n }) => `${count(n)} 个告警`,
+  alertCount: ({ n }) => `${formatInteger(n)} 个告警`,
   openBy: ({ name }) => `${name} 正在查看此集群`,
   'is.silent': ({ name }) => `${name}：无应答`,
   'is.unknown': ({ name }) => `${name}：状态未知`,

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
 const connections = (n: Parameters<typeof plural>[0]): string =>
@@ -89,15 +89,15 @@ export const en = {
   'step.expired': ({ n }) => `${plural(n, 'session', 'sessions')} expired.`,
   'step.clients.none': 'No clients were connected.',
   'step.clients.back': ({ before, after, took }) =>
-    `The clients were back within ${took}: ${plural(before, 'connection', 'connections')} before, ${count(after)} after.`,
+    `The clients were back within ${took}: ${plural(before, 'connection', 'connections')} before, ${formatInteger(after)} after.`,
   'step.clients.missing': ({ before, after, missing }) =>
     `Of ${connections(before)}, ${are(after)} back and ${are(missing)} still missing.`,
   'step.clients.lost': ({ before, after, missing, took }) =>
-    `Of ${connections(before)}, ${count(after)} came back and ${plural(missing, 'was', 'were')} still missing after ${took}.`,
+    `Of ${connections(before)}, ${formatInteger(after)} came back and ${plural(missing, 'was', 'were')} still missing after ${took}.`,
   'step.clients.counted': ({ before, after }) =>
-    `The members had ${connections(before)} before, and ${count(after)} after.`,
+    `The members had ${connections(before)} before, and ${formatInteger(after)} after.`,
   'step.clients.partial': ({ before, after }) =>
-    `The members that could be counted had ${connections(before)} before, and ${count(after)} after.`,
+    `The members that could be counted had ${connections(before)} before, and ${formatInteger(after)} after.`,
   clients: 'Clients',
   'clients.hint': 'Connections, without those of Vivarium',
   'clients.total': 'in all',

@@ -1,5 +1,5 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 /** A length may begin with a word such as 约, before which no space belongs. */
@@ -22,7 +22,7 @@ export const zh: Record<keyof typeof en, Message> = {
   notRecording: '该文件不含选举记录。请选择用本页的“导出”保存的文件。',
   otherVersion: '该文件由其他版本的 Vivarium 导出，当前版本无法读取。',
   cost: '对应用的影响',
-  'cost.none': ({ n }) => `没有影响：${count(n)} 个应用都没有因此失去进程或更换 leader。`,
+  'cost.none': ({ n }) => `没有影响：${formatInteger(n)} 个应用都没有因此失去进程或更换 leader。`,
   'cost.complete': '以下变化可能由这次选举引起。',
   'cost.watching': '目前有以下变化，可能还有会话过期。',
   'cost.unknown': '观测到以下变化。由于没有持续读取应用的状态，可能还有其他变化。',
@@ -82,18 +82,18 @@ export const zh: Record<keyof typeof en, Message> = {
   'step.unmeasured': '没有测到写入中断的时长。',
   'step.writes': ({ took }) => `写入中断${spaced(took)} 后恢复。`,
   'step.syncLimit': '其中大部分时间是 follower 在等待原 leader，直到 syncLimit 超时。',
-  'step.expired': ({ n }) => `${count(n)} 个会话已过期。`,
+  'step.expired': ({ n }) => `${formatInteger(n)} 个会话已过期。`,
   'step.clients.none': '当时没有客户端连接。',
   'step.clients.back': ({ before, after, took }) =>
-    `客户端已恢复连接，用时不超过 ${took}：之前 ${count(before)} 个，之后 ${count(after)} 个。`,
+    `客户端已恢复连接，用时不超过 ${took}：之前 ${formatInteger(before)} 个，之后 ${formatInteger(after)} 个。`,
   'step.clients.missing': ({ before, after, missing }) =>
-    `原有 ${count(before)} 个客户端连接，${count(after)} 个已恢复，${count(missing)} 个尚未恢复。`,
+    `原有 ${formatInteger(before)} 个客户端连接，${formatInteger(after)} 个已恢复，${formatInteger(missing)} 个尚未恢复。`,
   'step.clients.lost': ({ before, after, missing, took }) =>
-    `原有 ${count(before)} 个客户端连接，${count(after)} 个已恢复；经过 ${took}，仍有 ${count(missing)} 个未恢复。`,
+    `原有 ${formatInteger(before)} 个客户端连接，${formatInteger(after)} 个已恢复；经过 ${took}，仍有 ${formatInteger(missing)} 个未恢复。`,
   'step.clients.counted': ({ before, after }) =>
-    `客户端连接之前有 ${count(before)} 个，之后有 ${count(after)} 个。`,
+    `客户端连接之前有 ${formatInteger(before)} 个，之后有 ${formatInteger(after)} 个。`,
   'step.clients.partial': ({ before, after }) =>
-    `在能统计的成员上，客户端连接之前有 ${count(before)} 个，之后有 ${count(after)} 个。`,
+    `在能统计的成员上，客户端连接之前有 ${formatInteger(before)} 个，之后有 ${formatInteger(after)} 个。`,
   clients: '客户端',
   'clients.hint': '连接数，不含 Vivarium 自己的连接',
   'clients.total': '合计',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -32,14 +32,14 @@ export const en = {
   unreadable: 'no tree can be loaded',
   files: ({ n }) => plural(n, 'file', 'files'),
   behind: ({ n }) => `${plural(n, 'transaction', 'transactions')} behind`,
-  merged: ({ name, n }) => `${name} and ${count(n)} more`,
+  merged: ({ name, n }) => `${name} and ${formatInteger(n)} more`,
   list: ({ name }) => `Files of ${name}`,
   'column.file': 'File',
   'column.zxids': 'Zxids',
   'column.time': 'Last transaction (local)',
   'column.size': 'Size',
   'column.damage': 'Damage',
-  damageAt: ({ text, byte }) => `${text}, at byte ${count(byte)}`,
+  damageAt: ({ text, byte }) => `${text}, at byte ${formatInteger(byte)}`,
 
   advice: 'What to do',
   evidence: 'Evidence',
@@ -62,7 +62,7 @@ export const en = {
   'repair.done': 'The repaired copy is ready:',
   lost: ({ n }) => plural(n, 'lost transaction', 'lost transactions'),
   'lost.paths': ({ n }) => `and ${plural(n, 'more path', 'more paths')}`,
-  'lost.more': ({ n }) => `These are the first ${count(n)}. A file in the copy lists all of them.`,
+  'lost.more': ({ n }) => `These are the first ${formatInteger(n)}. A file in the copy lists all of them.`,
 } satisfies Catalogue;
 
 export const useFilesTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

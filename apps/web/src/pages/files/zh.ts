@@ -1,5 +1,5 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -30,16 +30,16 @@ export const zh: Record<keyof typeof en, Message> = {
   lane: ({ name }) => `${name} 的快照和日志`,
   last: '最后的 zxid',
   unreadable: '无法加载节点树',
-  files: ({ n }) => `${count(n)} 个文件`,
-  behind: ({ n }) => `落后 ${count(n)} 个事务`,
-  merged: ({ name, n }) => `${name} 及另外 ${count(n)} 个`,
+  files: ({ n }) => `${formatInteger(n)} 个文件`,
+  behind: ({ n }) => `落后 ${formatInteger(n)} 个事务`,
+  merged: ({ name, n }) => `${name} 及另外 ${formatInteger(n)} 个`,
   list: ({ name }) => `${name} 的文件`,
   'column.file': '文件',
   'column.zxids': 'zxid 范围',
   'column.time': '最后的事务（本地时间）',
   'column.size': '大小',
   'column.damage': '损坏',
-  damageAt: ({ text, byte }) => `${text}，位于第 ${count(byte)} 字节`,
+  damageAt: ({ text, byte }) => `${text}，位于第 ${formatInteger(byte)} 字节`,
 
   advice: '处理步骤',
   evidence: '依据',
@@ -60,7 +60,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'repair.writing': '正在写入副本…',
   'repair.refused': '没有写入任何内容。',
   'repair.done': '修复后的副本已生成：',
-  lost: ({ n }) => `丢失的 ${count(n)} 个事务`,
-  'lost.paths': ({ n }) => `另有 ${count(n)} 个路径`,
-  'lost.more': ({ n }) => `这里只列出前 ${count(n)} 个，完整列表见副本中的文件。`,
+  lost: ({ n }) => `丢失的 ${formatInteger(n)} 个事务`,
+  'lost.paths': ({ n }) => `另有 ${formatInteger(n)} 个路径`,
+  'lost.more': ({ n }) => `这里只列出前 ${formatInteger(n)} 个，完整列表见副本中的文件。`,
 };

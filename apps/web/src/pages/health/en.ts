@@ -1,9 +1,9 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
-  moreSoon: ({ n }) => `${count(n)} more ${Number(n) === 1 ? 'needs' : 'need'} it soon.`,
+  moreSoon: ({ n }) => `${formatInteger(n)} more ${Number(n) === 1 ? 'needs' : 'need'} it soon.`,
   muted: ({ n }) => `${plural(n, 'finding is', 'findings are')} muted.`,
   checkedAt: ({ time }) => `as of ${time}`,
   check: 'Check now',
@@ -13,8 +13,8 @@ export const en = {
   findings: 'Findings',
   order: 'worst first',
   show: 'Findings to show',
-  'show.open': ({ n }) => `Open ${count(n)}`,
-  'show.muted': ({ n }) => `Muted ${count(n)}`,
+  'show.open': ({ n }) => `Open ${formatInteger(n)}`,
+  'show.muted': ({ n }) => `Muted ${formatInteger(n)}`,
   'column.consequence': 'Consequence',
   'column.fix': 'Fix',
   since: ({ time }) => `seen since ${time}`,
@@ -33,7 +33,7 @@ export const en = {
   'explain.submit': 'Explain',
   'explain.private': 'The text is neither stored nor logged.',
   'explain.tooLong': ({ n }) =>
-    `The text has more than ${count(n)} characters. Keep only the lines around the error.`,
+    `The text has more than ${formatInteger(n)} characters. Keep only the lines around the error.`,
   'explain.none': ({ n }) =>
     `No known cause in ${plural(n, 'log entry', 'log entries')}. That does not prove that the server is well: paste its WARN and ERROR lines with their stack traces.`,
   'explain.over': 'Later lines show that the server got past this.',

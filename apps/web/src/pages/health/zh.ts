@@ -1,10 +1,10 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
-  moreSoon: ({ n }) => `另有 ${count(n)} 个需要尽早处理。`,
-  muted: ({ n }) => `${count(n)} 个问题已静默。`,
+  moreSoon: ({ n }) => `另有 ${formatInteger(n)} 个需要尽早处理。`,
+  muted: ({ n }) => `${formatInteger(n)} 个问题已静默。`,
   checkedAt: ({ time }) => `截至 ${time}`,
   check: '立即检查',
   checking: '正在检查…',
@@ -13,8 +13,8 @@ export const zh: Record<keyof typeof en, Message> = {
   findings: '发现的问题',
   order: '最严重的在前',
   show: '显示哪些问题',
-  'show.open': ({ n }) => `待处理 ${count(n)}`,
-  'show.muted': ({ n }) => `已静默 ${count(n)}`,
+  'show.open': ({ n }) => `待处理 ${formatInteger(n)}`,
+  'show.muted': ({ n }) => `已静默 ${formatInteger(n)}`,
   'column.consequence': '后果',
   'column.fix': '处理方法',
   since: ({ time }) => `${time} 发现`,
@@ -32,9 +32,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'explain.hint': '粘贴 ZooKeeper 服务端日志，\n包括堆栈',
   'explain.submit': '解读',
   'explain.private': '这些文本不会被保存，也不会写入日志。',
-  'explain.tooLong': ({ n }) => `文本超过了 ${count(n)} 个字符。请只保留错误前后的几行。`,
+  'explain.tooLong': ({ n }) => `文本超过了 ${formatInteger(n)} 个字符。请只保留错误前后的几行。`,
   'explain.none': ({ n }) =>
-    `这 ${count(n)} 条日志中没有已知的原因。这并不说明服务器正常：请粘贴它的 WARN 和 ERROR 日志及其堆栈。`,
+    `这 ${formatInteger(n)} 条日志中没有已知的原因。这并不说明服务器正常：请粘贴它的 WARN 和 ERROR 日志及其堆栈。`,
   'explain.over': '后面的日志显示，服务器已从中恢复。',
 
   unchecked: '无法检查',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -36,7 +36,7 @@ export const en = {
   fewer: 'Show fewer',
   'clients.title': 'Requests by client',
   'clients.caption': ({ n }) => plural(n, 'client', 'clients'),
-  'clients.unmeasured': ({ n }) => `; ${count(n)} more not measured yet`,
+  'clients.unmeasured': ({ n }) => `; ${formatInteger(n)} more not measured yet`,
   'clients.rest': ({ n }) => plural(n, 'other client', 'other clients'),
   'clients.source': 'From cons, pings included.',
   'clients.own': ({ rate, n }) =>

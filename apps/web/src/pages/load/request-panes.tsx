@@ -3,7 +3,7 @@ import { hostOf, type LoadView } from '@vivarium/contract';
 import { UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import { displayPath, escapeInvisible } from '../../shared/path.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
@@ -111,8 +111,9 @@ export function HostsPane({ view, period, chosen }: RequestPaneProps) {
           head: t('clients'),
           variant: 'number',
           value: (row) => row.clients,
-          cell: (row) => count(row.clients),
-          foot: (shown) => count(shown.reduce((left, row) => left - row.clients, clients?.count ?? 0)),
+          cell: (row) => formatInteger(row.clients),
+          foot: (shown) =>
+            formatInteger(shown.reduce((left, row) => left - row.clients, clients?.count ?? 0)),
         },
         rate.curve(period),
         rate.figure(t('requests')),

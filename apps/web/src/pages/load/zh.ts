@@ -1,5 +1,5 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -35,17 +35,17 @@ export const zh: Record<keyof typeof en, Message> = {
   rows: ({ title }) => `${title}：表格`,
   fewer: '收起',
   'clients.title': '各客户端的请求',
-  'clients.caption': ({ n }) => `${count(n)} 个客户端`,
-  'clients.unmeasured': ({ n }) => `，另有 ${count(n)} 个尚未测得`,
-  'clients.rest': ({ n }) => `其他 ${count(n)} 个客户端`,
+  'clients.caption': ({ n }) => `${formatInteger(n)} 个客户端`,
+  'clients.unmeasured': ({ n }) => `，另有 ${formatInteger(n)} 个尚未测得`,
+  'clients.rest': ({ n }) => `其他 ${formatInteger(n)} 个客户端`,
   'clients.source': '来自 cons，含心跳。',
-  'clients.own': ({ rate, n }) => `未计入 Vivarium 的 ${count(n)} 个会话，每秒 ${rate} 个请求。`,
+  'clients.own': ({ rate, n }) => `未计入 Vivarium 的 ${formatInteger(n)} 个会话，每秒 ${rate} 个请求。`,
   'clients.none': '没有连接从上一次测量持续到这一次。',
   'clients.needs': '需要 cons 命令，但没有成员应答。',
   'clients.open': ({ name }) => `打开 ${name} 的会话`,
   'hosts.title': '各主机的请求',
-  'hosts.caption': ({ n }) => `${count(n)} 台主机`,
-  'hosts.rest': ({ n }) => `其他 ${count(n)} 台主机`,
+  'hosts.caption': ({ n }) => `${formatInteger(n)} 台主机`,
+  'hosts.rest': ({ n }) => `其他 ${formatInteger(n)} 台主机`,
   'hosts.source': '来自 cons，含心跳。同一代理之后的客户端算作一台主机。',
   'writers.title': '各客户端和路径的写入',
   'writers.caption': ({ rate }) => `每秒成功 ${rate} 次。`,
@@ -53,14 +53,14 @@ export const zh: Record<keyof typeof en, Message> = {
   'writers.target': '父路径或错误',
   'writers.unknown': '路径未知',
   'writers.hidden': 'Vivarium 无权读取此路径',
-  'writers.rest': ({ n }) => `其他 ${count(n)} 行`,
+  'writers.rest': ({ n }) => `其他 ${formatInteger(n)} 行`,
   'writers.source': '来自 tap。ZooKeeper 只记录失败写入的会话和错误，不记录路径。',
   'writers.none': '上一次测量期间没有客户端写入。',
   'writers.waiting': 'tap 与 leader 同步 10 秒后显示速率。',
   'writers.open': '在活动中查看',
   'paths.title': '各顶层路径的读写',
   'paths.caption': ({ share, path }) => `${share} 的读取发往 ${path}。`,
-  'paths.rest': ({ n }) => `其他 ${count(n)} 个路径`,
+  'paths.rest': ({ n }) => `其他 ${formatInteger(n)} 个路径`,
   'paths.source': '来自每个成员的 mntr。ZooKeeper 不报告哪个客户端读取了哪个路径。',
   'paths.own': ({ rate }) => `未计入本仪表盘的读取，估计每秒 ${rate} 次。`,
   'paths.none': '各成员尚未统计到读取或写入。',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
@@ -50,8 +50,8 @@ export const en = {
   'chart.connections': 'Connections',
 
   'growth.subtree': ({ n }) => `grows by ${plural(n, 'znode', 'znodes')} a day`,
-  'growth.grew': ({ n, span }) => `${count(n)} more in ${span}`,
-  'growth.shrank': ({ n, span }) => `${count(n)} fewer in ${span}`,
+  'growth.grew': ({ n, span }) => `${formatInteger(n)} more in ${span}`,
+  'growth.shrank': ({ n, span }) => `${formatInteger(n)} fewer in ${span}`,
 } satisfies Catalogue;
 
 export const useMetricsTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -1,29 +1,30 @@
 import { formatBytes } from '../../shared/i18n/format.ts';
 import type { Translate } from '../../shared/i18n/language.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import type { MetricUnit } from './chart-kinds.ts';
 
 /** Formats a value with its unit, rounded for easy comparison. */
 export function valueText(value: number, unit: MetricUnit, t: Translate): string {
   if (unit === 'bytes') return formatBytes(Math.round(value), t);
-  if (unit === 'ms') return value >= 10_000 ? `${count((value / 1_000).toFixed(1))} s` : `${short(value)} ms`;
-  return unit === 'perSecond' ? `${short(value)}/s` : count(Math.round(value));
+  if (unit === 'ms')
+    return value >= 10_000 ? `${formatInteger((value / 1_000).toFixed(1))} s` : `${short(value)} ms`;
+  return unit === 'perSecond' ? `${short(value)}/s` : formatInteger(Math.round(value));
 }
 
 function short(value: number): string {
-  return value < 10 && value !== 0 ? String(Number(value.toFixed(1))) : count(Math.round(value));
+  return value < 10 && value !== 0 ? String(Number(value.toFixed(1))) : formatInteger(Math.round(value));
 }
 
 /** Formats a y-axis label. Only bytes and ms are shown with their unit; other units appear in the chart title. */
 export function tickText(value: number, unit: MetricUnit, t: Translate): string {
   if (value === 0) return '0';
   // Abbreviate to "B": "300 bytes" does not fit beside the axis.
-  if (unit === 'bytes' && value < 1_024) return `${count(Math.round(value))} B`;
+  if (unit === 'bytes' && value < 1_024) return `${formatInteger(Math.round(value))} B`;
   // Drop trailing zeros after the decimal point: "1.50 MiB" becomes "1.5 MiB", but "300 KiB" is unchanged.
   if (unit === 'bytes')
     return formatBytes(Math.round(value), t)
       .replace(/(\.\d*?)0+ /, '$1 ')
       .replace('. ', ' ');
-  const text = value < 10 ? String(Number(value.toFixed(2))) : count(Math.round(value));
+  const text = value < 10 ? String(Number(value.toFixed(2))) : formatInteger(Math.round(value));
   return unit === 'ms' ? `${text} ms` : text;
 }

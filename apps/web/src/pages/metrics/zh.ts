@@ -1,5 +1,5 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import { SPAN_ZH } from '../../shared/i18n/span-text.ts';
 import type { en } from './en.ts';
 
@@ -48,7 +48,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'chart.largestZnodeBytes': '最大 znode 大小',
   'chart.connections': '连接数',
 
-  'growth.subtree': ({ n }) => `每天新增 ${count(n)} 个 znode`,
-  'growth.grew': ({ n, span }) => `${span}内增加 ${count(n)} 个`,
-  'growth.shrank': ({ n, span }) => `${span}内减少 ${count(n)} 个`,
+  'growth.subtree': ({ n }) => `每天新增 ${formatInteger(n)} 个 znode`,
+  'growth.grew': ({ n, span }) => `${span}内增加 ${formatInteger(n)} 个`,
+  'growth.shrank': ({ n, span }) => `${span}内减少 ${formatInteger(n)} 个`,
 };

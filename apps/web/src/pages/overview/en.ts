@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
@@ -11,7 +11,7 @@ export const en = {
   drawing: 'Drawing of the applications',
   denied: 'No permission to list the children',
   failed: 'Could not be read. Retry',
-  waiting: ({ n }) => `${count(n)} new, drawn when the pointer leaves`,
+  waiting: ({ n }) => `${formatInteger(n)} new, drawn when the pointer leaves`,
   reading: 'Reading the tree…',
   unreadable: 'The tree cannot be read, because Vivarium has no session on this ensemble.',
   bare: 'Nothing is stored here yet.',
@@ -46,7 +46,7 @@ export const en = {
   'kind.group': 'Group',
   'kind.configuration': 'Config',
   'does.lock': ({ holder, n }) =>
-    Number(n) === 0 ? `${holder} holds the lock.` : `${holder} holds the lock, ${count(n)} waiting.`,
+    Number(n) === 0 ? `${holder} holds the lock.` : `${holder} holds the lock, ${formatInteger(n)} waiting.`,
   'does.lock.free': 'Nobody holds the lock.',
   'does.election': ({ leader, next }) => `${leader} leads, and ${next} is next in line.`,
   'does.election.alone': ({ leader }) => `${leader} leads, with no standby.`,
@@ -54,16 +54,16 @@ export const en = {
   'does.queue': ({ n }) =>
     Number(n) === 0 ? 'The queue is empty.' : `${plural(n, 'item', 'items')} waiting.`,
   'does.queue.claimed': ({ n, claimed }) =>
-    `${plural(n, 'item', 'items')} in the queue, ${count(claimed)} in progress.`,
+    `${plural(n, 'item', 'items')} in the queue, ${formatInteger(claimed)} in progress.`,
   'does.group': ({ n }) => `${plural(n, 'group member is', 'group members are')} registered.`,
   'does.group.shared': ({ n, sessions }) =>
-    `${count(n)} ephemeral znodes of ${plural(sessions, 'session', 'sessions')}.`,
+    `${formatInteger(n)} ephemeral znodes of ${plural(sessions, 'session', 'sessions')}.`,
   try: 'Try it',
   take: 'Take a lock',
   'take.will': ({ path }) =>
     `Creates ${path}/lock- as an ephemeral sequential node of the dashboard's own session, and waits in line.`,
   'take.taken': ({ name }) => `Requested the lock by creating ${name}`,
-  'take.waits': ({ n }) => `Stop waiting (${count(n)} ahead)`,
+  'take.waits': ({ n }) => `Stop waiting (${formatInteger(n)} ahead)`,
   'take.holds': 'Release the lock',
   'take.leave': ({ path }) => `Deletes ${path}. The next client in line moves up.`,
   'take.left': 'Deleted your lock znode: you no longer hold or wait for the lock',

@@ -1,5 +1,5 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import { SPAN_ZH } from '../../shared/i18n/span-text.ts';
 import type { en } from './en.ts';
 
@@ -11,7 +11,7 @@ export const zh: Record<keyof typeof en, Message> = {
   drawing: '应用图示',
   denied: '无权列出子节点',
   failed: '读取失败，点击重试',
-  waiting: ({ n }) => `新增 ${count(n)} 个，移开鼠标后显示`,
+  waiting: ({ n }) => `新增 ${formatInteger(n)} 个，移开鼠标后显示`,
   reading: '正在读取节点树…',
   unreadable: 'Vivarium 在此集群上没有会话，无法读取节点树。',
   bare: '这里还没有存储任何数据。',
@@ -31,9 +31,9 @@ export const zh: Record<keyof typeof en, Message> = {
   ttl: 'TTL',
   holds: '在锁或选主队列中排第一',
   'closed.open': '无权读取此 znode。请查看其 ACL。',
-  ephemerals: ({ n }) => `${count(n)} 个临时节点。`,
+  ephemerals: ({ n }) => `${formatInteger(n)} 个临时节点。`,
   others: ({ n }) => `另有 ${n} 个`,
-  size: ({ n }) => `${count(n)} 个 znode`,
+  size: ({ n }) => `${formatInteger(n)} 个 znode`,
   'pace.rate': ({ n }) => `每秒写入 ${n} 次`,
   'pace.rare': ({ n }) => `每分钟写入 ${n} 次`,
   'pace.idle': ({ span }) => `${span}无写入`,
@@ -46,20 +46,22 @@ export const zh: Record<keyof typeof en, Message> = {
   'kind.group': '成员组',
   'kind.configuration': '配置',
   'does.lock': ({ holder, n }) =>
-    Number(n) === 0 ? `${holder} 持有锁。` : `${holder} 持有锁，${count(n)} 个在等待。`,
+    Number(n) === 0 ? `${holder} 持有锁。` : `${holder} 持有锁，${formatInteger(n)} 个在等待。`,
   'does.lock.free': '无人持有锁。',
   'does.election': ({ leader, next }) => `${leader} 为主，故障时由 ${next} 接替。`,
   'does.election.alone': ({ leader }) => `${leader} 为主，没有备用节点。`,
   'does.election.none': '该应用尚未选出主节点。',
-  'does.queue': ({ n }) => (Number(n) === 0 ? '队列为空。' : `${count(n)} 项在等待。`),
-  'does.queue.claimed': ({ n, claimed }) => `队列中有 ${count(n)} 项，其中 ${count(claimed)} 项正在处理。`,
-  'does.group': ({ n }) => `${count(n)} 个组成员已注册。`,
-  'does.group.shared': ({ n, sessions }) => `${count(n)} 个临时节点，属于 ${count(sessions)} 个会话。`,
+  'does.queue': ({ n }) => (Number(n) === 0 ? '队列为空。' : `${formatInteger(n)} 项在等待。`),
+  'does.queue.claimed': ({ n, claimed }) =>
+    `队列中有 ${formatInteger(n)} 项，其中 ${formatInteger(claimed)} 项正在处理。`,
+  'does.group': ({ n }) => `${formatInteger(n)} 个组成员已注册。`,
+  'does.group.shared': ({ n, sessions }) =>
+    `${formatInteger(n)} 个临时节点，属于 ${formatInteger(sessions)} 个会话。`,
   try: '试一试',
   take: '获取锁',
   'take.will': ({ path }) => `用仪表盘自己的会话创建临时顺序节点 ${path}/lock-，并排队等待。`,
   'take.taken': ({ name }) => `已创建 ${name} 来申请锁`,
-  'take.waits': ({ n }) => `退出排队（前面还有 ${count(n)} 个）`,
+  'take.waits': ({ n }) => `退出排队（前面还有 ${formatInteger(n)} 个）`,
   'take.holds': '释放锁',
   'take.leave': ({ path }) => `删除 ${path}，排在后面的客户端随之前移。`,
   'take.left': '已删除你的锁节点：不再持有或等待该锁',
@@ -68,7 +70,7 @@ export const zh: Record<keyof typeof en, Message> = {
   startDemo: '启动演示',
   'app.probably': ({ name }) => `可能是 ${name}`,
   'app.simulated': ({ name }) => `${name}（模拟）`,
-  'ensemble.losable': ({ n }) => (Number(n) === 0 ? '无法再容忍故障' : `还能容忍 ${count(n)} 个故障`),
+  'ensemble.losable': ({ n }) => (Number(n) === 0 ? '无法再容忍故障' : `还能容忍 ${formatInteger(n)} 个故障`),
   'ensemble.partly': '仅观测部分成员',
   'ensemble.split': '不是同一个集群',
   'ensemble.differ': '成员列表不一致',

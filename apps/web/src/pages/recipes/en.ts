@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
@@ -42,7 +42,7 @@ export const en = {
   'found.looking': 'Scanning the tree…',
   'found.unread': 'Not scanned yet: no member is serving requests.',
   'found.looked': ({ n }) => `Scanned ${plural(n, 'znode', 'znodes')}`,
-  'found.partial': ({ n, total }) => `Scanned ${count(n)} of ${count(total)} znodes`,
+  'found.partial': ({ n, total }) => `Scanned ${formatInteger(n)} of ${formatInteger(total)} znodes`,
   'found.all': 'Scan all znodes',
 
   'heading.lock': ({ n }) => (n === 0 ? 'No lock is held.' : `${plural(n, 'lock is', 'locks are')} held.`),
@@ -51,7 +51,7 @@ export const en = {
   'heading.election': ({ n, total }) =>
     n === total
       ? `${plural(n, 'election has', 'elections have')} a leader.`
-      : `${count(n)} of ${plural(total, 'election has', 'elections have')} a leader.`,
+      : `${formatInteger(n)} of ${plural(total, 'election has', 'elections have')} a leader.`,
   'heading.queue': ({ n, total }) =>
     `${plural(n, 'item is', 'items are')} in ${plural(total, 'queue', 'queues')}.`,
   'heading.configuration': ({ total }) =>
@@ -131,7 +131,7 @@ export const en = {
   masked: 'value masked',
   token: 'fencing token',
   noSession: 'no owner session',
-  more: ({ n }) => `${count(n)} more are not listed.`,
+  more: ({ n }) => `${formatInteger(n)} more are not listed.`,
 
   'lock.next': ({ holder, next }) => `If ${holder} goes away, ${next} gets the lock.`,
   'lock.nextOfMany': ({ next }) => `When all readers have released the lock, ${next} gets it.`,
@@ -141,7 +141,7 @@ export const en = {
   'lock.line': 'Lock queue, holder first',
   'thunderingHerd.title': 'Thundering herd.',
   thunderingHerd: ({ n, name }) =>
-    `${count(n)} clients watch ${name} and all wake up when that node is deleted.`,
+    `${formatInteger(n)} clients watch ${name} and all wake up when that node is deleted.`,
   'thunderingHerd.readers': 'This is normal for readers that wait for a read-write lock.',
 
   'election.lineage': 'Leaders so far',
@@ -175,7 +175,8 @@ export const en = {
   'queue.claimed': ({ session, age }) => `${session} for ${age}`,
   'queue.noData': 'no data',
   'queue.bytes': ({ n }) => plural(n, 'byte', 'bytes'),
-  'queue.strip': ({ n, claimed }) => `${plural(n, 'item', 'items')}, ${count(claimed)} being processed`,
+  'queue.strip': ({ n, claimed }) =>
+    `${plural(n, 'item', 'items')}, ${formatInteger(claimed)} being processed`,
   'queue.claims': 'Consumers’ locks on the items are stored under',
   'queue.grows': ({ n }) => `Backlog is growing by ${n} items/s.`,
 

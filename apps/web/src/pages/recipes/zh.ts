@@ -1,5 +1,5 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import { SPAN_ZH } from '../../shared/i18n/span-text.ts';
 import type { en } from './en.ts';
 
@@ -40,21 +40,22 @@ export const zh: Record<keyof typeof en, Message> = {
   'found.caption': '按 znode 名称和类型识别',
   'found.looking': '正在扫描节点树…',
   'found.unread': '尚未扫描：没有成员在处理请求。',
-  'found.looked': ({ n }) => `已扫描 ${count(n)} 个 znode`,
-  'found.partial': ({ n, total }) => `已扫描 ${count(n)} / ${count(total)} 个 znode`,
+  'found.looked': ({ n }) => `已扫描 ${formatInteger(n)} 个 znode`,
+  'found.partial': ({ n, total }) => `已扫描 ${formatInteger(n)} / ${formatInteger(total)} 个 znode`,
   'found.all': '扫描全部 znode',
 
-  'heading.lock': ({ n }) => (n === 0 ? '没有锁被占用。' : `${count(n)} 个锁正被持有。`),
-  'heading.waiting': ({ n }) => (n === 0 ? '无人等待。' : `${count(n)} 个客户端在等待。`),
+  'heading.lock': ({ n }) => (n === 0 ? '没有锁被占用。' : `${formatInteger(n)} 个锁正被持有。`),
+  'heading.waiting': ({ n }) => (n === 0 ? '无人等待。' : `${formatInteger(n)} 个客户端在等待。`),
   'heading.election': ({ n, total }) =>
     total === 1 && n === 1
       ? '1 组选主，已有主节点。'
       : n === total
-        ? `${count(n)} 组选主都有主节点。`
-        : `${count(total)} 组选主中，${count(n)} 组有主节点。`,
-  'heading.queue': ({ n, total }) => `${count(total)} 个队列中共有 ${count(n)} 个条目。`,
-  'heading.configuration': ({ total }) => `检测到 ${count(total)} 个配置节点。`,
-  'heading.group': ({ n, total }) => `${count(total)} 个成员组中共有 ${count(n)} 个已注册的成员。`,
+        ? `${formatInteger(n)} 组选主都有主节点。`
+        : `${formatInteger(total)} 组选主中，${formatInteger(n)} 组有主节点。`,
+  'heading.queue': ({ n, total }) => `${formatInteger(total)} 个队列中共有 ${formatInteger(n)} 个条目。`,
+  'heading.configuration': ({ total }) => `检测到 ${formatInteger(total)} 个配置节点。`,
+  'heading.group': ({ n, total }) =>
+    `${formatInteger(total)} 个成员组中共有 ${formatInteger(n)} 个已注册的成员。`,
 
   'all.lock': '所有锁',
   'all.election': '所有选主',
@@ -126,7 +127,7 @@ export const zh: Record<keyof typeof en, Message> = {
   masked: '值已隐藏',
   token: 'fencing token',
   noSession: '不属于任何会话',
-  more: ({ n }) => `还有 ${count(n)} 个未列出。`,
+  more: ({ n }) => `还有 ${formatInteger(n)} 个未列出。`,
 
   'lock.next': ({ holder, next }) => `如果 ${holder} 离开，由 ${next} 获得锁。`,
   'lock.nextOfMany': ({ next }) => `所有读者都释放锁后，由 ${next} 获得锁。`,
@@ -136,7 +137,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'lock.line': '锁的等待队列，持有者在前',
   'thunderingHerd.title': '惊群。',
   thunderingHerd: ({ n, name }) =>
-    `${count(n)} 个客户端对 ${name} 设有 watch：该节点被删除时，这些客户端会全部被唤醒。`,
+    `${formatInteger(n)} 个客户端对 ${name} 设有 watch：该节点被删除时，这些客户端会全部被唤醒。`,
   'thunderingHerd.readers': '对于等待读写锁的读者，这是正常现象。',
 
   'election.lineage': '历任主节点',
@@ -169,13 +170,13 @@ export const zh: Record<keyof typeof en, Message> = {
   'queue.unclaimed': '无',
   'queue.claimed': ({ session, age }) => `${session}，已处理 ${age}`,
   'queue.noData': '无数据',
-  'queue.bytes': ({ n }) => `${count(n)} 字节`,
-  'queue.strip': ({ n, claimed }) => `${count(n)} 个条目，其中 ${count(claimed)} 个正在处理`,
+  'queue.bytes': ({ n }) => `${formatInteger(n)} 字节`,
+  'queue.strip': ({ n, claimed }) => `${formatInteger(n)} 个条目，其中 ${formatInteger(claimed)} 个正在处理`,
   'queue.claims': '消费者对条目加的锁位于',
   'queue.grows': ({ n }) => `积压每秒增加 ${n} 个。`,
 
   'group.presence': '组成员变化',
-  'group.members': ({ n }) => `${count(n)} 个成员`,
+  'group.members': ({ n }) => `${formatInteger(n)} 个成员`,
   'group.nobody': '组内没有成员。',
   'group.joined': '加入',
   'group.left': '离开',
@@ -193,9 +194,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'config.versions': '已记录的数据版本',
   'config.read': ({ age }) => `${age}前写入`,
   'config.never': '自 Vivarium 开始观察此节点以来，数据没有更改。',
-  'config.missing': ({ n }) => `此前有 ${count(n)} 个版本未记录`,
+  'config.missing': ({ n }) => `此前有 ${formatInteger(n)} 个版本未记录`,
   'config.masked': 'Vivarium 的配置隐藏了此值。',
-  'config.binary': ({ n }) => `${count(n)} 字节的二进制数据。`,
+  'config.binary': ({ n }) => `${formatInteger(n)} 字节的二进制数据。`,
   'config.cut': '每个版本只保留前 200 个字符。',
   'config.watchers': '设有 watch 的客户端',
   'config.ask': '显示 watcher',

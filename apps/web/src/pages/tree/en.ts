@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -49,16 +49,16 @@ export const en = {
   'tree.searchIn': ({ path }) => `Search in ${path}`,
   'tree.searchHint':
     'Type a part of a name, use * and ? as wildcards, or paste a path. Enter opens the path, or searches values too.',
-  'selection.count': ({ n }) => `${count(n)} selected`,
-  'selection.atLeast': ({ n }) => `At least ${count(n)} selected`,
+  'selection.count': ({ n }) => `${formatInteger(n)} selected`,
+  'selection.atLeast': ({ n }) => `At least ${formatInteger(n)} selected`,
   'selection.inherited': ({ n }) => `including ${plural(n, 'descendant', 'descendants')}`,
   'selection.inTable':
     'All matches of a large table are selected. Change the selection in that table, or clear it first.',
-  'selection.except': ({ n }) => `(without ${count(n)} unticked)`,
+  'selection.except': ({ n }) => `(without ${formatInteger(n)} unticked)`,
   'selection.menu': 'Actions on the selection',
   'selection.clear': 'Clear the selection',
   'selection.tooMany': ({ n }) =>
-    `At most ${count(n)} znodes can be picked one by one. Filter their table, and select all.`,
+    `At most ${formatInteger(n)} znodes can be picked one by one. Filter their table, and select all.`,
   'tree.tick': 'Select',
   'tree.ticked': 'selected',
   'tree.ephemeral': 'ephemeral',
@@ -89,7 +89,7 @@ export const en = {
   'editor.back': 'Back',
   'editor.stored': ({ version }) => `Version ${version} already has your changes`,
   'editor.discarded': ({ n, name }) =>
-    n === 1 ? `Discarded the change to ${name}` : `Discarded ${count(n)} unsaved changes`,
+    n === 1 ? `Discarded the change to ${name}` : `Discarded ${formatInteger(n)} unsaved changes`,
   'editor.restore': 'Restore my changes',
   'editor.discard': 'Discard my changes',
   'editor.changedMeanwhile': ({ mine, theirs }) =>

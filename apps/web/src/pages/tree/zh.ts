@@ -1,5 +1,5 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -12,7 +12,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'bookmarks.add': '为此节点添加书签',
   'bookmarks.remove': '移除此节点的书签',
   'bookmarks.missing': ({ path }) => `${path}（不存在）`,
-  'bookmarks.prune': ({ n }) => `移除 ${count(n)} 个已失效的书签`,
+  'bookmarks.prune': ({ n }) => `移除 ${formatInteger(n)} 个已失效的书签`,
   'divider.label': '节点树与节点之间的分隔条',
   'divider.value': ({ percent }) => `节点窗格占窗口的 ${percent}%`,
   'divider.hint': '拖动或按 ← → 调整宽度，双击恢复默认。',
@@ -27,7 +27,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'tree.label': 'znode 列表',
   'tree.refresh': '刷新',
   'tree.loading': '读取中…',
-  'tree.more': ({ n }) => `还有 ${count(n)} 个子节点，点击显示`,
+  'tree.more': ({ n }) => `还有 ${formatInteger(n)} 个子节点，点击显示`,
   'tree.empty': ({ path }) => `除 ${path} 外没有其他节点。`,
   'tree.emptyHint': '创建第一个节点',
   'tree.menu': '树的显示方式',
@@ -39,21 +39,21 @@ export const zh: Record<keyof typeof en, Message> = {
   'tree.expandAll': '展开其下全部',
   'tree.expandedPartly': '这棵子树很大，部分目录仍未展开。',
   'tree.unsorted': '子节点很多的目录仍按名称排序，可在它的“子节点”标签页中按时间排序。',
-  'tree.above': ({ n }) => `上方新增 ${count(n)} 个节点`,
+  'tree.above': ({ n }) => `上方新增 ${formatInteger(n)} 个节点`,
   'tree.keys':
     '方向键移动，空格键选中，Enter 编辑，Insert 新建，F2 重命名，Del 删除，Ctrl Z 撤销，Shift F10 菜单，/ 搜索',
   'tree.noUndo': '这里没有可撤销的操作。更早的写入可以在“活动”页撤销。',
   'tree.search': '搜索名称、值或路径',
   'tree.searchIn': ({ path }) => `在 ${path} 中搜索`,
   'tree.searchHint': '输入名称的一部分（可用通配符 * 和 ?），或粘贴路径。按 Enter 打开路径，或同时搜索值。',
-  'selection.count': ({ n }) => `已选 ${count(n)} 个`,
-  'selection.atLeast': ({ n }) => `已选至少 ${count(n)} 个`,
-  'selection.inherited': ({ n }) => `其中 ${count(n)} 个随父节点选中`,
+  'selection.count': ({ n }) => `已选 ${formatInteger(n)} 个`,
+  'selection.atLeast': ({ n }) => `已选至少 ${formatInteger(n)} 个`,
+  'selection.inherited': ({ n }) => `其中 ${formatInteger(n)} 个随父节点选中`,
   'selection.inTable': '已全选一个大表格中的匹配项。请在该表格中调整，或先取消选择。',
   'selection.except': ({ n }) => `（不含取消勾选的 ${n} 个）`,
   'selection.menu': '对所选节点的操作',
   'selection.clear': '取消选择',
-  'selection.tooMany': ({ n }) => `最多只能逐个选择 ${count(n)} 个节点。请先在表格中筛选，再全选。`,
+  'selection.tooMany': ({ n }) => `最多只能逐个选择 ${formatInteger(n)} 个节点。请先在表格中筛选，再全选。`,
   'tree.tick': '选择',
   'tree.ticked': '已选中',
   'tree.ephemeral': '临时节点',
@@ -84,7 +84,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'editor.back': '返回',
   'editor.stored': ({ version }) => `版本 ${version} 已包含你的改动`,
   'editor.discarded': ({ n, name }) =>
-    n === 1 ? `已放弃对 ${name} 的修改` : `已放弃 ${count(n)} 处未保存的修改`,
+    n === 1 ? `已放弃对 ${name} 的修改` : `已放弃 ${formatInteger(n)} 处未保存的修改`,
   'editor.restore': '恢复我的改动',
   'editor.discard': '放弃我的改动',
   'editor.changedMeanwhile': ({ mine, theirs }) =>
@@ -145,9 +145,11 @@ export const zh: Record<keyof typeof en, Message> = {
   'delete.submit': '删除',
   'delete.done': ({ path }) => `已删除 ${path}`,
 
-  'review.watches': ({ n }) => `${count(n)} 个会话对此节点设有 watch，将收到通知。`,
-  'review.watchesKeeper': ({ n }) => `${count(n)} 个会话对此节点或其子节点列表设有 watch，可能收到通知。`,
-  'review.watchesAbove': ({ n }) => `${count(n)} 个会话在上级节点设有 watch，若是递归 watch，就会收到通知。`,
+  'review.watches': ({ n }) => `${formatInteger(n)} 个会话对此节点设有 watch，将收到通知。`,
+  'review.watchesKeeper': ({ n }) =>
+    `${formatInteger(n)} 个会话对此节点或其子节点列表设有 watch，可能收到通知。`,
+  'review.watchesAbove': ({ n }) =>
+    `${formatInteger(n)} 个会话在上级节点设有 watch，若是递归 watch，就会收到通知。`,
   'review.label': '将发生的改动',
   'review.keys': 'Ctrl+Enter 保存，Esc 返回',
   'editor.tooLarge': '超过上限：Vivarium 最多写入 32 MiB。',
@@ -155,7 +157,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'conflict.theirs': '对方的改动',
   'conflict.mine': '你的改动',
   'conflict.merge': '合并双方的改动',
-  'conflict.overlaps': ({ n }) => `合并双方，标出 ${count(n)} 处冲突`,
+  'conflict.overlaps': ({ n }) => `合并双方，标出 ${formatInteger(n)} 处冲突`,
   'tab.data': '数据',
   'tab.children': '子节点',
   'tab.stat': 'Stat',
@@ -189,7 +191,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'watches.owner': '此节点属于会话',
   'watches.none': '没有客户端对此节点设有 watch。',
   'watches.noneListed': '列表中没有直接设在此节点上的 watch。',
-  'watches.some': ({ n }) => `${count(n)} 个会话对此节点设有 watch：`,
+  'watches.some': ({ n }) => `${formatInteger(n)} 个会话对此节点设有 watch：`,
   'watches.unknown': '无法得知谁在 watch 此节点：没有成员提供 watch 列表。',
   'watches.cost': '列出 watch（wchc）会给成员带来负载，因此此列表不会自动更新。',
   'watches.again': '刷新',
@@ -254,7 +256,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'create.acl': '限制访问…',
   'create.aclHint': '不设置 ACL 时，任何人都有该节点的全部权限。',
   'create.parents': '缺少的父节点会一并创建。',
-  'delete.all': ({ n, path }) => `已删除子树 ${path}，共 ${count(n)} 个节点`,
+  'delete.all': ({ n, path }) => `已删除子树 ${path}，共 ${formatInteger(n)} 个节点`,
   'copy.target': '副本的路径',
   'rename.target': '新名称',
   'move.target': '新路径',
@@ -283,7 +285,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'more.label': '所有操作',
   'more.copyPath': '复制路径',
   'more.copyPaths': '复制这些路径',
-  'more.pathsCopied': ({ n }) => `已复制 ${count(n)} 个路径`,
+  'more.pathsCopied': ({ n }) => `已复制 ${formatInteger(n)} 个路径`,
   'more.more': '更多',
   'more.cleanup': '清理残留…',
   'more.copyName': '复制名称',

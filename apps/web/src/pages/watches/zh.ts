@@ -1,11 +1,13 @@
 import type { Message } from '../../shared/i18n/message.ts';
-import { count } from '../../shared/i18n/plural.ts';
+import { formatInteger } from '../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: 'Watch',
   heading: ({ n, watches }) =>
-    n === 0 ? '各成员均未报告数据 watch。' : `${count(n)} 个会话共注册了 ${count(watches)} 个 watch。`,
+    n === 0
+      ? '各成员均未报告数据 watch。'
+      : `${formatInteger(n)} 个会话共注册了 ${formatInteger(watches)} 个 watch。`,
   reading: '正在查询各成员…',
   readAt: ({ age }) => `${age}读取`,
   again: '刷新',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count, plural } from '../i18n/plural.ts';
+import { formatInteger, plural } from '../i18n/plural.ts';
 import { SPAN_EN } from '../i18n/span-text.ts';
 import { createTexts, type TranslateArea } from '../i18n/texts.ts';
 
@@ -128,12 +128,12 @@ export const en = {
   'seen.mixed': ({ n }) => `${plural(n, 'change', 'changes')} in \0`,
   'seen.rest': ({ n }) =>
     `${plural(n, 'further change', 'further changes')} anywhere in the tree, too many to list`,
-  subtreeDeleted: ({ n }) => `\0 deleted, with at least ${count(n)} descendants`,
+  subtreeDeleted: ({ n }) => `\0 deleted, with at least ${formatInteger(n)} descendants`,
   roleTaken: ({ name }) => `Client ${name} won the election at \0`,
   'roleTaken.masked': 'A client (name masked) won the election at \0',
   joined: ({ name }) => `${name} registered in \0`,
   left: ({ name }) => `${name} is no longer registered in \0`,
-  times: ({ n, span }) => `${count(n)} times in ${span}`,
+  times: ({ n, span }) => `${formatInteger(n)} times in ${span}`,
   viaVivarium: ({ action }) => `${action} via Vivarium`,
   'roleTaken.expired': 'the previous winner’s session expired',
   'roleTaken.closed': 'the previous winner closed its session',
@@ -167,7 +167,7 @@ export const en = {
   binary: 'The data is not text.',
   empty: '0 bytes',
   deletedBelow: 'Descendants also deleted',
-  othersBelow: ({ n }) => `and ${count(n)} more`,
+  othersBelow: ({ n }) => `and ${formatInteger(n)} more`,
   justBefore: 'Preceding writes of this session',
   openTree: ({ time }) => `Open tree at ${time}`,
   allOf: 'All writes of this session',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count, plural } from '../i18n/plural.ts';
+import { formatInteger, plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -25,7 +25,8 @@ export const en = {
   'rule.outstanding': ({ time, limit }) => `More than ${limit} outstanding requests for ${time}`,
   'rule.fsync': ({ time, limit }) => `Average fsync time stays above ${limit} ms for ${time}`,
   'rule.open-files': ({ time, limit }) => `More than ${limit} % of the file descriptors in use for ${time}`,
-  'rule.lag': ({ time, limit }) => `A member is more than ${count(limit)} transactions behind for ${time}`,
+  'rule.lag': ({ time, limit }) =>
+    `A member is more than ${formatInteger(limit)} transactions behind for ${time}`,
   'rule.znodes': ({ limit }) => `The number of znodes grows by more than ${limit} % in a day`,
   'rule.certificate': ({ limit }) => `A certificate expires in less than ${limit} days`,
   'rule.audit': 'The audit log cannot be written',
@@ -35,12 +36,12 @@ export const en = {
   'alert.two-leaders': ({ value }) => `${value} members claim to be leader`,
   'alert.member-silent': ({ about }) => `${about} does not answer`,
   'alert.leader-changes': ({ value }) => `${value} elections in 10 min`,
-  'alert.outstanding': ({ about, value }) => `${about} has ${count(value)} outstanding requests`,
+  'alert.outstanding': ({ about, value }) => `${about} has ${formatInteger(value)} outstanding requests`,
   'alert.fsync': ({ about, value }) =>
-    `${about} takes ${count(value)} ms to write its transaction log to disk`,
+    `${about} takes ${formatInteger(value)} ms to write its transaction log to disk`,
   'alert.open-files': ({ about, value }) => `${about} uses ${value} % of its file descriptors`,
-  'alert.lag': ({ about, value }) => `${about} is ${count(value)} transactions behind the leader`,
-  'alert.znodes': ({ value }) => `The number of znodes grew by ${count(value)} % in a day`,
+  'alert.lag': ({ about, value }) => `${about} is ${formatInteger(value)} transactions behind the leader`,
+  'alert.znodes': ({ value }) => `The number of znodes grew by ${formatInteger(value)} % in a day`,
   'alert.certificate': ({ about, value }) =>
     Number(value) < 0
       ? `The certificate of ${about} has expired`

@@ -1,5 +1,5 @@
 import type { Message } from '../i18n/message.ts';
-import { count } from '../i18n/plural.ts';
+import { formatInteger } from '../i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -25,7 +25,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'rule.outstanding': ({ time, limit }) => `排队请求超过 ${limit} 个，持续 ${time}`,
   'rule.fsync': ({ time, limit }) => `平均 fsync 耗时超过 ${limit} 毫秒，持续 ${time}`,
   'rule.open-files': ({ time, limit }) => `文件描述符使用率超过 ${limit} %，持续 ${time}`,
-  'rule.lag': ({ time, limit }) => `成员落后超过 ${count(limit)} 个事务，持续 ${time}`,
+  'rule.lag': ({ time, limit }) => `成员落后超过 ${formatInteger(limit)} 个事务，持续 ${time}`,
   'rule.znodes': ({ limit }) => `znode 数一天内增长超过 ${limit} %`,
   'rule.certificate': ({ limit }) => `证书有效期不足 ${limit} 天`,
   'rule.audit': '审计日志无法写入',
@@ -35,11 +35,11 @@ export const zh: Record<keyof typeof en, Message> = {
   'alert.two-leaders': ({ value }) => `${value} 个成员都自称 leader`,
   'alert.member-silent': ({ about }) => `${about} 无应答`,
   'alert.leader-changes': ({ value }) => `10 分钟内发生了 ${value} 次选举`,
-  'alert.outstanding': ({ about, value }) => `${about} 有 ${count(value)} 个请求在排队`,
-  'alert.fsync': ({ about, value }) => `${about} 将事务日志写入磁盘需要 ${count(value)} 毫秒`,
+  'alert.outstanding': ({ about, value }) => `${about} 有 ${formatInteger(value)} 个请求在排队`,
+  'alert.fsync': ({ about, value }) => `${about} 将事务日志写入磁盘需要 ${formatInteger(value)} 毫秒`,
   'alert.open-files': ({ about, value }) => `${about} 已使用 ${value} % 的文件描述符`,
-  'alert.lag': ({ about, value }) => `${about} 落后 leader ${count(value)} 个事务`,
-  'alert.znodes': ({ value }) => `znode 数一天内增长了 ${count(value)} %`,
+  'alert.lag': ({ about, value }) => `${about} 落后 leader ${formatInteger(value)} 个事务`,
+  'alert.znodes': ({ value }) => `znode 数一天内增长了 ${formatInteger(value)} %`,
   'alert.certificate': ({ about, value }) =>
     Number(value) < 0 ? `${about} 的证书已过期` : `${about} 的证书将在 ${value} 天后到期`,
   'alert.audit': '审计日志无法写入，因此 Vivarium 拒绝所有写入',

@@ -1,5 +1,5 @@
 import type { Message } from '../i18n/message.ts';
-import { count } from '../i18n/plural.ts';
+import { formatInteger } from '../i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -13,7 +13,7 @@ export const zh: Record<keyof typeof en, Message> = {
   opened: '最近打开',
   find: '按名称、主机或标签查找集群',
   needAttention: '需要处理',
-  attentionCount: ({ n }) => `${count(n)} 个需要处理`,
+  attentionCount: ({ n }) => `${formatInteger(n)} 个需要处理`,
   well: '未发现问题',
   here: '当前集群',
   noneFound: '没有匹配的集群。',
@@ -45,7 +45,7 @@ export const zh: Record<keyof typeof en, Message> = {
 
   'why.silent': ({ names }) => `${names} 无应答。`,
   'why.electing': ({ names }) => `${names} 正在尝试选举 leader。`,
-  'why.clients': ({ n }) => `${count(n)} 个客户端无法读写。`,
+  'why.clients': ({ n }) => `${formatInteger(n)} 个客户端无法读写。`,
   'why.unknown': '无法确定客户端能否读写。',
   'why.split': '各服务器的数据相互独立。',
   'why.quorum': ({ n, all }) => `多数派由 ${n}/${all} 个投票成员维持。`,
@@ -57,6 +57,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'short.findings': ({ n }) => `${n} 个问题`,
   'short.checking': '正在检查',
   'short.split': '不是同一个集群',
-  'short.silent': ({ n }) => `${count(n)} 个成员无应答`,
+  'short.silent': ({ n }) => `${formatInteger(n)} 个成员无应答`,
   'short.standalone': '单机',
 };

@@ -1,5 +1,5 @@
 import type { Message } from '../i18n/message.ts';
-import { count } from '../i18n/plural.ts';
+import { formatInteger } from '../i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -28,7 +28,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'own.longer': '再延长 15 分钟',
   'unlock.title': '解锁写入 15 分钟',
   'unlock.until': ({ time }) => `写入仅对你解锁，至 ${time}。`,
-  'unlock.clients': ({ n }) => `此集群现有 ${count(n)} 个连接，其中包括 Vivarium 自己的连接。`,
+  'unlock.clients': ({ n }) => `此集群现有 ${formatInteger(n)} 个连接，其中包括 Vivarium 自己的连接。`,
   'unlock.reason': ({ n }) => `原因（会记入审计日志，至少 ${n} 个字符）`,
   'unlock.ticket': '工单号（可不填）',
   'unlock.name': ({ name }) => `输入 ${name} 以确认`,

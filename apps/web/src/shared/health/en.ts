@@ -1,12 +1,13 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count, plural } from '../i18n/plural.ts';
+import { formatInteger, plural } from '../i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../i18n/texts.ts';
 
 export const en = {
   'state.now': ({ n }) => `${plural(n, 'problem needs', 'problems need')} action now.`,
   'state.soon': ({ n }) => `${plural(n, 'problem needs', 'problems need')} action soon.`,
   'state.healthy': 'Healthy.',
-  'state.partial': ({ n, all }) => `No problem found in ${count(n)} of ${plural(all, 'check', 'checks')}.`,
+  'state.partial': ({ n, all }) =>
+    `No problem found in ${formatInteger(n)} of ${plural(all, 'check', 'checks')}.`,
   'state.checking': 'Checking…',
   'state.unknown': 'Could not check: no member answers.',
   'state.unconfirmed': 'Health is not confirmed.',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count, plural } from '../i18n/plural.ts';
+import { formatInteger, plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -18,7 +18,7 @@ export const en = {
   'mute.unitDone': ({ unit }) => `Muted for ${unit}`,
   'mute.by': ({ who, time, reason }) => `Muted by ${who} until ${time}: ${reason}`,
   'mute.some': ({ names, by }) => `Also affected: ${names}. ${by}`,
-  'mute.many': ({ names, n, by }) => `Also affected: ${names} and ${count(n)} more. ${by}`,
+  'mute.many': ({ names, n, by }) => `Also affected: ${names} and ${formatInteger(n)} more. ${by}`,
   unmute: 'Unmute',
   'unmute.done': 'Finding unmuted',
 } satisfies Catalogue;

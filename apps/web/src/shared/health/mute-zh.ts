@@ -1,5 +1,5 @@
 import type { Message } from '../i18n/message.ts';
-import { count } from '../i18n/plural.ts';
+import { formatInteger } from '../i18n/plural.ts';
 import type { en } from './mute-en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -11,14 +11,14 @@ export const zh: Record<keyof typeof en, Message> = {
   'mute.period': '时长',
   'mute.units': '范围',
   'mute.allUnits': '目前受影响的全部',
-  'mute.hours': ({ n }) => `${count(n)} 小时`,
-  'mute.days': ({ n }) => `${count(n)} 天`,
+  'mute.hours': ({ n }) => `${formatInteger(n)} 小时`,
+  'mute.days': ({ n }) => `${formatInteger(n)} 天`,
   'mute.submit': '静默',
   'mute.done': '问题已静默',
   'mute.unitDone': ({ unit }) => `已静默 ${unit}`,
   'mute.by': ({ who, time, reason }) => `由 ${who} 静默至 ${time}：${reason}`,
   'mute.some': ({ names, by }) => `同样受影响：${names}。已${by}`,
-  'mute.many': ({ names, n, by }) => `同样受影响：${names} 及另外 ${count(n)} 个。已${by}`,
+  'mute.many': ({ names, n, by }) => `同样受影响：${names} 及另外 ${formatInteger(n)} 个。已${by}`,
   unmute: '取消静默',
   'unmute.done': '已取消静默',
 };

@@ -1,12 +1,13 @@
 import type { Message } from '../i18n/message.ts';
-import { count } from '../i18n/plural.ts';
+import { formatInteger } from '../i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
-  'state.now': ({ n }) => `${count(n)} 个问题需要立即处理。`,
-  'state.soon': ({ n }) => `${count(n)} 个问题需要尽早处理。`,
+  'state.now': ({ n }) => `${formatInteger(n)} 个问题需要立即处理。`,
+  'state.soon': ({ n }) => `${formatInteger(n)} 个问题需要尽早处理。`,
   'state.healthy': '状态良好。',
-  'state.partial': ({ n, all }) => `${count(all)} 项检查中，已完成的 ${count(n)} 项未发现问题。`,
+  'state.partial': ({ n, all }) =>
+    `${formatInteger(all)} 项检查中，已完成的 ${formatInteger(n)} 项未发现问题。`,
   'state.checking': '正在检查…',
   'state.unknown': '无法检查：没有成员应答。',
   'state.unconfirmed': '尚不能确认状态良好。',

@@ -1,11 +1,11 @@
 import { formatCount } from './format.ts';
 
 /** Formats a number with separators: `1,234`. Chinese uses the same format. */
-export function count(n: unknown): string {
+export function formatInteger(n: unknown): string {
   return formatCount(Number(n ?? 0));
 }
 
 /** Formats a number with its noun: `1 znode`, `1,234 znodes`. */
 export function plural(n: unknown, one: string, other: string): string {
-  return `${count(n)} ${Number(n) === 1 ? one : other}`;
+  return `${formatInteger(n)} ${Number(n) === 1 ? one : other}`;
 }

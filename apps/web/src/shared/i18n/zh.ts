@@ -1,7 +1,7 @@
 import { stateClause, zhStates } from '@vivarium/timeline';
 import type { en } from './en.ts';
 import type { Message } from './message.ts';
-import { count } from './plural.ts';
+import { formatInteger } from './plural.ts';
 import { stateMessages } from './state-messages.ts';
 
 /** 简体中文。znode、zxid、leader、watch 等术语保留英文；session 为“会话”，ephemeral node 为“临时节点”。 */
@@ -127,7 +127,7 @@ export const zh = {
   ...stateMessages(zhStates),
   'members.are.isolated': ({ names, n }) => `${names} ${Number(n) === 1 ? '' : '均'}已隔离`,
 
-  'tree.children': ({ n }) => `${count(n)} 个子节点`,
+  'tree.children': ({ n }) => `${formatInteger(n)} 个子节点`,
 
   'kind.persistent': '持久节点',
   'kind.ephemeral': '临时节点',
@@ -160,12 +160,12 @@ export const zh = {
   'event.sessionLost': '仪表盘的 ZooKeeper 会话已丢失',
   'event.changesMissed': '可能漏掉了变更，正在重新读取节点',
 
-  'event.eventsThinned': ({ n }) => `该秒内另有 ${count(n)} 个 znode 变更未列出`,
+  'event.eventsThinned': ({ n }) => `该秒内另有 ${formatInteger(n)} 个 znode 变更未列出`,
 
   'timeline.label': '最近的事务',
   'timeline.look': '事务历史。方向键移动，Shift 选择范围，Esc 回到实时。',
   'timeline.openActivity': '在“活动”页打开',
-  'timeline.txns': ({ n }) => `${count(n)} 个事务`,
+  'timeline.txns': ({ n }) => `${formatInteger(n)} 个事务`,
   'timeline.noTxn': '没有事务',
   'timeline.noAnswer': '无数据（写入中断，或未观测）',
   'timeline.fault': ({ id }) => `故障切换 ${id}：打开记录`,
@@ -175,7 +175,7 @@ export const zh = {
   'timeline.each': ({ ms }) => `每格 ${ms}`,
   'timeline.resolution': ({ command, ms }) => `每 ${ms} 用 ${command} 轮询一次各成员`,
   'timeline.reads': ({ ms }) => `Vivarium 每 ${ms} 读取一次各成员最新的 zxid`,
-  'timeline.peak': ({ n, ms }) => `峰值 ${ms} 内 ${count(n)} 个事务`,
+  'timeline.peak': ({ n, ms }) => `峰值 ${ms} 内 ${formatInteger(n)} 个事务`,
   'timeline.epoch': ({ epoch }) => `epoch ${epoch}`,
   'timeline.quiet': '此时间窗内还没有事务。',
 
@@ -214,8 +214,8 @@ export const zh = {
   'motion.resume': '恢复动画',
   'motion.reduced': '系统已设置为减少动画，因此成员之间的消息只显示计数，不播放动画',
   'members.title': '成员',
-  'member.znodes': ({ n }) => `${count(n)} 个 znode`,
-  'member.connections': ({ n }) => `${count(n)} 个连接（含 Vivarium 自己的）`,
+  'member.znodes': ({ n }) => `${formatInteger(n)} 个 znode`,
+  'member.connections': ({ n }) => `${formatInteger(n)} 个连接（含 Vivarium 自己的）`,
   'members.copy': '复制状态',
   'members.copied': '所有成员的状态已复制',
   'member.and': ({ others, last }) => `${others} 和 ${last}`,
@@ -259,7 +259,7 @@ export const zh = {
   'failover.lanes': '每个成员一条泳道，横轴为时间',
   'failover.back': '后退一个事件',
   'failover.forward': '前进一个事件',
-  'failover.allVotes': ({ n }) => `全部 ${count(n)} 个事件`,
+  'failover.allVotes': ({ n }) => `全部 ${formatInteger(n)} 个事件`,
   'cause.started': () => '集群启动',
   'cause.killed': ({ name }) => `${name} 被终止`,
   'cause.paused': ({ name }) => `${name} 被暂停`,
@@ -304,7 +304,8 @@ export const zh = {
       : `${member} 认可 ${leader} 为 leader，第 ${round} 轮`,
   'mark.epochProposed': ({ member, epoch }) => `${member} 提议 epoch ${epoch}`,
   'mark.epochAccepted': ({ member, epoch }) => `${member} 接受 epoch ${epoch}`,
-  'mark.syncing': ({ member, learner, how, n }) => `${member} 以 ${how} 同步 ${learner}，${count(n)} 个事务`,
+  'mark.syncing': ({ member, learner, how, n }) =>
+    `${member} 以 ${how} 同步 ${learner}，${formatInteger(n)} 个事务`,
   'mark.syncingSnap': ({ member, learner }) => `${member} 向 ${learner} 发送快照（SNAP）`,
   'mark.synced': ({ member, learner }) => `${learner} 已与 ${member} 同步`,
   'mark.learnerLost': ({ member, learner, cause }) => `${member} 与 ${learner} 的连接断开：${cause}`,
@@ -357,7 +358,7 @@ export const zh = {
   'between.sentences': '',
   'action.cancel': '取消',
   'action.close': '关闭',
-  'unit.bytes': ({ n }) => `${count(n)} 字节`,
+  'unit.bytes': ({ n }) => `${formatInteger(n)} 字节`,
   'age.days': ({ n }) => `${n} 天前`,
   'age.hours': ({ n }) => `${n} 小时前`,
   'age.minutes': ({ n }) => `${n} 分钟前`,

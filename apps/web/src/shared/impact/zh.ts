@@ -1,5 +1,5 @@
 import type { Message } from '../i18n/message.ts';
-import { count } from '../i18n/plural.ts';
+import { formatInteger } from '../i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -8,7 +8,7 @@ export const zh: Record<keyof typeof en, Message> = {
   failed: 'Vivarium 无法确定是否有应用在使用它。',
   'failed.why': '因此按正在使用处理。',
   below: ({ name, root }) => `其中包含位于 ${root} 的 ${name}。`,
-  more: ({ n, names }) => `对应用还有 ${count(n)} 项影响${names ? `：${names}` : ''}。`,
+  more: ({ n, names }) => `对应用还有 ${formatInteger(n)} 项影响${names ? `：${names}` : ''}。`,
   safe: '此操作是安全的。',
   command: ({ name }) => `建议改用 ${name} 自己的命令：`,
   type: ({ name }) => `输入 ${name} 以确认`,

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count, plural } from '../i18n/plural.ts';
+import { formatInteger, plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -89,10 +89,11 @@ export const en = {
   'says.changedLater': ({ n }) =>
     `${plural(n, 'znode has', 'znodes have')} changed again since that write, and ${Number(n) === 1 ? 'was' : 'were'} left alone.`,
   'counters.start': ({ n }) => `Restore ${plural(n, 'sequence counter', 'sequence counters')}`,
-  of: ({ done, total }) => `${count(done)} of ${count(total)}`,
+  of: ({ done, total }) => `${formatInteger(done)} of ${formatInteger(total)}`,
   so: ({ done }) => `${plural(done, 'znode', 'znodes')} so far`,
   processed: ({ done }) => plural(done, 'znode', 'znodes'),
-  'processed.of': ({ done, total }) => `stopped after ${count(done)} of ${plural(total, 'znode', 'znodes')}`,
+  'processed.of': ({ done, total }) =>
+    `stopped after ${formatInteger(done)} of ${plural(total, 'znode', 'znodes')}`,
   rate: ({ n }) => `${Number(n).toLocaleString('en', { maximumFractionDigits: 0 })} znodes/s`,
   left: ({ s }) => `about ${s} s left`,
   took: ({ s }) => `took ${s} s`,
@@ -147,7 +148,7 @@ export const en = {
   'alone.do': 'Write without approval',
   cancel: 'Cancel',
   'cancel.delete': ({ done, total }) =>
-    `${count(done)} of ${count(total)} deleted. If you cancel, the rest is not deleted.`,
+    `${formatInteger(done)} of ${formatInteger(total)} deleted. If you cancel, the rest is not deleted.`,
   'cancel.copy': 'If you cancel, the copies made so far remain.',
   'cancel.move':
     'If you cancel, the copies made so far remain. So do the originals that are not deleted yet.',
@@ -163,7 +164,7 @@ export const en = {
   'resume.title': 'Resume this job?',
   'resume.where': ({ connection }) => `Ensemble: ${connection}`,
   'resume.rest': ({ done, total }) =>
-    `${count(done)} of ${count(total)} znodes are done. The job continues with the rest.`,
+    `${formatInteger(done)} of ${formatInteger(total)} znodes are done. The job continues with the rest.`,
   'resume.some': ({ done }) =>
     `${plural(done, 'znode is', 'znodes are')} done. The job continues with the rest.`,
   keep: 'Not now',
@@ -173,7 +174,8 @@ export const en = {
   result: 'Result',
   'items.noMatch': 'Nothing matches.',
   'items.none': 'The list is empty.',
-  'items.cut': ({ shown, all }) => `Only ${count(shown)} of the ${count(all)} results are listed.`,
+  'items.cut': ({ shown, all }) =>
+    `Only ${formatInteger(shown)} of the ${formatInteger(all)} results are listed.`,
   'items.label': 'Results of the job',
   'items.masked': 'the value is masked',
   'items.notCompared': 'the value is masked, so it was not compared',
@@ -288,7 +290,7 @@ export const en = {
   'row.inherits': 'gets its parent’s ACL',
   'row.container': 'container',
   'row.ephemeral': 'ephemeral',
-  'row.counter': ({ n }) => `next sequence number ${count(n)}`,
+  'row.counter': ({ n }) => `next sequence number ${formatInteger(n)}`,
   'row.line': ({ n }) => `line ${n}`,
   'row.whole': ({ n }) => `Show the whole difference (${plural(n, 'line', 'lines')})`,
   'row.data.old': 'old data',
@@ -338,7 +340,7 @@ export const en = {
   'why.skipped': 'ephemeral; only its session can create it',
   'why.ephemeral': 'ephemeral; only its session can create it',
   'why.owned': ({ owner }) => `ephemeral; belongs to session ${owner}`,
-  'why.countersLost': ({ n }) => `its sequence counter is not raised to ${count(n)}`,
+  'why.countersLost': ({ n }) => `its sequence counter is not raised to ${formatInteger(n)}`,
   'since.BADVERSION': 'changed meanwhile',
   'since.RECREATED': 'deleted and created again meanwhile',
   'since.NODEEXISTS': 'created meanwhile',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count } from '../i18n/plural.ts';
+import { formatInteger } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -9,7 +9,7 @@ export const en = {
   facts: ({ day, age }) => `${day}, ${age}, read-only`,
   'backup.title': ({ time }) => `Backup of ${time}`,
   'backup.inexact': ({ day, age }) => `${day}, ${age}, read-only, not of one moment`,
-  'backup.comparing': ({ n }) => `${count(n)} live znodes read for the comparison`,
+  'backup.comparing': ({ n }) => `${formatInteger(n)} live znodes read for the comparison`,
   'backup.gone': 'This backup does not exist; it may have been deleted',
   'backup.failed': 'This backup cannot be opened',
   readOnly: 'read-only',

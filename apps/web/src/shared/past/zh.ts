@@ -1,5 +1,5 @@
 import type { Message } from '../i18n/message.ts';
-import { count } from '../i18n/plural.ts';
+import { formatInteger } from '../i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -9,7 +9,7 @@ export const zh: Record<keyof typeof en, Message> = {
   facts: ({ day, age }) => `${day}，${age}，只读`,
   'backup.title': ({ time }) => `${time} 的备份`,
   'backup.inexact': ({ day, age }) => `${day}，${age}，只读，不是同一时刻的状态`,
-  'backup.comparing': ({ n }) => `为了比较，已读取 ${count(n)} 个当前的 znode`,
+  'backup.comparing': ({ n }) => `为了比较，已读取 ${formatInteger(n)} 个当前的 znode`,
   'backup.gone': '此备份不存在，可能已被删除',
   'backup.failed': '无法打开此备份',
   readOnly: '只读',

@@ -1,12 +1,12 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count, plural } from '../i18n/plural.ts';
+import { formatInteger, plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   title: 'Undo this change?',
   writes: ({ n }) =>
     `The undo makes ${plural(n, 'write', 'writes')}. It skips znodes that have changed since.`,
-  more: ({ n }) => `Only the first ${count(n)} are listed.`,
+  more: ({ n }) => `Only the first ${formatInteger(n)} are listed.`,
   steps: 'Writes of the undo',
   op: 'Write',
   path: 'Path',
@@ -25,11 +25,11 @@ export const en = {
   'loss.kinds.undo':
     'An undo creates persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), containers and TTL nodes keep their kind.',
   'loss.counters.plan': ({ n, max }) =>
-    `The sequence counter of ${plural(n, 'parent', 'parents')} will not be restored, because it would have to rise by more than ${count(max)}.`,
+    `The sequence counter of ${plural(n, 'parent', 'parents')} will not be restored, because it would have to rise by more than ${formatInteger(max)}.`,
   'loss.counters.undo': ({ n, max }) =>
-    `An undo will not restore the sequence counter of ${plural(n, 'parent', 'parents')}, because it would have to rise by more than ${count(max)}.`,
+    `An undo will not restore the sequence counter of ${plural(n, 'parent', 'parents')}, because it would have to rise by more than ${formatInteger(max)}.`,
   'loss.counters.result': ({ n, max }) =>
-    `The sequence counter of ${plural(n, 'parent', 'parents')} was not restored, because it would have to rise by more than ${count(max)}.`,
+    `The sequence counter of ${plural(n, 'parent', 'parents')} was not restored, because it would have to rise by more than ${formatInteger(max)}.`,
   'loss.counters.effect':
     'New sequential znodes there repeat old numbers: they sort first, or fail with NodeExists. Check that the application tolerates this before it writes there.',
   'values.reading': 'Reading the values…',

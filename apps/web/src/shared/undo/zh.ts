@@ -1,32 +1,32 @@
 import type { Message } from '../i18n/message.ts';
-import { count } from '../i18n/plural.ts';
+import { formatInteger } from '../i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: '撤销此操作？',
-  writes: ({ n }) => `撤销需要 ${count(n)} 次写入，此后有变化的节点会被跳过。`,
-  more: ({ n }) => `仅列出前 ${count(n)} 项。`,
+  writes: ({ n }) => `撤销需要 ${formatInteger(n)} 次写入，此后有变化的节点会被跳过。`,
+  more: ({ n }) => `仅列出前 ${formatInteger(n)} 项。`,
   steps: '撤销要执行的写入',
   op: '操作',
   path: '路径',
   expects: '期望版本',
-  wider: ({ n }) => `权限将放宽：${count(n)} 个节点恢复后的 ACL 比现在更宽松。`,
+  wider: ({ n }) => `权限将放宽：${formatInteger(n)} 个节点恢复后的 ACL 比现在更宽松。`,
   'step.wider': '（ACL 更宽松）',
   final: '此次撤销涉及的数据太大，执行后无法再撤销。',
   missingParents: '以下父节点已不存在，需先创建，其下的节点才能恢复：',
   restoredParents: '以下父节点已不存在，撤销时会一并恢复：',
   lostParents: '撤销还会创建以下缺失的父节点，但不含数据。完成后请检查它们的 ACL：',
-  'loss.containers': ({ n }) => `${count(n)} 个节点下有临时节点或顺序节点，可能是容器节点。`,
+  'loss.containers': ({ n }) => `${formatInteger(n)} 个节点下有临时节点或顺序节点，可能是容器节点。`,
   'loss.kinds':
     '副本是持久节点，变空后 ZooKeeper 不会自动删除。开启 tap（见“设置”）后，容器节点和 TTL 节点的类型会保持不变。',
   'loss.kinds.undo':
     '撤销会将其恢复为持久节点，变空后 ZooKeeper 不会自动删除。开启 tap（见“设置”）后，容器节点和 TTL 节点的类型会保持不变。',
   'loss.counters.plan': ({ n, max }) =>
-    `${count(n)} 个父节点的顺序计数器不会恢复，因为需要增加的值超过 ${count(max)}。`,
+    `${formatInteger(n)} 个父节点的顺序计数器不会恢复，因为需要增加的值超过 ${formatInteger(max)}。`,
   'loss.counters.undo': ({ n, max }) =>
-    `撤销不会恢复 ${count(n)} 个父节点的顺序计数器，因为需要增加的值超过 ${count(max)}。`,
+    `撤销不会恢复 ${formatInteger(n)} 个父节点的顺序计数器，因为需要增加的值超过 ${formatInteger(max)}。`,
   'loss.counters.result': ({ n, max }) =>
-    `${count(n)} 个父节点的顺序计数器未恢复，因为需要增加的值超过 ${count(max)}。`,
+    `${formatInteger(n)} 个父节点的顺序计数器未恢复，因为需要增加的值超过 ${formatInteger(max)}。`,
   'loss.counters.effect':
     '在其下新建的顺序节点会重复使用旧序号：排在旧节点之前，或因 NodeExists 而失败。请在应用写入前确认它能接受这种情况。',
   'values.reading': '正在读取…',

@@ -1,10 +1,10 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count } from '../../../shared/i18n/plural.ts';
+import { formatInteger } from '../../../shared/i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../../../shared/i18n/texts.ts';
 
 export const en = {
   title: 'Needs attention',
-  all: ({ n }) => (Number(n) === 1 ? 'Open Health' : `All ${count(n)} in Health`),
+  all: ({ n }) => (Number(n) === 1 ? 'Open Health' : `All ${formatInteger(n)} in Health`),
   todo: 'What to do',
   'outage.start': ({ names }) => `Start ${names}`,
   'outage.start.some': ({ n, names }) => `Start ${n} of ${names}`,

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import { ChevronRight, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
-import { count } from '../../../shared/i18n/plural.ts';
+import { formatInteger } from '../../../shared/i18n/plural.ts';
 import { shortPath } from '../../../shared/path.ts';
 import { pageOf } from '../describe.ts';
 import { useOverviewTexts } from '../en.ts';
@@ -21,7 +21,8 @@ export const BranchLabel = memo(
   function BranchLabel({ branch, isTroubled }: { readonly branch: Branch; readonly isTroubled: boolean }) {
     const t = useOverviewTexts();
     const { kind, label, isOpen, isEphemeral } = branch;
-    if (kind === 'more') return <span className={css.aside}>{t('others', { n: count(branch.count) })}</span>;
+    if (kind === 'more')
+      return <span className={css.aside}>{t('others', { n: formatInteger(branch.count) })}</span>;
     if (kind === 'denied' || kind === 'failed') return <span className={css.aside}>{t(kind)}</span>;
     return (
       <>
@@ -32,7 +33,7 @@ export const BranchLabel = memo(
         )}
         <span className="cut">{isOpen ? shortPath(label, CHARS_MAX) : label}</span>
         {kind === 'group' ? (
-          <span className={css.times}>×{count(branch.count)}</span>
+          <span className={css.times}>×{formatInteger(branch.count)}</span>
         ) : (
           <Folded branch={branch} />
         )}
@@ -78,7 +79,7 @@ function Folded({ branch }: { readonly branch: Branch }) {
   if (branch.isOpen || !canOpen(branch)) return null;
   return (
     <span className={css.folded}>
-      {count(branch.count)}
+      {formatInteger(branch.count)}
       <ChevronRight size={11} aria-hidden="true" />
     </span>
   );

@@ -1,13 +1,14 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count, plural } from '../../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../shared/i18n/texts.ts';
 
 export const en = {
   busiest: 'Busiest',
   routine: 'Znode changes in the last minute',
-  'routine.created': ({ created, deleted }) => `${count(created)} created, ${count(deleted)} deleted`,
+  'routine.created': ({ created, deleted }) =>
+    `${formatInteger(created)} created, ${formatInteger(deleted)} deleted`,
   'routine.changed': ({ n }) => plural(n, 'change', 'changes'),
-  'routine.atLeast': ({ n }) => `at least ${count(n)}`,
+  'routine.atLeast': ({ n }) => `at least ${formatInteger(n)}`,
   list: 'Important events',
 } satisfies Catalogue;
 

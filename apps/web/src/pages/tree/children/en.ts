@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count, plural } from '../../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../../shared/i18n/span-text.ts';
 import { createTexts } from '../../../shared/i18n/texts.ts';
 
@@ -8,17 +8,17 @@ const znodes = (n: Parameters<typeof plural>[0]): string => plural(n, 'znode', '
 export const en = {
   ...SPAN_EN,
   loading: 'Reading the children…',
-  reading: ({ done, total }) => `Reading the children: ${count(done)} of ${count(total)}`,
+  reading: ({ done, total }) => `Reading the children: ${formatInteger(done)} of ${formatInteger(total)}`,
   unread: ({ n }) =>
-    `The table must read each of the ${count(n)} children from the ensemble. With the tap, it reads none.`,
-  readAll: ({ n }) => `Read ${count(n)} children`,
+    `The table must read each of the ${formatInteger(n)} children from the ensemble. With the tap, it reads none.`,
+  readAll: ({ n }) => `Read ${formatInteger(n)} children`,
   tooMany: ({ n, most }) =>
-    `This znode has ${count(n)} children; the table holds at most ${count(most)}. Use Search, or clean up by rule.`,
+    `This znode has ${formatInteger(n)} children; the table holds at most ${formatInteger(most)}. Use Search, or clean up by rule.`,
   'behind.names': ({ age }) => `Children listed ${age}`,
   'behind.values': ({ age }) => `Order and matches as of ${age}`,
   refresh: 'Refresh',
   total: ({ n }) => plural(n, 'child', 'children'),
-  matches: ({ n, total }) => `${count(n)} of ${count(total)} match`,
+  matches: ({ n, total }) => `${formatInteger(n)} of ${formatInteger(total)} match`,
   none: 'This znode has no children.',
   noMatch: ({ n }) => `Nothing matches among ${plural(n, 'child', 'children')}.`,
   clearFilters: 'Clear filters',
@@ -52,9 +52,9 @@ export const en = {
   'value.empty': 'empty',
   'value.binary': 'not text',
   'cell.label': ({ name }) => `Value of ${name}`,
-  'value.lines': ({ n }) => `${count(n)} lines`,
+  'value.lines': ({ n }) => `${formatInteger(n)} lines`,
   'value.line': ({ n }) => `line ${n}`,
-  'value.more': ({ n }) => `and ${count(n)} more`,
+  'value.more': ({ n }) => `and ${formatInteger(n)} more`,
   'cell.name': 'Press → to move to the value, or F2 to rename the znode.',
   'cell.readOnly': 'This tree is read-only.',
   'cell.deleted': 'This znode has been deleted.',
@@ -131,7 +131,7 @@ export const en = {
   commands:
     'If the replica or partition will never be used again, run this in ClickHouse. Replace db.table, if it appears, with the table’s name.',
   rate: 'Deletes per second',
-  'rate.range': ({ n }) => `Enter a whole number from 1 to ${count(n)}.`,
+  'rate.range': ({ n }) => `Enter a whole number from 1 to ${formatInteger(n)}.`,
   takes: ({ time }) =>
     `This runs as a job and takes ${time} or more. Cancelling it does not bring back the znodes that it has deleted.`,
   'takes.short': 'This runs as a short job.',

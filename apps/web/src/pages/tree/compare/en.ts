@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count, plural } from '../../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../shared/i18n/texts.ts';
 
 export const en = {
@@ -39,7 +39,7 @@ export const en = {
   'kind.note': 'The kinds differ (persistent, ephemeral, container or TTL). No write can change that.',
   gone: 'This znode exists on neither side now.',
   delete: 'Delete here…',
-  apply: ({ n }) => (n === 0 ? 'Apply here…' : `Apply ${count(n)} here…`),
+  apply: ({ n }) => (n === 0 ? 'Apply here…' : `Apply ${formatInteger(n)} here…`),
   'apply.title': ({ path }) => `Apply differences to ${path}`,
   'apply.note': ({ from, to }) =>
     `Copies the chosen znodes from ${from} to ${to}, and overwrites those that differ. Deletes nothing.`,

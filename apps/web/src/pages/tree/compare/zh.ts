@@ -1,5 +1,5 @@
 import type { Message } from '../../../shared/i18n/message.ts';
-import { count } from '../../../shared/i18n/plural.ts';
+import { formatInteger } from '../../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -16,7 +16,7 @@ export const zh: Record<keyof typeof en, Message> = {
   equal: '没有差异。',
   all: '全选可应用的差异',
   choose: ({ path }) => `选择 ${path}`,
-  nodes: ({ n }) => `${count(n)} 个 znode`,
+  nodes: ({ n }) => `${formatInteger(n)} 个 znode`,
   'aspect.data': '数据',
   'aspect.acl': 'ACL',
   'aspect.counter': '计数器',
@@ -39,7 +39,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'kind.note': '节点类型不同（持久、临时、容器或 TTL），写操作无法改变类型。',
   gone: '该 znode 现在两侧都不存在。',
   delete: '在本侧删除…',
-  apply: ({ n }) => (n === 0 ? '应用到本侧…' : `应用 ${count(n)} 项到本侧…`),
+  apply: ({ n }) => (n === 0 ? '应用到本侧…' : `应用 ${formatInteger(n)} 项到本侧…`),
   'apply.title': ({ path }) => `将差异应用到 ${path}`,
   'apply.note': ({ from, to }) =>
     `把选中的 znode 从 ${from} 复制到 ${to}，并覆盖不同的节点。不会删除任何节点。`,
@@ -47,7 +47,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'apply.again': '重新对比',
   'apply.write': '应用',
   'apply.nothing': '所选内容不会带来任何更改。',
-  'apply.done': ({ n }) => `已写入 ${count(n)} 个 znode`,
+  'apply.done': ({ n }) => `已写入 ${formatInteger(n)} 个 znode`,
   'column.what': '差异',
   'column.aspects': '详情',
 };

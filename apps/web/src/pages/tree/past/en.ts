@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count, plural } from '../../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../../shared/i18n/span-text.ts';
 import { createTexts } from '../../../shared/i18n/texts.ts';
 
@@ -25,9 +25,9 @@ export const en = {
   'backup.inexact': ({ zxid }) =>
     `Clients kept writing while this backup was made, starting at zxid ${zxid}. Related znodes may therefore not match each other.`,
   'restore.subtree': 'Restore with all descendants…',
-  removed: ({ n }) => `${count(n)} removed`,
-  changed: ({ n }) => `${count(n)} changed`,
-  added: ({ n }) => `${count(n)} added`,
+  removed: ({ n }) => `${formatInteger(n)} removed`,
+  changed: ({ n }) => `${formatInteger(n)} changed`,
+  added: ({ n }) => `${formatInteger(n)} added`,
   node: 'Znode',
   'node.version': ({ version, age }) => `version ${version}, written ${age} before the time shown`,
   'node.parts': 'Znode details',
@@ -68,7 +68,7 @@ export const en = {
   'dialog.stay': 'Znodes that were created since then are kept.',
   'dialog.anew': 'Deleted znodes come back with version 0.',
   'dialog.then': 'At that time',
-  'dialog.type': ({ name, n }) => `Type ${name} to restore ${count(n)} znodes`,
+  'dialog.type': ({ name, n }) => `Type ${name} to restore ${formatInteger(n)} znodes`,
   'dialog.submit': ({ n }) => `Restore ${plural(n, 'znode', 'znodes')}`,
   'dialog.done': ({ n, path }) => `Restored ${plural(n, 'znode', 'znodes')} at ${path}`,
   'tree.caption@files': 'earlier state, compared with the last',

@@ -1,5 +1,5 @@
 import type { Message } from '../../../shared/i18n/message.ts';
-import { count } from '../../../shared/i18n/plural.ts';
+import { formatInteger } from '../../../shared/i18n/plural.ts';
 import { SPAN_ZH } from '../../../shared/i18n/span-text.ts';
 import type { en } from './en.ts';
 
@@ -25,9 +25,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'backup.inexact': ({ zxid }) =>
     `此备份从 zxid ${zxid} 开始读取，其间客户端仍在写入，相互关联的 znode 可能不一致。`,
   'restore.subtree': '连同所有下级节点恢复…',
-  removed: ({ n }) => `删除 ${count(n)}`,
-  changed: ({ n }) => `更改 ${count(n)}`,
-  added: ({ n }) => `新增 ${count(n)}`,
+  removed: ({ n }) => `删除 ${formatInteger(n)}`,
+  changed: ({ n }) => `更改 ${formatInteger(n)}`,
+  added: ({ n }) => `新增 ${formatInteger(n)}`,
   node: 'Znode',
   'node.version': ({ version, age }) => `版本 ${version}，写入于所示时刻的 ${age}前`,
   'node.parts': 'Znode 详情',
@@ -45,19 +45,19 @@ export const zh: Record<keyof typeof en, Message> = {
   'now.wasNull': '数据已从没有数据（null）变为空数据。',
   'now.wasEmpty': '数据已从空数据变为没有数据（null）。',
   'restore.one': '恢复此版本…',
-  'restore.below': ({ n }) => `连同其下 ${count(n)} 个节点一起恢复…`,
-  'restore.tree': ({ name, n }) => `恢复 ${name} 及其下 ${count(n)} 个节点…`,
+  'restore.below': ({ n }) => `连同其下 ${formatInteger(n)} 个节点一起恢复…`,
+  'restore.tree': ({ name, n }) => `恢复 ${name} 及其下 ${formatInteger(n)} 个节点…`,
   'restore.only': '只恢复此 znode…',
   'restore.ephemeral': '临时节点属于其会话，无法恢复。',
   'since.title': '此后的更改',
   'since.in': ({ path }) => `${path} 之内`,
   'since.nothing': '此子树没有更改。',
-  'since.removedWith': ({ n }) => `连同其下 ${count(n)} 个节点一起被删除`,
+  'since.removedWith': ({ n }) => `连同其下 ${formatInteger(n)} 个节点一起被删除`,
   'since.removedOne': '已删除',
-  'since.addedWith': ({ n }) => `连同其下 ${count(n)} 个节点一起被创建`,
+  'since.addedWith': ({ n }) => `连同其下 ${formatInteger(n)} 个节点一起被创建`,
   'since.addedOne': '已创建',
   'since.changedOne': '已更改',
-  'since.more': ({ n }) => `另有 ${count(n)} 处更改`,
+  'since.more': ({ n }) => `另有 ${formatInteger(n)} 处更改`,
   'since.cut': '更改太多，无法全部计数。',
   'since.activity': '在活动中查看',
   'dialog.title': ({ path, time }) => `将 ${path} 恢复为 ${time} 时的状态`,
@@ -68,9 +68,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'dialog.stay': '此后创建的 znode 会保留。',
   'dialog.anew': '已删除的 znode 恢复后版本为 0。',
   'dialog.then': '当时',
-  'dialog.type': ({ name, n }) => `输入 ${name} 以恢复 ${count(n)} 个 znode`,
-  'dialog.submit': ({ n }) => `恢复 ${count(n)} 个 znode`,
-  'dialog.done': ({ n, path }) => `已在 ${path} 恢复 ${count(n)} 个 znode`,
+  'dialog.type': ({ name, n }) => `输入 ${name} 以恢复 ${formatInteger(n)} 个 znode`,
+  'dialog.submit': ({ n }) => `恢复 ${formatInteger(n)} 个 znode`,
+  'dialog.done': ({ n, path }) => `已在 ${path} 恢复 ${formatInteger(n)} 个 znode`,
   'tree.caption@files': '较早的状态，与最后状态对比',
   'tree.now@files': '最后状态',
   'node.openLive@files': '在最后状态中打开',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count, plural } from '../../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../shared/i18n/texts.ts';
 
 export const en = {
@@ -34,7 +34,7 @@ export const en = {
   searching: 'Searching…',
   opensPath: 'Press Enter to open this path',
   'names.all': ({ n }) => (n === 0 ? 'No name matches' : plural(n, 'name matches', 'names match')),
-  'names.first': ({ n, total }) => `${count(total)} names match, ${count(n)} shown`,
+  'names.first': ({ n, total }) => `${formatInteger(total)} names match, ${formatInteger(n)} shown`,
   'names.atLeast': ({ n }) => `${plural(n, 'name', 'names')} found so far`,
   'names.partly': 'Only a part of this large tree was searched. Press Enter to search all of it.',
   valuesToo: 'Search values too',

@@ -1,5 +1,5 @@
 import type { Message } from '../../../shared/i18n/message.ts';
-import { count } from '../../../shared/i18n/plural.ts';
+import { formatInteger } from '../../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -32,20 +32,20 @@ export const zh: Record<keyof typeof en, Message> = {
   atLeast: '请选择搜索内容：节点名称、节点数据或两者。',
   searching: '正在搜索…',
   opensPath: '按 Enter 打开此路径',
-  'names.all': ({ n }) => (n === 0 ? '没有匹配的名称' : `${count(n)} 个名称匹配`),
-  'names.first': ({ n, total }) => `${count(total)} 个名称匹配，显示 ${count(n)} 个`,
-  'names.atLeast': ({ n }) => `目前找到 ${count(n)} 个名称`,
+  'names.all': ({ n }) => (n === 0 ? '没有匹配的名称' : `${formatInteger(n)} 个名称匹配`),
+  'names.first': ({ n, total }) => `${formatInteger(total)} 个名称匹配，显示 ${formatInteger(n)} 个`,
+  'names.atLeast': ({ n }) => `目前找到 ${formatInteger(n)} 个名称`,
   'names.partly': '节点太多，只搜索了一部分。按 Enter 可搜索整棵树。',
   valuesToo: '同时搜索值',
-  'values.reading': ({ n }) => `正在搜索…已读取 ${count(n)} 个节点`,
-  'values.all': ({ n }) => (n === 0 ? '没有匹配的名称或值' : `${count(n)} 个节点的名称或值匹配`),
-  'values.atLeast': ({ n }) => `至少 ${count(n)} 个匹配项`,
-  'values.hidden': ({ n }) => `有 ${count(n)} 个节点无权读取，未能搜索。`,
+  'values.reading': ({ n }) => `正在搜索…已读取 ${formatInteger(n)} 个节点`,
+  'values.all': ({ n }) => (n === 0 ? '没有匹配的名称或值' : `${formatInteger(n)} 个节点的名称或值匹配`),
+  'values.atLeast': ({ n }) => `至少 ${formatInteger(n)} 个匹配项`,
+  'values.hidden': ({ n }) => `有 ${formatInteger(n)} 个节点无权读取，未能搜索。`,
   onlyIn: ({ path }) => `仅限 ${path}`,
   advanced: '高级搜索',
-  listed: ({ n }) => `${count(n)} 个节点`,
+  listed: ({ n }) => `${formatInteger(n)} 个节点`,
   path: '路径',
-  edited: ({ n }) => (n === 0 ? '' : `（另有 ${count(n)} 行修改后不再匹配）`),
+  edited: ({ n }) => (n === 0 ? '' : `（另有 ${formatInteger(n)} 行修改后不再匹配）`),
   below: ({ path }) => (path === '/' ? '' : `，都在 ${path} 下`),
   menu: '对结果的操作',
   back: '返回结果',

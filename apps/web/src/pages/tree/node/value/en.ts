@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../../shared/i18n/message.ts';
-import { count, plural } from '../../../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../../shared/i18n/texts.ts';
 import { en as dataTexts } from '../../../../shared/values/en.ts';
 
@@ -71,7 +71,7 @@ export const en = {
   'file.typed': 'Clear the typed data first.',
   'file.chosen': ({ name, size }) => `Data: the file ${name}, ${plural(size, 'byte', 'bytes')}`,
   'file.large': ({ name, size, limit }) =>
-    `${name} was not loaded: it has ${count(size)} bytes, and Vivarium writes at most ${count(limit)}.`,
+    `${name} was not loaded: it has ${formatInteger(size)} bytes, and Vivarium writes at most ${formatInteger(limit)}.`,
   'file.unreadable': ({ name }) => `${name} was not loaded: the browser could not read it.`,
   'file.same': ({ name }) => `The znode already has exactly the content of ${name}.`,
   'draft.first': 'Save or discard your changes first.',

@@ -1,5 +1,5 @@
 import type { Message } from '../../../../shared/i18n/message.ts';
-import { count } from '../../../../shared/i18n/plural.ts';
+import { formatInteger } from '../../../../shared/i18n/plural.ts';
 import { zh as dataTexts } from '../../../../shared/values/zh.ts';
 import type { en } from './en.ts';
 
@@ -59,9 +59,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'file.save': '下载',
   'file.remove': '移除文件',
   'file.typed': '请先清空已输入的数据。',
-  'file.chosen': ({ name, size }) => `数据：文件 ${name}，${count(size)} 字节`,
+  'file.chosen': ({ name, size }) => `数据：文件 ${name}，${formatInteger(size)} 字节`,
   'file.large': ({ name, size, limit }) =>
-    `未载入 ${name}：文件有 ${count(size)} 字节，而 Vivarium 最多写入 ${count(limit)} 字节。`,
+    `未载入 ${name}：文件有 ${formatInteger(size)} 字节，而 Vivarium 最多写入 ${formatInteger(limit)} 字节。`,
   'file.unreadable': ({ name }) => `未载入 ${name}：浏览器无法读取该文件。`,
   'file.same': ({ name }) => `此 znode 的数据已与 ${name} 完全相同。`,
   'draft.first': '请先保存或放弃你的修改。',
