@@ -12,7 +12,7 @@ import type { ReactNode } from 'react';
 import { onTestFinished, vi } from 'vitest';
 import { savingDrafts } from '../src/pages/tree/save/save-state.ts';
 import { createQueryClient } from '../src/shared/api/query-client.ts';
-import { changes } from '../src/shared/stores/changes.ts';
+import { changeEmitter } from '../src/shared/stores/changes.ts';
 import { releaseClosedNodes } from '../src/shared/stores/node-query.ts';
 import { type StreamState, streamStore } from '../src/shared/stores/stream-store.ts';
 import { toast } from '../src/shared/ui/toast.ts';
@@ -71,7 +71,7 @@ export class PageBench {
       cleanup();
       this.queries.clear();
       // With no view left, this empties the store of znodes.
-      changes.emit({ kind: 'reread' });
+      changeEmitter.emit({ kind: 'reread' });
       savingDrafts.set(new Map());
       streamStore.set(initial);
       toast.set(null);

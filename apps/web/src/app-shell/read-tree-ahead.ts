@@ -1,5 +1,5 @@
 import type { QueryClient } from '@tanstack/react-query';
-import { changes } from '../shared/stores/changes.ts';
+import { changeEmitter } from '../shared/stores/changes.ts';
 import { readNodeAhead } from '../shared/stores/node-query.ts';
 import type { TreeStore } from '../shared/stores/tree-store.ts';
 import { validateTreeSearch } from '../shared/url/tree-search.ts';
@@ -15,7 +15,7 @@ export function readTreeAhead(queries: QueryClient, tree: TreeStore): void {
   const release = readNodeAhead(queries, path);
   void tree.reveal(path);
   void router.loadRouteChunk(router.routesByPath['/c/$conn/tree']);
-  const stops = [release, changes.onMissed(stop), router.subscribe('onRendered', stop)];
+  const stops = [release, changeEmitter.onMissed(stop), router.subscribe('onRendered', stop)];
   function stop(): void {
     for (const each of stops) each();
   }

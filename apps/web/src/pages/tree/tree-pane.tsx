@@ -7,7 +7,7 @@ import { type MessageKey, useTranslate } from '../../shared/i18n/language.ts';
 import { lineageOf } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useStore } from '../../shared/store.ts';
-import { changes } from '../../shared/stores/changes.ts';
+import { changeEmitter } from '../../shared/stores/changes.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { treeLocation } from '../../shared/stores/tree-location.ts';
@@ -127,7 +127,7 @@ function TreeMenu() {
     ...expand,
     { id: 'collapse', text: tNode('tree.collapse'), run: collapse },
     ...(sourceHas('changes')
-      ? [{ id: 'refresh', text: tNode('tree.refresh'), run: () => changes.emit({ kind: 'reread' }) }]
+      ? [{ id: 'refresh', text: tNode('tree.refresh'), run: () => changeEmitter.emit({ kind: 'reread' }) }]
       : []),
     ...SORTS.map((sort) => ({
       id: sort,

@@ -1,6 +1,6 @@
 import type { LinkCounts } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
-import { changes } from '../stores/changes.ts';
+import { changeEmitter } from '../stores/changes.ts';
 import type { Size } from '../ui/use-size.ts';
 import {
   type Box,
@@ -109,7 +109,7 @@ function useLinkRates(): readonly LinkRate[] {
   const [rates, setRates] = useState<readonly LinkRate[]>([]);
   useEffect(() => {
     let silence: ReturnType<typeof setTimeout> | undefined;
-    const stop = changes.on('links', ({ links }) => {
+    const stop = changeEmitter.on('links', ({ links }) => {
       clearTimeout(silence);
       setRates(ratesOf(links));
       // The server reports nothing while the links are idle, so clear the rates after a timeout.

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslate } from '../i18n/language.ts';
-import { changes } from '../stores/changes.ts';
+import { changeEmitter } from '../stores/changes.ts';
 import { useNowMs } from '../stores/clock.ts';
 import type { Size } from '../ui/use-size.ts';
 import { drawParticles, type Palette } from './draw-particles.ts';
@@ -103,7 +103,7 @@ function useMessages(field: ParticleField, members: readonly RingMember[]): void
       if (document.visibilityState === 'hidden') field.drop();
     };
     document.addEventListener('visibilitychange', hidden);
-    const stopCounts = changes.on('links', ({ links }) => {
+    const stopCounts = changeEmitter.on('links', ({ links }) => {
       if (document.visibilityState === 'hidden') return;
       const nowMs = performance.now();
       for (const pair of links.pairs) {
@@ -119,7 +119,7 @@ function useMessages(field: ParticleField, members: readonly RingMember[]): void
         }
       }
     });
-    const stopVotes = changes.on('failoverMarks', ({ marks }) => {
+    const stopVotes = changeEmitter.on('failoverMarks', ({ marks }) => {
       if (document.visibilityState === 'hidden') return;
       const nowMs = performance.now();
       for (const mark of marks) {

@@ -10,7 +10,7 @@ const listenersOfAll = new Set<(change: Change) => void>();
  * Delivers changes from the WebSocket to components that draw them directly. The changes bypass React state, so that
  * frequent changes do not re-render the page.
  */
-export const changes = {
+export const changeEmitter = {
   emit(change: Change): void {
     for (const listener of listeners.get(change.kind) ?? []) listener(change);
     for (const listener of listenersOfAll) listener(change);
@@ -29,6 +29,6 @@ export const changes = {
   },
   /** Subscribes to the notice that changes may have been missed, after which listeners must reload their data. */
   onMissed(reread: () => void): () => void {
-    return changes.on('reread', () => reread());
+    return changeEmitter.on('reread', () => reread());
   },
 };

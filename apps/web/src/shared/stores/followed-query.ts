@@ -2,7 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import type { Change } from '@vivarium/contract';
 import { useEffect, useEffectEvent } from 'react';
 import { hashOf, type QueryOf, rereadQuery } from '../api/query-client.ts';
-import { changes } from './changes.ts';
+import { changeEmitter } from './changes.ts';
 import { useZnodeView } from './znode-view.ts';
 
 /** Shortest time between two reads of an outdated result, ms. */
@@ -52,7 +52,7 @@ export function useFollowedQuery<Result>(
     apply();
     if (cached.state.fetchStatus === 'fetching') cached.fetch().then(apply, apply);
   });
-  useEffect(() => changes.onAny((change) => onChange(change)), []);
+  useEffect(() => changeEmitter.onAny((change) => onChange(change)), []);
   // The next reader must not take a result for current that nobody has followed.
   useEffect(() => () => queries.getQueryCache().get(hash)?.invalidate(), [queries, hash]);
 }

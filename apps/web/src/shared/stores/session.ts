@@ -2,7 +2,7 @@ import type { PageMessage, ServerMessage, Since } from '@vivarium/contract';
 import { HEARTBEAT_MS } from '@vivarium/contract';
 import { fetchTicket, probeForTicket, streamAddress } from '../api/sign-in.ts';
 import { ApiFault } from '../http/fault.ts';
-import { changes } from './changes.ts';
+import { changeEmitter } from './changes.ts';
 import { FIGURES_MS, isMotionPaused, onMotion } from './motion.ts';
 import { foldMessage, streamStore } from './stream-store.ts';
 import { type Subscription, subscriptionOf } from './subscription.ts';
@@ -177,10 +177,10 @@ export class StreamSession {
     if (message.type === 'reset') this.#stream = message.stream;
     this.#since = { stream: this.#stream, seq: message.seq };
     this.#servedAt = null;
-    if (message.type === 'batch') for (const change of message.changes) changes.emit(change);
+    if (message.type === 'batch') for (const change of message.changes) changeEmitter.emit(change);
     if (message.type !== 'reset') return;
     if (message.missed === undefined) this.#untold &&= { seq: message.seq };
-    for (const change of message.missed ?? [{ kind: 'reread' }]) changes.emit(change);
+    for (const change of message.missed ?? [{ kind: 'reread' }]) changeEmitter.emit(change);
   }
 
   #lost(isStarting = false): void {

@@ -2,7 +2,7 @@ import { type Query, useQueryClient } from '@tanstack/react-query';
 import type { Change } from '@vivarium/contract';
 import { useEffect, useEffectEvent } from 'react';
 import { cachedQuery, hashOf, type KeyedQuery } from '../api/query-client.ts';
-import { changes } from './changes.ts';
+import { changeEmitter } from './changes.ts';
 import { streamStore } from './stream-store.ts';
 import { ZnodeView } from './znode-view.ts';
 
@@ -74,9 +74,9 @@ export class SummaryView {
     this.#view.show({});
     document.addEventListener('visibilitychange', this.#schedule);
     this.#unsubscribe = [
-      ...NEWS.map((kind) => changes.on(kind, (change) => this.#notice(isUrgent(change)))),
+      ...NEWS.map((kind) => changeEmitter.on(kind, (change) => this.#notice(isUrgent(change)))),
       // The outline also changes while its rates of writes fall, which is no news.
-      changes.on('outline', (change) => isUrgent(change) && this.#notice(true)),
+      changeEmitter.on('outline', (change) => isUrgent(change) && this.#notice(true)),
       () => document.removeEventListener('visibilitychange', this.#schedule),
       () => this.#view.hide(),
     ];

@@ -1,6 +1,6 @@
 import { scope } from '../http/address.ts';
 import { createStore } from '../store.ts';
-import { changes } from './changes.ts';
+import { changeEmitter } from './changes.ts';
 import { drafts } from './drafts.ts';
 
 /** The server has a different build of the page than the one that runs here. */
@@ -11,7 +11,7 @@ export const isOutdated = createStore(false);
  * restarted with another version.
  */
 export function watchVersion(): void {
-  changes.onMissed(() => void isNewerServed());
+  changeEmitter.onMissed(() => void isNewerServed());
 }
 
 /**

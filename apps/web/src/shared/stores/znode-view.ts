@@ -1,7 +1,7 @@
 import type { Change } from '@vivarium/contract';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { createStore } from '../store.ts';
-import { changes } from './changes.ts';
+import { changeEmitter } from './changes.ts';
 import { ReloadQueue } from './reload-queue.ts';
 
 export type ZnodeChangeMessage = Extract<Change, { kind: 'znode' }>;
@@ -46,8 +46,8 @@ export class ZnodeView {
     const before = shownByView.get().get(this);
     if (before === undefined)
       this.#unsubscribe = [
-        changes.on('znode', (change) => this.#handlers().onChange?.(change)),
-        changes.onMissed(() => this.restart()),
+        changeEmitter.on('znode', (change) => this.#handlers().onChange?.(change)),
+        changeEmitter.onMissed(() => this.restart()),
       ];
     if (JSON.stringify(before) !== JSON.stringify(shown))
       shownByView.set(new Map(shownByView.get()).set(this, shown));

@@ -2,7 +2,7 @@ import type { NodeView, StatView } from '@vivarium/contract';
 import { useSyncExternalStore } from 'react';
 import { bytesOfText } from '../http/bytes.ts';
 import { isNewerStat } from '../zxid.ts';
-import { changes } from './changes.ts';
+import { changeEmitter } from './changes.ts';
 import { streamStore } from './stream-store.ts';
 import { shownByView, type ZnodeChangeMessage } from './znode-view.ts';
 
@@ -52,8 +52,8 @@ export class ZnodeStore {
   /** Returns a store that follows the stream. A view of the past uses one that does not. */
   static following(): ZnodeStore {
     const store = new ZnodeStore();
-    changes.on('znode', (change) => store.#receive(change));
-    changes.onMissed(() => store.#invalidate());
+    changeEmitter.on('znode', (change) => store.#receive(change));
+    changeEmitter.onMissed(() => store.#invalidate());
     shownByView.subscribe(() => {
       const views = [...shownByView.get().values()];
       store.#followed = new Set(

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo } from 'react';
 import { nodesByNameQuery } from '../api/tree.ts';
 import { isWithin, pathMatcher } from '../path.ts';
-import { changes } from '../stores/changes.ts';
+import { changeEmitter } from '../stores/changes.ts';
 import { useZnodeView } from '../stores/znode-view.ts';
 import { useDebounced } from './use-debounced.ts';
 
@@ -50,7 +50,7 @@ export function useNodeSearch(name: string, under = '/'): FoundNodes {
   );
   useEffect(
     () =>
-      changes.on('event', ({ event: { what, path } }) => {
+      changeEmitter.on('event', ({ event: { what, path } }) => {
         if (what === 'eventsThinned') void view.reload('busy');
         else if (what !== 'znodeChanged' && path !== null && matches(path)) void view.reload();
       }),

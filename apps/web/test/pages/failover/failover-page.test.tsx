@@ -8,7 +8,7 @@ import { ElectionCost } from '../../../src/pages/failover/election-cost.tsx';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
 import { EnsemblePane } from '../../../src/pages/overview/ensemble-pane.tsx';
 import { formatTime } from '../../../src/shared/i18n/format.ts';
-import { changes } from '../../../src/shared/stores/changes.ts';
+import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { pauseMotion } from '../../../src/shared/stores/motion.ts';
 import { PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
 import { ensemble, lost, member } from '../ensemble/members.ts';
@@ -281,7 +281,7 @@ describe('the page Failover', () => {
     }
     const mark = { n: 6, tMs: 333, member: 3, kind: 'established', epoch: 7 } as const;
     bench.answers['/ensemble/failover'] = () => ({ ...view, marks: [...view.marks, mark] });
-    act(() => changes.emit({ kind: 'failoverMarks', id: summary.id, marks: [mark] }));
+    act(() => changeEmitter.emit({ kind: 'failoverMarks', id: summary.id, marks: [mark] }));
     await settle();
     expect(rowsOf('What happened').at(-1)).toContain('+333 ms');
   });

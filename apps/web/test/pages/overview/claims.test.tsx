@@ -8,7 +8,7 @@ import { Pace } from '../../../src/pages/overview/pace.tsx';
 import { isUnreadable, treeStateOf } from '../../../src/pages/overview/tree-state.ts';
 import { useDrawnApplications } from '../../../src/shared/applications/use-applications.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
-import { changes } from '../../../src/shared/stores/changes.ts';
+import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { PageBench } from '../../page-bench.tsx';
 
@@ -77,7 +77,7 @@ it('fetches the applications again when brokers are drawn, but not when a lock c
       { path: '/locks', ephemerals: waiting },
     ];
     fetched.mockClear();
-    changes.emit({ kind: 'outline', outline: { applications } as OutlineView });
+    changeEmitter.emit({ kind: 'outline', outline: { applications } as OutlineView });
     await act(() => vi.advanceTimersByTimeAsync(2_000));
     return fetched.mock.calls.length;
   };

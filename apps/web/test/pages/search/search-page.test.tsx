@@ -4,7 +4,7 @@ import { act, fireEvent, screen } from '@testing-library/react';
 import type { EventView, JobView } from '@vivarium/contract';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SearchPage } from '../../../src/pages/tree/search/search-page.tsx';
-import { changes } from '../../../src/shared/stores/changes.ts';
+import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { searchOfFilter } from '../../../src/shared/url/search-search.ts';
 import { button, fill, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
 import { heldJob } from '../../shared/jobs/held-job.ts';
@@ -153,8 +153,8 @@ describe('the results', () => {
     return bench;
   }
 
-  async function emit(...news: Parameters<typeof changes.emit>[0][]): Promise<void> {
-    act(() => news.forEach(changes.emit));
+  async function emit(...news: Parameters<typeof changeEmitter.emit>[0][]): Promise<void> {
+    act(() => news.forEach(changeEmitter.emit));
     await settle();
   }
 

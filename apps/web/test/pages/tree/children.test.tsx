@@ -11,7 +11,7 @@ import { SaveBar } from '../../../src/pages/tree/save/save-bar.tsx';
 import { selected } from '../../../src/pages/tree/selection/selected.ts';
 import { NOTHING, withRows } from '../../../src/pages/tree/selection/selection.ts';
 import { SelectionBar } from '../../../src/pages/tree/selection/selection-bar.tsx';
-import { changes } from '../../../src/shared/stores/changes.ts';
+import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { drafts, edited } from '../../../src/shared/stores/drafts.ts';
 import { keptToasts, toast } from '../../../src/shared/ui/toast.ts';
 import { button, fill, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
@@ -91,15 +91,15 @@ it('the table of children follows changed values, deleted znodes and new listing
       ['/a/b', 'newer'],
       ['/other/b', 'foreign'],
     ] as const)
-      changes.emit({ kind: 'znode', change: 'stat', path, stat, text });
-    changes.emit({ kind: 'znode', change: 'stat', path: '/a/c', stat: null });
+      changeEmitter.emit({ kind: 'znode', change: 'stat', path, stat, text });
+    changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/a/c', stat: null });
   });
   expect([row('b')?.textContent, row('c')?.dataset.deleted]).toEqual([
     expect.stringMatching(/^bnewer5 \w+0/),
     'true',
   ]);
   list('l2', [rowOf('e', 'new')]);
-  changes.emit({ kind: 'listing', path: '/a' });
+  changeEmitter.emit({ kind: 'listing', path: '/a' });
   await settle();
   await settle();
   expect([textOf('children-count'), row('b'), row('e')?.textContent]).toEqual([
@@ -171,7 +171,9 @@ function edit(name: string, text: string): void {
 }
 
 const store = (path: string, text: string, version: number) =>
-  act(() => changes.emit({ kind: 'znode', change: 'stat', path, stat: nodeOf(text, version).stat, text }));
+  act(() =>
+    changeEmitter.emit({ kind: 'znode', change: 'stat', path, stat: nodeOf(text, version).stat, text }),
+  );
 
 async function save(): Promise<void> {
   bench.answers['/bulk/edit-plan'] = () => finishedJob('editPlan', { change: 2 });
@@ -251,7 +253,7 @@ it.each<[string, () => void, string]>([
     'a value is masked',
     () => {
       drafts.set('/a/d', OFF_SCREEN);
-      changes.emit({
+      changeEmitter.emit({
         kind: 'znode',
         change: 'stat',
         path: '/a/d',
@@ -366,7 +368,7 @@ it.each(
     const steps = ['on', 'one', 'ones'].map((text) => () => fill('Value of b', text));
     const stat = what === 'Changed' ? nodeOf('theirs', 4).stat : null;
     steps.splice(keys, 0, () =>
-      act(() => changes.emit({ kind: 'znode', change: 'stat', path: '/a/b', stat })),
+      act(() => changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/a/b', stat })),
     );
     for (const step of steps) step();
     expect(textOf('edits')).toContain('1 conflict');
@@ -388,7 +390,7 @@ it('all matches are ticked in the versions that matched, beside the ticks of ano
 it('an edit outlasts its znode, and a discard can be taken back', async () => {
   await showTable();
   edit('b', 'mine');
-  act(() => changes.emit({ kind: 'znode', change: 'stat', path: '/a/b', stat: null }));
+  act(() => changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/a/b', stat: null }));
   await press('Discard all');
   expect(textOf('edits')).toBeUndefined();
   act(() => toast.get()?.action?.run());

@@ -2,7 +2,7 @@
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import type { Change } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { changes } from '../../../src/shared/stores/changes.ts';
+import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { useFollowedQuery } from '../../../src/shared/stores/followed-query.ts';
 import { PageBench, settle, textOf } from '../../page-bench.tsx';
 
@@ -35,7 +35,7 @@ it.each(ORDERS)('a followed query ends with the newest state after: %s, %s, %s',
     if (report === undefined) responses.pop()?.();
     else {
       state += 'x';
-      changes.emit(report(state));
+      changeEmitter.emit(report(state));
     }
     await settle();
   }

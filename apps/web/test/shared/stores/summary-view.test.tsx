@@ -1,14 +1,14 @@
 // @vitest-environment happy-dom
 import type { EnsembleView, EventView } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { changes } from '../../../src/shared/stores/changes.ts';
+import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { SummaryView } from '../../../src/shared/stores/summary-view.ts';
 
 const read = vi.fn(async () => {});
 let stops: (() => void)[];
 
-const write = (path: string) => changes.emit({ kind: 'event', event: { path } as EventView });
+const write = (path: string) => changeEmitter.emit({ kind: 'event', event: { path } as EventView });
 const watchWith = (treeMeans: string) =>
   streamStore.set({ ...streamStore.get(), ensemble: { treeMeans } as EnsembleView });
 
@@ -47,7 +47,7 @@ it('reads a quiet summary once a minute for all its readers, and never after the
 it('reads a summary within a second of an urgent or a missed change, and at its interval after others', async () => {
   expect(await readsIn(60, () => write('/other'))).toBe(6);
   expect(await readsIn(1, () => write('/shown'))).toBe(1);
-  expect(await readsIn(1, () => changes.emit({ kind: 'reread' }))).toBe(1);
+  expect(await readsIn(1, () => changeEmitter.emit({ kind: 'reread' }))).toBe(1);
 });
 
 it.each([

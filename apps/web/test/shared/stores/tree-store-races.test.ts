@@ -5,7 +5,7 @@ import { runs } from '../../../../../e2e/harness/runs.ts';
 import * as treeApi from '../../../src/shared/api/tree.ts';
 import { ApiFault } from '../../../src/shared/http/fault.ts';
 import { nameOf, parentOf } from '../../../src/shared/path.ts';
-import { changes } from '../../../src/shared/stores/changes.ts';
+import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
 import type { ZnodeChangeMessage } from '../../../src/shared/stores/znode-view.ts';
 
@@ -81,7 +81,7 @@ class Server {
   }
 
   send(): void {
-    for (const news of this.#socket.splice(0)) changes.emit(news);
+    for (const news of this.#socket.splice(0)) changeEmitter.emit(news);
   }
 
   respond(): void {
@@ -173,7 +173,7 @@ it('ends with the stored tree, in whatever order events, stats and pages overtak
     } finally {
       store.stop();
       // The next tree is unrelated, so empty the store of znodes.
-      changes.emit({ kind: 'reread' });
+      changeEmitter.emit({ kind: 'reread' });
     }
   });
   await fc.assert(property, { numRuns: runs(300) });

@@ -2,7 +2,7 @@ import type { ChildrenPage, StatView } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import * as treeApi from '../../../src/shared/api/tree.ts';
 import { ApiFault } from '../../../src/shared/http/fault.ts';
-import { changes } from '../../../src/shared/stores/changes.ts';
+import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
 import { shownByView } from '../../../src/shared/stores/znode-view.ts';
 
@@ -38,7 +38,7 @@ beforeEach(() => {
 afterEach(() => {
   store.stop();
   // The next tree is unrelated, so empty the store of znodes.
-  changes.emit({ kind: 'reread' });
+  changeEmitter.emit({ kind: 'reread' });
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
 });
@@ -47,8 +47,8 @@ it('a child created while its folder loads keeps its stat', async () => {
   const read = pending();
   vi.spyOn(treeApi, 'fetchChildren').mockReturnValue(read.promise);
   const opened = store.open('/');
-  changes.emit({ kind: 'znode', change: 'created', path: '/worker', stat: null });
-  changes.emit({ kind: 'znode', change: 'stat', path: '/worker', stat });
+  changeEmitter.emit({ kind: 'znode', change: 'created', path: '/worker', stat: null });
+  changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/worker', stat });
   // Simulate a listing of the children that was read before `/worker` was created.
   read.resolve({ path: '/', stat, total: 0, rows: [], more: false, readAtMs: 0 });
   await opened;
@@ -59,7 +59,7 @@ it('a loaded stat is not replaced by an older one', async () => {
   const read = pending();
   vi.spyOn(treeApi, 'fetchChildren').mockReturnValue(read.promise);
   const opened = store.open('/');
-  changes.emit({ kind: 'znode', change: 'stat', path: '/worker', stat });
+  changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/worker', stat });
   const listed = { ...stat, version: 1, mzxid: '0x2' };
   read.resolve({
     path: '/',
@@ -79,8 +79,8 @@ it('a page of children that was read earlier does not undo newer stats', async (
   const opened = store.open('/');
   const folder = { ...stat, cversion: 1, numChildren: 2 };
   const child = { ...stat, version: 1 };
-  changes.emit({ kind: 'znode', change: 'stat', path: '/', stat: folder });
-  changes.emit({ kind: 'znode', change: 'stat', path: '/worker', stat: child });
+  changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/', stat: folder });
+  changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/worker', stat: child });
   read.resolve({ path: '/', stat, total: 1, rows: [{ name: 'worker', stat }], more: false, readAtMs: 0 });
   await opened;
   expect(store.model.rows()).toMatchObject([{ stat: folder }, { stat: child }]);
@@ -90,7 +90,7 @@ it('a change reaches all pages of a folder that are loading', async () => {
   const [first, second] = [pending(), pending()];
   vi.spyOn(treeApi, 'fetchChildren').mockReturnValueOnce(first.promise).mockReturnValueOnce(second.promise);
   const [opened, more] = [store.open('/'), store.more('/')];
-  changes.emit({ kind: 'znode', change: 'created', path: '/worker', stat: null });
+  changeEmitter.emit({ kind: 'znode', change: 'created', path: '/worker', stat: null });
   const empty = { path: '/', stat, total: 0, rows: [], more: false, readAtMs: 0 };
   second.resolve(empty);
   await more;
@@ -157,7 +157,7 @@ it('lists that were read ahead spare requests, and are not used after catching u
   store.readAhead(1);
   await store.open('/');
   const caughtUp = store.catchUp();
-  changes.emit({ kind: 'znode', change: 'created', path: '/c', stat: null });
+  changeEmitter.emit({ kind: 'znode', change: 'created', path: '/c', stat: null });
   await caughtUp;
   expect(store.model.node('/')?.names).toEqual(['a', 'b', 'c']);
   expect(single).not.toHaveBeenCalled();
@@ -222,7 +222,7 @@ it('refreshes the later pages of a folder whose children change faster than they
   await store.more('/');
   name = 'new';
   for (let events = 0; events < 20; events += 1) {
-    changes.emit({ kind: 'znode', change: 'children', path: '/', stat: null });
+    changeEmitter.emit({ kind: 'znode', change: 'children', path: '/', stat: null });
     await turn();
   }
   expect(store.model.node('/')?.names).toEqual(['a', 'new']);

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { hitOf, recordMatches } from '../../../src/pages/tree/search/hit.ts';
-import { changes } from '../../../src/shared/stores/changes.ts';
+import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { statOf } from '../../../src/shared/stores/loaded-node.ts';
 import { TreeModel } from '../../../src/shared/stores/tree-model.ts';
 import { type ZnodeChangeMessage, ZnodeView } from '../../../src/shared/stores/znode-view.ts';
@@ -11,7 +11,7 @@ const old = nodeOf('old');
 const { stat, data } = nodeOf('new', 4);
 const view = new ZnodeView(() => ({}));
 const send = (news: Partial<ZnodeChangeMessage>): void =>
-  changes.emit({ kind: 'znode', change: 'stat', path: '/a', stat, ...news });
+  changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/a', stat, ...news });
 const search = (requestedAt: number) =>
   recordMatches(
     znodes,
@@ -22,7 +22,7 @@ const search = (requestedAt: number) =>
 afterEach(() => {
   view.hide();
   znodes.releaseNode('/a');
-  changes.emit({ kind: 'reread' });
+  changeEmitter.emit({ kind: 'reread' });
 });
 
 it.each(['before', 'after'])(
@@ -54,7 +54,7 @@ it('does not revive a deleted znode with a late response', () => {
 it('accepts the lower version of a restored ensemble', () => {
   view.show({ focus: '/a' });
   send({ data });
-  changes.emit({ kind: 'reread' });
+  changeEmitter.emit({ kind: 'reread' });
   znodes.recordNode('/a', old, znodes.clock);
   expect([znodes.get('/a')?.stat, znodes.node('/a')]).toEqual([old.stat, old]);
 });

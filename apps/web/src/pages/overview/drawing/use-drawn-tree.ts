@@ -4,7 +4,7 @@ import { type RefObject, useEffect, useEffectEvent, useMemo, useState } from 're
 import { flushSync } from 'react-dom';
 import { lineageOf } from '../../../shared/path.ts';
 import { createStore, useStore } from '../../../shared/store.ts';
-import { changes } from '../../../shared/stores/changes.ts';
+import { changeEmitter } from '../../../shared/stores/changes.ts';
 import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { TreeStore } from '../../../shared/stores/tree-store.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
@@ -50,7 +50,7 @@ export function useDrawnTree(
   useEffect(() => {
     if (at !== null) return;
     const written = new Map<string, number>();
-    const stop = changes.on('znode', ({ path, change }) => {
+    const stop = changeEmitter.on('znode', ({ path, change }) => {
       if (change !== 'stat') written.set(path, performance.now());
     });
     let isDue = true;

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { nodeExists } from '../../../shared/api/tree.ts';
 import { absolute, isWithin, parentOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
-import { changes } from '../../../shared/stores/changes.ts';
+import { changeEmitter } from '../../../shared/stores/changes.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
@@ -42,7 +42,7 @@ export function ZnodeActions(props: ZnodeActionsProps) {
     else if (steppedTo.get() === props.open) steppedTo.set(null);
   }, [props.open]);
   useEffect(() => {
-    const stop = changes.on('znode', ({ change, path, stat, isDenied }) => {
+    const stop = changeEmitter.on('znode', ({ change, path, stat, isDenied }) => {
       const current = selected.get();
       const isGone = change === 'deleted' || (change === 'stat' && stat === null && !isDenied);
       if (isGone && current.picked.has(path))

@@ -10,7 +10,7 @@ import {
 } from '../../../shared/api/children.ts';
 import { ApiFault } from '../../../shared/http/fault.ts';
 import { nextPaint } from '../../../shared/next-paint.ts';
-import { changes } from '../../../shared/stores/changes.ts';
+import { changeEmitter } from '../../../shared/stores/changes.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
 
 /** Shortest time between two updates of the order and the counts, ms. The cells in view do not wait for them. */
@@ -86,7 +86,7 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
   // biome-ignore lint/correctness/useExhaustiveDependencies: another ACL may allow or deny the listing.
   useEffect(() => {
     void view.reload();
-    return changes.on('listing', (change) => change.path === path && void view.reload());
+    return changeEmitter.on('listing', (change) => change.path === path && void view.reload());
   }, [view, path, stat.aversion]);
   const ask = (what: 'all' | 'changes'): void => {
     requested.current = what;

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { authenticateMutation } from '../../../shared/api/identity.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
-import { changes } from '../../../shared/stores/changes.ts';
+import { changeEmitter } from '../../../shared/stores/changes.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -31,7 +31,7 @@ export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
       { scheme, auth: isDigest ? `${user}:${secret}` : secret },
       {
         onSuccess: ({ identities }) => {
-          changes.emit({ kind: 'reread' });
+          changeEmitter.emit({ kind: 'reread' });
           const who = identities?.map(({ scheme: by, id }) => `${by}:${id}`).join(', ') ?? scheme;
           showToast(t('auth.done', { who }));
           onClose();

@@ -7,7 +7,7 @@ import { protectingPrefix } from '../../../shared/guard/protecting.ts';
 import { faultOf } from '../../../shared/http/fault.ts';
 import { PLAN_WARNINGS, sumOf } from '../../../shared/jobs/plan-counts.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
-import { changes as stream } from '../../../shared/stores/changes.ts';
+import { changeEmitter as stream } from '../../../shared/stores/changes.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import { znodes } from '../../../shared/stores/znodes.ts';
 import type { PreparedChange, ValueWrite } from './prepare-change.ts';

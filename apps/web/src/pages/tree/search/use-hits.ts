@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { useJobItems } from '../../../shared/jobs/use-job.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
-import { changes } from '../../../shared/stores/changes.ts';
+import { changeEmitter } from '../../../shared/stores/changes.ts';
 import { edited } from '../../../shared/stores/drafts.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import type { Hit } from './hit.ts';
@@ -76,7 +76,7 @@ export function useHits({ job, search, inView, onAgain }: HitsOptions): Hits {
     setRun({ ...run, isRefreshing: true });
     onAgain();
   });
-  useEffect(() => changes.on('job', (change) => onJob(change.job)), []);
+  useEffect(() => changeEmitter.on('job', (change) => onJob(change.job)), []);
   const hasNewValues = hits.some(({ what, path }) => what === 'data' && found.get(path)?.what !== 'data');
   return {
     hits,

@@ -2,7 +2,7 @@ import type { EventView, SearchBody } from '@vivarium/contract';
 import { useEffect, useEffectEvent, useReducer, useState } from 'react';
 import { fetchMatches } from '../../../shared/api/tree.ts';
 import { isWithin } from '../../../shared/path.ts';
-import { changes } from '../../../shared/stores/changes.ts';
+import { changeEmitter } from '../../../shared/stores/changes.ts';
 import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
 import { ZnodeStore, znodes } from '../../../shared/stores/znodes.ts';
@@ -148,7 +148,7 @@ export function useMatches({
   useEffect(() => {
     // The job began before the page followed it.
     for (const event of streamStore.get().events) if (event.path !== null) onEvent(event);
-    return changes.on('event', ({ event }) => onEvent(event));
+    return changeEmitter.on('event', ({ event }) => onEvent(event));
   }, [key]);
   const unloadedPaths = search === null ? '' : inView.filter(isUnread).join('\n');
   // biome-ignore lint/correctness/useExhaustiveDependencies: another search may have the same rows.

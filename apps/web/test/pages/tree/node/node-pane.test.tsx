@@ -15,7 +15,7 @@ import { rememberView } from '../../../../src/pages/tree/node/value/chosen-views
 import { SaveBar } from '../../../../src/pages/tree/save/save-bar.tsx';
 import '../../../../src/pages/tree/save/save-review.tsx';
 import { invalidateNode } from '../../../../src/shared/api/tree.ts';
-import { changes } from '../../../../src/shared/stores/changes.ts';
+import { changeEmitter } from '../../../../src/shared/stores/changes.ts';
 import { type Draft, drafts } from '../../../../src/shared/stores/drafts.ts';
 import { cacheNode, nodeQuery } from '../../../../src/shared/stores/node-query.ts';
 import { type ZnodeChangeMessage, ZnodeView } from '../../../../src/shared/stores/znode-view.ts';
@@ -79,7 +79,7 @@ async function open(text: string, tab = 'data'): Promise<void> {
 /** Reports another client's write. */
 async function receive(node: NodeView): Promise<void> {
   cacheNode(bench.queries, '/a', node);
-  act(() => changes.emit({ kind: 'znode', change: 'stat', path: '/a', stat: node.stat }));
+  act(() => changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/a', stat: node.stat }));
   await settle();
 }
 
@@ -106,7 +106,7 @@ describe('a znode whose value a table has shown', () => {
   const { stat } = nodeOf('listed');
   const rows = new ZnodeView(() => ({}));
   const send = (news: Partial<ZnodeChangeMessage>): void =>
-    changes.emit({ kind: 'znode', change: 'stat', path: '/a', stat, ...news });
+    changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/a', stat, ...news });
 
   /** Opens it after `meanwhile`. Its own read stays unanswered. */
   async function openAfter(meanwhile: () => void, tab = 'data'): Promise<void> {
@@ -149,7 +149,7 @@ describe('a znode whose value a table has shown', () => {
     ['it is masked', () => send({ text: null, isMasked: true })],
     ['the value was cut', () => send({ text: 'list' })],
     ['its row has left the view', () => rows.hide()],
-    ['changes were missed', () => changes.emit({ kind: 'reread' })],
+    ['changes were missed', () => changeEmitter.emit({ kind: 'reread' })],
     ['the page is behind', () => report({ link: { state: 'stale' }, heardAtMs: 1 })],
     ['its ACL is asked for', ignore, 'acl'],
   ])('waits for its read if %s', async (_, meanwhile, tab) => {
@@ -275,7 +275,7 @@ describe('the editor of a znode', () => {
     bench.answers['/tree/node'] = () => refusal('NONODE');
     void invalidateNode(bench.queries, '/a');
     await settle();
-    act(() => changes.emit({ kind: 'znode', change: 'stat', path: '/a', stat: null }));
+    act(() => changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/a', stat: null }));
     await press('Save all');
     expect([shown(), button('Save').disabled]).toEqual(['mine', true]);
   });

@@ -2,7 +2,7 @@
 import type { NodeView, StatView } from '@vivarium/contract';
 import { expect, it, vi } from 'vitest';
 import { useLiveNode } from '../../../../src/pages/tree/node/use-live-node.ts';
-import { changes } from '../../../../src/shared/stores/changes.ts';
+import { changeEmitter } from '../../../../src/shared/stores/changes.ts';
 import { useNode } from '../../../../src/shared/stores/use-node.ts';
 import { PageBench, refusal, settle, textOf } from '../../../page-bench.tsx';
 
@@ -33,7 +33,7 @@ it.each([
   ['says nothing new', { stat }, 'first'],
 ])('the open znode is current after a message that %s', async (_, sent, shown) => {
   await open(node('first'));
-  changes.emit({ kind: 'znode', change: 'stat', path: '/a', ...sent });
+  changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/a', ...sent });
   await settle();
   expect(textOf('value')).toBe(shown);
 });
@@ -45,7 +45,7 @@ it('the open znode is read again if it is created while its first read is under 
       answer = resolve;
     }),
   );
-  changes.emit({ kind: 'znode', change: 'stat', path: '/a', stat });
+  changeEmitter.emit({ kind: 'znode', change: 'stat', path: '/a', stat });
   await settle();
   answer(refusal('NONODE'));
   await settle();
