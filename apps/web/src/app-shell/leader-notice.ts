@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
 import { useStore } from '../shared/store.ts';
-import { useShorten } from '../shared/stores/member-names.ts';
+import { useShortenNames } from '../shared/stores/member-names.ts';
 import { showsNoQuorum, streamStore } from '../shared/stores/stream-store.ts';
 import { titleNotice } from '../shared/ui/page-title.ts';
 import { notify } from './notifications.ts';
@@ -17,7 +17,7 @@ const SEEN_MS = 15_000;
  */
 export function useLeaderNotice(verdict: VerdictView | undefined): void {
   const t = useTranslate();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const leader = useRef<string | null>(null);
   const wasLost = useRef(false);
   const notice = useStore(titleNotice, (state) => state);

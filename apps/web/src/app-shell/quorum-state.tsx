@@ -5,7 +5,7 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { areVotersDisputed } from '../shared/member/appearance.ts';
 import { useIsOutageInHeading, useOutageSentence } from '../shared/member/outage-sentence.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
-import { useShorten } from '../shared/stores/member-names.ts';
+import { useShortenNames } from '../shared/stores/member-names.ts';
 import { isWhole, showsNoQuorum, useStream } from '../shared/stores/stream-store.ts';
 import { Glyph } from '../shared/ui/glyph.tsx';
 import css from './shell.module.css';
@@ -13,7 +13,7 @@ import css from './shell.module.css';
 /** Says in the top bar who leads, or who is missing from the quorum. Shows nothing above a past state. */
 export function QuorumState({ at }: { readonly at: string | null }) {
   const t = useTranslate();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const standing = useStream((state) => state.ensemble?.standing);
   const isLive = useStream((state) => state.link.state === 'live');
   const outage = useOutageSentence();

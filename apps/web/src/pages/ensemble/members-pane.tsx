@@ -14,7 +14,7 @@ import {
 import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { keeperRelease } from '../../shared/stores/keeper.ts';
-import { useShorten } from '../../shared/stores/member-names.ts';
+import { useShortenNames } from '../../shared/stores/member-names.ts';
 import { isBehind, useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
@@ -53,7 +53,7 @@ export interface MembersPaneProps {
 export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: MembersPaneProps) {
   const t = useTranslate();
   const tEnsemble = useEnsembleTexts();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const explain = useExplain();
   const { members, standing } = ensemble;
   const clients = useClientColumn(members);
@@ -148,7 +148,7 @@ interface MemberProps {
 /** Opens the member's details. Below the name is its place in the configuration. */
 function Name({ member, selected, onSelect }: MemberProps & Pick<MembersPaneProps, 'selected' | 'onSelect'>) {
   const t = useEnsembleTexts();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const { id, name, server = null, role, group, weight = 1 } = member;
   const isOpen = id === selected;
   const Chevron = isOpen ? ChevronDown : ChevronRight;

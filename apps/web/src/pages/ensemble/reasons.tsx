@@ -7,7 +7,7 @@ import { useProblems } from '../../shared/health/findings.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, nameOfMember } from '../../shared/member/appearance.ts';
-import { useShorten } from '../../shared/stores/member-names.ts';
+import { useShortenNames } from '../../shared/stores/member-names.ts';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { memberProblems, quorumSentence, reasonSentences } from './reason-sentences.ts';
@@ -44,7 +44,7 @@ export function Margin({ ensemble }: { readonly ensemble: EnsembleView }) {
 /** Lists the ensemble's problems. */
 export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useEnsembleTexts();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const sentences = reasonSentences(ensemble, t, useExplain()).map(shorten);
   const problems = memberProblems(useProblems()).slice(0, PROBLEMS_MAX);
   const local = useLocalText();

@@ -6,7 +6,7 @@ import { Fix } from '../../shared/health/fix-steps.tsx';
 import { MuteButtons, MutedBy } from '../../shared/health/muting.tsx';
 import { formatShortStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useShorten } from '../../shared/stores/member-names.ts';
+import { useShortenNames } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { ROW_MARK } from '../../shared/ui/list-keys.ts';
 import type { MenuItem } from '../../shared/ui/menu.tsx';
@@ -26,7 +26,7 @@ export function useAdviceText(): (row: FindingGroup) => string {
   const t = useTranslate();
   const tHealth = useHealthTexts();
   const local = useLocalText();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const members = useStream(({ ensemble }) => ensemble?.members.length ?? 0);
   return (row) => {
     const [first, ...others] = row;

@@ -9,7 +9,7 @@ import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, glyphOf, lagText, leads, roleWord } from '../../shared/member/appearance.ts';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
-import { useShorten } from '../../shared/stores/member-names.ts';
+import { useShortenNames } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -49,7 +49,7 @@ export function EnsemblePane({ ensemble }: { readonly ensemble: EnsembleView }) 
 
 function Members({ ensemble: { members, standing } }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const tOverview = useOverviewTexts();
   const clients = useClientColumn(members);
   const role = (member: MemberView) => (

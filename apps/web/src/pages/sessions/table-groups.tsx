@@ -2,7 +2,7 @@ import type { SessionGroup, SessionPage, SessionView } from '@vivarium/contract'
 import { useEffect, useState } from 'react';
 import { useApplications } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { useShorten } from '../../shared/stores/member-names.ts';
+import { useShortenNames } from '../../shared/stores/member-names.ts';
 import { Name } from '../../shared/ui/name.tsx';
 import type { BannerRow, RowGroup } from '../../shared/ui/table/table.tsx';
 import { useSessionTexts } from './en.ts';
@@ -104,7 +104,7 @@ export function useTableGroups(
 
 function Title({ title }: { readonly title: SessionGroup['title'] }) {
   const t = useSessionTexts();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   if (title.of === 'application') return <ApplicationTitle {...title} />;
   if (title.of === 'own' || title.of === 'others') return <strong>{t(`group.${title.of}`)}</strong>;
   return title.name === null ? (

@@ -3,7 +3,7 @@ import { useAlertTexts } from '../alerts/en.ts';
 import { useRoleLabels } from '../applications/session-roles.ts';
 import { useDemoTexts } from '../demo/en.ts';
 import { useExplain, useLanguage, useTranslate } from '../i18n/language.ts';
-import { useShorten } from '../stores/member-names.ts';
+import { useShortenNames } from '../stores/member-names.ts';
 import { useActivityTexts } from './en.ts';
 import type { EntryTexts } from './entry-line.ts';
 
@@ -16,7 +16,7 @@ export function useEntryTexts(): EntryTexts {
     alerts: useAlertTexts(),
     demo: useDemoTexts(),
     explain: useExplain(),
-    shorten: useShorten(),
+    shorten: useShortenNames(),
     language: useLanguage(),
   };
 }

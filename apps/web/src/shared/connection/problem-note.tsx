@@ -8,7 +8,7 @@ import { ensemblesQuery, isLoginPending } from '../api/ensembles.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { currentEnsemble } from '../http/address.ts';
 import { useExplain } from '../i18n/language.ts';
-import { useShorten } from '../stores/member-names.ts';
+import { useShortenNames } from '../stores/member-names.ts';
 import { useStream } from '../stores/stream-store.ts';
 import css from '../ui/banner.module.css';
 import { Button } from '../ui/button.tsx';
@@ -23,7 +23,7 @@ import { WithheldLogin } from './withheld-login.tsx';
 export function ProblemNote() {
   const t = useProblemTexts();
   const problem = useStream((state) => state.ensemble?.client.problem);
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   if (problem === undefined) return null;
   const isAboutName =
     problem.kind === 'noAddress' || problem.kind === 'noNameServer' || problem.about === 'forward';

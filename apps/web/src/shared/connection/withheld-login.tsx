@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { switchEnsembleMutation } from '../api/ensembles.ts';
 import { useSubmit } from '../api/use-submit.ts';
-import { useShorten } from '../stores/member-names.ts';
+import { useShortenNames } from '../stores/member-names.ts';
 import css from '../ui/banner.module.css';
 import { Button } from '../ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
@@ -13,7 +13,7 @@ import { useCurrentSavedConnection } from './use-saved.ts';
 export function WithheldLogin({ addresses }: { readonly addresses: string }) {
   const t = useSavedTexts();
   const saved = useCurrentSavedConnection();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const [isAsking, setAsking] = useState(false);
   const { submit, isPending, fault } = useSubmit(switchEnsembleMutation);
   const close = (): void => setAsking(false);

@@ -1,7 +1,7 @@
 import type { BlindSpot } from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
 import { useExplain } from '../i18n/language.ts';
-import { useMemberName, useShorten } from '../stores/member-names.ts';
+import { useMemberName, useShortenNames } from '../stores/member-names.ts';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
 import css from './blind-list.module.css';
 import { useFourLetterTexts } from './en.ts';
@@ -18,7 +18,7 @@ interface UnansweredCommandsProps {
 export function UnansweredCommands({ blind, isBrief = false }: UnansweredCommandsProps) {
   const t = useFourLetterTexts();
   const explain = useExplain();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const nameOf = useMemberName();
   const isWithheld = useIsWithheld();
   const shown = isBrief ? blind.filter(({ word }) => !isWithheld(blind, word)) : blind;

@@ -4,7 +4,7 @@ import { Clock, Copy, Lightbulb, TriangleAlert } from 'lucide-react';
 import { currentEnsemble } from '../http/address.ts';
 import { useLanguage } from '../i18n/language.ts';
 import { escapeInvisible } from '../path.ts';
-import { useShorten } from '../stores/member-names.ts';
+import { useShortenNames } from '../stores/member-names.ts';
 import { IconButton } from '../ui/button.tsx';
 import { copyText } from '../ui/copy.ts';
 import { SessionName, WrappingPath } from '../ui/links.tsx';
@@ -22,7 +22,7 @@ export function useLocalText(): (text: LocalText) => string {
 /** Like `useLocalText`, with the short names of members. Fixes keep the whole addresses. */
 export function useShortText(): (text: LocalText) => string {
   const local = useLocalText();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   return (text) => shorten(local(text));
 }
 
@@ -40,7 +40,7 @@ export function Level({ level }: { readonly level: FindingLevel }) {
 /** Names the subject of a finding, as a link to the page that shows it. A session is named by its role. */
 export function Subject({ finding: { subject, link } }: { readonly finding: Finding }) {
   const t = useFindingTexts();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   if (link?.page === 'sessions' && link.search.id !== undefined)
     return <SessionName session={link.search.id} />;
   const name =

@@ -3,7 +3,7 @@ import type { PastMembers as Members } from '@vivarium/contract';
 import { drawnState, isInSync } from '@vivarium/timeline';
 import { pastMembersQuery } from '../api/past.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { useShorten } from '../stores/member-names.ts';
+import { useShortenNames } from '../stores/member-names.ts';
 import { Glyph } from '../ui/glyph.tsx';
 import { Pane } from '../ui/pane.tsx';
 import type { PastMoment } from '../url/past-moment.ts';
@@ -29,7 +29,7 @@ export function PastMembers({ moment }: { readonly moment: PastMoment }) {
 
 function Roles({ members }: { readonly members: Members['members'] }) {
   const t = useTranslate();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const tPast = usePastTexts();
   if (members.length === 0) return <p className="note">{tPast('members.unknown')}</p>;
   return (

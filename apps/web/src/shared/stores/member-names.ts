@@ -9,7 +9,7 @@ export function useMemberName(): (id: number) => string {
 }
 
 /** Returns a function that shortens the members' names in a text. Commands and znode data must not pass through it. */
-export function useShorten(): Shorten {
+export function useShortenNames(): Shorten {
   // One string, so that a poll that renames nobody renders nothing.
   const names = useStream((state) => state.ensemble?.members.map(({ name }) => name).join('\n') ?? '');
   return useMemo(() => shortenerOf(names.split('\n')), [names]);

@@ -1,4 +1,4 @@
-import { useShorten } from '../../../shared/stores/member-names.ts';
+import { useShortenNames } from '../../../shared/stores/member-names.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { VisibilityLink } from '../../../shared/ui/visibility-link.tsx';
@@ -23,7 +23,7 @@ export function Restarts({ addresses, extraVoter, states: { views, inSync }, sin
   const t = useMembersTexts();
   const skewMs = useStream((state) => state.skewMs);
   const members = useStream((state) => state.ensemble?.members);
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   if (since === undefined)
     return (
       <div className={css.act}>

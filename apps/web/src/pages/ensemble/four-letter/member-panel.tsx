@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { useFourLetterTexts } from '../../../shared/four-letter/en.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../../shared/i18n/language.ts';
-import { useShorten } from '../../../shared/stores/member-names.ts';
+import { useShortenNames } from '../../../shared/stores/member-names.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import { IconButton, SegmentedControl } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -24,7 +24,7 @@ export interface MemberPanelProps {
 /** Details of a member: answers to four-letter commands, configuration and events. */
 export function MemberPanel({ member, panel, word, isRaw, className, onGo }: MemberPanelProps) {
   const t = useFourLetterTexts();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const box = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll again when another panel opens.
   useEffect(() => {

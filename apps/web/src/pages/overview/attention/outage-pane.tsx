@@ -4,7 +4,7 @@ import { isDownUnlessRestarted, isPartlySeen } from '@vivarium/timeline';
 import { TriangleAlert } from 'lucide-react';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { useShorten } from '../../../shared/stores/member-names.ts';
+import { useShortenNames } from '../../../shared/stores/member-names.ts';
 import { ManualLink } from '../../../shared/ui/manual-link.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import css from './attention.module.css';
@@ -21,7 +21,7 @@ interface OutagePaneProps {
 /** Shows the user what to do when the ensemble has no quorum or cannot be reached. */
 export function OutagePane({ ensemble, verdict }: OutagePaneProps) {
   const tAttention = useAttentionTexts();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const t = useTranslate();
   const observers = ensemble.members.filter(({ role }) => role === 'observer').map(({ id }) => id);
   const advice =

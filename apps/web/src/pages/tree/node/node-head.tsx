@@ -7,7 +7,7 @@ import { ownerKind } from '../../../shared/owner-kind.ts';
 import { displayPath, nameOf, visibleName } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useServerNowMs } from '../../../shared/stores/clock.ts';
-import { useShorten } from '../../../shared/stores/member-names.ts';
+import { useShortenNames } from '../../../shared/stores/member-names.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import { useNodeTexts } from '../en.ts';
 import { PathBar } from '../workbench/path-bar.tsx';
@@ -93,7 +93,7 @@ function mayBeBehind(member: MemberView | undefined): boolean {
 
 export function ReadFrom({ node: { readFrom, server }, namesSource }: NodeFactsProps) {
   const t = useNodeTexts();
-  const shorten = useShorten();
+  const shorten = useShortenNames();
   const member = useStream(({ ensemble }) => {
     const at = (address?: string) => ensemble?.members.find((member) => member.address === address);
     // A host name can stand for several members, so the address that it resolved to comes first.
