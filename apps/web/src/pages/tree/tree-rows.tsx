@@ -15,7 +15,7 @@ import { HEIGHT_PX_MAX, useRowWindow } from '../../shared/ui/use-row-window.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
 import { useNodeTexts } from './en.ts';
 import { selected } from './selection/selected.ts';
-import { isInCharge, NOTHING, type SelectableNode } from './selection/selection.ts';
+import { EMPTY_SELECTION, isInCharge, type SelectableNode } from './selection/selection.ts';
 import { useListedRows } from './selection/use-selection-count.ts';
 import { factsOf } from './sheet/sheet-row.ts';
 import { type TreeAction, treeAction } from './tree-keys.ts';
@@ -64,7 +64,7 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
     startAt,
     onMore,
   });
-  const hasCheckboxes = useStore(selected, (state) => state !== NOTHING);
+  const hasCheckboxes = useStore(selected, (state) => state !== EMPTY_SELECTION);
   useListedRows(useMemo(() => (hasCheckboxes ? rows.flatMap(selectableOf) : []), [hasCheckboxes, rows]));
   const isCursorIdle = useStore(selected, (state) => isInCharge(state, cursor));
   // Scroll only when the cursor moves; new rows must not move what the user is reading.

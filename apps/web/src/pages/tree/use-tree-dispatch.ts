@@ -10,7 +10,7 @@ import { useTreeParams } from '../../shared/url/use-tree-params.ts';
 import { rowMenu } from './actions/pending-action.ts';
 import { useActionKeys } from './actions/use-action-keys.ts';
 import { leaveSelection, selected, setSelection, steppedTo } from './selection/selected.ts';
-import { hasPath, isInCharge, NOTHING } from './selection/selection.ts';
+import { EMPTY_SELECTION, hasPath, isInCharge } from './selection/selection.ts';
 import { useTreeSelection } from './selection/use-tree-selection.ts';
 import { factsOf } from './sheet/sheet-row.ts';
 import type { TreeAction } from './tree-keys.ts';
@@ -71,7 +71,7 @@ export function useTreeDispatch(
       case 'tick':
         return tick(next);
       case 'untick':
-        return selected.set(NOTHING);
+        return selected.set(EMPTY_SELECTION);
       case 'open':
       case 'close':
         return setOpen(next.path, next.type === 'open');

@@ -9,7 +9,7 @@ import { CleanupDialog } from '../../../src/pages/tree/children/cleanup-dialog.t
 import { DeleteDialog } from '../../../src/pages/tree/node/delete-dialog.tsx';
 import { SaveBar } from '../../../src/pages/tree/save/save-bar.tsx';
 import { selected } from '../../../src/pages/tree/selection/selected.ts';
-import { NOTHING, withRows } from '../../../src/pages/tree/selection/selection.ts';
+import { EMPTY_SELECTION, withRows } from '../../../src/pages/tree/selection/selection.ts';
 import { SelectionBar } from '../../../src/pages/tree/selection/selection-bar.tsx';
 import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { drafts, edited } from '../../../src/shared/stores/drafts.ts';
@@ -48,7 +48,7 @@ beforeEach(() => {
   return () => {
     act(() => {
       for (const path of edited.get()) drafts.delete(path);
-      selected.set(NOTHING);
+      selected.set(EMPTY_SELECTION);
       pendingAction.set(null);
     });
   };
@@ -379,7 +379,7 @@ it.each(
 
 it('all matches are ticked in the versions that matched, beside the ticks of another folder', async () => {
   await showTable('&has=o');
-  act(() => selected.set(withRows(NOTHING, [{ path: '/g/x', facts: { bytes: 0, revision } }], true)));
+  act(() => selected.set(withRows(EMPTY_SELECTION, [{ path: '/g/x', facts: { bytes: 0, revision } }], true)));
   store('/a/b', 'changed', 4);
   tick('all matches except ephemerals');
   await settle();

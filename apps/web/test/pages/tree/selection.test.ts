@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import {
   bytesOf,
   countOf,
+  EMPTY_SELECTION,
   hasRow,
-  NOTHING,
   type SelectableNode,
   type Selection,
   scopeOfSelection,
@@ -27,7 +27,7 @@ it('ticks, counts and sends the same children after any clicks, with and without
   fc.assert(
     fc.property(fc.boolean(), clicksOn(rows), (isAll, steps) => {
       const isChecked = new Map(rows.slice(0, 2).map((row) => [row, isAll]));
-      let selection: Selection = isAll ? { ...NOTHING, all } : NOTHING;
+      let selection: Selection = isAll ? { ...EMPTY_SELECTION, all } : EMPTY_SELECTION;
       for (const [clicked, isOn] of steps) {
         selection = withRows(selection, clicked, isOn);
         for (const row of clicked) isChecked.set(row, isOn);
@@ -51,7 +51,7 @@ it('sends exactly the znodes whose boxes are ticked, at any depth, each tick wit
   const rows = ['/a', '/a/b', '/a/b/c', '/a/d', '/e', '/e/f'].map((path, index) => rowOf(path, index));
   fc.assert(
     fc.property(clicksOn(rows), (steps) => {
-      let selection = NOTHING;
+      let selection = EMPTY_SELECTION;
       for (const [clicked, isOn] of steps) {
         selection = withRows(selection, clicked, isOn);
         for (const row of clicked) expect(hasRow(selection, row)).toBe(isOn);
@@ -70,7 +70,7 @@ const TREE = Object.entries({ '/a': 2, '/a/b': 2, '/a/b/c': 0, '/a/b/d': 0, '/a/
   ([path, children]): SelectableNode => ({ path, facts: { bytes: 0, children } }),
 );
 const selections = clicksOn(TREE).map((steps) =>
-  steps.reduce((now, [rows, isOn]) => withRows(now, rows, isOn), NOTHING),
+  steps.reduce((now, [rows, isOn]) => withRows(now, rows, isOn), EMPTY_SELECTION),
 );
 
 it('a filter clears individually selected rows, but never deselects the children of a selected folder', () => {

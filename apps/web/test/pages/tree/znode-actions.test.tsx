@@ -7,7 +7,7 @@ import { useActionKeys } from '../../../src/pages/tree/actions/use-action-keys.t
 import { ZnodeActions } from '../../../src/pages/tree/actions/znode-actions.tsx';
 import { ZnodeMenu } from '../../../src/pages/tree/actions/znode-menu.tsx';
 import { leaveSelection, selected } from '../../../src/pages/tree/selection/selected.ts';
-import { NOTHING, withRows } from '../../../src/pages/tree/selection/selection.ts';
+import { EMPTY_SELECTION, withRows } from '../../../src/pages/tree/selection/selection.ts';
 import { useTreeSelection } from '../../../src/pages/tree/selection/use-tree-selection.ts';
 import { actionOfKey } from '../../../src/pages/tree/tree-keys.ts';
 import type { NodeRow } from '../../../src/shared/stores/loaded-node.ts';
@@ -22,7 +22,7 @@ const ignore = (): void => {};
 afterEach(async () => {
   act(() => {
     pendingAction.set(null);
-    selected.set(NOTHING);
+    selected.set(EMPTY_SELECTION);
   });
   await act(() => vi.dynamicImportSettled());
 });
@@ -79,7 +79,7 @@ describe('the keys of a row', () => {
     'spare on %s an unticked znode below a row that is ticked with its folder',
     async (name) => {
       await new PageBench().show(<Row path="/a/b" />);
-      const folder = withRows(NOTHING, [{ path: '/a', facts: null }], true);
+      const folder = withRows(EMPTY_SELECTION, [{ path: '/a', facts: null }], true);
       selected.set(withRows(folder, [{ path: '/a/b/c', facts: null }], false));
       leaveSelection();
       key('/a/b', { key: name });

@@ -4,7 +4,7 @@ import type { PopupPosition } from '../../../shared/ui/popup.tsx';
 import type { CopyDialogProps } from '../node/copy-dialog.tsx';
 import type { Template } from '../node/template.ts';
 import { selected } from '../selection/selected.ts';
-import { NOTHING } from '../selection/selection.ts';
+import { EMPTY_SELECTION } from '../selection/selection.ts';
 import type { SheetRow } from '../sheet/sheet-row.ts';
 
 /** Actions on znodes that open a dialog. */
@@ -37,6 +37,6 @@ export const rowMenu = createStore<OpenMenu | null>(null);
 export const finishedWrites = createStore(0);
 
 export function finishWrite(): void {
-  selected.set(NOTHING);
+  selected.set(EMPTY_SELECTION);
   finishedWrites.set(finishedWrites.get() + 1);
 }

@@ -6,7 +6,7 @@ import { copyText } from '../../../shared/ui/copy.ts';
 import { showToast, toast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { selected } from '../selection/selected.ts';
-import { isInCharge, NOTHING, scopeOfSelection, scopeOfZnode } from '../selection/selection.ts';
+import { EMPTY_SELECTION, isInCharge, scopeOfSelection, scopeOfZnode } from '../selection/selection.ts';
 import type { KeyAction } from '../tree-keys.ts';
 import { pendingAction } from './pending-action.ts';
 
@@ -39,14 +39,14 @@ export function useActionKeys(...where: readonly string[]): (action: KeyAction, 
     } else if (!offer) showToast(t('tree.noUndo'));
   };
   return (what, path) => {
-    const selection = isInCharge(selected.get(), path) ? selected.get() : NOTHING;
+    const selection = isInCharge(selected.get(), path) ? selected.get() : EMPTY_SELECTION;
     const paths = [...selection.picked.keys()];
     if (what === 'copy' && selection.all) return showToast(t('selection.inTable'));
     if (what === 'copy') return copyPaths(paths.length === 0 ? [path] : paths);
     if (!sourceHas('writes')) return;
     if (what === 'undo') undo();
     else if (disabledReason !== null) showToast(disabledReason);
-    else if (what === 'delete' && selection !== NOTHING)
+    else if (what === 'delete' && selection !== EMPTY_SELECTION)
       pendingAction.set({ what, scope: scopeOfSelection(selection) });
     else if (path !== '/' || what === 'create')
       pendingAction.set({ what, scope: scopeOfZnode(selected.get(), path) });

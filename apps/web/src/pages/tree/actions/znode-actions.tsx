@@ -7,7 +7,7 @@ import { useTree } from '../../../shared/stores/tree-context.ts';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { leaveSelection, selected, setSelection, steppedTo } from '../selection/selected.ts';
-import { NOTHING, withRows } from '../selection/selection.ts';
+import { EMPTY_SELECTION, withRows } from '../selection/selection.ts';
 import {
   finishWrite,
   type NodeAction,
@@ -50,7 +50,7 @@ export function ZnodeActions(props: ZnodeActionsProps) {
     });
     return () => {
       stop();
-      selected.set(NOTHING);
+      selected.set(EMPTY_SELECTION);
       steppedTo.set(null);
       rowMenu.set(null);
       pendingAction.set(null);

@@ -20,8 +20,8 @@ import { useCopyValueItem } from '../node/value/copy-item.ts';
 import { useSelection } from '../selection/selected.ts';
 import {
   countOf,
+  EMPTY_SELECTION,
   isInCharge,
-  NOTHING,
   type Selection,
   scopeOfSelection,
   scopeOfZnode,
@@ -68,7 +68,7 @@ interface ZnodeMenuProps extends OpenMenu {
 export function ZnodeMenu(props: ZnodeMenuProps) {
   const heading = useSelectionCount().label;
   const selection = useSelection();
-  if (!props.isOfSelection || selection === NOTHING) return <MenuOfOne {...props} />;
+  if (!props.isOfSelection || selection === EMPTY_SELECTION) return <MenuOfOne {...props} />;
   const n = countOf(selection);
   const [first] = selection.picked.keys();
   if (n === 1 && !selection.all && first !== undefined)

@@ -25,7 +25,7 @@ import { NO_FILTER, type TreeSearch } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { finishedWrites } from '../actions/pending-action.ts';
 import { selected, setSelection, useSelection } from '../selection/selected.ts';
-import { hasPath, NOTHING, withoutFilterable } from '../selection/selection.ts';
+import { EMPTY_SELECTION, hasPath, withoutFilterable } from '../selection/selection.ts';
 import css from './children.module.css';
 import { ChildrenTable, isAllChecked, ticksIn } from './children-table.tsx';
 import { useChildrenTexts } from './en.ts';
@@ -91,7 +91,7 @@ function Listed({ path, listing, state, inUse, onUse }: ListedProps) {
   const selection = useSelection();
   const question = JSON.stringify([listing.id, filter]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: "all matches" belong to one listing and one filter.
-  useEffect(() => () => selected.get().all && setSelection(NOTHING), [question]);
+  useEffect(() => () => selected.get().all && setSelection(EMPTY_SELECTION), [question]);
   const filtered = useRef(JSON.stringify(filter));
   useEffect(() => {
     if (filtered.current === JSON.stringify(filter)) return;

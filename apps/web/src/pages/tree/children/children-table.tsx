@@ -22,7 +22,7 @@ import { CHILD_COLUMNS } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { finishedWrites } from '../actions/pending-action.ts';
 import { useSelection } from '../selection/selected.ts';
-import { hasPath, NOTHING, type Selection, withRows } from '../selection/selection.ts';
+import { EMPTY_SELECTION, hasPath, type Selection, withRows } from '../selection/selection.ts';
 import { useListedRows } from '../selection/use-selection-count.ts';
 import css from '../sheet/sheet.module.css';
 import { Sheet } from '../sheet/sheet.tsx';
@@ -107,7 +107,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
     const most = Math.min(SELECTED_NAMES_MAX, SELECTION_BYTES_MAX / (3 * (at(0)?.path.length ?? 0) + 150));
     if (first && paging.count > most) {
       if ([...base.picked.keys()].some((each) => parentOf(each) !== path)) showToast(t('othersUnticked'));
-      return { ...NOTHING, all: { path, listing: query.listing, filter, first } };
+      return { ...EMPTY_SELECTION, all: { path, listing: query.listing, filter, first } };
     }
     // A filter has judged the versions of its listing. A row that has changed since may not match any more.
     const rows = await read(

@@ -7,7 +7,7 @@ import { ReplaceDialog } from '../../../shared/jobs/replace-dialog.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
 import { finishWrite } from '../actions/pending-action.ts';
 import { useSelection } from '../selection/selected.ts';
-import { hasPath, NOTHING, scopeOfSelection } from '../selection/selection.ts';
+import { EMPTY_SELECTION, hasPath, scopeOfSelection } from '../selection/selection.ts';
 import { useSearchTexts } from './en.ts';
 import type { Hit } from './hit.ts';
 import css from './search.module.css';
@@ -34,7 +34,7 @@ export function ReplaceButton({ job, search, found, onAgain }: ReplaceButtonProp
   /** The search that is being repeated, because a plan covers only the values that a job has found. */
   const [outdated, setOutdated] = useState<{ readonly job: string; readonly of: string } | null>(null);
   const values = found.hits.flatMap(({ what, path }) => (what === 'data' ? path : []));
-  const paths = values.filter((path) => selection === NOTHING || hasPath(selection, path));
+  const paths = values.filter((path) => selection === EMPTY_SELECTION || hasPath(selection, path));
   // A text with wildcards is also found literally, as in a URL or a cron line, and can be replaced there.
   const isLiteral = ({ detail }: Hit): boolean =>
     detail?.toLowerCase().includes(search.query.slice(0, EXCERPT_CHARS).toLowerCase()) === true;
@@ -45,7 +45,7 @@ export function ReplaceButton({ job, search, found, onAgain }: ReplaceButtonProp
     if (paths.length > 0)
       setOpened({
         search: done,
-        marks: selection === NOTHING ? undefined : scopeOfSelection(selection).marks,
+        marks: selection === EMPTY_SELECTION ? undefined : scopeOfSelection(selection).marks,
       });
   };
   const onDone = (): void => {

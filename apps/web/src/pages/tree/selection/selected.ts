@@ -2,15 +2,15 @@ import { SELECTED_NAMES_MAX } from '@vivarium/contract';
 import { createStore, useStore } from '../../../shared/store.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
-import { countOf, NOTHING, type Selection } from './selection.ts';
+import { countOf, EMPTY_SELECTION, type Selection } from './selection.ts';
 
-/** The selection that the tree, the table and the results of a search share. An empty one is always `NOTHING`. */
-export const selected = createStore<Selection>(NOTHING);
+/** The selection that the tree, the table and the results of a search share. An empty one is always `EMPTY_SELECTION`. */
+export const selected = createStore<Selection>(EMPTY_SELECTION);
 
 export const useSelection = (): Selection => useStore(selected, (state) => state);
 
 export function setSelection(next: Selection): void {
-  selected.set(countOf(next) === 0 ? NOTHING : next);
+  selected.set(countOf(next) === 0 ? EMPTY_SELECTION : next);
 }
 
 /** Returns a function that sets a selection which may have grown, or says that it is too large for a request. */
@@ -25,7 +25,7 @@ export function useSelect(): (next: Selection) => void {
 /** Notes that the user opens a znode. Ticks stay, so that those of another folder can join them. */
 export function leaveSelection(): void {
   const current = selected.get();
-  setSelection(current.isFleeting ? NOTHING : { ...current, isLeft: true });
+  setSelection(current.isFleeting ? EMPTY_SELECTION : { ...current, isLeft: true });
 }
 
 /** The znode to which the tree itself is moving the cursor. Every other way to a znode leaves the selection. */

@@ -10,7 +10,7 @@ import { MenuButton } from '../actions/znode-menu.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from '../sheet/sheet.module.css';
 import { selected, useSelection } from './selected.ts';
-import { bytesOf, NOTHING, scopeOfSelection } from './selection.ts';
+import { bytesOf, EMPTY_SELECTION, scopeOfSelection } from './selection.ts';
 import { useSelectionCount } from './use-selection-count.ts';
 
 /** Counts the selected znodes, and offers their actions. */
@@ -20,7 +20,7 @@ export function SelectionBar() {
   const selection = useSelection();
   const exportDisabled = useRightDisabledReason('export');
   const { label, inherited } = useSelectionCount();
-  if (selection === NOTHING) return null;
+  if (selection === EMPTY_SELECTION) return null;
   const scope = scopeOfSelection(selection);
   const bytes = bytesOf(selection);
   const scopeText = tNode('events.under', { path: shortPath(displayPath(scope.path), 24) });
@@ -59,7 +59,7 @@ export function SelectionBar() {
         variant="quiet"
         icon={X}
         label={tNode('selection.clear')}
-        onClick={() => selected.set(NOTHING)}
+        onClick={() => selected.set(EMPTY_SELECTION)}
       />
     </div>
   );

@@ -33,7 +33,7 @@ export interface Selection {
   readonly isLeft?: boolean;
 }
 
-export const NOTHING: Selection = { picked: new Map(), unticked: new Map() };
+export const EMPTY_SELECTION: Selection = { picked: new Map(), unticked: new Map() };
 
 /** Whether the box of a znode is ticked, by itself or with a folder above it. */
 export function hasPath({ picked, unticked }: Selection, path: string): boolean {
@@ -49,7 +49,7 @@ export function hasRow(selection: Selection, row: SelectableNode): boolean {
 
 /** Whether the keys and the menu of the znode at `path` act on the selection instead. */
 export function isInCharge(selection: Selection, path: string): boolean {
-  return selection !== NOTHING && (selection.isLeft !== true || selection.picked.has(path));
+  return selection !== EMPTY_SELECTION && (selection.isLeft !== true || selection.picked.has(path));
 }
 
 /** Ticks or unticks rows. */

@@ -6,7 +6,7 @@ import { useNodeTexts } from '../en.ts';
 import { factsOf } from '../sheet/sheet-row.ts';
 import type { CheckAction } from '../tree-keys.ts';
 import { selected, useSelect } from './selected.ts';
-import { hasPath, NOTHING, type Selection, withRows } from './selection.ts';
+import { EMPTY_SELECTION, hasPath, type Selection, withRows } from './selection.ts';
 
 /** An action on a mere ancestor of a match would include znodes that the search hides. */
 export const isTickable = (row: Row): row is NodeRow =>
@@ -29,7 +29,7 @@ export function useTreeSelection(rows: readonly Row[], cursor: string): (action:
     if (current.all !== undefined) return showToast(t('selection.inTable'));
     const tickable = rows.filter(isTickable);
     const indexOf = (wanted: string): number => tickable.findIndex((row) => row.path === wanted);
-    const isFleeting = by !== 'box' && (current === NOTHING || current.isFleeting === true);
+    const isFleeting = by !== 'box' && (current === EMPTY_SELECTION || current.isFleeting === true);
     const put = (base: Selection, chosen: readonly NodeRow[], isOn: boolean): Selection => {
       const znodes = chosen.map(({ path, stat }) => ({ path, facts: stat && factsOf(stat) }));
       select({ ...withRows(base, znodes, isOn), isFleeting });
@@ -56,7 +56,7 @@ export function useTreeSelection(rows: readonly Row[], cursor: string): (action:
     const isLeaf = tickable[indexOf(cursor)]?.stat?.numChildren === 0;
     const joins =
       by === 'ctrl' &&
-      current === NOTHING &&
+      current === EMPTY_SELECTION &&
       (parentOf(cursor) === parentOf(path) || (isLeaf && !isWithin(cursor, path)));
     const chosen = tickable.filter((row) => row.path === path || (joins && row.path === cursor));
     const result = put(current, chosen, !hasPath(current, path));

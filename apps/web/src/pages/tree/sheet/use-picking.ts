@@ -6,7 +6,7 @@ import type { RowSelection } from '../../../shared/ui/table/types.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { selected, useSelect, useSelection } from '../selection/selected.ts';
-import { hasRow, NOTHING, type Selection, withRows } from '../selection/selection.ts';
+import { EMPTY_SELECTION, hasRow, type Selection, withRows } from '../selection/selection.ts';
 import type { SheetRow } from './sheet-row.ts';
 
 export interface PickSource extends Pick<RowSelection<SheetRow>, 'label' | 'allLabel'> {
@@ -46,7 +46,7 @@ export function usePicking(
   return {
     ...labels,
     isPending: reads > 0,
-    all: selection === NOTHING ? 'none' : isAll ? 'all' : 'some',
+    all: selection === EMPTY_SELECTION ? 'none' : isAll ? 'all' : 'some',
     has: (row) => hasRow(selection, row),
     isLocked,
     onToggle(at, row) {
@@ -76,7 +76,7 @@ export function usePicking(
     },
     onAll(isOn) {
       anchor.current = null;
-      void pick(async () => (isOn ? withAll(selection) : NOTHING));
+      void pick(async () => (isOn ? withAll(selection) : EMPTY_SELECTION));
     },
   };
 }
