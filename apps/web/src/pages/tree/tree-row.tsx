@@ -11,7 +11,7 @@ import type { NodeRow, NoteRow, Row } from '../../shared/stores/loaded-node.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { SiblingName } from '../../shared/ui/sibling-name.tsx';
 import { useNodeTexts } from './en.ts';
-import { selected } from './selection/selected.ts';
+import { selectionStore } from './selection/selected.ts';
 import { hasPath } from './selection/selection.ts';
 import { isTickable } from './selection/use-tree-selection.ts';
 import type { TreeAction } from './tree-keys.ts';
@@ -47,9 +47,9 @@ function Node({
   const t = useNodeTexts();
   const isParent = (row.stat?.numChildren ?? 0) > 0 || row.hit === null || !!row.hitsBelow;
   const isEphemeral = row.stat !== null && ownerKind(row.stat.ephemeralOwner) === 'session';
-  const isChecked = useStore(selected, (state) => hasPath(state, row.path));
+  const isChecked = useStore(selectionStore, (state) => hasPath(state, row.path));
   // Only its table knows which rows such a selection has.
-  const hasNoBox = useStore(selected, (state) => state.all !== undefined);
+  const hasNoBox = useStore(selectionStore, (state) => state.all !== undefined);
   const isPast = row.since !== undefined;
   const hasDraft = useHasDraft(row.path, !row.open) && !isPast;
   const isBookmarked = useIsBookmarked(row.path);

@@ -14,7 +14,7 @@ import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { HEIGHT_PX_MAX, useRowWindow } from '../../shared/ui/use-row-window.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
 import { useNodeTexts } from './en.ts';
-import { selected } from './selection/selected.ts';
+import { selectionStore } from './selection/selected.ts';
 import { EMPTY_SELECTION, isInCharge, type SelectableNode } from './selection/selection.ts';
 import { useListedRows } from './selection/use-selection-count.ts';
 import { factsOf } from './sheet/sheet-row.ts';
@@ -64,9 +64,9 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
     startAt,
     onMore,
   });
-  const hasCheckboxes = useStore(selected, (state) => state !== EMPTY_SELECTION);
+  const hasCheckboxes = useStore(selectionStore, (state) => state !== EMPTY_SELECTION);
   useListedRows(useMemo(() => (hasCheckboxes ? rows.flatMap(selectableOf) : []), [hasCheckboxes, rows]));
-  const isCursorIdle = useStore(selected, (state) => isInCharge(state, cursor));
+  const isCursorIdle = useStore(selectionStore, (state) => isInCharge(state, cursor));
   // Scroll only when the cursor moves; new rows must not move what the user is reading.
   const cursorAt = useMemo(
     () => rows.findIndex((row) => row.kind === 'node' && row.path === cursor),

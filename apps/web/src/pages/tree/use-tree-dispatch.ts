@@ -9,7 +9,7 @@ import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { useTreeParams } from '../../shared/url/use-tree-params.ts';
 import { rowMenu } from './actions/pending-action.ts';
 import { useActionKeys } from './actions/use-action-keys.ts';
-import { leaveSelection, selected, setSelection, steppedTo } from './selection/selected.ts';
+import { leaveSelection, selectionStore, setSelection, steppedTo } from './selection/selected.ts';
 import { EMPTY_SELECTION, hasPath, isInCharge } from './selection/selection.ts';
 import { useTreeSelection } from './selection/use-tree-selection.ts';
 import { factsOf } from './sheet/sheet-row.ts';
@@ -50,10 +50,11 @@ export function useTreeDispatch(
     const at = pointer ?? document.getElementById(rowId(path))?.querySelector('[data-name]') ?? document.body;
     const stat = statOf(path);
     const isOfSelection =
-      isInCharge(selected.get(), path) && (pointer === undefined || hasPath(selected.get(), path));
+      isInCharge(selectionStore.get(), path) &&
+      (pointer === undefined || hasPath(selectionStore.get(), path));
     rowMenu.set({ at, path, isOfSelection, facts: stat && factsOf(stat) });
     if (isOfSelection) return;
-    setSelection({ ...selected.get(), isLeft: true });
+    setSelection({ ...selectionStore.get(), isLeft: true });
     steppedTo.set(path === cursor ? null : path);
     void go({ path, pane: search.pane }, true);
   };
@@ -61,7 +62,7 @@ export function useTreeDispatch(
     switch (next.type) {
       case 'go':
         if (next.isRange) tick({ type: 'tick', by: 'range', path: next.path });
-        else if (selected.get().isFleeting) leaveSelection();
+        else if (selectionStore.get().isFleeting) leaveSelection();
         steppedTo.set(next.path === cursor ? null : next.path);
         return void go({ path: next.path }, true);
       case 'press':
@@ -71,7 +72,7 @@ export function useTreeDispatch(
       case 'tick':
         return tick(next);
       case 'untick':
-        return selected.set(EMPTY_SELECTION);
+        return selectionStore.set(EMPTY_SELECTION);
       case 'open':
       case 'close':
         return setOpen(next.path, next.type === 'open');

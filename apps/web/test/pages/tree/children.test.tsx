@@ -8,7 +8,7 @@ import { ChildrenTab } from '../../../src/pages/tree/children/children-tab.tsx';
 import { CleanupDialog } from '../../../src/pages/tree/children/cleanup-dialog.tsx';
 import { DeleteDialog } from '../../../src/pages/tree/node/delete-dialog.tsx';
 import { SaveBar } from '../../../src/pages/tree/save/save-bar.tsx';
-import { selected } from '../../../src/pages/tree/selection/selected.ts';
+import { selectionStore } from '../../../src/pages/tree/selection/selected.ts';
 import { EMPTY_SELECTION, withRows } from '../../../src/pages/tree/selection/selection.ts';
 import { SelectionBar } from '../../../src/pages/tree/selection/selection-bar.tsx';
 import { changeEmitter } from '../../../src/shared/stores/changes.ts';
@@ -48,7 +48,7 @@ beforeEach(() => {
   return () => {
     act(() => {
       for (const path of edited.get()) drafts.delete(path);
-      selected.set(EMPTY_SELECTION);
+      selectionStore.set(EMPTY_SELECTION);
       pendingAction.set(null);
     });
   };
@@ -379,7 +379,9 @@ it.each(
 
 it('all matches are ticked in the versions that matched, beside the ticks of another folder', async () => {
   await showTable('&has=o');
-  act(() => selected.set(withRows(EMPTY_SELECTION, [{ path: '/g/x', facts: { bytes: 0, revision } }], true)));
+  act(() =>
+    selectionStore.set(withRows(EMPTY_SELECTION, [{ path: '/g/x', facts: { bytes: 0, revision } }], true)),
+  );
   store('/a/b', 'changed', 4);
   tick('all matches except ephemerals');
   await settle();

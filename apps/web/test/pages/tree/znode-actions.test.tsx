@@ -6,7 +6,7 @@ import { pendingAction } from '../../../src/pages/tree/actions/pending-action.ts
 import { useActionKeys } from '../../../src/pages/tree/actions/use-action-keys.ts';
 import { ZnodeActions } from '../../../src/pages/tree/actions/znode-actions.tsx';
 import { ZnodeMenu } from '../../../src/pages/tree/actions/znode-menu.tsx';
-import { leaveSelection, selected } from '../../../src/pages/tree/selection/selected.ts';
+import { leaveSelection, selectionStore } from '../../../src/pages/tree/selection/selected.ts';
 import { EMPTY_SELECTION, withRows } from '../../../src/pages/tree/selection/selection.ts';
 import { useTreeSelection } from '../../../src/pages/tree/selection/use-tree-selection.ts';
 import { actionOfKey } from '../../../src/pages/tree/tree-keys.ts';
@@ -22,7 +22,7 @@ const ignore = (): void => {};
 afterEach(async () => {
   act(() => {
     pendingAction.set(null);
-    selected.set(EMPTY_SELECTION);
+    selectionStore.set(EMPTY_SELECTION);
   });
   await act(() => vi.dynamicImportSettled());
 });
@@ -80,7 +80,7 @@ describe('the keys of a row', () => {
     async (name) => {
       await new PageBench().show(<Row path="/a/b" />);
       const folder = withRows(EMPTY_SELECTION, [{ path: '/a', facts: null }], true);
-      selected.set(withRows(folder, [{ path: '/a/b/c', facts: null }], false));
+      selectionStore.set(withRows(folder, [{ path: '/a/b/c', facts: null }], false));
       leaveSelection();
       key('/a/b', { key: name });
       expect(pendingAction.get()?.scope).toEqual({

@@ -3,7 +3,7 @@ import { createStore } from '../../../shared/store.ts';
 import type { PopupPosition } from '../../../shared/ui/popup.tsx';
 import type { CopyDialogProps } from '../node/copy-dialog.tsx';
 import type { Template } from '../node/template.ts';
-import { selected } from '../selection/selected.ts';
+import { selectionStore } from '../selection/selected.ts';
 import { EMPTY_SELECTION } from '../selection/selection.ts';
 import type { SheetRow } from '../sheet/sheet-row.ts';
 
@@ -37,6 +37,6 @@ export const rowMenu = createStore<OpenMenu | null>(null);
 export const finishedWrites = createStore(0);
 
 export function finishWrite(): void {
-  selected.set(EMPTY_SELECTION);
+  selectionStore.set(EMPTY_SELECTION);
   finishedWrites.set(finishedWrites.get() + 1);
 }

@@ -5,7 +5,7 @@ import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.t
 import { copyText } from '../../../shared/ui/copy.ts';
 import { showToast, toast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
-import { selected } from '../selection/selected.ts';
+import { selectionStore } from '../selection/selected.ts';
 import { EMPTY_SELECTION, isInCharge, scopeOfSelection, scopeOfZnode } from '../selection/selection.ts';
 import type { KeyAction } from '../tree-keys.ts';
 import { pendingAction } from './pending-action.ts';
@@ -39,7 +39,7 @@ export function useActionKeys(...where: readonly string[]): (action: KeyAction, 
     } else if (!offer) showToast(t('tree.noUndo'));
   };
   return (what, path) => {
-    const selection = isInCharge(selected.get(), path) ? selected.get() : EMPTY_SELECTION;
+    const selection = isInCharge(selectionStore.get(), path) ? selectionStore.get() : EMPTY_SELECTION;
     const paths = [...selection.picked.keys()];
     if (what === 'copy' && selection.all) return showToast(t('selection.inTable'));
     if (what === 'copy') return copyPaths(paths.length === 0 ? [path] : paths);
@@ -49,6 +49,6 @@ export function useActionKeys(...where: readonly string[]): (action: KeyAction, 
     else if (what === 'delete' && selection !== EMPTY_SELECTION)
       pendingAction.set({ what, scope: scopeOfSelection(selection) });
     else if (path !== '/' || what === 'create')
-      pendingAction.set({ what, scope: scopeOfZnode(selected.get(), path) });
+      pendingAction.set({ what, scope: scopeOfZnode(selectionStore.get(), path) });
   };
 }

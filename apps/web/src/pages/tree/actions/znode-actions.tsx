@@ -6,7 +6,7 @@ import { changeEmitter } from '../../../shared/stores/changes.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
-import { leaveSelection, selected, setSelection, steppedTo } from '../selection/selected.ts';
+import { leaveSelection, selectionStore, setSelection, steppedTo } from '../selection/selected.ts';
 import { EMPTY_SELECTION, withRows } from '../selection/selection.ts';
 import {
   finishWrite,
@@ -43,14 +43,14 @@ export function ZnodeActions(props: ZnodeActionsProps) {
   }, [props.open]);
   useEffect(() => {
     const stop = changeEmitter.on('znode', ({ change, path, stat, isDenied }) => {
-      const current = selected.get();
+      const current = selectionStore.get();
       const isGone = change === 'deleted' || (change === 'stat' && stat === null && !isDenied);
       if (isGone && current.picked.has(path))
         setSelection({ ...current, ...withRows(current, [{ path, facts: null }], false) });
     });
     return () => {
       stop();
-      selected.set(EMPTY_SELECTION);
+      selectionStore.set(EMPTY_SELECTION);
       steppedTo.set(null);
       rowMenu.set(null);
       pendingAction.set(null);

@@ -24,7 +24,7 @@ import { Loading } from '../../../shared/ui/table/table.tsx';
 import { NO_FILTER, type TreeSearch } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { finishedWrites } from '../actions/pending-action.ts';
-import { selected, setSelection, useSelection } from '../selection/selected.ts';
+import { selectionStore, setSelection, useSelection } from '../selection/selected.ts';
 import { EMPTY_SELECTION, hasPath, withoutFilterable } from '../selection/selection.ts';
 import css from './children.module.css';
 import { ChildrenTable, isAllChecked, ticksIn } from './children-table.tsx';
@@ -40,7 +40,7 @@ export function ChildrenTab({ node }: { readonly node: NodeView }) {
   const { search, go } = useTreeParams();
   const { path } = node;
   const [inUse, setInUse] = useState(-1);
-  const hasAll = useStore(selected, (current) => current.all !== undefined);
+  const hasAll = useStore(selectionStore, (current) => current.all !== undefined);
   const state = useListing(node, hasAll || inUse >= 0);
   const { error } = state;
   const catchUp = useEffectEvent(state.catchUp);
@@ -91,12 +91,12 @@ function Listed({ path, listing, state, inUse, onUse }: ListedProps) {
   const selection = useSelection();
   const question = JSON.stringify([listing.id, filter]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: "all matches" belong to one listing and one filter.
-  useEffect(() => () => selected.get().all && setSelection(EMPTY_SELECTION), [question]);
+  useEffect(() => () => selectionStore.get().all && setSelection(EMPTY_SELECTION), [question]);
   const filtered = useRef(JSON.stringify(filter));
   useEffect(() => {
     if (filtered.current === JSON.stringify(filter)) return;
     filtered.current = JSON.stringify(filter);
-    setSelection(withoutFilterable(selected.get(), path));
+    setSelection(withoutFilterable(selectionStore.get(), path));
   });
   const newer = useHeldOrder(state, query, all, inUse, selection.all !== undefined);
   const { total, behind } = state.latest ?? listing;

@@ -26,7 +26,7 @@ import { useNodeSearch } from '../../../shared/ui/use-node-search.ts';
 import { searchOfFilter } from '../../../shared/url/search-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useCopyPaths } from '../actions/use-action-keys.ts';
-import { selected, useSelect } from '../selection/selected.ts';
+import { selectionStore, useSelect } from '../selection/selected.ts';
 import { withRows } from '../selection/selection.ts';
 import type { TreeAction } from '../tree-keys.ts';
 import { TreeRows } from '../tree-rows.tsx';
@@ -266,12 +266,12 @@ function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTa
     const isAll = next.type === 'tick' && next.by === 'all';
     if (!isAll) dispatch(next);
     const unseen = hits
-      .filter(({ path }) => isAll || selected.get().picked.get(path)?.facts === null)
+      .filter(({ path }) => isAll || selectionStore.get().picked.get(path)?.facts === null)
       .map(rowOf);
     if (unseen.length === 0) return;
-    select(withRows(selected.get(), unseen, false));
+    select(withRows(selectionStore.get(), unseen, false));
     readUnread(body, unseen).then(
-      (read) => select(withRows(selected.get(), read, true)),
+      (read) => select(withRows(selectionStore.get(), read, true)),
       (error: unknown) => showToast(faultText(faultOf(error)).meaning),
     );
   };

@@ -5,12 +5,12 @@ import { useNodeTexts } from '../en.ts';
 import { countOf, EMPTY_SELECTION, type Selection } from './selection.ts';
 
 /** The selection that the tree, the table and the results of a search share. An empty one is always `EMPTY_SELECTION`. */
-export const selected = createStore<Selection>(EMPTY_SELECTION);
+export const selectionStore = createStore<Selection>(EMPTY_SELECTION);
 
-export const useSelection = (): Selection => useStore(selected, (state) => state);
+export const useSelection = (): Selection => useStore(selectionStore, (state) => state);
 
 export function setSelection(next: Selection): void {
-  selected.set(countOf(next) === 0 ? EMPTY_SELECTION : next);
+  selectionStore.set(countOf(next) === 0 ? EMPTY_SELECTION : next);
 }
 
 /** Returns a function that sets a selection which may have grown, or says that it is too large for a request. */
@@ -24,7 +24,7 @@ export function useSelect(): (next: Selection) => void {
 
 /** Notes that the user opens a znode. Ticks stay, so that those of another folder can join them. */
 export function leaveSelection(): void {
-  const current = selected.get();
+  const current = selectionStore.get();
   setSelection(current.isFleeting ? EMPTY_SELECTION : { ...current, isLeft: true });
 }
 

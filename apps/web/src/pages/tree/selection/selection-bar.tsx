@@ -9,7 +9,7 @@ import { pendingAction } from '../actions/pending-action.ts';
 import { MenuButton } from '../actions/znode-menu.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from '../sheet/sheet.module.css';
-import { selected, useSelection } from './selected.ts';
+import { selectionStore, useSelection } from './selected.ts';
 import { bytesOf, EMPTY_SELECTION, scopeOfSelection } from './selection.ts';
 import { useSelectionCount } from './use-selection-count.ts';
 
@@ -59,7 +59,7 @@ export function SelectionBar() {
         variant="quiet"
         icon={X}
         label={tNode('selection.clear')}
-        onClick={() => selected.set(EMPTY_SELECTION)}
+        onClick={() => selectionStore.set(EMPTY_SELECTION)}
       />
     </div>
   );

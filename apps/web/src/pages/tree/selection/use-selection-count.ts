@@ -1,7 +1,7 @@
 import { useId, useLayoutEffect, useMemo } from 'react';
 import { createStore, useStore } from '../../../shared/store.ts';
 import { useNodeTexts } from '../en.ts';
-import { selected, useSelection } from './selected.ts';
+import { selectionStore, useSelection } from './selected.ts';
 import { countOf, EMPTY_SELECTION, type SelectableNode, totalOf } from './selection.ts';
 
 type ListedRow = SelectableNode & { readonly isDeleted?: boolean };
@@ -12,7 +12,7 @@ const lists = createStore<Readonly<Record<string, readonly ListedRow[]>>>({});
 /** Includes these rows in the selection's count if they are selected through a parent. */
 export function useListedRows(rows: readonly ListedRow[]): void {
   const id = useId();
-  const hasSelection = useStore(selected, (state) => state !== EMPTY_SELECTION);
+  const hasSelection = useStore(selectionStore, (state) => state !== EMPTY_SELECTION);
   useLayoutEffect(() => {
     if (!hasSelection) return;
     lists.set({ ...lists.get(), [id]: rows });

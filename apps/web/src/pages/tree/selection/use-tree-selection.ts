@@ -5,7 +5,7 @@ import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { factsOf } from '../sheet/sheet-row.ts';
 import type { CheckAction } from '../tree-keys.ts';
-import { selected, useSelect } from './selected.ts';
+import { selectionStore, useSelect } from './selected.ts';
 import { EMPTY_SELECTION, hasPath, type Selection, withRows } from './selection.ts';
 
 /** An action on a mere ancestor of a match would include znodes that the search hides. */
@@ -25,7 +25,7 @@ export function useTreeSelection(rows: readonly Row[], cursor: string): (action:
   const select = useSelect();
   const anchor = useRef<Anchor | null>(null);
   return ({ by, path }) => {
-    const current = selected.get();
+    const current = selectionStore.get();
     if (current.all !== undefined) return showToast(t('selection.inTable'));
     const tickable = rows.filter(isTickable);
     const indexOf = (wanted: string): number => tickable.findIndex((row) => row.path === wanted);
@@ -33,7 +33,7 @@ export function useTreeSelection(rows: readonly Row[], cursor: string): (action:
     const put = (base: Selection, chosen: readonly NodeRow[], isOn: boolean): Selection => {
       const znodes = chosen.map(({ path, stat }) => ({ path, facts: stat && factsOf(stat) }));
       select({ ...withRows(base, znodes, isOn), isFleeting });
-      return selected.get();
+      return selectionStore.get();
     };
     if (by === 'all') {
       const siblings = tickable.filter((row) => parentOf(row.path) === parentOf(path));

@@ -8,7 +8,7 @@ import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import { rowMenu } from '../actions/pending-action.ts';
 import { useChildrenTexts } from '../children/en.ts';
-import { selected } from '../selection/selected.ts';
+import { selectionStore } from '../selection/selected.ts';
 import { isInCharge } from '../selection/selection.ts';
 import { CellInput } from './cell-input.tsx';
 import { useFactColumns } from './fact-columns.tsx';
@@ -121,7 +121,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
             rowMenu.set({
               at,
               path: row.path,
-              isOfSelection: selection.has(row) && isInCharge(selected.get(), row.path),
+              isOfSelection: selection.has(row) && isInCharge(selectionStore.get(), row.path),
               facts: row.facts,
             }),
         })}

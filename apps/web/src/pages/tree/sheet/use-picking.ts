@@ -5,7 +5,7 @@ import { useFaultText } from '../../../shared/i18n/language.ts';
 import type { RowSelection } from '../../../shared/ui/table/types.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
-import { selected, useSelect, useSelection } from '../selection/selected.ts';
+import { selectionStore, useSelect, useSelection } from '../selection/selected.ts';
 import { EMPTY_SELECTION, hasRow, type Selection, withRows } from '../selection/selection.ts';
 import type { SheetRow } from './sheet-row.ts';
 
@@ -41,7 +41,7 @@ export function usePicking(
     setReads((n) => n - 1);
     if (next === undefined || requestId.current !== mine) return;
     select(next);
-    if (anchor.current) anchor.current.result = selected.get();
+    if (anchor.current) anchor.current.result = selectionStore.get();
   };
   return {
     ...labels,
@@ -53,7 +53,7 @@ export function usePicking(
       if (isBusy || isLocked(row)) return;
       requestId.current += 1;
       select(withRows(selection, [row], !hasRow(selection, row)));
-      anchor.current = { at, path: row.path, base: selected.get(), result: selected.get() };
+      anchor.current = { at, path: row.path, base: selectionStore.get(), result: selectionStore.get() };
     },
     onRange(from, to) {
       if (anchor.current?.result !== selection)
