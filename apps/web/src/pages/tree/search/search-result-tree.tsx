@@ -26,7 +26,7 @@ import { useNodeSearch } from '../../../shared/ui/use-node-search.ts';
 import { searchOfFilter } from '../../../shared/url/search-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useCopyPaths } from '../actions/use-action-keys.ts';
-import { selectionStore, useSelect } from '../selection/selected.ts';
+import { selectionStore, useSetSelection } from '../selection/selected.ts';
 import { withRows } from '../selection/selection.ts';
 import type { TreeAction } from '../tree-keys.ts';
 import { TreeRows } from '../tree-rows.tsx';
@@ -259,7 +259,7 @@ function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTa
     setToggled((current) => new Map(current).set(path, isOpen));
     if (isOpen) void tree.reveal(path).then(() => tree.open(path));
   });
-  const select = useSelect();
+  const select = useSetSelection();
   const faultText = useFaultText();
   // Hits that were never in view must be read before they can be ticked.
   const onAction = (next: TreeAction): void => {

@@ -14,7 +14,7 @@ export function setSelection(next: Selection): void {
 }
 
 /** Returns a function that sets a selection which may have grown, or says that it is too large for a request. */
-export function useSelect(): (next: Selection) => void {
+export function useSetSelection(): (next: Selection) => void {
   const t = useNodeTexts();
   return (next) => {
     if (Math.max(next.picked.size, next.unticked.size) <= SELECTED_NAMES_MAX) setSelection(next);

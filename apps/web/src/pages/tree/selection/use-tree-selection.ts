@@ -5,7 +5,7 @@ import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { factsOf } from '../sheet/sheet-row.ts';
 import type { CheckAction } from '../tree-keys.ts';
-import { selectionStore, useSelect } from './selected.ts';
+import { selectionStore, useSetSelection } from './selected.ts';
 import { EMPTY_SELECTION, hasPath, type Selection, withRows } from './selection.ts';
 
 /** An action on a mere ancestor of a match would include znodes that the search hides. */
@@ -22,7 +22,7 @@ interface Anchor {
 /** Returns the function that selects rows of the tree. */
 export function useTreeSelection(rows: readonly Row[], cursor: string): (action: CheckAction) => void {
   const t = useNodeTexts();
-  const select = useSelect();
+  const select = useSetSelection();
   const anchor = useRef<Anchor | null>(null);
   return ({ by, path }) => {
     const current = selectionStore.get();

@@ -5,7 +5,7 @@ import { useFaultText } from '../../../shared/i18n/language.ts';
 import type { RowSelection } from '../../../shared/ui/table/types.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
-import { selectionStore, useSelect, useSelection } from '../selection/selected.ts';
+import { selectionStore, useSelection, useSetSelection } from '../selection/selected.ts';
 import { EMPTY_SELECTION, hasRow, type Selection, withRows } from '../selection/selection.ts';
 import type { SheetRow } from './sheet-row.ts';
 
@@ -27,7 +27,7 @@ export function usePicking(
 ): RowSelection<SheetRow> & { readonly isPending: boolean } {
   const t = useNodeTexts();
   const selection = useSelection();
-  const select = useSelect();
+  const select = useSetSelection();
   const faultText = useFaultText();
   /** The start of a range, the selection without that range, and the one with it. */
   const anchor = useRef<{ at: number; path?: string; base: Selection; result: Selection } | null>(null);
