@@ -5,7 +5,7 @@ import { useConnection } from '../../shared/connection/use-connection.ts';
 import { useGuardTexts } from '../../shared/guard/en.ts';
 import { GuardButton } from '../../shared/guard/guard-button.tsx';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
-import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
+import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
@@ -116,7 +116,7 @@ function GuardPane() {
 function ReplicaPane() {
   const t = useTranslate();
   const tConnection = useConnectionTexts();
-  const explain = useExplain();
+  const explain = useExplainReason();
   const { data } = useConnection();
   const nameOfMember = useMemberName();
   if (data?.replica == null) return null;

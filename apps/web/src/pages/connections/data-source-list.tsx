@@ -4,7 +4,7 @@ import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { stateName } from '../../shared/connection/source-state.ts';
 import { SourceSwitch } from '../../shared/connection/source-switch.tsx';
 import { whyNotOn } from '../../shared/connection/why-not-on.ts';
-import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
+import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -49,7 +49,7 @@ export function DataSourceList({ view }: { readonly view: ConnectionView }) {
 
 function Details({ source }: { readonly source: DataSourceView }) {
   const t = useTranslate();
-  const explain = useExplain();
+  const explain = useExplainReason();
   const tConnection = useConnectionTexts();
   const nameOf = useMemberName();
   const { name, cause, members: seen } = source;

@@ -6,7 +6,7 @@ import { SourceSwitch } from '../../shared/connection/source-switch.tsx';
 import { whyNotOn } from '../../shared/connection/why-not-on.ts';
 import { blockedIn, useBlocked, useIsWatchCountBlocked } from '../../shared/four-letter/use-blocked.ts';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
-import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
+import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
@@ -101,7 +101,7 @@ function useCommandGaps(view: ConnectionView): VisibilityGap[] {
 
 function useSourceGaps({ means }: ConnectionView): VisibilityGap[] {
   const t = useConnectionTexts();
-  const explain = useExplain();
+  const explain = useExplainReason();
   return (['observer-tap', 'election-probe'] as const).flatMap((kind): VisibilityGap[] => {
     const source = means.find(({ name }) => name === kind);
     if (source === undefined || source.state === 'on') return [];

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { clientPortsMutation } from '../../shared/api/connection.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { EditConnectionLink } from '../../shared/connection/edit-link.tsx';
-import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
+import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -16,7 +16,7 @@ const PORTS_MAX = 16;
 /** Names the addresses of the connect string that are no members. */
 export function SpareAddresses({ standing: { spareAddresses } }: { readonly standing: StandingView }) {
   const t = useEnsembleTexts();
-  const explain = useExplain();
+  const explain = useExplainReason();
   if (spareAddresses === undefined) return null;
   return (
     <div className={css.connection} data-testid="spare-addresses">

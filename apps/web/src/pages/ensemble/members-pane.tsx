@@ -1,7 +1,7 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { isAnswering, isInSync, isStoppedOnRequest, isUnreachable, judgeStop } from '@vivarium/timeline';
 import { Check, ChevronDown, ChevronRight, CircleHelp, Copy, OctagonX, Vote } from 'lucide-react';
-import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
+import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import {
   glyphOf,
   isUnobserved,
@@ -54,7 +54,7 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
   const t = useTranslate();
   const tEnsemble = useEnsembleTexts();
   const shorten = useShortenNames();
-  const explain = useExplain();
+  const explain = useExplainReason();
   const { members, standing } = ensemble;
   const clients = useClientColumn(members);
   const isReplaced = (member: MemberView): boolean =>

@@ -5,7 +5,7 @@ import { TriangleAlert } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useProblems } from '../../shared/health/findings.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
+import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, nameOfMember } from '../../shared/member/appearance.ts';
 import { useShortenNames } from '../../shared/stores/member-names.ts';
 import { useEnsembleTexts } from './en.ts';
@@ -45,7 +45,7 @@ export function Margin({ ensemble }: { readonly ensemble: EnsembleView }) {
 export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useEnsembleTexts();
   const shorten = useShortenNames();
-  const sentences = reasonSentences(ensemble, t, useExplain()).map(shorten);
+  const sentences = reasonSentences(ensemble, t, useExplainReason()).map(shorten);
   const problems = memberProblems(useProblems()).slice(0, PROBLEMS_MAX);
   const local = useLocalText();
   if (sentences.length + problems.length === 0) return null;

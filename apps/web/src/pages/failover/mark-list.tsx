@@ -2,7 +2,7 @@ import type { FailoverMark, FailoverView } from '@vivarium/contract';
 import { memo, useEffect, useRef } from 'react';
 import { markGlyph, markSentence, namesOf } from '../../shared/failover/mark-sentence.ts';
 import { twoDigits } from '../../shared/i18n/format.ts';
-import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
+import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { useFailoverTexts } from './en.ts';
@@ -23,7 +23,7 @@ export interface MarkListProps {
 export const MarkList = memo(function MarkList({ view, marks, current, onChoose }: MarkListProps) {
   const t = useTranslate();
   const tFailover = useFailoverTexts();
-  const explain = useExplain();
+  const explain = useExplainReason();
   const name = namesOf(view);
   const list = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a newly selected line scrolls into view.

@@ -1,6 +1,6 @@
 import type { FailoverView } from '@vivarium/contract';
 import { markSentence, namesOf } from '../../shared/failover/mark-sentence.ts';
-import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
+import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { percent } from './chart.ts';
 import css from './lanes.module.css';
 import { timeOf } from './mark-list.tsx';
@@ -20,7 +20,7 @@ interface VoteArrowsProps {
 /** Draws each vote from its sender's lane to its receiver's. A vote that the receiver adopted is bold. */
 export function VoteArrows({ view, axis, replay }: VoteArrowsProps) {
   const t = useTranslate();
-  const explain = useExplain();
+  const explain = useExplainReason();
   const nameOf = namesOf(view);
   const rows = new Map(
     view.lanes.map(({ member }, index) => [member, percent((index + BAND_PLACE) / view.lanes.length)]),

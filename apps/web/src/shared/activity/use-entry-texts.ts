@@ -2,7 +2,7 @@ import { useActionTexts } from '../actions/en.ts';
 import { useAlertTexts } from '../alerts/en.ts';
 import { useRoleLabels } from '../applications/session-roles.ts';
 import { useDemoTexts } from '../demo/en.ts';
-import { useExplain, useLanguage, useTranslate } from '../i18n/language.ts';
+import { useExplainReason, useLanguage, useTranslate } from '../i18n/language.ts';
 import { useShortenNames } from '../stores/member-names.ts';
 import { useActivityTexts } from './en.ts';
 import type { EntryTexts } from './entry-line.ts';
@@ -15,7 +15,7 @@ export function useEntryTexts(): EntryTexts {
     actions: useActionTexts(),
     alerts: useAlertTexts(),
     demo: useDemoTexts(),
-    explain: useExplain(),
+    explain: useExplainReason(),
     shorten: useShortenNames(),
     language: useLanguage(),
   };

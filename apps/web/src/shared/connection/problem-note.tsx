@@ -7,7 +7,7 @@ import { reachMutation } from '../api/connection.ts';
 import { ensemblesQuery, isLoginPending } from '../api/ensembles.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { currentEnsemble } from '../http/address.ts';
-import { useExplain } from '../i18n/language.ts';
+import { useExplainReason } from '../i18n/language.ts';
 import { useShortenNames } from '../stores/member-names.ts';
 import { useStream } from '../stores/stream-store.ts';
 import css from '../ui/banner.module.css';
@@ -79,7 +79,7 @@ export function ProblemText({
 /** Says why `ssh` or `kubectl` opens no route, and what to do. */
 export function TunnelProblem(failure: Caused) {
   const t = useProblemTexts();
-  const textOf = useExplain();
+  const textOf = useExplainReason();
   return <span>{t('fix.tunnel', { about: textOf(failure) })}</span>;
 }
 

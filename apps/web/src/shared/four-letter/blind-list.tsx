@@ -1,6 +1,6 @@
 import type { BlindSpot } from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
-import { useExplain } from '../i18n/language.ts';
+import { useExplainReason } from '../i18n/language.ts';
 import { useMemberName, useShortenNames } from '../stores/member-names.ts';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
 import css from './blind-list.module.css';
@@ -17,7 +17,7 @@ interface UnansweredCommandsProps {
 /** Lists the four-letter commands that members did not answer. Only failures are warnings; a whitelist is a choice. */
 export function UnansweredCommands({ blind, isBrief = false }: UnansweredCommandsProps) {
   const t = useFourLetterTexts();
-  const explain = useExplain();
+  const explain = useExplainReason();
   const shorten = useShortenNames();
   const nameOf = useMemberName();
   const isWithheld = useIsWithheld();

@@ -107,7 +107,7 @@ export interface FailureDetails {
 export type Explain = (why: FailureDetails) => string;
 
 /** Returns a function that translates a failure reason, falling back to the server's English text. */
-export function useExplain(): Explain {
+export function useExplainReason(): Explain {
   const texts = useStore(locale, (state) => state.reasons);
   return ({ cause, reason }) => {
     if (reason === null) return cause ?? '';

@@ -3,7 +3,7 @@ import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useFourLetterTexts } from '../../../shared/four-letter/en.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
-import { useExplain, useTranslate } from '../../../shared/i18n/language.ts';
+import { useExplainReason, useTranslate } from '../../../shared/i18n/language.ts';
 import { useShortenNames } from '../../../shared/stores/member-names.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import { IconButton, SegmentedControl } from '../../../shared/ui/button.tsx';
@@ -72,7 +72,7 @@ export function MemberPanel({ member, panel, word, isRaw, className, onGo }: Mem
 function MemberEvents({ name }: { readonly name: string }) {
   const t = useTranslate();
   const tWord = useFourLetterTexts();
-  const explain = useExplain();
+  const explain = useExplainReason();
   const events = useStream((state) => state.events);
   return (
     <Table
