@@ -12,7 +12,7 @@ import { readOverviewAhead } from './pages/overview/read-ahead.ts';
 import { createQueryClient } from './shared/api/query-client.ts';
 import { refetchUnreached } from './shared/api/refetch-unreached.ts';
 import { currentEnsemble, isHome, pageAddress } from './shared/http/address.ts';
-import { languageAtStart, speak } from './shared/i18n/language.ts';
+import { languageAtStart, switchLanguage } from './shared/i18n/language.ts';
 import { onLinkBack } from './shared/stores/link-back.ts';
 import { releaseClosedNodes } from './shared/stores/node-query.ts';
 import { TreeStore } from './shared/stores/tree-store.ts';
@@ -31,7 +31,7 @@ if (location.pathname === pageAddress(`/c/${currentEnsemble}`) && location.searc
   readOverviewAhead(queries);
 if (location.pathname === pageAddress(`/c/${currentEnsemble}/tree`)) readTreeAhead(queries, tree);
 // Do not use a top-level `await` here. The translation modules import this bundle, so awaiting them would deadlock.
-void speak(languageAtStart(), false).then(() =>
+void switchLanguage(languageAtStart(), false).then(() =>
   createRoot(root).render(
     <StrictMode>
       <App queries={queries} tree={tree} />

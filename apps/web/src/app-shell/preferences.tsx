@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { EllipsisVertical } from 'lucide-react';
 import { meQuery } from '../shared/api/sign-in.ts';
-import { speak, useLanguage, useTranslate } from '../shared/i18n/language.ts';
+import { switchLanguage, useLanguage, useTranslate } from '../shared/i18n/language.ts';
 import { initialsOf } from '../shared/initials.ts';
 import { sourceHas } from '../shared/source.ts';
 import { Button, SegmentedControl } from '../shared/ui/button.tsx';
@@ -54,7 +54,7 @@ export function Preferences() {
       <SegmentedControl
         label={t('language.label')}
         value={language}
-        onChoose={(next) => void speak(next, true)}
+        onChoose={(next) => void switchLanguage(next, true)}
         options={[
           { value: 'en', text: 'English' },
           { value: 'zh', text: <span lang="zh-CN">简体中文</span> },

@@ -6,7 +6,7 @@ import { controlText, effectOf } from '../../shared/control/effect.ts';
 import { type ControlTranslate, useControlTexts } from '../../shared/control/en.ts';
 import { needsIntent, type SendControls, useSendControls } from '../../shared/control/use-control.ts';
 import { currentEnsemble, isHome } from '../../shared/http/address.ts';
-import { speak, useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { switchLanguage, useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
@@ -68,7 +68,7 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
       {
         id: 'language',
         text: language === 'zh' ? 'English' : '简体中文',
-        run: () => void speak(language === 'zh' ? 'en' : 'zh', true),
+        run: () => void switchLanguage(language === 'zh' ? 'en' : 'zh', true),
       },
       {
         id: 'motion',

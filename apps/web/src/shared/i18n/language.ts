@@ -50,7 +50,7 @@ export async function withWords<T>(code: Promise<T>): Promise<T> {
 let chosen: UiLanguage = 'en';
 
 /** Switches the language. All Chinese texts are loaded before the switch, so that nothing flickers. */
-export async function speak(language: UiLanguage, remember: boolean): Promise<void> {
+export async function switchLanguage(language: UiLanguage, remember: boolean): Promise<void> {
   chosen = language;
   // Store the choice first, so that it survives a reload while the texts are loading.
   if (remember) safeLocalStorage.set('vivarium.language', language);
