@@ -3,7 +3,7 @@ import { actionSentence } from '../../shared/actions/action-sentence.ts';
 import { useActionTexts } from '../../shared/actions/en.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
-import { Name } from '../../shared/ui/name.tsx';
+import { ZnodeName } from '../../shared/ui/name.tsx';
 import css from './changes.module.css';
 import { useChangesTexts } from './en.ts';
 
@@ -28,7 +28,7 @@ export function Sentence({ record }: { readonly record: AuditRecord }) {
       {before}
       {after === undefined ? null : (
         <span className="mono">
-          <Name of={about} />
+          <ZnodeName of={about} />
         </span>
       )}
       {after}

@@ -4,7 +4,7 @@ import { TriangleAlert } from 'lucide-react';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { escapeInvisible } from '../../shared/path.ts';
-import { Name } from '../../shared/ui/name.tsx';
+import { ZnodeName } from '../../shared/ui/name.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { useClientColumn } from './client-label.tsx';
 import { Curve } from './curve.tsx';
@@ -91,7 +91,7 @@ function Target({ row: { path, error } }: { readonly row: WriterRow }) {
   if (path !== null)
     return (
       <span className="mono" title={escapeInvisible(path)}>
-        <Name of={path} />
+        <ZnodeName of={path} />
       </span>
     );
   if (error === null) return <span className="faint">{t('writers.hidden')}</span>;

@@ -4,7 +4,7 @@ import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { compareNames, isWithin } from '../../shared/path.ts';
-import { Name } from '../../shared/ui/name.tsx';
+import { ZnodeName } from '../../shared/ui/name.tsx';
 import { Table, Unknown } from '../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { type Description, pageOf, treeProblemOf } from './describe.ts';
@@ -42,7 +42,7 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
       <div className={css.application}>
         <Link {...linkTo(application)} className={css.text}>
           <b>
-            <Name of={path} />
+            <ZnodeName of={path} />
           </b>
           {kind === null ? null : <em>{kind.name}</em>}
           <small data-tone={problem?.tone}>{problem?.text ?? sentence}</small>
@@ -129,7 +129,7 @@ function Parts({
         .map(({ path, text }) => (
           <li key={path}>
             <ZnodeLink path={path} className="mono">
-              <Name of={path} />
+              <ZnodeName of={path} />
             </ZnodeLink>
             <span className="label">{text}</span>
           </li>

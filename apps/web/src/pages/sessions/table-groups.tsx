@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { useApplications } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useShortenNames } from '../../shared/stores/member-names.ts';
-import { Name } from '../../shared/ui/name.tsx';
+import { ZnodeName } from '../../shared/ui/name.tsx';
 import type { BannerRow, RowGroup } from '../../shared/ui/table/table.tsx';
 import { useSessionTexts } from './en.ts';
 import { hasRest, shownOf } from './session-groups.ts';
@@ -125,7 +125,7 @@ function ApplicationTitle({ kind, root }: { readonly kind: string; readonly root
     <>
       <strong>{name === undefined ? kind : local(name)}</strong>
       <span className={`mono ${css.root}`}>
-        <Name of={root} />
+        <ZnodeName of={root} />
       </span>
     </>
   );

@@ -5,7 +5,7 @@ import { displayPath, escapeInvisible } from '../path.ts';
 import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
 import { Marked } from '../ui/marked.tsx';
-import { Name } from '../ui/name.tsx';
+import { ZnodeName } from '../ui/name.tsx';
 import { LongTable } from '../ui/table/long-table.tsx';
 import { Table } from '../ui/table/table.tsx';
 import { ZnodeLink } from '../ui/znode-link.tsx';
@@ -79,7 +79,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
           cell: ({ path, what, detail }) =>
             path === '/' && detail?.startsWith('BAD_UPLOAD') ? null : (
               <ZnodeLink path={path} title={escapeInvisible(path)}>
-                {what === 'name' ? <Marked text={displayPath(path)} mark={mark} /> : <Name of={path} />}
+                {what === 'name' ? <Marked text={displayPath(path)} mark={mark} /> : <ZnodeName of={path} />}
               </ZnodeLink>
             ),
         },

@@ -7,7 +7,7 @@ import { displayPath, escapeInvisible } from '../path.ts';
 import { aclText } from '../perms.ts';
 import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
-import { Name } from '../ui/name.tsx';
+import { ZnodeName } from '../ui/name.tsx';
 import { ZnodeLink } from '../ui/znode-link.tsx';
 import { excerptOf, textsOf } from './changed-lines.ts';
 import { type TranslateJob, useJobTexts } from './en.ts';
@@ -34,7 +34,7 @@ export function Step({ row, top, isSkipped }: StepProps) {
   const name = (
     <>
       {lead === '' ? null : <span className="unseen">{escapeInvisible(lead)}</span>}
-      <Name of={path.slice(lead.length)} />
+      <ZnodeName of={path.slice(lead.length)} />
     </>
   );
   // A line of an import file that cannot be read has no path.

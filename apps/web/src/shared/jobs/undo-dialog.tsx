@@ -9,7 +9,7 @@ import { escapeInvisible } from '../path.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, DialogActions } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
-import { Name } from '../ui/name.tsx';
+import { ZnodeName } from '../ui/name.tsx';
 import { Table } from '../ui/table/table.tsx';
 import { showToast } from '../ui/toast.ts';
 import { ChangeDiff } from '../undo/change-diff.tsx';
@@ -95,7 +95,8 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
                 fit: 'wrap',
                 cell: ({ path, isWider }) => (
                   <>
-                    <Name of={path} /> {isWider && <strong className={css.wider}>{t('step.wider')}</strong>}
+                    <ZnodeName of={path} />{' '}
+                    {isWider && <strong className={css.wider}>{t('step.wider')}</strong>}
                   </>
                 ),
               },

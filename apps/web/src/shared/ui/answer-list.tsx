@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { escapeInvisible } from '../path.ts';
 import css from './answer-list.module.css';
-import { Name } from './name.tsx';
+import { ZnodeName } from './name.tsx';
 import { Pane } from './pane.tsx';
 import { useTableTexts } from './table/en.ts';
 import { Table } from './table/table.tsx';
@@ -80,10 +80,10 @@ function Label({ name, role, problem, aside }: AnswerItem) {
       {role === undefined ? (
         <span className={`mono ${css.path}`}>
           <span className="cut">
-            <Name of={name.slice(0, slash)} />
+            <ZnodeName of={name.slice(0, slash)} />
           </span>
           <span className="cut">
-            <Name of={name.slice(slash)} />
+            <ZnodeName of={name.slice(slash)} />
           </span>
         </span>
       ) : (

@@ -6,7 +6,7 @@ import css from './name.module.css';
  * Shows the name or the path of a znode. A URL-encoded name is decoded, and marked so that it cannot pass for another
  * znode's. Its tooltip has the real name.
  */
-export function Name({ of }: { readonly of: string }) {
+export function ZnodeName({ of }: { readonly of: string }) {
   return of.split('/').map((name, index) => {
     const decoded = decodedName(name);
     return (

@@ -1,5 +1,5 @@
 import { formatTime } from '../../../shared/i18n/format.ts';
-import { Name } from '../../../shared/ui/name.tsx';
+import { ZnodeName } from '../../../shared/ui/name.tsx';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { useOverviewTexts } from '../en.ts';
 import css from './drawing.module.css';
@@ -19,7 +19,7 @@ export function DrawingKey({ selected, waiting, asOfMs }: DrawingKeyProps) {
       {selected === null ? null : (
         <>
           <span className="mono cut" data-testid="selected-path">
-            <Name of={selected} />
+            <ZnodeName of={selected} />
           </span>
           <ZnodeLink path={selected}>{t('open')}</ZnodeLink>
         </>

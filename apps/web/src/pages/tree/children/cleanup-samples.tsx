@@ -2,7 +2,7 @@ import type { JobItem } from '@vivarium/contract';
 import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
-import { Name } from '../../../shared/ui/name.tsx';
+import { ZnodeName } from '../../../shared/ui/name.tsx';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 
@@ -16,7 +16,7 @@ export function CleanupSamples({ samples }: { readonly samples: readonly JobItem
       {samples.map(({ path, bytes }) => (
         <li key={path}>
           <span className="mono">
-            <Name of={path} />
+            <ZnodeName of={path} />
           </span>
           {bytes === 0 ? <span className="soft">{t('value.empty')}</span> : <Value path={path} />}
         </li>

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { whatName } from '../../../shared/jobs/job-labels.ts';
 import { compareNames, escapeInvisible } from '../../../shared/path.ts';
-import { Name } from '../../../shared/ui/name.tsx';
+import { ZnodeName } from '../../../shared/ui/name.tsx';
 import { LongTable } from '../../../shared/ui/table/long-table.tsx';
 import type { RowSelection } from '../../../shared/ui/table/table.tsx';
 import css from './compare.module.css';
@@ -79,7 +79,7 @@ export function DifferenceList({ job, items, shown, chosen, onChoose, onOpen }: 
         columns={[
           {
             head: t('detail'),
-            cell: ({ path }) => <Name of={relative(path, job.path)} />,
+            cell: ({ path }) => <ZnodeName of={relative(path, job.path)} />,
             title: ({ path }) => escapeInvisible(path),
             variant: 'mono',
           },

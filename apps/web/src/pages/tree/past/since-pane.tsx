@@ -5,7 +5,7 @@ import { pastChangesQuery } from '../../../shared/api/past.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { escapeInvisible, lineageOf } from '../../../shared/path.ts';
 import { streamStore } from '../../../shared/stores/stream-store.ts';
-import { Name } from '../../../shared/ui/name.tsx';
+import { ZnodeName } from '../../../shared/ui/name.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
@@ -52,7 +52,7 @@ export function SincePane({ moment, later }: MomentPair) {
               <>
                 <b aria-hidden="true">{SIGN[what]}</b>{' '}
                 <ZnodeLink path={path} title={escapeInvisible(path)}>
-                  <Name of={shortenedBy(top, path)} />
+                  <ZnodeName of={shortenedBy(top, path)} />
                 </ZnodeLink>
               </>
             ),
