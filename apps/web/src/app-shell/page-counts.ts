@@ -1,7 +1,7 @@
 import { useApplications } from '../shared/applications/use-applications.ts';
 import { KIND_OF, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
 import { useLiveRecipes } from '../shared/recipes/use-detected-recipes.ts';
-import { useCan } from '../shared/stores/capabilities.ts';
+import { useCapability } from '../shared/stores/capabilities.ts';
 import { urgentCountOf, useStream } from '../shared/stores/stream-store.ts';
 
 /** Interval at which recipes are counted, ms. */
@@ -22,14 +22,14 @@ export function useFailoverCount(): number | undefined {
 }
 
 export function useApplicationCount(): number | undefined {
-  const hasFreeQueries = useCan('freeQueries');
+  const hasFreeQueries = useCapability('freeQueries');
   // If requests cost the members something, count only what a page has asked for.
   return useApplications(hasFreeQueries, hasFreeQueries)?.applications.length;
 }
 
 /** Counts the recipes of one page, or of all pages. */
 export function useRecipeCount(page?: RecipePageName): number | undefined {
-  const hasFreeQueries = useCan('freeQueries');
+  const hasFreeQueries = useCapability('freeQueries');
   // If requests cost the members something, search for recipes only when the user asks.
   const recipes = useLiveRecipes(hasFreeQueries ? COUNT_MS : null);
   return recipes?.filter(({ kind }) => page === undefined || kind === KIND_OF[page]).length;

@@ -4,7 +4,7 @@ import { LIVE_CAPABILITIES, type SourceCapability } from '@vivarium/contract';
 const stated: readonly string[] =
   globalThis.document?.documentElement.dataset.capabilities?.split(' ') ?? LIVE_CAPABILITIES;
 
-/** Whether the source of this page has a capability. For those that differ between ensembles, see `useCan`. */
+/** Whether the source of this page has a capability. For those that differ between ensembles, see `useCapability`. */
 export function sourceHas(capability: SourceCapability): boolean {
   return stated.includes(capability);
 }

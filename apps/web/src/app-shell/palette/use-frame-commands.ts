@@ -7,7 +7,7 @@ import { type ControlTranslate, useControlTexts } from '../../shared/control/en.
 import { needsIntent, type SendControls, useSendControls } from '../../shared/control/use-control.ts';
 import { currentEnsemble, isHome } from '../../shared/http/address.ts';
 import { switchLanguage, useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { can } from '../../shared/stores/capabilities.ts';
+import { hasCapability } from '../../shared/stores/capabilities.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
@@ -116,7 +116,7 @@ function memberCommands(
   faultText: ReturnType<typeof useFaultText>,
   send: SendControls,
 ): PaletteCommand[] {
-  if (ensemble === null || !can(ensemble, 'controls')) return [];
+  if (ensemble === null || !hasCapability(ensemble, 'controls')) return [];
   const command = (control: ControlBody): PaletteCommand => ({
     id: JSON.stringify(control),
     text: controlText('act', ensemble, [control], t),

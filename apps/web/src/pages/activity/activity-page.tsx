@@ -8,7 +8,7 @@ import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { sourceHas } from '../../shared/source.ts';
-import { useCan } from '../../shared/stores/capabilities.ts';
+import { useCapability } from '../../shared/stores/capabilities.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
@@ -43,7 +43,7 @@ export function ActivityPage() {
   const entries = isLive ? (page?.entries.toReversed() ?? []) : (page?.entries ?? []);
   // Members that report their own events are tapped without any setup, if they have a quorum port.
   const isKeeper = useIsKeeper();
-  const hasMemberEvents = useCan('memberEvents');
+  const hasMemberEvents = useCapability('memberEvents');
   const isFiltered = [search.path, search.session, search.client, search.who, search.application].some(
     (each) => each !== undefined,
   );

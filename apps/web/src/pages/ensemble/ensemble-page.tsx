@@ -1,6 +1,6 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { can } from '../../shared/stores/capabilities.ts';
+import { hasCapability } from '../../shared/stores/capabilities.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
@@ -53,7 +53,7 @@ export function EnsemblePage() {
             onGo={go}
           />
         )}
-        {can(ensemble, 'controls') && ensemble.members.length > 1 ? (
+        {hasCapability(ensemble, 'controls') && ensemble.members.length > 1 ? (
           <Pane title={t('links.summary', { n: ensemble.standing.cuts.length })}>
             <LinkGrid ensemble={ensemble} />
           </Pane>

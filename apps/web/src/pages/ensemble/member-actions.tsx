@@ -4,7 +4,7 @@ import { effectOf } from '../../shared/control/effect.ts';
 import { type ControlTranslate, useControlTexts } from '../../shared/control/en.ts';
 import { needsIntent, useControl } from '../../shared/control/use-control.ts';
 import { isInQuorum, leads } from '../../shared/member/appearance.ts';
-import { can } from '../../shared/stores/capabilities.ts';
+import { hasCapability } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { useEnsembleTexts } from './en.ts';
@@ -28,7 +28,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
   const isLeader = leads(member, ensemble.standing);
   const actions = [
     ...(isLeader && isVivariums(member) && hasSuccessor(ensemble) ? [handOver(member, t)] : []),
-    ...(can(ensemble, 'controls') ? actionsOf(member, hasCuts, t) : []),
+    ...(hasCapability(ensemble, 'controls') ? actionsOf(member, hasCuts, t) : []),
   ];
   const [aimed, setAimed] = useState<string | null>(null);
   const reported = actions.find(({ key }) => key === aimed) ?? actions[0];

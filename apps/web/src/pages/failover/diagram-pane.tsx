@@ -6,7 +6,7 @@ import { useControlTexts } from '../../shared/control/en.ts';
 import { KillLeader } from '../../shared/control/kill-leader.tsx';
 import { useControl } from '../../shared/control/use-control.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { can } from '../../shared/stores/capabilities.ts';
+import { hasCapability } from '../../shared/stores/capabilities.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -52,8 +52,8 @@ export function DiagramPane(props: DiagramPaneProps) {
   const [isCutting, setCutting] = useState(false);
   const { live } = chart;
   const isAlone = ensemble.members.length < 2;
-  const hasControls = isLatest && can(ensemble, 'controls');
-  const hasMessages = can(ensemble, 'memberEvents') && !isAlone;
+  const hasControls = isLatest && hasCapability(ensemble, 'controls');
+  const hasMessages = hasCapability(ensemble, 'memberEvents') && !isAlone;
   const control = (...controls: readonly ControlBody[]): void => {
     onLive();
     setCutting(false);

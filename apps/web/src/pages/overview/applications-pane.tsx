@@ -10,7 +10,7 @@ import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { can } from '../../shared/stores/capabilities.ts';
+import { hasCapability } from '../../shared/stores/capabilities.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
@@ -168,7 +168,7 @@ function Toolbar({
 }) {
   const t = useOverviewTexts();
   const disabledReason = useRightDisabledReason('connections');
-  if (ensemble === null || !can(ensemble, 'sandbox')) return null;
+  if (ensemble === null || !hasCapability(ensemble, 'sandbox')) return null;
   return (
     <div className={css.foot}>
       <strong>{t('try')}</strong>

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { versionSessionsQuery } from '../../shared/api/sessions.ts';
 import { knowsAllWatches, WatchGaps } from '../../shared/four-letter/watch-gaps.tsx';
-import { useCan } from '../../shared/stores/capabilities.ts';
+import { useCapability } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { SessionName } from '../../shared/ui/links.tsx';
@@ -24,7 +24,7 @@ export interface WatchersProps {
  * because listing watches is expensive for the members.
  */
 export function Watchers({ path, version, tRecipe }: WatchersProps) {
-  const isFree = useCan('freeQueries');
+  const isFree = useCapability('freeQueries');
   const [isRequested, setRequested] = useState(false);
   const { data, error, isLoading } = useQuery({
     ...versionSessionsQuery(path, version),

@@ -3,7 +3,7 @@ import { Copy, RefreshCw } from 'lucide-react';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
 import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.ts';
-import { useCan } from '../../shared/stores/capabilities.ts';
+import { useCapability } from '../../shared/stores/capabilities.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
@@ -123,7 +123,7 @@ function CopyId({ id }: { readonly id: string }) {
 /** Button that closes a session. For an external ensemble, where that is impossible, shows a note instead. */
 function CloseButton({ onClose }: { readonly onClose: () => void }) {
   const t = useSessionTexts();
-  const canClose = useCan('closeSessions');
+  const canClose = useCapability('closeSessions');
   const disabledReason = useWriteDisabledReason('operate');
   if (!canClose) return <span className={css.aside}>{t('notOurs')}</span>;
   return (

@@ -1,7 +1,7 @@
 import { useNavigate } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
 import { currentEnsemble } from '../http/address.ts';
-import { can } from '../stores/capabilities.ts';
+import { hasCapability } from '../stores/capabilities.ts';
 import { Button } from '../ui/button.tsx';
 import { effectOf } from './effect.ts';
 import { useControlTexts } from './en.ts';
@@ -13,7 +13,7 @@ export function KillLeader({ ensemble }: { readonly ensemble: EnsembleView }) {
   const { act, disabledReason } = useControl(ensemble);
   const navigate = useNavigate();
   const { standing } = ensemble;
-  if (!can(ensemble, 'controls') || ensemble.members.length < 2) return null;
+  if (!hasCapability(ensemble, 'controls') || ensemble.members.length < 2) return null;
   if (standing.verdict.kind !== 'led') return <Button disabled>{t('killLeader')}</Button>;
   const control = { action: 'kill', member: standing.verdict.leader } as const;
   return (

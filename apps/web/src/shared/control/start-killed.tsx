@@ -1,5 +1,5 @@
 import type { EnsembleView } from '@vivarium/contract';
-import { can } from '../stores/capabilities.ts';
+import { hasCapability } from '../stores/capabilities.ts';
 import { Button } from '../ui/button.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { controlText } from './effect.ts';
@@ -10,7 +10,7 @@ import { useControl } from './use-control.ts';
 export function StartKilled({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useControlTexts();
   const { act, disabledReason, fault } = useControl(ensemble);
-  if (!can(ensemble, 'controls')) return null;
+  if (!hasCapability(ensemble, 'controls')) return null;
   const controls = ensemble.members
     .filter(({ thread }) => thread === 'killed')
     .map(({ id }) => ({ action: 'restart', member: id }) as const);

@@ -6,7 +6,7 @@ import { demoQuery, pauseDemoMutation, removeDemoMutation, switchDemoMutation } 
 import { useSubmit } from '../api/use-submit.ts';
 import { faultOf } from '../http/fault.ts';
 import { createStore, useStore } from '../store.ts';
-import { useCan } from '../stores/capabilities.ts';
+import { useCapability } from '../stores/capabilities.ts';
 import { useFollowedQuery } from '../stores/followed-query.ts';
 import { showToast } from '../ui/toast.ts';
 
@@ -28,7 +28,7 @@ export function noteDemo(view: DemoView): void {
 
 /** Keeps the state of the demo up to date. It is a component, so that a change does not render the whole frame. */
 export function DemoFeed(): null {
-  const { data } = useQuery({ ...demoQuery, enabled: useCan('sandbox') });
+  const { data } = useQuery({ ...demoQuery, enabled: useCapability('sandbox') });
   useFollowedQuery(demoQuery, { update: (change) => (change.kind === 'demo' ? change.demo : undefined) });
   useEffect(() => data && noteDemo(data), [data]);
   return null;

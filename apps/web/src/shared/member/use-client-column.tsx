@@ -4,7 +4,7 @@ import { servesClients } from '@vivarium/timeline';
 import { type ReactNode, useState } from 'react';
 import { sessionCountsQuery } from '../api/sessions.ts';
 import { formatCount } from '../i18n/format.ts';
-import { useCan } from '../stores/capabilities.ts';
+import { useCapability } from '../stores/capabilities.ts';
 import { useClockValue } from '../stores/clock.ts';
 import { streamStore } from '../stores/stream-store.ts';
 import { type Column, Unknown } from '../ui/table/table.tsx';
@@ -47,7 +47,7 @@ export function clientCell(
  * member lists its sessions, or if they are too many to list for this.
  */
 function useClientCounts(members: readonly MemberView[]): ReadonlyMap<number, number> | null {
-  const cost = useCan('freeQueries') ? 'free' : 'costly';
+  const cost = useCapability('freeQueries') ? 'free' : 'costly';
   const connections = members.reduce((sum, each) => sum + (each.connections ?? 0), 0);
   const enabled = connections > 0 && connections <= MANY_SESSIONS;
   const states = members.map(({ state, mode }) => `${state} ${mode}`).join();

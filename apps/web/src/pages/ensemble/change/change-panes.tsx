@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
 import { useEffect } from 'react';
 import { membersQuery } from '../../../shared/api/members.ts';
-import { can } from '../../../shared/stores/capabilities.ts';
+import { hasCapability } from '../../../shared/stores/capabilities.ts';
 import { everyWhileSeen } from '../../../shared/stores/while-seen.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import type { EnsembleSearch } from '../../../shared/url/page-search.ts';
@@ -33,7 +33,7 @@ interface ChangePanesProps {
 /** Plans a membership change step by step, with how many voters may fail at each step. */
 export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
   const t = useMembersTexts();
-  const isFixed = !can(ensemble, 'reconfig');
+  const isFixed = !hasCapability(ensemble, 'reconfig');
   const isConnected = ensemble.client.state === 'connected';
   const isPlanning = search.change !== undefined && !isFixed;
   const { data, error, refetch } = useQuery({

@@ -3,7 +3,7 @@ import { useDeferredValue } from 'react';
 import { quotaQuery } from '../../../shared/api/quota.ts';
 import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { sourceHas } from '../../../shared/source.ts';
-import { useCan } from '../../../shared/stores/capabilities.ts';
+import { useCapability } from '../../../shared/stores/capabilities.ts';
 import { BROWSING_MS, useDebounced } from '../../../shared/ui/use-debounced.ts';
 import type { Tab } from '../../../shared/url/tree-search.ts';
 
@@ -15,7 +15,7 @@ export function useUnusedTabs(path: string): Tab[] {
   // The value is drawn first.
   const isDrawn = useDeferredValue(true, false);
   const enabled = useDebounced(path, BROWSING_MS) === path && isDrawn && sourceHas('sessions');
-  const isFree = useCan('freeQueries');
+  const isFree = useCapability('freeQueries');
   const quota = useQuery({ ...quotaQuery(path), enabled }).data;
   const sessions = useQuery({ ...nodeSessionsQuery(path), enabled: enabled && isFree }).data;
   return [
