@@ -16,7 +16,7 @@ import { escapeInvisible } from '../../shared/path.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { SessionName } from '../../shared/ui/links.tsx';
-import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
+import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import css from './applications.module.css';
@@ -94,7 +94,7 @@ export function useProcessColumns(
       ),
       cell: (row) =>
         row.session === null ? (
-          <Unknown />
+          <UnknownValue />
         ) : (
           <SessionName session={row.session}>{connection(row)}</SessionName>
         ),
@@ -164,7 +164,7 @@ export function useUnitColumns({ units }: ApplicationDetails, rows: readonly Uni
       fit: 'wrap',
       cell: ({ copies, moreCopies }) =>
         copies.length === 0 ? (
-          <Unknown />
+          <UnknownValue />
         ) : (
           <span className={css.chips}>
             {copies.map((copy, nth) => (

@@ -20,7 +20,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { Table, Unknown } from '../../shared/ui/table/table.tsx';
+import { Table, UnknownValue } from '../../shared/ui/table/table.tsx';
 import type { MemberPanelName } from '../../shared/url/page-search.ts';
 import { ClientPortsForm, SpareAddresses } from './connection-advice.tsx';
 import { useEnsembleTexts } from './en.ts';
@@ -66,10 +66,10 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
     </span>
   );
   const latency = (member: MemberView) =>
-    member.latencyMs === null || member.cause !== null ? <Unknown /> : formatMs(member.latencyMs.avg);
+    member.latencyMs === null || member.cause !== null ? <UnknownValue /> : formatMs(member.latencyMs.avg);
   const advice = (member: MemberView) => (
     <>
-      {isUnobserved(member) ? <Unknown /> : <StopNote ensemble={ensemble} member={member} />}
+      {isUnobserved(member) ? <UnknownValue /> : <StopNote ensemble={ensemble} member={member} />}
       {member.cause === null ||
       (member.reason !== null && isStoppedOnRequest(member.reason)) ||
       member.thread === 'paused' ||
@@ -174,7 +174,7 @@ function Name({ member, selected, onSelect }: MemberProps & Pick<MembersPaneProp
 }
 
 function Zxid({ member }: MemberProps) {
-  if (member.zxid === null) return <Unknown />;
+  if (member.zxid === null) return <UnknownValue />;
   return (
     <span className={css.zxid} data-figure="zxid" data-old={!isAnswering(member)}>
       {member.zxid}
@@ -186,7 +186,7 @@ function Zxid({ member }: MemberProps) {
 function Version({ member }: MemberProps) {
   const keeper = keeperRelease(member);
   if (keeper !== null) return <span data-testid="keeper">{keeper}</span>;
-  if (member.version === null) return <Unknown />;
+  if (member.version === null) return <UnknownValue />;
   return (
     <span title={member.version}>
       {member.version.replace(/[-,].*/, isVivariums(member) ? '-vivarium' : '')}
@@ -230,7 +230,7 @@ function Lag({ member }: MemberProps) {
   )
     return (
       <span className={css.lag}>
-        <Unknown />
+        <UnknownValue />
       </span>
     );
   return (

@@ -9,7 +9,7 @@ import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { pageAddress } from '../../shared/http/address.ts';
 import { formatInteger } from '../../shared/i18n/plural.ts';
 import { shortenerOf } from '../../shared/short-names.ts';
-import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
+import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { useListTexts } from './en.ts';
 import css from './ensembles.module.css';
@@ -20,7 +20,7 @@ export const addressOf = ({ name }: EnsembleCard): string => pageAddress(`/c/${e
 
 const lagOf = ({ lag, state }: EnsembleCard) => (state === 'unknown' ? null : (lag?.txns ?? null));
 const rateOf = ({ writesPerSecond, state }: EnsembleCard) => (state === 'unknown' ? null : writesPerSecond);
-const figure = (n: number | null) => (n === null ? <Unknown /> : formatInteger(Math.round(n)));
+const figure = (n: number | null) => (n === null ? <UnknownValue /> : formatInteger(Math.round(n)));
 
 /** Returns the columns of the list of ensembles. `nowMs` is the time by the server's clock. */
 export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false)[] {
@@ -45,7 +45,7 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
         </span>
       );
     if (verdict.kind === 'standalone') return t('standalone');
-    if (state === 'unknown') return <Unknown />;
+    if (state === 'unknown') return <UnknownValue />;
     return t(verdict.kind === 'leaderUnseen' || isPartlySeen(verdict) ? 'unseen' : 'noLeader');
   };
   const lag = (card: EnsembleCard) => (
@@ -86,7 +86,7 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
     {
       head: t('for'),
       value: ({ sinceMs }) => sinceMs && -sinceMs,
-      cell: ({ sinceMs }) => (sinceMs === null ? <Unknown /> : lasted(nowMs - sinceMs, tEnsembles)),
+      cell: ({ sinceMs }) => (sinceMs === null ? <UnknownValue /> : lasted(nowMs - sinceMs, tEnsembles)),
     },
     { head: t('members'), isHeadUnseen: isPhone, cell: (card) => <MemberMarks card={card} lt={t} /> },
     { head: t('leader'), cell: leader, variant: 'mono', className: css.leads },

@@ -5,7 +5,7 @@ import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { compareNames, isWithin } from '../../shared/path.ts';
 import { ZnodeName } from '../../shared/ui/name.tsx';
-import { Table, Unknown } from '../../shared/ui/table/table.tsx';
+import { Table, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { type Description, pageOf, treeProblemOf } from './describe.ts';
 import { useOverviewTexts } from './en.ts';
@@ -68,7 +68,7 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
         {
           head: t('column.znodes'),
           value: ({ znodes }) => znodes,
-          cell: ({ znodes }) => (znodes === null ? <Unknown /> : formatCount(znodes)),
+          cell: ({ znodes }) => (znodes === null ? <UnknownValue /> : formatCount(znodes)),
           variant: 'number',
           hideBelow: 500,
         },

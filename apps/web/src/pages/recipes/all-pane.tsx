@@ -11,7 +11,7 @@ import type { RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { SessionName, WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { Table, Unknown } from '../../shared/ui/table/table.tsx';
+import { Table, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { Confidence } from './detected-recipes-pane.tsx';
 import type { RecipeTranslate } from './en.ts';
 import css from './recipes.module.css';
@@ -70,7 +70,8 @@ export function AllPane({ page, kind, recipes, atMs, shown, tRecipe, children }:
           kind !== 'group' && {
             head: tRecipe(`all.since.${kind}`),
             value: ageOf,
-            cell: (recipe) => (ageOf(recipe) === null ? <Unknown /> : spanText(ageOf(recipe) ?? 0, tRecipe)),
+            cell: (recipe) =>
+              ageOf(recipe) === null ? <UnknownValue /> : spanText(ageOf(recipe) ?? 0, tRecipe),
             variant: 'mono',
           },
           kind !== 'configuration' && {
@@ -114,7 +115,7 @@ function Owner({ path }: { readonly path: string }) {
   const [owner] = (useApplications()?.applications ?? [])
     .filter(({ root, facts }) => root !== '/' && facts.kind !== 'group' && isWithin(path, root))
     .sort((a, b) => b.root.length - a.root.length);
-  if (owner === undefined) return <Unknown />;
+  if (owner === undefined) return <UnknownValue />;
   return (
     <Link to="/c/$conn/applications" params={{ conn: currentEnsemble }} search={{ app: owner.id }}>
       {local(owner.name)}

@@ -2,7 +2,7 @@ import { isSessionLate, type SessionPage, type SessionView } from '@vivarium/con
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
-import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
+import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { shareLeft } from './answers.ts';
 import { clientName, shownId } from './client-name.ts';
@@ -43,19 +43,19 @@ export function useSessionColumns(
         head: t('address'),
         variant: 'mono',
         hideBelow: 780,
-        cell: ({ address }) => address ?? <Unknown />,
+        cell: ({ address }) => address ?? <UnknownValue />,
       },
     isWide &&
       counts.withAddress > 0 && {
         head: t('member'),
         variant: 'mono',
-        cell: ({ member }) => (member === null ? <Unknown /> : nameOfMember(member)),
+        cell: ({ member }) => (member === null ? <UnknownValue /> : nameOfMember(member)),
       },
     isWide &&
       counts.withEphemeralCount > 0 && {
         head: t('ephemerals'),
         variant: 'number',
-        cell: ({ ephemeralCount: n }) => (n === null ? <Unknown /> : formatCount(n)),
+        cell: ({ ephemeralCount: n }) => (n === null ? <UnknownValue /> : formatCount(n)),
       },
     (timeoutsCount || counts.withExpiry > 0) && {
       head: t('expires'),

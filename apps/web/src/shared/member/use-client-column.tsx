@@ -7,7 +7,7 @@ import { formatCount } from '../i18n/format.ts';
 import { useCapability } from '../stores/capabilities.ts';
 import { useClockValue } from '../stores/clock.ts';
 import { streamStore } from '../stores/stream-store.ts';
-import { type Column, Unknown } from '../ui/table/table.tsx';
+import { type Column, UnknownValue } from '../ui/table/table.tsx';
 import { useMemberTexts } from './en.ts';
 
 const EVERY_MS = { free: 15_000, costly: 60_000, moving: 2_000 };
@@ -39,7 +39,7 @@ export function clientCell(
   member: MemberView,
   count = member.clientCounts?.at(-1)?.count ?? null,
 ): ReactNode {
-  return count === null || !servesClients(member) ? <Unknown /> : formatCount(count);
+  return count === null || !servesClients(member) ? <UnknownValue /> : formatCount(count);
 }
 
 /**

@@ -5,7 +5,7 @@ import { useClockValue } from '../../../shared/stores/clock.ts';
 import { useDraftOf } from '../../../shared/stores/drafts.ts';
 import { SessionName } from '../../../shared/ui/links.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
-import { Unknown } from '../../../shared/ui/table/table-line.tsx';
+import { UnknownValue } from '../../../shared/ui/table/table-line.tsx';
 import { toast } from '../../../shared/ui/toast.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { useConflict } from '../save/conflicts.ts';
@@ -49,5 +49,5 @@ function Age({ ms = 0 }: { readonly ms: number | undefined }) {
   // A column of running seconds would distract.
   const age = useClockValue((nowMs) => formatAge(nowMs - ms < 60_000 ? 0 : nowMs - ms, t));
   // ZooKeeper's own znodes have no times.
-  return ms <= 0 ? <Unknown /> : <span title={formatStamp(ms)}>{age}</span>;
+  return ms <= 0 ? <UnknownValue /> : <span title={formatStamp(ms)}>{age}</span>;
 }

@@ -132,7 +132,7 @@ function Cells<Row>({
             title={column.title?.(row)}
             data-head={nth === 0 || column.isHeadUnseen ? undefined : column.head}
           >
-            {column.cell ? column.cell(row) : (column.value?.(row) ?? <Unknown />)}
+            {column.cell ? column.cell(row) : (column.value?.(row) ?? <UnknownValue />)}
           </Cell>
         );
       })}
@@ -154,6 +154,6 @@ function Cells<Row>({
 }
 
 /** A value that is not known. */
-export function Unknown() {
+export function UnknownValue() {
   return <span className={css.faint}>—</span>;
 }

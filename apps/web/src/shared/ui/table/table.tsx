@@ -8,7 +8,7 @@ import { type TableEntry, useModel } from './use-model.ts';
 import { usePointerHold } from './use-pointer-hold.ts';
 
 export { Loading } from './table-frame.tsx';
-export { Unknown } from './table-line.tsx';
+export { UnknownValue } from './table-line.tsx';
 export type { BannerRow, Column, RowGroup, RowSelection } from './types.ts';
 
 export interface TableProps<Row> extends CommonProps<Row> {
