@@ -1,5 +1,5 @@
 import type { Fault, Right } from '@vivarium/contract';
-import { oneOf, parameters, path, text } from './parameters.ts';
+import { oneOf, path, searchValidator, text } from './parameters.ts';
 
 const RIGHTS: readonly Right[] = [
   'view',
@@ -15,7 +15,12 @@ const RIGHTS: readonly Right[] = [
 ];
 
 /** URL state of the Access page: the user, action, ensemble and path to check. */
-export const validateAccessSearch = parameters({ who: text, right: oneOf(...RIGHTS), on: text, at: path });
+export const validateAccessSearch = searchValidator({
+  who: text,
+  right: oneOf(...RIGHTS),
+  on: text,
+  at: path,
+});
 export type AccessSearch = ReturnType<typeof validateAccessSearch>;
 
 /** Returns the path and query of the Access page that explains why an action was refused. */

@@ -1,5 +1,5 @@
 import type { ActivityKind } from '@vivarium/contract';
-import { matching, oneOf, parameters, pathBelowRoot, rangeEnd, text } from './parameters.ts';
+import { matching, oneOf, pathBelowRoot, rangeEnd, searchValidator, text } from './parameters.ts';
 
 export const ACTIVITY_KINDS = [
   'writes',
@@ -15,7 +15,7 @@ const shortText = matching(/^.{1,100}$/s);
 /**
  * State of the Activity page: the time range, the filters and the selected entry. If no range is set, the page is live.
  */
-export const validateActivitySearch = parameters({
+export const validateActivitySearch = searchValidator({
   /** Start and end of the time range, ms since 1970. */
   from: rangeEnd(0),
   to: rangeEnd(0),

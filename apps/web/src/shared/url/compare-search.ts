@@ -1,7 +1,7 @@
-import { parameters, text } from './parameters.ts';
+import { searchValidator, text } from './parameters.ts';
 
 /** URL parameters of the Compare page. */
-export const validateCompareSearch = parameters({
+export const validateCompareSearch = searchValidator({
   path: text,
   /** The other side: its ensemble (default: this one) and its path. */
   ensemble: text,

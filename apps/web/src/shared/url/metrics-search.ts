@@ -1,11 +1,11 @@
-import { epochMs, oneOf, parameters, rangeEnd } from './parameters.ts';
+import { epochMs, oneOf, rangeEnd, searchValidator } from './parameters.ts';
 
 /** Time ranges that end now. */
 export const METRIC_RANGES = ['1h', '6h', '24h', '7d', '90d'] as const;
 export type MetricRange = (typeof METRIC_RANGES)[number];
 
 /** State of the Metrics page. Times are ms since 1970. */
-export const validateMetricsSearch = parameters({
+export const validateMetricsSearch = searchValidator({
   range: oneOf(...METRIC_RANGES),
   /** Start and end of the zoomed interval, which overrides `range`. */
   from: rangeEnd(1),

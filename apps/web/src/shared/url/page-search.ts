@@ -1,6 +1,6 @@
 import { RECIPE_KINDS, WORDS } from '@vivarium/contract';
 import { moment } from './moment-search.ts';
-import { matching, oneOf, parameters, path, text } from './parameters.ts';
+import { matching, oneOf, path, searchValidator, text } from './parameters.ts';
 
 const integer = matching(/^\d{1,9}$/);
 const decimal = matching(/^-?\d{1,9}(\.\d{1,3})?$/);
@@ -10,7 +10,7 @@ export const PANELS = ['mntr', '4lw', 'config', 'log'] as const;
 export type MemberPanelName = (typeof PANELS)[number];
 
 /** State of the list of all ensembles: the filters. */
-export const validateEnsemblesSearch = parameters({
+export const validateEnsemblesSearch = searchValidator({
   tag: text,
   /** Shows only ensembles that this kind of application uses. */
   use: text,
@@ -19,17 +19,17 @@ export const validateEnsemblesSearch = parameters({
 export type EnsemblesSearch = ReturnType<typeof validateEnsemblesSearch>;
 
 /** State of the connection form: the name of the connection to edit, or the servers of a new one. */
-export const validateAddSearch = parameters({ edit: text, servers: text });
+export const validateAddSearch = searchValidator({ edit: text, servers: text });
 
 /** URL state of the Overview: the selected znode, and whether applications are listed instead of drawn. */
-export const validateOverviewSearch = parameters({ sel: path, as: oneOf('list'), at: moment });
+export const validateOverviewSearch = searchValidator({ sel: path, as: oneOf('list'), at: moment });
 export type OverviewSearch = ReturnType<typeof validateOverviewSearch>;
 
 /** Kinds of membership change that the user can plan. */
 export const MEMBER_CHANGES = ['replace', 'add', 'remove'] as const;
 
 /** State of the Ensemble page: the selected member and its panel, and a planned change with its old and new member. */
-export const validateEnsembleSearch = parameters({
+export const validateEnsembleSearch = searchValidator({
   member: integer,
   panel: oneOf(...PANELS),
   /** The selected four-letter command. */
@@ -48,20 +48,20 @@ export const validateEnsembleSearch = parameters({
 export type EnsembleSearch = ReturnType<typeof validateEnsembleSearch>;
 
 /** State of the Health page: whether it lists the muted findings instead of the open ones. */
-export const validateHealthSearch = parameters({ show: oneOf('muted') });
+export const validateHealthSearch = searchValidator({ show: oneOf('muted') });
 
 /** State of the Backups page: the selected backup. */
-export const validateBackupsSearch = parameters({ id: text });
+export const validateBackupsSearch = searchValidator({ id: text });
 
 /** State of the Files page: whether it draws only the part around the damage, and the copy whose files are listed. */
-export const validateFilesSearch = parameters({ zoom: oneOf('damage'), list: text });
+export const validateFilesSearch = searchValidator({ zoom: oneOf('damage'), list: text });
 export type FilesSearch = ReturnType<typeof validateFilesSearch>;
 
 /**
  * State of the Failover page: the selected event or time, whether phases and votes are shown, the failover to compare
  * with, and whether all votes are listed.
  */
-export const validateFailoverSearch = parameters({
+export const validateFailoverSearch = searchValidator({
   mark: integer,
   /** Playback position, ms after the start of the recording. */
   t: decimal,
@@ -75,21 +75,26 @@ export type FailoverSearch = ReturnType<typeof validateFailoverSearch>;
 export const GROUPINGS = ['application', 'host', 'member', 'none'] as const;
 
 /** State of the Sessions page: selected session, filter, grouping, and the znode whose sessions are listed. */
-export const validateSessionsSearch = parameters({ id: text, q: text, of: text, by: oneOf(...GROUPINGS) });
+export const validateSessionsSearch = searchValidator({
+  id: text,
+  q: text,
+  of: text,
+  by: oneOf(...GROUPINGS),
+});
 export type SessionsSearch = ReturnType<typeof validateSessionsSearch>;
 
 /** State of the Watches page: the grouping and the path to look up. If `by` is not set, only totals are shown. */
-export const validateWatchesSearch = parameters({ by: oneOf('path', 'session'), path });
+export const validateWatchesSearch = searchValidator({ by: oneOf('path', 'session'), path });
 export type WatchesSearch = ReturnType<typeof validateWatchesSearch>;
 
 export const LOAD_SPANS = ['15m', '1h', '6h'] as const;
 
 /** State of the Load page: the period of the curves, and the alias of the selected client. */
-export const validateLoadSearch = parameters({ span: oneOf(...LOAD_SPANS), id: text });
+export const validateLoadSearch = searchValidator({ span: oneOf(...LOAD_SPANS), id: text });
 export type LoadSearch = ReturnType<typeof validateLoadSearch>;
 
 /** State of the Changes page: the filters, and the selected audit record or job. */
-export const validateAuditSearch = parameters({
+export const validateAuditSearch = searchValidator({
   actor: text,
   path: text,
   op: text,
@@ -102,11 +107,11 @@ export const validateAuditSearch = parameters({
 export type AuditParams = ReturnType<typeof validateAuditSearch>;
 
 /** State of a recipe page: the selected path, and the type if the user chose one. */
-export const validateRecipeSearch = parameters({ path, as: oneOf(...RECIPE_KINDS), at: moment });
+export const validateRecipeSearch = searchValidator({ path, as: oneOf(...RECIPE_KINDS), at: moment });
 export type RecipeSearch = ReturnType<typeof validateRecipeSearch>;
 
 /** State of the Applications page: the application's id, and the filters of its tables. */
-export const validateApplicationsSearch = parameters({
+export const validateApplicationsSearch = searchValidator({
   app: text,
   /** Text to find in the units. */
   q: text,
@@ -120,4 +125,4 @@ export const validateApplicationsSearch = parameters({
 export type ApplicationsSearch = ReturnType<typeof validateApplicationsSearch>;
 
 /** Query of the address `kafka`, which leads to the application at `root`. A topic or a text filters its partitions. */
-export const validateKafkaSearch = parameters({ root: path, topic: text, q: text, at: moment });
+export const validateKafkaSearch = searchValidator({ root: path, topic: text, q: text, at: moment });

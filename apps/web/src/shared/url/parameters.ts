@@ -4,7 +4,7 @@ type Query = Readonly<Record<string, unknown>>;
 export type Parser<T extends string = string> = (value: string, query: Query) => T | undefined;
 
 /** Returns a function that keeps the valid parameters of a query. The parsers also define the type of its result. */
-export function parameters<P extends Record<string, Parser>>(parsers: P) {
+export function searchValidator<P extends Record<string, Parser>>(parsers: P) {
   return (query: Query) => {
     const valid = Object.entries(parsers).flatMap(([name, parse]) => {
       const value = query[name];

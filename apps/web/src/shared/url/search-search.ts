@@ -1,8 +1,8 @@
 import { moment } from './moment-search.ts';
-import { flag, matching, oneOf, parameters, pathBelowRoot } from './parameters.ts';
+import { flag, matching, oneOf, pathBelowRoot, searchValidator } from './parameters.ts';
 
 /** URL parameters of the Search page. */
-export const validateSearchSearch = parameters({
+export const validateSearchSearch = searchValidator({
   q: (value) => value.slice(0, 1_000),
   /** Whether to search znode names or data; both if omitted. */
   in: oneOf('name', 'data'),

@@ -1,5 +1,14 @@
 import { moment } from './moment-search.ts';
-import { flag, matching, oneOf, type Parser, parameters, path, pathBelowRoot, text } from './parameters.ts';
+import {
+  flag,
+  matching,
+  oneOf,
+  type Parser,
+  path,
+  pathBelowRoot,
+  searchValidator,
+  text,
+} from './parameters.ts';
 
 export const TABS = ['data', 'children', 'stat', 'acl', 'history', 'watches', 'quota'] as const;
 export type Tab = (typeof TABS)[number];
@@ -36,7 +45,7 @@ const partOfCopy: Parser = (value, { copy, source, target }) =>
   [copy, source, target].includes(undefined) ? undefined : value;
 
 /** State of the Tree page. A missing key means the default. */
-export const validateTreeSearch = parameters({
+export const validateTreeSearch = searchValidator({
   path,
   tab: oneOf(...TABS),
   as: view,
