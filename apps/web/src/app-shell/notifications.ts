@@ -1,5 +1,5 @@
 import { safeLocalStorage } from '../shared/browser-storage.ts';
-import { base, currentEnsemble } from '../shared/http/address.ts';
+import { basePath, currentEnsemble } from '../shared/http/address.ts';
 import { createStore, useStore } from '../shared/store.ts';
 
 const STORED = 'vivarium.notifications';
@@ -32,7 +32,7 @@ export function notify(event: string, title: string, body: string): void {
     const note = new Notification(title, {
       body,
       tag: `vivarium ${location.host} ${currentEnsemble} ${event}`,
-      icon: `${base}favicon.svg`,
+      icon: `${basePath}favicon.svg`,
     });
     note.onclick = () => window.focus();
   } catch {

@@ -8,7 +8,7 @@ import {
 } from '@tanstack/react-router';
 import type { FunctionComponent } from 'react';
 import { OverviewPage } from '../pages/overview/overview-page.tsx';
-import { base, currentEnsemble, ensembleIn, isHome, pageAddress } from '../shared/http/address.ts';
+import { basePath, currentEnsemble, ensembleIn, isHome, pageAddress } from '../shared/http/address.ts';
 import { sourceHas } from '../shared/source.ts';
 import { fetched } from '../shared/ui/fetched.ts';
 import { validateAccessSearch } from '../shared/url/access-search.ts';
@@ -132,7 +132,7 @@ const ROUTES = [
 
 export const router = createRouter({
   routeTree: root.addChildren(ROUTES),
-  basepath: base,
+  basepath: basePath,
   parseSearch: parseSearchText,
   stringifySearch: searchText,
   // Preload the code of a page when its link is hovered or focused.

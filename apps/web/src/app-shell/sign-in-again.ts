@@ -1,4 +1,4 @@
-import { base } from '../shared/http/address.ts';
+import { basePath } from '../shared/http/address.ts';
 import { isTextAtStake } from '../shared/stores/version.ts';
 
 /**
@@ -7,8 +7,8 @@ import { isTextAtStake } from '../shared/stores/version.ts';
  */
 export function signInAgain(): void {
   const { pathname, search } = location;
-  const to = encodeURIComponent(`/${pathname.slice(base.length)}${search}`);
-  const address = `${base}sign-in?after=end&to=${to}`;
+  const to = encodeURIComponent(`/${pathname.slice(basePath.length)}${search}`);
+  const address = `${basePath}sign-in?after=end&to=${to}`;
   if (isTextAtStake()) open(address, '_blank', 'noopener');
   else location.assign(address);
 }

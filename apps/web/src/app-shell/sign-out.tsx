@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { meQuery, signOutMutation } from '../shared/api/sign-in.ts';
 import { useSubmit } from '../shared/api/use-submit.ts';
 import { useGuardTexts } from '../shared/guard/en.ts';
-import { base } from '../shared/http/address.ts';
+import { basePath } from '../shared/http/address.ts';
 import { isSignedOut } from '../shared/http/fault.ts';
 import { forgetKey } from '../shared/http/key.ts';
 import { formatStamp } from '../shared/i18n/format.ts';
@@ -48,7 +48,7 @@ export function SignOut() {
   );
 }
 
-function leave(next = base): void {
+function leave(next = basePath): void {
   forgetKey();
   location.replace(next);
 }

@@ -2,7 +2,7 @@ import { Link, useLocation } from '@tanstack/react-router';
 import { CircleCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { outageText } from '../shared/failover/outage-text.ts';
-import { base, currentEnsemble } from '../shared/http/address.ts';
+import { basePath, currentEnsemble } from '../shared/http/address.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
 import { useClockValue } from '../shared/stores/clock.ts';
@@ -34,7 +34,7 @@ export function useStatusIndicators(): string {
 export function useStatusFavicon(isLost: boolean, isUrgent: boolean): void {
   useEffect(() => {
     const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]');
-    if (icon !== null) icon.href = isLost ? noQuorumIcon : isUrgent ? problemIcon : `${base}favicon.svg`;
+    if (icon !== null) icon.href = isLost ? noQuorumIcon : isUrgent ? problemIcon : `${basePath}favicon.svg`;
   }, [isLost, isUrgent]);
 }
 

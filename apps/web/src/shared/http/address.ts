@@ -5,7 +5,9 @@ import { adoptFormerKeys } from './former-keys.ts';
 const FIRST = 'local';
 
 /** Base path of the server, with a trailing slash. It is `/` unless a proxy serves Vivarium under a prefix. */
-export const base: string = pathOf(globalThis.document?.querySelector('base')?.getAttribute('href') ?? '/');
+export const basePath: string = pathOf(
+  globalThis.document?.querySelector('base')?.getAttribute('href') ?? '/',
+);
 
 /** Returns the name of the ensemble in the path of a page; null for pages of the server itself. */
 export function ensembleIn(pathname: string): string | null {
@@ -13,7 +15,7 @@ export function ensembleIn(pathname: string): string | null {
   return name === undefined ? null : decodeURIComponent(name);
 }
 
-const shown = ensembleIn(`/${(globalThis.location?.pathname ?? '/').slice(base.length)}`);
+const shown = ensembleIn(`/${(globalThis.location?.pathname ?? '/').slice(basePath.length)}`);
 
 /** Whether this page is about the Vivarium server as a whole rather than about one ensemble. */
 export const isHome: boolean = shown === null;
@@ -35,7 +37,7 @@ export function ensembleKey(key: string): string {
 
 /** Returns the URL of a page, given as `/c/NAME/…`. */
 export function pageAddress(path: string): string {
-  return base + path.slice(1);
+  return basePath + path.slice(1);
 }
 
 /** The query of a GET route as a caller writes it: an optional parameter may also be null or undefined. */

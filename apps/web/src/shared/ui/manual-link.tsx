@@ -1,5 +1,5 @@
 import type { Procedure } from '@vivarium/contract';
-import { base } from '../http/address.ts';
+import { basePath } from '../http/address.ts';
 import { type UiLanguage, useLanguage, useTranslate } from '../i18n/language.ts';
 import css from './fault-note.module.css';
 
@@ -23,7 +23,7 @@ export type ManualTopic =
   | 'recipes';
 
 export const manualAddress = (topic: ManualTopic, language: UiLanguage): string =>
-  `${base}${import.meta.env.MANUAL_FOLDER}/to-${topic}.${language}.html`;
+  `${basePath}${import.meta.env.MANUAL_FOLDER}/to-${topic}.${language}.html`;
 
 /** Links to a section of the manual. It opens a new tab, so that an open form keeps its input. */
 export function ManualLink({ topic }: { readonly topic: ManualTopic }) {
