@@ -1,6 +1,6 @@
 import type { GuardView } from '@vivarium/contract';
 import { ShieldAlert } from 'lucide-react';
-import { scope } from '../http/address.ts';
+import { storageScope } from '../http/address.ts';
 import { escapeInvisible } from '../path.ts';
 import { ListBanner } from '../ui/list-banner.tsx';
 import { useGuardTexts } from './en.ts';
@@ -10,7 +10,7 @@ export function GuardWarnings({ of }: { readonly of: Pick<GuardView, 'configWarn
   const t = useGuardTexts();
   const items = [
     ...(of.unmatched ?? []).map(({ kind, path }) => ({
-      key: JSON.stringify([scope, kind, path]),
+      key: JSON.stringify([storageScope, kind, path]),
       content: t(`unmatched.${kind}`, { path: escapeInvisible(path) }),
     })),
     ...[...new Set(of.configWarnings)].map((text) => ({

@@ -24,15 +24,15 @@ export const isHome: boolean = shown === null;
 export const currentEnsemble: string = shown ?? FIRST;
 
 /** Identifies the ensemble in browser storage. Its name does not, because another run may give it to another ensemble. */
-export const scope: string = globalThis.document?.documentElement.dataset.scope ?? currentEnsemble;
-adoptFormerKeys(scope);
+export const storageScope: string = globalThis.document?.documentElement.dataset.scope ?? currentEnsemble;
+adoptFormerKeys(storageScope);
 
 /**
  * Returns a browser storage key scoped to this ensemble. For the default ensemble, `local`, the key is unchanged, so
  * that values stored by earlier releases are still found.
  */
 export function ensembleKey(key: string): string {
-  return scope === FIRST ? key : `${key}@${scope}`;
+  return storageScope === FIRST ? key : `${key}@${storageScope}`;
 }
 
 /** Returns the URL of a page, given as `/c/NAME/…`. */

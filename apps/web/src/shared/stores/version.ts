@@ -1,4 +1,4 @@
-import { scope } from '../http/address.ts';
+import { storageScope } from '../http/address.ts';
 import { createStore } from '../store.ts';
 import { changeEmitter } from './changes.ts';
 import { drafts } from './drafts.ts';
@@ -25,8 +25,8 @@ export async function isNewerServed(): Promise<boolean> {
   try {
     const answer = await fetch(location.pathname, { cache: 'no-store' });
     const text = await answer.text();
-    const servedScope = /<html[^>]* data-scope="([^"]+)"/.exec(text)?.[1] ?? scope;
-    if (servedScope !== scope) location.reload();
+    const servedScope = /<html[^>]* data-scope="([^"]+)"/.exec(text)?.[1] ?? storageScope;
+    if (servedScope !== storageScope) location.reload();
     if (answer.ok && text.includes('id="root"') && !text.includes(`"${own}"`)) isOutdated.set(true);
   } catch {
     // The server is not reachable; the connection banner says so.
