@@ -7,7 +7,7 @@ import { Tag } from '../../shared/ensembles/tag.tsx';
 import { currentEnsemble, isHome } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { type StreamState, useStream } from '../../shared/stores/stream-store.ts';
-import { useLabel } from '../../shared/stores/use-label.ts';
+import { useEnsembleLabel } from '../../shared/stores/use-ensemble-label.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
@@ -19,7 +19,7 @@ const SwitcherList = lazyComponent(async () => (await import('./switcher-list.ts
 /** Button that shows the current ensemble's name and opens the list of ensembles. */
 export function Switcher() {
   const t = useTranslate();
-  const label = useLabel();
+  const label = useEnsembleLabel();
   const tag = useStream((state) => state.guard?.tag ?? null);
   const link = useStream((state) => state.link.state);
   const visibility = useStream(visibilityOf);

@@ -9,7 +9,7 @@ import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { useLabel } from '../../shared/stores/use-label.ts';
+import { useEnsembleLabel } from '../../shared/stores/use-ensemble-label.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { FoldedPane } from '../../shared/ui/folded-pane.tsx';
@@ -58,7 +58,7 @@ export function ConnectionsPage() {
 function WhatPane() {
   const t = useConnectionTexts();
   const ensemble = useStream((state) => state.ensemble);
-  const label = useLabel() ?? '';
+  const label = useEnsembleLabel() ?? '';
   if (ensemble === null) return null;
   const { embedded, members, client } = ensemble;
   return (

@@ -1,7 +1,7 @@
 import { type JobView, writtenPaths } from '@vivarium/contract';
 import { resumeJobMutation } from '../api/jobs.ts';
 import { GuardFields, useGuardDraftFor } from '../guard/guard-fields.tsx';
-import { useLabel } from '../stores/use-label.ts';
+import { useEnsembleLabel } from '../stores/use-ensemble-label.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
@@ -14,7 +14,7 @@ export function ResumeDialog({ job, onClose }: { readonly job: JobView; readonly
   const t = useJobTexts();
   const { submit, isPending, fault } = useJobSubmit(resumeJobMutation);
   const { done, total } = job;
-  const connection = useLabel() ?? '';
+  const connection = useEnsembleLabel() ?? '';
   const written = writtenPaths(job);
   const draft = useGuardDraftFor('edit', neededPaths(job), written);
   const isReading = written.length === 0;

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { createStore, useStore } from '../store.ts';
 import { isQuorumLost, LOUD_TAG, urgentCountOf, useStream } from '../stores/stream-store.ts';
-import { useLabel } from '../stores/use-label.ts';
+import { useEnsembleLabel } from '../stores/use-ensemble-label.ts';
 
 /** News that precedes the title for a while, such as the name of a new leader. */
 export const titleNotice = createStore<string | null>(null);
@@ -13,7 +13,7 @@ export const pageName = createStore('Vivarium');
 /** Sets the title of the browser tab. It begins with a lost quorum, news, or the number of urgent problems. */
 export function usePageTitle(what: string): void {
   const t = useTranslate();
-  const label = useLabel();
+  const label = useEnsembleLabel();
   const isLost = useStream(isQuorumLost);
   const n = useStream(urgentCountOf);
   const change = useStore(titleNotice, (state) => state);

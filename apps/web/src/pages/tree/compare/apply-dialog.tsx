@@ -8,7 +8,7 @@ import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
-import { useLabel } from '../../../shared/stores/use-label.ts';
+import { useEnsembleLabel } from '../../../shared/stores/use-ensemble-label.ts';
 import { Checkbox } from '../../../shared/ui/field.tsx';
 import type { ComparisonSides } from './compare-form.tsx';
 import { useCompareTexts } from './en.ts';
@@ -31,7 +31,7 @@ export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogPr
     onDone: () => onClose(true),
   });
   const [from, to] = [compared.other, compared.path].map(escapeInvisible) as [string, string];
-  const label = useLabel();
+  const label = useEnsembleLabel();
   const source = useEnsembles().data?.ensembles.find(({ name }) => name === compared.ensemble);
   const sides =
     compared.ensemble === undefined

@@ -8,7 +8,7 @@ import { Approve } from '../../../shared/jobs/approve.tsx';
 import { isHeld } from '../../../shared/jobs/job-labels.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { displayPath, nameOf } from '../../../shared/path.ts';
-import { useLabel } from '../../../shared/stores/use-label.ts';
+import { useEnsembleLabel } from '../../../shared/stores/use-ensemble-label.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -30,7 +30,7 @@ const close = (): void => saveRequest.set(null);
 export function SaveReview() {
   const t = useSaveTexts();
   const tNode = useNodeTexts();
-  const ensemble = useLabel() ?? currentEnsemble;
+  const ensemble = useEnsembleLabel() ?? currentEnsemble;
   const flow = useSave();
   const { changes, included, check, impact, isSending } = flow;
   const list = useRef<HTMLUListElement>(null);

@@ -5,7 +5,7 @@ import { useStream } from './stream-store.ts';
  * Returns the display name of this page's ensemble; undefined while connecting. The name is translated if the ensemble
  * is the embedded one, which runs in the dashboard's process.
  */
-export function useLabel(): string | undefined {
+export function useEnsembleLabel(): string | undefined {
   const t = useTranslate();
   const label = useStream((state) => state.ensemble?.label);
   const size = useStream((state) => state.ensemble?.embeddedSize);
