@@ -29,10 +29,10 @@ const STORED_CHARS_MAX = 1_048_576;
 const PREFIX = `${ensembleKey('vivarium.draft')} `;
 
 /** The paths that have a draft, with the most recently edited one last. It is a new set after each edit. */
-export const edited = createStore<ReadonlySet<string>>(new Set(keptPaths()));
+export const editedPaths = createStore<ReadonlySet<string>>(new Set(keptPaths()));
 
 export function useHasDraft(path: string, includesDescendants = false): boolean {
-  return useStore(edited, (paths) =>
+  return useStore(editedPaths, (paths) =>
     includesDescendants ? [...paths].some((each) => isWithin(each, path)) : paths.has(path),
   );
 }
@@ -40,12 +40,12 @@ export function useHasDraft(path: string, includesDescendants = false): boolean 
 /** Returns the draft of a znode. A page that shows the past has none. */
 export function useDraftOf(path: string): Draft | undefined {
   const isLive = usePastMoment() === null;
-  return useStore(edited, (paths) => (isLive && paths.has(path) ? drafts.get(path) : undefined));
+  return useStore(editedPaths, (paths) => (isLive && paths.has(path) ? drafts.get(path) : undefined));
 }
 
 /** Returns all drafts, sorted by path. */
 export function useDrafts(): DraftMap {
-  const paths = useStore(edited, (state) => state);
+  const paths = useStore(editedPaths, (state) => state);
   return useMemo(() => drafts.pick([...paths].sort(compareNames)), [paths]);
 }
 
@@ -78,14 +78,14 @@ class Drafts {
     const fits = draft.text.length + draft.baseText.length <= STORED_CHARS_MAX;
     if (fits && tabStorage.set(PREFIX + path, JSON.stringify(draft))) this.#unkept.delete(path);
     else this.#unkept.add(path);
-    edited.set(new Set([...edited.get()].filter((each) => each !== path)).add(path));
+    editedPaths.set(new Set([...editedPaths.get()].filter((each) => each !== path)).add(path));
   }
 
   delete(path: string): void {
     this.#drafts.delete(path);
     this.#unkept.delete(path);
     tabStorage.remove(PREFIX + path);
-    edited.set(new Set([...edited.get()].filter((each) => each !== path)));
+    editedPaths.set(new Set([...editedPaths.get()].filter((each) => each !== path)));
   }
 
   /** Returns whether any draft exists only in memory, so that a reload would lose it. */
@@ -104,4 +104,7 @@ class Drafts {
 export const drafts = new Drafts();
 
 // Closing the tab drops the drafts, and a page cannot tell that from a reload.
-globalThis.addEventListener?.('beforeunload', (event) => edited.get().size > 0 && event.preventDefault());
+globalThis.addEventListener?.(
+  'beforeunload',
+  (event) => editedPaths.get().size > 0 && event.preventDefault(),
+);

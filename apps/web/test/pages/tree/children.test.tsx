@@ -12,7 +12,7 @@ import { selectionStore } from '../../../src/pages/tree/selection/selected.ts';
 import { EMPTY_SELECTION, withRows } from '../../../src/pages/tree/selection/selection.ts';
 import { SelectionBar } from '../../../src/pages/tree/selection/selection-bar.tsx';
 import { changeEmitter } from '../../../src/shared/stores/changes.ts';
-import { drafts, edited } from '../../../src/shared/stores/drafts.ts';
+import { drafts, editedPaths } from '../../../src/shared/stores/drafts.ts';
 import { keptToasts, toast } from '../../../src/shared/ui/toast.ts';
 import { button, fill, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
 import { finishedJob } from '../../shared/jobs/finished-job.ts';
@@ -47,7 +47,7 @@ beforeEach(() => {
   queries = [];
   return () => {
     act(() => {
-      for (const path of edited.get()) drafts.delete(path);
+      for (const path of editedPaths.get()) drafts.delete(path);
       selectionStore.set(EMPTY_SELECTION);
       pendingAction.set(null);
     });
@@ -313,7 +313,7 @@ it('Ctrl+C copies the cell under the cursor, Ctrl+Z discards an edit, and a read
   for (const letter of 'czc') key(letter, true);
   key('ArrowLeft');
   key('c', true);
-  expect([copy.mock.calls.flat(), edited.get().size]).toEqual([['two\nlines', 'one', '/a/b'], 0]);
+  expect([copy.mock.calls.flat(), editedPaths.get().size]).toEqual([['two\nlines', 'one', '/a/b'], 0]);
 });
 
 it.each([
@@ -333,7 +333,7 @@ it.each([
     for (const each of keys) key(each);
     for (const letter of 'zzc') key(letter, true);
     await settle();
-    expect([[...edited.get()], row(name)?.dataset.cursor]).toEqual([[`/a/${other}`], 'true']);
+    expect([[...editedPaths.get()], row(name)?.dataset.cursor]).toEqual([[`/a/${other}`], 'true']);
     const offer = keptToasts.get().at(-1);
     expect(offer?.text).toBe(`Discarded the change to ${name}`);
     act(() => offer?.action?.run());
@@ -346,7 +346,10 @@ it('a letter begins the edit of a row, but a question mark on a name still lists
   const reachesPage = (key: string): boolean => fireEvent.keyDown(screen.getByRole('grid'), { key });
   reachesPage('Home');
   reachesPage('g');
-  expect([edited.get().size, toast.get()?.text]).toEqual([0, expect.stringContaining('move to the value')]);
+  expect([editedPaths.get().size, toast.get()?.text]).toEqual([
+    0,
+    expect.stringContaining('move to the value'),
+  ]);
   expect(reachesPage('?')).toBe(true);
   reachesPage('ArrowRight');
   expect([reachesPage('g'), drafts.get('/a/b')?.text]).toEqual([false, 'g']);

@@ -5,7 +5,7 @@ import { useLayoutEffect, useMemo, useReducer, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { useStore } from '../../../shared/store.ts';
-import { type Draft, drafts, edited } from '../../../shared/stores/drafts.ts';
+import { type Draft, drafts, editedPaths } from '../../../shared/stores/drafts.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import type { MenuItem } from '../../../shared/ui/menu.tsx';
 import type { ViewParam } from '../../../shared/url/tree-search.ts';
@@ -39,7 +39,7 @@ export function DataTab({ node, canWrite, isPast = false, isRevealed = false }: 
   const tValue = useValueTexts();
   const { search, go } = useTreeParams();
   const [, redraw] = useReducer((count: number) => count + 1, 0);
-  const draft = useStore(edited, () => (isPast ? undefined : drafts.get(node.path)));
+  const draft = useStore(editedPaths, () => (isPast ? undefined : drafts.get(node.path)));
   const { stored, opened, shown, show, isChosen } = useViews(node, draft);
   const { loaded, refusal, onFile, onRefuse } = useLoading(node);
   const shows = useShows(opened, show);

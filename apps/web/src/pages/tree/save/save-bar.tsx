@@ -3,7 +3,7 @@ import { type MouseEvent, useEffect, useEffectEvent, useRef } from 'react';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { displayPath, nameOf, parentOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
-import { type DraftMap, drafts, edited, useDrafts } from '../../../shared/stores/drafts.ts';
+import { type DraftMap, drafts, editedPaths, useDrafts } from '../../../shared/stores/drafts.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
 import { znodes } from '../../../shared/stores/znodes.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -153,7 +153,7 @@ function useFollowedDrafts(all: DraftMap): void {
   const t = useNodeTexts();
   useZnodeView({ values: [...all.keys()] }, {});
   const resolve = useEffectEvent((path: string): void => {
-    const draft = edited.get().has(path) ? drafts.get(path) : undefined;
+    const draft = editedPaths.get().has(path) ? drafts.get(path) : undefined;
     const version = draft === undefined ? null : resolveTrivialConflict(path, draft);
     if (version !== null) showToast(t('editor.stored', { version }));
   });

@@ -4,7 +4,7 @@ import { useJobItems } from '../../../shared/jobs/use-job.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
 import { changeEmitter } from '../../../shared/stores/changes.ts';
-import { edited } from '../../../shared/stores/drafts.ts';
+import { editedPaths } from '../../../shared/stores/drafts.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import type { Hit } from './hit.ts';
 import { EVERY_NAME, searchBodyOf } from './search-body.ts';
@@ -95,7 +95,7 @@ function useEditedHits(
   inView: readonly string[],
   searchKey: string,
 ): Pick<Hits, 'rows' | 'error'> {
-  const unsaved = useStore(edited, (state) => state);
+  const unsaved = useStore(editedPaths, (state) => state);
   const [retained, setKept] = useState({ searchKey, paths: new Set<string>() });
   const matching = useMemo(() => new Set(hits.map(({ path }) => path)), [hits]);
   const added = [...unsaved].filter((path) => matching.has(path) && !retained.paths.has(path));

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { createStore, useStore } from '../../../shared/store.ts';
-import { edited } from '../../../shared/stores/drafts.ts';
+import { editedPaths } from '../../../shared/stores/drafts.ts';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import type { SheetRow } from './sheet-row.ts';
 
@@ -8,7 +8,7 @@ import type { SheetRow } from './sheet-row.ts';
 export const listedEdits = createStore<readonly string[]>([]);
 
 export function useReportListedEdits(rows: PagedRows<SheetRow> | undefined): void {
-  const paths = useStore(edited, (state) => state);
+  const paths = useStore(editedPaths, (state) => state);
   useEffect(() => {
     listedEdits.set([...paths].filter((path) => (rows?.indexOf?.(path) ?? -1) >= 0));
     return () => listedEdits.set([]);

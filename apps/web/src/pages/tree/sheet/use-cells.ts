@@ -2,7 +2,7 @@ import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 
 import { withoutLineEnd } from '../../../shared/line-end.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useWriteDisabledReason, writeDisabledReason } from '../../../shared/stores/disabled-reason.ts';
-import { drafts, edited } from '../../../shared/stores/drafts.ts';
+import { drafts, editedPaths } from '../../../shared/stores/drafts.ts';
 import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { isAltCharacter } from '../../../shared/ui/is-typing.ts';
 import { takesLetters } from '../../../shared/ui/letter-keys.ts';
@@ -101,7 +101,7 @@ export function useCells(
   };
   /** Returns false if the table has no edits, so that Ctrl+Z can undo the last save. */
   const discardEdit = (row: SheetRow): boolean => {
-    const paths = [...edited.get()].filter((path) => indexOf(path) >= 0);
+    const paths = [...editedPaths.get()].filter((path) => indexOf(path) >= 0);
     if (paths.length === 0) return false;
     const path =
       justEdited.current !== null && indexOf(justEdited.current) >= 0 ? justEdited.current : row.path;
