@@ -67,7 +67,7 @@ export function draftOf(node: NodeView, text: string, view: ViewParam): Draft {
 }
 
 /** Returns a draft that keeps the user's text but has the node's current version as its base. */
-export function rebased(draft: Draft, node: NodeView, theirs: string): Draft {
+export function rebaseDraft(draft: Draft, node: NodeView, theirs: string): Draft {
   return { ...draftOf(node, theirs, draft.view), text: draft.text, isNull: savesNull(draft) };
 }
 

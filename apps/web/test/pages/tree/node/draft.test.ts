@@ -1,7 +1,7 @@
 import type { NodeView } from '@vivarium/contract';
 import { FORMATS, STEPS } from '@vivarium/values';
 import { describe, expect, it } from 'vitest';
-import { draftOf, draftState, rebased } from '../../../../src/pages/tree/node/draft.ts';
+import { draftOf, draftState, rebaseDraft } from '../../../../src/pages/tree/node/draft.ts';
 import { validateTreeSearch } from '../../../../src/shared/url/tree-search.ts';
 
 const node = (version: number, czxid = '0x5') => ({ path: '/a', stat: { version, czxid } }) as NodeView;
@@ -25,7 +25,7 @@ describe('draft of a node', () => {
     expect(draftState({ ...clean, isNull: false }, bare)).toBe('dirty');
     const restored = { ...draftOf(node(1), '', 'text'), isNull: true };
     expect(draftState(restored, node(1))).toBe('dirty');
-    expect(rebased(restored, node(2), 'theirs').isNull).toBe(true);
+    expect(rebaseDraft(restored, node(2), 'theirs').isNull).toBe(true);
   });
 
   it('has a view that the address accepts, whatever its steps and its format', () => {
@@ -34,7 +34,7 @@ describe('draft of a node', () => {
   });
 
   it('keeps its text when it is rebased on a newer version', () => {
-    const next = rebased({ ...draftOf(node(1), 'base', 'text'), text: 'mine' }, node(4), 'theirs');
+    const next = rebaseDraft({ ...draftOf(node(1), 'base', 'text'), text: 'mine' }, node(4), 'theirs');
     expect([next.text, next.baseText, next.baseVersion]).toEqual(['mine', 'theirs', 4]);
     expect(draftState(next, node(4))).toBe('dirty');
   });
