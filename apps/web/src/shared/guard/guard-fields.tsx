@@ -8,7 +8,7 @@ import { Field } from '../ui/field.tsx';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
 import { protectingPrefix } from './protecting.ts';
-import { useHold } from './unlock-step.ts';
+import { useUnlockPrompt } from './unlock-step.ts';
 
 export interface GuardDraft {
   /**
@@ -21,7 +21,7 @@ export interface GuardDraft {
   /** Reason why writing is not possible now. */
   readonly disabledReason: string | null;
   /** Opens the unlock dialog; null if unlocking would not help. */
-  readonly hold: ReturnType<typeof useHold>;
+  readonly hold: ReturnType<typeof useUnlockPrompt>;
   readonly prefix: string | null;
   /** Whether reason and ticket must be filled in. */
   readonly needsReason: boolean;
@@ -51,7 +51,7 @@ export function useGuardDraftFor(
   paths: readonly string[],
 ): GuardDraft {
   const disabledReason = useWriteDisabledReason(right, ...about);
-  const hold = useHold(right, ...about);
+  const hold = useUnlockPrompt(right, ...about);
   const prefixes = useStream((state) => state.guard?.prefixes);
   const needsReason = useStream((state) => state.guard?.needsReason === true);
   const unlock = useStream((state) => state.guard?.unlock);

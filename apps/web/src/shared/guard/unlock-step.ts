@@ -15,7 +15,7 @@ function isHeld(current: StreamState, right: Right, paths: readonly string[]): b
  * Returns a function that opens the unlock dialog and then runs an action. Returns null unless the user can allow a
  * write to `paths` by unlocking. Callers keep blocked actions visible, so that users see what unlocking would allow.
  */
-export function useHold(
+export function useUnlockPrompt(
   right: Right = 'edit',
   ...paths: readonly string[]
 ): ((next: () => void) => void) | null {

@@ -3,7 +3,7 @@ import { sourceHas } from '../source.ts';
 import { useWriteDisabledReason } from '../stores/disabled-reason.ts';
 import { Button, type ButtonProps } from '../ui/button.tsx';
 import css from './guard.module.css';
-import { useHold } from './unlock-step.ts';
+import { useUnlockPrompt } from './unlock-step.ts';
 
 export interface WriteButtonProps extends Omit<ButtonProps, 'onClick'> {
   readonly icon: LucideIcon;
@@ -18,7 +18,7 @@ export interface WriteButtonProps extends Omit<ButtonProps, 'onClick'> {
  */
 export function WriteButton({ icon, path, onWrite, variant, children, ...rest }: WriteButtonProps) {
   const disabledReason = useWriteDisabledReason('edit', path);
-  const hold = useHold('edit', path);
+  const hold = useUnlockPrompt('edit', path);
   if (!sourceHas('writes')) return null;
   const Icon = hold === null ? icon : Lock;
   return (

@@ -1,6 +1,6 @@
 import { useNavigate } from '@tanstack/react-router';
 import { Ellipsis } from 'lucide-react';
-import { useHold } from '../../../shared/guard/unlock-step.ts';
+import { useUnlockPrompt } from '../../../shared/guard/unlock-step.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { faultOf } from '../../../shared/http/fault.ts';
@@ -144,7 +144,7 @@ function useDialogItems(scope: Scope, isMasked: boolean): (what: NodeAction) => 
   const { path: open } = useTreeParams();
   const paths = scope.paths ?? [scope.path];
   const writeDisabled = useWriteDisabledReason('edit', ...paths);
-  const hold = useHold('edit', ...paths);
+  const hold = useUnlockPrompt('edit', ...paths);
   const exportDisabled = useRightDisabledReason('export');
   const editDisabled = useRightDisabledReason('edit');
   const revealDisabled = useRightDisabledReason('reveal');

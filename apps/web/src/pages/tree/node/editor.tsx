@@ -9,7 +9,7 @@ import {
   placeIn,
 } from '@vivarium/values';
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from 'react';
-import { useHold } from '../../../shared/guard/unlock-step.ts';
+import { useUnlockPrompt } from '../../../shared/guard/unlock-step.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
@@ -208,7 +208,7 @@ function Footer({ editing, props: { node, opened, canWrite } }: PartProps) {
   const tValue = useValueTexts();
   const { draft, state, type, isFormatted } = editing;
   const disabledReason = useWriteDisabledReason('edit', node.path);
-  const hold = useHold('edit', node.path);
+  const hold = useUnlockPrompt('edit', node.path);
   const isStale = state === 'conflict' || state === 'recreated';
   const steps = opened.steps
     .toReversed()
