@@ -25,7 +25,7 @@ export function lineageOf(path: string): string[] {
 }
 
 /** Adds the first slash, and drops doubled and trailing ones. */
-export function absolute(path: string): string {
+export function toAbsolutePath(path: string): string {
   return `/${path.split('/').filter(Boolean).join('/')}`;
 }
 

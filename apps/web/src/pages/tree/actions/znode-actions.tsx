@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { nodeExists } from '../../../shared/api/tree.ts';
-import { absolute, isWithin, parentOf } from '../../../shared/path.ts';
+import { isWithin, parentOf, toAbsolutePath } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { changeEmitter } from '../../../shared/stores/changes.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
@@ -133,7 +133,7 @@ function ActionDialog({
           onDone={(target) =>
             what === 'copy'
               ? finish((foreign ?? aroundOpen) && target)
-              : void follow((_, gone) => absolute(`${target}/${gone.slice(path.length)}`))
+              : void follow((_, gone) => toAbsolutePath(`${target}/${gone.slice(path.length)}`))
           }
         />
       );

@@ -1,4 +1,4 @@
-import { absolute, decodedName, joinPath, nameOf, parentOf } from '../../../shared/path.ts';
+import { decodedName, joinPath, nameOf, parentOf, toAbsolutePath } from '../../../shared/path.ts';
 
 /** A URL at the end of a typed path, such as `override://10.0.0.1/com.example.Service?disabled=true`. */
 const URL_NAME = /(?<=^|\/)\s*[a-z][a-z\d+.-]*:\/\/.*$/is;
@@ -31,13 +31,13 @@ export function parentFor(shown: string, typed: string): string {
 /** Returns the path below `parent` that a typed name means. A whole path that begins with the parent's is not repeated. */
 export function nameBelow(parent: string, typed: string): string {
   const path = withUrlEncoded(typed);
-  return absolute(path.startsWith(`${parent}/`) ? path.slice(parent.length) : path).slice(1);
+  return toAbsolutePath(path.startsWith(`${parent}/`) ? path.slice(parent.length) : path).slice(1);
 }
 
 /** Returns the path that a typed name or path means in a form that shows `folder`. */
 export function resolvedPath(folder: string, typed: string): string {
   const path = withUrlEncoded(typed);
-  return absolute(path.startsWith('/') ? path : `${folder}/${path}`);
+  return toAbsolutePath(path.startsWith('/') ? path : `${folder}/${path}`);
 }
 
 /** Returns a folder's path so that a name can be typed after it. */

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { absolute } from '../../../shared/path.ts';
+import { toAbsolutePath } from '../../../shared/path.ts';
 import { Button, SegmentedControl } from '../../../shared/ui/button.tsx';
 import { Checkbox, Field } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
@@ -23,7 +23,7 @@ export function SearchForm({ search, onStart, onEdited }: SearchFormProps) {
   const [query, setQuery] = useState(search.q ?? '');
   const [typedUnder, setUnder] = useState(search.under ?? '/');
   // A path from the address is exact; it may end with a blank.
-  const under = typedUnder === search.under ? typedUnder : absolute(typedUnder.trim());
+  const under = typedUnder === search.under ? typedUnder : toAbsolutePath(typedUnder.trim());
   const [names, setNames] = useState(search.in !== 'data');
   const [data, setData] = useState(search.in !== 'name');
   const [as, setAs] = useState<(typeof WAYS)[number]>(search.as ?? 'text');

@@ -1,4 +1,4 @@
-import { absolute } from '../../../shared/path.ts';
+import { toAbsolutePath } from '../../../shared/path.ts';
 import { withUrlEncoded } from '../node/typed-paths.ts';
 
 const INVISIBLE = /[\p{Cc}\p{Cf}\u2800\u3164]/gu;
@@ -31,19 +31,21 @@ export interface PastedPath {
 
 /** Interprets a text from the path bar. Returns null if it is blank. */
 export function pastedPath(text: string): PastedPath | null {
-  if (text.length > CHARS_MAX) return { readings: [], likeliest: absolute(text.trim()) };
+  if (text.length > CHARS_MAX) return { readings: [], likeliest: toAbsolutePath(text.trim()) };
   const plain = text
     .replace(/\s/g, (blank) => (blank === '\ufeff' ? '' : ' '))
     .replace(INVISIBLE, '')
     .trim();
   if (plain === '') return null;
   const bare = unquoted(plain.replaceAll('／', '/'));
-  const whole = absolute(bare.replace(/ *\/ */g, '/'));
+  const whole = toAbsolutePath(bare.replace(/ *\/ */g, '/'));
   const inside = pathIn(bare);
-  const path = inside === null ? whole : absolute(inside);
+  const path = inside === null ? whole : toAbsolutePath(inside);
   const clauses = cutAt(path, CLAUSE_END);
   const shortest = unpunctuated(clauses.at(-1) ?? path);
-  const literal = [text, unescaped(text), text.trim(), unquoted(text.trim()), plain, bare].map(absolute);
+  const literal = [text, unescaped(text), text.trim(), unquoted(text.trim()), plain, bare].map(
+    toAbsolutePath,
+  );
   const guesses = inside === null ? glued(bare) : [shortest.replace(/(?<=\w)\p{Script=Han}[^/]*$/u, '')];
   // The tree shows Dubbo's names decoded.
   const encoded = withUrlEncoded(bare).replace(/[$:=&?,@]/g, encodeURIComponent);
@@ -51,7 +53,7 @@ export function pastedPath(text: string): PastedPath | null {
     ...literal,
     whole,
     path,
-    absolute(encoded),
+    toAbsolutePath(encoded),
     unpunctuated(path),
     ...clauses,
     shortest,
@@ -83,7 +85,7 @@ function glued(text: string): string[] {
     clause === word && clause.split('/').length < 3
       ? /(?<=\w)\p{Script=Han}/gu
       : /\p{Script=Han}(?=[^/]*$)/gu;
-  return [clause, ...cutAt(clause, end)].map(absolute);
+  return [clause, ...cutAt(clause, end)].map(toAbsolutePath);
 }
 
 /** Returns the first reading that exists. */
