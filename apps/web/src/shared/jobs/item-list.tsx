@@ -4,7 +4,7 @@ import { useTranslate } from '../i18n/language.ts';
 import { displayPath, escapeInvisible } from '../path.ts';
 import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
-import { Marked } from '../ui/marked.tsx';
+import { HighlightedText } from '../ui/highlighted-text.tsx';
 import { ZnodeName } from '../ui/name.tsx';
 import { LongTable } from '../ui/table/long-table.tsx';
 import { Table } from '../ui/table/table.tsx';
@@ -42,7 +42,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
     return (
       reasonText(item, t, transfer, idOf) ?? (
         <span className="mono">
-          <Marked text={text} mark={mark} />
+          <HighlightedText text={text} mark={mark} />
         </span>
       )
     );
@@ -79,7 +79,11 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
           cell: ({ path, what, detail }) =>
             path === '/' && detail?.startsWith('BAD_UPLOAD') ? null : (
               <ZnodeLink path={path} title={escapeInvisible(path)}>
-                {what === 'name' ? <Marked text={displayPath(path)} mark={mark} /> : <ZnodeName of={path} />}
+                {what === 'name' ? (
+                  <HighlightedText text={displayPath(path)} mark={mark} />
+                ) : (
+                  <ZnodeName of={path} />
+                )}
               </ZnodeLink>
             ),
         },

@@ -1,5 +1,5 @@
+import { HighlightedText } from './highlighted-text.tsx';
 import css from './line-change.module.css';
-import { Marked } from './marked.tsx';
 
 /** Shows a text with a dot for each leading and trailing space, and highlights `mark` in the rest. */
 export function EdgeSpaces({ text, mark = '' }: { readonly text: string; readonly mark?: string }) {
@@ -9,7 +9,7 @@ export function EdgeSpaces({ text, mark = '' }: { readonly text: string; readonl
   return (
     <>
       {dots(leading)}
-      <Marked text={inner} mark={mark} />
+      <HighlightedText text={inner} mark={mark} />
       {dots(text.length - leading - inner.length)}
     </>
   );

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { decodedName, displayPath } from '../path.ts';
 import { cellsOf, siblingLabels } from '../sibling-labels.ts';
-import { Marked } from './marked.tsx';
+import { HighlightedText } from './highlighted-text.tsx';
 import css from './name.module.css';
 
 /** Width of the mark of a decoded name. */
@@ -48,7 +48,7 @@ export function SiblingName({ name, siblings, mark = '' }: SiblingNameProps) {
     >
       <span ref={ruler} className={css.ruler} />
       <span className={isCut ? 'unseen' : undefined}>
-        <Marked text={whole} mark={mark} />
+        <HighlightedText text={whole} mark={mark} />
       </span>
     </span>
   );

@@ -3,7 +3,7 @@ import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react
 import { fetchMatches } from '../../../shared/api/tree.ts';
 import { compareNames, displayPath, nameOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
-import { Marked } from '../../../shared/ui/marked.tsx';
+import { HighlightedText } from '../../../shared/ui/highlighted-text.tsx';
 import type { Sort } from '../../../shared/ui/table/types.ts';
 import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
@@ -170,7 +170,7 @@ function HitPath({ path, folder, mark }: Readonly<Record<'path' | 'folder' | 'ma
       <span className="unseen">{displayPath(path.slice(0, from))}</span>
       <span className="soft cut">{displayPath(path.slice(from, -nameOf(path).length))}</span>
       <span className="cut">
-        <Marked text={displayPath(nameOf(path))} mark={mark} />
+        <HighlightedText text={displayPath(nameOf(path))} mark={mark} />
       </span>
     </span>
   );
