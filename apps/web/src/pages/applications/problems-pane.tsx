@@ -1,7 +1,7 @@
 import type { Finding } from '@vivarium/contract';
 import { useState } from 'react';
 import { useFindingTexts } from '../../shared/health/en.ts';
-import { Level, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { FindingLevelLabel, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { MuteDialog } from '../../shared/health/mute-dialog.tsx';
 import { MuteButtons, MutedBy, useMuting } from '../../shared/health/muting.tsx';
@@ -69,7 +69,7 @@ function Problem({ problem, muting }: ProblemProps) {
   return (
     <li className={css.problem} data-rule={finding?.rule} data-urgent={level === 'now' && !isMuted(problem)}>
       <div className={css.when}>
-        <Level level={level} />
+        <FindingLevelLabel level={level} />
         <span className="soft">
           {finding === null
             ? tApplications(isPast ? 'seen.then' : 'seen.now')

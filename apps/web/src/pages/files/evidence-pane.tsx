@@ -1,7 +1,7 @@
 import type { FileFinding, FilesVerdict } from '@vivarium/contract';
 import { Check, CircleHelp, TriangleAlert } from 'lucide-react';
 import { filesReportMutation } from '../../shared/api/files.ts';
-import { Level, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { FindingLevelLabel, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { ReportMenu } from '../../shared/health/report-menu.tsx';
 import { escapeInvisible } from '../../shared/path.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
@@ -67,7 +67,7 @@ function Finding({ finding, isOpen }: { readonly finding: FileFinding; readonly 
   return (
     <details className={css.finding} open={isOpen} data-rule={finding.rule}>
       <summary>
-        <Level level={finding.level} /> <strong>{local(finding.text)}</strong>
+        <FindingLevelLabel level={finding.level} /> <strong>{local(finding.text)}</strong>
       </summary>
       <Facts>
         {finding.evidence.map(({ label, value, zxid }, index) => (

@@ -1,7 +1,12 @@
 import type { Finding } from '@vivarium/contract';
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Level, Subject, useLocalText, useShortText } from '../../shared/health/finding-parts.tsx';
+import {
+  FindingLevelLabel,
+  Subject,
+  useLocalText,
+  useShortText,
+} from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { MuteButtons, MutedBy } from '../../shared/health/muting.tsx';
 import { formatShortStamp } from '../../shared/i18n/format.ts';
@@ -53,7 +58,7 @@ export function AdviceRow({ row, muting, children }: AdviceRowProps) {
     <details className={css.advice} data-rule={first.rule}>
       <summary {...ROW_MARK}>
         <ChevronRight size={15} className={css.chevron} />
-        <Level level={first.level} />
+        <FindingLevelLabel level={first.level} />
         <span>{textOf(row)}</span>
       </summary>
       <div className={css.explanation}>

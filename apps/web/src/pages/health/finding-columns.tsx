@@ -1,5 +1,5 @@
 import type { Finding } from '@vivarium/contract';
-import { Level, Subject, useShortText } from '../../shared/health/finding-parts.tsx';
+import { FindingLevelLabel, Subject, useShortText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { MuteButtons, MutedBy, useMuting } from '../../shared/health/muting.tsx';
 import { formatShortStamp } from '../../shared/i18n/format.ts';
@@ -18,7 +18,7 @@ export function useFindingColumns(onMute: (finding: Finding) => void) {
         <h3>{short(finding.text)}</h3>
         <Subject finding={finding} />
         <div className="row">
-          <Level level={level} />
+          <FindingLevelLabel level={level} />
           <span className="soft">
             {dueMs === null
               ? t('since', { time: formatShortStamp(sinceMs) })

@@ -26,7 +26,7 @@ export function useShortText(): (text: LocalText) => string {
   return (text) => shorten(local(text));
 }
 
-export function Level({ level }: { readonly level: FindingLevel }) {
+export function FindingLevelLabel({ level }: { readonly level: FindingLevel }) {
   const t = useFindingTexts();
   const Icon = ICONS[level];
   return (

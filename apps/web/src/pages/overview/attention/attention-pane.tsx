@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { Finding } from '@vivarium/contract';
 import { Suspense } from 'react';
 import { useFindingTexts } from '../../../shared/health/en.ts';
-import { Level, Subject, useShortText } from '../../../shared/health/finding-parts.tsx';
+import { FindingLevelLabel, Subject, useShortText } from '../../../shared/health/finding-parts.tsx';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
@@ -44,7 +44,7 @@ function Problem({ finding }: { readonly finding: Finding }) {
   return (
     <li data-rule={rule}>
       <div className={css.about}>
-        <Level level={level} />
+        <FindingLevelLabel level={level} />
         <Subject finding={finding} />
       </div>
       <strong>{local(text)}</strong>
