@@ -3,7 +3,7 @@ import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import {
   FindingLevelLabel,
-  Subject,
+  FindingSubjectLink,
   useLocalText,
   useShortText,
 } from '../../shared/health/finding-parts.tsx';
@@ -67,7 +67,7 @@ export function AdviceRow({ row, muting, children }: AdviceRowProps) {
             <dt className="label">{t('column.evidence')}</dt>
             {row.map((each) => (
               <dd key={each.id}>
-                <Subject finding={each} /> · {short(each.evidence)}
+                <FindingSubjectLink finding={each} /> · {short(each.evidence)}
               </dd>
             ))}
             <dd>

@@ -1,5 +1,5 @@
 import type { Finding } from '@vivarium/contract';
-import { FindingLevelLabel, Subject, useShortText } from '../../shared/health/finding-parts.tsx';
+import { FindingLevelLabel, FindingSubjectLink, useShortText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { MuteButtons, MutedBy, useMuting } from '../../shared/health/muting.tsx';
 import { formatShortStamp } from '../../shared/i18n/format.ts';
@@ -16,7 +16,7 @@ export function useFindingColumns(onMute: (finding: Finding) => void) {
     return (
       <>
         <h3>{short(finding.text)}</h3>
-        <Subject finding={finding} />
+        <FindingSubjectLink finding={finding} />
         <div className="row">
           <FindingLevelLabel level={level} />
           <span className="soft">

@@ -1,6 +1,6 @@
 import type { Finding } from '@vivarium/contract';
 import { CornerDownRight } from 'lucide-react';
-import { Subject, useShortText } from '../../shared/health/finding-parts.tsx';
+import { FindingSubjectLink, useShortText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { useHealthTexts } from './en.ts';
 import css from './health.module.css';
@@ -24,7 +24,7 @@ export function Symptoms({ cause, symptoms }: SymptomsProps) {
           <li key={each.id} data-symptom={each.rule}>
             <CornerDownRight size={13} />
             <div>
-              <strong>{local(each.text)}</strong> <Subject finding={each} />
+              <strong>{local(each.text)}</strong> <FindingSubjectLink finding={each} />
               <p className="soft">{local(each.evidence)}</p>
               {each.isFixHeld === true ? null : (
                 <div>

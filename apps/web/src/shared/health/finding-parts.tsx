@@ -38,7 +38,7 @@ export function FindingLevelLabel({ level }: { readonly level: FindingLevel }) {
 }
 
 /** Names the subject of a finding, as a link to the page that shows it. A session is named by its role. */
-export function Subject({ finding: { subject, link } }: { readonly finding: Finding }) {
+export function FindingSubjectLink({ finding: { subject, link } }: { readonly finding: Finding }) {
   const t = useFindingTexts();
   const shorten = useShortenNames();
   if (link?.page === 'sessions' && link.search.id !== undefined)

@@ -2,7 +2,11 @@ import { Link } from '@tanstack/react-router';
 import type { Finding } from '@vivarium/contract';
 import { Suspense } from 'react';
 import { useFindingTexts } from '../../../shared/health/en.ts';
-import { FindingLevelLabel, Subject, useShortText } from '../../../shared/health/finding-parts.tsx';
+import {
+  FindingLevelLabel,
+  FindingSubjectLink,
+  useShortText,
+} from '../../../shared/health/finding-parts.tsx';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
@@ -45,7 +49,7 @@ function Problem({ finding }: { readonly finding: Finding }) {
     <li data-rule={rule}>
       <div className={css.about}>
         <FindingLevelLabel level={level} />
-        <Subject finding={finding} />
+        <FindingSubjectLink finding={finding} />
       </div>
       <strong>{local(text)}</strong>
       <p>{local(evidence) + t('between.sentences') + local(consequence)}</p>
