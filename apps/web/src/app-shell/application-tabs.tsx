@@ -2,7 +2,10 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { ChevronDown, Clock, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { useApplicationsTexts } from '../pages/applications/en.ts';
-import { type ApplicationListItem, useListed } from '../pages/applications/use-listed.ts';
+import {
+  type ApplicationListItem,
+  useSortedApplications,
+} from '../pages/applications/use-sorted-applications.ts';
 import { useFindingTexts } from '../shared/health/en.ts';
 import { currentEnsemble } from '../shared/http/address.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
@@ -31,7 +34,7 @@ interface ApplicationTabsProps {
 /** One tab for each application that was found, then Recipes. */
 export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) {
   const t = useTranslate();
-  const { listed = [] } = useListed();
+  const { listed = [] } = useSortedApplications();
   const { app } = useSearch({ strict: false });
   if (listed.length === 0 && isOnRecipes) return null;
   const group = `${buttonCss.group} ${tabsCss.tabs}`;

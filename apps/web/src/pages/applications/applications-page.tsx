@@ -18,13 +18,13 @@ import { Absent, Forwarding, Waiting } from './placeholders.tsx';
 import { ProblemsPane } from './problems-pane.tsx';
 import { useShownProblems } from './shown-problems.ts';
 import { Tables } from './tables.tsx';
-import { type ApplicationListItem, useListed } from './use-listed.ts';
+import { type ApplicationListItem, useSortedApplications } from './use-sorted-applications.ts';
 
 /** Shows any application from the server's model of it: its problems, processes, units and backlogs. */
 export function ApplicationsPage() {
   const t = useTranslate();
   const search = useSearch({ from: '/c/$conn/applications', shouldThrow: false });
-  const { listed, error, isPartial } = useListed(true);
+  const { listed, error, isPartial } = useSortedApplications(true);
   const shown = listed?.find(({ id }) => id === search?.app);
   usePageTitle(shown?.name ?? t('nav.applications'));
   // The address changes before this component is unmounted.

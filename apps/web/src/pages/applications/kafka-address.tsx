@@ -5,14 +5,14 @@ import { escapeInvisible } from '../../shared/path.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { useApplicationsTexts } from './en.ts';
 import { Absent, Forwarding, Waiting } from './placeholders.tsx';
-import { useListed } from './use-listed.ts';
+import { useSortedApplications } from './use-sorted-applications.ts';
 
 /** Leads from the address `kafka` to the Kafka application at `root`, or else to the one with the most brokers. */
 export function KafkaAddress() {
   const t = useApplicationsTexts();
   usePageTitle(useTranslate()('nav.kafka'));
   const search = useSearch({ from: '/c/$conn/kafka', shouldThrow: false });
-  const { listed, error, isPartial } = useListed(true);
+  const { listed, error, isPartial } = useSortedApplications(true);
   // The address changes before this component is unmounted.
   if (search === undefined) return null;
   if (listed === undefined) return <Waiting error={error} />;

@@ -17,7 +17,7 @@ export interface ApplicationListItem
 }
 
 /** Returns the applications in the order of their names; undefined while they are loading. */
-export function useListed(isPolled = false) {
+export function useSortedApplications(isPolled = false) {
   const local = useLocalText();
   const at = usePastMoment()?.at ?? null;
   const findings = useFindings();
