@@ -1,10 +1,10 @@
-import { useBlocked, useIsWatchCountBlocked } from '../shared/four-letter/use-blocked.ts';
+import { useBlockedCommands, useIsWatchCountBlocked } from '../shared/four-letter/use-blocked-commands.ts';
 import { useStream } from '../shared/stores/stream-store.ts';
 import type { Page } from './pages.ts';
 
 /** Returns the pages of Clients that have nothing to show, because the members block their commands. */
 export function useEmptyPages(): Page['name'][] {
-  const { connection, isLoading: isAsking, byAll } = useBlocked();
+  const { connection, isLoading: isAsking, byAll } = useBlockedCommands();
   const isLoading = useStream(({ ensemble }) => ensemble === null) || isAsking;
   const hasTap = connection?.means.some(({ name, state }) => name === 'observer-tap' && state !== 'off');
   const hasNoWatches = useIsWatchCountBlocked();

@@ -4,7 +4,11 @@ import { isUnreachable } from '@vivarium/timeline';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { SourceSwitch } from '../../shared/connection/source-switch.tsx';
 import { whyNotOn } from '../../shared/connection/why-not-on.ts';
-import { blockedIn, useBlocked, useIsWatchCountBlocked } from '../../shared/four-letter/use-blocked.ts';
+import {
+  blockedIn,
+  useBlockedCommands,
+  useIsWatchCountBlocked,
+} from '../../shared/four-letter/use-blocked-commands.ts';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
@@ -70,7 +74,7 @@ function useMemberGaps(): VisibilityGap[] {
 function useCommandGaps(view: ConnectionView): VisibilityGap[] {
   const t = useConnectionTexts();
   const namesOf = useNames();
-  const { byAny } = useBlocked();
+  const { byAny } = useBlockedCommands();
   const isWatchCountBlocked = useIsWatchCountBlocked();
   const blocked = blockedIn(view);
   const line = view.whitelist?.line;

@@ -4,7 +4,7 @@ import type { LoadView } from '@vivarium/contract';
 import { useRef } from 'react';
 import { loadQuery } from '../../shared/api/load.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
-import { isBlocked, useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
+import { isBlocked, useIsWithheld } from '../../shared/four-letter/use-blocked-commands.ts';
 import { formatAge, formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import { hostOf, type LoadView } from '@vivarium/contract';
 import { UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
-import { useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
+import { useIsWithheld } from '../../shared/four-letter/use-blocked-commands.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatInteger } from '../../shared/i18n/plural.ts';
 import { displayPath, escapeInvisible } from '../../shared/path.ts';

@@ -2,7 +2,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { SeriesPage } from '@vivarium/contract';
 import { type ReactNode, useDeferredValue, useMemo, useRef } from 'react';
 import { AlertsPane } from '../../shared/alerts/alerts-pane.tsx';
-import { useBlocked } from '../../shared/four-letter/use-blocked.ts';
+import { useBlockedCommands } from '../../shared/four-letter/use-blocked-commands.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
@@ -87,7 +87,7 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
   const t = useTranslate();
   const failovers = useStream((state) => state.ensemble?.failovers);
   const fsyncLimitMs = useStream(({ health }) => health?.limits['slow-disk']);
-  const isBlocked = useBlocked().byAny('mntr');
+  const isBlocked = useBlockedCommands().byAny('mntr');
   const isJoined = search.by === 'ensemble';
   const charts = useMemo(
     () => chartsOf(page, isJoined, { 'slow-disk': fsyncLimitMs }),

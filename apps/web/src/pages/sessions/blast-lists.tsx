@@ -1,5 +1,5 @@
 import type { BlastRadius } from '@vivarium/contract';
-import { useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
+import { useIsWithheld } from '../../shared/four-letter/use-blocked-commands.ts';
 import { knowsAllWatches } from '../../shared/four-letter/watch-gaps.tsx';
 import { escapeInvisible } from '../../shared/path.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';

@@ -6,7 +6,7 @@ import { useEffect, useRef, useState } from 'react';
 import { blastQuery } from '../../shared/api/sessions.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
-import { isBlocked } from '../../shared/four-letter/use-blocked.ts';
+import { isBlocked } from '../../shared/four-letter/use-blocked-commands.ts';
 import { faultOf } from '../../shared/http/fault.ts';
 import { formatAge, formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';

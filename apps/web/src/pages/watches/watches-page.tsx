@@ -5,7 +5,7 @@ import { RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { watchesQuery } from '../../shared/api/watches.ts';
 import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
-import { useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
+import { useIsWithheld } from '../../shared/four-letter/use-blocked-commands.ts';
 import { formatAge, formatCount } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';

@@ -6,7 +6,7 @@ import { VisibilityLink } from '../ui/visibility-link.tsx';
 import css from './blind-list.module.css';
 import { useFourLetterTexts } from './en.ts';
 import { joinBlind } from './join-blind.ts';
-import { isBlocked, useIsWithheld } from './use-blocked.ts';
+import { isBlocked, useIsWithheld } from './use-blocked-commands.ts';
 
 interface UnansweredCommandsProps {
   readonly blind: readonly BlindSpot[];

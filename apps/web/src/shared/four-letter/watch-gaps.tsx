@@ -4,7 +4,7 @@ import { VisibilityLink } from '../ui/visibility-link.tsx';
 import css from './blind-list.module.css';
 import { UnansweredCommands } from './blind-list.tsx';
 import { useFourLetterTexts } from './en.ts';
-import { isBlocked } from './use-blocked.ts';
+import { isBlocked } from './use-blocked-commands.ts';
 
 /** Whether the members have reported every watch with its kind, so that an empty list means that nobody watches. */
 export function knowsAllWatches(blind: readonly BlindSpot[]): boolean {

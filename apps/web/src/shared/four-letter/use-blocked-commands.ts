@@ -31,7 +31,7 @@ export function blockedIn({ whitelist, refusedWords }: ConnectionView): { id: nu
 }
 
 /** Polls the connection for its blocked commands. This sends nothing to the members. Embedded members block none. */
-export function useBlocked() {
+export function useBlockedCommands() {
   const enabled = useStream(({ ensemble }) => ensemble?.embedded === false);
   const members = useStream((state) => state.ensemble?.members);
   const { data, isLoading } = useQuery({ ...connectionQuery, enabled });
@@ -54,7 +54,7 @@ export function useBlocked() {
  * but only if the members block `cons` too.
  */
 export function useIsWatchCountBlocked(): boolean {
-  const { byAll, byAny } = useBlocked();
+  const { byAll, byAny } = useBlockedCommands();
   const enabled = byAll('cons') || byAny('wchs');
   const { data, isLoading } = useQuery({ ...watchesQuery(null, null), enabled });
   return enabled && (isLoading || (data?.totals === null && data.blind.some(isBlocked)));
