@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { effectOf } from '../../shared/control/effect.ts';
 import { type ControlTranslate, useControlTexts } from '../../shared/control/en.ts';
 import { needsIntent, useControl } from '../../shared/control/use-control.ts';
-import { isInQuorum, leads } from '../../shared/member/appearance.ts';
+import { isInQuorum, isLeadingMember } from '../../shared/member/appearance.ts';
 import { hasCapability } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -25,7 +25,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
   const tEnsemble = useEnsembleTexts();
   const { act, disabledReason, fault, isSending } = useControl(ensemble);
   const hasCuts = ensemble.standing.cuts.some(({ a, b }) => a === member.id || b === member.id);
-  const isLeader = leads(member, ensemble.standing);
+  const isLeader = isLeadingMember(member, ensemble.standing);
   const actions = [
     ...(isLeader && isVivariums(member) && hasSuccessor(ensemble) ? [handOver(member, t)] : []),
     ...(hasCapability(ensemble, 'controls') ? actionsOf(member, hasCuts, t) : []),
@@ -71,7 +71,8 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
 /** Whether another voter is in sync, so that it can take over. */
 function hasSuccessor({ members, standing }: EnsembleView): boolean {
   return members.some(
-    (each) => each.weight !== 0 && isInQuorum(each, { members, standing }) && !leads(each, standing),
+    (each) =>
+      each.weight !== 0 && isInQuorum(each, { members, standing }) && !isLeadingMember(each, standing),
   );
 }
 

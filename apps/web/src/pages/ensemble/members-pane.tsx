@@ -4,10 +4,10 @@ import { Check, ChevronDown, ChevronRight, CircleHelp, Copy, OctagonX, Vote } fr
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import {
   glyphOf,
+  isLeadingMember,
   isUnobserved,
   judgedEnsemble,
   lagText,
-  leads,
   modeLine,
   statusText,
 } from '../../shared/member/appearance.ts';
@@ -99,7 +99,7 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
         rowData={(member) => ({
           'data-testid': `member-card-${member.name}`,
           'data-kind': glyphOf(member, standing),
-          'data-leads': leads(member, standing),
+          'data-leads': isLeadingMember(member, standing),
           'data-server': member.server ?? undefined,
         })}
         isStacked

@@ -7,7 +7,13 @@ import { startText } from '../../shared/failover/start-text.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { areVotersDisputed, glyphOf, lagText, leads, roleWord } from '../../shared/member/appearance.ts';
+import {
+  areVotersDisputed,
+  glyphOf,
+  isLeadingMember,
+  lagText,
+  roleWord,
+} from '../../shared/member/appearance.ts';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { useShortenNames } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
@@ -55,7 +61,7 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
   const role = (member: MemberView) => (
     <>
       {roleWord(member, standing, t)}
-      {leads(member, standing) || !isAnswering(member) || !member.lagTxns ? null : (
+      {isLeadingMember(member, standing) || !isAnswering(member) || !member.lagTxns ? null : (
         <small>{lagText(member.lagTxns, t)}</small>
       )}
     </>

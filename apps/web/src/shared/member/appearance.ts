@@ -10,7 +10,7 @@ import type { GlyphKind } from '../ui/glyph.tsx';
 export const ROLES: readonly GlyphKind[] = ['leader', 'follower', 'observer'];
 
 /** Returns whether this member is the leader. Only the leader is drawn in amber. */
-export function leads(member: MemberView, status: StandingView): boolean {
+export function isLeadingMember(member: MemberView, status: StandingView): boolean {
   return status.verdict.kind === 'led' && status.leader === member.id;
 }
 
@@ -27,7 +27,7 @@ export function glyphOf(member: MemberView, status: StandingView, draw = drawnSt
   // A leader with leaderServes=no answers like a member that does not serve.
   if (drawn === 'notServing' && member.phase === null && kind === 'leaderUnseen') return 'unknown';
   // A leader without a quorum reports its old mode until the next tick.
-  if (drawn === 'leader' && !leads(member, status) && kind !== 'split')
+  if (drawn === 'leader' && !isLeadingMember(member, status) && kind !== 'split')
     return isStale(member) ? 'unknown' : 'notServing';
   return drawn === 'discovery' ? 'syncing' : drawn;
 }
@@ -88,7 +88,7 @@ export function ringMember(member: MemberView, ensemble: EnsembleView, t: Transl
   return {
     id: member.id,
     isVoter: member.role !== 'observer' && member.server !== null,
-    leads: leads(member, standing),
+    leads: isLeadingMember(member, standing),
     inStep: isInQuorum(member, ensemble),
     name: diagramNameOf(ensemble, member.id),
     role: roleWord(member, standing, t),

@@ -3,7 +3,13 @@ import { en } from '../../../src/pages/ensemble/en.ts';
 import { quorumSentence } from '../../../src/pages/ensemble/reason-sentences.ts';
 import type { Translate } from '../../../src/shared/i18n/language.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
-import { glyphOf, isInQuorum, leads, modeLine, statusText } from '../../../src/shared/member/appearance.ts';
+import {
+  glyphOf,
+  isInQuorum,
+  isLeadingMember,
+  modeLine,
+  statusText,
+} from '../../../src/shared/member/appearance.ts';
 import { outageSentence } from '../../../src/shared/member/outage-sentence.ts';
 import { verdictSentence } from '../../../src/shared/member/verdict.ts';
 import { hasConnectionProblem, type StreamState } from '../../../src/shared/stores/stream-store.ts';
@@ -41,7 +47,7 @@ describe('member appearance', () => {
 
   it('never shows a leader without a quorum, whatever the member reports', () => {
     const stale = member(2, { mode: 'leader' });
-    expect(leads(stale, lost().standing)).toBe(false);
+    expect(isLeadingMember(stale, lost().standing)).toBe(false);
     expect(glyphOf(stale, lost().standing)).toBe('notServing');
     expect(modeLine(stale, key)).toBe('Mode: leader');
   });
