@@ -1,11 +1,11 @@
-import { remembered } from '../remembered.ts';
+import { memoizeRecent } from '../memoize-recent.ts';
 import { createStore, useStore } from '../store.ts';
 
 type TextMeasurer = (text: string, font: string) => number;
 
 function createPen(): TextMeasurer {
   let context: CanvasRenderingContext2D | null = null;
-  const measure = remembered((key) => {
+  const measure = memoizeRecent((key) => {
     const [font = '', text = ''] = key.split('\0');
     context ??= document.createElement('canvas').getContext('2d');
     if (context === null) return text.length * 8;

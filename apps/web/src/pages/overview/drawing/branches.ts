@@ -1,3 +1,4 @@
+import { memoizeRecent } from '../../../shared/memoize-recent.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import {
   decodedName,
@@ -9,7 +10,6 @@ import {
   shortPath,
 } from '../../../shared/path.ts';
 import { recipeName } from '../../../shared/recipes/recipe-name.ts';
-import { remembered } from '../../../shared/remembered.ts';
 import { siblingLabels } from '../../../shared/sibling-labels.ts';
 import { type LoadedNode, statOf, unlistedOf } from '../../../shared/stores/loaded-node.ts';
 import { CHARS_MAX } from './layout.ts';
@@ -121,22 +121,22 @@ function limited(
 }
 
 /** Returns the id of the group that a znode forms with its similar siblings. */
-export const groupIdOf = remembered((path) => `${parentOf(path)}//group/${patternOf(path)}`);
+export const groupIdOf = memoizeRecent((path) => `${parentOf(path)}//group/${patternOf(path)}`);
 
 /** Returns a znode's name with `*` for its numbers and UUIDs, or for all but the scheme of a URL. */
-const patternOf = remembered((path) =>
+const patternOf = memoizeRecent((path) =>
   displayPath(nameOf(path))
     .replace(/:\/\/.*/, '://*')
     .replace(NUMBERS, '*'),
 );
 
 /** Returns a decoded name. A URL is reduced to its address, and a sequential name loses its UUID. */
-const labelOf = remembered((name) => {
+const labelOf = memoizeRecent((name) => {
   if (decodedName(name) !== null) return displayPath(name).replace(/^[\w+-]+:\/\/([^/?]+)[/?].+/, '$1…');
   return /[-_]0{6}\d{4}$/.test(name) ? recipeName(name) : displayPath(name);
 });
 
-const shortLabelOf = remembered((name) => shortPath(labelOf(name), CHARS_MAX));
+const shortLabelOf = memoizeRecent((name) => shortPath(labelOf(name), CHARS_MAX));
 
 /** Returns other labels for the siblings that `labelOf` does not tell apart, such as two providers at one address. */
 function distinctLabels(names: readonly string[]): Map<string, string | undefined> {

@@ -1,4 +1,4 @@
-import { remembered } from '../../../shared/remembered.ts';
+import { memoizeRecent } from '../../../shared/memoize-recent.ts';
 import type { Branch } from './branches.ts';
 
 /** Lengths in px. */
@@ -37,7 +37,7 @@ function heightBelow({ children }: Branch): number {
   return children.reduce((sum, child) => sum + heightOf(child), 0);
 }
 
-const cellsOf = remembered((label) =>
+const cellsOf = memoizeRecent((label) =>
   [...label].slice(0, CHARS_MAX).reduce((sum, char) => sum + (char > '\u2e80' ? 2 : 1), 0),
 );
 

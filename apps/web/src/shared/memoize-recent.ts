@@ -2,7 +2,7 @@
 const KNOWN_MAX = 4_000;
 
 /** Returns a function that calls `compute` only once for each recently used text. */
-export function remembered<T extends string | number>(compute: (text: string) => T): (text: string) => T {
+export function memoizeRecent<T extends string | number>(compute: (text: string) => T): (text: string) => T {
   const cache = new Map<string, T>();
   return (text) => {
     let result = cache.get(text);
