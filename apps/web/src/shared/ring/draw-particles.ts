@@ -1,4 +1,4 @@
-import { type Box, between, distance, type Point } from './geometry.ts';
+import { type Box, distance, interpolatePoint, type Point } from './geometry.ts';
 import type { Particle, ParticleKind } from './particle-field.ts';
 import { type Body, linkLine } from './ring-layout.ts';
 
@@ -29,7 +29,7 @@ export function drawParticles(
     if (from === undefined || to === undefined || particle.startMs > nowMs) continue;
     const line = linkLine(from, to, ASIDE_PX[particle.sign]);
     const share = Math.min(1, (nowMs - particle.startMs) / (particle.landMs - particle.startMs));
-    const at = between(line.from, line.to, share);
+    const at = interpolatePoint(line.from, line.to, share);
     const angle = Math.atan2(line.to.y - line.from.y, line.to.x - line.from.x);
     if (particle.sign === 'vote') {
       const fading = (particle.goneMs - nowMs) / (particle.goneMs - particle.landMs);
@@ -129,5 +129,5 @@ function distanceToLine(point: Point, from: Point, to: Point): number {
   const length = distance(from, to);
   if (length === 0) return distance(point, from);
   const along = ((point.x - from.x) * (to.x - from.x) + (point.y - from.y) * (to.y - from.y)) / length ** 2;
-  return distance(point, between(from, to, Math.max(0, Math.min(1, along))));
+  return distance(point, interpolatePoint(from, to, Math.max(0, Math.min(1, along))));
 }

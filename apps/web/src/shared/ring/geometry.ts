@@ -37,7 +37,7 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** Returns a point between two others: 0 is the start, 1 the end. */
-export function between(from: Point, to: Point, share: number): Point {
+export function interpolatePoint(from: Point, to: Point, share: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 

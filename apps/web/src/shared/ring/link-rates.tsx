@@ -4,11 +4,11 @@ import { changeEmitter } from '../stores/changes.ts';
 import type { Size } from '../ui/use-size.ts';
 import {
   type Box,
-  between,
   boxAround,
   boxesOverlap,
   circleCrossesBox,
   distance,
+  interpolatePoint,
   type Point,
 } from './geometry.ts';
 import css from './ring.module.css';
@@ -69,7 +69,7 @@ export function placeCounters(
     if (sender === undefined || receiver === undefined) continue;
     const places = ASIDE_PX.flatMap((asidePx) => {
       const line = linkLine(sender, receiver, asidePx);
-      return COUNTER_SHARES.map((share) => between(line.from, line.to, share));
+      return COUNTER_SHARES.map((share) => interpolatePoint(line.from, line.to, share));
     }).filter(
       (place) =>
         distance(place, centre) > EPOCH_PX && !taken.some((box) => boxesOverlap(box, counterBox(place))),

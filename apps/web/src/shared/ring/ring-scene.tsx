@@ -3,7 +3,7 @@ import { type PointerEvent, useMemo, useRef, useState } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { type GlyphKind, GlyphMark } from '../ui/glyph.tsx';
 import { useSize } from '../ui/use-size.ts';
-import { between, type Point, type Segment, segmentsCross } from './geometry.ts';
+import { interpolatePoint, type Point, type Segment, segmentsCross } from './geometry.ts';
 import { ParticleLayer } from './particle-layer.tsx';
 import css from './ring.module.css';
 import { type Body, HUB_RADIUS, linkLine, type RingMember, ringLayout } from './ring-layout.ts';
@@ -186,7 +186,7 @@ function HealMark(props: { pair: Pair; bodies: ReadonlyMap<number, Body>; scene:
   const from = bodies.get(pair.a);
   const to = bodies.get(pair.b);
   if (from === undefined || to === undefined) return null;
-  const { x, y } = between(from, to, 0.5);
+  const { x, y } = interpolatePoint(from, to, 0.5);
   const heal = () => scene.onHeal(pair);
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG has no button element.
