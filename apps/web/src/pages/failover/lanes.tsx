@@ -5,8 +5,8 @@ import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatCount, formatTook } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
-import { usePen } from '../../shared/ui/use-pen.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
+import { useTextMeasurer } from '../../shared/ui/use-text-measurer.ts';
 import type { ChartBand, ChartLane, FailoverChartData } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './lanes.module.css';
@@ -34,7 +34,7 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
   const wordFor = ({ member }: ChartLane, state: DrawnState): string =>
     member?.isShared && state === 'follower' ? t('member.shared') : t(`glyph.${state}`);
   const [track, { width }] = useSize<HTMLDivElement>({ width: 700, height: 0 });
-  const pen = usePen();
+  const pen = useTextMeasurer();
   const ruler: Ruler = { widthPx: width, measure: (text) => pen(text, FONT) };
   const isStandalone = lanes.length === 1 && lanes[0]?.member?.mode === 'standalone';
   const outage = ({ record, state, forMs }: ChartBand<WriteState>): string | null => {

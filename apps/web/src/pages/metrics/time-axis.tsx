@@ -2,8 +2,8 @@ import { Link } from '@tanstack/react-router';
 import { scaleLinear } from 'd3-scale';
 import { type ReactNode, useMemo } from 'react';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { usePen } from '../../shared/ui/use-pen.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
+import { useTextMeasurer } from '../../shared/ui/use-text-measurer.ts';
 import { SCALE_PX } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import type { TimeAxisMark } from './marks.ts';
@@ -37,7 +37,7 @@ export interface TimeAxisProps {
  */
 export function TimeAxis({ window, marks }: TimeAxisProps) {
   const t = useMetricsTexts();
-  const pen = usePen();
+  const pen = useTextMeasurer();
   const [frame, { width }] = useSize<HTMLDivElement>({ width: 430, height: 18 });
   const labels = useMemo(() => {
     const span = width - SCALE_PX;

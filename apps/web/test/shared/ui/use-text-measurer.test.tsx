@@ -2,7 +2,7 @@
 import { renderHook } from '@testing-library/react';
 import { useLayoutEffect } from 'react';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { usePen } from '../../../src/shared/ui/use-pen.ts';
+import { useTextMeasurer } from '../../../src/shared/ui/use-text-measurer.ts';
 
 it('measures a text again if its font loads right after the first render', () => {
   let width = 10;
@@ -21,7 +21,7 @@ it('measures a text again if its font loads right after the first render', () =>
       width = 12;
       fonts.dispatchEvent(new Event('loadingdone'));
     }, []);
-    return usePen()('text', '12px mono');
+    return useTextMeasurer()('text', '12px mono');
   });
   expect(result.current).toBe(12);
   unmount();

@@ -24,6 +24,6 @@ const renew = (): void => pen.set(createPen());
  * Returns a function that measures the width of a text in a CSS font, in px. Returns a new function when a font has
  * loaded, so that callers measure again.
  */
-export function usePen(): TextMeasurer {
+export function useTextMeasurer(): TextMeasurer {
   return useStore(pen, (state) => state);
 }
