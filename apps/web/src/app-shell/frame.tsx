@@ -13,7 +13,7 @@ import {
 } from '../shared/stores/stream-store.ts';
 import { lazyComponent } from '../shared/ui/lazy-component.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
-import { useAt } from '../shared/url/moment-search.ts';
+import { useMomentParam } from '../shared/url/moment-search.ts';
 import { ControlPrompt } from './control-prompt.tsx';
 import { DemoButton } from './demo/demo-button.tsx';
 import { DoubtBanner } from './doubt-banner.tsx';
@@ -63,7 +63,7 @@ export function Frame() {
   const standing = useStatusIndicators();
   const isLoud = useStream((state) => state.guard?.tag === LOUD_TAG);
   const isPhone = useIsPhone();
-  const at = useAt();
+  const at = useMomentParam();
   const { isMoving } = useMotion();
   usePageKeys();
   usePagesAhead();

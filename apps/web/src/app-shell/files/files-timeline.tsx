@@ -7,7 +7,7 @@ import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatStamp, formatTime, formatTook } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { formatDate } from '../../shared/past/past-day.ts';
-import { useAt } from '../../shared/url/moment-search.ts';
+import { useMomentParam } from '../../shared/url/moment-search.ts';
 import { epochOfHex } from '../../shared/zxid.ts';
 import barCss from '../timeline/timeline-bar.module.css';
 import { TimelineStrip } from '../timeline/timeline-strip.tsx';
@@ -62,7 +62,7 @@ export function FilesTimeline() {
 
 function Field({ bars }: { readonly bars: Bars }) {
   const t = useFilesFrameTexts();
-  const at = useAt();
+  const at = useMomentParam();
   const navigate = useNavigate();
   const keepsPage = useLocation({
     select: ({ pathname }) => /^\/c\/[^/]+\/(tree|applications|recipes|kafka)/.test(pathname),

@@ -13,7 +13,7 @@ import { PastView } from '../../shared/past/past-view.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
-import { useAt, useTravel } from '../../shared/url/moment-search.ts';
+import { useMomentParam, useTravel } from '../../shared/url/moment-search.ts';
 import { PastContext } from '../../shared/url/past-moment.ts';
 import { useFilesFrameTexts } from './en.ts';
 import css from './files-frame.module.css';
@@ -42,7 +42,7 @@ export function WithTree({
   readonly children: ReactNode;
 }) {
   const t = useFilesFrameTexts();
-  const at = useAt();
+  const at = useMomentParam();
   const { data, error } = useQuery(openedCopyQuery('tree'));
   const last = data?.tree.last ?? null;
   const moment = useMemo(() => last && { at: last.zxid, zxid: last.zxid, atMs: last.atMs }, [last]);

@@ -12,7 +12,7 @@ interface MomentSearch {
 export const moment = matching(MOMENT);
 
 /** Returns the past point in time that the URL selects; null for the live view. */
-export function useAt(): string | null {
+export function useMomentParam(): string | null {
   return useSearch({ strict: false, select: ({ at }) => at ?? null });
 }
 
