@@ -13,7 +13,7 @@ import { PastView } from '../../shared/past/past-view.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
-import { useMomentParam, useTravel } from '../../shared/url/moment-search.ts';
+import { useGoToMoment, useMomentParam } from '../../shared/url/moment-search.ts';
 import { PastContext } from '../../shared/url/past-moment.ts';
 import { useFilesFrameTexts } from './en.ts';
 import css from './files-frame.module.css';
@@ -118,7 +118,7 @@ function Band({ title, children }: { readonly title: string; readonly children?:
 function LastBand({ last, hasLogs }: { readonly last: LastTree; readonly hasLogs: boolean }) {
   const t = useFilesFrameTexts();
   const language = useLanguage();
-  const travel = useTravel();
+  const travel = useGoToMoment();
   const { zxid, atMs, damage, skipped, isExact } = last;
   const notes = [
     ...(damage === null ? [] : [t('damage', damage)]),

@@ -11,7 +11,7 @@ import { useServerNowMs } from '../stores/clock.ts';
 import { Button } from '../ui/button.tsx';
 import { BROWSING_MS, useDebounced } from '../ui/use-debounced.ts';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
-import { useTravel } from '../url/moment-search.ts';
+import { useGoToMoment } from '../url/moment-search.ts';
 import type { PastMoment } from '../url/past-moment.ts';
 import { usePastTexts } from './en.ts';
 import css from './past.module.css';
@@ -114,7 +114,7 @@ interface StepProps {
 }
 
 function Step({ way, txn, Icon, name, none }: StepProps) {
-  const travel = useTravel();
+  const travel = useGoToMoment();
   return (
     <button
       type="button"
@@ -133,7 +133,7 @@ function Step({ way, txn, Icon, name, none }: StepProps) {
 export function MissingBand({ view, onLive }: { readonly view: MomentView; readonly onLive: () => void }) {
   const t = usePastTexts();
   const language = useLanguage();
-  const travel = useTravel();
+  const travel = useGoToMoment();
   const { from, state } = view;
   const fromMs = from?.atMs ?? null;
   const title =

@@ -5,7 +5,7 @@ import { momentQuery } from '../api/past.ts';
 import { faultOf } from '../http/fault.ts';
 import { sourceHas } from '../source.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
-import { useTravel } from '../url/moment-search.ts';
+import { useGoToMoment } from '../url/moment-search.ts';
 import { PastContext } from '../url/past-moment.ts';
 import { Band, MissingBand, NoTapBand, PastBand } from './bands.tsx';
 import { usePastTexts } from './en.ts';
@@ -27,7 +27,7 @@ export interface PastViewProps {
  */
 export function PastView({ at, children }: PastViewProps) {
   const t = usePastTexts();
-  const travel = useTravel();
+  const travel = useGoToMoment();
   const goLive = () => travel(undefined);
   const { data, error, isPlaceholderData } = useQuery({
     ...momentQuery(at),

@@ -17,7 +17,7 @@ export function useMomentParam(): string | null {
 }
 
 /** Returns a function that shows the current page and selection at another time; pass undefined for the live view. */
-export function useTravel(): (at: string | undefined, replace?: boolean) => void {
+export function useGoToMoment(): (at: string | undefined, replace?: boolean) => void {
   const navigate = useNavigate();
   return (at, replace = false) =>
     // The cast is needed because the route is not known statically, so the router types `at` as undefined.
