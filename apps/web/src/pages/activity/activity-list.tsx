@@ -11,7 +11,7 @@ import { useTableTexts } from '../../shared/ui/table/en.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import css from './activity.module.css';
 import { FoldGroups, FoldText } from './fold-row.tsx';
-import { useUnfolding } from './use-unfolding.tsx';
+import { useExpandedRows } from './use-expanded-rows.tsx';
 
 export interface ActivityListProps {
   /** Activity entries in display order. */
@@ -31,7 +31,7 @@ export function ActivityList({ entries, chosen, areUnfolded, onChoose, onTree }:
   const texts = useEntryTexts();
   const { at } = texts;
   const t = useTableTexts();
-  const folds = useUnfolding(keyOfEntry, areUnfolded);
+  const folds = useExpandedRows(keyOfEntry, areUnfolded);
   const doers = entries.map((entry) =>
     entry.kind === 'fold' ? entry.clients || '' : entry.kind === 'unseen' ? '' : entryLine(entry, texts).doer,
   );

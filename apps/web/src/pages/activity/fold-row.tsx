@@ -11,7 +11,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { useTableTexts } from '../../shared/ui/table/en.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import css from './activity.module.css';
-import { useUnfolding } from './use-unfolding.tsx';
+import { useExpandedRows } from './use-expanded-rows.tsx';
 
 type Fold = Extract<ActivityEntry, { kind: 'fold' }>;
 type Rows = NonNullable<Fold['rows']>;
@@ -54,7 +54,7 @@ export function FoldGroups({ rows }: { readonly rows: Rows }) {
   const { at } = texts;
   const t = useTableTexts();
   const { data, error } = useQuery({ ...foldQuery(rows), placeholderData: keepPreviousData });
-  const { isOpen, toggle, onKey, button } = useUnfolding(keyOfGroup);
+  const { isOpen, toggle, onKey, button } = useExpandedRows(keyOfGroup);
   const what = (group: FoldGroup) => {
     const verb = at(`group.${group.op}`);
     if (group.path === null) return `${at('hiddenPaths')} ${verb}`;
