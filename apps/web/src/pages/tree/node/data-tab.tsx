@@ -13,7 +13,7 @@ import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
 import { isMaximised } from '../maximised.ts';
 import { saveRequest } from '../save/save-state.ts';
-import { useDiscard } from '../save/use-discard.ts';
+import { useDiscardDrafts } from '../save/use-discard.ts';
 import { isEdited, replacingDraft } from './draft.ts';
 import { Editor, type EditorProps } from './editor.tsx';
 import css from './node.module.css';
@@ -60,7 +60,7 @@ export function DataTab({ node, canWrite, isPast = false, isRevealed = false }: 
   const isEditing = text !== null && !isPast && !isStranded && !isAsking;
   // The hex editor shows the number of its own bytes.
   const mayBeNumber = isHex ? !isEditing : isAsking || text === null;
-  const discard = useDiscard();
+  const discard = useDiscardDrafts();
   return (
     <div className={css.data}>
       <div className={css.bar}>

@@ -6,7 +6,7 @@ import { focusAfter } from '../workbench/navigation-focus.ts';
 import { type Conflict, draftOver, keepDraft } from './conflicts.ts';
 import css from './save.module.css';
 import { saveRequest } from './save-state.ts';
-import { useDiscard } from './use-discard.ts';
+import { useDiscardDrafts } from './use-discard.ts';
 
 interface ConflictChoiceProps {
   readonly path: string;
@@ -27,7 +27,7 @@ const ifShort = (text: string): { text: string } => ({ text: text.length <= 10 ?
 export function ConflictChoice({ path, draft, conflict }: ConflictChoiceProps) {
   const t = useChildrenTexts();
   const { go } = useTreeParams();
-  const discard = useDiscard();
+  const discard = useDiscardDrafts();
   const rebased = rebasedLine(draft, conflict);
   // The two values to choose from need the room more than the original one does.
   const hasRoom = rebased !== null && (draft.baseText + rebased.baseText + draft.text).length <= 18;

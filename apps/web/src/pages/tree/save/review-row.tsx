@@ -23,7 +23,7 @@ import { useSaveTexts } from './en.ts';
 import type { PreparedChange } from './prepare-change.ts';
 import css from './save.module.css';
 import { rejectedDrafts, saveRequest } from './save-state.ts';
-import { useDiscard } from './use-discard.ts';
+import { useDiscardDrafts } from './use-discard.ts';
 import type { ChangeNotes } from './use-save-check.ts';
 import type { SaveFailure } from './use-send-changes.ts';
 
@@ -53,7 +53,7 @@ export function ReviewRow({
   const t = useSaveTexts();
   const tChildren = useChildrenTexts();
   const tJob = useJobTexts();
-  const discard = useDiscard();
+  const discard = useDiscardDrafts();
   const { path, draft } = change;
   const conflict = useConflict(path, isSending ? undefined : draft);
   const rebased = rebasedLine(draft, conflict);

@@ -21,7 +21,7 @@ import { resultsSlot } from '../workbench/workbench.tsx';
 import { resolveTrivialConflict, useConflictCount } from './conflicts.ts';
 import css from './save.module.css';
 import { saveRequest, savingDrafts } from './save-state.ts';
-import { useDiscard } from './use-discard.ts';
+import { useDiscardDrafts } from './use-discard.ts';
 
 const SaveReview = lazyComponent(async () => (await import('./save-review.tsx')).SaveReview);
 
@@ -63,7 +63,7 @@ export function SaveBar() {
 function Bar({ all }: { readonly all: DraftMap }) {
   const t = useChildrenTexts();
   const tNode = useNodeTexts();
-  const discard = useDiscard();
+  const discard = useDiscardDrafts();
   const conflicts = useConflictCount(all);
   const paths = [...all.keys()];
   const isDirect = useStore(saveRequest, (state) => state === 'direct');

@@ -5,7 +5,7 @@ import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 
 /** Returns a function that discards drafts, and offers to restore them. */
-export function useDiscard(): (...paths: readonly string[]) => void {
+export function useDiscardDrafts(): (...paths: readonly string[]) => void {
   const t = useNodeTexts();
   return (...paths) => {
     const discarded = drafts.pick(paths);

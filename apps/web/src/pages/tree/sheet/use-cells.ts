@@ -13,7 +13,7 @@ import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import { useActionKeys } from '../actions/use-action-keys.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { savingDrafts } from '../save/save-state.ts';
-import { useDiscard } from '../save/use-discard.ts';
+import { useDiscardDrafts } from '../save/use-discard.ts';
 import { leaveSelection } from '../selection/selected.ts';
 import { actionOfKey, type KeyAction } from '../tree-keys.ts';
 import { cellDraftOf } from './cell-draft.ts';
@@ -46,7 +46,7 @@ export function useCells(
   const t = useChildrenTexts();
   const runKey = useActionKeys();
   const copyValue = useCopyValue();
-  const discard = useDiscard();
+  const discard = useDiscardDrafts();
   // Start on the name, so that stray typing after a navigation changes no value.
   const [column, setColumn] = useState<CursorColumn>('name');
   const [cell, setCell] = useState<OpenCell | null>(null);

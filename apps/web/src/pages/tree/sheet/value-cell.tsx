@@ -13,7 +13,7 @@ import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { ConflictChoice, rebasedLine } from '../save/conflict-choice.tsx';
 import { useConflict } from '../save/conflicts.ts';
-import { useDiscard } from '../save/use-discard.ts';
+import { useDiscardDrafts } from '../save/use-discard.ts';
 import { cellDraftOf } from './cell-draft.ts';
 import { DraftLine } from './draft-line.tsx';
 import css from './sheet.module.css';
@@ -54,7 +54,7 @@ interface ValueCellProps {
 /** A value or its unsaved change, always on one line. */
 export function ValueCell({ row, mark, canWrite, onPick, children }: ValueCellProps) {
   const t = useChildrenTexts();
-  const discard = useDiscard();
+  const discard = useDiscardDrafts();
   const { path } = row;
   const draft = useDraftOf(path);
   const blocksUndo = useStore(toast, (state) => state?.path === path);
