@@ -14,7 +14,7 @@ import { usePastMoment } from '../../shared/url/past-moment.ts';
 import css from './applications.module.css';
 import { useApplicationsTexts } from './en.ts';
 import { Heading, Notes, Toolbar } from './heading.tsx';
-import { Absent, Forwarding, Waiting } from './placeholders.tsx';
+import { ApplicationLoading, ApplicationNotFound, GuardedRedirect } from './placeholders.tsx';
 import { ProblemsPane } from './problems-pane.tsx';
 import { useShownProblems } from './shown-problems.ts';
 import { Tables } from './tables.tsx';
@@ -31,11 +31,11 @@ export function ApplicationsPage() {
   if (search === undefined) return null;
   const { app } = search;
   if (app !== undefined) return <Application key={app} id={app} {...{ shown, search, isPartial }} />;
-  if (listed === undefined) return <Waiting error={error} />;
+  if (listed === undefined) return <ApplicationLoading error={error} />;
   const worst = (level: ApplicationListItem['level']) => listed.find((each) => each.level === level);
   const first = worst('now') ?? worst('soon') ?? listed[0];
   return (
-    <Forwarding from="applications">
+    <GuardedRedirect from="applications">
       {first === undefined ? (
         <Navigate to="/c/$conn/recipes/$kind" params={{ conn: currentEnsemble, kind: 'locks' }} replace />
       ) : (
@@ -46,7 +46,7 @@ export function ApplicationsPage() {
           replace
         />
       )}
-    </Forwarding>
+    </GuardedRedirect>
   );
 }
 
@@ -65,9 +65,13 @@ function Application({ id, shown, search, isPartial }: ApplicationProps) {
   const problems = useShownProblems(details);
   if (error !== null && faultOf(error).code === 'NOT_FOUND')
     return (
-      <Absent title={t('absent', { id: escapeInvisible(id) })} why={t('absent.why')} isPartial={isPartial} />
+      <ApplicationNotFound
+        title={t('absent', { id: escapeInvisible(id) })}
+        why={t('absent.why')}
+        isPartial={isPartial}
+      />
     );
-  if (details === undefined) return <Waiting error={error} />;
+  if (details === undefined) return <ApplicationLoading error={error} />;
   const go = (next: ApplicationsSearch) =>
     void navigate({ search: (current: ApplicationsSearch) => ({ ...current, ...next }), replace: true });
   return (

@@ -6,7 +6,7 @@ import css from './applications.module.css';
 import { useApplicationsTexts } from './en.ts';
 
 /** Stands in for an application until it has been read, or says why it cannot be read. */
-export function Waiting({ error }: { readonly error: Error | null }) {
+export function ApplicationLoading({ error }: { readonly error: Error | null }) {
   const t = useApplicationsTexts();
   return (
     <>
@@ -28,7 +28,7 @@ interface AbsentProps {
 }
 
 /** Says that the application of an address was not found. */
-export function Absent({ title, why, isPartial }: AbsentProps) {
+export function ApplicationNotFound({ title, why, isPartial }: AbsentProps) {
   const t = useTranslate();
   const tApplications = useApplicationsTexts();
   return (
@@ -46,11 +46,11 @@ export function Absent({ title, why, isPartial }: AbsentProps) {
 }
 
 /** Renders a redirect, unless the user has already chosen another page, which is still loading. */
-export function Forwarding({ from, children }: { readonly from: string; readonly children: ReactNode }) {
+export function GuardedRedirect({ from, children }: { readonly from: string; readonly children: ReactNode }) {
   const isHere = useLocation({ select: ({ pathname }) => pathname.replace(/\/$/, '').endsWith(`/${from}`) });
   return (
     <>
-      <Waiting error={null} />
+      <ApplicationLoading error={null} />
       {isHere ? children : null}
     </>
   );
