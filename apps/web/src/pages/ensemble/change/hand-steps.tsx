@@ -6,7 +6,7 @@ import { Step } from '../../../shared/health/fix-steps.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { useMembersTexts } from './en.ts';
-import { Margins } from './margins.tsx';
+import { QuorumMarginsNote } from './margins.tsx';
 import css from './members.module.css';
 import type { MemberSwap } from './plan.ts';
 import { Restarts, type RestartsProps } from './restarts.tsx';
@@ -53,7 +53,7 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
             <Step step={step} />
             {step.action.kind === 'restart' ? (
               <>
-                {margins === null ? null : <Margins {...margins} />}
+                {margins === null ? null : <QuorumMarginsNote {...margins} />}
                 <Restarts
                   addresses={step.members}
                   extraVoter={change.next?.id ?? (stopsBefore(index) ? null : change.old)}

@@ -14,11 +14,11 @@ interface OutlookProps {
 export function Outlook({ step, isDone, seesAllVoters }: OutlookProps) {
   const t = useMembersTexts();
   if (isDone) return <p className={css.done}>{`✓ ${t('done')}`}</p>;
-  return seesAllVoters ? <Margins {...step} /> : null;
+  return seesAllVoters ? <QuorumMarginsNote {...step} /> : null;
 }
 
 /** Shows how many voters may fail without losing the quorum, during and after one step of a membership change. */
-export function Margins({ during, after, voters }: QuorumMargins) {
+export function QuorumMarginsNote({ during, after, voters }: QuorumMargins) {
   const t = useTranslate();
   const tMembers = useMembersTexts();
   const fill = (n: number) => ({ n, voters });

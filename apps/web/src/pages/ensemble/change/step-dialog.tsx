@@ -5,7 +5,7 @@ import { Dialog, DialogActions, dialogCss } from '../../../shared/ui/dialog.tsx'
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { useMembersTexts } from './en.ts';
-import { Margins } from './margins.tsx';
+import { QuorumMarginsNote } from './margins.tsx';
 import type { ReconfigStep } from './plan.ts';
 
 interface StepDialogProps {
@@ -30,7 +30,7 @@ export function StepDialog({ title, step, version, onClose }: StepDialogProps) {
   return (
     <Dialog title={title} danger onClose={onClose}>
       <p className={`mono ${dialogCss.op}`}>{['reconfig', ...words].join(' ')}</p>
-      <Margins {...step} />
+      <QuorumMarginsNote {...step} />
       <GuardFields draft={draft} />
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose}>
