@@ -15,7 +15,7 @@ import { Table, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { Confidence } from './detected-recipes-pane.tsx';
 import type { RecipeTranslate } from './en.ts';
 import css from './recipes.module.css';
-import { useMoment } from './standing.ts';
+import { useReferenceTime } from './standing.ts';
 
 export interface AllPaneProps {
   readonly page: RecipePageName;
@@ -29,7 +29,7 @@ export interface AllPaneProps {
 
 /** Table that compares all recipes of one kind, such as locks by time held. Shown while no recipe is selected. */
 export function AllPane({ page, kind, recipes, atMs, shown, tRecipe, children }: AllPaneProps) {
-  const { nowMs } = useMoment(atMs);
+  const { nowMs } = useReferenceTime(atMs);
   const rows = recipes.toSorted((a, b) => weightOf(kind, b) - weightOf(kind, a));
   const link = ({ path }: FoundRecipe) => (
     <Link

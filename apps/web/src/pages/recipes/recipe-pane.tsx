@@ -21,7 +21,7 @@ import { GroupPanel } from './group-panel.tsx';
 import { LockPanel } from './lock-panel.tsx';
 import { QueuePanel } from './queue-panel.tsx';
 import css from './recipes.module.css';
-import { type RecipeClock, useMoment } from './standing.ts';
+import { type RecipeClock, useReferenceTime } from './standing.ts';
 import { useHosts } from './use-hosts.ts';
 
 export interface RecipePaneProps {
@@ -94,7 +94,7 @@ interface DrawingProps {
 }
 
 function Drawing({ view, kind, isGone, tRecipe }: DrawingProps) {
-  const moment = useMoment(view.atMs);
+  const moment = useReferenceTime(view.atMs);
   const hosts = useHosts(sessionsOf(view));
   const { facts } = view;
   if (facts.kind === 'none')

@@ -23,7 +23,7 @@ export interface RecipeClock {
  * Returns the reference time for ages such as "held for 5 s". For live data, this is the current time. If the data may
  * be outdated, it is `atMs`, the time of the last read. If the page shows the past, it is the time being viewed.
  */
-export function useMoment(atMs: number): RecipeClock {
+export function useReferenceTime(atMs: number): RecipeClock {
   const isLive = useStream((state) => state.link.state === 'live');
   const unconfirmed = useStream((state) => isUnconfirmed(state.ensemble));
   const hasSession = useStream((state) => state.ensemble?.client.state === 'connected');
