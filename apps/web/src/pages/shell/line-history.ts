@@ -15,7 +15,7 @@ export interface LineHistory {
 export const emptyHistory: LineHistory = { lines: [], back: 0, draft: '' };
 
 /** Adds a line, unless it repeats the newest one. */
-export function remember({ lines }: LineHistory, line: string): LineHistory {
+export function addToHistory({ lines }: LineHistory, line: string): LineHistory {
   const retained = line === lines.at(-1) ? lines : [...lines, line].slice(-RETAINED_LINES_MAX);
   return { lines: retained, back: 0, draft: '' };
 }
@@ -24,7 +24,11 @@ export function remember({ lines }: LineHistory, line: string): LineHistory {
  * Moves through the command history: `by` is 1 for an older line, -1 for a newer one. Returns the updated history and
  * the text for the input field.
  */
-export function walk(history: LineHistory, by: 1 | -1, typed: string): readonly [LineHistory, string] {
+export function moveInHistory(
+  history: LineHistory,
+  by: 1 | -1,
+  typed: string,
+): readonly [LineHistory, string] {
   const { lines } = history;
   const draft = history.back === 0 ? typed : history.draft;
   const back = Math.min(lines.length, Math.max(0, history.back + by));

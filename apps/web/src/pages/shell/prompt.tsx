@@ -7,7 +7,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import { commandsOf, mayWrite } from './commands-of.ts';
 import { useShellTexts } from './en.ts';
-import { walk } from './line-history.ts';
+import { moveInHistory } from './line-history.ts';
 import css from './shell.module.css';
 import { runLines, setHistory, shell, typedText } from './shell-store.ts';
 
@@ -92,7 +92,7 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
     void complete(line.slice(0, at), line.slice(at));
   };
   const onArrow = (by: 1 | -1) => {
-    const [next, text] = walk(history, by, line);
+    const [next, text] = moveInHistory(history, by, line);
     setHistory(next);
     show(text);
     setOffer(null);

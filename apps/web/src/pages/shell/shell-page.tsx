@@ -10,7 +10,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
 import { typeInto } from '../../shared/ui/type-into.ts';
 import { useShellTexts } from './en.ts';
-import { remember } from './line-history.ts';
+import { addToHistory } from './line-history.ts';
 import { Prompt } from './prompt.tsx';
 import css from './shell.module.css';
 import { addEvents, clearEntries, runLines, setHistory, shell } from './shell-store.ts';
@@ -41,7 +41,7 @@ export function ShellPage() {
   const write = (line: string) => {
     if (field.current === null) return;
     // Save the input to the history before overwriting it, so that the Up key restores it.
-    if (field.current.value.trim() !== '') setHistory(remember(shell.get().history, field.current.value));
+    if (field.current.value.trim() !== '') setHistory(addToHistory(shell.get().history, field.current.value));
     typeInto(field.current, line);
     field.current.focus();
   };

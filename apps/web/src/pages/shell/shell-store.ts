@@ -8,7 +8,7 @@ import { createStore } from '../../shared/store.ts';
 import { impactOfCommand } from './command-impact.ts';
 import { cutValueOf } from './cut-value.ts';
 import { askMembers, wordOf } from './four-letter.ts';
-import { emptyHistory, isKeepable, type LineHistory, remember } from './line-history.ts';
+import { addToHistory, emptyHistory, isKeepable, type LineHistory } from './line-history.ts';
 
 /** An entry of the shell transcript: a command with its output, or a watch notification if `line` is null. */
 export interface TranscriptEntry {
@@ -119,7 +119,7 @@ function begin(line: string): number {
   shell.set({
     session: before.session,
     entries: [...before.entries, entry].slice(-RETAINED_ENTRIES_MAX),
-    history: remember(before.history, line),
+    history: addToHistory(before.history, line),
   });
   return id;
 }

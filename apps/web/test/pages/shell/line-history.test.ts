@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { emptyHistory, isKeepable, remember, walk } from '../../../src/pages/shell/line-history.ts';
+import {
+  addToHistory,
+  emptyHistory,
+  isKeepable,
+  moveInHistory,
+} from '../../../src/pages/shell/line-history.ts';
 
-const of = (...lines: string[]) => lines.reduce(remember, emptyHistory);
+const of = (...lines: string[]) => lines.reduce(addToHistory, emptyHistory);
 
 describe('shell history', () => {
   it('returns lines one by one, and then the unfinished input', () => {
@@ -9,7 +14,7 @@ describe('shell history', () => {
     let text = 'half a li';
     const seen: string[] = [];
     for (const by of [1, 1, 1, -1, -1, -1] as const) {
-      [history, text] = walk(history, by, text);
+      [history, text] = moveInHistory(history, by, text);
       seen.push(text);
     }
     expect(seen).toEqual(['get /a', 'ls /', 'ls /', 'get /a', 'half a li', 'half a li']);
