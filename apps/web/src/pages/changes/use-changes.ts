@@ -2,7 +2,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { AUDIT_PAGE, type AuditQuery } from '@vivarium/contract';
 import { useEffect } from 'react';
 import type { SingleEntry } from '../../shared/activity/entry-line.ts';
-import { useLatest } from '../../shared/activity/use-latest.ts';
+import { useLatestEvents } from '../../shared/activity/use-latest-events.ts';
 import { auditQuery, auditRecordQuery } from '../../shared/api/audit.ts';
 import { useJob } from '../../shared/jobs/use-job.ts';
 import { sourceHas } from '../../shared/source.ts';
@@ -46,7 +46,7 @@ export function useChanges(query: AuditQuery) {
     if (isSearching && !isFetching && !isError) void fetchNextPage();
   }, [isSearching, isFetching, isError, fetchNextPage]);
   const eventsQuery = sourceHas('writes') ? eventsQueryOf(query) : null;
-  const events = useLatest(eventsQuery ?? { level: 'notable' }, eventsQuery !== null);
+  const events = useLatestEvents(eventsQuery ?? { level: 'notable' }, eventsQuery !== null);
   const entries = eventsQuery === null ? [] : ((events.data?.entries ?? []) as SingleEntry[]);
   const rows = withEvents(changeRows(records, jobs, query, readTo), entries, readTo);
   const isUnknown =

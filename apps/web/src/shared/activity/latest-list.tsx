@@ -12,7 +12,7 @@ import { keyOfEntry, pathOfEntry, timeOf } from './entry-key.ts';
 import { entryLine, type SingleEntry } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
 import { useEntryTexts } from './use-entry-texts.ts';
-import { useLatest } from './use-latest.ts';
+import { useLatestEvents } from './use-latest-events.ts';
 
 /** A pane shows only the newest entries; Activity has the others. */
 const SHOWN_MAX = 50;
@@ -24,7 +24,7 @@ export const LatestList = memo(function LatestList({
 }: LatestQuery & { readonly label: string }) {
   const { at } = useEntryTexts();
   const t = useTableTexts();
-  const { data, error } = useLatest(query);
+  const { data, error } = useLatestEvents(query);
   const isWhole = useStream(({ ensemble }) => ensemble?.treeMeans === 'recursive watch');
   const none = query.level === 'important' ? 'none.important' : isWhole ? 'none.any' : 'none.open';
   return (

@@ -6,7 +6,7 @@ import { useSummaryView } from '../stores/summary-view.ts';
 const INTERVAL_MS = 5_000;
 
 /** Reads the newest entries of the record of events, and keeps them current. */
-export function useLatest(query: LatestQuery, enabled = true) {
+export function useLatestEvents(query: LatestQuery, enabled = true) {
   const latest = useQuery({ ...latestQuery(query), enabled });
   // Few writes are important.
   const isUrgent = (change: Change): boolean =>
