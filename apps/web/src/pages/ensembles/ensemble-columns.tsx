@@ -1,6 +1,6 @@
 import type { EnsembleCard } from '@vivarium/contract';
 import { isPartlySeen } from '@vivarium/timeline';
-import { lasted, sinceWhen, stateText, whyText } from '../../shared/ensembles/card-sentence.ts';
+import { formatRoughDuration, sinceWhen, stateText, whyText } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { Tag } from '../../shared/ensembles/tag.tsx';
@@ -86,7 +86,8 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
     {
       head: t('for'),
       value: ({ sinceMs }) => sinceMs && -sinceMs,
-      cell: ({ sinceMs }) => (sinceMs === null ? <UnknownValue /> : lasted(nowMs - sinceMs, tEnsembles)),
+      cell: ({ sinceMs }) =>
+        sinceMs === null ? <UnknownValue /> : formatRoughDuration(nowMs - sinceMs, tEnsembles),
     },
     { head: t('members'), isHeadUnseen: isPhone, cell: (card) => <MemberMarks card={card} lt={t} /> },
     { head: t('leader'), cell: leader, variant: 'mono', className: css.leads },

@@ -1,5 +1,5 @@
 import type { EnsembleCard, EnsembleList } from '@vivarium/contract';
-import { lasted } from '../../shared/ensembles/card-sentence.ts';
+import { formatRoughDuration } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { needsAttention, worstFirst } from '../../shared/ensembles/use-ensembles.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
@@ -51,7 +51,7 @@ export function ListHeading({
             {worst.sinceMs === null || worst.state === 'soon'
               ? t('head.end')
               : t('head.for', {
-                  time: lasted(nowMs - worst.sinceMs, tEnsembles, true),
+                  time: formatRoughDuration(nowMs - worst.sinceMs, tEnsembles, true),
                 })}
             {bad.length === 1 ? null : t('head.more', { n: bad.length - 1 })}
           </>

@@ -6,7 +6,7 @@ import type { EnsemblesTranslate } from './en.ts';
 type Localize = (text: LocalText) => string;
 
 /** Formats a duration. Seconds are omitted from ten minutes on, or from one minute on if `isRough` is true. */
-export function lasted(ms: number, t: EnsemblesTranslate, isRough = false): string {
+export function formatRoughDuration(ms: number, t: EnsemblesTranslate, isRough = false): string {
   const s = Math.max(0, Math.floor(ms / 1_000));
   const min = Math.floor(s / 60);
   if (min < 1) return t('for.s', { s });
@@ -121,7 +121,7 @@ const joined = (parts: readonly string[], t: EnsemblesTranslate): string =>
 /** Returns an ensemble's problem in two or three words; empty if it is healthy. */
 export function shortText(card: EnsembleCard, nowMs: number, t: EnsemblesTranslate): string {
   const { state, verdict, sinceMs } = card;
-  const time = lasted(nowMs - (sinceMs ?? nowMs), t);
+  const time = formatRoughDuration(nowMs - (sinceMs ?? nowMs), t);
   if (state === 'unknown') return t('short.unknown', { time });
   if (state === 'noQuorum') return t('short.noQuorum', { time });
   if (verdict.kind === 'split') return t('short.split');
