@@ -2,7 +2,7 @@ import type { EnsembleCard } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { shortText, sinceWhen } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
-import { needsAttention, useEnsembles, useHours } from '../../shared/ensembles/use-ensembles.ts';
+import { needsAttention, useEnsembles, useHourlyWriteRates } from '../../shared/ensembles/use-ensembles.ts';
 import { pageAddress } from '../../shared/http/address.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -29,7 +29,7 @@ export function HomeTimeline() {
   const t = useTranslate();
   const tEnsembles = useEnsemblesTexts();
   const { data, isError, dataUpdatedAt } = useEnsembles();
-  const hours = useHours();
+  const hours = useHourlyWriteRates();
   const clockMs = useNowMs();
   const cards = data?.ensembles ?? [];
   const nowMs = (data?.nowMs ?? clockMs) + (isError || data === undefined ? 0 : clockMs - dataUpdatedAt);

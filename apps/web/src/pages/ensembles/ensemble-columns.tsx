@@ -4,7 +4,7 @@ import { formatRoughDuration, sinceWhen, stateText, whyText } from '../../shared
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { Tag } from '../../shared/ensembles/tag.tsx';
-import { useHours } from '../../shared/ensembles/use-ensembles.ts';
+import { useHourlyWriteRates } from '../../shared/ensembles/use-ensembles.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { pageAddress } from '../../shared/http/address.ts';
 import { formatInteger } from '../../shared/i18n/plural.ts';
@@ -27,7 +27,7 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
   const t = useListTexts();
   const tEnsembles = useEnsemblesTexts();
   const isPhone = useIsPhone();
-  const hours = useHours();
+  const hours = useHourlyWriteRates();
   const tag = (card: EnsembleCard) =>
     card.tag !== null && <Tag tag={card.tag} isPlain={card.state === 'well'} />;
   const name = (card: EnsembleCard) => (

@@ -20,7 +20,7 @@ export function useEnsembles(isShown = true): UseQueryResult<EnsembleList> {
 }
 
 /** Returns each ensemble's write rate for every minute of the last hour. */
-export function useHours(): EnsembleHours | undefined {
+export function useHourlyWriteRates(): EnsembleHours | undefined {
   return useQuery(ensembleHoursQuery).data;
 }
 
