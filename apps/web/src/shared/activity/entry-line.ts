@@ -18,7 +18,7 @@ import { workloadName } from '../demo/workload-name.ts';
 import { electedOutageText } from '../failover/outage-text.ts';
 import { boundTimes } from '../failover/start-text.ts';
 import { authorName } from '../i18n/author-name.ts';
-import { capital } from '../i18n/capital.ts';
+import { capitalize } from '../i18n/capitalize.ts';
 import { formatTime, formatTook } from '../i18n/format.ts';
 import type { Explain, Translate, UiLanguage } from '../i18n/language.ts';
 import { spanText } from '../i18n/span-text.ts';
@@ -115,7 +115,7 @@ export function clientName(
   { at, roles }: EntryTexts,
 ): string {
   if (own) return at('vivarium');
-  if (role !== null) return capital(roleText(role as Parameters<typeof roleText>[0], roles));
+  if (role !== null) return capitalize(roleText(role as Parameters<typeof roleText>[0], roles));
   return address === null ? session : hostOf(address);
 }
 

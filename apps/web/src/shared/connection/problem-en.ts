@@ -1,4 +1,4 @@
-import { capital } from '../i18n/capital.ts';
+import { capitalize } from '../i18n/capitalize.ts';
 import type { Catalogue } from '../i18n/message.ts';
 
 /** The name by which a container reaches its host. */
@@ -111,7 +111,7 @@ export const en = {
   'fix.proxyLogin': 'Check the user name in the address of the proxy, and its password.',
   tunnel: 'The tunnel is down, so the state of the servers is unknown.',
   // A sentence that begins with the name of a program or host keeps its case.
-  'fix.tunnel': ({ about }) => `${String(about).replace(/^(?:the|there|your) /, capital)}.`,
+  'fix.tunnel': ({ about }) => `${String(about).replace(/^(?:the|there|your) /, capitalize)}.`,
   retry: 'Retry',
   'login.title': ({ context }) => `Log in to ${context}:`,
   'login.silent': 'Look for a login page in your browser.',
