@@ -10,7 +10,7 @@ import type { FunctionComponent } from 'react';
 import { OverviewPage } from '../pages/overview/overview-page.tsx';
 import { basePath, currentEnsemble, ensembleIn, isHome, pageAddress } from '../shared/http/address.ts';
 import { sourceHas } from '../shared/source.ts';
-import { fetched } from '../shared/ui/fetched.ts';
+import { loadModule } from '../shared/ui/load-module.ts';
 import { validateAccessSearch } from '../shared/url/access-search.ts';
 import { validateActivitySearch } from '../shared/url/activity-search.ts';
 import { validateCompareSearch } from '../shared/url/compare-search.ts';
@@ -45,7 +45,7 @@ function lazy<Name extends string>(
   load: () => Promise<Record<NoInfer<Name>, FunctionComponent>>,
   name: Name,
 ): RouteComponent {
-  return lazyRouteComponent(() => fetched(async () => ({ default: (await load())[name] })));
+  return lazyRouteComponent(() => loadModule(async () => ({ default: (await load())[name] })));
 }
 
 const HomeFrame = lazy(() => import('./home/home-frame.tsx'), 'HomeFrame');

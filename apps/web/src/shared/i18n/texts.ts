@@ -8,7 +8,7 @@ export type TranslateArea<C extends Catalogue> = (key: keyof C & string, fill?: 
 /**
  * Creates the translation hook of a page or component, so that its texts stay out of the initial bundle. `loadZh` loads
  * the Chinese texts, which must have the same keys as `en`. They are loaded on first use, or together with the
- * component if it is imported lazily through `fetched()`.
+ * component if it is imported lazily through `loadModule()`.
  *
  * On the pages of opened files, a text `KEY@files` replaces the text `KEY`.
  */

@@ -1,5 +1,5 @@
 import { type ComponentType, lazy, useState } from 'react';
-import { fetched } from './fetched.ts';
+import { loadModule } from './load-module.ts';
 
 /**
  * Returns a component whose code and texts load at its first render, or at `preload`. With `lazy` alone it would
@@ -10,7 +10,7 @@ export function lazyComponent<Props extends object>(
 ): ComponentType<Props> & { readonly preload: () => void } {
   let loaded: ComponentType<Props> | undefined;
   const remember = async (): Promise<{ default: ComponentType<Props> }> => {
-    loaded ??= await fetched(load);
+    loaded ??= await loadModule(load);
     return { default: loaded };
   };
   const Lazy: ComponentType<Props> = lazy(remember);

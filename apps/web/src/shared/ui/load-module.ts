@@ -11,7 +11,7 @@ const TRIES = 3;
  * Lazily loads a module and its translations. Keeps retrying while the server is unreachable; the current screen stays
  * visible meanwhile. Rejects if the server now runs another version, which no longer serves this module.
  */
-export async function fetched<T>(load: () => Promise<T>, againMs = AGAIN_MS): Promise<T> {
+export async function loadModule<T>(load: () => Promise<T>, againMs = AGAIN_MS): Promise<T> {
   for (let tries = 1; ; ) {
     try {
       return await withWords(load());

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, describe, expect, it } from 'vitest';
 import { type StreamLink, streamStore } from '../../../src/shared/stores/stream-store.ts';
-import { fetched } from '../../../src/shared/ui/fetched.ts';
+import { loadModule } from '../../../src/shared/ui/load-module.ts';
 
 const before = streamStore.get();
 afterEach(() => streamStore.set(before));
@@ -27,19 +27,19 @@ describe('loading code of the page', () => {
   it('is repeated until the server is back', async () => {
     linkIs({ state: 'lost', retryAtMs: 0 });
     const code = failing(12);
-    expect(await fetched(code.load, 0)).toBe('code');
+    expect(await loadModule(code.load, 0)).toBe('code');
     expect(code.calls).toBe(13);
   });
 
   it('is repeated before the lost connection is noticed', async () => {
     linkIs({ state: 'live' });
-    expect(await fetched(failing(2).load, 0)).toBe('code');
+    expect(await loadModule(failing(2).load, 0)).toBe('code');
   });
 
   it('fails if the server answers but no longer has the code', async () => {
     linkIs({ state: 'live' });
     const code = failing(100);
-    await expect(fetched(code.load, 0)).rejects.toThrow('served no more');
+    await expect(loadModule(code.load, 0)).rejects.toThrow('served no more');
     expect(code.calls).toBe(3);
   });
 });
