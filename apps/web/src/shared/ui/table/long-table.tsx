@@ -6,7 +6,7 @@ import { TableFrame, TableStates } from './table-frame.tsx';
 import { isGridOf, TableLine, type TableLineProps, type TableView } from './table-line.tsx';
 import type { CommonProps, Lines } from './types.ts';
 import { type Cursor, useCursor } from './use-cursor.ts';
-import { type TableModel, useModel } from './use-model.ts';
+import { type TableModel, useTableModel } from './use-model.ts';
 import { type PointerHold, usePointerHold } from './use-pointer-hold.ts';
 
 /** Rows that the server filters, sorts and sends in pages. With `onSort`, every column is sortable. */
@@ -45,7 +45,7 @@ export function LongTable<Row>(props: LongTableProps<Row>) {
   const { rows } = props;
   const paged = rows !== undefined && 'onRange' in rows ? rows : undefined;
   const local = rows === undefined || 'onRange' in rows ? [] : rows;
-  const model = useModel(props, local);
+  const model = useTableModel(props, local);
   const hold = usePointerHold(model.entries);
   const lines: Lines<Row> = paged ? pagedLines(paged, props.rowKey) : linesOf(hold.rows);
   return (

@@ -4,7 +4,7 @@ import { TableFrame, TableStates } from './table-frame.tsx';
 import { classOf, isGridOf, spanOf, TableLine, type TableView } from './table-line.tsx';
 import type { CommonProps, CursorLine, Lines, RowGroup } from './types.ts';
 import { useCursor } from './use-cursor.ts';
-import { type TableEntry, useModel } from './use-model.ts';
+import { type TableEntry, useTableModel } from './use-model.ts';
 import { usePointerHold } from './use-pointer-hold.ts';
 
 export { Loading } from './table-frame.tsx';
@@ -37,7 +37,7 @@ export function Table<Row>(props: TableProps<Row>) {
   const groups = given ?? [];
   const all = groups.flatMap((group) => group.rows);
   const groupAt = groups.flatMap((group, nth) => group.rows.map(() => nth));
-  const model = useModel(props, all);
+  const model = useTableModel(props, all);
   const groupOf = ({ from }: TableEntry<Row>): number => groupAt[from] ?? 0;
   const hold = usePointerHold(model.entries.toSorted((a, b) => groupOf(a) - groupOf(b)));
   const byGroup = groups.map((): TableEntry<Row>[] => []);

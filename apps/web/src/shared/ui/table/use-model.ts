@@ -42,7 +42,7 @@ function sorted<Row>(
 }
 
 /** Filters and sorts rows. */
-export function useModel<Row>(props: CommonProps<Row>, rows: readonly Row[]): TableModel<Row> {
+export function useTableModel<Row>(props: CommonProps<Row>, rows: readonly Row[]): TableModel<Row> {
   const { rowKey, onSort } = props;
   const columns = props.columns.flatMap((column, index) =>
     column ? [{ id: String(index), ...column }] : [],
