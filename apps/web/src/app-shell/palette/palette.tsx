@@ -9,7 +9,7 @@ import { useCombobox } from '../../shared/ui/use-combobox.ts';
 import { type PaletteCommand, recentCommands } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 import css from './palette.module.css';
-import { isCloseFit, ranked } from './rank.ts';
+import { isCloseFit, rankMatches } from './rank.ts';
 import { useDemoCommands } from './use-demo-commands.ts';
 import { useEnsembleCommands } from './use-ensemble-commands.ts';
 import { useFrameCommands } from './use-frame-commands.ts';
@@ -104,7 +104,7 @@ function withFound(
   paletteCommands: readonly PaletteCommand[],
   typed: string,
 ): readonly PaletteCommand[] {
-  const commands = ranked(all, typed, recentCommands.get()).slice(0, SHOWN_MAX);
+  const commands = rankMatches(all, typed, recentCommands.get()).slice(0, SHOWN_MAX);
   const close = commands.filter(({ text }) => isCloseFit(text, typed));
   // A bookmarked znode may also be found by its name.
   const others = paletteCommands.filter(({ id }) => !commands.some((command) => command.id === id));

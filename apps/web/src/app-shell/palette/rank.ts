@@ -22,7 +22,7 @@ export function isCloseFit(text: string, typed: string): boolean {
 /**
  * Returns the matching items, best first. Equal matches are sorted by last use, then by their original order.
  */
-export function ranked<T extends { readonly id: string; readonly text: string }>(
+export function rankMatches<T extends { readonly id: string; readonly text: string }>(
   items: readonly T[],
   typed: string,
   recent: readonly string[],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fitOf, ranked } from '../../../src/app-shell/palette/rank.ts';
+import { fitOf, rankMatches } from '../../../src/app-shell/palette/rank.ts';
 
 describe('match of a palette entry', () => {
   it.each([
@@ -21,7 +21,7 @@ describe('order of palette entries', () => {
   }));
 
   it('is exact match, prefix, word start, scattered letters', () => {
-    expect(ranked(rows, 'start', []).map(({ text }) => text)).toEqual([
+    expect(rankMatches(rows, 'start', []).map(({ text }) => text)).toEqual([
       'Start',
       'Go to the start',
       'Restart zk-1',
@@ -30,7 +30,7 @@ describe('order of palette entries', () => {
   });
 
   it('prefers recently used entries only among equal matches', () => {
-    expect(ranked(rows, 'start', ['Restart zk-2']).map(({ text }) => text)).toEqual([
+    expect(rankMatches(rows, 'start', ['Restart zk-2']).map(({ text }) => text)).toEqual([
       'Start',
       'Go to the start',
       'Restart zk-2',
