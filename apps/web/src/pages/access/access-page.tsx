@@ -8,7 +8,7 @@ import { type AccessSearch, validateAccessSearch } from '../../shared/url/access
 import css from './access.module.css';
 import { AnswerPane } from './answer-pane.tsx';
 import { useAccessTexts } from './en.ts';
-import { LastActions, Lines, Who } from './facts.tsx';
+import { LastActions, Lines, UserIdentity } from './facts.tsx';
 import { RightsTable } from './rights-table.tsx';
 
 /** Page that explains whether a user may perform an action, and why. The query is stored in the URL. */
@@ -36,7 +36,7 @@ export function AccessPage() {
         <LastActions actions={data.actions} />
       </div>
       <div className={css.narrow}>
-        <Who who={data.who} />
+        <UserIdentity who={data.who} />
         <Lines lines={data.lines} />
       </div>
     </div>

@@ -9,7 +9,7 @@ import css from './access.module.css';
 import { useAccessTexts } from './en.ts';
 
 /** Shows a user's name, id and groups, as needed to write access rules in the configuration file. */
-export function Who({ who }: Pick<AccessPage, 'who'>) {
+export function UserIdentity({ who }: Pick<AccessPage, 'who'>) {
   const t = useAccessTexts();
   if (who === null) return null;
   return (
