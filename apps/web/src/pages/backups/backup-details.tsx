@@ -102,7 +102,7 @@ export function BackupDetails({ backup, view }: BackupProps) {
           {keptUntilMs === null ? t(forever) : formatStamp(keptUntilMs, 'minutes')}
         </Fact>
       </Facts>
-      <Flaws backup={backup} isChangeShown={changedBackup(view) === backup} />
+      <BackupProblems backup={backup} isChangeShown={changedBackup(view) === backup} />
       {backup.isEncrypted === true && state !== 'damaged' ? (
         <Callout title={t('encrypted.title')}>{t('encrypted.why')}</Callout>
       ) : null}
@@ -157,7 +157,7 @@ function Reach({ backup: { state, transactions, recipients = [] } }: Pick<Backup
 }
 
 /** Says why a backup is not verified, that its transactions are unusable, that its tree has changed, or that it is not of one moment. */
-export function Flaws({
+export function BackupProblems({
   backup: { problem, state, isExact, treeChange, transactions },
   isChangeShown = false,
 }: Pick<BackupProps, 'backup'> & { readonly isChangeShown?: boolean }) {

@@ -13,7 +13,7 @@ import { Callout } from '../../shared/ui/facts.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
-import { type BackupProps, DownloadButton, Flaws } from './backup-details.tsx';
+import { BackupProblems, type BackupProps, DownloadButton } from './backup-details.tsx';
 import css from './backups.module.css';
 import { isInBucket, restoreCommand } from './commands.ts';
 import { useBackupTexts } from './en.ts';
@@ -41,7 +41,7 @@ export function RestoreChoice(props: WayProps) {
           onChoose={setWay}
         />
       </div>
-      <Flaws backup={props.backup} />
+      <BackupProblems backup={props.backup} />
       <Way {...props} />
     </Dialog>
   );
