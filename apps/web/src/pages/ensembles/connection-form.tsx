@@ -21,7 +21,7 @@ import css from './add-page.module.css';
 import { bodyOf, fieldsOf, isComplete } from './connection-fields.ts';
 import { KubeFields, useKubeChoices } from './kube-fields.tsx';
 import { type FormState, Line, Lines, OptionGroups } from './option-groups.tsx';
-import { Understood } from './understood.tsx';
+import { PasteSummary } from './paste-summary.tsx';
 
 const PAUSE_MS = 250;
 const ROUTES = ['direct', 'ssh', 'kube'] as const;
@@ -83,7 +83,7 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
               onKeyDown={submitOnEnter}
             />
             <div aria-live="polite">
-              {read === undefined ? <p className={css.note}>{t('formats')}</p> : <Understood read={read} />}
+              {read === undefined ? <p className={css.note}>{t('formats')}</p> : <PasteSummary read={read} />}
             </div>
           </>
         )}

@@ -4,7 +4,7 @@ import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 
 /** Shows what the server read in the pasted text, and which settings it will not use. */
-export function Understood({ read }: { readonly read: ReadConnectionResult }) {
+export function PasteSummary({ read }: { readonly read: ReadConnectionResult }) {
   const t = useAddTexts();
   const { connect, isTls, digestUser, saslUser, skipped, mistake } = read;
   if (mistake !== null)
