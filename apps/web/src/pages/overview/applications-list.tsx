@@ -10,7 +10,7 @@ import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { type Description, pageOf, treeProblemOf } from './describe.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './list.module.css';
-import { Pace, PaceBars } from './pace.tsx';
+import { PaceBars, WriteRateLabel } from './pace.tsx';
 import type { TreeProblem } from './tree-problem.ts';
 
 export interface ApplicationsListProps {
@@ -53,7 +53,7 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
   const pace = (application: OutlineApplication) => (
     <span className={css.pace}>
       <PaceBars pace={application.pace} isBusy={(application.writesPerMinute ?? 0) > 60} />
-      <Pace application={application} />
+      <WriteRateLabel application={application} />
     </span>
   );
   return (

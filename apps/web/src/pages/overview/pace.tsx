@@ -15,7 +15,7 @@ const BAR = 3;
 const HEIGHT = 14;
 
 /** Shows an application's write rate, or how long the application has been idle. */
-export function Pace({ application }: { readonly application: OutlineApplication }) {
+export function WriteRateLabel({ application }: { readonly application: OutlineApplication }) {
   const t = useOverviewTexts();
   const isPast = usePastMoment() !== null;
   const { writesPerMinute: n, writtenAtMs } = application;

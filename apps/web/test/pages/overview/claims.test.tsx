@@ -4,7 +4,7 @@ import type { EnsembleView, OutlineApplication, OutlineView } from '@vivarium/co
 import { afterEach, expect, it, vi } from 'vitest';
 import { recipeSentence } from '../../../src/pages/overview/describe.ts';
 import { en } from '../../../src/pages/overview/en.ts';
-import { Pace } from '../../../src/pages/overview/pace.tsx';
+import { WriteRateLabel } from '../../../src/pages/overview/pace.tsx';
 import { isUnreadable, treeStateOf } from '../../../src/pages/overview/tree-state.ts';
 import { useDrawnApplications } from '../../../src/shared/applications/use-applications.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
@@ -61,7 +61,7 @@ it('shows the current rate of an application, not its average since a burst', ()
     writesPerMinute: 780,
     writtenAtMs: Date.now() + 60_000,
   };
-  const { container } = render(<Pace application={application as OutlineApplication} />);
+  const { container } = render(<WriteRateLabel application={application as OutlineApplication} />);
   expect(container.textContent).toBe('13 writes/s');
 });
 
