@@ -13,7 +13,7 @@ import { EnsemblePane } from './ensemble-pane.tsx';
 import { EventsPane } from './events/events-pane.tsx';
 import css from './overview.module.css';
 import { useOutline, usePastOutline } from './use-outline.ts';
-import { useTroubles } from './use-troubles.ts';
+import { useProblemMarkers } from './use-problem-markers.ts';
 
 const PastMembers = lazyComponent(
   async () => (await import('../../shared/past/past-members.tsx')).PastMembers,
@@ -58,7 +58,7 @@ function LiveOverview() {
   const outline = useOutline();
   const all = useProblems();
   const problems = isOut ? all.filter(({ rule }) => !SILENCE_RULES.includes(rule)) : all;
-  const troubles = useTroubles(all);
+  const troubles = useProblemMarkers(all);
   return (
     <>
       <OverviewVerdict problems={problems} />
