@@ -13,7 +13,7 @@ import { displayPath, joinPath, nameOf, parentOf, shortPath } from '../../../sha
 import { Button } from '../../../shared/ui/button.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { useNodeTexts } from '../en.ts';
-import { CompareInstead, EnsembleChoice, useCrossing } from './copy-ensembles.tsx';
+import { CompareInstead, EnsembleChoice, useCrossEnsembleCopy } from './copy-ensembles.tsx';
 import { firstEdit, nameBelow, resolvedPath, targetOf, typedNameOf, withSlash } from './typed-paths.ts';
 import { UnsavedNote, useUnsavedWithin } from './unsaved-note.tsx';
 import { useScopeImpact } from './use-scope-impact.ts';
@@ -51,7 +51,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   const kind = way === 'copy' ? 'copy' : 'move';
   const source = foreign && { ensemble: foreign.source };
   const request = { kind, path, target, ...source } as const;
-  const { places, open } = useCrossing(foreign?.source ?? '', path, ensemble, target);
+  const { places, open } = useCrossEnsembleCopy(foreign?.source ?? '', path, ensemble, target);
   const impact = useNameGuard(path, useScopeImpact(kind === 'move' ? scope : null));
   const isPath = way === 'rename' ? /^[^/]+$/.test(name) : typed !== '';
   const isValid = isPath && (target !== path || isElsewhere || foreign !== undefined);

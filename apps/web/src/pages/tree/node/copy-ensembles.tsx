@@ -12,7 +12,7 @@ import { useNodeTexts } from '../en.ts';
  * Describes a copy between two ensembles; '' names that of the page. `places` has both paths as text. `open` shows the
  * preview on the page of the target, which has that ensemble's guard, job and undo.
  */
-export function useCrossing(from: string, path: string, to: string, target: string) {
+export function useCrossEnsembleCopy(from: string, path: string, to: string, target: string) {
   const cards = useEnsembles(from !== to).data?.ensembles ?? [];
   const own = ownCard(cards);
   const locationText = (name: string, at: string): string => {
