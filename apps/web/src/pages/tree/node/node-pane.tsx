@@ -23,7 +23,7 @@ import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 import { NodeCaption, NodeHead } from './node-head.tsx';
 import { NodeTabs } from './node-tabs.tsx';
-import { Refused } from './refused.tsx';
+import { ReadFailureNote } from './read-failure-note.tsx';
 import { type Template, templateOf } from './template.ts';
 
 export interface NodePaneProps {
@@ -67,7 +67,7 @@ export function NodePane({ onCreate }: NodePaneProps) {
       <RoleNote path={path} />
       <AgedNote readAtMs={node?.readAtMs ?? null} />
       {query.error !== null && !isGone ? (
-        <Refused
+        <ReadFailureNote
           path={path}
           fault={faultOf(query.error)}
           disabledReason={disabledReason}

@@ -27,7 +27,7 @@ export interface RefusedProps {
 }
 
 /** Explains why a node could not be read and offers ways to continue. */
-export function Refused({ path, fault, disabledReason, onGo, onCreate }: RefusedProps) {
+export function ReadFailureNote({ path, fault, disabledReason, onGo, onCreate }: RefusedProps) {
   const t = useNodeTexts();
   if (fault.code === 'NOAUTH') return <NoAccess path={path} fault={fault} />;
   const isMissing = fault.code === 'NONODE';
