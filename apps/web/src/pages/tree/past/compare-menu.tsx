@@ -15,7 +15,7 @@ import { usePastTreeTexts } from './en.ts';
 const STEPS = { minute: 60_000, tenMinutes: 600_000, hour: 3_600_000, day: 86_400_000 } as const;
 
 /** Returns the later moment to compare with, from the URL parameter `with`; null for the present. */
-export function useLater(): PastMoment | null {
+export function useComparisonMoment(): PastMoment | null {
   const { search } = useTreeParams();
   const later = search.with;
   const { data } = useQuery(momentQuery(later ?? null));

@@ -11,7 +11,7 @@ import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useLiveNode } from '../node/use-live-node.ts';
 import { Workbench } from '../workbench/workbench.tsx';
 import { BackupPane } from './backup-pane.tsx';
-import { useLater } from './compare-menu.tsx';
+import { useComparisonMoment } from './compare-menu.tsx';
 import css from './past.module.css';
 import { PastNodePane } from './past-node-pane.tsx';
 import { PastTreePane } from './past-tree-pane.tsx';
@@ -22,7 +22,7 @@ import { SincePane } from './since-pane.tsx';
 /** The tree at a moment in the past, compared with the present. Nothing can be written except by restoring. */
 export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   const { path, search, go } = useTreeParams();
-  const later = useLater();
+  const later = useComparisonMoment();
   useLiveNode(path);
   const tree = usePastTree(moment.at, later?.at ?? null);
   const [restoring, setRestoring] = useState<RestoreSelection | null>(
