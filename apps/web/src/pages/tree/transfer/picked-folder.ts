@@ -38,7 +38,7 @@ export function chosenFolder(files: readonly File[]): PickedFolder {
 }
 
 /** Returns what was dropped; null if it has no files. Call it during the event, which alone may read the data. */
-export async function dropped(data: DataTransfer): Promise<PickedSource | null> {
+export async function droppedFiles(data: DataTransfer): Promise<PickedSource | null> {
   const tops = [...data.items].flatMap((item) => item.webkitGetAsEntry() ?? []);
   const [first] = tops;
   if (first === undefined || (tops.length === 1 && first.isFile)) return data.files[0] ?? null;

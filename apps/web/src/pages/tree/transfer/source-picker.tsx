@@ -5,7 +5,7 @@ import { escapeInvisible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
-import { bytesOf, chosenFolder, dropped, type PickedSource } from './picked-folder.ts';
+import { bytesOf, chosenFolder, droppedFiles, type PickedSource } from './picked-folder.ts';
 import own from './transfer.module.css';
 
 interface SourcePickerProps {
@@ -68,7 +68,7 @@ function useDrop(onPick: (picked: PickedSource) => void): boolean {
       if (dataTransfer?.types.includes('Files') !== true) return;
       event.preventDefault();
       setOver(type === 'dragover');
-      if (type === 'drop') void dropped(dataTransfer).then((picked) => picked && pick(picked));
+      if (type === 'drop') void droppedFiles(dataTransfer).then((picked) => picked && pick(picked));
     };
     const listening = new AbortController();
     for (const type of ['dragover', 'dragleave', 'drop'] as const)
