@@ -2,7 +2,7 @@ import type { ActivityEntry } from '@vivarium/contract';
 import { type KeyboardEvent, useRef } from 'react';
 import { keyOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
 import { entryLine } from '../../shared/activity/entry-line.ts';
-import { Happening } from '../../shared/activity/latest-list.tsx';
+import { EventSummary } from '../../shared/activity/latest-list.tsx';
 import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
@@ -52,7 +52,7 @@ export function ActivityList({ entries, chosen, areUnfolded, onChoose, onTree }:
   };
   const what = (entry: ActivityEntry) => {
     if (entry.kind === 'unseen') return `${at('unseen', { n: entry.writes })} · ${at('unseen.why')}`;
-    if (entry.kind !== 'fold') return <Happening entry={entry} />;
+    if (entry.kind !== 'fold') return <EventSummary entry={entry} />;
     return entry.rows === null ? <FoldText fold={entry} /> : folds.button(entry, <FoldText fold={entry} />);
   };
   return (

@@ -45,7 +45,7 @@ export const LatestList = memo(function LatestList({
           title: (entry) => formatStamp(timeOf(entry)),
           cell: (entry) => (isRecent(timeOf(entry)) ? formatTime : formatMonthDay)(timeOf(entry)),
         },
-        { head: t('event'), fit: 'wrap', cell: (entry) => <Happening entry={entry} hasLink /> },
+        { head: t('event'), fit: 'wrap', cell: (entry) => <EventSummary entry={entry} hasLink /> },
       ]}
     />
   );
@@ -55,7 +55,7 @@ const isRecent = (atMs: number): boolean => Date.now() - atMs < DAY_MS;
 const sinceText = (atMs: number): string => (isRecent(atMs) ? formatTime : formatStamp)(atMs);
 
 /** An entry's icon, sentence and detail. With `hasLink`, it leads to its znode and says if Vivarium made it. */
-export const Happening = memo(function Happening({
+export const EventSummary = memo(function Happening({
   entry,
   hasLink = false,
 }: {
