@@ -6,7 +6,7 @@ import { deletesOf } from '../../shared/jobs/plan-counts.ts';
 import { PlanReview } from '../../shared/jobs/plan-dialog.tsx';
 import { useJob } from '../../shared/jobs/use-job.ts';
 import { usePlanSelection } from '../../shared/jobs/use-plan-selection.ts';
-import { abandon } from '../../shared/jobs/use-preview.ts';
+import { cancelPreview } from '../../shared/jobs/use-preview.ts';
 import { useShellTexts } from './en.ts';
 import { confirm, decline, type TranscriptEntry } from './shell-store.ts';
 
@@ -37,7 +37,7 @@ export function PlanQuestion({ entry, path, id }: PlanQuestionProps) {
   const n = isDelete ? deletesOf(plan) : countOf(plan, 'change');
   const consent = useDeleteConsent(isDelete ? plan : undefined, entry.impact?.needsName === true);
   const cancel = (): void => {
-    abandon(id);
+    cancelPreview(id);
     decline(entry);
   };
   return (

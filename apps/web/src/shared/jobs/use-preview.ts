@@ -56,7 +56,7 @@ export function usePreview<Request>(
         noteJob(job);
         id = job.id;
         if (isCurrent) setAnswer({ key, id, fault: null });
-        else abandon(id);
+        else cancelPreview(id);
       } catch (error) {
         if (isCurrent) setAnswer({ key, id: null, fault: faultOf(error) });
       }
@@ -68,7 +68,7 @@ export function usePreview<Request>(
       clearTimeout(timer);
       delayed.current = null;
       setAnswer(null);
-      if (id !== null) abandon(id);
+      if (id !== null) cancelPreview(id);
     };
   }, [key]);
   const current = answer?.key === key ? answer : null;
@@ -84,7 +84,7 @@ export function usePreview<Request>(
 }
 
 /** Cancels a preview that nobody waits for. */
-export function abandon(id: string): void {
+export function cancelPreview(id: string): void {
   const isRunning = streamStore.get().jobs.some((job) => job.id === id && job.endedAtMs === null);
   // The job may end before the request arrives. It only reads, so a failure to cancel it does no harm.
   if (isRunning) cancelJob(id).catch(() => undefined);
