@@ -1,4 +1,4 @@
-/** Maximum number of names that `most` returns. */
+/** Maximum number of names that `topByCount` returns. */
 const ROWS = 6;
 
 export interface NamedCount {
@@ -7,7 +7,7 @@ export interface NamedCount {
 }
 
 /** Returns the names with the highest counts, the highest first. */
-export function most(counts: ReadonlyMap<string, number>): readonly NamedCount[] {
+export function topByCount(counts: ReadonlyMap<string, number>): readonly NamedCount[] {
   return [...counts]
     .map(([name, count]) => ({ name, count }))
     .sort((a, b) => b.count - a.count || (a.name < b.name ? -1 : 1))
