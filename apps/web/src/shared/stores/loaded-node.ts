@@ -98,7 +98,7 @@ export function rowOf(node: LoadedNode, depth: number, position: number, setSize
   return node.row;
 }
 
-export function blank(path: string, entry: Readonly<ZnodeEntry>): LoadedNode {
+export function blankNode(path: string, entry: Readonly<ZnodeEntry>): LoadedNode {
   return {
     path,
     entry,

@@ -2,7 +2,7 @@ import type { ChildRow, ChildrenPage, Fault, StatView } from '@vivarium/contract
 import { compareNames, joinPath, nameOf, parentOf } from '../path.ts';
 import { isNewerStat } from '../zxid.ts';
 import {
-  blank,
+  blankNode,
   type ChangeMark,
   type LoadedNode,
   type NoteRow,
@@ -184,7 +184,7 @@ export class TreeModel {
     if (isListed && isNew) parent.names.splice(index, 0, name);
     const loaded = this.#known.get(path);
     const node =
-      loaded === undefined || loaded.mark === 'deleted' ? blank(path, this.#znodes.entry(path)) : loaded;
+      loaded === undefined || loaded.mark === 'deleted' ? blankNode(path, this.#znodes.entry(path)) : loaded;
     node.isUnread = !node.entry.state?.stat;
     this.#mark(node, 'created', nowMs);
     this.#known.set(path, node);
@@ -259,7 +259,7 @@ export class TreeModel {
   #ensure(path: string): LoadedNode {
     let node = this.#known.get(path);
     if (node === undefined) {
-      node = blank(path, this.#znodes.entry(path));
+      node = blankNode(path, this.#znodes.entry(path));
       this.#known.set(path, node);
     }
     return node;
@@ -280,7 +280,7 @@ export class TreeModel {
   #place(parent: string, row: ChildRow, hasChanged: boolean, nowMs: number): LoadedNode {
     const path = joinPath(parent, row.name);
     const loaded = this.#known.get(path);
-    const node = loaded ?? blank(path, this.#znodes.entry(path));
+    const node = loaded ?? blankNode(path, this.#znodes.entry(path));
     if (hasChanged && loaded === undefined) this.#mark(node, 'created', nowMs);
     if (node.mark === 'deleted' && row.stat !== null) {
       node.mark = null;
