@@ -2,7 +2,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import { currentEnsemble } from '../shared/http/address.ts';
 import { isMotionPaused, pauseMotion } from '../shared/stores/motion.ts';
-import { takesLetters } from '../shared/ui/letter-keys.ts';
+import { allowsLetterShortcuts } from '../shared/ui/letter-keys.ts';
 import { linkBack } from './link-back.ts';
 import { PAGES } from './pages.ts';
 
@@ -28,7 +28,11 @@ export function usePageKeys(): void {
         return;
       }
       const isOurs = !event.isComposing && !event.ctrlKey && !event.metaKey && !event.altKey;
-      if (!isOurs || !takesLetters(event.target) || event.timeStamp - composedAtMs < AFTER_COMPOSITION_MS)
+      if (
+        !isOurs ||
+        !allowsLetterShortcuts(event.target) ||
+        event.timeStamp - composedAtMs < AFTER_COMPOSITION_MS
+      )
         return;
       const key = event.key.toLowerCase();
       if (key === '.') pauseMotion(!isMotionPaused());

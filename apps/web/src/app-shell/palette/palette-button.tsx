@@ -5,7 +5,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
-import { takesLetters } from '../../shared/ui/letter-keys.ts';
+import { allowsLetterShortcuts } from '../../shared/ui/letter-keys.ts';
 import { takeEarlyText } from './early-keys.ts';
 import { Palette } from './palette.tsx';
 import css from './palette-button.module.css';
@@ -37,7 +37,8 @@ export function PaletteButton() {
     const onKey = (event: KeyboardEvent) => {
       if (event.isComposing) return;
       const isK = (event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === 'k';
-      const isHelp = event.key === '?' && !event.ctrlKey && !event.metaKey && takesLetters(event.target);
+      const isHelp =
+        event.key === '?' && !event.ctrlKey && !event.metaKey && allowsLetterShortcuts(event.target);
       if (!isK && !isHelp) return;
       event.preventDefault();
       // Render at once, so that the next key already goes into the palette's text field.

@@ -6,7 +6,7 @@ import { EventSummary } from '../../shared/activity/latest-list.tsx';
 import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { takesLetters } from '../../shared/ui/letter-keys.ts';
+import { allowsLetterShortcuts } from '../../shared/ui/letter-keys.ts';
 import { useTableTexts } from '../../shared/ui/table/en.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import css from './activity.module.css';
@@ -40,7 +40,7 @@ export function ActivityList({ entries, chosen, areUnfolded, onChoose, onTree }:
   const onKey = (event: KeyboardEvent, entry: ActivityEntry): void => {
     const key = event.ctrlKey || event.metaKey ? '' : event.key.toLowerCase();
     // Ignore T right after G: that sequence is the global shortcut that opens the Tree page.
-    if (key === 't' && keyBefore.current !== 'g' && takesLetters(event.target)) {
+    if (key === 't' && keyBefore.current !== 'g' && allowsLetterShortcuts(event.target)) {
       event.preventDefault();
       onTree(entry);
     } else folds.onKey(event, entry);

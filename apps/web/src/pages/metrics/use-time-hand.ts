@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { isTyping } from '../../shared/ui/is-typing.ts';
-import { takesLetters } from '../../shared/ui/letter-keys.ts';
+import { allowsLetterShortcuts } from '../../shared/ui/letter-keys.ts';
 import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
 import type { TimeWindow } from './time-window.ts';
 
@@ -59,8 +59,8 @@ export function useTimeHand(
         return;
       if (isTyping(target) || document.querySelector('dialog[open], [role="menu"]') !== null) return;
       if (key === 'Escape') setAtMs(null);
-      else if (key === '-' && takesLetters(target)) zoomOut(latestGo.current);
-      else if ((key === '+' || key === '=') && takesLetters(target)) {
+      else if (key === '-' && allowsLetterShortcuts(target)) zoomOut(latestGo.current);
+      else if ((key === '+' || key === '=') && allowsLetterShortcuts(target)) {
         const middle = latestAt.current ?? fromMs + (newest + 0.5) * stepMs;
         const half = (count * stepMs) / ZOOM / 2;
         if (2 * half >= SHORTEST_MS)

@@ -15,7 +15,7 @@ import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { takesLetters } from '../../shared/ui/letter-keys.ts';
+import { allowsLetterShortcuts } from '../../shared/ui/letter-keys.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import type { OverviewSearch } from '../../shared/url/page-search.ts';
@@ -69,7 +69,7 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
   const canSwitch = !isNarrow && !isBare;
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
     if (event.key.toLowerCase() !== 'l' || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (!canSwitch || !takesLetters(event.target) || event.nativeEvent.isComposing) return;
+    if (!canSwitch || !allowsLetterShortcuts(event.target) || event.nativeEvent.isComposing) return;
     // The switch removes the focused element. Keep the focus in the pane, so that the next L arrives here too.
     event.currentTarget.focus();
     switchTo(isList ? 'drawing' : 'list');

@@ -5,7 +5,7 @@ import { isTyping } from './is-typing.ts';
 const letterKeys = storedChoice('vivarium.letterKeys', ['on', 'off']);
 
 /** Returns whether single-letter shortcuts apply: the user has them turned on and is not typing in a field. */
-export function takesLetters(target: EventTarget | null): boolean {
+export function allowsLetterShortcuts(target: EventTarget | null): boolean {
   return letterKeys.get() === 'on' && !isTyping(target);
 }
 

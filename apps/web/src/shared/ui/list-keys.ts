@@ -1,6 +1,6 @@
 import { type RefObject, useEffect } from 'react';
 import { isTyping } from './is-typing.ts';
-import { takesLetters } from './letter-keys.ts';
+import { allowsLetterShortcuts } from './letter-keys.ts';
 
 /** Attribute that marks a button as a list row, so that the arrow keys can focus it. */
 export const ROW_MARK = { 'data-list-row': '' } as const;
@@ -21,7 +21,7 @@ export function useListKeys(
       if (document.querySelector('dialog[open], [role="menu"]') !== null) return;
       const isInSearch = target === search?.current;
       if (!isInSearch && isTyping(target)) return;
-      if (key === '/' && !isInSearch && takesLetters(target)) {
+      if (key === '/' && !isInSearch && allowsLetterShortcuts(target)) {
         search?.current?.focus();
         search?.current?.select();
       } else if (scrollsItself(target)) return;

@@ -5,7 +5,7 @@ import { useWriteDisabledReason, writeDisabledReason } from '../../../shared/sto
 import { drafts, editedPaths } from '../../../shared/stores/drafts.ts';
 import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { isAltCharacter } from '../../../shared/ui/is-typing.ts';
-import { takesLetters } from '../../../shared/ui/letter-keys.ts';
+import { allowsLetterShortcuts } from '../../../shared/ui/letter-keys.ts';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import type { Cursor } from '../../../shared/ui/table/use-cursor.ts';
 import { dismissToast, showToast, type Toast, toast } from '../../../shared/ui/toast.ts';
@@ -118,7 +118,7 @@ export function useCells(
     const { key, shiftKey: shift } = event;
     const ctrl = (event.ctrlKey || event.metaKey) && !isAltCharacter(event.nativeEvent);
     const action = actionOfKey({ key, ctrl, shift });
-    const isHelp = column === 'name' && key === '?' && takesLetters(event.target);
+    const isHelp = column === 'name' && key === '?' && allowsLetterShortcuts(event.target);
     const isCharacter = !ctrl && [...key].length === 1 && !isHelp;
     // The browser then pastes into the cell, or composes there.
     if ((ctrl && key === 'v') || key === 'Process' || key === 'Dead') openOrExplain(row);
