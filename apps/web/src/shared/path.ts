@@ -12,7 +12,7 @@ export {
 } from '@vivarium/jute';
 
 /** Returns the root, each ancestor and the path itself, in that order. */
-export function lineageOf(path: string): string[] {
+export function pathsFromRoot(path: string): string[] {
   if (path === '/') return ['/'];
   const lineage = ['/'];
   let slash = path.indexOf('/', 1);

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import {
   decodedName,
   escapeInvisible,
-  lineageOf,
   nameOf,
   parentOf,
+  pathsFromRoot,
   shortPath,
 } from '../../src/shared/path.ts';
 
@@ -12,8 +12,8 @@ describe('znode paths', () => {
   it('have parents, names and ancestors', () => {
     expect([parentOf('/a/b'), parentOf('/a'), parentOf('/')]).toEqual(['/a', '/', '/']);
     expect([nameOf('/a/b'), nameOf('/')]).toEqual(['b', '/']);
-    expect(lineageOf('/a/b/c')).toEqual(['/', '/a', '/a/b', '/a/b/c']);
-    expect(lineageOf('/')).toEqual(['/']);
+    expect(pathsFromRoot('/a/b/c')).toEqual(['/', '/a', '/a/b', '/a/b/c']);
+    expect(pathsFromRoot('/')).toEqual(['/']);
   });
 
   it('show decoded names only if these are URL-encoded', () => {

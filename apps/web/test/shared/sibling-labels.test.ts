@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { displayPath, lineageOf, nameOf, parentOf, pathMatcher } from '../../src/shared/path.ts';
+import { displayPath, nameOf, parentOf, pathMatcher, pathsFromRoot } from '../../src/shared/path.ts';
 import { cellsOf, siblingLabels } from '../../src/shared/sibling-labels.ts';
 
 const RECORDED = new URL('../../../../packages/applications/test/', import.meta.url);
@@ -24,7 +24,7 @@ function recordedFamilies(): string[][] {
     ),
   ];
   const families = new Map<string, string[]>();
-  for (const path of new Set(paths.flatMap((each) => lineageOf(each).slice(1))))
+  for (const path of new Set(paths.flatMap((each) => pathsFromRoot(each).slice(1))))
     families.set(parentOf(path), [...(families.get(parentOf(path)) ?? []), nameOf(path)]);
   return [...families.values()];
 }

@@ -4,7 +4,7 @@ import { Ellipsis } from 'lucide-react';
 import { useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { type MessageKey, useTranslate } from '../../shared/i18n/language.ts';
-import { lineageOf } from '../../shared/path.ts';
+import { pathsFromRoot } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useStore } from '../../shared/store.ts';
 import { changeEmitter } from '../../shared/stores/changes.ts';
@@ -111,7 +111,7 @@ function TreeMenu() {
   const collapse = (): void => {
     tree.close(...tree.model.openPaths().filter((open) => open !== '/'));
     // Move the selection to the ancestor that stays visible, so that the keys have a row to start from.
-    const top = lineageOf(path)[1] ?? '/';
+    const top = pathsFromRoot(path)[1] ?? '/';
     void go({ path: top, ...NO_SEARCH, pane: 'tree' });
   };
   const t = useTranslate();

@@ -7,7 +7,7 @@ import {
   useRef,
   useState,
 } from 'react';
-import { isWithin, lineageOf, parentOf } from '../../shared/path.ts';
+import { isWithin, parentOf, pathsFromRoot } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
@@ -157,7 +157,7 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
       </div>
       <div className={css.parents} data-testid="sticky-parents">
         {parents.map((path) => (
-          <StickyParent key={path} {...{ path, onAction }} depth={lineageOf(path).length - 1} />
+          <StickyParent key={path} {...{ path, onAction }} depth={pathsFromRoot(path).length - 1} />
         ))}
       </div>
       <WholeName list={list} cursor={cursor} rows={rows} />
@@ -168,7 +168,7 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
 /** Returns the nearest folders of the first row that they themselves do not cover. */
 function parentsAbove(rows: readonly Row[], top: number): string[] {
   for (let count = top === 0 ? 0 : STICKY_MAX; count > 0; count -= 1) {
-    const parents = lineageOf(rows[top + count]?.path ?? '/').slice(1, -1);
+    const parents = pathsFromRoot(rows[top + count]?.path ?? '/').slice(1, -1);
     if (parents.length >= count && rows[top + count - 1]?.path !== parents.at(-1))
       return parents.slice(-count);
   }

@@ -2,7 +2,7 @@ import type { ChildrenPage, ChildrenQuery } from '@vivarium/contract';
 import { fetchPastChildren } from '../api/past.ts';
 import { fetchChildLists, fetchChildren } from '../api/tree.ts';
 import { faultOf } from '../http/fault.ts';
-import { compareNames, isWithin, lineageOf, parentOf } from '../path.ts';
+import { compareNames, isWithin, parentOf, pathsFromRoot } from '../path.ts';
 import { createStore } from '../store.ts';
 import { statOf } from './loaded-node.ts';
 import { StreamSession } from './session.ts';
@@ -126,7 +126,7 @@ export class TreeStore {
   /** Expands all ancestors of `path`, so that it is visible in the tree. */
   async reveal(path: string): Promise<void> {
     this.#revealed = path;
-    const steps = lineageOf(path);
+    const steps = pathsFromRoot(path);
     await Promise.all(steps.filter((step) => step !== path || path === '/').map((step) => this.open(step)));
     await Promise.all(steps.filter((step) => this.model.isUnlisted(step)).map((step) => this.#pin(step)));
   }
@@ -225,11 +225,11 @@ export class TreeStore {
   #missed(): void {
     this.#paging.abort();
     this.#paging = new AbortController();
-    const shown = [...this.#inView, parentOf(this.#revealed)].flatMap(lineageOf);
+    const shown = [...this.#inView, parentOf(this.#revealed)].flatMap(pathsFromRoot);
     this.#current = new Set(this.#follows === 'rows' ? shown : this.model.openPaths());
     this.#updateSubscription();
     void Promise.all([...this.#current].map((path) => this.reload(path))).then(() => {
-      for (const step of lineageOf(this.#revealed))
+      for (const step of pathsFromRoot(this.#revealed))
         if (this.model.isOpen(parentOf(step)) && this.model.isUnlisted(step)) void this.#pin(step);
     });
   }
@@ -333,7 +333,7 @@ export class TreeStore {
   #updateSubscription(): void {
     if (this.#follows === 'nothing') return;
     const isOpen = (path: string): boolean => this.model.isOpen(path);
-    const stats = [...new Set(this.#inView.flatMap(lineageOf))];
+    const stats = [...new Set(this.#inView.flatMap(pathsFromRoot))];
     const shown = stats.filter(isOpen);
     if (this.#follows === 'children') {
       this.#current = new Set([...shown, ...this.model.openPaths()]);

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
 import { DrawnTree } from '../../../src/pages/overview/drawing/drawn-tree.ts';
 import { type PositionedBranch, ROW_MIN } from '../../../src/pages/overview/drawing/layout.ts';
-import { compareNames, lineageOf, nameOf, parentOf } from '../../../src/shared/path.ts';
+import { compareNames, nameOf, parentOf, pathsFromRoot } from '../../../src/shared/path.ts';
 import { TreeModel } from '../../../src/shared/stores/tree-model.ts';
 
 const SIZE = { width: 800, height: 20 * ROW_MIN };
@@ -14,7 +14,7 @@ const anyPath = fc.array(names, { minLength: 1, maxLength: 4 }).map((parts) => `
 const anyTree = fc.array(anyPath, { minLength: 8, maxLength: 30 }).map((paths) => ['/a', '/b', ...paths]);
 
 async function drawn(leaves: readonly string[]) {
-  const paths = [...new Set(leaves.flatMap(lineageOf))].slice(1).sort(compareNames);
+  const paths = [...new Set(leaves.flatMap(pathsFromRoot))].slice(1).sort(compareNames);
   const below = (path: string) => paths.filter((each) => parentOf(each) === path);
   const statOf = (path: string) => ({ numChildren: below(path).length, ephemeralOwner: '0x0' }) as StatView;
   const model = new TreeModel();

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { searchResultRows } from '../../../src/pages/tree/search/search-result-rows.ts';
 import { isTickable } from '../../../src/pages/tree/selection/use-tree-selection.ts';
-import { lineageOf } from '../../../src/shared/path.ts';
+import { pathsFromRoot } from '../../../src/shared/path.ts';
 
 it('gives each match and each ancestor one row in the order of the tree, and lets only matches be ticked', () => {
   const path = fc
@@ -15,14 +15,14 @@ it('gives each match and each ancestor one row in the order of the tree, and let
         text: '',
         hits,
         gone: [],
-        toggled: new Map(paths.flatMap(lineageOf).map((each) => [each, true])),
+        toggled: new Map(paths.flatMap(pathsFromRoot).map((each) => [each, true])),
         whole: [],
       });
       for (const row of rows)
         expect(row).toMatchObject({
-          hitsBelow: paths.filter((each) => lineageOf(each).slice(0, -1).includes(row.path)).length,
+          hitsBelow: paths.filter((each) => pathsFromRoot(each).slice(0, -1).includes(row.path)).length,
         });
-      expect(rows.map((row) => row.path)).toEqual([...new Set(paths.flatMap(lineageOf))].sort());
+      expect(rows.map((row) => row.path)).toEqual([...new Set(paths.flatMap(pathsFromRoot))].sort());
       expect(rows.filter(isTickable).map((row) => row.path)).toEqual(paths.toSorted());
     }),
     { seed: 1 },

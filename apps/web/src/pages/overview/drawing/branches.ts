@@ -4,9 +4,9 @@ import {
   decodedName,
   displayPath,
   joinPath,
-  lineageOf,
   nameOf,
   parentOf,
+  pathsFromRoot,
   shortPath,
 } from '../../../shared/path.ts';
 import { recipeName } from '../../../shared/recipes/recipe-name.ts';
@@ -165,7 +165,7 @@ function isEphemeral(node: Readonly<LoadedNode> | undefined): boolean {
 
 /** Whether a branch stands for a znode: as that znode, or as the closed ancestor or group that hides it. */
 export function standsFor({ id, isOpen }: Branch, path: string): boolean {
-  return isOpen ? path === id : lineageOf(path).some((step) => step === id || groupIdOf(step) === id);
+  return isOpen ? path === id : pathsFromRoot(path).some((step) => step === id || groupIdOf(step) === id);
 }
 
 export function canOpen({ kind, count }: Branch): boolean {

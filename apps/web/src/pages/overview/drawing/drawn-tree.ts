@@ -1,5 +1,5 @@
 import { PAGE_ROWS } from '@vivarium/contract';
-import { isWithin, lineageOf, parentOf } from '../../../shared/path.ts';
+import { isWithin, parentOf, pathsFromRoot } from '../../../shared/path.ts';
 import { createStore } from '../../../shared/store.ts';
 import type { TreeStore } from '../../../shared/stores/tree-store.ts';
 import type { Size } from '../../../shared/ui/use-size.ts';
@@ -114,7 +114,7 @@ export class DrawnTree {
     return this.#draw(async () => {
       if (this.drawing.get()?.placed.some(({ branch }) => branch.id === path)) return;
       this.#revealed = path;
-      for (const step of lineageOf(path).slice(0, -1)) this.#chosen.set(step, true);
+      for (const step of pathsFromRoot(path).slice(0, -1)) this.#chosen.set(step, true);
       // The stream may not have reported a znode that the user has just created.
       const { model } = this.#store;
       if (!model.has(path) && model.isOpen(parentOf(path))) await this.#store.reload(parentOf(path));
@@ -154,8 +154,8 @@ export class DrawnTree {
 
   #tree(from = '/'): Branch {
     const cards = [...(this.#plan?.cards.keys() ?? [])];
-    const aboveCards = new Set(['/', ...cards.flatMap((path) => lineageOf(path).slice(0, -1))]);
-    const pinned = new Set([...aboveCards, ...cards, ...lineageOf(this.#revealed)]);
+    const aboveCards = new Set(['/', ...cards.flatMap((path) => pathsFromRoot(path).slice(0, -1))]);
+    const pinned = new Set([...aboveCards, ...cards, ...pathsFromRoot(this.#revealed)]);
     const source: BranchSource = {
       node: (path) => this.#store.model.node(path),
       isOpen: (id) => this.#chosen.get(id) ?? (aboveCards.has(id) || this.#fitted.get(id) === true),

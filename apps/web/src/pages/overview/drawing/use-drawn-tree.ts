@@ -2,7 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import type { OutlineView } from '@vivarium/contract';
 import { type RefObject, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { lineageOf } from '../../../shared/path.ts';
+import { pathsFromRoot } from '../../../shared/path.ts';
 import { createStore, useStore } from '../../../shared/store.ts';
 import { changeEmitter } from '../../../shared/stores/changes.ts';
 import { streamStore } from '../../../shared/stores/stream-store.ts';
@@ -36,7 +36,7 @@ export function useDrawnTree(
   const { store, tree } = drawn;
   const [lit, setLit] = useState<readonly string[]>([]);
   const light = useEffectEvent((written: Iterable<string>) => {
-    const paths = new Set([...written, ...writtenIn(outline)].flatMap(lineageOf));
+    const paths = new Set([...written, ...writtenIn(outline)].flatMap(pathsFromRoot));
     const touched = new Set([...paths].flatMap((path) => [path, groupIdOf(path)]));
     const ids = (tree.drawing.get()?.placed ?? [])
       .map(({ branch }) => branch.id)

@@ -1,5 +1,5 @@
 import type { Scope } from '../../../shared/jobs/scope.ts';
-import { displayPath, isWithin, joinPath, lineageOf } from '../../../shared/path.ts';
+import { displayPath, isWithin, joinPath, pathsFromRoot } from '../../../shared/path.ts';
 import { useDrafts } from '../../../shared/stores/drafts.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
@@ -15,7 +15,7 @@ export function useUnsavedWithin(scope: Scope | null): readonly string[] {
 function mayInclude({ path: top, paths = [top], selection, marks = [] }: Scope, path: string): boolean {
   if (selection && (path === top || selection.except?.some((name) => isWithin(path, joinPath(top, name)))))
     return false;
-  const nearest = lineageOf(path)
+  const nearest = pathsFromRoot(path)
     .flatMap((each) => marks.filter((mark) => mark.path === each))
     .at(-1);
   return nearest?.isTicked !== false && paths.some((each) => isWithin(path, each));

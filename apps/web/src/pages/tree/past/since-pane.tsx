@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import type { PastChanges } from '@vivarium/contract';
 import { pastChangesQuery } from '../../../shared/api/past.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
-import { escapeInvisible, lineageOf } from '../../../shared/path.ts';
+import { escapeInvisible, pathsFromRoot } from '../../../shared/path.ts';
 import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { ZnodeName } from '../../../shared/ui/name.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -22,7 +22,7 @@ const LISTED = 30;
 export function SincePane({ moment, later }: MomentPair) {
   const t = usePastTreeTexts();
   const { path } = useTreeParams();
-  const top = lineageOf(path)[1] ?? '/';
+  const top = pathsFromRoot(path)[1] ?? '/';
   const { atMs } = moment;
   const activity: ActivitySearch = {
     ...(top === '/' ? {} : { path: top }),

@@ -1,4 +1,4 @@
-import { compareNames, isWithin, lineageOf, nameOf, parentOf } from '../../../shared/path.ts';
+import { compareNames, isWithin, nameOf, parentOf, pathsFromRoot } from '../../../shared/path.ts';
 import type { NodeRow, Row } from '../../../shared/stores/loaded-node.ts';
 import type { Hit } from './hit.ts';
 
@@ -23,7 +23,7 @@ export function searchResultRows({ text, hits, gone, toggled, whole }: SearchSta
       childrenOf.set(parentOf(at), (childrenOf.get(parentOf(at)) ?? new Set<string>()).add(at));
   const counts = new Map<string, number>();
   for (const { path } of hits)
-    for (const above of lineageOf(path).slice(0, -1)) counts.set(above, (counts.get(above) ?? 0) + 1);
+    for (const above of pathsFromRoot(path).slice(0, -1)) counts.set(above, (counts.get(above) ?? 0) + 1);
   const rows: Row[] = [];
   const add = (path: string, position: Pick<NodeRow, 'depth' | 'position' | 'setSize'>): void => {
     const hit = byPath.get(path);

@@ -9,7 +9,7 @@ import { faultOf } from '../../../shared/http/fault.ts';
 import { useFaultText } from '../../../shared/i18n/language.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
-import { displayPath, lineageOf, parentOf } from '../../../shared/path.ts';
+import { displayPath, parentOf, pathsFromRoot } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
@@ -242,7 +242,9 @@ function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTa
   const [followed, setFollowed] = useState('');
   if (search.pane !== 'tree' && followed !== cursor) {
     setFollowed(cursor);
-    setToggled(new Map([...toggled, ...lineageOf(parentOf(cursor)).map((path) => [path, true] as const)]));
+    setToggled(
+      new Map([...toggled, ...pathsFromRoot(parentOf(cursor)).map((path) => [path, true] as const)]),
+    );
   }
   const [isPointedAt, setPointedAt] = useState(false);
   const held = useHeldRows(hits, {

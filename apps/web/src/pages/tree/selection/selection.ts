@@ -1,7 +1,7 @@
 import type { ChildFilter, ListingRows, Revision, SelectionMarks } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { type Scope, scopeOf } from '../../../shared/jobs/scope.ts';
-import { lineageOf, nameOf, parentOf } from '../../../shared/path.ts';
+import { nameOf, parentOf, pathsFromRoot } from '../../../shared/path.ts';
 
 /** A znode as its row showed it. */
 export interface SelectableNode {
@@ -37,7 +37,7 @@ export const EMPTY_SELECTION: Selection = { picked: new Map(), unticked: new Map
 
 /** Whether the box of a znode is ticked, by itself or with a folder above it. */
 export function hasPath({ picked, unticked }: Selection, path: string): boolean {
-  return picked.has(lineageOf(path).findLast((each) => picked.has(each) || unticked.has(each)) ?? '');
+  return picked.has(pathsFromRoot(path).findLast((each) => picked.has(each) || unticked.has(each)) ?? '');
 }
 
 const isInAll = ({ all }: Selection, { facts }: SelectableNode): boolean =>

@@ -2,7 +2,7 @@ import { Copy, ListTree, Pencil } from 'lucide-react';
 import { Fragment, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { nodeExists } from '../../../shared/api/tree.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { decodedName, escapeInvisible, lineageOf, nameOf, visibleName } from '../../../shared/path.ts';
+import { decodedName, escapeInvisible, nameOf, pathsFromRoot, visibleName } from '../../../shared/path.ts';
 import { siblingLabels } from '../../../shared/sibling-labels.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import { copyText } from '../../../shared/ui/copy.ts';
@@ -96,7 +96,7 @@ function Crumbs({ path, onGo, onEdit }: CrumbsProps) {
       onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollLeft > 0)}
       onClick={({ target }) => target instanceof HTMLButtonElement || onEdit()}
     >
-      {lineageOf(path).map((step, depth) => (
+      {pathsFromRoot(path).map((step, depth) => (
         <Fragment key={step}>
           {depth > 1 ? <span aria-hidden="true">/</span> : null}
           {step === path ? (
