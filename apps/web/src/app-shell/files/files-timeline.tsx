@@ -4,7 +4,7 @@ import type { OpenedCopyView } from '@vivarium/contract';
 import { useState } from 'react';
 import { openedCopyQuery } from '../../shared/api/opened-copy.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatStamp, formatTime, formatTook } from '../../shared/i18n/format.ts';
+import { formatElapsed, formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { formatDate } from '../../shared/past/past-day.ts';
 import { useMomentParam } from '../../shared/url/moment-search.ts';
@@ -40,7 +40,7 @@ export function FilesTimeline() {
         {logs === null || bars.length === 0 ? null : (
           <span className={`label ${barCss.detail}`}>
             {t('timeline.each', {
-              span: formatTook(Math.ceil((logs.toMs - logs.fromMs + 1) / bars.length), tCommon),
+              span: formatElapsed(Math.ceil((logs.toMs - logs.fromMs + 1) / bars.length), tCommon),
             })}
           </span>
         )}

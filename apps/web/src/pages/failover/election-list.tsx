@@ -5,7 +5,7 @@ import { causeSentence, recordedNames } from '../../shared/failover/cause-senten
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { boundTimes } from '../../shared/failover/start-text.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatTime, formatTook } from '../../shared/i18n/format.ts';
+import { formatElapsed, formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useTranslate } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -121,7 +121,7 @@ function Unobserved({ span: { sinceMs, untilMs, hadElection, hadWrites } }: { re
     <>
       {untilMs === null
         ? tFailover('unobserved.lasts')
-        : t('unobserved.for', { took: formatTook(untilMs - sinceMs, t) })}
+        : t('unobserved.for', { took: formatElapsed(untilMs - sinceMs, t) })}
       {hadElection === null ? null : (
         <p className="label">{t(hadWrites ? 'unobserved.written' : 'unobserved.calm')}</p>
       )}

@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { FailoverSummary } from '@vivarium/contract';
 import { ZoomIn } from 'lucide-react';
 import { startText } from '../../shared/failover/start-text.ts';
-import { formatTime, formatTook } from '../../shared/i18n/format.ts';
+import { formatElapsed, formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { percent } from './chart.ts';
 import { linkTo } from './election-list.tsx';
@@ -41,7 +41,7 @@ export function ElectionAxis({ axis, steps, replay: { tMs, seek } }: ElectionAxi
             key={fromTMs}
             className={css.break}
             style={{ left: percent(axis.placeOf((fromTMs + toTMs) / 2)) }}
-            title={tFailover('folded', { took: formatTook(toTMs - fromTMs, t) })}
+            title={tFailover('folded', { took: formatElapsed(toTMs - fromTMs, t) })}
           />
         ))}
         {tMs === null ? null : <i className={css.ahead} style={{ left: percent(position) }} />}

@@ -1,6 +1,6 @@
 import type { FailoverView } from '@vivarium/contract';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
-import { formatTook } from '../../shared/i18n/format.ts';
+import { formatElapsed } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import type { Column } from '../../shared/ui/table/types.ts';
@@ -20,7 +20,7 @@ export function LaneFigures({ view }: { readonly view: FailoverView }) {
     head: tFailover(`figures.${figure}`),
     hint: metric,
     variant: 'number',
-    cell: ({ figures }) => (figures?.[figure] === undefined ? '—' : formatTook(figures[figure], t)),
+    cell: ({ figures }) => (figures?.[figure] === undefined ? '—' : formatElapsed(figures[figure], t)),
   });
   return (
     <div className={css.figures}>

@@ -2,7 +2,7 @@ import type { DrawnState, WriteState } from '@vivarium/timeline';
 import { Ban, CircleHelp, PenLine } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { outageText } from '../../shared/failover/outage-text.ts';
-import { formatCount, formatTook } from '../../shared/i18n/format.ts';
+import { formatCount, formatElapsed } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
@@ -40,14 +40,14 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
   const outage = ({ record, state, forMs }: ChartBand<WriteState>): string | null => {
     if (record !== undefined) return outageText(record, t);
     // A standalone server has no records, and its outage is its absence.
-    return isStandalone && state === 'blocked' && forMs !== undefined ? formatTook(forMs, t) : null;
+    return isStandalone && state === 'blocked' && forMs !== undefined ? formatElapsed(forMs, t) : null;
   };
   const writeText = (band: ChartBand<WriteState>): string => {
     const took = outage(band);
     return took === null ? tFailover(`writes.${band.state}`) : tFailover('writes.blockedFor', { took });
   };
   const bandText = (lane: ChartLane, { state, forMs }: ChartBand<DrawnState>): string =>
-    [wordFor(lane, state), state === 'behind' && forMs ? formatTook(forMs, t) : []].flat().join(' ');
+    [wordFor(lane, state), state === 'behind' && forMs ? formatElapsed(forMs, t) : []].flat().join(' ');
   const highest = Math.max(
     SCALE_MIN,
     ...lanes.flatMap(({ clients }) => clients.map(({ state }) => state ?? 0)),

@@ -1,4 +1,4 @@
-import { formatCount, formatTook } from '../../shared/i18n/format.ts';
+import { formatCount, formatElapsed } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { type Absence, type ChartBand, percent } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
@@ -99,7 +99,7 @@ export function Absences({
   const t = useTranslate();
   const tFailover = useFailoverTexts();
   return absences.map((absence) => {
-    const took = formatTook(absence.forMs, t);
+    const took = formatElapsed(absence.forMs, t);
     const title = tFailover('absence', { took });
     const label = textWithin(absence, [title, took], ruler);
     return (

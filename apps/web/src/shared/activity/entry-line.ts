@@ -19,7 +19,7 @@ import { electedOutageText } from '../failover/outage-text.ts';
 import { boundTimes } from '../failover/start-text.ts';
 import { authorName } from '../i18n/author-name.ts';
 import { capitalize } from '../i18n/capitalize.ts';
-import { formatTime, formatTook } from '../i18n/format.ts';
+import { formatElapsed, formatTime } from '../i18n/format.ts';
 import type { Explain, Translate, UiLanguage } from '../i18n/language.ts';
 import { spanText } from '../i18n/span-text.ts';
 import { displayPath, escapeInvisible, shortPath } from '../path.ts';
@@ -229,7 +229,7 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
     }
     case 'memberDown': {
       const { name, awayMs } = facts;
-      const back = awayMs === undefined ? [] : [at('event.backAfter', { took: formatTook(awayMs, t) })];
+      const back = awayMs === undefined ? [] : [at('event.backAfter', { took: formatElapsed(awayMs, t) })];
       // Events of earlier releases say only whether the member may have served.
       const state = stateName(facts.condition ?? { state: facts.isUnobserved ? 'unreachable' : 'silent' });
       return memberLine(
@@ -240,13 +240,13 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
     }
     case 'memberBack':
       if (facts.wasUnreachable)
-        return memberLine(at('event.memberReachable'), facts.name, after(formatTook(facts.awayMs, t)));
+        return memberLine(at('event.memberReachable'), facts.name, after(formatElapsed(facts.awayMs, t)));
       return memberLine(
         facts.isServing
           ? t('members.became.serving', { names: '\0' })
           : at(facts.isNotServing ? 'event.memberNotServing' : 'event.memberBack'),
         facts.name,
-        after(formatTook(facts.awayMs, t)),
+        after(formatElapsed(facts.awayMs, t)),
       );
     case 'memberBehind':
       return memberLine(t('members.became.behind', { names: '\0' }), facts.name, '');
@@ -255,12 +255,12 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
     case 'memberRemoved':
       return memberLine(at('event.memberRemoved'), facts.name, '');
     case 'suspended': {
-      const text = t('cause.suspended', { took: formatTook(facts.forMs, t) });
+      const text = t('cause.suspended', { took: formatElapsed(facts.forMs, t) });
       const detail = t(facts.hasSlept ? 'suspended.slept' : 'suspended.stopped');
       return plainLine(text, detail, at('vivarium'));
     }
     case 'unobserved': {
-      const text = t('unobserved.for', { took: formatTook(facts.forMs, t) });
+      const text = t('unobserved.for', { took: formatElapsed(facts.forMs, t) });
       const detail = t(facts.hadWrites ? 'unobserved.written' : 'unobserved.calm');
       return plainLine(text, detail, at('ensemble'));
     }

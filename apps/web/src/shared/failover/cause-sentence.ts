@@ -1,6 +1,6 @@
 import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
 import { isElection, stateName } from '@vivarium/timeline';
-import { formatTook } from '../i18n/format.ts';
+import { formatElapsed } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 import { shortNameIn } from '../short-names.ts';
 import type { NameOf } from './mark-sentence.ts';
@@ -87,7 +87,7 @@ function actionText(
   if (member === null && (kind === 'leaderLost' || kind === 'leaderDeposed')) return t('cause.unseen');
   return t(`cause.${kind}`, {
     name: member === null ? '' : nameOf(member),
-    took: formatTook(suspendedMs, t),
+    took: formatElapsed(suspendedMs, t),
   });
 }
 
@@ -115,7 +115,7 @@ export function isSuperseded(summary: FailoverSummary, epoch: number | null): bo
 export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Translate): string {
   if (summary.isUnobserved)
     return t('cause.unobserved', { leader: summary.toLeader === null ? '' : nameOf(summary.toLeader) });
-  const took = formatTook(summary.suspendedMs ?? 0, t);
+  const took = formatElapsed(summary.suspendedMs ?? 0, t);
   const cause = faultText(summary, nameOf, t);
   const wasInterrupted = summary.suspendedMs !== undefined && summary.cause.kind !== 'suspended';
   const began = wasInterrupted ? t('cause.meanwhile', { began: cause, took }) : cause;

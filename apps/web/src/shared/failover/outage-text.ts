@@ -1,6 +1,6 @@
 import type { NoticeFacts } from '@vivarium/contract';
 import { type Bounds, estimateOutage, MINUTE_MS, type OutageEstimate } from '@vivarium/timeline';
-import { formatTook } from '../i18n/format.ts';
+import { formatElapsed } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 
 /** Formats the length of a write outage that has ended; null if it is unknown. */
@@ -19,9 +19,9 @@ export function electedOutageText(
 }
 
 export function estimateText({ kind, ms }: OutageEstimate, t: Translate): string {
-  if (kind === 'exact') return formatTook(ms, t);
+  if (kind === 'exact') return formatElapsed(ms, t);
   if (kind === 'about' && ms < 1_000 && ms % 100 !== 0 && Number.isInteger(ms))
-    return t('failover.gap.about', { took: formatTook(ms, t) });
+    return t('failover.gap.about', { took: formatElapsed(ms, t) });
   const round = { about: Math.round, atLeast: Math.floor, atMost: Math.ceil }[kind];
   return t(`failover.gap.${kind}`, { took: roundedText(ms, round, t) });
 }
@@ -29,18 +29,18 @@ export function estimateText({ kind, ms }: OutageEstimate, t: Translate): string
 /** Formats the bounds of an outage, rounded outwards. */
 export function boundsText({ min, max }: Bounds, t: Translate): string {
   const text = (ms: number, round: (n: number) => number): string =>
-    max < 1_000 ? formatTook(ms, t) : roundedText(ms, round, t);
+    max < 1_000 ? formatElapsed(ms, t) : roundedText(ms, round, t);
   return t('failover.gapRange', { min: text(min, Math.floor), max: text(max, Math.ceil) });
 }
 
 /** Formats how long an outage has lasted so far. */
 export function lastedText(ms: number, t: Translate): string {
-  return ms < MINUTE_MS ? t('took.s', { s: Math.floor(ms / 1_000) }) : formatTook(ms, t);
+  return ms < MINUTE_MS ? t('took.s', { s: Math.floor(ms / 1_000) }) : formatElapsed(ms, t);
 }
 
 /** Rounds to tenths of a second, from ten seconds on to whole ones, and from ten minutes on to minutes. */
 function roundedText(ms: number, round: (n: number) => number, t: Translate): string {
   const unitMs = ms < 10 * MINUTE_MS ? 1_000 : MINUTE_MS;
-  if (ms >= MINUTE_MS) return formatTook(round(ms / unitMs) * unitMs, t);
+  if (ms >= MINUTE_MS) return formatElapsed(round(ms / unitMs) * unitMs, t);
   return t('took.s', { s: ms < 10_000 ? round(ms / 100) / 10 : round(ms / 1_000) });
 }

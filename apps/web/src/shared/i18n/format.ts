@@ -66,7 +66,7 @@ export function formatBytes(n: number, t: Translate): string {
 }
 
 /** Duration with a precision that suits its length: `412 ms`, `12.3 s`, `7 min 2 s`, `33 min`, `1 h 3 min`. */
-export function formatTook(ms: number, t: Translate): string {
+export function formatElapsed(ms: number, t: Translate): string {
   if (ms < 999.5) return `${Math.round(ms)} ms`;
   if (ms < 59_950) return t('took.s', { s: (ms / 1_000).toFixed(1) });
   const s = Math.round(ms / 1_000);

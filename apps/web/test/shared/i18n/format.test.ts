@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { timeOf } from '../../../src/pages/failover/mark-list.tsx';
-import { formatShortStamp, formatTime, formatTook } from '../../../src/shared/i18n/format.ts';
+import { formatElapsed, formatShortStamp, formatTime } from '../../../src/shared/i18n/format.ts';
 import { english } from '../../english.ts';
 
 describe('duration', () => {
@@ -19,7 +19,7 @@ describe('duration', () => {
     [3_599_500, '1 h 0 min'],
     [3_780_000, '1 h 3 min'],
   ])('of %d ms is formatted as %s', (ms, text) => {
-    expect(formatTook(ms, english)).toBe(text);
+    expect(formatElapsed(ms, english)).toBe(text);
   });
 });
 
