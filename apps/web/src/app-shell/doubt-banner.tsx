@@ -3,7 +3,7 @@ import { ShieldAlert } from 'lucide-react';
 import { useGuardTexts } from '../shared/guard/en.ts';
 import css from '../shared/guard/guard.module.css';
 import { useGuardChange } from '../shared/guard/use-guard-change.ts';
-import { formatStamp } from '../shared/i18n/format.ts';
+import { formatTimestamp } from '../shared/i18n/format.ts';
 import { escapeInvisible } from '../shared/path.ts';
 import { useRightDisabledReason } from '../shared/stores/disabled-reason.ts';
 import { useStream } from '../shared/stores/stream-store.ts';
@@ -27,7 +27,7 @@ function Doubt({ doubt: { expected, found } }: { readonly doubt: TreeDoubt }) {
   const path = escapeInvisible(expected.node?.path ?? '/');
   const textOf = ({ zxid, node }: TreeDoubt['found']): string => {
     if (node !== null)
-      return t('doubt.node', { zxid, path, time: formatStamp(node.ctimeMs), czxid: node.czxid });
+      return t('doubt.node', { zxid, path, time: formatTimestamp(node.ctimeMs), czxid: node.czxid });
     return expected.node === null ? t('doubt.zxid', { zxid }) : t('doubt.gone', { zxid, path });
   };
   return (

@@ -8,7 +8,7 @@ import { useGuardTexts } from '../shared/guard/en.ts';
 import { basePath } from '../shared/http/address.ts';
 import { isSignedOut } from '../shared/http/fault.ts';
 import { forgetKey } from '../shared/http/key.ts';
-import { formatStamp } from '../shared/i18n/format.ts';
+import { formatTimestamp } from '../shared/i18n/format.ts';
 import { Button } from '../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../shared/ui/dialog.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
@@ -55,5 +55,5 @@ function leave(next = basePath): void {
 
 function sinceOf({ how, since }: Me, t: ReturnType<typeof useGuardTexts>): string {
   const way = how === 'password' || how === 'proxy' ? how : 'oidc';
-  return t('person.since', { time: formatStamp(Date.parse(since)), way: t(`person.${way}`) });
+  return t('person.since', { time: formatTimestamp(Date.parse(since)), way: t(`person.${way}`) });
 }

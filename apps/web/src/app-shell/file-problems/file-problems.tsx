@@ -1,5 +1,5 @@
 import { FileWarning } from 'lucide-react';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { ListBanner } from '../../shared/ui/list-banner.tsx';
 import { useFileProblemTexts } from './en.ts';
@@ -11,7 +11,8 @@ export function FileProblems() {
     key: `${atMs} ${file}`,
     content: (
       <>
-        <span className="mono">{file}</span> {t('found', { is: t(`is.${problem}`), time: formatStamp(atMs) })}
+        <span className="mono">{file}</span>{' '}
+        {t('found', { is: t(`is.${problem}`), time: formatTimestamp(atMs) })}
         <br />
         {t('advice', {
           lost: t(`lost.${store}`),

@@ -4,7 +4,7 @@ import type { OpenedCopyView } from '@vivarium/contract';
 import { useState } from 'react';
 import { openedCopyQuery } from '../../shared/api/opened-copy.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatElapsed, formatStamp, formatTime } from '../../shared/i18n/format.ts';
+import { formatElapsed, formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { formatDate } from '../../shared/past/past-day.ts';
 import { useMomentParam } from '../../shared/url/moment-search.ts';
@@ -73,7 +73,7 @@ function Field({ bars }: { readonly bars: Bars }) {
     last !== null && at !== null && (at.startsWith('0x') ? Number(last.zxid) : last.atMs) >= Number(at);
   const shown = dragged ?? (bars.some(isReached) ? bars.findIndex(isReached) : end);
   const txn = bars.slice(0, shown + 1).findLast(({ last }) => last !== null)?.last ?? null;
-  const text = txn === null ? '' : `${formatStamp(txn.atMs)} · ${txn.zxid}`;
+  const text = txn === null ? '' : `${formatTimestamp(txn.atMs)} · ${txn.zxid}`;
   const go = async (): Promise<void> => {
     if (dragged === null) return;
     const next = dragged === end ? undefined : txn?.zxid;

@@ -5,7 +5,7 @@ import { FolderOpen, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
 import { openedCopyQuery } from '../../shared/api/opened-copy.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatBytes, formatStamp, formatTime } from '../../shared/i18n/format.ts';
+import { formatBytes, formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import pastCss from '../../shared/past/past.module.css';
 import { formatDate } from '../../shared/past/past-day.ts';
@@ -142,7 +142,7 @@ function LastBand({ last, hasLogs }: { readonly last: LastTree; readonly hasLogs
       <Band title={title}>
         {atMs === null ? null : (
           <span className={`caption ${pastCss.caption}`}>
-            {hasLogs ? `${formatDate(atMs, language)}, zxid ${zxid}` : formatStamp(atMs)}
+            {hasLogs ? `${formatDate(atMs, language)}, zxid ${zxid}` : formatTimestamp(atMs)}
           </span>
         )}
         {hasLogs ? (

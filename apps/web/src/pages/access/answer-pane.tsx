@@ -1,6 +1,6 @@
 import type { AccessAnswer, AccessPage, AccessStep, Right } from '@vivarium/contract';
 import { Check, Copy, X } from 'lucide-react';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { initialsOf } from '../../shared/initials.ts';
 import { escapeInvisible } from '../../shared/path.ts';
@@ -206,7 +206,7 @@ function Helpers({ answer, search, who, on }: HelpersProps) {
                   ? `${tCommon('between.clauses')}${t('here')}`
                   : seenMs === null
                     ? ''
-                    : `${tCommon('between.clauses')}${t('seen', { time: formatStamp(seenMs) })}`}
+                    : `${tCommon('between.clauses')}${t('seen', { time: formatTimestamp(seenMs) })}`}
               </small>
             </span>
           </li>

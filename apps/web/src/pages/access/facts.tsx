@@ -1,5 +1,5 @@
 import type { AccessPage } from '@vivarium/contract';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { displayPath, escapeInvisible } from '../../shared/path.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
@@ -86,7 +86,7 @@ export function LastActions({ actions }: Pick<AccessPage, 'actions'>) {
         empty={t('noActions')}
         isStacked
         columns={[
-          { head: t('column.time'), value: ({ at }) => formatStamp(Date.parse(at)), variant: 'mono' },
+          { head: t('column.time'), value: ({ at }) => formatTimestamp(Date.parse(at)), variant: 'mono' },
           {
             head: t('column.action'),
             value: ({ op }) => op,

@@ -4,7 +4,7 @@ import { keyOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
 import { entryLine } from '../../shared/activity/entry-line.ts';
 import { EventSummary } from '../../shared/activity/latest-list.tsx';
 import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
-import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
+import { formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { allowsLetterShortcuts } from '../../shared/ui/letter-keys.ts';
 import { useTableTexts } from '../../shared/ui/table/en.ts';
@@ -77,7 +77,7 @@ export function ActivityList({ entries, chosen, areUnfolded, onChoose, onTree }:
           variant: 'number',
           className: css.tight,
           cell: when,
-          title: (entry) => formatStamp(timeOf(entry)),
+          title: (entry) => formatTimestamp(timeOf(entry)),
         },
         { head: t('event'), fit: 'wrap', cell: what },
         hasDoers && {

@@ -5,7 +5,7 @@ import { useActivityTexts } from '../../shared/activity/en.ts';
 import { entryByKey, keyOfEntry } from '../../shared/activity/entry-key.ts';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useCapability } from '../../shared/stores/capabilities.ts';
@@ -119,7 +119,7 @@ export function ActivityPage() {
             <p className="note">
               {isFiltered || search.kind !== undefined ? `${t('noMatch')} ` : null}
               {page.keptFromMs !== null && page.keptFromMs > page.fromMs
-                ? t('keptFrom', { time: formatStamp(page.keptFromMs) })
+                ? t('keptFrom', { time: formatTimestamp(page.keptFromMs) })
                 : null}
             </p>
           ) : null}

@@ -8,7 +8,7 @@ import { EntryText } from '../../shared/activity/entry-text.tsx';
 import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { writesBeforeQuery } from '../../shared/api/activity.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
+import { formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { Button, buttonClass } from '../../shared/ui/button.tsx';
@@ -90,7 +90,7 @@ function Summary({ entry }: { readonly entry: SingleEntry }) {
       <h3>{at('serious')}</h3>
       <Headline entry={entry} />
       <Facts>
-        <Fact name={at('when')}>{formatStamp(timeOf(entry))}</Fact>
+        <Fact name={at('when')}>{formatTimestamp(timeOf(entry))}</Fact>
         {entry.kind === 'write' ? (
           <>
             <Fact name={at('client')}>{clientName(entry.write.client, texts)}</Fact>
@@ -106,7 +106,7 @@ function WriteFacts({ write }: { readonly write: ActivityWrite }) {
   const texts = useEntryTexts();
   const { at } = texts;
   const { client, who, job, path, atMs } = write;
-  const when = <Fact name={at('when')}>{formatStamp(atMs)}</Fact>;
+  const when = <Fact name={at('when')}>{formatTimestamp(atMs)}</Fact>;
   if (!sourceHas('sessions'))
     return (
       <Facts>
@@ -150,7 +150,7 @@ function EventFacts({ entry }: { readonly entry: Exclude<SingleEntry, { kind: 'w
   const path = pathOfEntry(entry);
   return (
     <Facts>
-      <Fact name={at('when')}>{formatStamp(atMs)}</Fact>
+      <Fact name={at('when')}>{formatTimestamp(atMs)}</Fact>
       {entry.kind === 'application' && entry.session !== null ? (
         <Fact name={at('session')}>
           <span className="mono">{idOf(entry.session)}</span>

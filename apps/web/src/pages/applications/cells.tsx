@@ -2,7 +2,7 @@ import type { ApplicationDetails, CopyState, ProcessRow, UnitRow } from '@vivari
 import { CircleHelp, CirclePause, CircleX, Clock, type LucideIcon, RotateCw, Star } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatBytes, formatCount, formatStamp } from '../../shared/i18n/format.ts';
+import { formatBytes, formatCount, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { SearchField } from '../../shared/ui/field.tsx';
@@ -42,9 +42,9 @@ export function textColumn<Row>(
 
 /** Returns a function that formats a time: by the clock on the day that the page shows, otherwise as a date. */
 export function useTimeText(): (ms: number, isExact?: boolean) => string {
-  const day = formatStamp(usePastMoment()?.atMs ?? Date.now()).split(' ')[0];
+  const day = formatTimestamp(usePastMoment()?.atMs ?? Date.now()).split(' ')[0];
   return (ms, isExact = false) => {
-    const [date = '', time = ''] = formatStamp(ms).split(' ');
+    const [date = '', time = ''] = formatTimestamp(ms).split(' ');
     return date === day ? time : isExact ? `${date.slice('YYYY-'.length)} ${time}` : date;
   };
 }

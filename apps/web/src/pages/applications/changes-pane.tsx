@@ -6,7 +6,7 @@ import { mentionsZooKeeper } from '../../shared/activity/mentions-zookeeper.ts';
 import { changesQuery } from '../../shared/api/application-page.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { streamStore } from '../../shared/stores/stream-store.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -32,7 +32,7 @@ export function ChangesPane({ id, untilMs }: { readonly id: string; readonly unt
   const none = (): string => {
     const { fromMs = 0, toMs = 0, watchedFromMs = 0 } = data ?? {};
     if (watchedFromMs > toMs) return t('changes.noneThen');
-    return t('changes.none', { time: formatStamp(Math.max(fromMs, watchedFromMs)) });
+    return t('changes.none', { time: formatTimestamp(Math.max(fromMs, watchedFromMs)) });
   };
   const all = (
     <Link
@@ -57,7 +57,7 @@ export function ChangesPane({ id, untilMs }: { readonly id: string; readonly unt
             head: t('changes.time'),
             variant: 'mono',
             cell: ({ atMs }) => timeText(atMs, true),
-            title: ({ atMs }) => formatStamp(atMs),
+            title: ({ atMs }) => formatTimestamp(atMs),
           },
           { head: t('changes.what'), fit: 'wrap', cell: (entry) => <Change entry={entry} /> },
         ]}

@@ -9,7 +9,7 @@ import type {
 import { forgetMutation } from '../../shared/api/application-page.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatBytes, formatCount, formatStamp } from '../../shared/i18n/format.ts';
+import { formatBytes, formatCount, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { escapeInvisible } from '../../shared/path.ts';
@@ -105,7 +105,7 @@ export function useProcessColumns(
       ...textColumn(tApplications('since'), rows, ({ sinceMs }) =>
         sinceMs === null ? null : timeText(sinceMs),
       ),
-      title: ({ sinceMs }) => (sinceMs === null ? undefined : formatStamp(sinceMs)),
+      title: ({ sinceMs }) => (sinceMs === null ? undefined : formatTimestamp(sinceMs)),
       variant: 'mono',
     },
     units !== null && {

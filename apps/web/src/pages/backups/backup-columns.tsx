@@ -1,7 +1,7 @@
 import type { BackupView } from '@vivarium/contract';
 import { Check, Equal, EqualApproximately, Lock, Pin, TriangleAlert } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatBytes, formatStamp } from '../../shared/i18n/format.ts';
+import { formatBytes, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
@@ -43,7 +43,7 @@ export function useBackupColumns(
       value: ({ atMs }) => atMs,
       cell: ({ atMs, isPinned, isEncrypted }) => (
         <span className={css.mark}>
-          {formatStamp(atMs, 'minutes')}
+          {formatTimestamp(atMs, 'minutes')}
           {isEncrypted ? <Lock size={13} role="img" aria-label={t('encrypted')} /> : null}
           {isPinned ? <Pin size={13} role="img" aria-label={t('pinned')} /> : null}
         </span>

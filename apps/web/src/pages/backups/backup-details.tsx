@@ -7,7 +7,7 @@ import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useKindName } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatCount, formatShortStamp, formatStamp } from '../../shared/i18n/format.ts';
+import { formatCount, formatShortStamp, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useFaultText, useTranslate } from '../../shared/i18n/language.ts';
 import { Button, buttonClass } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
@@ -99,7 +99,7 @@ export function BackupDetails({ backup, view }: BackupProps) {
         {server === undefined ? null : <Fact name={t('server')}>{server}</Fact>}
         <Reach backup={backup} />
         <Fact name={t('keptUntil')}>
-          {keptUntilMs === null ? t(forever) : formatStamp(keptUntilMs, 'minutes')}
+          {keptUntilMs === null ? t(forever) : formatTimestamp(keptUntilMs, 'minutes')}
         </Fact>
       </Facts>
       <BackupProblems backup={backup} isChangeShown={changedBackup(view) === backup} />
@@ -142,7 +142,7 @@ function Reach({ backup: { state, transactions, recipients = [] } }: Pick<Backup
         {transactions === undefined
           ? t('reach.own')
           : t(transactions.hasGap ? 'reach.gap' : 'reach.until', {
-              time: formatStamp(transactions.completeUntilMs),
+              time: formatTimestamp(transactions.completeUntilMs),
             })}
       </Fact>
       {recipients.map((key) => (
@@ -218,7 +218,7 @@ export function DownloadButton({ backup: { id, isEncrypted }, view }: BackupProp
 function DeleteDialog({ backup, view, onClose }: BackupProps & { readonly onClose: () => void }) {
   const t = useBackupTexts();
   const { submit, isPending, fault } = useSubmit(deleteBackupMutation);
-  const time = formatStamp(backup.atMs, 'minutes');
+  const time = formatTimestamp(backup.atMs, 'minutes');
   const onSuccess = (): void => {
     showToast(t('delete.done', { time }));
     onClose();

@@ -3,7 +3,7 @@ import { Archive, TriangleAlert } from 'lucide-react';
 import { backUpMutation } from '../../shared/api/backups.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatBytes, formatShortStamp, formatStamp } from '../../shared/i18n/format.ts';
+import { formatBytes, formatShortStamp, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
@@ -77,7 +77,7 @@ export function Notices({ view }: { readonly view: BackupsView }) {
         <ProblemCallout key={problem.title.en} tone="caution" problem={problem} />
       ))}
       {failure === null || failure.problem.text.en === storeProblem?.text.en ? null : (
-        <Callout tone="failure" title={t('failedAt', { time: formatStamp(failure.atMs, 'minutes') })}>
+        <Callout tone="failure" title={t('failedAt', { time: formatTimestamp(failure.atMs, 'minutes') })}>
           {local(failure.problem.text)}
         </Callout>
       )}

@@ -4,7 +4,7 @@ import type { BackupsView, BackupView } from '@vivarium/contract';
 import { useState } from 'react';
 import { backupsQuery } from '../../shared/api/backups.ts';
 import { currentEnsemble, pageAddress } from '../../shared/http/address.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
@@ -92,7 +92,7 @@ function Backups({ view, error }: { readonly view: BackupsView; readonly error: 
           </div>
         ) : (
           <Details
-            title={formatStamp(selected.atMs, 'minutes')}
+            title={formatTimestamp(selected.atMs, 'minutes')}
             caption={t(`trigger.${selected.trigger}`)}
             label={t('details')}
             onClose={close}

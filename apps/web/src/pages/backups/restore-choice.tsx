@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { restoreWarningsQuery } from '../../shared/api/past.ts';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
@@ -30,7 +30,7 @@ export function RestoreChoice(props: WayProps) {
   const Way = way === 'folder' ? IntoFolder : props.backup.isEncrypted ? FromEncrypted : IntoEnsemble;
   return (
     <Dialog
-      title={t('restore.title', { time: formatStamp(props.backup.atMs, 'minutes') })}
+      title={t('restore.title', { time: formatTimestamp(props.backup.atMs, 'minutes') })}
       onClose={props.onClose}
     >
       <div>
@@ -109,7 +109,7 @@ function IntoFolder({ backup, view, onClose }: WayProps) {
         </li>
         <li>{t('folder.follow')}</li>
       </ol>
-      <Callout tone="caution" title={t('folder.loss', { time: formatStamp(backup.atMs, 'minutes') })}>
+      <Callout tone="caution" title={t('folder.loss', { time: formatTimestamp(backup.atMs, 'minutes') })}>
         {t('folder.sessions')}
       </Callout>
       {isEncrypted ? null : error !== null ? (

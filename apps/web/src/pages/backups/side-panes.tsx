@@ -1,7 +1,7 @@
 import type { BackupsView } from '@vivarium/contract';
 import { Check, CircleHelp, Minus } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
@@ -52,7 +52,7 @@ export function SchedulePane({ view, onSchedule }: SchedulePaneProps) {
             <Fact name={t('transactions')}>
               {transactions.copiedAtMs === null
                 ? t('transactions.none')
-                : t('transactions.until', { time: formatStamp(transactions.copiedAtMs, 'minutes') })}
+                : t('transactions.until', { time: formatTimestamp(transactions.copiedAtMs, 'minutes') })}
             </Fact>
           )}
           {schedule === null ? null : (

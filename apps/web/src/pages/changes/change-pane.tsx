@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import { type AuditRecord, isReadOnlyJob } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { isHeld, jobTitle } from '../../shared/jobs/job-labels.ts';
 import jobCss from '../../shared/jobs/jobs.module.css';
@@ -102,7 +102,7 @@ function Facts({ record }: { readonly record: AuditRecord }) {
     );
   const rows: readonly (readonly [string, ReactNode])[] = [
     [t('where'), where],
-    [t('when'), formatStamp(Date.parse(record.at))],
+    [t('when'), formatTimestamp(Date.parse(record.at))],
     [t('op'), record.op],
     [t('actor'), record.who],
     [t('address'), record.from],

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { keyOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
 import type { SingleEntry } from '../../shared/activity/entry-line.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { jobsHeading, jobTitle } from '../../shared/jobs/job-labels.ts';
@@ -44,14 +44,16 @@ export function ChangesPage() {
   const isAudited = sourceHas('writes');
   const title = isAudited ? t('nav.activity') : tJob('title');
   usePageTitle(open?.job === undefined ? title : jobTitle(open.job, tJob));
-  const searching = searchedTo && tChanges('searching', { time: formatStamp(Date.parse(searchedTo)) });
+  const searching = searchedTo && tChanges('searching', { time: formatTimestamp(Date.parse(searchedTo)) });
   const filters = Object.keys(query).length;
   const navigate = useNavigate();
   const linkOf = (row: ChangeRow) =>
     row.entry === undefined ? linkTo(selecting(row)) : linkToEvent(row.entry);
   const watchedFromMs = events?.data?.watchedFromMs ?? null;
   const none =
-    watchedFromMs === null ? tChanges('none') : tChanges('none.since', { time: formatStamp(watchedFromMs) });
+    watchedFromMs === null
+      ? tChanges('none')
+      : tChanges('none.since', { time: formatTimestamp(watchedFromMs) });
   const close = () => go(NOTHING_OPEN);
   return (
     <>

@@ -5,7 +5,7 @@ import { entryLine, type SingleEntry } from '../../shared/activity/entry-line.ts
 import { EntryText } from '../../shared/activity/entry-text.tsx';
 import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { authorName } from '../../shared/i18n/author-name.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { isHeld, jobTitle, stateKey } from '../../shared/jobs/job-labels.ts';
@@ -65,7 +65,7 @@ export function ChangesTable({ showsOperations, linkTo, onUndo, ...props }: Chan
           ),
         },
         showsOperations && { head: tChanges('op'), variant: 'mono', cell: ({ record }) => record?.op },
-        { head: tChanges('when'), variant: 'mono', cell: ({ atMs }) => formatStamp(atMs) },
+        { head: tChanges('when'), variant: 'mono', cell: ({ atMs }) => formatTimestamp(atMs) },
         !isNarrow && hasSeveralAuthors && { head: tChanges('actor'), cell: whoOf },
         !actions.every(isDone) && {
           head: tChanges('outcome'),

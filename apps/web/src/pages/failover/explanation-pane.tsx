@@ -2,7 +2,7 @@ import type { FailoverSummary } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { boundsText, outageText } from '../../shared/failover/outage-text.ts';
 import { startText } from '../../shared/failover/start-text.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { ElectionStep } from './explanation.ts';
@@ -25,7 +25,7 @@ export function ExplanationPane({ summary, steps, tMs, toolbar, children }: Expl
   return (
     <Pane
       title={t('failover.marks')}
-      caption={startText(summary, t, formatStamp)}
+      caption={startText(summary, t, formatTimestamp)}
       className={css.explanation}
       end={toolbar}
     >

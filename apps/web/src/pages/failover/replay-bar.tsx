@@ -1,7 +1,7 @@
 import type { FailoverSummary } from '@vivarium/contract';
 import { Pause, Play } from 'lucide-react';
 import { startText } from '../../shared/failover/start-text.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
@@ -41,7 +41,7 @@ export function ReplayBar({ summary, fileName, isLive, axis, replay, onLive }: R
       {isLive ? null : <Button onClick={onLive}>{tFailover('toLive')}</Button>}
       {fileName === undefined ? null : <span>{tFailover('opened', { name: fileName })}</span>}
       {shows === 'record' && summary !== undefined ? (
-        <span className="mono">{startText(summary, t, formatStamp)}</span>
+        <span className="mono">{startText(summary, t, formatTimestamp)}</span>
       ) : null}
       {tMs === null ? null : (
         <>

@@ -1,6 +1,6 @@
 import type { CopyView } from '@vivarium/contract';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatBytes, formatStamp } from '../../shared/i18n/format.ts';
+import { formatBytes, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -34,7 +34,7 @@ export function FileList({ copy }: { readonly copy: CopyView }) {
         {
           head: t('column.time'),
           value: ({ to }) => to.atMs,
-          cell: ({ to }) => (to.atMs === null ? t('unknown') : formatStamp(to.atMs)),
+          cell: ({ to }) => (to.atMs === null ? t('unknown') : formatTimestamp(to.atMs)),
           variant: 'mono',
         },
         {

@@ -1,6 +1,6 @@
 import type { CopyView, ZxidPoint } from '@vivarium/contract';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useFilesTexts } from './en.ts';
 import {
   type FileShape,
@@ -32,7 +32,7 @@ export interface Axis {
 export function AxisDrawing({ x, width, ticks }: Axis) {
   let day = '';
   const timeOf = (atMs: number): string => {
-    const stamp = formatStamp(atMs);
+    const stamp = formatTimestamp(atMs);
     const isSameDay = day !== '' && stamp.startsWith(day);
     day = stamp.slice(0, 10);
     return isSameDay ? stamp.slice(11) : stamp.slice(5);

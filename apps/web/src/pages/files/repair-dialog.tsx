@@ -5,7 +5,7 @@ import { repairMutation, repairPlanQuery } from '../../shared/api/files.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { faultOf } from '../../shared/http/fault.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
@@ -98,7 +98,7 @@ function Losses({ plan: { summary, changes, lost, lostCount, unreadable } }: { r
                 <span className="mono">{zxid}</span>
                 <strong>{op}</strong>
                 <span className={css.soft}>{local(why)}</span>
-                <time className={`mono ${css.soft}`}>{formatStamp(atMs)}</time>
+                <time className={`mono ${css.soft}`}>{formatTimestamp(atMs)}</time>
                 {paths.map((path) => (
                   <p key={path} className="mono" title={escapeInvisible(path)}>
                     <WrappingPath path={path} charsMax={64} />

@@ -5,7 +5,7 @@ import { causeSentence, isSuperseded, recordedNames } from '../../shared/failove
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { startText } from '../../shared/failover/start-text.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatStamp } from '../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import {
   areVotersDisputed,
@@ -113,7 +113,7 @@ function LatestElection({ ensemble }: { readonly ensemble: EnsembleView }) {
       <Link to="/c/$conn/failover/$id" params={{ conn: currentEnsemble, id: String(last.id) }}>
         {t(hasLater ? 'failover.lastRecorded' : 'failover.last')}
       </Link>
-      <time className="label">{startText(last, t, formatStamp)}</time>
+      <time className="label">{startText(last, t, formatTimestamp)}</time>
       <p>{causeSentence(last, recordedNames(last, ensemble), t)}</p>
       {outage === null ? null : (
         <p className="label">

@@ -2,7 +2,7 @@ import type { BlastRadius, Fault } from '@vivarium/contract';
 import { Copy, RefreshCw } from 'lucide-react';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
-import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.ts';
+import { formatCount, formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useCapability } from '../../shared/stores/capabilities.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
@@ -87,7 +87,7 @@ function Facts({ blast: { session } }: { readonly blast: BlastRadius }) {
     [t(id === null ? 'alias' : 'aliasOf'), alias],
     [t('address'), address],
     [t('member'), name],
-    [t('since'), establishedMs === null ? null : formatStamp(establishedMs)],
+    [t('since'), establishedMs === null ? null : formatTimestamp(establishedMs)],
     [t('timeout'), timeoutMs === null ? null : t('ms', { s: Math.round(timeoutMs / 100) / 10 })],
     [t('lastSeen'), lastSeenMs === null ? null : formatTime(lastSeenMs)],
     [t('lastOp'), lastOp],

@@ -1,7 +1,7 @@
 import type { LatestQuery } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
 import { memo } from 'react';
-import { formatMonthDay, formatStamp, formatTime } from '../i18n/format.ts';
+import { formatMonthDay, formatTime, formatTimestamp } from '../i18n/format.ts';
 import { useStream } from '../stores/stream-store.ts';
 import { useTableTexts } from '../ui/table/en.ts';
 import { Table } from '../ui/table/table.tsx';
@@ -42,7 +42,7 @@ export const LatestList = memo(function LatestList({
           head: t('time'),
           variant: 'mono',
           className: css.time,
-          title: (entry) => formatStamp(timeOf(entry)),
+          title: (entry) => formatTimestamp(timeOf(entry)),
           cell: (entry) => (isRecent(timeOf(entry)) ? formatTime : formatMonthDay)(timeOf(entry)),
         },
         { head: t('event'), fit: 'wrap', cell: (entry) => <EventSummary entry={entry} hasLink /> },
@@ -52,7 +52,7 @@ export const LatestList = memo(function LatestList({
 });
 
 const isRecent = (atMs: number): boolean => Date.now() - atMs < DAY_MS;
-const sinceText = (atMs: number): string => (isRecent(atMs) ? formatTime : formatStamp)(atMs);
+const sinceText = (atMs: number): string => (isRecent(atMs) ? formatTime : formatTimestamp)(atMs);
 
 /** An entry's icon, sentence and detail. With `hasLink`, it leads to its znode and says if Vivarium made it. */
 export const EventSummary = memo(function Happening({

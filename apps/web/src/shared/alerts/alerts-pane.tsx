@@ -3,7 +3,7 @@ import type { AlertsView } from '@vivarium/contract';
 import { CircleAlert } from 'lucide-react';
 import { alertsQuery } from '../api/alerts.ts';
 import { healthQuery } from '../api/health.ts';
-import { formatStamp } from '../i18n/format.ts';
+import { formatTimestamp } from '../i18n/format.ts';
 import { ErrorNote } from '../ui/fault-note.tsx';
 import { Pane } from '../ui/pane.tsx';
 import { Table } from '../ui/table/table.tsx';
@@ -43,7 +43,7 @@ function Rules({ view }: { readonly view: AlertsView }) {
       {ruleSentence(rule, t)}
       {firing.map((alert) => (
         <p key={alert.about}>
-          <strong>{alertSentence(alert, t)}</strong> {t('since', { time: formatStamp(alert.sinceMs) })}
+          <strong>{alertSentence(alert, t)}</strong> {t('since', { time: formatTimestamp(alert.sinceMs) })}
         </p>
       ))}
     </>

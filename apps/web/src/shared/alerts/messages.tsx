@@ -1,5 +1,5 @@
 import type { AlertDelivery, AlertsView } from '@vivarium/contract';
-import { formatStamp } from '../i18n/format.ts';
+import { formatTimestamp } from '../i18n/format.ts';
 import { Table } from '../ui/table/table.tsx';
 import { alertSentence } from './alert-sentence.ts';
 import css from './alerts-pane.module.css';
@@ -28,7 +28,7 @@ export function Messages({ messages, destinations }: Pick<AlertsView, 'messages'
         isFlush
         isStacked
         columns={[
-          { head: t('column.time'), cell: ({ atMs }) => formatStamp(atMs), variant: 'mono' },
+          { head: t('column.time'), cell: ({ atMs }) => formatTimestamp(atMs), variant: 'mono' },
           { head: t('column.alert'), cell: ({ alert }) => alertSentence(alert, t), fit: 'wrap' },
           {
             head: t('column.delivery'),

@@ -1,6 +1,6 @@
 import type { FailoverSummary } from '@vivarium/contract';
 import { type Bounds, SECOND_MS, startBoundsOf } from '@vivarium/timeline';
-import { formatIsoDate, formatStamp, formatTime } from '../i18n/format.ts';
+import { formatIsoDate, formatTime, formatTimestamp } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 
 type Format = (atMs: number) => string;
@@ -16,5 +16,5 @@ export function boundTimes({ min, max }: Bounds, format: Format = formatTime): {
   const untilMs = SECOND_MS * Math.ceil(max / SECOND_MS);
   return formatIsoDate(min) === formatIsoDate(untilMs)
     ? { from: format(min), to: formatTime(untilMs) }
-    : { from: formatStamp(min), to: formatStamp(untilMs) };
+    : { from: formatTimestamp(min), to: formatTimestamp(untilMs) };
 }

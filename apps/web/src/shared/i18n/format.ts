@@ -33,7 +33,7 @@ export function formatIsoDate(ms: number): string {
 }
 
 /** Date and time: `2026-11-22 14:02:11`. */
-export function formatStamp(ms: number, precision: Precision = 'seconds'): string {
+export function formatTimestamp(ms: number, precision: Precision = 'seconds'): string {
   return `${formatIsoDate(ms)} ${formatTime(ms, precision)}`;
 }
 
@@ -44,7 +44,9 @@ export function formatInputTime(ms: number): string {
 
 /** Time to the minute, with its date unless that is the date of `nowMs`. */
 export function formatShortStamp(ms: number, nowMs: number = Date.now()): string {
-  return formatIsoDate(ms) === formatIsoDate(nowMs) ? formatTime(ms, 'minutes') : formatStamp(ms, 'minutes');
+  return formatIsoDate(ms) === formatIsoDate(nowMs)
+    ? formatTime(ms, 'minutes')
+    : formatTimestamp(ms, 'minutes');
 }
 
 /** Age in the largest unit that fits: "4 min ago". */

@@ -1,6 +1,6 @@
 import { backupOfMoment, type JobPlan, type JobView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
-import { formatCount, formatStamp } from '../i18n/format.ts';
+import { formatCount, formatTimestamp } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { escapeInvisible } from '../path.ts';
 import { aclText } from '../perms.ts';
@@ -41,8 +41,8 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
           {pastMs === null
             ? t('plan.zxid', { zxid: job.query ?? '' })
             : id !== null
-              ? t('plan.backup', { time: formatStamp(pastMs), id })
-              : t('plan.time', { time: formatStamp(pastMs), zxid: job.query ?? '' })}
+              ? t('plan.backup', { time: formatTimestamp(pastMs), id })
+              : t('plan.time', { time: formatTimestamp(pastMs), zxid: job.query ?? '' })}
         </Fact>
       )}
       {acl === undefined ? null : (
@@ -55,14 +55,16 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
         {counts.length === 0 ? null : `\n${counts.join(tCommon('between.items'))}`}
       </Fact>
       {preview === undefined ? null : (
-        <Fact name={t('plan.preview')}>{t('plan.local', { time: formatStamp(preview.startedAtMs) })}</Fact>
+        <Fact name={t('plan.preview')}>
+          {t('plan.local', { time: formatTimestamp(preview.startedAtMs) })}
+        </Fact>
       )}
       <Fact name={t('plan.who')} isMono>
         {job.who}
       </Fact>
       <Fact name={t('plan.reason')}>{reason === null ? <None /> : escapeInvisible(reason)}</Fact>
       <Fact name={t('plan.ticket')}>{ticket === null ? <None /> : escapeInvisible(ticket)}</Fact>
-      <Fact name={t('plan.expires')}>{t('plan.local', { time: formatStamp(plan.untilMs) })}</Fact>
+      <Fact name={t('plan.expires')}>{t('plan.local', { time: formatTimestamp(plan.untilMs) })}</Fact>
     </dl>
   );
 }

@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { StatView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { currentEnsemble } from '../../../shared/http/address.ts';
-import { formatAge, formatStamp } from '../../../shared/i18n/format.ts';
+import { formatAge, formatTimestamp } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { sourceHas } from '../../../shared/source.ts';
@@ -22,7 +22,7 @@ export function StatTable({ stat }: { readonly stat: StatView }) {
   const isKeeper = useIsKeeper();
   const zxid = (value: string) =>
     isKeeper ? null : tNode('stat.epoch', { epoch: epochOfHex(value), counter: counterOfHex(value) });
-  const time = (ms: number) => (ms === 0 ? null : `${formatStamp(ms)} · ${formatAge(nowMs - ms, t)}`);
+  const time = (ms: number) => (ms === 0 ? null : `${formatTimestamp(ms)} · ${formatAge(nowMs - ms, t)}`);
   const rows: readonly (readonly [field: string, label: string, raw: string | number, words?: ReactNode])[] =
     [
       ['czxid', tNode('stat.czxid'), stat.czxid, zxid(stat.czxid)],

@@ -1,4 +1,4 @@
-import { formatAge, formatBytes, formatCount, formatStamp } from '../../../shared/i18n/format.ts';
+import { formatAge, formatBytes, formatCount, formatTimestamp } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useClockValue } from '../../../shared/stores/clock.ts';
@@ -49,5 +49,5 @@ function Age({ ms = 0 }: { readonly ms: number | undefined }) {
   // A column of running seconds would distract.
   const age = useClockValue((nowMs) => formatAge(nowMs - ms < 60_000 ? 0 : nowMs - ms, t));
   // ZooKeeper's own znodes have no times.
-  return ms <= 0 ? <UnknownValue /> : <span title={formatStamp(ms)}>{age}</span>;
+  return ms <= 0 ? <UnknownValue /> : <span title={formatTimestamp(ms)}>{age}</span>;
 }

@@ -4,7 +4,7 @@ import { ChevronDown, ChevronRight } from 'lucide-react';
 import { dataBeforeQuery } from '../../../../shared/api/history.ts';
 import { bytesOfBase64 } from '../../../../shared/http/bytes.ts';
 import { authorName } from '../../../../shared/i18n/author-name.ts';
-import { formatStamp } from '../../../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../../shared/source.ts';
 import { useSessionId } from '../../../../shared/stores/session-ids.ts';
@@ -55,7 +55,7 @@ export function Version({ isOpen, onToggle, ...props }: VersionProps) {
             {tHistory(mark)}
           </span>
         ))}
-        <span className={css.when}>{formatStamp(atMs)}</span>
+        <span className={css.when}>{formatTimestamp(atMs)}</span>
       </button>
       {isOpen ? (
         <div className={css.versionBody}>

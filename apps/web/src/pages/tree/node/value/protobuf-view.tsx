@@ -1,6 +1,6 @@
 import { type FieldRow, fieldRows, messageTypeAt, type ProtobufField, ROWS_MAX } from '@vivarium/values';
 import { useMemo } from 'react';
-import { formatStamp } from '../../../../shared/i18n/format.ts';
+import { formatTimestamp } from '../../../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../../../shared/path.ts';
 import { type Column, Table } from '../../../../shared/ui/table/table.tsx';
 import node from '../node.module.css';
@@ -76,7 +76,7 @@ function Value({ name, value }: FieldRow) {
     <span className={value?.startsWith('"') ? css.string : css.number}>
       {escapeInvisible(value ?? '')}{' '}
       {isTime ? (
-        <span className={css.aside}>{t('localTime', { time: formatStamp(Number(value)) })}</span>
+        <span className={css.aside}>{t('localTime', { time: formatTimestamp(Number(value)) })}</span>
       ) : null}
     </span>
   );
