@@ -60,14 +60,14 @@ export class ScenarioRun {
     const performer = await this.stage.enter(name, this.signal);
     const leaving = new AbortController();
     let isHeard = true;
-    const tell = (what: FactKind, details?: FactDetails): void => {
+    const emit = (what: FactKind, details?: FactDetails): void => {
       if (isHeard) this.log.add(name, what, details);
     };
-    tell('connected');
-    const part = { name, client: performer.client, stage: this.stage, signal: leaving.signal, tell };
+    emit('connected');
+    const part = { name, client: performer.client, stage: this.stage, signal: leaving.signal, tell: emit };
     const over = actor(part).catch((error) => {
       if (!isHeard) return;
-      if (error instanceof SessionLostError) tell('sessionLost');
+      if (error instanceof SessionLostError) emit('sessionLost');
       this.failing.abort(error);
     });
     const client: RunningClient = {
@@ -80,7 +80,7 @@ export class ScenarioRun {
       },
       die: async () => {
         this.clients.delete(client);
-        tell('died');
+        emit('died');
         isHeard = false;
         await performer.die();
         leaving.abort(new Error('The process is dead.'));

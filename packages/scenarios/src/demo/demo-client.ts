@@ -112,11 +112,11 @@ export class DemoClient {
     const standing = { performer, isHeard: true };
     this.onStage = standing;
     const ending = new AbortController();
-    const tell = (what: FactKind, details?: FactDetails): void => {
+    const emit = (what: FactKind, details?: FactDetails): void => {
       if (standing.isHeard) this.report(what, details);
     };
-    tell('connected');
-    const part = { name: role.id, client: performer.client, stage, signal: ending.signal, tell };
+    emit('connected');
+    const part = { name: role.id, client: performer.client, stage, signal: ending.signal, tell: emit };
     const lifetime = new AbortController();
     const over = this.lifetime(AbortSignal.any([off, lifetime.signal]));
     const acted = role.actor(part);

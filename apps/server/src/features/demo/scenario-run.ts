@@ -19,7 +19,7 @@ export class DemoScenarioRun {
   readonly #over: Promise<void>;
   #state: ScenarioView['state'] = 'running';
   #failure: string | null = null;
-  #telling: ReturnType<typeof setTimeout> | undefined;
+  #publishTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     id: number,
@@ -59,7 +59,7 @@ export class DemoScenarioRun {
   async end(): Promise<void> {
     this.#ending.abort(new Error('The dashboard was closed.'));
     await this.#over;
-    clearTimeout(this.#telling);
+    clearTimeout(this.#publishTimer);
   }
 
   async #perform(): Promise<void> {
@@ -86,8 +86,8 @@ export class DemoScenarioRun {
 
   #publish(): void {
     if (this.#ending.signal.aborted) return;
-    this.#telling ??= setTimeout(() => {
-      this.#telling = undefined;
+    this.#publishTimer ??= setTimeout(() => {
+      this.#publishTimer = undefined;
       this.#onChange(this.view());
     }, NOTIFY_MS);
   }

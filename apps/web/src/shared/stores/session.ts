@@ -44,7 +44,7 @@ export class StreamSession {
   #topics: Topics = {};
   /** Set while the server has not been told what the page shows, with the position at which that began. */
   #untold: { readonly seq: number | undefined } | null = null;
-  #telling: ReturnType<typeof setTimeout> | undefined;
+  #publishTimer: ReturnType<typeof setTimeout> | undefined;
   #reportedAtMs = Number.NEGATIVE_INFINITY;
   /** When the unanswered ping was sent; null if there is none. */
   #pingedAtMs: number | null = null;
@@ -223,9 +223,9 @@ export class StreamSession {
   /** Waits for the last ping's answer, so that messages cannot pile up in a stalled link and arrive all at once. */
   #subscribeSoon = (): void => {
     this.#untold ??= { seq: this.#seq };
-    this.#telling ??= setTimeout(
+    this.#publishTimer ??= setTimeout(
       () => {
-        this.#telling = undefined;
+        this.#publishTimer = undefined;
         if (this.#pingedAtMs === null) this.#sendSubscription();
       },
       Math.max(0, this.#reportedAtMs + CHECK_INTERVAL_MS - performance.now()),
