@@ -115,8 +115,8 @@ async function end(pid: number): Promise<string | null> {
   }
 }
 
-async function endsBy(pid: number, signal: NodeJS.Signals, patienceMs: number): Promise<boolean> {
+async function endsBy(pid: number, signal: NodeJS.Signals, maxWaitMs: number): Promise<boolean> {
   process.kill(pid, signal);
-  for (let waitedMs = 0; waitedMs < patienceMs && !hasEnded(pid); waitedMs += POLL_MS) await delay(POLL_MS);
+  for (let waitedMs = 0; waitedMs < maxWaitMs && !hasEnded(pid); waitedMs += POLL_MS) await delay(POLL_MS);
   return hasEnded(pid);
 }

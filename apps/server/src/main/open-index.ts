@@ -30,7 +30,7 @@ export function openIndex({ stack, hub, source, masks, audit, wallMs }: Ensemble
     zxid: () => (replica() === null ? zxidOf(writer) : null),
     readsFromMemory: () => replica() !== null,
     readsInBackground: source.readsInBackground ?? true,
-    patienceMs: MAX_WAIT_MS,
+    maxWaitMs: MAX_WAIT_MS,
     wallMs,
   });
   const noteWatch = (): void => {

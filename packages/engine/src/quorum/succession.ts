@@ -6,7 +6,7 @@ import type { QuorumTimes } from './zab/role-ports.ts';
 /** Tracks a planned leader change: who leads next, and whether clients stay connected in the meantime. */
 export class Succession {
   private readonly owner: Pick<PeerOwner, 'awaitLeader' | 'stopServing'>;
-  private readonly patienceMs: number;
+  private readonly maxWaitMs: number;
   /** The successor that the previous leader designated. This member accepts it as leader without an election. */
   private appointed: number | null = null;
   /** The member that the next election should choose if possible. */
@@ -18,7 +18,7 @@ export class Succession {
 
   constructor(owner: Succession['owner'], { syncLimitTicks, tickTimeMs }: QuorumTimes) {
     this.owner = owner;
-    this.patienceMs = syncLimitTicks * tickTimeMs;
+    this.maxWaitMs = syncLimitTicks * tickTimeMs;
   }
 
   /**
@@ -68,7 +68,7 @@ export class Succession {
     const { reason: succession } = this;
     this.reason = null;
     if (wasServing && succession !== null) {
-      this.untilMs = step.at.monotonicMs + this.patienceMs;
+      this.untilMs = step.at.monotonicMs + this.maxWaitMs;
       this.owner.awaitLeader(succession, step);
     } else if (wasServing || this.untilMs !== null) this.dismiss(reason, step);
   }

@@ -84,7 +84,7 @@ export class CheckRunner {
   readonly #tracks: readonly Track[];
   readonly #waitMaxMs: number;
   #startedMs: number | null = null;
-  #patienceMs = AWAITED.untilMs;
+  #maxWaitMs = AWAITED.untilMs;
 
   /** @param waitMaxMs longest time for which a problem must last; finite in a check-up */
   constructor(settings: readonly RuleSetting[], waitMaxMs = Number.POSITIVE_INFINITY) {
@@ -103,15 +103,15 @@ export class CheckRunner {
     const watchedMs = nowMs - this.#startedMs;
     const waitMs = (ms: number): number => Math.min(ms, this.#waitMaxMs);
     const gapsOf = (collector: Collector<unknown>): readonly MissingData[] => latest(collector).gaps ?? [];
-    const isPatient =
+    const isInGracePeriod =
       Number.isFinite(this.#waitMaxMs) &&
       this.#waitMaxMs >= AWAITED.fromWaitMaxMs &&
-      watchedMs < this.#patienceMs;
+      watchedMs < this.#maxWaitMs;
     return this.#tracks.map((track): RuleResult => {
       const context = { nowMs, limit: track.setting.limit ?? 0, watchedMs, waitMs, gapsOf };
       try {
         const result = this.#evaluate(track, latest, context, muteOf);
-        if (isPatient) return { ...result, gaps: result.gaps.map(awaited) };
+        if (isInGracePeriod) return { ...result, gaps: result.gaps.map(awaited) };
         // A check-up gives only one verdict, and a wait for the leader may be an outage.
         return Number.isFinite(this.#waitMaxMs) || track.setting.rule.isOutage
           ? result
@@ -132,7 +132,7 @@ export class CheckRunner {
 
   /** From now on, a rate or a slow answer that has not come leaves its rule unchecked, and withholds no verdict. */
   endPatience(): void {
-    this.#patienceMs = Number.NEGATIVE_INFINITY;
+    this.#maxWaitMs = Number.NEGATIVE_INFINITY;
   }
 
   /** Drops the failures that may name znode data, because the masks have changed. */

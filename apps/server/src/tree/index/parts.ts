@@ -95,8 +95,8 @@ export class Parts {
     return { staleSinceMs, hasMissed };
   }
 
-  /** Starts reading the parts that are due, and waits for them until `patience` ends. @throws errors of their reads */
-  async refresh(fromMs: number, patience: () => Promise<void>): Promise<void> {
+  /** Starts reading the parts that are due, and waits for them until `deadline` ends. @throws errors of their reads */
+  async refresh(fromMs: number, deadline: () => Promise<void>): Promise<void> {
     const nowMs = this.#store.wallMs();
     // A sweep that is under way keeps its terms, because it can outlast the refresh that demanded it.
     this.#fromMs = this.isSweeping ? Math.max(fromMs, Math.min(this.#fromMs, nowMs)) : fromMs;
@@ -106,11 +106,11 @@ export class Parts {
       if (part.dueMs === Number.NEGATIVE_INFINITY) this.#schedule(part, this.#changed);
       else if (part.dueMs <= nowMs || part.needsSweep(this.#fromMs)) this.#schedule(part, this.#swept);
     }
-    await this.#wait(patience);
+    await this.#wait(deadline);
   }
 
-  /** Returns the result for each path; null for those that are not read when `patience` ends. @throws as `refresh` */
-  async results<T>(source: PartSource<T>, paths: readonly string[], patience: () => Promise<void>) {
+  /** Returns the result for each path; null for those that are not read when `deadline` ends. @throws as `refresh` */
+  async results<T>(source: PartSource<T>, paths: readonly string[], deadline: () => Promise<void>) {
     const known = this.#bySource.get(source) ?? new Map<string, SubView>();
     this.#bySource.set(source, known);
     const parts = paths.map((path) => {
@@ -121,7 +121,7 @@ export class Parts {
       if (part.result === null) this.#schedule(part, this.#swept);
       return part;
     });
-    if (parts.some(({ result }) => result === null)) await this.#wait(patience);
+    if (parts.some(({ result }) => result === null)) await this.#wait(deadline);
     return parts.map((part) => {
       this.#unused.delete(part);
       return part.result === null ? null : (part.result.value as T);
@@ -168,9 +168,9 @@ export class Parts {
     return isConfirmed;
   }
 
-  async #wait(patience: () => Promise<void>): Promise<void> {
+  async #wait(deadline: () => Promise<void>): Promise<void> {
     const workers = [...this.#changed.workers, ...this.#swept.workers];
-    if (workers.length > 0) await Promise.race([Promise.all(workers), patience()]);
+    if (workers.length > 0) await Promise.race([Promise.all(workers), deadline()]);
     const failure = this.#failure;
     this.#failure = undefined;
     if (failure !== undefined) throw failure;

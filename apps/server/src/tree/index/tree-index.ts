@@ -12,7 +12,7 @@ export interface TreeIndexDeps extends EntryStoreDeps {
   /** If false, only reads for which a user waits are sent. Default: true. */
   readonly readsInBackground?: boolean;
   /** See `ViewDeps.patienceMs`. */
-  readonly patienceMs?: number;
+  readonly maxWaitMs?: number;
 }
 
 /** A group of znodes that takes its turn in the spot checks. */
@@ -60,7 +60,7 @@ export class TreeIndex {
   ): IndexView<T> {
     const view: IndexView<T> = new IndexView(compute, {
       store: this.#store,
-      patienceMs: this.#deps.patienceMs,
+      maxWaitMs: this.#deps.maxWaitMs,
       admits: (demand) => this.#admits(demand),
       onClose: () => {
         this.#views.delete(view);

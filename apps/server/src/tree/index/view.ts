@@ -34,7 +34,7 @@ export interface Demand {
 export interface ViewDeps {
   readonly store: EntryStore;
   /** A refresh waits this long for parts, so that the first rows need not wait for the last, ms. Default: no limit. */
-  readonly patienceMs: number | undefined;
+  readonly maxWaitMs: number | undefined;
   /** Is called before each read, and may forbid it. */
   readonly admits: (demand: Demand) => boolean;
   readonly onClose: () => void;
@@ -185,8 +185,8 @@ export class IndexView<T> {
   }
 
   async #update(own: Computation<T>, parts: Parts, nowMs: number, partsFromMs: number): Promise<void> {
-    const { patienceMs } = this.#deps;
-    const timeout = lazyTimeout(patienceMs && patienceMs * (parts.isSweeping ? SWEEP_TIMEOUT_FACTOR : 1));
+    const { maxWaitMs } = this.#deps;
+    const timeout = lazyTimeout(maxWaitMs && maxWaitMs * (parts.isSweeping ? SWEEP_TIMEOUT_FACTOR : 1));
     const isDue = own.dueMs <= nowMs || own.needsSweep(this.#terms.fromMs);
     if (isDue) this.#refreshedAtMs = nowMs;
     const holds = !isDue || (await own.verify(this.#terms));

@@ -27,7 +27,7 @@ interface BenchOptions {
   /** Length of a run of `doctor`, s. Without it, nobody has a page open. */
   readonly doctorS?: number;
   /** Set it to let an update end while reads are held. */
-  readonly patienceMs?: number;
+  readonly maxWaitMs?: number;
   readonly readsInBackground?: boolean;
   readonly memoryBytesMax?: number;
   /** Adds the rule `unread-tree`, whose walk reads the whole tree. */

@@ -127,7 +127,7 @@ describe('a large application', () => {
       .toEqual([true]);
 
   it('says so while it is unread, and while it catches up after a lost connection', async () => {
-    const bench = new ApplicationBench(new Kafka(3).tree, { patienceMs: 1 });
+    const bench = new ApplicationBench(new Kafka(3).tree, { maxWaitMs: 1 });
     const unread = async () => {
       await bench.run(1);
       return bench.registry.states.map((state) => detailsOf(state).unread?.en ?? 'nothing').join();
@@ -162,7 +162,7 @@ describe('a large application', () => {
   ])(
     'stays $verdict while it catches up for 25 s (recursive watch: $isFollowed)',
     async ({ isFollowed, verdict, denied }) => {
-      const bench = new ApplicationBench(new Kafka(3).tree, { patienceMs: 1, isFollowed });
+      const bench = new ApplicationBench(new Kafka(3).tree, { maxWaitMs: 1, isFollowed });
       for (const path of denied) bench.denied.add(path);
       await readWholly(bench);
       await bench.run(18);
