@@ -51,9 +51,9 @@ export class ShellSessions {
       plan === null || plan.right === 'view'
         ? await shell.run(line, plan)
         : await runWriting(this.#options, shell, { line, plan, author, consent });
-    const hidesHashes =
+    const masksHashes =
       plan?.command === 'getAcl' && !maySeeHashes(this.#options.may, author, plan.words[1] ?? '/');
-    const lines = hidesHashes ? answer.lines.map(withoutHashes) : answer.lines;
+    const lines = masksHashes ? answer.lines.map(withoutHashes) : answer.lines;
     return { session: id, ...answer, lines: this.#shown(lines, author) };
   }
 
