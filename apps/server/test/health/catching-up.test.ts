@@ -3,7 +3,7 @@ import { CheckRunner, type FactLookup } from '../../src/health/engine/checks.ts'
 import type { Collector, CollectorDeps, MissingData, Reading } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
-import { isOutOfSight } from '../../src/health/engine/out-of-sight.ts';
+import { isUnobservable } from '../../src/health/engine/is-unobservable.ts';
 import { defineRule } from '../../src/health/engine/rule.ts';
 import { noLeader } from '../../src/health/rules/members/no-leader.ts';
 import { outstanding } from '../../src/health/rules/members/outstanding.ts';
@@ -63,9 +63,9 @@ it('withholds the verdict when an answer of the index is overdue, or a read does
 
 it('recognises a known gap by its code and members, whatever its text says', () => {
   const of = (...members: string[]): MissingData[] => [{ ...gapAt(members.length), members }];
-  expect(isOutOfSight(null, [gapAt(2)], [gapAt(1)])).toBe(false);
-  expect(isOutOfSight('a', of('a'), of('a', 'b'))).toBe(false);
-  expect(isOutOfSight('a', of('a', 'b'), of('b'))).toBe(true);
+  expect(isUnobservable(null, [gapAt(2)], [gapAt(1)])).toBe(false);
+  expect(isUnobservable('a', of('a'), of('a', 'b'))).toBe(false);
+  expect(isUnobservable('a', of('a', 'b'), of('b'))).toBe(true);
 });
 
 it('stays healthy during a spike of requests, until it has lasted', () => {

@@ -9,8 +9,8 @@ import {
 import { HOUR_MS } from '@vivarium/timeline';
 import { LifeCycle } from '../../base/life-cycle.ts';
 import { type HealthCheck, type RuleResult, sendsAlerts } from '../engine/checks.ts';
+import { isUnobservable } from '../engine/is-unobservable.ts';
 import { isWorse, worstFirst } from '../engine/levels.ts';
-import { isOutOfSight } from '../engine/out-of-sight.ts';
 import { alertOf } from '../rule-settings.ts';
 import { hasOwnText } from './alert-text.ts';
 import { localize } from './localize.ts';
@@ -189,7 +189,7 @@ export class Notifier {
     const isUnknown = ({ rule, about, result: then }: Alert): boolean => {
       const { checks = [], gaps = [] } = this.#results.get(rule) ?? {};
       return (
-        checks.find((each) => each.about === about)?.isUnconfirmed ?? isOutOfSight(about, gaps, then?.gaps)
+        checks.find((each) => each.about === about)?.isUnconfirmed ?? isUnobservable(about, gaps, then?.gaps)
       );
     };
     const ends = this.#cycle

@@ -6,8 +6,8 @@ import { serverLogs } from '../facts/server-logs.ts';
 import { hasZooCfg, status } from '../facts/status.ts';
 import type { Collector, MissingData, Reading } from './collector.ts';
 import { inPodLog } from './diagnostic-command.ts';
+import { isUnobservable } from './is-unobservable.ts';
 import { localizeCommon } from './localize.ts';
-import { isOutOfSight } from './out-of-sight.ts';
 import type { FindingDraft, Rule, RuleContext, RuleOutcome, UnitCheck } from './rule.ts';
 
 /** A rule that runs with a new gap may have it for good, so the gap keeps a failure only for this long, ms. */
@@ -155,7 +155,7 @@ export class CheckRunner {
     const broken = all.map((each) => cycle.broken(each.key, each, context.nowMs));
     if (cycle.courses.size + ended.size === 0) return { ...setting, ...rest, checks: [], ended: [], gaps };
     const isHidden = ({ value, phase, lastSeenMs }: ProblemState<UnitCheck>): boolean =>
-      context.nowMs - lastSeenMs < HIDDEN_MAX_MS[phase] && isOutOfSight(value.about, gaps, value.gaps);
+      context.nowMs - lastSeenMs < HIDDEN_MAX_MS[phase] && isUnobservable(value.about, gaps, value.gaps);
     cycle.settle(context.nowMs, (each) => lacksWitness(each, latest) || (isUnknown ?? isHidden)(each));
     const unknown = [...cycle.courses.values()].filter(({ reading }) => reading === 'unknown');
     const shown = [...broken, ...unknown].filter((each) => isFiring(each) || !setting.rule.isOrdinaryAtFirst);

@@ -4,7 +4,7 @@ import type { MissingData } from './collector.ts';
  * Whether a problem that a rule does not find any more may only be out of its sight. The gaps that the rule already had
  * when it last found the problem cannot be the reason, so they are passed as `knownGaps` and ignored.
  */
-export function isOutOfSight(
+export function isUnobservable(
   about: string | null,
   missingData: readonly MissingData[],
   knownGaps: readonly MissingData[] = [],
