@@ -36,9 +36,9 @@ async function aliasOf(client: ZooKeeper): Promise<string | undefined> {
 describe('a recursive watch that only wchc reports', () => {
   it('makes its session a possible watcher of each descendant, and of no other znode', async () => {
     const alias = await aliasOf(watcher);
-    expect(await sessionsOf('/shop/host')).toMatchObject({ notifiedOfData: [], possiblyWatchedBy: [alias] });
-    expect(await sessionsOf('/shop')).toMatchObject({ notifiedOfData: [alias], possiblyWatchedBy: [] });
-    expect(await sessionsOf('/shopping')).toMatchObject({ notifiedOfData: [], possiblyWatchedBy: [] });
+    expect(await sessionsOf('/shop/host')).toMatchObject({ toldOfData: [], possiblyWatchedBy: [alias] });
+    expect(await sessionsOf('/shop')).toMatchObject({ toldOfData: [alias], possiblyWatchedBy: [] });
+    expect(await sessionsOf('/shopping')).toMatchObject({ toldOfData: [], possiblyWatchedBy: [] });
   });
 
   it('is counted by the preview of a delete below it', async () => {

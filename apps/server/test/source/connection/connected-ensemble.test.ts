@@ -30,7 +30,7 @@ it('keeps the proxy and the AdminServer port of a YAML file beside a JAAS file',
   const file = saved('a.yaml', 'name: a\nconnect: zk\nproxy: socks5://jump:1081\nwatch: { adminPort: 9990 }');
   const found = await connectedEnsemble({ connectConfig: { file, ensemble: null }, clientFiles: [jaas] });
   const route = { proxy: { host: 'jump', port: 1081 } };
-  expect(found).toMatchObject({ adminPort: 9990, clients: { route, login: { sasl } } });
+  expect(found).toMatchObject({ watch: { adminPort: 9990 }, clients: { route, login: { sasl } } });
 });
 
 it('refuses a file without servers, and a password in the address of the proxy', async () => {

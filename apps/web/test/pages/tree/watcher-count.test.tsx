@@ -10,7 +10,7 @@ afterEach(cleanup);
 
 const spot = (member: number, code: string, line: string | null = null): BlindSpot =>
   ({ member, word: 'wchc', cause: code, reason: { code }, line }) as BlindSpot;
-const LISTED = { watchedBy: [], notifiedOfData: [], possiblyWatchedBy: [] };
+const LISTED = { watchedBy: [], toldOfData: [], possiblyWatchedBy: [] };
 
 it.each<[string, Partial<ZnodeSessions>, string]>([
   ['no listed watch', { ...LISTED, blind: [spot(1, 'watchesIncomplete')] }, ''],
