@@ -131,7 +131,7 @@ export class CheckRunner {
   }
 
   /** From now on, a rate or a slow answer that has not come leaves its rule unchecked, and withholds no verdict. */
-  endPatience(): void {
+  endGracePeriod(): void {
     this.#maxWaitMs = Number.NEGATIVE_INFINITY;
   }
 

@@ -95,7 +95,7 @@ export class HealthEngine {
 
   /** Evaluates for the verdict of a check-up, which can wait no longer for rates and slow answers. */
   conclude(): HealthView {
-    this.#checks.endPatience();
+    this.#checks.endGracePeriod();
     return this.evaluate();
   }
 

@@ -11,7 +11,7 @@ const KINDS = ['own', 'parts'] as const;
 export interface TreeIndexDeps extends EntryStoreDeps {
   /** If false, only reads for which a user waits are sent. Default: true. */
   readonly readsInBackground?: boolean;
-  /** See `ViewDeps.patienceMs`. */
+  /** See `ViewDeps.maxWaitMs`. */
   readonly maxWaitMs?: number;
 }
 

@@ -276,6 +276,6 @@ it('stops waiting for a slow AdminServer when a check-up must give its verdict',
   const latest = () => ({ gaps: [{ code: 'slowAdmin', reason: { en: '', zh: '' } }] });
   const isPending = (nowMs: number) => checks.step(latest, nowMs)[0]?.gaps.some((gap) => gap.isPending);
   expect(isPending(0)).toBe(true);
-  checks.endPatience();
+  checks.endGracePeriod();
   expect(isPending(40_000)).toBe(false);
 });
