@@ -104,7 +104,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
         <p className="soft">{tJob('copy.keepsFolders', places)}</p>
       ) : null}
       {isPath || typed === '' ? null : <p role="status">{t('copy.badName')}</p>}
-      <UnsavedNote paths={unsaved} onClose={onClose} />
+      {unsaved.length > 0 && <UnsavedNote paths={unsaved} onClose={onClose} />}
       <ImpactNote check={impact} />
     </>
   );
