@@ -188,6 +188,8 @@ export const undoView = Type.Object(
     isFinal: Type.Optional(Type.Boolean()),
     /** Up to ten parents that do not exist. With `lost`, the undo creates them; otherwise their children cannot return. */
     missingParents: Type.Optional(Type.Array(znodePath)),
+    /** Whether all writes share one transaction, as in the undo of a save. */
+    isAtomic: Type.Optional(Type.Boolean()),
     /** Up to ten parents that have been removed since the write. The undo creates them as they were. */
     restoredParents: Type.Optional(Type.Array(znodePath)),
     steps: Type.Array(

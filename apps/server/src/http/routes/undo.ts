@@ -48,6 +48,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
         id,
         writes: steps.length,
         steps: shown,
+        ...(steps.some((step) => step.op === 'setData' && step.isAtomic) && { isAtomic: true }),
         ...(lost === 0 ? {} : { lost }),
         ...(await undoLimits(steps, deps.reader, (path) => deps.may(principal, 'edit', path))),
       };

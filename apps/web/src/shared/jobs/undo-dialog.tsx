@@ -80,7 +80,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
               </span>
             </p>
           )}
-          <p>{t('writes', { n: data.writes })}</p>
+          <p>{t(data.isAtomic ? 'transaction' : 'writes', { n: data.writes })}</p>
           <Table
             label={t('steps')}
             testId="undo-steps"

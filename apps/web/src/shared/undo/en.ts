@@ -6,6 +6,8 @@ export const en = {
   title: 'Undo this change?',
   writes: ({ n }) =>
     `The undo makes ${plural(n, 'write', 'writes')}. It skips znodes that have changed since.`,
+  transaction: ({ n }) =>
+    `The undo makes ${plural(n, 'write', 'writes')} in one transaction. If any of these znodes has changed since, nothing is undone.`,
   more: ({ n }) => `Only the first ${formatInteger(n)} are listed.`,
   steps: 'Writes of the undo',
   op: 'Write',

@@ -79,6 +79,11 @@ describe('the dialog of an undo', () => {
     expect(bench.posts).toEqual([['/undo', { id: 'u1', guard: { reviewed: true, confirm: '/app' } }]]);
   });
 
+  it('says that the undo of a save is all or nothing', async () => {
+    await open(benchOf({ writes: 2, isAtomic: true }));
+    expect(document.body.textContent).toMatch(/2 writes in one transaction.*nothing is undone/);
+  });
+
   it('shows the way back to the old ACL', async () => {
     const bench = benchOf({});
     const aclOf = (id: string) => [{ scheme: 'ip', id, perms: 1 }];
