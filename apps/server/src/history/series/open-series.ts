@@ -1,11 +1,11 @@
 import type { GrowthView, SeriesPage } from '@vivarium/contract';
 import { systemClock } from '@vivarium/observe';
 import { givenName } from '../../source/ensemble/members/pod-names.ts';
-import { type BesideDeps, BesideFacts } from './beside-facts.ts';
 import type { MemberSample } from './member-sample.ts';
 import { dropUnused, type QueryRange, Recorder } from './recorder.ts';
 import { type SampleClock, Sampler } from './sampler.ts';
 import { SubtreeGrowth } from './subtree-growth.ts';
+import { SupplementalMetrics, type SupplementalMetricsDeps } from './supplemental-metrics.ts';
 
 /** The metrics of all members over time. */
 export interface Series {
@@ -18,7 +18,7 @@ export interface Series {
   close(): Promise<void>;
 }
 
-export interface SeriesDeps extends BesideDeps {
+export interface SeriesDeps extends SupplementalMetricsDeps {
   /** Folder for the metrics. */
   readonly dir: string;
   readonly wallMs: () => number;
@@ -30,7 +30,7 @@ export async function openSeries(
   clock: SampleClock = systemClock,
 ): Promise<Series> {
   const listeners = new Set<(sample: MemberSample) => void>();
-  const beside = new BesideFacts(deps, () => clock.nowMs());
+  const beside = new SupplementalMetrics(deps, () => clock.nowMs());
   const {
     status: { viewModel },
     transactions,

@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
-import { type BesideDeps, BesideFacts } from '../../../src/history/series/beside-facts.ts';
+import {
+  SupplementalMetrics,
+  type SupplementalMetricsDeps,
+} from '../../../src/history/series/supplemental-metrics.ts';
 
 /**
- * Creates `BesideFacts` for a fake ensemble with four connections, two of them from the same host. If `isTapped` is
+ * Creates `SupplementalMetrics` for a fake ensemble with four connections, two of them from the same host. If `isTapped` is
  * true, the dashboard also has a local copy of the tree.
  */
 function factsOf(thread: 'running' | null, isTapped: boolean) {
@@ -26,8 +29,8 @@ function factsOf(thread: 'running' | null, isTapped: boolean) {
         };
       },
     },
-  } as unknown as BesideDeps;
-  const facts = new BesideFacts(deps, () => nowMs);
+  } as unknown as SupplementalMetricsDeps;
+  const facts = new SupplementalMetrics(deps, () => nowMs);
   return {
     /** Advances the clock by `afterMs`, waits for the background reads, and returns the member's metrics. */
     async of(member: number, leads: boolean, afterMs = 0) {

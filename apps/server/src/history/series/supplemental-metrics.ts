@@ -12,7 +12,7 @@ const LARGEST_TTL_MS = 60_000;
 /** Maximum fraction of time spent searching for the largest znode. A slow search is repeated less often. */
 const LARGEST_COST = 0.001;
 
-export interface BesideDeps {
+export interface SupplementalMetricsDeps {
   readonly status: Status;
   readonly transactions: Transactions;
   readonly sessions: SessionRegistry;
@@ -24,12 +24,12 @@ export interface BesideDeps {
  * of the busiest client host. Only members that run in this process are asked for their connections, because external
  * members write a log line for each four-letter command.
  */
-export class BesideFacts {
+export class SupplementalMetrics {
   readonly #transactions: Transactions;
   readonly #hosts: ExpiringCache<ReadonlyMap<number, SampleValues>>;
   readonly #largest: ExpiringCache<number>;
 
-  constructor({ status, transactions, sessions, largest }: BesideDeps, nowMs: () => number) {
+  constructor({ status, transactions, sessions, largest }: SupplementalMetricsDeps, nowMs: () => number) {
     this.#transactions = transactions;
     // Both `read` functions below throw if the value is unknown, so that nothing is cached and the next sample retries.
     this.#hosts = new ExpiringCache({
