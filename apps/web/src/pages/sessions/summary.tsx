@@ -1,7 +1,7 @@
 import { type ConnectionLimit, hostOf, type SessionPage, type SessionView } from '@vivarium/contract';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
-import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
+import { answersCss, RankingList } from '../../shared/ui/ranking-list.tsx';
 import { clientName, shownId } from './client-name.ts';
 import { type SessionTranslate, useSessionTexts } from './en.ts';
 import { EndedPane } from './ended-pane.tsx';
@@ -39,7 +39,7 @@ export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
   return (
     <div className={`${answersCss} ${css.summary}`} data-testid="answers">
       {needsMembers ? <MemberConnections /> : null}
-      <AnswerList
+      <RankingList
         title={t('most.title')}
         rows={holders.map((session) => ({
           name: shownId(session),
@@ -50,7 +50,7 @@ export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
           figure: formatCount(session.ephemeralCount ?? 0),
         }))}
       />
-      <AnswerList
+      <RankingList
         title={t('hosts.title')}
         caption={limitText(limits, t) ?? t('hosts.caption', { n: connections })}
         rows={hosts.map((each) => ({

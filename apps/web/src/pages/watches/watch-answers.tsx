@@ -5,7 +5,7 @@ import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import type { NamedCount } from '../../shared/top-by-count.ts';
-import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
+import { answersCss, RankingList } from '../../shared/ui/ranking-list.tsx';
 import { useWatchTexts } from './en.ts';
 import { mostWatched, mostWatching } from './most.ts';
 
@@ -25,7 +25,7 @@ export function WatchAnswers({ list }: { readonly list: WatchList }) {
     }));
   return (
     <div className={answersCss} data-testid="watch-answers">
-      <AnswerList
+      <RankingList
         title={t('most.sessions')}
         caption={t('most.sessions.caption')}
         none={t('none')}
@@ -33,7 +33,7 @@ export function WatchAnswers({ list }: { readonly list: WatchList }) {
           void navigate({ to: '/c/$conn/sessions', params: { conn: currentEnsemble }, search: { id } });
         })}
       />
-      <AnswerList
+      <RankingList
         title={t('most.paths')}
         caption={t('most.paths.caption')}
         none={t('none')}

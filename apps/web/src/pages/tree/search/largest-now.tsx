@@ -4,7 +4,7 @@ import { largestNodesQuery } from '../../../shared/api/tree.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { formatBytes, formatCount } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { AnswerList } from '../../../shared/ui/answer-list.tsx';
+import { RankingList } from '../../../shared/ui/ranking-list.tsx';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
 
@@ -20,7 +20,7 @@ export function LargestNow() {
     void navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path } });
   return (
     <div className={css.largest} data-testid="largest-now">
-      <AnswerList
+      <RankingList
         title={t('node')}
         none={t('none')}
         rows={nodes.map(({ path, bytes }) => ({
@@ -30,7 +30,7 @@ export function LargestNow() {
           figure: formatBytes(bytes, tCommon),
         }))}
       />
-      <AnswerList
+      <RankingList
         title={t('subtree')}
         none={t('none')}
         rows={subtrees.map(({ path, nodes: count }) => ({

@@ -1,15 +1,15 @@
 import type { ReactNode } from 'react';
 import { escapeInvisible } from '../path.ts';
-import css from './answer-list.module.css';
 import { ZnodeName } from './name.tsx';
 import { Pane } from './pane.tsx';
+import css from './ranking-list.module.css';
 import { useTableTexts } from './table/en.ts';
 import { Table } from './table/table.tsx';
 
 /** CSS class of the summary column that a list page shows while no row is selected. */
 export const answersCss = css.answers;
 
-export interface AnswerItem {
+export interface RankingItem {
   /** A path, an id or another name that no other row has. */
   readonly name: string;
   /** The session's role in its application, such as Kafka's "broker 3". Shown instead of `name`. */
@@ -24,16 +24,16 @@ export interface AnswerItem {
   readonly onPick: () => void;
 }
 
-export interface AnswerListProps {
+export interface RankingListProps {
   readonly title: string;
   readonly caption?: string | null;
   /** Shown if there are no rows. Without it, an empty ranking is left out. */
   readonly none?: string;
-  readonly rows: readonly AnswerItem[];
+  readonly rows: readonly RankingItem[];
 }
 
 /** A short ranking, such as the sessions with the most ephemeral znodes. */
-export function AnswerList({ title, caption, none, rows }: AnswerListProps) {
+export function RankingList({ title, caption, none, rows }: RankingListProps) {
   const t = useTableTexts();
   if (rows.length === 0 && none === undefined) return null;
   return (
@@ -73,7 +73,7 @@ export function AnswerList({ title, caption, none, rows }: AnswerListProps) {
 }
 
 /** Shows a row's name. If the name is a long path, the parent path is truncated so that the last segment is visible. */
-function Label({ name, role, problem, aside }: AnswerItem) {
+function Label({ name, role, problem, aside }: RankingItem) {
   const slash = Math.max(0, name.lastIndexOf('/'));
   return (
     <span className={css.name}>
