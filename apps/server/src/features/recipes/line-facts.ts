@@ -10,7 +10,7 @@ import { hex64, joinPath } from '@vivarium/jute';
 import { isSession } from '../../tree/node-kind.ts';
 import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
-import type { EndOf } from './reign-end.ts';
+import type { LeadershipEndLookup } from './reign-end.ts';
 
 /** A participant in a lock or an election, as parsed from its znode name. It may be a holder or still waiting. */
 export interface InLine extends LineName {
@@ -78,7 +78,11 @@ export function lockFacts(read: LineRead, memory: RecipeMemory): LockFacts {
   };
 }
 
-export function electionFacts(read: LineRead, memory: RecipeMemory, endOf: EndOf): ElectionFacts {
+export function electionFacts(
+  read: LineRead,
+  memory: RecipeMemory,
+  endOf: LeadershipEndLookup,
+): ElectionFacts {
   const [leader = null, ...candidates] = participants(read, Math.min(1, read.line.length), memory);
   const reign =
     leader === null

@@ -6,7 +6,7 @@ import {
   RECIPE_HISTORY_MAX,
   type RecipeReign,
 } from '@vivarium/contract';
-import type { EndOf } from './reign-end.ts';
+import type { LeadershipEndLookup } from './reign-end.ts';
 
 interface HoldRecord {
   readonly sinceMs: number;
@@ -57,7 +57,7 @@ export class RecipeMemory {
   reign(
     leader: Omit<RecipeReign, 'toMs' | 'end'> | null,
     nowMs: number,
-    endOf: EndOf = () => null,
+    endOf: LeadershipEndLookup = () => null,
   ): RecipeReign[] {
     const last = this.reigns.at(-1);
     if (last !== undefined && last.toMs === null && last.token !== leader?.token) {
@@ -70,7 +70,7 @@ export class RecipeMemory {
     return [...this.reigns];
   }
 
-  #explain(nowMs: number, endOf: EndOf): void {
+  #explain(nowMs: number, endOf: LeadershipEndLookup): void {
     for (const [index, reign] of this.reigns.entries()) {
       if (reign.toMs === null || reign.end !== null || nowMs - reign.toMs > END_WITHIN_MS) continue;
       this.reigns[index] = { ...reign, end: endOf(reign) };

@@ -9,7 +9,7 @@ import { type AliasOf, electionFacts, inLine, lockFacts } from './line-facts.ts'
 import { configurationFacts, groupFacts, type MemberClaims, queueFacts } from './member-facts.ts';
 import type { NodeFacts } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
-import type { EndOf } from './reign-end.ts';
+import type { LeadershipEndLookup } from './reign-end.ts';
 
 const READS_IN_FLIGHT = 32;
 /** Number of children that are sampled to recognize which recipe a znode belongs to. */
@@ -28,7 +28,7 @@ interface NodeWithChildren {
 export interface RecipeReaderDeps {
   readonly aliasOf: AliasOf;
   readonly wallMs: () => number;
-  readonly endOf: EndOf;
+  readonly endOf: LeadershipEndLookup;
 }
 
 /** Returns a znode's children and the recipe recognized there; null if the znode does not exist. */

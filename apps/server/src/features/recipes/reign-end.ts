@@ -3,7 +3,9 @@ import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 
 /** Returns how the leader of an election lost its znode; null if that is unknown. */
-export type EndOf = (reigned: Pick<RecipeReign, 'path' | 'session' | 'token'>) => RecipeReign['end'];
+export type LeadershipEndLookup = (
+  reigned: Pick<RecipeReign, 'path' | 'session' | 'token'>,
+) => RecipeReign['end'];
 
 /** Returns why the session with this alias lost its znode in a group at `atMs`, as far as that is known. */
 export type DepartureOf = (
@@ -20,8 +22,8 @@ export function explainLosses(
   ends: SessionEnds,
   aliases: Pick<SessionAliases, 'idOf'>,
   latest: () => readonly TxnView[],
-): { readonly endOf: EndOf; readonly departureOf: DepartureOf } {
-  const endOf: EndOf = ({ path, session, token }) => {
+): { readonly endOf: LeadershipEndLookup; readonly departureOf: DepartureOf } {
+  const endOf: LeadershipEndLookup = ({ path, session, token }) => {
     const id = session === null ? null : aliases.idOf(session);
     const how = id === null ? null : ends.endOf(id);
     const ended = how === null ? null : { how, by: null };
