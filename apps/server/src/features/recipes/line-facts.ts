@@ -49,7 +49,7 @@ export function waitsFor(line: readonly InLine[], index: number): InLine | null 
 }
 
 /** Returns the alias of a session, which the page shows instead of the secret session id. */
-export type AliasOf = (owner: bigint) => string;
+export type SessionAliasLookup = (owner: bigint) => string;
 
 interface LineRead {
   readonly path: string;
@@ -57,7 +57,7 @@ interface LineRead {
   /** Znodes of the participants, by name. Includes only the first participants, as many as the page shows. */
   readonly nodes: ReadonlyMap<string, NodeFacts>;
   readonly nowMs: number;
-  readonly aliasOf: AliasOf;
+  readonly aliasOf: SessionAliasLookup;
 }
 
 export function lockFacts(read: LineRead, memory: RecipeMemory): LockFacts {

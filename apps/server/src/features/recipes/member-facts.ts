@@ -7,7 +7,7 @@ import {
 } from '@vivarium/contract';
 import { hex64, type Stat } from '@vivarium/jute';
 import { isSession } from '../../tree/node-kind.ts';
-import type { AliasOf } from './line-facts.ts';
+import type { SessionAliasLookup } from './line-facts.ts';
 import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 
@@ -31,7 +31,7 @@ export function queueFacts(
   },
   memory: RecipeMemory,
   nowMs: number,
-  aliasOf: AliasOf,
+  aliasOf: SessionAliasLookup,
 ): QueueFacts {
   const items = inLine(names.map((name) => ({ name })));
   // ClickHouse Keeper also raises `cversion` when an item is written, which would look like items that come and go.
@@ -70,7 +70,7 @@ export function groupFacts(
   nodes: ReadonlyMap<string, NodeFacts>,
   memory: RecipeMemory,
   nowMs: number,
-  aliasOf: AliasOf,
+  aliasOf: SessionAliasLookup,
 ): GroupFacts {
   const live = children.filter((name) => {
     const owner = nodes.get(name)?.stat.ephemeralOwner;

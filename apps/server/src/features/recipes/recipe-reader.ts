@@ -5,7 +5,7 @@ import { joinPath, nameOf, type Stat } from '@vivarium/jute';
 import { isSession } from '../../tree/node-kind.ts';
 import { dataOrStat, orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { CLAIM_SUFFIXES } from './claims-path.ts';
-import { type AliasOf, electionFacts, inLine, lockFacts } from './line-facts.ts';
+import { electionFacts, inLine, lockFacts, type SessionAliasLookup } from './line-facts.ts';
 import { configurationFacts, groupFacts, type MemberClaims, queueFacts } from './member-facts.ts';
 import type { NodeFacts } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
@@ -26,7 +26,7 @@ interface NodeWithChildren {
 }
 
 export interface RecipeReaderDeps {
-  readonly aliasOf: AliasOf;
+  readonly aliasOf: SessionAliasLookup;
   readonly wallMs: () => number;
   readonly endOf: LeadershipEndLookup;
 }
