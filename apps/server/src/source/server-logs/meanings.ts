@@ -79,7 +79,7 @@ const MEANINGS = [
   ['thread-died', /Severe unrecoverable error, from thread/],
 ] as const;
 
-/** No single entry shows `no-client-port`; see `TroubleWatch`. */
+/** No single entry shows `no-client-port`; see `MemberErrorCollector`. */
 export type LogLineKind = (typeof MEANINGS)[number][0] | 'no-client-port';
 
 /** Meanings that blame the member's machine. An error of these kinds does not show that a file is damaged. */

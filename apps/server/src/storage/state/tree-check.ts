@@ -152,7 +152,7 @@ export class TreeCheck {
   async #check(client: ZooKeeper, session: string): Promise<void> {
     try {
       const reading = await readTreeFacts(client, this.#options.root);
-      const view = this.#misfitOf(reading);
+      const view = this.#mismatchOf(reading);
       const isExpected = view === null || (await this.#witness?.hasSeveralTrees()) === true;
       if (!isCurrent(client, session)) return;
       if (!isExpected) {
@@ -171,7 +171,7 @@ export class TreeCheck {
     }
   }
 
-  #misfitOf(reading: TreeObservation): TreeDoubt | null {
+  #mismatchOf(reading: TreeObservation): TreeDoubt | null {
     const misfit = this.#known === null ? null : treeMismatchOf(this.#known, reading);
     const zxid = hex64(Math.max(this.#reached, Number(this.#known?.zxid ?? 0)));
     if (misfit !== null) return { ...misfit, expected: { ...misfit.expected, zxid } };

@@ -31,7 +31,7 @@ export class TreeIndex {
   readonly readsInBackground: boolean;
   readonly #deps: TreeIndexDeps;
   readonly #store: EntryStore;
-  /** The `retentionMs` of each view. */
+  /** The `keptMs` of each view. */
   readonly #views = new Map<IndexView<unknown>, number>();
   readonly #spotCheckGroups = new Set<SpotCheckGroup>();
   #tendedAtMs: number;
@@ -53,7 +53,7 @@ export class TreeIndex {
     return this.#store.size;
   }
 
-  /** Creates a view. It releases its znodes when it is closed, or has not been read for `retentionMs`. */
+  /** Creates a view. It releases its znodes when it is closed, or has not been read for `keptMs`. */
   view<T>(
     compute: (tree: IndexedTree) => Promise<T>,
     { keptMs = Number.POSITIVE_INFINITY } = {},
@@ -91,7 +91,7 @@ export class TreeIndex {
     const nowMs = this.#deps.wallMs();
     if (Math.abs(nowMs - this.#tendedAtMs) >= SPOT_CHECK_MS) {
       this.#tendedAtMs = nowMs;
-      for (const [view, retentionMs] of this.#views) if (view.idleMs > retentionMs) view.reset();
+      for (const [view, keptMs] of this.#views) if (view.idleMs > keptMs) view.reset();
       if (isAdmitted && this.#store.isFollowed && !this.readsFromMemory)
         void this.#spotCheck(nowMs, priority);
     }

@@ -55,7 +55,7 @@ const isRecent = (atMs: number): boolean => Date.now() - atMs < DAY_MS;
 const sinceText = (atMs: number): string => (isRecent(atMs) ? formatTime : formatTimestamp)(atMs);
 
 /** An entry's icon, sentence and detail. With `hasLink`, it leads to its znode and says if Vivarium made it. */
-export const EventSummary = memo(function Happening({
+export const EventSummary = memo(function EventSummary({
   entry,
   hasLink = false,
 }: {

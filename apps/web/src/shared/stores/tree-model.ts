@@ -27,7 +27,7 @@ export class TreeModel {
   /** Nodes that changed after `#rows` was computed. Their rows must be rebuilt. */
   readonly #redrawn = new Set<LoadedNode>();
   readonly #marked = new Set<LoadedNode>();
-  #isTelling = false;
+  #isNotifying = false;
   #order: ChildrenOrder = 'name';
 
   readonly #znodes: ZnodeStore;
@@ -372,10 +372,10 @@ export class TreeModel {
 
   /** Notifies listeners in a microtask, so that all changes from one server message cause a single notification. */
   #emit(): void {
-    if (this.#isTelling) return;
-    this.#isTelling = true;
+    if (this.#isNotifying) return;
+    this.#isNotifying = true;
     queueMicrotask(() => {
-      this.#isTelling = false;
+      this.#isNotifying = false;
       for (const listener of this.#listeners) listener();
     });
   }
