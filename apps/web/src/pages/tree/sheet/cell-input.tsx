@@ -85,7 +85,8 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
     const { value, selectionStart, selectionEnd } = event.currentTarget;
     const typed = value.slice(0, selectionStart) + pasted.replaceAll('\r\n', '\n');
     const lines = typed + value.slice(selectionEnd);
-    const text = lines.endsWith('\n') ? lines : lines + lineEndOf(cell.opened.text);
+    const end = lineEndOf(cell.opened.text);
+    const text = end === '' ? lines : withoutLineEnd(lines).replaceAll('\n', end) + end;
     const draft = { ...(drafts.get(row.path) ?? cell.opened), text };
     drafts.set(row.path, draft);
     continuedDrafts.set(draft, { anchor: typed.length, head: typed.length });
