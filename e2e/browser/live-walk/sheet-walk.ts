@@ -207,8 +207,16 @@ export class SheetWalk {
     await this.#expectRows('k1');
   }
 
+  /** A random click may have selected rows, and Del on one of them acts on all. */
+  async #clearSelection(): Promise<void> {
+    await this.#showTable();
+    const clear = this.#page.getByLabel('Clear the selection');
+    if (await clear.isVisible()) await this.#user.press(clear);
+  }
+
   async #escapeAndDelete(): Promise<void> {
     const user = this.#user;
+    await this.#clearSelection();
     const name = await this.#openCell();
     await user.type('x', `Value of ${name}`);
     await user.key('Escape');
@@ -224,9 +232,7 @@ export class SheetWalk {
     const page = this.#page;
     const user = this.#user;
     const folder = this.#folder;
-    await this.#showTable();
-    const clear = page.getByLabel('Clear the selection');
-    if (await clear.isVisible()) await user.press(clear);
+    await this.#clearSelection();
     const visible = await visibleControls(this.#grid.locator('tbody input'));
     const free = visible.map(({ row }) => row).filter((name) => !folder.unsaved.has(name));
     if (free.length < 3) return;
