@@ -73,9 +73,13 @@ it.each(['is sent', 'is written'])(
       else await watched.next('learnerSyncing', (event) => event.learner === learner && event.how === 'snap');
     }
     await ensemble.kill(learner);
-    watched.forget();
+    // Events are delayed to sort them, so those of the killed thread can still arrive.
+    const killedAtMs = performance.now();
     await ensemble.restart(learner);
-    await watched.next('modeChanged', ({ member, mode }) => member === learner && mode === 'follower');
+    await watched.next(
+      'modeChanged',
+      ({ member, mode, atMs }) => member === learner && mode === 'follower' && atMs > killedAtMs,
+    );
     const reader = await watched.client(learner);
     await expectAll(reader, paths, large);
     reader.close();
