@@ -22,7 +22,7 @@ interface Parent {
  * | setData  |           | + 1        |           |
  *
  * The counter of the ZooKeeper server follows the first column, so it serves as `seq_num`. No reply reveals it.
- * That server also removes containers, by the same rule as Keeper: once they have had a child and have none left.
+ * The backing server also removes containers, by the same rule as Keeper: once they have had a child and have none left.
  */
 export class KeeperParents {
   readonly #parents = new Map<string, Parent>();

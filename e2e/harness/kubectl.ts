@@ -45,7 +45,7 @@ export class LoginPlugin {
 }
 
 interface StandInOptions {
-  /** Where the only pod of `shop/zookeeper` listens. */
+  /** The address of the only pod of `shop/zookeeper`. */
   readonly podAddress: string;
   readonly clientPort?: number;
   readonly namespace?: string;

@@ -7,7 +7,7 @@ const LONG = `jdbc:mysql://orders-db.internal.example.com:3306/orders?${'useUnic
 /** Every typed word begins with `v`, so typing over that value passes through the stored text. */
 const VALUES = ['300', LONG, 'v', 'first line\nsecond line\nthird line', LONG, 'INFO\n'];
 
-/** What one folder must contain, and which changes the user has not saved. Also writes there as another client. */
+/** Tracks a folder's expected contents and the user's unsaved changes. Also writes there as another client. */
 export class FolderModel {
   readonly path: string;
   /** Begins the names of this folder's children, and no others. */

@@ -23,7 +23,7 @@ export class SheetWalk {
   readonly #user: RandomUser;
   readonly #grid: Locator;
   readonly #bar: Locator;
-  /** What the rows' names contain; null if the page may show something other than the table. */
+  /** The text that filters the rows by name; null if the page may show something other than the table. */
   #query: string | null = null;
 
   constructor(page: Page, { ensembles: [ensemble], tally }: WalkSite, seed: number) {

@@ -278,7 +278,7 @@ export type KubeChoices = Static<typeof kubeChoices>;
 const kubeLogin = Type.Object(
   {
     context: Type.String(),
-    /** What the login plugin has printed, such as a URL and a code. */
+    /** The login plugin's output, such as a URL and a code. */
     prompt: Type.String(),
   },
   noExtraKeys,

@@ -26,7 +26,7 @@ export interface LoginRequest {
   readonly onLoginWait: (isWaiting: boolean) => void;
 }
 
-/** What a command of kubectl needs so that its own run of the plugin is followed too. */
+/** Options that let the login queue monitor the plugin during a kubectl command. */
 export interface KubectlCommandOptions extends ProgramOptions {
   /** The time that the plugin is expected to add, ms. Null if it may wait for a person, so that no timeout applies. */
   readonly pluginMs: number | null;

@@ -40,7 +40,7 @@ export class PluginRun {
     return this.#options.context;
   }
 
-  /** What the plugin has printed. It may contain a one-time code, so other users must not see it. */
+  /** The plugin's output. It may contain a one-time code, so other users must not see it. */
   get prompt(): string {
     return pluginOutput(this.errors).trim();
   }

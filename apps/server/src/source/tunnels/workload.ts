@@ -20,7 +20,7 @@ const DOMAIN = 'svc.cluster.local';
 export class Workload {
   readonly #kubectl: Kubectl;
   readonly #target: KubeTarget & { readonly namespace: string };
-  /** Where else to look for candidates: a lone word may be a namespace, and `svc/NAME` is kubectl's syntax. */
+  /** A second namespace to search: a lone word may be a namespace, and `svc/NAME` is kubectl's syntax. */
   readonly #otherNamespace: string;
   #selector = '';
   #pods: readonly Pod[] = [];

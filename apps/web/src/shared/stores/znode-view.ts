@@ -26,7 +26,7 @@ export interface ViewHandlers {
   readonly pauseMs?: number;
 }
 
-/** What each view shows at present. `StreamSession` reports it to the server. */
+/** The znodes that each view currently shows. `StreamSession` reports them to the server. */
 export const shownByView = createStore<ReadonlyMap<ZnodeView, VisibleZnodes>>(new Map());
 
 /**

@@ -19,7 +19,7 @@ export interface StoredValue {
   readonly version: number;
 }
 
-/** What another client has done to a znode since its draft began. */
+/** Another client's change to a znode since its draft began. */
 export type Conflict = StoredValue | 'deleted';
 
 /** Returns a draft that replaces a stored UTF-8 text. */

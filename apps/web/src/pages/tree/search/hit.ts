@@ -12,7 +12,7 @@ export interface Hit extends Omit<Match, 'stat'> {
   readonly bytes?: number | null;
 }
 
-/** Where a search matched a znode. Its stat and value are in the store. */
+/** A search match in a znode. The znode's stat and value are in the store. */
 export interface MatchResult {
   readonly location: Omit<Match, 'stat' | 'text' | 'isMasked'>;
   readonly entry: Readonly<ZnodeEntry>;
