@@ -1,5 +1,6 @@
 import { addAbortListener } from 'node:events';
 import type { KubeLogin } from '@vivarium/contract';
+import { SerialQueue } from '../../base/serial-queue.ts';
 import { isUnreachable, tunnelFailure } from './faults.ts';
 import type { KubeContext } from './kube-config.ts';
 import { PluginRun, pluginOutput } from './plugin-run.ts';
@@ -53,7 +54,7 @@ export class KubeLogins {
   readonly #runKubectl: typeof runKubectl;
   readonly #accounts = new Map<string, Account>();
   readonly #queued = new Set<{ readonly request: LoginRequest }>();
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #current: PluginRun | null = null;
 
   constructor(run: typeof runKubectl) {
@@ -105,12 +106,11 @@ export class KubeLogins {
   /** An aborted request leaves at once, but its login goes on, because somebody may be typing its code. */
   async #enqueue<T>(request: LoginRequest, account: Account, task: () => Promise<T>): Promise<T> {
     const { signal, at } = request;
-    const result = this.#queue.then(() => {
+    const result = this.#queue.run(() => {
       signal.throwIfAborted();
       if (account.failure !== null) throw tunnelFailure('kubeLogin', at, account.failure);
       return task();
     });
-    this.#queue = Promise.allSettled([result]);
     const entry = { request };
     this.#queued.add(entry);
     request.onLoginWait(this.pending !== null);
