@@ -95,6 +95,17 @@ export const finding = Type.Object(
 );
 export type Finding = Static<typeof finding>;
 
+/** A problem that has not lasted long enough to be a finding. It sends no alert and changes no exit code. */
+const pendingProblem = Type.Object(
+  {
+    ...finding.properties,
+    /** Estimated time at which it becomes a finding if it lasts. */
+    confirmAtMs: wallMs,
+  },
+  noExtraKeys,
+);
+export type PendingProblem = Static<typeof pendingProblem>;
+
 /**
  * The sum of all rules. `now`, `soon` and `advice` count findings that are neither muted nor symptoms; `passed`,
  * `unchecked` and `pending` count rules.
@@ -130,6 +141,8 @@ const live = {
   verdict: healthVerdict,
   /** Worst first, including muted ones. Each cause is followed by its symptoms. */
   findings: Type.Array(finding),
+  /** Worst first, without advice, load spikes and muted problems. `symptomOf` names a finding or another pending problem. */
+  pendingProblems: Type.Optional(Type.Array(pendingProblem)),
   /** The limit in effect for each rule that has one, by the rule's id. */
   limits: Type.Record(Type.String(), Type.Number()),
 };

@@ -45,6 +45,10 @@ export interface HealthCheck
   readonly partialMutes: readonly PartialMute[];
   /** Whether it is pending, or further units are. */
   readonly hasPending: boolean;
+  /** Estimated time at which a pending check fires. */
+  readonly confirmAtMs: number;
+  /** Whether it consists only of load that is often exceeded for a moment. */
+  readonly isSpike: boolean;
   /** Whether its rule has lost sight of the subject, so that this is the last known state. */
   readonly isUnconfirmed: boolean;
   /** How often it has fired in a check-up. */
@@ -207,7 +211,8 @@ function unitChecksOf(
   const crowdMs = finding.isCrowd ? checks.find((each) => each.about === about)?.sinceMs : undefined;
   const datedMs = finding.isDated ? finding.sinceMs : crowdMs;
   const key = rule.isOrdinaryAtFirst ? `${about} ${finding.sinceMs}` : (about ?? '');
-  const check = { key, about, forMs, datedMs, gaps, witness, describe: () => finding };
+  const isSpike = rule.hasSpikes === true;
+  const check = { key, about, forMs, datedMs, gaps, witness, isSpike, describe: () => finding };
   return finding.units?.map((unit) => ({ ...check, key: `${check.key} ${unit}`, unit })) ?? [check];
 }
 
@@ -246,10 +251,16 @@ function checkOf(
     units: unitsOf(shown),
     partialMutes,
     hasPending: firing.length < courses.length,
+    confirmAtMs: shown.reduce((first, each) => Math.min(first, confirmTimeOf(each)), Infinity),
+    isSpike: shown.every((each) => each.value.isSpike),
     isUnconfirmed: reading === 'unknown',
     sinceMs: Math.min(found.sinceMs ?? sinceMs, sinceMs),
     lastSeenMs,
   };
+}
+
+function confirmTimeOf({ sinceMs, value }: ProblemState<UnitCheck>): number {
+  return sinceMs + (value.pendingMs ?? value.forMs);
 }
 
 function unitsOf(courses: readonly ProblemState<UnitCheck>[]): string[] {

@@ -66,8 +66,8 @@ export class HealthEngine {
   }
 
   get state(): HealthState {
-    const { verdict, findings, limits } = this.#view;
-    return { verdict, findings, limits };
+    const { verdict, findings, pendingProblems = [], limits } = this.#view;
+    return { verdict, findings, pendingProblems, limits };
   }
 
   /** The readings from which the findings come. */
@@ -145,7 +145,7 @@ export class HealthEngine {
     const checkedAtMs = wallMs();
     const results = this.#checks.step(this.#facts.latest, checkedAtMs, mutes.ofUnit);
     const isUnreachable = deps.source.status.viewModel.current.verdict.kind === 'unreachable';
-    const health = healthOf({ results, muteOf: mutes.of, isUnreachable });
+    const health = healthOf({ results, muteOf: mutes.of, isMuted: mutes.covers, isUnreachable });
     this.#results = results;
     this.#view = { ...health, checkedAtMs, coverage: this.#facts.coverage() };
     this.#publish(this.state);

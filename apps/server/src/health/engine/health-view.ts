@@ -16,6 +16,7 @@ import type { MissingData } from './collector.ts';
 import { worstFirst } from './levels.ts';
 import { localizeCommon } from './localize.ts';
 import { explainerOf } from './outage-gaps.ts';
+import { type IsMuted, pendingProblemsOf } from './pending-problems.ts';
 import type { Rule } from './rule.ts';
 
 /** The verdict is partial if a larger share of the rules could not be checked. */
@@ -28,6 +29,7 @@ export type MuteOf = (id: string, level: FindingLevel, units?: readonly string[]
 export interface ViewInputs {
   readonly results: readonly RuleResult[];
   readonly muteOf: MuteOf;
+  readonly isMuted?: IsMuted;
   /** Whether all members have been polled, and none answers. */
   readonly isUnreachable: boolean;
 }
@@ -36,6 +38,7 @@ export interface ViewInputs {
 export function healthOf({
   results,
   muteOf,
+  isMuted = () => false,
   isUnreachable,
 }: ViewInputs): Omit<HealthView, 'coverage' | 'checkedAtMs'> {
   const candidates: CheckWithFinding[] = [];
@@ -85,6 +88,7 @@ export function healthOf({
   return {
     verdict: verdictOf(findings, counts, isUnknown ? 'unknown' : isOpen ? 'checking' : 'healthy'),
     findings,
+    pendingProblems: pendingProblemsOf(candidates, isMuted, LISTED_MAX),
     limits: Object.fromEntries(
       results.flatMap(({ rule, limit }) => (limit === null ? [] : [[rule.id, limit]])),
     ),

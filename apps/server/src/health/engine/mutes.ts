@@ -8,6 +8,7 @@ import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { MuteOf } from './health-view.ts';
 import { isWorse } from './levels.ts';
+import type { IsMuted } from './pending-problems.ts';
 
 /** `level` is that of the finding when it was muted. Earlier releases stored no `units`. */
 const stored = Type.Object({
@@ -70,6 +71,12 @@ export class MuteStore {
       void this.#queue.run(() => this.#file.save(contentOf(this.#running)));
     }
     return !hasRisen && units.every((unit) => this.ofUnit(id, unit)) ? existing.mute : null;
+  };
+
+  /** Whether a mute would cover a problem if it became a finding. Unlike `of`, it changes nothing. */
+  readonly covers: IsMuted = (id, level, units) => {
+    const mutes = this.#running.filter((each) => each.id === id && !isWorse(level, each.level));
+    return mutes.length > 0 && units.every((unit) => mutes.some((each) => each.units?.has(unit) !== false));
   };
 
   /** Resolves when the mute is on disk. @throws the errors of the audit log and of the file system */

@@ -59,6 +59,10 @@ export interface UnitCheck extends LifeCycleDelays {
   readonly unit?: string | undefined;
   /** The name of the member whose answer is needed to refute it. */
   readonly witness?: string | undefined;
+  /** The nominal wait, if `forMs` also covers the age of the reading, ms. */
+  readonly pendingMs?: number;
+  /** Marks load that is often exceeded for a moment, so it is not shown as a pending problem. */
+  readonly isSpike?: boolean;
   /** The rule's gaps at the time. */
   readonly gaps?: readonly MissingData[];
   describe(group: readonly this[], sinceMs: number): FindingDraft;

@@ -1,4 +1,4 @@
-import type { EnsembleView, Finding, HealthVerdict } from '@vivarium/contract';
+import type { EnsembleView, Finding, HealthVerdict, PendingProblem } from '@vivarium/contract';
 import { isAnswering } from '@vivarium/timeline';
 import { useMemo } from 'react';
 import { type StreamState, useStream } from '../stores/stream-store.ts';
@@ -6,11 +6,16 @@ import { type StreamState, useStream } from '../stores/stream-store.ts';
 /** `unconfirmed`: the checks found nothing, but the page knows something that forbids the word "healthy". */
 export type ShownState = HealthVerdict['state'] | 'unconfirmed';
 
-const NONE: readonly Finding[] = [];
+const NONE: readonly never[] = [];
 
 /** Returns all findings, worst first, including advice, muted ones and symptoms. */
 export function useFindings(): readonly Finding[] {
   return useStream(({ health }) => health?.findings ?? NONE);
+}
+
+/** Returns the problems that have not lasted long enough to be findings, worst first, including symptoms. */
+export function usePendingProblems(): readonly PendingProblem[] {
+  return useStream(({ health }) => health?.pendingProblems ?? NONE);
 }
 
 export const needsAction = ({ level, mute }: Finding): boolean => level !== 'advice' && mute === null;

@@ -91,6 +91,8 @@ export function checkApplications(
           unit: kind === 'gone' && state.isLeftover ? root : unitOf(check),
           // The time since the last read was not observed.
           forMs: pendingMs + nowMs - state.readAtMs,
+          pendingMs,
+          isSpike: check.kind === 'backlog' && check.reason === 'long',
           resolveAfterMs: kind === 'noLeader' ? SETTLE_MS : 0,
           datedMs: dateOf(check),
           state,
