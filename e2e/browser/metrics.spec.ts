@@ -20,8 +20,9 @@ test('records figures from the start, and says since when @ci', async ({ page, v
   await expect(chart(page, 'outstanding').locator('dt')).toHaveText(
     ['zk-1', 'zk-2', 'zk-3', 'zk-4'].map((name) => new RegExp(name)),
   );
-  // Recording has just begun, so the page offers only the 1 h range.
-  await expect(page.getByRole('group', { name: 'Time range' }).getByRole('button')).toHaveText(['1 h']);
+  // Recording has just begun, so there is no range to choose.
+  await expect(page.getByRole('group', { name: 'Time range' })).toHaveCount(0);
+  await expect(figure(page, 'packetsReceivedPerSecond', 'zk-1')).toHaveText(/\d\/s/, { timeout: 40_000 });
   await expect(chart(page, 'znodes')).not.toContainText('no answer');
 });
 

@@ -1,4 +1,5 @@
 import Type, { type Static } from 'typebox';
+import { memberState, servingMode, stateReason } from './member-condition.ts';
 import { noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 /** Metrics of a member that are recorded as time series. The files on disk store them in this order. */
@@ -53,12 +54,23 @@ export const seriesQuery = Type.Object(
 /** Values of a time series, one per time step; null where the member reported nothing. */
 const points = Type.Array(orNull(Type.Number()));
 
+/** A time in which a member stayed in one state. */
+const stateSpan = Type.Object(
+  { fromMs: wallMs, toMs: wallMs, state: memberState, reason: stateReason, mode: Type.Optional(servingMode) },
+  noExtraKeys,
+);
+export type StateSpan = Static<typeof stateSpan>;
+
 const memberSeries = Type.Object(
   {
     id: Type.Integer(),
     name: Type.String(),
     /** Indexes of the time steps in which the member was unresponsive for some time. */
     silent: Type.Array(Type.Integer()),
+    /** The member's recorded states that overlap the time axis, oldest first. Unobserved times are gaps. */
+    states: Type.Optional(Type.Array(stateSpan)),
+    /** Whether the member's `latencyMs` is that of each interval, not an average since the last statistics reset. */
+    hasCurrentLatency: Type.Optional(Type.Boolean()),
     /** Average per time step, keyed by metric name. Metrics without any value are omitted. */
     averages: Type.Record(Type.String(), points),
     /** Maximum per time step, keyed by metric name. Omitted where the maxima equal the averages. */

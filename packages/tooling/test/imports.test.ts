@@ -106,6 +106,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     [
       'shared/actions',
       'shared/alerts',
+      'shared/charts',
       'shared/connection',
       'shared/demo',
       'shared/failover',

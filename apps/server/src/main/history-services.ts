@@ -32,7 +32,9 @@ export async function openHistory(
   const masks = context.masks.past;
   const { status, transactions, writer } = source;
   const dir = join(state.dir, 'metrics');
-  const series = stack.use(await openSeries({ dir, status, transactions, sessions, largest, wallMs, log }));
+  const series = stack.use(
+    await openSeries({ dir, eventLog, status, transactions, sessions, largest, wallMs, log }),
+  );
   const events = {
     hub,
     status,

@@ -1,7 +1,9 @@
 import type { GrowthView, SeriesPage } from '@vivarium/contract';
 import { systemClock } from '@vivarium/observe';
-import { givenName } from '../../source/ensemble/members/pod-names.ts';
+import { givenName, storedName } from '../../source/ensemble/members/pod-names.ts';
+import type { EventLog } from '../activity/event-log.ts';
 import type { MemberSample } from './member-sample.ts';
+import { stateSpansOf, withStates } from './member-states.ts';
 import { dropUnused, type QueryRange, Recorder } from './recorder.ts';
 import { type SampleClock, Sampler } from './sampler.ts';
 import { SubtreeGrowth } from './subtree-growth.ts';
@@ -13,6 +15,8 @@ export interface Series {
   onSample(listener: (sample: MemberSample) => void): () => void;
   /** Returns the recorded metrics of the current members for a time range. */
   read(wanted: QueryRange): Promise<SeriesPage>;
+  /** Like `read`, with the members' states and short stalls. It costs more, because it unpacks the event log. */
+  readWithStates(wanted: QueryRange): Promise<SeriesPage>;
   /** Returns the subtrees that are growing. Requires the observer tap, which receives the leader's transactions. */
   growth(): Promise<GrowthView>;
   close(): Promise<void>;
@@ -21,12 +25,13 @@ export interface Series {
 export interface SeriesDeps extends SupplementalMetricsDeps {
   /** Folder for the metrics. */
   readonly dir: string;
+  readonly eventLog: Pick<EventLog, 'events'>;
   readonly wallMs: () => number;
   readonly log: (text: string) => void;
 }
 
 export async function openSeries(
-  { dir, wallMs, log, ...deps }: SeriesDeps,
+  { dir, eventLog, wallMs, log, ...deps }: SeriesDeps,
   clock: SampleClock = systemClock,
 ): Promise<Series> {
   const listeners = new Set<(sample: MemberSample) => void>();
@@ -68,17 +73,32 @@ export async function openSeries(
       }
     },
   });
+  const read = (wanted: QueryRange): Promise<SeriesPage> =>
+    recorder.page(
+      viewModel.current.members.map(({ id, name }) => ({ id, name, storedAs: storedAs(id) })),
+      wanted,
+    );
   return {
     onSample(listener) {
       listeners.add(listener);
       return () => void listeners.delete(listener);
     },
     growth: () => growth.view(),
-    read: (wanted) =>
-      recorder.page(
-        viewModel.current.members.map(({ id, name }) => ({ id, name, storedAs: storedAs(id) })),
-        wanted,
-      ),
+    read,
+    async readWithStates(wanted) {
+      const page = await read(wanted);
+      const { events } = eventLog;
+      const current = viewModel.current.members;
+      const members = page.members.map((series) => {
+        const member = current.find(({ id }) => id === series.id);
+        const names = member === undefined ? [] : [member.name, storedName(member, current)];
+        return {
+          ...withStates(series, stateSpansOf(events, names, wallMs()), page),
+          hasCurrentLatency: member?.figures?.requests !== undefined,
+        };
+      });
+      return { ...page, members };
+    },
     async close() {
       sampler.close();
       listeners.clear();

@@ -4,7 +4,7 @@ import { implementRoutes, type Routes } from './implement.ts';
 export const seriesRoutes = ({ series }: { readonly series: Series }): Routes =>
   implementRoutes('series', {
     'GET /api/series': ({ query: { from, to, points } }) =>
-      series.read({
+      series.readWithStates({
         from: Number(from),
         to: Number(to),
         ...(points === undefined ? {} : { points: Number(points) }),

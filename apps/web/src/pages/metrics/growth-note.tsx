@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { growthQuery } from '../../shared/api/metrics.ts';
+import { changeOf, type Values } from '../../shared/charts/charts.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { PathLink } from '../../shared/ui/links.tsx';
-import { changeOf, type Values } from './charts.ts';
 import { useMetricsTexts } from './en.ts';
 
 /** Names the subtree that grows fastest, or else says how the number of znodes changed in the displayed range. */

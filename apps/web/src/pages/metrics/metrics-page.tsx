@@ -2,6 +2,11 @@ import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { SeriesPage } from '@vivarium/contract';
 import { type ReactNode, useDeferredValue, useMemo, useRef } from 'react';
 import { AlertsPane } from '../../shared/alerts/alerts-pane.tsx';
+import { chartsOf } from '../../shared/charts/charts.ts';
+import { leaderAt, marksOf } from '../../shared/charts/marks.ts';
+import { momentText } from '../../shared/charts/time-ticks.ts';
+import { windowOfPage } from '../../shared/charts/time-window.ts';
+import { useSeries } from '../../shared/charts/use-series.ts';
 import { useBlockedCommands } from '../../shared/four-letter/use-blocked-commands.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
@@ -14,16 +19,10 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import type { MetricRange, MetricsSearch } from '../../shared/url/metrics-search.ts';
 import { ChartPane } from './chart-pane.tsx';
-import { chartsOf } from './charts.ts';
 import { useMetricsTexts } from './en.ts';
-import { leaderAt, marksOf } from './marks.ts';
 import css from './metrics.module.css';
-import { momentText } from './time-ticks.ts';
-import { useSeries } from './use-series.ts';
 import { type MetricsNavigator, useTimeHand, zoomOut } from './use-time-hand.ts';
 
-/** If more than this fraction of the time axis predates the recording, the page says when recording began. */
-const EMPTY_SHARE = 0.05;
 /** Number of charts that fill a laptop's screen. */
 const FIRST_CHARTS = 6;
 
@@ -46,12 +45,14 @@ export function MetricsPage() {
         options={(['member', 'ensemble'] as const).map((value) => ({ value, text: t(`by.${value}`) }))}
         onChoose={(by) => go({ by: by === 'ensemble' ? by : undefined })}
       />
-      <SegmentedControl<MetricRange>
-        label={t('range')}
-        value={search.from === undefined ? (data?.shown ?? null) : null}
-        options={(data?.offered ?? ['1h']).map((value) => ({ value, text: t(`range.${value}`) }))}
-        onChoose={(range) => go({ range, from: undefined, to: undefined, cursor: undefined })}
-      />
+      {data === undefined || data.offered.length < 2 ? null : (
+        <SegmentedControl<MetricRange>
+          label={t('range')}
+          value={search.from === undefined ? data.shown : null}
+          options={data.offered.map((value) => ({ value, text: t(`range.${value}`) }))}
+          onChoose={(range) => go({ range, from: undefined, to: undefined, cursor: undefined })}
+        />
+      )}
     </div>
   );
   if (data !== undefined && data.page.sinceMs !== null)
@@ -97,19 +98,17 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
   const isWhole = useDeferredValue(true, false);
   const alerts = useRef<HTMLDivElement>(null);
   const { fromMs, stepMs, count, sinceMs } = page;
-  const toMs = fromMs + count * stepMs;
-  const window = useMemo(() => ({ fromMs, toMs }), [fromMs, toMs]);
   const marks = useMemo(() => marksOf(page, failovers ?? []), [page, failovers]);
   const newest = useMemo(() => newestStep(page), [page]);
   const hand = useTimeHand(page, newest, search.cursor, go);
   const chosen = hand.atMs === null ? newest : Math.floor((hand.atMs - fromMs) / stepMs);
   const step = Math.min(count - 1, Math.max(0, chosen));
-  const isYoung = sinceMs !== null && sinceMs > fromMs + EMPTY_SHARE * (toMs - fromMs);
+  const isYoung = sinceMs !== null && sinceMs >= fromMs;
   const caption = (
     <>
       {isBlocked ? <VisibilityLink /> : null}
       {isYoung ? (
-        <span className="soft">{tMetrics('since', { time: momentText(sinceMs, window) })}</span>
+        <span className="soft">{tMetrics('since', { time: momentText(sinceMs, windowOfPage(page)) })}</span>
       ) : null}
       {toolbar}
       <Button variant="quiet" onClick={() => alerts.current?.scrollIntoView()}>
@@ -129,7 +128,7 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
               key={chart.kind.name}
               leader={leaderAt(page, step)}
               onZoomOut={() => zoomOut(go)}
-              {...{ chart, page, window, marks, hand, step }}
+              {...{ chart, page, marks, hand, step }}
             />
           ))}
         </div>

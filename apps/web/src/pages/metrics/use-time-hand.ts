@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
+import type { TimeWindow } from '../../shared/charts/time-window.ts';
 import { isTyping } from '../../shared/ui/is-typing.ts';
 import { allowsLetterShortcuts } from '../../shared/ui/letter-keys.ts';
 import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
-import type { TimeWindow } from './time-window.ts';
 
 /** Debounce delay for writing the cursor to the URL, ms, because browsers rate-limit history updates. */
 const REST_MS = 400;

@@ -26,7 +26,6 @@ export type ChartName = Exclude<
   | 'openFilesMax'
   | 'busiestHostMax'
   | 'snapshotMs'
-  | 'packetsReceivedPerSecond'
   | 'packetsSentPerSecond'
   | 'followersInSync'
   | 'leads'
@@ -38,6 +37,7 @@ export const ZNODE_MAX_BYTES = 1_048_576;
 
 /** The charts in the order of the page: load, speed, growth, limits. */
 export const CHARTS: readonly ChartKind[] = [
+  { name: 'packetsReceivedPerSecond', unit: 'perSecond', join: 'sum' },
   { name: 'writesPerSecond', unit: 'perSecond', join: 'highest', isShared: true },
   { name: 'latencyMs', unit: 'ms', join: 'average' },
   { name: 'outstanding', unit: 'count', join: 'sum', isPeak: true },

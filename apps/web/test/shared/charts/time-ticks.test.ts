@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { timeTicks } from '../../../src/pages/metrics/time-ticks.ts';
+import { timeTicks } from '../../../src/shared/charts/time-ticks.ts';
 import { formatTime } from '../../../src/shared/i18n/format.ts';
 
 const ticks = (from: string, to: string, most: number) =>

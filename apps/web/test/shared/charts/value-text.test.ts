@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { tickText } from '../../../src/pages/metrics/value-text.ts';
+import { tickText } from '../../../src/shared/charts/value-text.ts';
 import { english } from '../../english.ts';
 
 it.each([

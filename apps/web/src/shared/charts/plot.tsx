@@ -1,10 +1,10 @@
 import { memo, type SVGAttributes } from 'react';
-import { useTranslate } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../i18n/language.ts';
+import css from './charts.module.css';
 import type { ChartLine, MetricChartData } from './charts.ts';
 import { type Area, pathsOf, runsOf, yScale } from './curve.ts';
-import { useMetricsTexts } from './en.ts';
+import { useChartTexts } from './en.ts';
 import type { TimeAxisMark } from './marks.ts';
-import css from './metrics.module.css';
 import type { Scale } from './scale.ts';
 import { tickText } from './value-text.ts';
 
@@ -15,7 +15,7 @@ export interface PlotProps {
   readonly marks: readonly TimeAxisMark[];
   /** Converts a time to its x coordinate, px. */
   readonly xOfMs: (ms: number) => number;
-  /** Time steps of the chart in which members did not answer; see `silentSteps`. */
+  /** Time steps of the chart in which a member did not answer. */
   readonly silent: readonly number[];
   readonly count: number;
 }
@@ -40,7 +40,7 @@ export function strokeOf(
 /** The part of a chart that does not depend on the cursor. Memoised, so that only new data re-renders it. */
 export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silent, count }: PlotProps) {
   const t = useTranslate();
-  const tMetrics = useMetricsTexts();
+  const tChart = useChartTexts();
   const { kind, lines, limit } = chart;
   const { left, right, bottom } = area;
   const isAlone = lines.length === 1;
@@ -54,9 +54,10 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
           key={from}
           x={left + from * stepPx}
           y={bottom + SILENT_PX}
-          width={Math.max(2, (until - from) * stepPx)}
+          width={Math.max(SILENT_PX, (until - from) * stepPx)}
           height={SILENT_PX}
           className={css.silent}
+          data-testid="stall"
         />
       ))}
       {scale.ticks.map((tick) => (
@@ -67,18 +68,20 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
           </text>
         </g>
       ))}
-      {marks.map((mark) => (
-        <path
-          key={`${mark.kind}@${mark.atMs}`}
-          className={css[mark.kind]}
-          d={`M${xOfMs(mark.atMs)} 0V${bottom + 8}`}
-        />
-      ))}
+      {marks
+        .filter(({ kind }) => kind !== 'stall')
+        .map((mark) => (
+          <path
+            key={`${mark.kind}@${mark.atMs}`}
+            className={css[mark.kind]}
+            d={`M${xOfMs(mark.atMs)} 0V${bottom + 8}`}
+          />
+        ))}
       {limitY === null || limit === null ? null : (
         <>
           <path className={css.limit} d={`M${left} ${limitY}H${right}`} />
           <text className={css.limitText} x={left + 6} y={limitY - 3}>
-            {tMetrics('limit', { value: tickText(limit, kind.unit, t) })}
+            {tChart('limit', { value: tickText(limit, kind.unit, t) })}
           </text>
         </>
       )}

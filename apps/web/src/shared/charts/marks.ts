@@ -1,19 +1,20 @@
-import type { FailoverSummary, SeriesPage } from '@vivarium/contract';
-import { startBoundsOf } from '@vivarium/timeline';
-import { diagramNames } from '../../shared/short-names.ts';
+import type { FailoverSummary, SeriesPage, StateSpan } from '@vivarium/contract';
+import { isMute, startBoundsOf } from '@vivarium/timeline';
+import { diagramNames } from '../short-names.ts';
 import type { Values } from './charts.ts';
 
 /** A drop in uptime counts as a restart only if it exceeds this tolerance. Between polls, uptime is an estimate. */
 const POLL_SKEW_MS = 1_000;
 
-/** An election or a restart on the time axis. */
+/** An election, a restart or a stall on the time axis. */
 export type TimeAxisMark =
   | { readonly kind: 'election'; readonly atMs: number; readonly failover: number | null }
-  | { readonly kind: 'restart'; readonly atMs: number; readonly member: string };
+  | { readonly kind: 'restart'; readonly atMs: number; readonly member: string }
+  | { readonly kind: 'stall'; readonly atMs: number; readonly member: string; readonly forMs: number };
 
 /**
- * Returns the elections and restarts to mark on the time axis. Elections come from the failover recordings and from
- * leader changes in the metrics. Restarts are inferred from drops in uptime that no election explains.
+ * Returns the elections, restarts and stalls to mark on the time axis. Elections come from the failover recordings and
+ * from leader changes in the metrics. Restarts are inferred from drops in uptime that no election explains.
  */
 export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[]): readonly TimeAxisMark[] {
   const { fromMs, stepMs, count, members } = page;
@@ -45,7 +46,21 @@ export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[])
       if (wasAway || !isNear(elections, atMs))
         timeAxisMarks.push({ kind: 'restart', atMs, member: names[index] ?? '' });
     }
+  for (const [index, { states = [] }] of members.entries())
+    for (const stall of stallsIn(states).filter((each) => each.atMs >= fromMs))
+      timeAxisMarks.push({ kind: 'stall', member: names[index] ?? '', ...stall });
   return timeAxisMarks.sort((a, b) => a.atMs - b.atMs);
+}
+
+/** Returns the times in which a member did not answer. It may pass through several states in one of them. */
+function stallsIn(states: readonly StateSpan[]): { atMs: number; forMs: number }[] {
+  const stalls: { atMs: number; forMs: number }[] = [];
+  for (const { fromMs, toMs } of states.filter(({ state }) => isMute(state))) {
+    const last = stalls.at(-1);
+    if (last !== undefined && last.atMs + last.forMs === fromMs) last.forMs = toMs - last.atMs;
+    else stalls.push({ atMs: fromMs, forMs: toMs - fromMs });
+  }
+  return stalls;
 }
 
 /** Returns the id of the member that was leader for more than half of a time step; null if there is no such member. */

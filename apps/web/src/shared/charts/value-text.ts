@@ -1,6 +1,6 @@
-import { formatBytes } from '../../shared/i18n/format.ts';
-import type { Translate } from '../../shared/i18n/language.ts';
-import { formatInteger } from '../../shared/i18n/plural.ts';
+import { formatBytes } from '../i18n/format.ts';
+import type { Translate } from '../i18n/language.ts';
+import { formatInteger } from '../i18n/plural.ts';
 import type { MetricUnit } from './chart-kinds.ts';
 
 /** Formats a value with its unit, rounded for easy comparison. */

@@ -1,12 +1,13 @@
 import type { FailoverSummary, MemberSeries, SeriesPage } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
-import { changeOf, chartsOf } from '../../../src/pages/metrics/charts.ts';
-import { pathsOf, runsOf } from '../../../src/pages/metrics/curve.ts';
-import { marksOf } from '../../../src/pages/metrics/marks.ts';
-import { strokeOf } from '../../../src/pages/metrics/plot.tsx';
-import { scaleOf } from '../../../src/pages/metrics/scale.ts';
-import { rangeOf, rangesWithData, windowOf } from '../../../src/pages/metrics/time-window.ts';
+import { changeOf, chartsOf } from '../../../src/shared/charts/charts.ts';
+import { pathsOf, runsOf } from '../../../src/shared/charts/curve.ts';
+import { marksOf } from '../../../src/shared/charts/marks.ts';
+import { strokeOf } from '../../../src/shared/charts/plot.tsx';
+import { scaleOf } from '../../../src/shared/charts/scale.ts';
+import { fitToData, rangeOf, rangesWithData, windowOf } from '../../../src/shared/charts/time-window.ts';
+import { latencyMetricOf, pageOfMember, trendOf } from '../../../src/shared/charts/trend.ts';
 import { validateMetricsSearch } from '../../../src/shared/url/metrics-search.ts';
 
 const COUNT = 10;
@@ -103,6 +104,17 @@ describe('charts', () => {
 });
 
 describe('marks', () => {
+  it('name a stall once, even if the member passed through several states', () => {
+    const states: MemberSeries['states'] = [
+      { fromMs: 0, toMs: 5_000, state: 'serving', reason: 'answers' },
+      { fromMs: 5_000, toMs: 7_000, state: 'silent', reason: 'late' },
+      { fromMs: 7_000, toMs: 9_600, state: 'down', reason: 'refused' },
+    ];
+    expect(marksOf(page({ ...member(1, {}), states }), [])).toEqual([
+      { kind: 'stall', atMs: 5_000, member: 'zk-1', forMs: 4_600 },
+    ]);
+  });
+
   it('show no restart of a member whose uptime was reset by an election', () => {
     const uptimeMs = [10, 11, 12, 1, 2, 3, 4, 5, 1, 2].map((minutes) => minutes * 60_000);
     expect(marksOf(page(member(1, { uptimeMs })), [failover(7, 185_000, 5)])).toEqual([
@@ -155,12 +167,41 @@ describe('time ranges', () => {
   });
 
   it.each([
-    [1, 5],
-    [6, 15],
-    [29, 30],
-    [31, 60],
-  ])('grow with a recording of %i minutes, to %i minutes', (recorded, shown) => {
-    const { fromMs, toMs } = windowOf({}, '1h', HOUR_MS, HOUR_MS - recorded * 60_000);
-    expect(toMs - fromMs).toBe(shown * 60_000);
+    [0, 0],
+    [3, 3],
+    [9, 4],
+  ])('fit a recording that begins in step %i, from step %i', (first, expected) => {
+    const values = same(7).fill(null, 0, first);
+    const late = { ...member(1, {}, [9]), averages: { znodes: values }, peaks: { znodes: values } };
+    const fitted = fitToData(page(late));
+    expect(fitted).toMatchObject({ fromMs: expected * 60_000, count: COUNT - expected });
+    const znodes = values.slice(expected);
+    expect(fitted.members[0]).toMatchObject({
+      silent: [9 - expected],
+      averages: { znodes },
+      peaks: { znodes },
+    });
+  });
+
+  it('keep an outage that precedes the first value', () => {
+    const late = { ...member(1, {}, [1, 2]), averages: { znodes: same(7).fill(null, 0, 3) } };
+    expect(fitToData(page(late)).fromMs).toBe(60_000);
+  });
+});
+
+describe('trends', () => {
+  it('add up the request rates of the members, and have no current value after a gap', () => {
+    const ended = member(2, { packetsReceivedPerSecond: same(5).fill(null, 8) });
+    const both = page(member(1, { packetsReceivedPerSecond: same(20) }), ended);
+    expect(trendOf(both, 'packetsReceivedPerSecond')).toMatchObject({
+      values: same(25).fill(20, 8),
+      current: 20,
+    });
+    expect(trendOf(pageOfMember(both, 2), 'packetsReceivedPerSecond').current).toBeNull();
+  });
+
+  it('use the response time unless a member reports its current latency', () => {
+    expect(latencyMetricOf(page(member(1, {})))).toBe('answerMs');
+    expect(latencyMetricOf(page({ ...member(1, {}), hasCurrentLatency: true }))).toBe('latencyMs');
   });
 });

@@ -1,9 +1,10 @@
 import type { MemberSeries } from '@vivarium/contract';
-import { useTranslate } from '../../shared/i18n/language.ts';
-import { diagramNames } from '../../shared/short-names.ts';
+import { TriangleAlert } from 'lucide-react';
+import { useTranslate } from '../i18n/language.ts';
+import { diagramNames } from '../short-names.ts';
+import css from './charts.module.css';
 import type { ChartLine, MetricChartData } from './charts.ts';
-import { useMetricsTexts } from './en.ts';
-import css from './metrics.module.css';
+import { useChartTexts } from './en.ts';
 import { strokeOf } from './plot.tsx';
 import { valueText } from './value-text.ts';
 
@@ -16,7 +17,7 @@ interface LegendProps {
 
 /** Names the lines of a chart, each with its value at the time cursor. */
 export function Legend({ chart: { lines, kind }, members, step, leader }: LegendProps) {
-  const tMetrics = useMetricsTexts();
+  const tChart = useChartTexts();
   const t = useTranslate();
   const names = diagramNames(lines.map(({ name }) => name));
   const isSilent = (line: ChartLine): boolean =>
@@ -30,17 +31,24 @@ export function Legend({ chart: { lines, kind }, members, step, leader }: Legend
         const leads = leader !== null && line.id === leader;
         return (
           <div key={line.name}>
-            <dt data-leads={leads} title={leads ? `${line.name} · ${tMetrics('leads')}` : line.name}>
+            <dt data-leads={leads} title={leads ? `${line.name} · ${tChart('leads')}` : line.name}>
               <svg width="14" height="4" aria-hidden="true">
                 <path d="M0 2h14" strokeWidth="4" {...strokeOf(line, index)} />
               </svg>
-              <span className="cut">{line.id === null ? tMetrics('by.ensemble') : names[index]}</span>
-              {leads ? <span className="unseen">{tMetrics('leads')}</span> : null}
+              <span className="cut">{line.id === null ? tChart('ensemble') : names[index]}</span>
+              {leads ? <span className="unseen">{tChart('leads')}</span> : null}
             </dt>
             {value === null ? (
-              <dd className="faint">{isSilent(line) ? tMetrics('noAnswer') : '–'}</dd>
+              <dd className="faint">{isSilent(line) ? tChart('noAnswer') : '–'}</dd>
             ) : (
-              <dd className={`mono ${css.value}`}>{valueText(value, kind.unit, t)}</dd>
+              <dd className={`mono ${isSilent(line) ? css.stalled : css.value}`}>
+                {valueText(value, kind.unit, t)}
+                {isSilent(line) ? (
+                  <TriangleAlert size={12} role="img" aria-label={tChart('stalled')}>
+                    <title>{tChart('stalled')}</title>
+                  </TriangleAlert>
+                ) : null}
+              </dd>
             )}
           </div>
         );

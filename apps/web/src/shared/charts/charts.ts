@@ -1,6 +1,6 @@
 import type { MemberSeries, SeriesName, SeriesPage } from '@vivarium/contract';
-import { shortNameIn } from '../../shared/short-names.ts';
-import { CHARTS, type ChartKind } from './chart-kinds.ts';
+import { shortNameIn } from '../short-names.ts';
+import { CHARTS, type ChartKind, type ChartName } from './chart-kinds.ts';
 
 export type Values = readonly (number | null)[];
 
@@ -33,6 +33,12 @@ export function chartsOf(
     lines: linesOf(page, kind, isJoined),
     limit: kind.rule === undefined ? limitOf(page, kind) : (thresholds[kind.rule] ?? null),
   }));
+}
+
+/** Returns the chart of one metric, with one line for all members of `page`. */
+export function chartOf(page: SeriesPage, name: ChartName): MetricChartData {
+  const kind = CHARTS.find((each) => each.name === name) as ChartKind;
+  return { kind, lines: linesOf(page, kind, true), limit: limitOf(page, kind) };
 }
 
 function linesOf({ members }: SeriesPage, kind: ChartKind, isJoined: boolean): readonly ChartLine[] {

@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '@vivarium/timeline';
 import { scaleTime } from 'd3-scale';
-import { formatMonthDay, formatTime } from '../../shared/i18n/format.ts';
+import { formatMonthDay, formatTime } from '../i18n/format.ts';
 import type { TimeWindow } from './time-window.ts';
 
 const DAY_MIN = 1_440;

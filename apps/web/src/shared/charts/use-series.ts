@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
-import { seriesQuery } from '../../shared/api/metrics.ts';
-import { useMotion } from '../../shared/stores/motion.ts';
-import { streamStore } from '../../shared/stores/stream-store.ts';
-import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
-import { rangeOf, rangesWithData, windowOf } from './time-window.ts';
+import { seriesQuery } from '../api/metrics.ts';
+import { useMotion } from '../stores/motion.ts';
+import { streamStore } from '../stores/stream-store.ts';
+import type { MetricsSearch } from '../url/metrics-search.ts';
+import { fitToData, rangeOf, rangesWithData, USUAL, windowOf } from './time-window.ts';
 
 /**
  * Minimum polling intervals, ms. Normally `SAMPLE_MS` applies, which is how often the server samples metrics.
@@ -12,24 +12,18 @@ import { rangeOf, rangesWithData, windowOf } from './time-window.ts';
 const SAMPLE_MS = 10_000;
 const PAUSED_MS = 30_000;
 
-/** When recording began, according to the last answer. */
-let sinceMs: number | null = 0;
-
 /** The metrics of the selected time range, and the ranges that have data. */
 export const shownSeriesQuery = (search: MetricsSearch) =>
   seriesQuery(search, async (fetchSeries) => {
     const nowMs = Date.now() + streamStore.get().skewMs;
-    const shown = rangeOf(search, rangesWithData(sinceMs, nowMs));
-    const requested = windowOf(search, shown, nowMs, sinceMs);
-    const page = await fetchSeries(requested);
-    const offered = rangesWithData(page.sinceMs, nowMs);
-    sinceMs = page.sinceMs;
-    // The right time window depends on when recording began, and only the response says when that was. Compute the
-    // window again, and fetch again if it has changed.
-    const better = rangeOf(search, offered);
-    const wanted = windowOf(search, better, nowMs, page.sinceMs);
-    if (wanted.fromMs === requested.fromMs) return { page, shown, offered };
-    return { page: await fetchSeries(wanted), shown: better, offered };
+    const whole = await fetchSeries(windowOf(search, search.range ?? USUAL, nowMs));
+    const offered = rangesWithData(whole.sinceMs, nowMs);
+    const shown = rangeOf(search, offered);
+    if (search.from !== undefined) return { page: whole, shown, offered };
+    const page = fitToData(whole);
+    if (page.stepMs <= SAMPLE_MS || page.count > whole.count / 2) return { page, shown, offered };
+    // The data fills only a small part of the range, so fetch that part at a finer resolution.
+    return { page: fitToData(await fetchSeries({ fromMs: page.fromMs, toMs: nowMs })), shown, offered };
   });
 
 /** Fetches the metrics of the selected time range, and polls as often as they change. */

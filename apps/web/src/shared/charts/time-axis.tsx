@@ -1,13 +1,15 @@
 import { Link } from '@tanstack/react-router';
 import { scaleLinear } from 'd3-scale';
 import { type ReactNode, useMemo } from 'react';
-import { currentEnsemble } from '../../shared/http/address.ts';
-import { useSize } from '../../shared/ui/use-size.ts';
-import { useTextMeasurer } from '../../shared/ui/use-text-measurer.ts';
+import { currentEnsemble } from '../http/address.ts';
+import { formatElapsed } from '../i18n/format.ts';
+import { useTranslate } from '../i18n/language.ts';
+import { useSize } from '../ui/use-size.ts';
+import { useTextMeasurer } from '../ui/use-text-measurer.ts';
+import css from './charts.module.css';
 import { SCALE_PX } from './curve.ts';
-import { useMetricsTexts } from './en.ts';
+import { useChartTexts } from './en.ts';
 import type { TimeAxisMark } from './marks.ts';
-import css from './metrics.module.css';
 import { momentText, timeTicks } from './time-ticks.ts';
 import type { TimeWindow } from './time-window.ts';
 
@@ -32,11 +34,12 @@ export interface TimeAxisProps {
 }
 
 /**
- * Time axis below a chart, with labels for times, elections and restarts. Overlapping labels are omitted; elections
- * and restarts take priority over times.
+ * Time axis below a chart, with labels for elections, stalls, restarts and times. If labels overlap, that is their
+ * order of priority.
  */
 export function TimeAxis({ window, marks }: TimeAxisProps) {
-  const t = useMetricsTexts();
+  const t = useChartTexts();
+  const tCommon = useTranslate();
   const pen = useTextMeasurer();
   const [frame, { width }] = useSize<HTMLDivElement>({ width: 430, height: 18 });
   const labels = useMemo(() => {
@@ -58,6 +61,12 @@ export function TimeAxis({ window, marks }: TimeAxisProps) {
       placeLabel(`e${mark.atMs}`, text, mark.atMs, 1, linkTo('failover' in mark ? mark.failover : null));
     }
     for (const mark of newest) {
+      if (mark.kind !== 'stall') continue;
+      const took = formatElapsed(mark.forMs, tCommon);
+      const text = isShort ? t('noAnswer') : t('stall', { name: mark.member, took });
+      placeLabel(`s${mark.atMs}`, text, mark.atMs, 0, stall);
+    }
+    for (const mark of newest) {
       if (mark.kind !== 'restart') continue;
       const text = isShort ? t('restartShort') : t('restart', { name: mark.member });
       placeLabel(`r${mark.atMs}`, text, mark.atMs, 0, plain);
@@ -65,7 +74,7 @@ export function TimeAxis({ window, marks }: TimeAxisProps) {
     for (const { atMs: ms, text } of timeTicks(window, span / TICK_PX))
       placeLabel(`t${ms}`, text, ms, 0.5, tick);
     return placed;
-  }, [width, window, marks, t, pen]);
+  }, [width, window, marks, t, tCommon, pen]);
   return (
     <div ref={frame} className={css.times}>
       {labels.map(({ key, text, left, show }) => (
@@ -78,6 +87,7 @@ export function TimeAxis({ window, marks }: TimeAxisProps) {
 }
 
 const tick = (text: string): ReactNode => <span className={css.tick}>{text}</span>;
+const stall = (text: string): ReactNode => <span className={css.stallText}>{text}</span>;
 const plain = (text: string): ReactNode => <span className={css.restartText}>{text}</span>;
 const linkTo =
   (failover: number | null) =>

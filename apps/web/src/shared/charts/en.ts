@@ -1,0 +1,39 @@
+import type { Catalogue } from '../i18n/message.ts';
+import { createTexts, type TranslateArea } from '../i18n/texts.ts';
+
+export const en = {
+  ensemble: 'Ensemble',
+  leads: 'leader',
+  noAnswer: 'no answer',
+  limit: ({ value }) => `limit ${value}`,
+  electionShort: 'election',
+  restartShort: 'back',
+  election: ({ time }) => `election ${time}`,
+  restart: ({ name }) => `${name} restart or rejoin`,
+  'chart.writesPerSecond': 'Writes per second',
+  'chart.outstanding': 'Outstanding requests',
+  'chart.lag': 'Transactions behind the leader',
+  'chart.latencyMs': 'Request latency, average',
+  'chart.fsyncMs': 'Disk sync (fsync), average',
+  'chart.jvmPauseMs': 'JVM pause time per minute',
+  'chart.answerMs': 'Response time',
+  'chart.znodes': 'Znodes',
+  'chart.dataBytes': 'Data size',
+  'chart.watches': 'Watches',
+  'chart.sessions': 'Sessions',
+  'chart.ephemerals': 'Ephemeral znodes',
+  'chart.openFiles': 'Open files',
+  'chart.busiestHost': 'Most connections from one host',
+  'chart.largestZnodeBytes': 'Largest znode',
+  'chart.connections': 'Connections',
+  'chart.packetsReceivedPerSecond': 'Requests per second',
+  stall: ({ name, took }) => `${name}: no answer for ${took}`,
+  stalled: 'Did not answer for part of this interval',
+  'note.packetsReceivedPerSecond': 'Includes pings and Vivarium’s own reads',
+  'note.answerMs': 'Measured by Vivarium, including the network',
+  'note.cumulative': 'Since the server started or its statistics were reset',
+  'note.withOwn': 'Includes Vivarium’s own',
+} satisfies Catalogue;
+
+export const useChartTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
+export type ChartTranslate = TranslateArea<typeof en>;

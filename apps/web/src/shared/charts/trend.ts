@@ -1,0 +1,43 @@
+import type { SeriesPage } from '@vivarium/contract';
+import { useClockValue } from '../stores/clock.ts';
+import type { ChartName } from './chart-kinds.ts';
+import { chartOf, type Values } from './charts.ts';
+import { windowOfPage } from './time-window.ts';
+import { useSeries } from './use-series.ts';
+
+/** A sample counts as current for this long, ms. This allows for the sampling and polling intervals. */
+const CURRENT_MS = 45_000;
+
+/** A metric of the last hour, for a sparkline and the figure next to it. */
+export interface Trend {
+  readonly values: Values;
+  /** Null if the metric was not measured recently. */
+  readonly current: number | null;
+}
+
+/** Returns the metrics of the last hour; undefined while they are loading, and if they are out of date. */
+export function useLastHour(): SeriesPage | undefined {
+  const page = useSeries({ range: '1h' }).data?.page;
+  const isCurrent = useClockValue(
+    (nowMs) => page !== undefined && nowMs - windowOfPage(page).toMs < CURRENT_MS,
+  );
+  return isCurrent ? page : undefined;
+}
+
+/** Returns the part of a page that is about one member. */
+export function pageOfMember(page: SeriesPage, id: number): SeriesPage {
+  return { ...page, members: page.members.filter((member) => member.id === id) };
+}
+
+/** Returns a metric of all members of `page` together: the sum of rates and counts, the average of times. */
+export function trendOf(page: SeriesPage | undefined, name: ChartName): Trend {
+  if (page === undefined) return { values: [], current: null };
+  const values = chartOf(page, name).lines[0]?.values ?? [];
+  const recent = values.slice(-Math.ceil(CURRENT_MS / page.stepMs));
+  return { values, current: recent.findLast((value) => value !== null) ?? null };
+}
+
+/** Returns the metric that shows the current latency. `srvr` has only an average since the server started. */
+export function latencyMetricOf(page: SeriesPage | undefined): 'latencyMs' | 'answerMs' {
+  return page?.members.some(({ hasCurrentLatency }) => hasCurrentLatency) ? 'latencyMs' : 'answerMs';
+}
