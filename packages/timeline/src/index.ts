@@ -8,7 +8,7 @@ export { CHANGES_KEPT, changesOf, formerAddressesOf } from './history/state-chan
 export { isOneOfUnknown, judgeStop, type StopSafety, votersInSync } from './judgement/stop-safety.ts';
 export { verdictOf } from './judgement/verdict.ts';
 export { answersOf, hasWitness } from './judgement/witnesses.ts';
-export { CLIENTS_MOVING_MS } from './model/clients.ts';
+export { CLIENTS_MOVING_MS, clientCountOf, totalClientsOf } from './model/clients.ts';
 export {
   type Condition,
   isAnswering,

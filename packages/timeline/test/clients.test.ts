@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { clientCountOf, totalClientsOf } from '../src/index.ts';
 import { THREE, Watched, zxidIn } from './watched.ts';
 
 /** Returns an ensemble whose members have 6, 7 and 17 clients, after the kill of its leader zk3. */
@@ -72,4 +73,13 @@ it("keeps a restart among a member's counts while clients come and go", () => {
   const counts = watched.view.members[2]?.clientCounts?.map(({ count }) => count);
   expect(counts).toHaveLength(40);
   expect(counts?.slice(0, 3)).toEqual([17, 0, 20]);
+});
+
+it('counts no clients at a member that is down from the start', () => {
+  const { view } = new Watched(THREE, [1, 2, 3])
+    .fails(1, 'refused')
+    .says(2, 'follower', zxidIn(1), { clients: 4 })
+    .says(3, 'leader', zxidIn(1), { clients: 5 });
+  expect(view.members.map(clientCountOf)).toEqual([0, 4, 5]);
+  expect(totalClientsOf(view.members)).toBe(9);
 });

@@ -31,8 +31,8 @@ function nextCount(member: MemberView, event: TimedEvent): ClientCount | null {
     return count === undefined ? null : { sinceMs: event.wallMs, count };
   }
   const last = clientCounts?.at(-1);
-  if (last === undefined) return null;
-  const sinceMs = Math.max(last.sinceMs, condition.sinceMs ?? event.wallMs);
+  if (last === undefined && !hasNoClients(member)) return null;
+  const sinceMs = Math.max(last?.sinceMs ?? 0, condition.sinceMs ?? event.wallMs);
   return { sinceMs, count: hasNoClients(member) ? 0 : null };
 }
 

@@ -11,6 +11,28 @@ export interface ClientCount {
   readonly count: number | null;
 }
 
+/** A member with its client counts, as this package and the API both have it. */
+export interface CountedMember {
+  readonly server?: number | null;
+  readonly clientCounts?: readonly ClientCount[];
+}
+
+/** Returns a member's client connections without Vivarium's own: 0 if it is down or not serving, null if unknown. */
+export function clientCountOf({ clientCounts }: CountedMember): number | null {
+  return clientCounts?.at(-1)?.count ?? null;
+}
+
+/** Returns the clients of all members, or null if a count is unknown. Addresses that are not members are ignored. */
+export function totalClientsOf(members: readonly CountedMember[]): number | null {
+  return sumOfCounts(members.filter(({ server }) => server !== null).map(clientCountOf));
+}
+
+/** Returns null if there is no count, or if one is unknown. */
+export function sumOfCounts(counts: readonly (number | null)[]): number | null {
+  if (counts.length === 0 || counts.includes(null)) return null;
+  return counts.reduce<number>((sum, count) => sum + (count ?? 0), 0);
+}
+
 /** How many client connections an ensemble had before a failover, and how many came back. */
 export interface ClientTotals {
   readonly before: number;
