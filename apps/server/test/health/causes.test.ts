@@ -7,11 +7,11 @@ import { reportOf } from '../../src/health/report/report.ts';
 import { healthFamilies } from '../../src/http/metrics/health-families.ts';
 import { type Moment, Scene, type Staged, staged } from './scene.ts';
 
-const viewOf = (found: readonly Staged[], muted: readonly string[] = []) =>
-  Scene.of(...new Set(found.map(({ rule }) => rule))).at(0, { found, muted }).view;
+const viewOf = (findings: readonly Staged[], muted: readonly string[] = []) =>
+  Scene.of(...new Set(findings.map(({ rule }) => rule))).at(0, { findings, muted }).view;
 /** Returns the ids of the findings; those of symptoms are indented. */
-const outline = (found: readonly Staged[], muted?: readonly string[]) =>
-  viewOf(found, muted).findings.map(({ id, symptomOf }) => (symptomOf === undefined ? id : `  ${id}`));
+const outline = (findings: readonly Staged[], muted?: readonly string[]) =>
+  viewOf(findings, muted).findings.map(({ id, symptomOf }) => (symptomOf === undefined ? id : `  ${id}`));
 
 const FULL_DISK = [
   staged('not-serving', 1, { copy: 'restart', procedure: 'restart' }),
@@ -61,8 +61,8 @@ describe('a cause', () => {
   });
 
   it('of connections that pile up is a leader that commits nothing', () => {
-    const found = [staged('host-connections'), staged('no-session'), staged('stalled-writes')];
-    expect(outline(found)).toEqual(['stalled-writes', '  host-connections', '  no-session']);
+    const findings = [staged('host-connections'), staged('no-session'), staged('stalled-writes')];
+    expect(outline(findings)).toEqual(['stalled-writes', '  host-connections', '  no-session']);
   });
 
   it('does not absorb what another member suffers from', () => {
@@ -73,9 +73,9 @@ describe('a cause', () => {
   });
 
   it('in a log of an unknown member absorbs a silent member only if there is no second one', () => {
-    const found = [staged('cannot-load', undefined, { key: 'a.log' }), staged('member-silent', 2)];
-    expect(viewOf(found).verdict.now).toBe(1);
-    expect(viewOf([...found, staged('member-silent', 3)]).verdict.now).toBe(3);
+    const findings = [staged('cannot-load', undefined, { key: 'a.log' }), staged('member-silent', 2)];
+    expect(viewOf(findings).verdict.now).toBe(1);
+    expect(viewOf([...findings, staged('member-silent', 3)]).verdict.now).toBe(3);
   });
 
   it('hides nothing while it is muted, guessed, or has not lasted', () => {
@@ -90,38 +90,38 @@ describe('a cause', () => {
   });
 
   it('takes the level of a worse symptom, unless that is muted', () => {
-    const found = [staged('member-set-up', 1, { level: 'soon' }), staged('not-serving', 1)];
-    expect(viewOf(found).verdict).toMatchObject({ now: 1, soon: 0 });
-    expect(viewOf(found, ['not-serving zk-1']).verdict).toMatchObject({ now: 0, soon: 1, muted: 1 });
+    const findings = [staged('member-set-up', 1, { level: 'soon' }), staged('not-serving', 1)];
+    expect(viewOf(findings).verdict).toMatchObject({ now: 1, soon: 0 });
+    expect(viewOf(findings, ['not-serving zk-1']).verdict).toMatchObject({ now: 0, soon: 1, muted: 1 });
   });
 
   it('explains a lost quorum only if no other member is silent without a known reason', () => {
-    const found = [
+    const findings = [
       staged('cannot-load', 1),
       staged('no-leader'),
       ...[1, 2].map((id) => staged('member-silent', id)),
     ];
-    expect(outline(found)).toEqual([
+    expect(outline(findings)).toEqual([
       'cannot-load zk-1',
       '  member-silent zk-1',
       'no-leader',
       '  member-silent zk-2',
     ]);
-    expect(viewOf(found).findings[3]?.isFixHeld).toBe(true);
-    expect(outline([...found, staged('epoch-files', 2)])).toEqual([
+    expect(viewOf(findings).findings[3]?.isFixHeld).toBe(true);
+    expect(outline([...findings, staged('epoch-files', 2)])).toEqual([
       ...['cannot-load zk-1', '  no-leader', '  member-silent zk-1'],
       ...['epoch-files zk-2', '  member-silent zk-2'],
     ]);
   });
 
   it('that has a cause itself passes its symptoms on', () => {
-    const found = [
+    const findings = [
       staged('not-one-ensemble'),
       staged('two-leaders'),
       staged('member-set-up', 3),
       staged('data-lost'),
     ];
-    expect(viewOf(found).findings.map(({ symptomOf }) => symptomOf)).toEqual([
+    expect(viewOf(findings).findings.map(({ symptomOf }) => symptomOf)).toEqual([
       undefined,
       ...Array(3).fill('not-one-ensemble'),
     ]);
@@ -145,24 +145,24 @@ it('does not list an outage of an application below a later loss of the leader',
 });
 
 it('lists the problems of applications below a missing leader, or below a cause in the same application', () => {
-  const found = [
+  const findings = [
     ofApplication('application-unit-down', 'a'),
     ...['a', 'b'].map((id) => ofApplication('shrunk-isr', id)),
   ];
-  expect(outline([...found, staged('two-leaders')])).toEqual([
+  expect(outline([...findings, staged('two-leaders')])).toEqual([
     ...['application-unit-down /a', '  shrunk-isr /a'],
     ...['shrunk-isr /b', 'two-leaders'],
   ]);
-  expect(viewOf([...found, staged('no-leader')]).verdict.now).toBe(1);
+  expect(viewOf([...findings, staged('no-leader')]).verdict.now).toBe(1);
 });
 
 it('counts and mutes the parts of one event together', () => {
   const parts = [1, 2, 3].map((n) =>
     staged('session-expired', undefined, { ...aboutClient(`10.1.0.${n}`), partOf: 'many' }),
   );
-  const found = [...parts, staged('session-expired', undefined, { isSummary: true, key: 'many' })];
-  expect(viewOf(found).verdict).toMatchObject({ now: 1, muted: 0 });
-  expect(viewOf(found, ['session-expired many']).verdict).toMatchObject({ state: 'healthy', muted: 1 });
+  const findings = [...parts, staged('session-expired', undefined, { isSummary: true, key: 'many' })];
+  expect(viewOf(findings).verdict).toMatchObject({ now: 1, muted: 0 });
+  expect(viewOf(findings, ['session-expired many']).verdict).toMatchObject({ state: 'healthy', muted: 1 });
 });
 
 it('keeps the metric of a symptom, and names its cause', () => {
@@ -217,7 +217,9 @@ describe('a run of doctor', () => {
     const { results, view } = steps.at(-1)!;
     return reportOf(sumUp(results, view), 'prod', 'en');
   };
-  const down = (id: number, ...more: Staged[]): Moment => ({ found: [staged('member-silent', id), ...more] });
+  const down = (id: number, ...more: Staged[]): Moment => ({
+    findings: [staged('member-silent', id), ...more],
+  });
 
   it('exits with 0 after a rolling restart, and lists what ended apart', () => {
     const report = reportAfter(
@@ -235,7 +237,7 @@ describe('a run of doctor', () => {
   });
 
   it('exits with 3 while a suspicion is open', () => {
-    expect(exitCodeOf(reportAfter({ found: [staged('slow-disk', 1, { pendingMs: 60_000 })] }))).toBe(3);
+    expect(exitCodeOf(reportAfter({ findings: [staged('slow-disk', 1, { pendingMs: 60_000 })] }))).toBe(3);
   });
 
   it('counts a member that keeps going down, although it is up at the end', () => {
@@ -248,8 +250,8 @@ describe('a run of doctor', () => {
     const gaps = {
       'slow-disk': [{ code: 'staged', reason: plain('No answer to mntr.'), members: ['zk-1'] }],
     };
-    const found = [staged('slow-disk', 1)];
-    expect(exitCodeOf(reportAfter({ found }, { gaps }))).toBe(2);
-    expect(exitCodeOf(reportAfter({ found, gaps }, { gaps }))).toBe(0);
+    const findings = [staged('slow-disk', 1)];
+    expect(exitCodeOf(reportAfter({ findings }, { gaps }))).toBe(2);
+    expect(exitCodeOf(reportAfter({ findings, gaps }, { gaps }))).toBe(0);
   });
 });

@@ -22,7 +22,7 @@ import { answersOf, judge, member, metricsOf, settingOf } from './rule-bench.ts'
 
 const findingText = (text: string) => ({ text, evidence: 'E', source: 'S', consequence: 'C', fix: 'F' });
 const problem = (path: string): RuleOutcome => ({
-  found: [
+  findings: [
     { ...aboutZnode(path), texts: { en: findingText(`${path} is bad`), zh: findingText('坏') }, copy: 'a=1' },
   ],
 });

@@ -60,7 +60,7 @@ describe('an ensemble of which no member is reachable', () => {
     const alerts = new Notifier();
     const sent = [true, true, false, true, false].map((isUnobserved, second) => {
       const { results, view } = scene.at(1_000 * second, {
-        found: [staged('no-leader', undefined, { isUnobserved })],
+        findings: [staged('no-leader', undefined, { isUnobserved })],
       });
       return alerts.step(results, view).map(({ alert }) => alertText(alert));
     });

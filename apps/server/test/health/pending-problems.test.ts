@@ -12,9 +12,9 @@ const TEXT = { text: 'T', evidence: 'E', source: 'S', consequence: 'C', fix: 'F'
 type Options = Partial<Pick<Rule, 'id' | 'level' | 'pendingMs' | 'hasSpikes' | 'isOrdinaryAtFirst'>>;
 
 function failingRule(options: Options): Rule {
-  const found = [{ ...aboutMember(member(2)), texts: { en: TEXT, zh: TEXT }, copy: 'command' }];
+  const findings = [{ ...aboutMember(member(2)), texts: { en: TEXT, zh: TEXT }, copy: 'command' }];
   const declaration = { id: 'rule', level: 'now', title: plain('Title'), when: '', needs: {} } as const;
-  return defineRule({ ...declaration, pendingMs: 5_000, ...options, check: () => ({ found }) });
+  return defineRule({ ...declaration, pendingMs: 5_000, ...options, check: () => ({ findings }) });
 }
 
 function healthAt(rules: readonly Rule[], times: readonly number[], isMuted: IsMuted = () => false) {

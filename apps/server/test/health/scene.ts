@@ -11,7 +11,7 @@ import { member } from './rule-bench.ts';
 export type Staged = FindingDraft & { readonly rule: string };
 
 export interface Moment {
-  readonly found?: readonly Staged[];
+  readonly findings?: readonly Staged[];
   /** By the id of the rule. */
   readonly gaps?: Readonly<Record<string, readonly MissingData[]>>;
   /** Ids of findings. */
@@ -46,7 +46,7 @@ export class Scene {
   ) {
     const settings = Object.entries(rules).map(([id, { level = 'now', ...setting }]) => {
       const check = () => ({
-        found: (this.#moment.found ?? []).filter(({ rule }) => rule === id),
+        findings: (this.#moment.findings ?? []).filter(({ rule }) => rule === id),
         gaps: this.#moment.gaps?.[id] ?? [],
       });
       const rule = defineRule({ id, level, title: plain(id), when: '', needs: {}, check });

@@ -151,9 +151,11 @@ export class CheckRunner {
   #evaluate(track: Track, latest: FactLookup, context: RuleContext, muteOf: MuteOfUnit): RuleResult {
     const { setting, cycle, ended } = track;
     const outcome = outcomeOf(setting.rule, latest, context);
-    const { found = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;
+    const { findings = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;
     const all = [
-      ...found.flatMap((each) => unitChecksOf(withAdvice(each, setting.rule, latest), gaps, track, context)),
+      ...findings.flatMap((each) =>
+        unitChecksOf(withAdvice(each, setting.rule, latest), gaps, track, context),
+      ),
       ...failures,
     ];
     const broken = all.map((each) => cycle.broken(each.key, each, context.nowMs));

@@ -70,8 +70,8 @@ export interface UnitCheck extends LifeCycleDelays {
 
 /** The result of a rule. It has passed if there are neither findings nor gaps, of its own or of its facts. */
 export interface RuleOutcome {
-  readonly found?: readonly FindingDraft[];
-  /** Replaces `found` in a rule whose findings consist of units. */
+  readonly findings?: readonly FindingDraft[];
+  /** Replaces `findings` in a rule whose findings consist of units. */
   readonly failures?: readonly UnitCheck[];
   /** Whether an earlier failure that is not found again is out of sight. Default: whether a new gap may concern it. */
   isUnknown?(course: ProblemState<UnitCheck>): boolean;

@@ -55,7 +55,7 @@ function message(
 ): unknown {
   const copy = Array.from({ length: lines }, (_, index) => `sort < part${index + 1}`).join('\n');
   const found = [staged('member-fault', 1, { copy, procedure: 'replace' }), staged('not-serving', 1)];
-  const { findings } = Scene.of('member-fault', 'not-serving').at(0, { found }).view;
+  const { findings } = Scene.of('member-fault', 'not-serving').at(0, { findings: found }).view;
   const alert: AlertView = {
     ...{ rule: 'member-fault', about: 'zk-1', level: 'soon', value: null, sinceMs: 0, endedMs: null },
     text: { en: name, zh: '磁盘已满' },

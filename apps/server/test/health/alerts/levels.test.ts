@@ -26,7 +26,7 @@ function alertsAt(
 }
 
 describe('the level of an alert', () => {
-  const at = (level: 'now' | 'soon' | 'advice'): Moment => ({ found: [staged('a', 1, { level })] });
+  const at = (level: 'now' | 'soon' | 'advice'): Moment => ({ findings: [staged('a', 1, { level })] });
 
   it('follows the finding up at once and down after five minutes, and ends at advice', () => {
     const moments = {
@@ -71,11 +71,11 @@ describe('the level of an alert', () => {
 });
 
 describe('an alert ends', () => {
-  const found = [staged('a', 1)];
+  const findings = [staged('a', 1)];
   const gaps = { a: [{ code: 'staged', reason: plain('The command cons is blocked.') }] };
 
   it('although its rule has a gap that it always had', () => {
-    expect(alertsAt(Scene.of('a'), { 0: { found, gaps }, 100: { gaps }, 200: {} })).toEqual([
+    expect(alertsAt(Scene.of('a'), { 0: { findings, gaps }, 100: { gaps }, 200: {} })).toEqual([
       '60 a now',
       '160 a ends',
     ]);
@@ -83,7 +83,7 @@ describe('an alert ends', () => {
 
   it('unconfirmed after an hour in which its rule could not see the subject', () => {
     const end = 100 + UNSEEN_MAX_MS / 1_000;
-    expect(alertsAt(Scene.of('a'), { 0: { found }, 100: { gaps }, [end]: { gaps } })).toEqual([
+    expect(alertsAt(Scene.of('a'), { 0: { findings }, 100: { gaps }, [end]: { gaps } })).toEqual([
       '60 a now',
       `${end} a unconfirmed`,
     ]);
@@ -92,7 +92,7 @@ describe('an alert ends', () => {
   it('unconfirmed if its rule was switched off during a restart', () => {
     const stored = { rule: 'a', about: 'zk-1', value: null, sinceMs: 0, endedMs: null };
     const alerts = new Notifier([stored, { ...stored, rule: 'gone' }].map((alert) => ({ alert, toldMs: 0 })));
-    expect(alertsAt(new Scene({ a: { alertAfterMs: null } }), { 0: { found } }, alerts)).toEqual([
+    expect(alertsAt(new Scene({ a: { alertAfterMs: null } }), { 0: { findings } }, alerts)).toEqual([
       '0 a unconfirmed',
       '0 gone unconfirmed',
     ]);
@@ -109,8 +109,8 @@ describe('a symptom', () => {
 
   it('sends no alert, also if it outlasts its cause for a moment, but hurries that of its cause', () => {
     const moments = {
-      0: { found: [cause, silent, noLeader] },
-      200: { found: [silent, noLeader] },
+      0: { findings: [cause, silent, noLeader] },
+      200: { findings: [silent, noLeader] },
       220: {},
       400: {},
     };
@@ -119,12 +119,12 @@ describe('a symptom', () => {
 
   it('fires by itself if it stays after its cause', () => {
     expect(
-      alertsAt(new Scene(rules), { 0: { found: [cause, silent] }, 100: { found: [silent] }, 200: {} }),
+      alertsAt(new Scene(rules), { 0: { findings: [cause, silent] }, 100: { findings: [silent] }, 200: {} }),
     ).toEqual(['60 member-fault now', '150 member-silent now', '160 member-fault ends']);
   });
 
   it('fires by itself if its cause is muted or sends no alerts', () => {
-    const both = { found: [cause, silent] };
+    const both = { findings: [cause, silent] };
     const unlisted = new Scene({ ...rules, 'member-fault': { alertAfterMs: null } });
     expect(alertsAt(unlisted, { 0: both, 60: both })).toEqual(['60 member-silent now']);
     const muted = { ...both, muted: ['member-fault zk-1'] };
@@ -132,7 +132,7 @@ describe('a symptom', () => {
   });
 
   it('that fired before its cause was known still gets its end', () => {
-    const moments = { 0: { found: [silent] }, 100: { found: [cause, silent] }, 200: {}, 300: {} };
+    const moments = { 0: { findings: [silent] }, 100: { findings: [cause, silent] }, 200: {}, 300: {} };
     expect(alertsAt(new Scene(rules), moments)).toEqual([
       ...['60 member-silent now', '100 member-fault now'],
       ...['260 member-silent ends', '260 member-fault ends'],
@@ -140,7 +140,11 @@ describe('a symptom', () => {
   });
 
   it('repeats the alert of its cause once if it is the loss of the leader', () => {
-    const moments = { 0: { found: [cause, silent] }, 100: { found: [cause, silent, noLeader] }, 300: {} };
+    const moments = {
+      0: { findings: [cause, silent] },
+      100: { findings: [cause, silent, noLeader] },
+      300: {},
+    };
     expect(alertsAt(new Scene(rules), moments)).toEqual([
       '60 member-fault now',
       '110 member-fault again now',

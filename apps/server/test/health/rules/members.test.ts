@@ -193,7 +193,7 @@ describe('a member that falls silent', () => {
 
   it.each(asking)('keeps its finding even if $id overlooks the silence', (rule) => {
     for (const silence of [{ state: 'down' }, { thread: 'killed' }, { unreachableSinceMs: 1 }] as const) {
-      const check: Rule['check'] = (_, { nowMs }) => ({ found: nowMs === 0 ? [staged(rule.id, 1)] : [] });
+      const check: Rule['check'] = (_, { nowMs }) => ({ findings: nowMs === 0 ? [staged(rule.id, 1)] : [] });
       const readings = [{}, silence, {}].map(
         (own) => new Map([[status, statusOf([member(1, own), member(2, silence)])]]),
       );

@@ -19,7 +19,7 @@ export const growingQueue = defineRule({
   needs: { queues },
   check({ queues }, { limit, watchedMs }) {
     const long = queues.filter(({ depth }) => depth >= limit);
-    const found = long.flatMap(({ path, depth, grows }): FindingDraft[] => {
+    const findings = long.flatMap(({ path, depth, grows }): FindingDraft[] => {
       if (grows === null || grows.perSecond <= MAY_GROW_BY) return [];
       const { perSecond, sinceMs } = grows;
       return [
@@ -35,7 +35,7 @@ export const growingQueue = defineRule({
     });
     const isEarly = long.length > 0 && watchedMs < GROWS_FOR_MS;
     return {
-      found,
+      findings,
       gaps: isEarly ? [{ code: 'tooEarly', reason: localize((t) => t.growingQueue.tooEarly) }] : [],
     };
   },

@@ -18,7 +18,7 @@ export const heldLock = defineRule({
   isOrdinaryAtFirst: true,
   needs: { heldLocks },
   check: ({ heldLocks }) => ({
-    found: heldLocks
+    findings: heldLocks
       .filter(({ waiting }) => waiting > 0)
       .map((lock): FindingDraft => {
         const { path, holder, waiting, sinceMs, usualMs, shortHolds, isReused } = lock;

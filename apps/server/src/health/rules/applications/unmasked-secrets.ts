@@ -27,6 +27,6 @@ export const unmaskedSecrets = defineRule({
     if (secretsMasked) return {};
     const names = [...new Set(holders.map(({ application }) => productOf(application).en))];
     const texts = localize((t) => t.unmaskedSecrets.found(names));
-    return { found: [{ ...aboutZnode(first.root), isSummary: true, texts, copy: 'maskSecrets: true' }] };
+    return { findings: [{ ...aboutZnode(first.root), isSummary: true, texts, copy: 'maskSecrets: true' }] };
   },
 });

@@ -65,7 +65,7 @@ export const failedWrites = defineRule({
     const culprits = certain.length > 0 ? certain : able.length === 1 ? able : [];
     const total = failures.isWhole ? estimated : null;
     const link = { page: 'load', search: {} };
-    const found = culprits.map(({ host, perSecond, clients }): FindingDraft => {
+    const findings = culprits.map(({ host, perSecond, clients }): FindingDraft => {
       const texts = localize((t) =>
         t.failedWrites.found({
           host,
@@ -83,17 +83,17 @@ export const failedWrites = defineRule({
         ...processesOf(clients),
       };
     });
-    if (found.length === 0 && failed !== null) {
+    if (findings.length === 0 && failed !== null) {
       const texts = localize((t) => t.failedWrites.unnamed(failed));
-      found.push({
+      findings.push({
         ...aboutEnsemble(members),
         link,
         value: Math.round(failed),
         texts,
       });
     }
-    if (clients === undefined && found.length === 0 && empty && empty.perSecond >= limit)
-      found.push({
+    if (clients === undefined && findings.length === 0 && empty && empty.perSecond >= limit)
+      findings.push({
         ...aboutEnsemble(members),
         level: empty.isWhole ? 'soon' : 'advice',
         value: Math.round(empty.perSecond),
@@ -101,12 +101,12 @@ export const failedWrites = defineRule({
         ...closedConnections(members),
       });
     const gaps = [...gapsOf(traffic)];
-    if (found.length === 0 && estimated !== null && origin === 'unattributed')
+    if (findings.length === 0 && estimated !== null && origin === 'unattributed')
       gaps.push({
         code: 'unattributed',
         reason: localize((t) => t.failedWrites.unattributed(estimated)),
         ...(clients !== undefined && { setting: '--tap' }),
       });
-    return { found, gaps };
+    return { findings, gaps };
   },
 });

@@ -65,7 +65,7 @@ export const failingClient = defineRule({
     const reason = localize((t) => t.failingClient.alike(unsure.length));
     return {
       gaps: unsure.length === 0 ? [] : [{ code: 'alike', reason, setting: '--tap' }],
-      found: inOneLine(
+      findings: inOneLine(
         findings,
         names,
         localize((t) => t.failingClient.many(names)),

@@ -33,7 +33,7 @@ export const heavySession = defineRule({
     const isOld = members.every(({ version }) => /^3\.[0-5]\./.test(version ?? ''));
     if (isOld || keeperReleaseOf(members) !== null) return { isUnused: true };
     const limit = (limitBytes ?? DEFAULT_MAX_BUFFER_BYTES) + 1;
-    const found = owners.flatMap(
+    const findings = owners.flatMap(
       ({ alias, address, ephemerals, pathBytes: size, growth }): FindingDraft[] => {
         if (100 * size < percent * limit) return [];
         const path = parentOfAll(ephemerals);
@@ -65,7 +65,10 @@ export const heavySession = defineRule({
         ];
       },
     );
-    return { found, summary: plain(bytes(owners.reduce((most, each) => Math.max(most, each.pathBytes), 0))) };
+    return {
+      findings,
+      summary: plain(bytes(owners.reduce((most, each) => Math.max(most, each.pathBytes), 0))),
+    };
   },
 });
 

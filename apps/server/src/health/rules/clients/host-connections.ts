@@ -36,7 +36,7 @@ export const hostConnections = defineRule({
         (answer && counterIncrease(answer, (each) => metric(each, 'connection_rejected'), WINDOW_MS)?.by) ?? 0
       );
     };
-    const found: FindingDraft[] = [];
+    const findings: FindingDraft[] = [];
     const unlimited: MemberIdentity[] = [];
     let most = 0;
     for (const { member, value: lines } of lists) {
@@ -48,7 +48,7 @@ export const hostConnections = defineRule({
       for (const [host, connections] of hosts.get(id) ?? []) {
         most = Math.max(most, connections);
         if (!(limit > 0) || 100 * connections < percent * limit) continue;
-        found.push({
+        findings.push({
           ...aboutClient(host),
           key: name,
           level: connections >= limit ? 'now' : 'soon',
@@ -60,9 +60,9 @@ export const hostConnections = defineRule({
         });
       }
     }
-    const reported = found.map(({ subject }) => subject.name);
+    const reported = findings.map(({ subject }) => subject.name);
     const inLogs = refusedInLogs({ status, serverLogs }, nowMs);
-    found.push(...inLogs.filter(({ subject }) => !reported.includes(subject.name)));
+    findings.push(...inLogs.filter(({ subject }) => !reported.includes(subject.name)));
     // Without a host at the limit, the member's totals are the only hint.
     const blocked = gapsOf(cons).flatMap((gap) => (gap.setting === undefined ? [] : (gap.members ?? [])));
     for (const member of members.filter(isServing)) {
@@ -74,11 +74,11 @@ export const hostConnections = defineRule({
         isBlocked: blocked.includes(name),
       };
       const isRefusing = facts.refused >= REFUSED_MIN;
-      const isExplained = found.some(({ key, level }) => key === name && level === 'now');
+      const isExplained = findings.some(({ key, level }) => key === name && level === 'now');
       if (isExplained || !(isRefusing || (facts.isBlocked && facts.connections >= USUAL_LIMIT))) continue;
       const texts = localize((t) => t.hostConnections.hint(facts));
       const level = !isRefusing ? 'advice' : facts.isBlocked ? 'now' : 'soon';
-      found.push({
+      findings.push({
         ...aboutMember(member),
         level,
         texts,
@@ -86,7 +86,7 @@ export const hostConnections = defineRule({
       });
     }
     const gaps = [...gapsOf(cons), ...gapsOf(conf), ...notReported('maxClientCnxns', unlimited)];
-    return { found, gaps, summary: plain(count(most)) };
+    return { findings, gaps, summary: plain(count(most)) };
   },
 });
 

@@ -53,7 +53,7 @@ export function changingOwners(
   byPath: ReadonlyMap<string, readonly EphemeralRecreation[]>,
   facts: LogFacts,
   context: RuleContext,
-): Required<Pick<RuleOutcome, 'found' | 'gaps'>> {
+): Required<Pick<RuleOutcome, 'findings' | 'gaps'>> {
   const current = facts.serverLogs?.filter(({ isStale }) => !isStale);
   const isRefuted =
     hasLogs(current, facts.status.members) && loggedProblems(facts, 'session-expired').length === 0;
@@ -64,7 +64,7 @@ export function changingOwners(
   const [worst, ...others] = recurring;
   if (worst === undefined) {
     const isAwaited = held.some(([, all]) => all.some(({ atMs }) => context.nowMs - atMs < AWAITED_MS));
-    return { found: [], gaps: isAwaited ? awaitingRepeat(context) : [] };
+    return { findings: [], gaps: isAwaited ? awaitingRepeat(context) : [] };
   }
   const [path, all] = worst;
   const seen = { path, n: all.length, spanMs: spanOf(all), others: others.map(([each]) => each) };
@@ -78,7 +78,7 @@ export function changingOwners(
     texts: localize((t) => t.sessionExpired.owners(seen)),
     ...diagnostic(inServerLog('Expiring session')),
   };
-  return { found: [finding], gaps: [] };
+  return { findings: [finding], gaps: [] };
 }
 
 const spanOf = (all: readonly EphemeralRecreation[]): number => (all.at(-1)?.atMs ?? 0) - (all[0]?.atMs ?? 0);

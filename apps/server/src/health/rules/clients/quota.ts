@@ -35,7 +35,7 @@ export const quota = defineRule({
         const texts = localize((t) => t.quota.found({ path, refused, usage: fullest }));
         findings.set(path, { ...about(path), level: refused > 0 ? 'now' : 'advice', value, texts });
       }
-    return { found: [...findings.values()] };
+    return { findings: [...findings.values()] };
   },
 });
 

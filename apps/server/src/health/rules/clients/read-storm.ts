@@ -38,7 +38,7 @@ export const readStorm = defineRule({
       (each) => (each.perSecond ?? 0) >= limit / STANDS_OUT && shareOf(each, READ) >= 0.5,
     );
     const hosts = byHost(readers);
-    const found = hosts.flatMap(({ host, perSecond, clients }): FindingDraft[] => {
+    const findings = hosts.flatMap(({ host, perSecond, clients }): FindingDraft[] => {
       if (perSecond < limit) return [];
       const own = new Set(clients);
       const others = traffic
@@ -78,6 +78,6 @@ export const readStorm = defineRule({
         },
       ];
     });
-    return { found, summary: plain(`${count(byHost(traffic)[0]?.perSecond ?? 0)}/s`) };
+    return { findings, summary: plain(`${count(byHost(traffic)[0]?.perSecond ?? 0)}/s`) };
   },
 });

@@ -71,11 +71,11 @@ export const reconnectLoop = defineRule({
       ),
       ...SEARCH,
     });
-    const found: FindingDraft[] = looping.map(({ host }) => ({ ...aboutClient(host), ...about(host) }));
-    if (found.length === 0 && rate !== null)
-      found.push({ ...aboutEnsemble(status.members), value: Math.round(rate.perMinute), ...about(null) });
+    const findings: FindingDraft[] = looping.map(({ host }) => ({ ...aboutClient(host), ...about(host) }));
+    if (findings.length === 0 && rate !== null)
+      findings.push({ ...aboutEnsemble(status.members), value: Math.round(rate.perMinute), ...about(null) });
     const gaps = connectGaps(answers, seen !== null, context);
-    if (found.length > 0) return { found, gaps };
+    if (findings.length > 0) return { findings, gaps };
     const least = Math.ceil(CUT_SHARE * context.limit);
     const disconnects = loggedDisconnects(serverLogs ?? [], context.nowMs) ?? countedCuts(past, least);
     if (disconnects === null) {
@@ -83,6 +83,6 @@ export const reconnectLoop = defineRule({
       return { gaps: isSuspected ? awaitingRepeat(context) : gaps };
     }
     const texts = localize((t) => t.reconnectLoop.cut(disconnects));
-    return { gaps, found: [{ ...aboutEnsemble(status.members), level: 'soon', texts, ...SEARCH }] };
+    return { gaps, findings: [{ ...aboutEnsemble(status.members), level: 'soon', texts, ...SEARCH }] };
   },
 });

@@ -45,7 +45,7 @@ export const refusedClients = defineRule({
     );
     return {
       gaps,
-      found: [
+      findings: [
         {
           ...aboutEnsemble(members),
           value: Math.round(rate.perMinute),

@@ -68,7 +68,7 @@ export const serverRefusals = defineRule({
         ];
       },
     );
-    return { found: [...inLogs, ...counted], gaps: gapsOf(mntr) };
+    return { findings: [...inLogs, ...counted], gaps: gapsOf(mntr) };
   },
 });
 

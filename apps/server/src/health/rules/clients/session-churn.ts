@@ -31,6 +31,6 @@ export const sessionChurn = defineRule({
       texts: localize((t) => t.sessionChurn.found({ ...rate, hosts })),
       ...closedConnections(members),
     };
-    return { found: [finding], gaps };
+    return { findings: [finding], gaps };
   },
 });

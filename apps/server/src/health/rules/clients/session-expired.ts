@@ -64,8 +64,8 @@ export const sessionExpired = defineRule({
       const gaps = [...context.gapsOf(sessions), ...context.gapsOf(mntr)];
       if (gaps.length === 0)
         gaps.push({ code: 'noExpiries', reason: localize((t) => t.silentSession.noExpiries) });
-      if (late.some(({ level }) => level === 'soon')) return { found: summed(late, [], nameOf), gaps };
-      return { found: [...owners.found, ...summed(late, [], nameOf)], gaps: [...gaps, ...owners.gaps] };
+      if (late.some(({ level }) => level === 'soon')) return { findings: summed(late, [], nameOf), gaps };
+      return { findings: [...owners.findings, ...summed(late, [], nameOf)], gaps: [...gaps, ...owners.gaps] };
     }
     const expired = signs.confirmed;
     const isLeak = expiriesIn(signs, context.nowMs - RECURRING.withinMs) >= LEAKED_MIN;
@@ -80,7 +80,7 @@ export const sessionExpired = defineRule({
     const parts = [...grouped([...inDumps, ...late], ({ subject }) => subject.name).values()].map(
       (all) => all.find(({ level }) => level === 'soon') ?? all[0],
     );
-    const found = summed(parts, named, nameOf);
+    const findings = summed(parts, named, nameOf);
     const own = (signs.ends ?? []).filter(({ isOwn }) => isOwn).length + signs.ownUnlisted;
     const explained = sessionsIn(parts) + ignored.length + own;
     const counted =
@@ -88,13 +88,13 @@ export const sessionExpired = defineRule({
       expired.filter(({ isOwn }) => !isOwn).length + own;
     const isApache =
       answers.length === members.length && members.every(({ version }) => apacheRelease(version));
-    const isUnclosed = isApache && areUnclosed(answers) && found.every(({ level }) => level === 'advice');
+    const isUnclosed = isApache && areUnclosed(answers) && findings.every(({ level }) => level === 'advice');
     const rises = (signs.expired ?? []).filter(({ atMs }) => context.nowMs - atMs < RECURRING.withinMs);
     const isCutOff = isUnclosed && readingsOf(rises) - own >= RECURRING.readings;
     if (isCutOff) {
       const value = expiriesIn(signs, context.nowMs - RECURRING.withinMs);
       const texts = localize((t) => t.sessionExpired.unclosed(value));
-      found.push({
+      findings.push({
         ...aboutEnsemble(members),
         key: 'closed-by-member',
         value,
@@ -103,12 +103,12 @@ export const sessionExpired = defineRule({
       });
     }
     const isUnexplained =
-      counted - explained >= RECURRING.readings && found.every(({ level }) => level === 'advice');
-    if (isUnexplained && owners.found.length > 0) found.push(...owners.found);
+      counted - explained >= RECURRING.readings && findings.every(({ level }) => level === 'advice');
+    if (isUnexplained && owners.findings.length > 0) findings.push(...owners.findings);
     else if (counted > explained) {
       const value = counted - explained;
       const texts = localize((t) => t.sessionExpired.unnamed(value));
-      found.push({
+      findings.push({
         ...aboutEnsemble(members),
         level: 'advice',
         value,
@@ -123,9 +123,9 @@ export const sessionExpired = defineRule({
       (each) => !each.isOwn && isOverdue(each, atMs) && (each.expiresMs ?? 0) - atMs < AWAITED_MS,
     );
     const gaps: MissingData[] = isUnclosed && !isCutOff && rises.length > own ? awaitingRepeat(context) : [];
-    if (isCheckUp && isAwaited && found.length === 0)
+    if (isCheckUp && isAwaited && findings.length === 0)
       gaps.push({ code: 'awaited', reason: localize((t) => t.sessionExpired.awaited), isPending: true });
-    return { found, gaps };
+    return { findings, gaps };
   },
 });
 

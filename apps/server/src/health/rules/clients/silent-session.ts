@@ -48,6 +48,6 @@ export const silentSession = defineRule({
     });
     const hosts = findings.map(({ subject }) => subject.name);
     const texts = localize((t) => t.silentSession.many(hosts));
-    return { found: inOneLine(findings, hosts, texts) };
+    return { findings: inOneLine(findings, hosts, texts) };
   },
 });

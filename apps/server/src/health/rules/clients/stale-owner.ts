@@ -50,6 +50,6 @@ export const staleOwner = defineRule({
     });
     const hosts = stale.flatMap(({ address }) => (address === null ? [] : hostOf(address)));
     const texts = localize((t) => t.staleOwner.many(findings.map(({ subject }) => subject.name)));
-    return { found: inOneLine(findings, hosts, texts) };
+    return { findings: inOneLine(findings, hosts, texts) };
   },
 });

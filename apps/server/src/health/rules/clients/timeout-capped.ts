@@ -28,11 +28,11 @@ export const timeoutCapped = defineRule({
     { gapsOf },
   ) {
     const gaps = [...gapsOf(traffic), ...gapsOf(conf)];
-    if (clients === undefined || configs === undefined) return { found: granted(served, members), gaps };
+    if (clients === undefined || configs === undefined) return { findings: granted(served, members), gaps };
     // ClickHouse Keeper names its limits differently.
     if (!configs.some(({ value }) => value.has('maxSessionTimeout'))) return { isUnused: true, gaps };
     const paused = (signs?.confirmed ?? []).filter(({ isOwn, silence }) => !isOwn && silence === 'open');
-    const found = LIMITS.flatMap((setting): FindingDraft[] => {
+    const findings = LIMITS.flatMap((setting): FindingDraft[] => {
       const isMax = setting === 'maxSessionTimeout';
       const limits = new Map(configs.map(({ member, value }) => [member.id, Number(value.get(setting))]));
       const held = clients.filter(({ member, timeoutMs }) => timeoutMs === limits.get(member.id));
@@ -54,7 +54,7 @@ export const timeoutCapped = defineRule({
         },
       ];
     });
-    return { found, gaps };
+    return { findings, gaps };
   },
 });
 

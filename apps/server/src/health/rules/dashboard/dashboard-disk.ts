@@ -20,7 +20,7 @@ export const dashboardDisk = defineRule({
     if (freeBytes >= limit * MIB) return { summary: plain(bytes(freeBytes)) };
     const isFull = freeBytes < FULL_BYTES;
     return {
-      found: [
+      findings: [
         {
           subject: { kind: 'ensemble', name: 'Vivarium' },
           level: isFull ? 'now' : 'soon',

@@ -87,7 +87,7 @@ export const filesMissing = defineRule({
     }));
     const members = emptied.map(({ member }) => member);
     const [only, ...more] = members;
-    if (only === undefined) return { found: doubts, gaps };
+    if (only === undefined) return { findings: doubts, gaps };
     const texts = localize((t) =>
       t.found(
         namesOf(members),
@@ -99,6 +99,6 @@ export const filesMissing = defineRule({
     const isSpare = members.length === 1 && (marginOf(status.standing.verdict) ?? 0) > 0;
     const procedure: Procedure = isSpare ? 'replace' : 'restore';
     const urgent = { ...about, isSummary: true, units, texts, procedure };
-    return { found: [urgent, ...doubts], gaps };
+    return { findings: [urgent, ...doubts], gaps };
   },
 });

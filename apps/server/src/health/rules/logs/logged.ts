@@ -178,13 +178,13 @@ export function hasLogs(logs: LogFacts['serverLogs'] | undefined, members: reado
 /** Returns a rule's outcome, with a gap for the members whose log is missing. */
 export function logRuleOutcome(
   { status, serverLogs }: LogFacts,
-  found: readonly FindingDraft[],
+  findings: readonly FindingDraft[],
 ): RuleOutcome {
   if (serverLogs === null) return { isUnused: true };
   const missing = status.members.filter(({ id }) => !serverLogs.some(({ member }) => member?.id === id));
-  if (missing.length === 0) return { found };
+  if (missing.length === 0) return { findings };
   const isUnmatched = serverLogs.some(({ member }) => member === null);
   const setting = `--server-log ${isUnmatched ? `${missing[0]?.address}=` : ''}FILE`;
   const reason = localize((t) => t.noLog(namesOf(missing)));
-  return { found, gaps: [{ code: 'noLog', reason, members: missing.map(({ name }) => name), setting }] };
+  return { findings, gaps: [{ code: 'noLog', reason, members: missing.map(({ name }) => name), setting }] };
 }

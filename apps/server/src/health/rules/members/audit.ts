@@ -11,7 +11,7 @@ export const audit = defineRule({
   isAboutDashboard: true,
   needs: { canAudit },
   check: ({ canAudit }) => ({
-    found: canAudit
+    findings: canAudit
       ? []
       : [{ subject: { kind: 'ensemble', name: 'Vivarium' }, texts: localize((t) => t.audit.found) }],
   }),

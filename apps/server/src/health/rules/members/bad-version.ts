@@ -22,7 +22,7 @@ export const badVersion = defineRule({
     if (candidates.length === 0) return { isUnused: true };
     const releases = [...new Set(candidates.flatMap(({ version }) => apacheRelease(version) ?? []))];
     const [newest = ''] = releases.sort((a, b) => releaseOrdinal(b) - releaseOrdinal(a));
-    const found = releases.flatMap((release): FindingDraft[] => {
+    const findings = releases.flatMap((release): FindingDraft[] => {
       const running = candidates.filter(({ version }) => apacheRelease(version) === release);
       const faults = {
         losesData: release === LOSES_DATA,
@@ -51,7 +51,7 @@ export const badVersion = defineRule({
         ? []
         : [{ code: 'unlisted', reason: localize((t) => t.badVersion.unlisted(namesOf(others))) }];
     return {
-      found,
+      findings,
       gaps: [...unansweredGaps('srvr', unknown), ...unlisted],
       summary: localize((t) => t.badVersion.passed(newest)),
     };

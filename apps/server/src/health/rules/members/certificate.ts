@@ -17,7 +17,7 @@ export const certificate = defineRule({
   needs: { certificates },
   check({ certificates }, { nowMs, limit }) {
     if (certificates === null) return { isUnused: true };
-    const found = certificates.flatMap(({ name, endsMs }): FindingDraft[] => {
+    const findings = certificates.flatMap(({ name, endsMs }): FindingDraft[] => {
       const left = (endsMs - nowMs) / DAY_MS;
       if (left >= limit) return [];
       const days = Math.floor(left);
@@ -32,6 +32,6 @@ export const certificate = defineRule({
       ];
     });
     const leftMs = Math.min(...certificates.map(({ endsMs }) => endsMs)) - nowMs;
-    return { found, summary: { en: span(leftMs, 'en'), zh: span(leftMs, 'zh') } };
+    return { findings, summary: { en: span(leftMs, 'en'), zh: span(leftMs, 'zh') } };
   },
 });

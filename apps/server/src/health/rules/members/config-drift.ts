@@ -72,7 +72,7 @@ export const configDrift = defineRule({
       ),
       ...heapDrifts(valuesOf(envis, heapBytes)),
     ];
-    const found = members.flatMap((member): FindingDraft[] => {
+    const findings = members.flatMap((member): FindingDraft[] => {
       const own = drifts.filter((each) => each.member === member);
       if (own.length === 0) return [];
       const level = own.some(({ isHarmful }) => isHarmful) ? 'soon' : 'advice';
@@ -82,7 +82,7 @@ export const configDrift = defineRule({
     const gaps = [...gapsOf(conf), ...gapsOf(envi)];
     if (gaps.length === 0 && confs.length < 2)
       gaps.push({ code: 'pending', reason: localizeCommon((t) => t.pending('conf')) });
-    return { found, gaps };
+    return { findings, gaps };
   },
 });
 

@@ -18,7 +18,7 @@ export const evenVoters = defineRule({
     const even = reasons.find((each) => each.kind === 'evenVoters');
     if (even !== undefined)
       return {
-        found: [{ ...aboutEnsemble(members), texts: localize((t) => t.evenVoters.found(even.voters)) }],
+        findings: [{ ...aboutEnsemble(members), texts: localize((t) => t.evenVoters.found(even.voters)) }],
       };
     if ('voters' in verdict) return { summary: plain(count(verdict.voters)) };
     return members.length < 2

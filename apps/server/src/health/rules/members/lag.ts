@@ -22,7 +22,7 @@ export const lag = defineRule({
     if (standing.verdict.kind !== 'led')
       return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const tolerated = Math.max(limit, POLL_SKEW_S * writesPerSecond);
-    const found = members.filter(isServing).flatMap((member): FindingDraft[] => {
+    const findings = members.filter(isServing).flatMap((member): FindingDraft[] => {
       const { name, lagTxns: txns } = member;
       if (txns === null || txns <= tolerated) return [];
       return [
@@ -34,7 +34,7 @@ export const lag = defineRule({
       ];
     });
     return {
-      found,
+      findings,
       gaps: unansweredGaps(
         'srvr',
         members.filter((each) => !isServing(each)),

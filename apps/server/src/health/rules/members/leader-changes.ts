@@ -35,7 +35,7 @@ export const leaderChanges = defineRule({
     const unplanned = changes.filter(({ cause }) => !mayBePlanned(cause));
     if (value > limit)
       return {
-        found: [
+        findings: [
           {
             ...aboutEnsemble(members),
             link: { page: 'failover', search: {} },

@@ -31,7 +31,7 @@ export const memberPauses = defineRule({
   uses: { mntr, stalls },
   check({ polls, mntr: answers = [], stalls: stalled }, { limit, gapsOf, waitMs }) {
     if (polls.length === 0) return { isUnused: true };
-    const found: FindingDraft[] = [];
+    const findings: FindingDraft[] = [];
     const gaps: MissingData[] = [];
     let most = 0;
     // If all members answer late, the way to them is the likelier cause.
@@ -51,8 +51,8 @@ export const memberPauses = defineRule({
         const stall = stallOf(stalled, member, 'pause');
         if (pauses !== null && (pauses.isHarmful || (pauses.isLong && pauses.percent > limit))) {
           const texts = localize((t) => t.memberPauses.monitored({ name, ...pauses }));
-          found.push({ ...aboutMember(member), value: Math.round(pauses.percent), texts, ...COLLECTIONS });
-        } else if (stall !== undefined) found.push({ ...stallFinding(stall), ...COLLECTIONS });
+          findings.push({ ...aboutMember(member), value: Math.round(pauses.percent), texts, ...COLLECTIONS });
+        } else if (stall !== undefined) findings.push({ ...stallFinding(stall), ...COLLECTIONS });
         else if (pauses === null)
           gaps.push({
             code: 'measuring',
@@ -61,7 +61,7 @@ export const memberPauses = defineRule({
           });
       } else if (late.length > 1 || (late.length === 1 && waitedMs >= STALL_MS && !isLink)) {
         const texts = localize((t) => t.memberPauses.late(name, late.length, Math.max(...late)));
-        found.push({
+        findings.push({
           ...aboutMember(member),
           level: late.length > 1 ? 'now' : 'soon',
           texts,
@@ -88,8 +88,8 @@ export const memberPauses = defineRule({
           setting: 'jvm.pause.monitor=true',
         });
     }
-    if (isLink && !isMonitored && found.length === 0)
-      found.push({
+    if (isLink && !isMonitored && findings.length === 0)
+      findings.push({
         ...aboutEnsemble(polls.map(({ member }) => member)),
         level: 'advice',
         isGuess: true,
@@ -99,7 +99,7 @@ export const memberPauses = defineRule({
     // The gaps hide nothing: answers to the polls refute a finding, also without the pause monitor.
     const isUnknown: RuleOutcome['isUnknown'] = ({ value: { about } }) =>
       polls.some(({ member, polls: recent }) => member.name === about && !recent.at(-1)?.status);
-    return { found, gaps, isUnknown, summary: plain(`${count(most)} %`) };
+    return { findings, gaps, isUnknown, summary: plain(`${count(most)} %`) };
   },
 });
 

@@ -26,7 +26,7 @@ export const memberSetUp = defineRule({
     const lists = listsIn(served);
     const isReported = standing.reasons.some(({ kind }) => kind === 'listsDiffer');
     const reasons = [...standing.reasons, ...(isReported ? [] : differencesOf(lists))];
-    const found = reasons.flatMap((reason): FindingDraft[] => {
+    const findings = reasons.flatMap((reason): FindingDraft[] => {
       const seers = namesOf(named(reason.seenBy));
       const [odd] = reason.kind === 'listsDiffer' ? named([reason.by]) : [];
       const about = odd === undefined ? aboutEnsemble(members) : aboutMember(odd);
@@ -52,7 +52,7 @@ export const memberSetUp = defineRule({
     });
     // Embedded members report such faults themselves.
     const isCompared = lists.length === members.length || members.some(({ embedded }) => embedded);
-    return { found, gaps: isCompared ? [] : gapsOf(conf) };
+    return { findings, gaps: isCompared ? [] : gapsOf(conf) };
   },
 });
 

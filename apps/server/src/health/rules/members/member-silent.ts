@@ -45,7 +45,7 @@ export const memberSilent = defineRule({
     const { members } = fact;
     const unknown = members.filter((each) => !isAnswering(each) && !isSilent(each));
     return {
-      found: [
+      findings: [
         ...members.filter(isSilent).map((each) => silence(each, fact, mayBeAtLimit(each, fact, logs))),
         ...missingFollowers(fact),
       ],

@@ -44,7 +44,7 @@ export const noLeader = defineRule({
           fix: [t.maybeAtLimit.fix, general[language].fix].join(language === 'zh' ? '' : ' '),
         }))
       : general;
-    return { found: [{ ...aboutEnsemble(members), texts, isUnobserved }] };
+    return { findings: [{ ...aboutEnsemble(members), texts, isUnobserved }] };
   },
 });
 

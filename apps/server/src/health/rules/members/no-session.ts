@@ -25,6 +25,6 @@ export const noSession = defineRule({
       return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const step = problem && { ...problem, kind: problem.kind.replace(/[A-Z]/g, ' $&').toLowerCase() };
     const texts = localize((t) => t.noSession.found(step ?? null));
-    return { found: [{ ...aboutEnsemble(members), link: { page: 'connections', search: {} }, texts }] };
+    return { findings: [{ ...aboutEnsemble(members), link: { page: 'connections', search: {} }, texts }] };
   },
 });

@@ -19,7 +19,7 @@ export const notOneEnsemble = defineRule({
     if (alone.length === 0) return { gaps: unansweredGaps('srvr', members.filter(isSilent)) };
     if (members.some(({ mode }) => mode !== null && mode !== 'standalone'))
       return {
-        found: alone.map((member) => ({
+        findings: alone.map((member) => ({
           ...aboutMember(member),
           texts: localize((t) => ({
             ...t.notOneEnsemble.found(member.name),
@@ -31,6 +31,6 @@ export const notOneEnsemble = defineRule({
       ...t.notOneEnsemble.found(namesOf(alone)),
       ...(members.length === 1 ? t.notOneEnsemble.shared(namesOf(alone)) : {}),
     }));
-    return { found: [{ ...aboutEnsemble(members), texts }] };
+    return { findings: [{ ...aboutEnsemble(members), texts }] };
   },
 });

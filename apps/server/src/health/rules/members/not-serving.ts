@@ -26,7 +26,7 @@ export const notServing = defineRule({
       (each) => !isSilent(each) && (each.mode === 'looking' || each.mode === 'read-only'),
     );
     return {
-      found: outside.map((member) => ({
+      findings: outside.map((member) => ({
         ...aboutMember(member),
         texts: localize((t) => ({
           ...t.notServing.found(member.name, hasLogs(logs, [member])),

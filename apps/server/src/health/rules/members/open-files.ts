@@ -24,7 +24,7 @@ export const openFiles = defineRule({
       const most = metric(value, 'max_file_descriptor_count');
       return open === null || !most ? [] : [{ member, open, most, percent: (100 * open) / most }];
     });
-    const found = uses
+    const findings = uses
       .filter(({ percent }) => percent > limit)
       .map(
         ({ member, ...use }): FindingDraft => ({
@@ -37,7 +37,7 @@ export const openFiles = defineRule({
     const others = mntr.flatMap(({ member }) => (uses.some((each) => each.member === member) ? [] : member));
     const most = Math.max(0, ...uses.map(({ percent }) => percent));
     return {
-      found,
+      findings,
       gaps: notReported('open_file_descriptor_count', others),
       summary: plain(`${count(most)} %`),
     };

@@ -16,7 +16,7 @@ export const outstanding = defineRule({
   needs: { status },
   check({ status: { members } }, { limit }) {
     const serving = members.filter(isServing);
-    const found = serving.flatMap((member): FindingDraft[] => {
+    const findings = serving.flatMap((member): FindingDraft[] => {
       const value = member.outstanding ?? 0;
       if (value <= limit) return [];
       return [
@@ -28,7 +28,7 @@ export const outstanding = defineRule({
       ];
     });
     return {
-      found,
+      findings,
       gaps: unansweredGaps(
         'srvr',
         members.filter((each) => !isServing(each) || each.outstanding === null),

@@ -25,7 +25,7 @@ export const proxyDown = defineRule({
       return failure.tunnel === 'kubeLoginWaiting' ? { ...findingText, ...t.pendingLogin } : findingText;
     });
     return {
-      found: [{ subject: { kind: 'ensemble', name }, link: { page: 'connections', search: {} }, texts }],
+      findings: [{ subject: { kind: 'ensemble', name }, link: { page: 'connections', search: {} }, texts }],
     };
   },
 });

@@ -13,7 +13,7 @@ export const sharedAddress = defineRule({
   check: ({ status: { members } }) => ({
     // It can take many polls to notice, so the rule never claims to have passed.
     isUnused: true,
-    found: members
+    findings: members
       .filter(({ isShared }) => isShared)
       .map((member) => ({
         ...aboutMember(member),

@@ -25,7 +25,7 @@ export const slowDisk = defineRule({
   needs: { mntr },
   uses: { stalls },
   check({ mntr, stalls: stalled }, { limit }) {
-    const found: FindingDraft[] = [];
+    const findings: FindingDraft[] = [];
     const gaps: MissingData[] = [];
     let slowestMs = 0;
     for (const answer of mntr) {
@@ -42,19 +42,19 @@ export const slowDisk = defineRule({
       const isSlow = isRecent && ms > limit && syncs.by > 1 && took.by >= EVIDENCE * limit;
       // The length of a recent stall says more than the average that it raises, unless it is estimated from that.
       if (stall !== undefined && (!isSlow || (stall.withinMs !== null && !stall.isEstimate)))
-        found.push({ ...stallFinding(stall), ...(isSlow && { level: 'now' }), ...DISK_LOAD });
+        findings.push({ ...stallFinding(stall), ...(isSlow && { level: 'now' }), ...DISK_LOAD });
       else if (n === null || sumMs === null) gaps.push(...notReported('fsynctime', [member]));
       else if (ms <= limit) continue;
       else if (isSlow) {
         const texts = localize((t) =>
           t.slowDisk.found({ name: member.name, ms, n, spanMs: syncs.spanMs, limit }),
         );
-        found.push({ ...aboutMember(member), value: ms, texts, ...DISK_LOAD });
+        findings.push({ ...aboutMember(member), value: ms, texts, ...DISK_LOAD });
       } else {
         const reason = localize((t) => t.slowDisk.tooFew(member.name, ms));
         gaps.push({ code: 'tooFew', reason, members: [member.name], isPending: syncs === null });
       }
     }
-    return { found, gaps, summary: plain(`${slowestMs} ms`) };
+    return { findings, gaps, summary: plain(`${slowestMs} ms`) };
   },
 });

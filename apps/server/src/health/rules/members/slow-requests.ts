@@ -37,7 +37,7 @@ export const slowRequests = defineRule({
       return [{ ...aboutMember(member), value: ms, texts, ...diagnostic('iostat -x 1') }];
     });
     const silent = others.flatMap(({ member }) => (isServing(member) ? [] : member));
-    return { found: [...findings, ...long], gaps: unansweredGaps('srvr', silent) };
+    return { findings: [...findings, ...long], gaps: unansweredGaps('srvr', silent) };
   },
 });
 

@@ -22,6 +22,6 @@ export const twoLeaders = defineRule({
     );
     if (leaders.length < 2) return { gaps: members.some(isServing) ? [] : unansweredGaps('srvr', members) };
     const texts = localize((t) => t.twoLeaders.found(namesOf(leaders)));
-    return { found: [{ ...aboutEnsemble(members), value: leaders.length, texts }] };
+    return { findings: [{ ...aboutEnsemble(members), value: leaders.length, texts }] };
   },
 });

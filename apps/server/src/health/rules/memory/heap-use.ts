@@ -33,7 +33,7 @@ export const heapUse = defineRule({
   uses: { cons },
   check({ envi, mntr, cons }, { limit, nowMs }) {
     const { heaps, gaps, isUnused } = heapsOf(envi, mntr);
-    const found: FindingDraft[] = [];
+    const findings: FindingDraft[] = [];
     let most = 0;
     for (const { member, environment, answer, heap, znodes, treeBytes } of heaps) {
       const watches = metric(answer.value, 'watch_count') ?? 0;
@@ -56,7 +56,7 @@ export const heapUse = defineRule({
               perSecond,
               cons?.find((each) => each.member.id === member.id),
             );
-      found.push({
+      findings.push({
         ...aboutMember(member),
         value: percent,
         level: isUrgent ? 'soon' : 'advice',
@@ -66,7 +66,7 @@ export const heapUse = defineRule({
         ),
       });
     }
-    return { found, gaps, isUnused, summary: plain(`${count(most)} %`) };
+    return { findings, gaps, isUnused, summary: plain(`${count(most)} %`) };
   },
 });
 

@@ -47,7 +47,7 @@ export const joinLoop = defineRule({
     const leaderMetrics = metrics?.find(({ member }) => member.id === leader?.id)?.value;
     const ledMs = leaderMetrics === undefined ? null : metric(leaderMetrics, 'leader_uptime');
 
-    const found = pasted.flatMap((log) =>
+    const findings = pasted.flatMap((log) =>
       failing({ ...aboutEnsemble([]), key: log.path }, log.path, log, null, null),
     );
     const missingData: MissingData[] = [];
@@ -64,13 +64,13 @@ export const joinLoop = defineRule({
             ...counted(member, attempts, leaderMs),
           ];
       const all = finding ? [finding] : ledMs === null ? [] : dropped(member, log, own, ledMs, nowMs);
-      found.push(...all);
+      findings.push(...all);
       if (all.length > 0 || isServing(member) || log !== undefined) continue;
       const reason = localize((t) => t.joinLoop.noLog(member.name));
       missingData.push({ code: 'noLog', reason, members: [member.name], setting: '--server-log FILE' });
     }
     return {
-      found,
+      findings,
       gaps: [...missingData, ...(leader !== undefined && metrics === undefined ? gapsOf(mntr) : [])],
     };
   },

@@ -27,21 +27,21 @@ export const memberIdentity = defineRule({
       const sid = logged ?? Number(settings?.get('serverId'));
       return sid >= 0 && member.mode !== 'standalone' ? [{ member, sid, settings }] : [];
     });
-    const found: FindingDraft[] = [];
+    const findings: FindingDraft[] = [];
     for (const sid of new Set(claims.map((each) => each.sid))) {
       const holders = claims.filter((each) => each.sid === sid).map(({ member }) => member);
       const isReported = standing.reasons.some((each) => each.kind === 'sidTwice' && each.sid === sid);
       // Two addresses at which a member serves with one id are usually two names of one server.
       if (holders.length < 2 || isReported || holders.every(isServing)) continue;
       const texts = localize((t) => t.memberIdentity.twice(sid, namesOf(holders)));
-      found.push({ ...aboutEnsemble(holders), key: `myid=${sid}`, level: 'now', texts });
+      findings.push({ ...aboutEnsemble(holders), key: `myid=${sid}`, level: 'now', texts });
     }
     for (const { member, sid, settings } of claims) {
       const texts =
         settings && isServing(member) && wrongLine(member, sid, [...serverLines(settings).values()], members);
-      if (texts) found.push({ ...aboutMember(member), ...SERVER_LINES, texts });
+      if (texts) findings.push({ ...aboutMember(member), ...SERVER_LINES, texts });
     }
-    return { found, gaps: gapsOf(conf) };
+    return { findings, gaps: gapsOf(conf) };
   },
 });
 

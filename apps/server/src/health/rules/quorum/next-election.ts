@@ -27,7 +27,7 @@ export const nextElection = defineRule({
     const voters = members.filter((each) => isServing(each) && isApacheVoter(each));
     if (members.length < 2 || (voters.length === 0 && members.some(isServing))) return { isUnused: true };
     if (voters.length < 2) return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
-    const found: FindingDraft[] = [];
+    const findings: FindingDraft[] = [];
     const untested: MemberView[] = [];
     for (const member of voters) {
       const port = ports.find(({ address }) => address === member.address);
@@ -37,13 +37,13 @@ export const nextElection = defineRule({
         fromPeers(member, port, logs ?? [], nowMs) ??
         fromOwnLog(member, port, log, voters) ??
         fromPorts(member, port, ports);
-      if (finding !== null) found.push({ ...aboutMember(member), ...LISTENERS, ...finding });
+      if (finding !== null) findings.push({ ...aboutMember(member), ...LISTENERS, ...finding });
       else if (port?.state !== 'open') untested.push(member);
     }
     const reason = localize((t) => t.nextElection.untested(namesOf(untested)));
     const gaps: MissingData[] =
       untested.length === 0 ? [] : [{ code: 'untested', reason, members: untested.map(({ name }) => name) }];
-    return { found, gaps };
+    return { findings, gaps };
   },
 });
 

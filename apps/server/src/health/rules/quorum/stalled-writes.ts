@@ -29,6 +29,6 @@ export const stalledWrites = defineRule({
     const texts = localize((t) =>
       t.stalledWrites.found({ from: sum('from'), to: sum('to'), ms: nowMs - sinceMs }),
     );
-    return { found: [{ ...aboutEnsemble(members), sinceMs, isDated: true, texts }] };
+    return { findings: [{ ...aboutEnsemble(members), sinceMs, isDated: true, texts }] };
   },
 });

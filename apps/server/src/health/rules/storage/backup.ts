@@ -25,7 +25,7 @@ export const backup = defineRule({
         ? nowMs - lastMs > alertAfterMs
         : failure !== null || watchedMs > alertAfterMs;
     if (!isOld && failure === null) {
-      if (others.length > 0) return { found: others };
+      if (others.length > 0) return { findings: others };
       return typeof lastMs === 'number'
         ? { summary: localize((t) => t.backup.summary(Math.max(0, nowMs - lastMs))) }
         : { gaps: [{ code: 'first', reason: localize((t) => t.backup.first) }] };
@@ -35,7 +35,7 @@ export const backup = defineRule({
     const texts = localize((t, language) =>
       t.backup.found(kind, last, store, failure?.problem.text[language] ?? null),
     );
-    return { found: [{ ...ABOUT, level: isOld ? 'now' : 'soon', texts }, ...others] };
+    return { findings: [{ ...ABOUT, level: isOld ? 'now' : 'soon', texts }, ...others] };
   },
 });
 

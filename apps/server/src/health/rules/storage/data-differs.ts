@@ -26,11 +26,11 @@ export const dataDiffers = defineRule({
     if (members.length < 2 || kind === 'split' || members.some(({ mode }) => mode === 'standalone'))
       return { isUnused: true };
     const { comparison, agreeing, isComparing, error } = facts;
-    const found = findingsOf(facts, members);
+    const findings = findingsOf(facts, members);
     const gaps: MissingData[] = [];
     if (isComparing && comparison === null)
       gaps.push({ code: 'comparing', reason: localize((t) => t.dataDiffers.comparing), isPending: true });
-    if (found.length > 0 || gaps.length > 0) return { found, gaps };
+    if (findings.length > 0 || gaps.length > 0) return { findings, gaps };
     if (kind !== 'led' && kind !== 'leaderUnseen')
       return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const read = comparison?.isWhole === true ? comparison.members.map(({ name }) => name) : [];

@@ -19,7 +19,7 @@ export const dataLost = defineRule({
     if (otherTree !== undefined) {
       const texts = localize((t) => t.dataLost.found(otherTree.expectedZxid, otherTree.foundZxid));
       const folders = diagnostic("grep -E '^data(Log)?Dir' zoo.cfg");
-      return { found: [{ ...aboutEnsemble(members), sinceMs: otherTree.sinceMs, texts, ...folders }] };
+      return { findings: [{ ...aboutEnsemble(members), sinceMs: otherTree.sinceMs, texts, ...folders }] };
     }
     // Trees are compared when a session is established.
     if (client.state !== 'connected')

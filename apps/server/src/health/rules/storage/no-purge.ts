@@ -42,7 +42,7 @@ export const noPurge = defineRule({
   procedure: 'restart',
   needs: { status, dirs, mntr },
   check({ status: { members }, dirs, mntr }, { limit }) {
-    const found: FindingDraft[] = [];
+    const findings: FindingDraft[] = [];
     const unsized = dirs.filter(({ value }) => value.dataBytes === null || value.logBytes === null);
     for (const sizes of dirs) {
       const member = members.find(({ id }) => id === sizes.member.id);
@@ -59,7 +59,7 @@ export const noPurge = defineRule({
       const texts = localize((t) =>
         t.noPurge.found({ ...pile, name: member.name, total: totalOf(sizes.value), perDay }),
       );
-      found.push({
+      findings.push({
         ...aboutMember(member),
         level: isGrowing ? 'soon' : 'advice',
         value: Math.round(pile.kept),
@@ -70,7 +70,7 @@ export const noPurge = defineRule({
       'datadir_size',
       unsized.map(({ member }) => member),
     );
-    return { found, gaps, summary: plain(bytes(Math.max(0, ...dirs.map(({ value }) => totalOf(value))))) };
+    return { findings, gaps, summary: plain(bytes(Math.max(0, ...dirs.map(({ value }) => totalOf(value))))) };
   },
 });
 

@@ -18,19 +18,19 @@ export const smallHeap = defineRule({
   needs: { envi, mntr },
   check({ envi, mntr }, { limit }) {
     const { heaps, gaps, isUnused } = heapsOf(envi, mntr);
-    const found: FindingDraft[] = [];
+    const findings: FindingDraft[] = [];
     let most = 0;
     for (const { member, heap, znodes, data, treeBytes } of heaps) {
       const percent = Math.round((100 * treeBytes) / heap);
       most = Math.max(most, percent);
       if (percent <= limit) continue;
       const texts = localize((t) => t.smallHeap.found({ name: member.name, percent, znodes, data, heap }));
-      found.push({
+      findings.push({
         ...aboutMember(member),
         value: percent,
         texts,
       });
     }
-    return { found, gaps, isUnused, summary: plain(`${count(most)} %`) };
+    return { findings, gaps, isUnused, summary: plain(`${count(most)} %`) };
   },
 });

@@ -19,7 +19,7 @@ export const temporaryFolder = defineRule({
   needs: { status, conf },
   check({ status: { members }, conf }) {
     if (members.every(({ embedded }) => embedded)) return { isUnused: true };
-    const found = members.flatMap((member): FindingDraft[] => {
+    const findings = members.flatMap((member): FindingDraft[] => {
       const settings = conf.find((each) => each.member.address === member.address)?.value;
       // `conf` appends version-2, and prints dataLogDir even if it is not set.
       const folders = FOLDERS.map((name) => settings?.get(name)?.replace(/[/\\]version-2$/, '') ?? '');
@@ -33,6 +33,6 @@ export const temporaryFolder = defineRule({
     const silent = conf.flatMap(({ member, value }) =>
       FOLDERS.some((name) => value.has(name)) ? [] : member,
     );
-    return { found, gaps: notReported('dataDir', silent) };
+    return { findings, gaps: notReported('dataDir', silent) };
   },
 });

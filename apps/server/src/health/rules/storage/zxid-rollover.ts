@@ -46,7 +46,7 @@ export const zxidRollover = defineRule({
     const zxid = `0x${last.value.toString(16)}`;
     const texts = localize((t) => t.zxidRollover.found({ zxid, left, perSecond, spanMs, leftMs }));
     return {
-      found: [
+      findings: [
         {
           ...aboutEnsemble(members),
           level,

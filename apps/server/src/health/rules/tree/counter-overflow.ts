@@ -19,7 +19,7 @@ export const counterOverflow = defineRule({
   limit: 90,
   needs: { treeTrends },
   check({ treeTrends: { followed, walked, atMs } }, { limit }) {
-    const found = followed.flatMap(({ path, stat, counters, owner }) =>
+    const findings = followed.flatMap(({ path, stat, counters, owner }) =>
       counters.flatMap(({ name, value, trend }): FindingDraft[] => {
         const left = COUNTER_MAX - value;
         const percent = (100 * value) / COUNTER_MAX;
@@ -44,7 +44,7 @@ export const counterOverflow = defineRule({
         ];
       }),
     );
-    return { found, summary: localize((t) => t.checked(walked)) };
+    return { findings, summary: localize((t) => t.checked(walked)) };
   },
 });
 

@@ -23,7 +23,7 @@ export const largeZnode = defineRule({
     const { large, limitBytes: known } = largeZnodes;
     const limitBytes = limitOf(largeZnodes);
     const isHigher = known === null && limitBytes > DEFAULT_MAX_BUFFER_BYTES;
-    const found = large
+    const findings = large
       .filter(({ bytes }) => known === null || bytes >= LARGE_ZNODE_SHARE * known)
       .filter(({ bytes }) => !isHigher || bytes > limitBytes)
       .map(({ path, what, bytes }): FindingDraft => {
@@ -37,6 +37,6 @@ export const largeZnode = defineRule({
           ...shellLine('stat', path),
         };
       });
-    return { found };
+    return { findings };
   },
 });

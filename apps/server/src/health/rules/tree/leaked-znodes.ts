@@ -30,7 +30,7 @@ export const leakedZnodes = defineRule({
   needs: { treeTrends },
   check({ treeTrends: trends }, { limit }) {
     const { followed, walked, atMs, limitBytes } = trends;
-    const found = followed.flatMap((node): FindingDraft[] => {
+    const findings = followed.flatMap((node): FindingDraft[] => {
       const { path, stat, sample, growth, owner } = node;
       const leak = leakOf(node, limit, trends);
       if (leak === null) return [];
@@ -71,7 +71,7 @@ export const leakedZnodes = defineRule({
         about: path,
         reason: localize((t) => t.leakedZnodes.undated(path)),
       }));
-    return { found, gaps, summary: localize((t) => t.checked(walked)) };
+    return { findings, gaps, summary: localize((t) => t.checked(walked)) };
   },
 });
 

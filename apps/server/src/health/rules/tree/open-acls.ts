@@ -20,9 +20,9 @@ export const openAcls = defineRule({
   check({ treeWalk: { nodes }, isDemoOn }) {
     // The demo's clients do not log in, so following the advice would stop them.
     if (isDemoOn) return { isUnused: true };
-    const found = foundByWalk.get(nodes) ?? findOpen(nodes);
-    foundByWalk.set(nodes, found);
-    return { found, summary: localize((t) => t.checked(nodes.length)) };
+    const findings = foundByWalk.get(nodes) ?? findOpen(nodes);
+    foundByWalk.set(nodes, findings);
+    return { findings, summary: localize((t) => t.checked(nodes.length)) };
   },
 });
 

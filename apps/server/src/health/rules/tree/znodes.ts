@@ -24,6 +24,6 @@ export const znodes = defineRule({
     if (dayAgo === null) return { gaps: [{ code: 'tooEarly', reason: localize((t) => t.znodes.tooEarly) }] };
     const value = Math.round((100 * (now - dayAgo)) / Math.max(1, dayAgo));
     const texts = localize((t) => t.znodes.found({ now, dayAgo, percent: value }));
-    return { found: [{ ...aboutEnsemble(members), link: { page: 'metrics', search: {} }, value, texts }] };
+    return { findings: [{ ...aboutEnsemble(members), link: { page: 'metrics', search: {} }, value, texts }] };
   },
 });

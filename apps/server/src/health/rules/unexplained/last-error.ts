@@ -86,7 +86,7 @@ export const lastError = defineRule({
       errors,
       ({ log, complaint }) => (log.member && complaint.meaning) ?? `${log.path} ${log.member?.name}`,
     );
-    return { found: [...groups].flatMap(([key, group]) => findingOf(key, group, members)), gaps };
+    return { findings: [...groups].flatMap(([key, group]) => findingOf(key, group, members)), gaps };
   },
 });
 
