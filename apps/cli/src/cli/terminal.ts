@@ -32,7 +32,7 @@ export class Terminal {
       output: process.stdout,
       history: history.newestFirst,
       historySize: 1_000,
-      completer: (line: string, done: (error: Error | null, found: [string[], string]) => void) => {
+      completer: (line: string, done: (error: Error | null, completions: [string[], string]) => void) => {
         complete(this.#shell.zk, line).then(
           ({ start, words }) => done(null, [[...words], line.slice(start)]),
           () => done(null, [[], line]),

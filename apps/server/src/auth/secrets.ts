@@ -69,12 +69,12 @@ export class SignInSecrets {
   /** Exchanges a sign-in token for a login session. Returns null if the token is unknown, used or expired. */
   redeem(token: string, visitor: Visitor = 'program'): SessionSecrets | null {
     const bought = hashSecret(token);
-    const found = this.#tokens.get(bought);
-    if (found === undefined) return null;
+    const entry = this.#tokens.get(bought);
+    if (entry === undefined) return null;
     this.#spend(bought);
-    if (found.untilMs <= this.#nowMs()) return null;
+    if (entry.untilMs <= this.#nowMs()) return null;
     this.#serial += 1;
-    const principal = { who: `page-${this.#serial}`, rights: found.rights };
+    const principal = { who: `page-${this.#serial}`, rights: entry.rights };
     return this.open({ principal, how: 'address', visitor });
   }
 
@@ -131,10 +131,10 @@ export class SignInSecrets {
   /** Consumes a one-time ticket. Returns true if it was valid and was issued to the login session `secret`. */
   useTicket(ticket: string, secret: string): boolean {
     const key = hashSecret(ticket);
-    const found = this.#tickets.get(key);
+    const entry = this.#tickets.get(key);
     this.#tickets.delete(key);
-    if (found === undefined || found.untilMs <= this.#nowMs()) return false;
-    return isSame(found.session, hashSecret(secret));
+    if (entry === undefined || entry.untilMs <= this.#nowMs()) return false;
+    return isSame(entry.session, hashSecret(secret));
   }
 
   #spend(token: string): void {

@@ -113,7 +113,7 @@ export class BackupService {
   #copyTimer: NodeJS.Timeout | undefined;
   #rebasedAtMs = Number.NEGATIVE_INFINITY;
   /** Derived from the list, because the health rule asks every second. */
-  #found: Pick<BackupHealth, 'treeChange' | 'damaged'> = { treeChange: null, damaged: [] };
+  #checkResults: Pick<BackupHealth, 'treeChange' | 'damaged'> = { treeChange: null, damaged: [] };
   readonly #triedAtMs = new Map<string, number>();
   readonly #startedAtMs: number;
 
@@ -145,7 +145,7 @@ export class BackupService {
       store: this.store.storage.label,
       lastVerifiedAtMs: this.lastVerifiedAtMs,
       failure,
-      ...this.#found,
+      ...this.#checkResults,
       damagedManifests: this.#leftOut.get('damaged') ?? [],
       transactions: this.#transactions(),
     };
@@ -381,7 +381,7 @@ export class BackupService {
       this.#listed = listed;
       this.#spans = await this.#spanCache.of(listed, wallMs());
       this.#listFailure = null;
-      this.#found = findingsIn(this.#past(), this.#spans);
+      this.#checkResults = findingsIn(this.#past(), this.#spans);
       return viewsOf(listed, this.#keep, wallMs(), this.#spans);
     } catch (error) {
       this.#listFailure = { atMs: wallMs(), problem: asBackupError(error, this.store.storage.label).problem };

@@ -83,8 +83,8 @@ export async function checkedAddress(
   ownPorts: readonly number[],
   resolve: Resolve = resolveName,
 ): Promise<CheckedAddress | null> {
-  const found = await checkedResolver([{ host, port }], ownPorts, resolve)(host).catch(() => []);
-  return found[0] ?? null;
+  const allowed = await checkedResolver([{ host, port }], ownPorts, resolve)(host).catch(() => []);
+  return allowed[0] ?? null;
 }
 
 /**
@@ -98,13 +98,13 @@ export function checkedResolver(
 ): (host: string) => Promise<CheckedAddress[]> {
   return async (host) => {
     // Resolvers accept `0x7f.1` and `2130706433` as addresses, which `isIP` does not know. Refuse such notations.
-    const found = isNumeric(host) && isIP(host) === 0 ? [] : await resolve(host);
+    const resolved = isNumeric(host) && isIP(host) === 0 ? [] : await resolve(host);
     const isOwnPort = servers.some((server) => server.host === host && ownPorts.includes(server.port));
-    const areFit = found.every(
+    const areFit = resolved.every(
       ({ address }) => isDiallable(address) && !(isOwnPort && isOwnAddress(address)),
     );
-    if (found.length === 0 || !areFit)
+    if (resolved.length === 0 || !areFit)
       throw Object.assign(new Error(`${host} has no address that may be used`), { code: 'ENOTFOUND' });
-    return found.map(({ address, family }) => ({ address, family: family === 6 ? 6 : 4 }));
+    return resolved.map(({ address, family }) => ({ address, family: family === 6 ? 6 : 4 }));
   };
 }

@@ -38,10 +38,10 @@ export function searchMatcher(body: SearchBody): SearchMatcher {
   return {
     isNamed: (path) => body.in.includes('name') && fits(path),
     excerptOf(data) {
-      const found = isEncoded(data)
+      const hit = isEncoded(data)
         ? decodedHit(match, data)
         : textHit(match, data.subarray(0, TEXT_BYTES_MAX));
-      return found ?? (body.query.includes(LAID_OUT) ? laidOutHit(match, data) : null);
+      return hit ?? (body.query.includes(LAID_OUT) ? laidOutHit(match, data) : null);
     },
   };
 }
@@ -126,18 +126,16 @@ function copyAround(text: string, at: number, lead: number): string {
 /** Searches what the Tree page shows of an encoded value, and then its stored form. */
 export function decodedHit(match: Matcher, data: Uint8Array): string | null {
   const { steps, unsure, content, refusal } = decode(data as Bytes);
-  const found = textHit(match, refusal?.start ?? content);
+  const hit = textHit(match, refusal?.start ?? content);
   // The second byte of a GBK character can be that of an ASCII letter, which is not in the text.
   const isGbk = steps[0] === 'gbk' && unsure === null;
-  return found ?? (isGbk ? null : textHit(match, data.subarray(0, TEXT_BYTES_MAX)));
+  return hit ?? (isGbk ? null : textHit(match, data.subarray(0, TEXT_BYTES_MAX)));
 }
 
 /** Searches JSON as the page lays it out, with a blank after each colon. */
 function laidOutHit(match: Matcher, data: Uint8Array): string | null {
   const text = utf8.decode(contentOf(data) ?? data) ?? '';
   if (text.length > TEXT_BYTES_MAX || !/^\s*[[{]/.test(text) || !isJson(text)) return null;
-  const laidOut = text.replace(JSON_STRING, (_, string: string, colon?: string) =>
-    colon ? `${string}: ` : string,
-  );
+  const laidOut = text.replace(JSON_STRING, (_, string, colon?: string) => (colon ? `${string}: ` : string));
   return textHit(match, Buffer.from(laidOut));
 }

@@ -124,9 +124,9 @@ export function rowsOf(team: DeclaredTeam, person: Person): AccessRow[] {
       below: writeLimits(lines),
     };
     const key = JSON.stringify(row);
-    const found = rows.get(key) ?? { ensembles: [], ...row };
-    found.ensembles.push({ name, title, tag });
-    rows.set(key, found);
+    const merged = rows.get(key) ?? { ensembles: [], ...row };
+    merged.ensembles.push({ name, title, tag });
+    rows.set(key, merged);
   }
   return [...rows.values()].sort((a, b) => b.rights.length - a.rights.length);
 }

@@ -79,7 +79,7 @@ async function readNode(tree: TreeReader, path: string): ReturnType<Visit<Read>>
   const acl = orNull(guarded)?.acl ?? CLOSED;
   // Without the admin permission, a server shows `x` for the hash of a digest.
   const isMasked = acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
-  const found: Read = {
+  const nodeRead: Read = {
     path,
     data: orNull(read)?.data ?? null,
     // Keeper returns an empty list for an open znode.
@@ -91,7 +91,7 @@ async function readNode(tree: TreeReader, path: string): ReturnType<Visit<Read>>
     isWhole: !isMasked && ![read, guarded, listed].includes('NOAUTH'),
   };
   const next = orNull(listed)?.children.map((name) => joinPath(path, name)) ?? [];
-  return { found, next, bytes: found.data?.length };
+  return { found: nodeRead, next, bytes: nodeRead.data?.length };
 }
 
 /** Repeats a read over an election. @throws SourceError */

@@ -63,16 +63,16 @@ export async function splitByApplication(
     beside.push(...smaller);
     count += largest.children - 1;
   }
-  const found = [...(await usedBelow(source, root, most)), ...beside].sort(bySize).slice(0, most);
+  const parts = [...(await usedBelow(source, root, most)), ...beside].sort(bySize).slice(0, most);
   const znodes = await usedZnodes(source);
   const skipped = root.split('/').length - 1 - Number(root === '/');
-  const shown = found.reduce((sum, each) => sum + (each.znodes ?? Number.NaN), skipped);
+  const shown = parts.reduce((sum, each) => sum + (each.znodes ?? Number.NaN), skipped);
   const isKnown = znodes !== null && !Number.isNaN(shown);
   const others = {
-    count: Math.max(0, count - found.length),
+    count: Math.max(0, count - parts.length),
     znodes: isKnown ? Math.max(0, znodes - shown) : null,
   };
-  return { root, found, znodes, others };
+  return { root, found: parts, znodes, others };
 }
 
 async function usedChildren(source: TreeSource, path: string): Promise<number> {

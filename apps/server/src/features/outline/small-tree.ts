@@ -24,11 +24,11 @@ export async function readSmallTree(
 ): Promise<SmallTree | null> {
   let isTooWide = false;
   const visit = async (path: string) => {
-    const found = await nodeCache.read(path);
-    if (found === null) return null;
-    isTooWide ||= found.stat.numChildren > OUTLINE_NODES_MAX;
-    const children = [...(found.names ?? [])].sort().map((name) => joinPath(path, name));
-    return { found: { path, found }, next: children.filter((child) => !OWN_NODES.has(child)) };
+    const cached = await nodeCache.read(path);
+    if (cached === null) return null;
+    isTooWide ||= cached.stat.numChildren > OUTLINE_NODES_MAX;
+    const children = [...(cached.names ?? [])].sort().map((name) => joinPath(path, name));
+    return { found: { path, found: cached }, next: children.filter((child) => !OWN_NODES.has(child)) };
   };
   const { found: read, isPartial } = await collectFromTree(visit, READS_IN_FLIGHT, (level, { found }) =>
     isTooWide || found.length + level.length > OUTLINE_NODES_MAX + 1 ? [] : level,

@@ -117,7 +117,7 @@ function participants(
     line.slice(0, held).map(({ name }) => name),
     nowMs,
   );
-  const found: RecipeParticipant[] = [];
+  const result: RecipeParticipant[] = [];
   for (const [index, { name, number, access }] of line.slice(0, RECIPE_ROWS_MAX).entries()) {
     const node = nodes.get(name);
     if (node === undefined) continue;
@@ -125,7 +125,7 @@ function participants(
     const holds = index < held;
     const ahead = holds ? null : waitsFor(line, index);
     const holding = since.get(name);
-    found.push({
+    result.push({
       name,
       path: node.path,
       number,
@@ -140,5 +140,5 @@ function participants(
       ...shownValue(node),
     });
   }
-  return found;
+  return result;
 }

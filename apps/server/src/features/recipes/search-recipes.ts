@@ -61,13 +61,16 @@ export async function searchRecipes(
     const isListed =
       recognised !== null && !(recognised.kind === 'configuration' && recognised.confidence === 'possible');
     const size = recognised?.kind === 'configuration' ? 0 : names.length;
-    const found = isListed ? { path, ...recognised, size } : null;
+    const recipe = isListed ? { path, ...recognised, size } : null;
     // Do not descend into a recognised recipe such as a lock or a queue, which contains only its items.
     const isEnd = recognised !== null && recognised.confidence !== 'possible';
-    if (isEnd || isSession(stat.ephemeralOwner)) return { found, next: [] };
+    if (isEnd || isSession(stat.ephemeralOwner)) return { found: recipe, next: [] };
     isCut ||= names.length > widthMax;
     const children = names.slice(0, widthMax).map((name) => joinPath(path, name));
-    return { found, next: children.filter((child) => !NOT_SEARCHED.has(child) && !isIdleLine(child)) };
+    return {
+      found: recipe,
+      next: children.filter((child) => !NOT_SEARCHED.has(child) && !isIdleLine(child)),
+    };
   };
   const { found, visits, isPartial } = await collectFromTree(visit, IN_FLIGHT, (level, { depth, visits }) => {
     if (isAll) return level;

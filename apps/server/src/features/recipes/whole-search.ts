@@ -23,9 +23,9 @@ export class WholeSearch {
       nowMs: wallMs,
       read: async () => {
         const [atMs, changes] = [wallMs(), this.#changes];
-        const found = { atMs, ...(await search()).found };
-        if (changes >= (this.#last?.changes ?? 0)) this.#last = { found, changes };
-        return found;
+        const result = { atMs, ...(await search()).found };
+        if (changes >= (this.#last?.changes ?? 0)) this.#last = { found: result, changes };
+        return result;
       },
     });
   }

@@ -186,20 +186,20 @@ export class SessionRegistry {
     { id, path }: FindSessionsBody,
   ): Promise<FoundSessions> {
     const { aliases, ownIds, ownerOf } = this.#options;
-    const found = new Set<bigint>();
+    const sessionIds = new Set<bigint>();
     if (id !== undefined) {
       const wanted = BigInt(id);
-      if (sessions.has(wanted) || ownIds().includes(wanted)) found.add(wanted);
+      if (sessions.has(wanted) || ownIds().includes(wanted)) sessionIds.add(wanted);
     }
     if (path !== undefined) {
       const mergedSessions = [...sessions.values()].filter(({ ephemerals }) => ephemerals !== null);
       for (const { id: owner, ephemerals } of mergedSessions)
-        if (ephemerals?.some((each) => isWithin(each, path))) found.add(owner);
+        if (ephemerals?.some((each) => isWithin(each, path))) sessionIds.add(owner);
       // If we have no list of ephemeral nodes for any session, fall back to the znode's `ephemeralOwner`.
       const owner = mergedSessions.length === 0 ? await ownerOf(path) : null;
-      if (owner !== null && nodeKind(owner).kind === 'ephemeral') found.add(BigInt.asUintN(64, owner));
+      if (owner !== null && nodeKind(owner).kind === 'ephemeral') sessionIds.add(BigInt.asUintN(64, owner));
     }
-    return { aliases: [...found].map((each) => aliases.of(each)) };
+    return { aliases: [...sessionIds].map((each) => aliases.of(each)) };
   }
 
   /**

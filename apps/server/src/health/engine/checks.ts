@@ -242,13 +242,13 @@ function checkOf(
   });
   const sinceMs = shown.reduce((first, each) => Math.min(first, each.sinceMs), Infinity);
   const { value, phase, reading, lastSeenMs } = shown[0] ?? courses[0];
-  const found = value.describe(
+  const description = value.describe(
     shown.map((each) => each.value),
     sinceMs,
   );
   return {
     ...known,
-    found,
+    found: description,
     phase,
     units: unitsOf(shown),
     partialMutes,
@@ -256,7 +256,7 @@ function checkOf(
     confirmAtMs: shown.reduce((first, each) => Math.min(first, confirmTimeOf(each)), Infinity),
     isSpike: shown.every((each) => each.value.isSpike),
     isUnconfirmed: reading === 'unknown',
-    sinceMs: Math.min(found.sinceMs ?? sinceMs, sinceMs),
+    sinceMs: Math.min(description.sinceMs ?? sinceMs, sinceMs),
     lastSeenMs,
   };
 }

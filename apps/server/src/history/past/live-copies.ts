@@ -127,7 +127,7 @@ export class LiveCopies {
     const hasFirstAcl = isSame('czxid', 'ctime') && listed.stat.aversion === 0 && past?.stat.aversion === 0;
     const [read, acl] = await Promise.all([
       isSame('mzxid', 'mtime') ? { data: past?.data ?? null, stat: listed.stat } : tree.data(path),
-      hasFirstAcl ? thenAcl : tree.acl(path).then((found) => orNull(found)?.acl ?? null),
+      hasFirstAcl ? thenAcl : tree.acl(path).then((result) => orNull(result)?.acl ?? null),
     ]);
     if (read === 'NONODE') return null;
     if (read === 'NOAUTH' || acl === null) return this.#denied(backup, path);

@@ -144,10 +144,10 @@ export class Dispatcher {
     if (begin === undefined || name === undefined)
       return OF_SERVER.test(url) ? this.#home : (this.#first() ?? this.#home);
     // URLs from earlier releases call every ensemble `local`, so that name falls back to the first ensemble.
-    const found = this.#named(name) ?? (name === 'local' && this.#isFirstLocal ? this.#first() : null);
-    if (found === null) return this.#home;
+    const target = this.#named(name) ?? (name === 'local' && this.#isFirstLocal ? this.#first() : null);
+    if (target === null) return this.#home;
     request.url = `/api${url.slice(begin.length)}`;
-    return found;
+    return target;
   }
 
   #first(): FastifyInstance | UnavailableReason | null {

@@ -12,9 +12,9 @@ interface EnsembleRouteDeps {
 export const ensembleRoutes = ({ members, canary }: EnsembleRouteDeps): Routes =>
   implementRoutes('ensemble', {
     'GET /api/ensemble/failover': ({ query }) => {
-      const found = members.failover(Number(query.id));
-      if (found === null) throw apiError('NOT_FOUND');
-      return found;
+      const record = members.failover(Number(query.id));
+      if (record === null) throw apiError('NOT_FOUND');
+      return record;
     },
     'POST /api/ensemble/control': (request) => members.control(request.body, authorOf(request)),
     'GET /api/ensemble/members': () => members.members(),

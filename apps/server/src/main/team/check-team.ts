@@ -53,7 +53,7 @@ export async function checkTeam(
     }
   }
   const compared = await Promise.all(team.ensembles.map((each) => compareWithTree(each, connects)));
-  const unmatched = compared.flatMap((found) => found ?? []);
+  const unmatched = compared.flatMap((paths) => paths ?? []);
   for (const warning of unmatched) warn?.(warning);
   const why = connects ? ', because it cannot be read from here' : '';
   const guards = team.ensembles.flatMap((each, index) => [

@@ -39,18 +39,18 @@ export async function explainAccess(
   const who = `${person.id}, ${groups}`;
   if (right === undefined) return { lines: [who, ...rightsOf(team, person)], isAllowed: true };
   const context = { people, isHere: () => false, showsSeen: false };
-  const found = explainDecision(team, person, { right, ensemble, path }, context);
+  const decision = explainDecision(team, person, { right, ensemble, path }, context);
   const where = path === undefined ? ensemble : `${ensemble} at ${path}`;
-  const verdict = found.isAllowed ? 'yes' : 'no';
-  const helpers = found.helpers.map(({ id, role }) => `${id} (${role})`).join(', ');
+  const verdict = decision.isAllowed ? 'yes' : 'no';
+  const helpers = decision.helpers.map(({ id, role }) => `${id} (${role})`).join(', ');
   return {
     lines: [
       who,
       `${right} in ${where}: ${verdict}`,
-      ...found.steps.map((step) => `  ${step.isMet ? 'yes' : 'no '}  ${textOf(step, ensemble, right)}`),
-      ...(found.isAllowed ? [] : [`Who can: ${helpers === '' ? 'nobody' : helpers}`]),
+      ...decision.steps.map((step) => `  ${step.isMet ? 'yes' : 'no '}  ${textOf(step, ensemble, right)}`),
+      ...(decision.isAllowed ? [] : [`Who can: ${helpers === '' ? 'nobody' : helpers}`]),
     ],
-    isAllowed: found.isAllowed,
+    isAllowed: decision.isAllowed,
   };
 }
 

@@ -134,8 +134,8 @@ export class ProblemWatch {
       return problemIn(formatEndpoint(server), steps.done);
     }
     const problems = reached.flatMap((steps, index) => {
-      const found = problemIn(formatEndpoint(servers[index] as (typeof servers)[0]), steps);
-      return found === null ? [] : [found];
+      const problem = problemIn(formatEndpoint(servers[index] as (typeof servers)[0]), steps);
+      return problem === null ? [] : [problem];
     });
     return problems.sort((a, b) => ORDER.indexOf(b.step) - ORDER.indexOf(a.step))[0] ?? null;
   }

@@ -104,15 +104,15 @@ async function resolveName(
 ): Promise<LookupFunction | null> {
   const late = new Promise<'late'>((resolve) => setTimeout(() => resolve('late'), NAME_MS).unref());
   try {
-    const found = await Promise.race([clients.addressesOf(host), late]);
-    if (found === 'late') {
+    const resolved = await Promise.race([clients.addressesOf(host), late]);
+    if (resolved === 'late') {
       steps.failed('resolve', 'noNameServer');
       return null;
     }
-    steps.passed('resolve', found.map(({ address }) => address).join(', '));
+    steps.passed('resolve', resolved.map(({ address }) => address).join(', '));
     return (_name, { all }, callback) => {
-      if (all === true) callback(null, [...found]);
-      else callback(null, found[0]?.address ?? '', found[0]?.family);
+      if (all === true) callback(null, [...resolved]);
+      else callback(null, resolved[0]?.address ?? '', resolved[0]?.family);
     };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;

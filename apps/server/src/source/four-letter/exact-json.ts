@@ -7,7 +7,7 @@ const TEXT_OR_LONG = /"(?:[^"\\]|\\.)*"|-?\b\d{16,19}\b(?![.eE])/g;
  */
 export function parseExactJson(text: string): Readonly<Record<string, unknown>> | null {
   try {
-    const exact = text.replace(TEXT_OR_LONG, (found) => (found.startsWith('"') ? found : `"${found}"`));
+    const exact = text.replace(TEXT_OR_LONG, (token) => (token.startsWith('"') ? token : `"${token}"`));
     const value: unknown = JSON.parse(exact);
     return typeof value === 'object' && value !== null && !Array.isArray(value)
       ? (value as Record<string, unknown>)

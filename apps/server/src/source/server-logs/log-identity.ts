@@ -87,13 +87,13 @@ export function membersOfLogs<Member extends KnownMember>(
     members.filter(({ address }) => address.endsWith(`:${identity.clientPort}`));
   // Containers all log the same port, whichever the clients use. Ports that differ are therefore the real ones.
   const arePortsReal = new Set(logs.flatMap(({ identity }) => identity.clientPort ?? [])).size > 1;
-  const found = logs.map(
+  const identities = logs.map(
     (log) =>
       only(atPort(log).filter(({ address }) => hostOf(address) === log.identity.host)) ??
       (arePortsReal ? only(atPort(log)) : null) ??
       memberOfLog(log.identity, log.origin, members),
   );
-  const left = only(lacking.filter((member) => !found.includes(member)));
-  const isOneLeft = left !== null && isOut(left) && found.filter((each) => each === null).length === 1;
-  return found.map((member) => member ?? (isOneLeft ? left : null));
+  const left = only(lacking.filter((member) => !identities.includes(member)));
+  const isOneLeft = left !== null && isOut(left) && identities.filter((each) => each === null).length === 1;
+  return identities.map((member) => member ?? (isOneLeft ? left : null));
 }

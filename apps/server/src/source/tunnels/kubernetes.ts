@@ -162,10 +162,10 @@ class Forwards {
       await sleep(slot.startedAtMs + slot.pauseMs - performance.now());
       signal.throwIfAborted();
       slot.startedAtMs = performance.now();
-      const found = await this.#workload.locate(server);
-      if (found === null) throw serverError('ENOTFOUND', `${this.#kubectl.at} has no such pod`);
+      const location = await this.#workload.locate(server);
+      if (location === null) throw serverError('ENOTFOUND', `${this.#kubectl.at} has no such pod`);
       const forward = await PortForward.open({
-        ...found,
+        ...location,
         kubectl: this.#kubectl,
         namespace: this.#namespace,
         checkCluster: this.#checkCluster,

@@ -187,12 +187,14 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
   }
 
   /** Records the state of the file after it was read or rewritten. `found` is a problem that no line shows. */
-  #track(text: string, lines: readonly Line<unknown>[], found: ReadProblem | null = null): void {
+  #track(text: string, lines: readonly Line<unknown>[], readProblem: ReadProblem | null = null): void {
     const newer = lines.filter(({ kind }) => kind === 'newer');
     this.#bytes = Math.max(0, Buffer.byteLength(text) - Buffer.byteLength(textOf(newer)));
     this.#isLineOpen = text !== '' && !text.endsWith('\n');
     const problems = ['damaged', 'cut', 'newer'] as const;
-    this.setProblem(found ?? problems.find((problem) => lines.some(({ kind }) => kind === problem)) ?? null);
+    this.setProblem(
+      readProblem ?? problems.find((problem) => lines.some(({ kind }) => kind === problem)) ?? null,
+    );
   }
 
   #encode(entries: readonly Static<Schema>[]): EncodedLines<unknown> {

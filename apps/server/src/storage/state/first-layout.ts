@@ -25,8 +25,8 @@ export async function moveFirstLayout(
   registry: KnownEnsembles,
   log: (line: string) => void,
 ): Promise<void> {
-  const found = await Promise.all(KINDS.map((kind) => namesIn(join(dataDir, kind))));
-  const [undo = [], jobs = [], uploads = []] = found;
+  const namesByKind = await Promise.all(KINDS.map((kind) => namesIn(join(dataDir, kind))));
+  const [undo = [], jobs = [], uploads = []] = namesByKind;
   if (undo.length + jobs.length + uploads.length === 0) return;
   const labels = await labelsOf(dataDir, new Set([...undo.map(idOf), ...jobs]));
   for (const job of jobs) {

@@ -123,9 +123,9 @@ export async function twinFolders(
   let isComplete = true;
   const has = async (facts: TreeFingerprint): Promise<boolean> => {
     connecting ??= client.connect({ deadlineMs: READ_TIMEOUT_MS });
-    const found = await connecting.then(() => hasZnodeOf(client, facts)).catch(nullIf(ZooKeeperError));
-    isComplete &&= found !== null;
-    return found === true;
+    const hasZnode = await connecting.then(() => hasZnodeOf(client, facts)).catch(nullIf(ZooKeeperError));
+    isComplete &&= hasZnode !== null;
+    return hasZnode === true;
   };
   try {
     const twins = await registry.twinsOf(name, has);

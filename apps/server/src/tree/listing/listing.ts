@@ -146,7 +146,7 @@ export class ChildListing {
       if (value === null || value.length < (child.stat?.dataLength ?? 0)) counts.unsearched += 1;
       return false;
     };
-    const found: ListingEntry[] = [];
+    const matching: ListingEntry[] = [];
     await inSlices(this.#parts.children, (child) => {
       const { stat } = child;
       if (stat === null && (childless ?? days ?? kind) !== undefined) return;
@@ -160,12 +160,12 @@ export class ChildListing {
         counts.undated += 1;
         return;
       }
-      found.push(child);
+      matching.push(child);
       if (stat === null) counts.unreadable += 1;
       else if (isEphemeral) counts.ephemeral += 1;
       else counts.bytes += stat.dataLength;
     });
-    return { ...counts, found };
+    return { ...counts, found: matching };
   }
 
   /** Unknown keys come last in both directions. Equal keys stay sorted by name. */

@@ -300,9 +300,9 @@ export class ListingCache {
   /** Returns null if the ensemble must be asked: it may have a newer znode, and checks logins that the replica cannot. */
   async #fromReplica(path: string): Promise<(Read & { readonly parent: Stat }) | null> {
     const replica = await (this.#deps.live?.currentReplica ?? this.#deps.replica)();
-    const found = replica && orNull(await orRefusal(() => replica.childStats(path, LISTING_MAX)));
-    if (replica === null || found === null) return null;
-    const { stat: parent, children } = found;
+    const fromReplica = replica && orNull(await orRefusal(() => replica.childStats(path, LISTING_MAX)));
+    if (replica === null || fromReplica === null) return null;
+    const { stat: parent, children } = fromReplica;
     if (children.length <= LISTING_UNASKED_MAX && children.some(({ stat }) => stat === null)) return null;
     return { parent, children, dataOf: valuesIn(replica, path) };
   }

@@ -118,7 +118,7 @@ async function* linesOf(
     if (data === undefined || acl === undefined || (withAcls && isMaskedAcl(acl)))
       throw apiError('NOAUTH', { about: source });
     const { cversion, numChildren, isKeeper } = stat;
-    const found = {
+    const difference = {
       path: movedPath(source, compared.otherPath, compared.path),
       ...dataField(data),
       acl: (inheritedAcl ?? acl).map(aclText),
@@ -126,7 +126,11 @@ async function* linesOf(
       ...(hasCounter ? { stat: { cversion, numChildren, isKeeper } } : {}),
     };
     const children = what === 'onlyOther' ? read.children.map((name) => joinPath(source, name)) : [];
-    return { found, next: children.filter((child) => child !== systemPathOf(other)), bytes: data?.length };
+    return {
+      found: difference,
+      next: children.filter((child) => child !== systemPathOf(other)),
+      bytes: data?.length,
+    };
   };
   yield* walk([movedPath(top, compared.path, compared.otherPath)], visit, {
     sizeOf: (path) => valueBytes(tree, path),
@@ -135,9 +139,9 @@ async function* linesOf(
 
 /** Returns the ACL of a znode or, if it does not exist, of its nearest ancestor that does. */
 async function nearestAcl(side: EnsembleHandle, path: string): Promise<readonly AclView[]> {
-  const found = await side.tree.acl(path);
-  if (typeof found === 'object') return found.acl;
+  const result = await side.tree.acl(path);
+  if (typeof result === 'object') return result.acl;
   const parent = parentOrNull(path);
-  if (found === 'NOAUTH' || parent === null) throw apiError('NOAUTH', { about: path });
+  if (result === 'NOAUTH' || parent === null) throw apiError('NOAUTH', { about: path });
   return nearestAcl(side, parent);
 }

@@ -95,9 +95,9 @@ async function begin(
 }
 
 async function read(side: EnsembleHandle, path: string): ReturnType<typeof readNode> {
-  const found = await readNode(side, path, { data: true, acl: true });
-  if (found === null || path !== '/') return found;
-  return { ...found, children: found.children.filter((name) => `/${name}` !== systemPathOf(side)) };
+  const node = await readNode(side, path, { data: true, acl: true });
+  if (node === null || path !== '/') return node;
+  return { ...node, children: node.children.filter((name) => `/${name}` !== systemPathOf(side)) };
 }
 
 /** Counts the znodes that exist on one side only, by the root of their subtree. Parents must be added first. */

@@ -32,10 +32,12 @@ export async function findUnmatched(
   client: ZooKeeper,
   paths: readonly GuardedPath[],
 ): Promise<UnmatchedPath[]> {
-  const found = await Promise.all(
+  const results = await Promise.all(
     paths.map(({ tops }) => Promise.all(tops.map((top) => exists(client, top)))),
   );
-  return paths.filter((_, index) => !found[index]?.includes(true)).map(({ kind, path }) => ({ kind, path }));
+  return paths
+    .filter((_, index) => !results[index]?.includes(true))
+    .map(({ kind, path }) => ({ kind, path }));
 }
 
 async function exists(client: ZooKeeper, path: string): Promise<boolean> {
@@ -100,20 +102,20 @@ export class UnmatchedPaths {
     const { client, log } = this.#options;
     const paths = this.#paths;
     try {
-      const found = await findUnmatched(client(), paths);
-      if (paths === this.#paths && !this.#isClosed) this.#report(found);
+      const unmatchedPaths = await findUnmatched(client(), paths);
+      if (paths === this.#paths && !this.#isClosed) this.#report(unmatchedPaths);
     } catch (error) {
       if (error instanceof ZooKeeperError || error instanceof FaultError) this.#compareIn(RETRY_MS);
       else log(`the guarded paths were not compared with the tree: ${(error as Error).stack}`);
     }
   }
 
-  #report(found: readonly UnmatchedPath[]): void {
-    if (found.length > 0) this.#compareIn(AGAIN_MS);
-    if (isDeepStrictEqual(found, this.#current)) return;
+  #report(unmatched: readonly UnmatchedPath[]): void {
+    if (unmatched.length > 0) this.#compareIn(AGAIN_MS);
+    if (isDeepStrictEqual(unmatched, this.#current)) return;
     const previous = this.#current.map(unmatchedText);
-    this.#current = found;
-    for (const text of found.map(unmatchedText)) if (!previous.includes(text)) this.#options.warn(text);
+    this.#current = unmatched;
+    for (const text of unmatched.map(unmatchedText)) if (!previous.includes(text)) this.#options.warn(text);
     this.#options.onChange();
   }
 }

@@ -122,9 +122,9 @@ export class JobRunner {
 
   /** @throws NOT_FOUND, OTHER_ENSEMBLE */
   view(id: string): JobView {
-    const found = this.#jobs.get(id)?.view ?? this.#past.get(id)?.view;
-    if (found === undefined) throw this.#options.missing?.(id) ?? apiError('NOT_FOUND');
-    return found;
+    const job = this.#jobs.get(id)?.view ?? this.#past.get(id)?.view;
+    if (job === undefined) throw this.#options.missing?.(id) ?? apiError('NOT_FOUND');
+    return job;
   }
 
   /** Returns what a job was started with; null if the job or its description is not stored. */

@@ -65,7 +65,7 @@ export class SequenceCounters {
   /** Returns the counters that will be too low once the new znodes exist. By default the target is empty. */
   async planned(lookUp: LookUp = async () => null): Promise<Shortfall[]> {
     const candidates = [...this.#parents].filter(([, parent]) => parent.highest >= 0 || givenOut(parent) > 0);
-    const found = await inParallel(candidates, IN_FLIGHT, async ([path, parent]) => {
+    const counters = await inParallel(candidates, IN_FLIGHT, async ([path, parent]) => {
       const current = await lookUp(path);
       if (current === null && !parent.isNew) return null;
       const reached = (current === null ? 0 : counterBoundsOf(current.stat).least) + parent.newChildren;
@@ -74,7 +74,7 @@ export class SequenceCounters {
       if (wanted <= reached || mustStay(parent, current?.made, reached, children)) return null;
       return { path, reached, wanted, mayBeContainer: !parent.isNew || parent.source?.kind === 'container' };
     });
-    return found.filter((each) => each !== null);
+    return counters.filter((each) => each !== null);
   }
 
   #at(path: string): Parent {

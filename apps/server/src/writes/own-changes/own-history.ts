@@ -45,14 +45,14 @@ export async function ownHistory(
 }
 
 async function transitionsAt(store: UndoStore, path: string): Promise<Transition[]> {
-  const found = new Map<string, Transition>();
+  const transitions = new Map<string, Transition>();
   for await (const { id, isUndone, atMs, steps } of store.find(new Set([path]))) {
     for (const step of steps) {
       const { op, write } = step;
       // A job's repeated or two-part write is one change.
       const key = `${id} ${isUndone} ${op}`;
-      const [before, after] = [found.get(key)?.before ?? stateBefore(step), stateAfter(step)];
-      found.set(key, {
+      const [before, after] = [transitions.get(key)?.before ?? stateBefore(step), stateAfter(step)];
+      transitions.set(key, {
         id,
         change: CHANGE_OF[op],
         who: write?.who ?? null,
@@ -67,7 +67,7 @@ async function transitionsAt(store: UndoStore, path: string): Promise<Transition
       });
     }
   }
-  return [...found.values()].sort((a, b) => a.atMs - b.atMs);
+  return [...transitions.values()].sort((a, b) => a.atMs - b.atMs);
 }
 
 function writesBetween(left: UndoZnodeState | null, state: UndoZnodeState | null): OtherWrites | null {

@@ -55,9 +55,9 @@ export async function planRestore({
     isMasked: (each) => context.isMasked(job.author, each),
   };
   const checks = await StepChecks.open(job, context, path);
-  const found = await addSteps(draft, restore, checks, (nodes) => job.advance(nodes));
-  if (job.spec.kind !== 'restore') job.digest(found);
-  else if (found !== job.spec.body.digest) throw apiError('SUBTREE_CHANGED');
+  const result = await addSteps(draft, restore, checks, (nodes) => job.advance(nodes));
+  if (job.spec.kind !== 'restore') job.digest(result);
+  else if (result !== job.spec.body.digest) throw apiError('SUBTREE_CHANGED');
 }
 
 /**

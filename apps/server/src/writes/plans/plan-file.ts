@@ -85,11 +85,11 @@ export class StoredPlan {
    */
   static async open(dir: string): Promise<StoredPlan | null> {
     const file = summaryFile(dir);
-    const found = await file.read();
+    const stored = await file.read();
     if (file.problem !== null) throw reportProblem(file.path, file.problem).refusal;
-    if (found === null) return null;
+    if (stored === null) return null;
     if ((await sizeOf(dir)) === null) throw apiError('PLAN_NOT_READY');
-    return new StoredPlan(dir, found);
+    return new StoredPlan(dir, stored);
   }
 
   counted(name: PlanCount): number | undefined {

@@ -35,10 +35,10 @@ export async function searchTree(job: Job<'search'>, context: ReadJobContext): P
         await pause();
         job.signal.throwIfAborted();
       }
-      const found = excerptOf(data);
-      if (found === null) continue;
+      const excerpt = excerptOf(data);
+      if (excerpt === null) continue;
       job.add('data');
-      job.item('data', path, { detail: found, bytes: stat.dataLength });
+      job.item('data', path, { detail: excerpt, bytes: stat.dataLength });
     }
     job.advance(chunk.length);
   }
@@ -76,8 +76,8 @@ async function searchReplica(
       accepts: (data: Uint8Array) =>
         isEncoded(data) || (body.orNestedKey === true && data.includes(LINE_FEED)),
       find: (data: Uint8Array): Uint8Array | null => {
-        const found = decodedHit(match, data);
-        return found === null ? null : Buffer.from(found);
+        const hit = decodedHit(match, data);
+        return hit === null ? null : Buffer.from(hit);
       },
     },
   } as const;

@@ -154,11 +154,11 @@ export function* parseValue(first: Token, depth = 0, list: OpenList | null = nul
     if (list.bytes > WRITE_BYTES_MAX) throw tooLarge('LIST', list.line);
   }
   if (kind === TokenType.LEFT_BRACE) {
-    const found: MappingEntry[] = [];
+    const mapping: MappingEntry[] = [];
     yield* entries(function* (key, start) {
-      found.push({ key, value: yield* parseValue(start, depth + 1, list) });
+      mapping.push({ key, value: yield* parseValue(start, depth + 1, list) });
     });
-    return { kind: 'map', entries: found, line };
+    return { kind: 'map', entries: mapping, line };
   }
   if (kind === TokenType.LEFT_BRACKET) {
     const values: Value[] = [];

@@ -34,14 +34,14 @@ export async function emptiedAncestors<Node extends Ancestor>(
       .map((path) => parentOf(path))
       .filter((path) => path !== '/' && !deleted.has(path) && !emptied.has(path));
     for (const path of parents) lostChildren.set(path, (lostChildren.get(path) ?? 0) + 1);
-    const found = await inParallel([...new Set(parents)], IN_FLIGHT, async (path) => {
+    const ancestors = await inParallel([...new Set(parents)], IN_FLIGHT, async (path) => {
       const node = await read(path);
       if (node === null || !mayBeReaped(node) || node.stat.numChildren > (lostChildren.get(path) ?? 0))
         return [];
       emptied.set(path, node);
       return [path];
     });
-    removed = found.flat();
+    removed = ancestors.flat();
   }
   return emptied;
 }

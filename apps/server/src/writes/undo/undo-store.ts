@@ -77,16 +77,16 @@ export class UndoStore {
     missing = (_id: string): FaultError => apiError('NOT_UNDOABLE'),
   ): Promise<UndoStore> {
     await mkdir(dir, { recursive: true, mode: 0o700 });
-    const found: { id: string; bytes: number; atMs: number }[] = [];
+    const files: { id: string; bytes: number; atMs: number }[] = [];
     for (const name of await readdir(dir)) {
       const id = FILE.exec(name)?.[1];
       if (id === undefined) continue;
       const { size, mtimeMs } = await stat(join(dir, name));
-      found.push({ id, bytes: size, atMs: mtimeMs });
+      files.push({ id, bytes: size, atMs: mtimeMs });
     }
-    found.sort((a, b) => a.atMs - b.atMs);
-    const store = new UndoStore(dir, new Map(found.map(({ id, ...file }) => [id, file])), wallMs, missing);
-    for (const { id } of found.slice(-CHECKED_AT_START)) {
+    files.sort((a, b) => a.atMs - b.atMs);
+    const store = new UndoStore(dir, new Map(files.map(({ id, ...file }) => [id, file])), wallMs, missing);
+    for (const { id } of files.slice(-CHECKED_AT_START)) {
       const file = store.#file(id);
       // Reading reports the problem.
       if (await endsEarly(file.path)) await file.read().catch(nullIf(StoredFileError));
@@ -215,8 +215,8 @@ export class UndoStore {
       if (!isWanted(id, stored.atMs)) continue;
       stored.pathHashes ??= await this.#search(name, pathHashesIn);
       if (!stored.pathHashes?.some((hash) => hashes.has(hash))) continue;
-      const found = (await this.#search(name, (file) => stepsIn(file, hashes))) ?? [];
-      const steps = found.filter((step) => step.op !== 'setQuota').filter(({ path }) => paths.has(path));
+      const matches = (await this.#search(name, (file) => stepsIn(file, hashes))) ?? [];
+      const steps = matches.filter((step) => step.op !== 'setQuota').filter(({ path }) => paths.has(path));
       yield { id, isUndone: id !== name, atMs: stored.atMs, steps };
     }
   }

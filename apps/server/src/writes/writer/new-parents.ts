@@ -24,7 +24,7 @@ export class NewParents {
   ): Promise<Set<string>> {
     const creates = steps.filter(({ op }) => op === 'create');
     const paths = new Set(creates.map(({ path }) => parentOf(path)));
-    const found = await inParallel([...paths], IN_FLIGHT, async (path) => {
+    const results = await inParallel([...paths], IN_FLIGHT, async (path) => {
       const parent = this.#parents.get(path);
       if (parent === undefined) return [];
       const { czxid, children } = parent;
@@ -32,7 +32,7 @@ export class NewParents {
       const expects = { czxid, aversion: 0, cversion: children, numChildren: children };
       return stat !== null && mismatchCode(expects, stat) === null ? [path] : [];
     });
-    const untouched = new Set(found.flat());
+    const untouched = new Set(results.flat());
     const missing = new Set<string>();
     for (const { path } of creates)
       if (untouched.has(parentOf(path)) || missing.has(parentOf(path))) missing.add(path);

@@ -168,8 +168,8 @@ async function quotasBelow(tree: TreeReader, path: string): Promise<string[]> {
 }
 
 async function textOf(tree: TreeReader, path: string): Promise<string | null> {
-  const found = unlessMissing(await tree.data(path));
-  return found === null ? null : Buffer.from(found.data ?? []).toString('utf8');
+  const node = unlessMissing(await tree.data(path));
+  return node === null ? null : Buffer.from(node.data ?? []).toString('utf8');
 }
 
 async function unlessThere(writing: Promise<unknown>): Promise<void> {

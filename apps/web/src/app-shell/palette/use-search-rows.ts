@@ -59,7 +59,7 @@ export function useSearchRows(typed: string): FoundRows {
     ...(nodes.length > 1 ? [{ id: 'matches', text: t('inTree'), run: open({ q: name }) }] : []),
     { id: 'search', text: t('search', { text: name }), run: open({ q: name, values: '1' }) },
   ];
-  const found = [
+  const commands = [
     ...nodes.slice(0, FIRST_NODES),
     ...matched.slice(0, SESSIONS_MAX).map(({ alias, address, member }) => ({
       id: `session ${alias}`,
@@ -76,5 +76,5 @@ export function useSearchRows(typed: string): FoundRows {
     n,
     total: total ?? n,
   });
-  return { found, count: n === 0 ? null : count };
+  return { found: commands, count: n === 0 ? null : count };
 }

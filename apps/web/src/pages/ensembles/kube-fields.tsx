@@ -28,19 +28,19 @@ export function useKubeChoices(fields: ConnectionFields) {
   // The list of namespaces stays while one is typed.
   const initial = useQuery({ ...kubeChoicesQuery({ context, namespace: '' }), enabled: false });
   const isCurrent = !listing.isFetching || isLoginPending(listing.data?.failure?.reason);
-  const found = namespace === typed && isCurrent ? listing.data : undefined;
-  const [only = '', ...others] = found?.names ?? [];
+  const workloads = namespace === typed && isCurrent ? listing.data : undefined;
+  const [only = '', ...others] = workloads?.names ?? [];
   return {
     contexts: [...new Set([...(config.data?.contexts ?? []), context])],
     namespaces: (listing.data ?? initial.data)?.namespaces ?? [],
-    found,
+    found: workloads,
     error: listing.error,
     refresh: () => void listing.refetch(),
     reload: () =>
       void queries.prefetchQuery({ ...kubeChoicesQuery({ context, namespace }, true), staleTime: 0 }),
     chosen: {
       kubeContext: context,
-      kubeNamespace: typed || (found?.namespace ?? ''),
+      kubeNamespace: typed || (workloads?.namespace ?? ''),
       kubeName: fields.kubeName.trim() || (others.length === 0 ? only : ''),
     },
   };

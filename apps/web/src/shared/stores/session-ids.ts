@@ -37,8 +37,8 @@ function ask(alias: string): void {
 async function fetchIds(aliases: readonly string[]): Promise<void> {
   // After a failure the aliases stay, which also name the sessions. The frame reports a lost connection.
   const answer = await fetchSessionIds(aliases).catch(() => null);
-  const found = aliases.flatMap((alias, index) =>
+  const pairs = aliases.flatMap((alias, index) =>
     answer?.ids[index] ? [[alias, answer.ids[index]] as const] : [],
   );
-  if (found.length > 0) ids.set(new Map([...ids.get(), ...found]));
+  if (pairs.length > 0) ids.set(new Map([...ids.get(), ...pairs]));
 }

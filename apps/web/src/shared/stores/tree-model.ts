@@ -78,14 +78,14 @@ export class TreeModel {
   }
 
   /** Gives an unlisted znode a row below the fetched children of its parent. `found` is null if it does not exist. */
-  pin(path: string, found: Pick<ChildRow, 'stat' | 'since'> | null, requestedAt = Infinity): void {
+  pin(path: string, row: Pick<ChildRow, 'stat' | 'since'> | null, requestedAt = Infinity): void {
     const name = nameOf(path);
     if (!this.isUnlisted(path)) return;
-    if (found !== null) {
-      this.#znodes.record([[path, reportOf(found)]], requestedAt);
-      this.#place(parentOf(path), { ...found, name }, false, 0);
+    if (row !== null) {
+      this.#znodes.record([[path, reportOf(row)]], requestedAt);
+      this.#place(parentOf(path), { ...row, name }, false, 0);
     }
-    this.#ensure(parentOf(path)).pinned = found === null ? null : name;
+    this.#ensure(parentOf(path)).pinned = row === null ? null : name;
     this.#changed();
   }
 

@@ -72,7 +72,7 @@ interface Attempt {
 /** Finds an address for each server id: at the hosts of the server lines, and among the addresses of the given names. */
 export class MemberFinder {
   readonly #ports: FinderPorts;
-  readonly #found = new Map<number, DiscoveredMember>();
+  readonly #discovered = new Map<number, DiscoveredMember>();
   readonly #attempts = new Map<string, Attempt>();
   /** Hosts by server id. Many members have 0.0.0.0 in their own line, so only the others know their host. */
   readonly #hosts = new Map<number, string>();
@@ -87,7 +87,7 @@ export class MemberFinder {
 
   /** The found members that have proven themselves, by server id. */
   get proven(): ProvenMember[] {
-    return [...this.#found]
+    return [...this.#discovered]
       .flatMap(([sid, { where, origin }]) =>
         origin === 'presumed' ? [] : [{ sid, host: where.host, port: where.port, origin }],
       )
@@ -100,25 +100,25 @@ export class MemberFinder {
     for (const { sid, host, port, origin } of members) {
       if (origin === 'given') continue;
       const where = origin === 'name' ? atAddress({ ...given, port }, host) : { host, port, ...secured };
-      this.#found.set(sid, { where, origin, isRestored: true, needsCheck: true });
+      this.#discovered.set(sid, { where, origin, isRestored: true, needsCheck: true });
       if (origin === 'line') this.#hosts.set(sid, host);
     }
   }
 
   /** Call when an address has not answered: its member may move, and another server may take it over. */
   doubt(address: string): void {
-    for (const each of this.#found.values())
+    for (const each of this.#discovered.values())
       if (formatEndpoint(each.where) === address) each.needsCheck = true;
   }
 
   /** Looks for the members that have no address, and checks the doubted ones. Calls must not overlap. */
   async find(lines: ServerLines, given: readonly GivenAddress[]): Promise<FoundMembers> {
     this.#learnHosts(lines);
-    for (const sid of this.#found.keys()) if (!lines.has(sid)) this.#found.delete(sid);
+    for (const sid of this.#discovered.keys()) if (!lines.has(sid)) this.#discovered.delete(sid);
     const usable = given.filter(
       ({ sid, isShared, isUnproven }) => !isShared && !isUnproven && (sid === null || lines.has(sid)),
     );
-    if (this.#found.size === 0 && usable.length >= lines.size) return { found: [], given };
+    if (this.#discovered.size === 0 && usable.length >= lines.size) return { found: [], given };
     const behind = (await Promise.all(given.map(({ member }) => this.#behind(member)))).flat();
     this.#service ??= await this.#serviceAmong(given);
     const hadSession = this.#ports.hasSession();
@@ -131,18 +131,18 @@ export class MemberFinder {
     // The first answers may have named the host behind a 0.0.0.0.
     await tryAll(await atLines(), 'line');
     const sought = [...(await this.#sought(lines, given)).keys()];
-    if (sought.some((sid) => this.#found.get(sid)?.origin !== 'line'))
+    if (sought.some((sid) => this.#discovered.get(sid)?.origin !== 'line'))
       await tryAll(await this.#unclaimed(behind), 'name');
     await this.#preferLines(lines, given);
     this.#preferGiven(given);
     if (hadSession && this.#ports.hasSession()) this.#forgetIfElsewhere(tried, given, lines);
     const needed = given.filter((each) => !this.#isReplaced(each, given.length === 1, lines));
     await this.#presume(lines, given, needed);
-    const found = [...this.#found].map(([id, { where }]) => {
+    const discovered = [...this.#discovered].map(([id, { where }]) => {
       const name = formatEndpoint({ host: this.#ownHost(id) ?? where.host, port: where.port });
       return { id, name, ...where };
     });
-    return { found, given: needed };
+    return { found: discovered, given: needed };
   }
 
   /** Returns the hosts of those of `sids` that share their host with another member, and have no known port. */
@@ -181,19 +181,19 @@ export class MemberFinder {
   #preferGiven(given: readonly GivenAddress[]): void {
     if (given.length < 2) return;
     for (const { sid, member, isUnproven } of given)
-      if (sid !== null && !isUnproven && !this.#spread.has(member.host)) this.#found.delete(sid);
+      if (sid !== null && !isUnproven && !this.#spread.has(member.host)) this.#discovered.delete(sid);
   }
 
   /** Replaces a checked IP address by the host of its line if that leads there, because the host follows its pod. */
   async #preferLines(lines: ServerLines, given: readonly GivenAddress[]): Promise<void> {
-    for (const [sid, { where, origin, needsCheck }] of this.#found) {
+    for (const [sid, { where, origin, needsCheck }] of this.#discovered) {
       const line = this.#lineAddress(sid, lines, given);
       // A certificate may be valid only for the given name.
       if (origin !== 'name' || needsCheck || line === null || line.tls !== undefined) continue;
       // A host that may not be contacted counts as foreign.
       const isAllowed = (this.#attempts.get(formatEndpoint(line))?.kind ?? 'foreign') !== 'foreign';
       if (isAllowed && (await this.#isAt(where, line)))
-        this.#found.set(sid, { where: line, origin: 'line', needsCheck });
+        this.#discovered.set(sid, { where: line, origin: 'line', needsCheck });
     }
   }
 
@@ -201,7 +201,8 @@ export class MemberFinder {
   #forgetIfElsewhere(tried: ReadonlySet<string>, given: readonly GivenAddress[], lines: ServerLines): void {
     const hasFailed = ({ isRestored, where }: DiscoveredMember): boolean =>
       isRestored === true && tried.has(formatEndpoint(where));
-    if (given.length <= lines.size / 2 && [...this.#found.values()].every(hasFailed)) this.#found.clear();
+    if (given.length <= lines.size / 2 && [...this.#discovered.values()].every(hasFailed))
+      this.#discovered.clear();
   }
 
   /** The full name of a pod follows it to its next IP address at once, where a search would take seconds. */
@@ -240,7 +241,7 @@ export class MemberFinder {
     const stated = lineAddress({ ...line, host }, lines, model);
     const shared = this.#sharedHost(sid, lines, given);
     if (stated !== null || shared === null) return stated;
-    const member = this.#found.get(sid);
+    const member = this.#discovered.get(sid);
     if (member?.origin === 'line') return member.where;
     const client = statedAddress(line, model);
     return client && { ...client, host: shared };
@@ -267,7 +268,7 @@ export class MemberFinder {
       // A single given address may be a load balancer that has not shown a second server yet.
       const isSure = given.length > 1 && own?.isUnproven !== true;
       const isGiven = own !== undefined && (isSure || (await this.#isAt(own.member, address)));
-      if (this.#found.get(sid)?.needsCheck ?? !isGiven) sought.set(sid, address);
+      if (this.#discovered.get(sid)?.needsCheck ?? !isGiven) sought.set(sid, address);
     }
     return sought;
   }
@@ -285,7 +286,7 @@ export class MemberFinder {
 
   /** Leaves out the addresses of checked members, and adds doubted ones that DNS no longer lists. */
   async #unclaimed(behind: readonly Where[]): Promise<Where[]> {
-    const members = [...this.#found.values()];
+    const members = [...this.#discovered.values()];
     const checked = members.filter(({ needsCheck }) => !needsCheck);
     const claimed = (await Promise.all(checked.map(({ where }) => this.#ipsOf(where.host)))).flat();
     const earlier = members.flatMap(({ origin, where }) => (origin === 'name' ? [where] : []));
@@ -309,20 +310,20 @@ export class MemberFinder {
     const isIdle = kind === 'unknown' && identity.isIdle === true;
     this.#attempts.set(address, { kind, isIdle, atMs: nowMs(), retryMs });
     if (kind === 'unknown') return;
-    for (const [sid, each] of this.#found)
-      if (formatEndpoint(each.where) === address) this.#found.delete(sid);
+    for (const [sid, each] of this.#discovered)
+      if (formatEndpoint(each.where) === address) this.#discovered.delete(sid);
     if (kind === 'foreign') return;
     this.#learnHosts(readConfiguration(identity.config).members);
     const sid = serverIdOf(identity.idByte, lines);
     // A line's host follows its pod to a new IP address, so it is never given up for one.
-    if (sid !== null && (origin === 'line' || this.#found.get(sid)?.origin !== 'line'))
-      this.#found.set(sid, { where, origin, needsCheck: false });
+    if (sid !== null && (origin === 'line' || this.#discovered.get(sid)?.origin !== 'line'))
+      this.#discovered.set(sid, { where, origin, needsCheck: false });
   }
 
   #isReplaced({ member, sid, isShared }: GivenAddress, isAlone: boolean, lines: ServerLines): boolean {
-    if (this.#spread.has(member.host) && this.#found.size > 0) return true;
-    if (sid !== null) return this.#found.has(sid);
-    return (isShared || isAlone) && this.#found.size > lines.size / 2;
+    if (this.#spread.has(member.host) && this.#discovered.size > 0) return true;
+    if (sid !== null) return this.#discovered.has(sid);
+    return (isShared || isAlone) && this.#discovered.size > lines.size / 2;
   }
 
   /**
@@ -335,7 +336,7 @@ export class MemberFinder {
     given: readonly GivenAddress[],
     needed: readonly GivenAddress[],
   ): Promise<void> {
-    let proofs = [...this.#found.values()].filter(({ origin }) => origin === 'line').length;
+    let proofs = [...this.#discovered.values()].filter(({ origin }) => origin === 'line').length;
     for (const { member, sid, isShared } of needed) {
       // An address without a server id may be that of the missing member.
       if (sid === null && !isShared) return;
@@ -343,10 +344,10 @@ export class MemberFinder {
     }
     for (const [sid, address] of await this.#sought(lines, given)) {
       if (address === null) continue;
-      const isMissing = !this.#found.has(sid) && !needed.some((each) => each.sid === sid);
+      const isMissing = !this.#discovered.has(sid) && !needed.some((each) => each.sid === sid);
       const last = this.#attempts.get(formatEndpoint(address));
       if (isMissing && last?.kind === 'unknown' && (proofs >= LINES_PROVEN_BY || last.isIdle))
-        this.#found.set(sid, { where: address, origin: 'presumed', needsCheck: true });
+        this.#discovered.set(sid, { where: address, origin: 'presumed', needsCheck: true });
     }
   }
 }

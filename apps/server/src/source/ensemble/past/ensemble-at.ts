@@ -38,7 +38,7 @@ export function ensembleAt(past: EnsemblePast, atMs: number, timeoutMs: number |
     .filter(overlaps);
   const election = recorded.findLast((each) => !isStall(each) && !each.isUnobserved);
   const failover = (election ?? recorded.at(-1))?.id ?? null;
-  const found = (state: EnsembleAt['state'], period: Omit<DisruptedPeriod, 'kind'>): EnsembleAt => ({
+  const resultOf = (state: EnsembleAt['state'], period: Omit<DisruptedPeriod, 'kind'>): EnsembleAt => ({
     state,
     failover,
     member: period.member,
@@ -47,10 +47,10 @@ export function ensembleAt(past: EnsemblePast, atMs: number, timeoutMs: number |
   });
   const quorumLoss = longest('noQuorum');
   if (quorumLoss !== undefined && lengthOf(quorumLoss) >= NO_QUORUM_MIN_MS)
-    return found('noQuorum', quorumLoss);
-  if (election !== undefined) return found('election', election);
+    return resultOf('noQuorum', quorumLoss);
+  if (election !== undefined) return resultOf('election', election);
   const pause = longest('pause') ?? recorded.findLast(isStall);
-  if (pause !== undefined) return found('pause', pause);
+  if (pause !== undefined) return resultOf('pause', pause);
 
   const isSeen = past.fromMs <= fromMs && longest('unobserved') === undefined && failover === null;
   return { state: isSeen ? 'led' : 'unobserved', failover, member: null, forMs: atMs - fromMs, beforeMs: 0 };

@@ -127,30 +127,30 @@ function ByValue({ search }: { readonly search: SearchBody }) {
   const stop = useEffectEvent(() => void (job?.endedAtMs === null && cancelJob(job.id).catch(() => null)));
   useEffect(() => () => stop(), []);
   const [inView, setInView] = useState<readonly string[]>([]);
-  const found = useHits({ job, search, inView, onAgain });
-  const isSearching = fault === null && !found.isLoaded;
+  const searchHits = useHits({ job, search, inView, onAgain });
+  const isSearching = fault === null && !searchHits.isLoaded;
   const isWhole = job?.state === 'done' && job.itemsFound <= job.items;
   const hidden = job === undefined ? 0 : countOf(job, 'hidden');
   const count =
-    t(isWhole ? 'values.all' : 'values.atLeast', { n: found.hits.length }) +
-    t('edited', { n: found.rows.length - found.hits.length });
-  const folder = useHitFolder(found.rows, found.searchKey);
+    t(isWhole ? 'values.all' : 'values.atLeast', { n: searchHits.hits.length }) +
+    t('edited', { n: searchHits.rows.length - searchHits.hits.length });
+  const folder = useHitFolder(searchHits.rows, searchHits.searchKey);
   return (
     <Results
       search={search}
       mark={search.query}
-      hits={found.rows}
+      hits={searchHits.rows}
       folder={folder}
       isSearching={isSearching}
       status={isSearching ? t('values.reading', { n: job?.done ?? 0 }) : fault ? '' : count}
-      action={<ReplaceButton {...{ job, search, found, onAgain }} />}
+      action={<ReplaceButton {...{ job, search, found: searchHits, onAgain }} />}
       onShow={setInView}
     >
       <FaultNote fault={fault ?? job?.fault ?? null} />
-      <ErrorNote error={found.error} />
+      <ErrorNote error={searchHits.error} />
       {isSearching || job?.state === 'done' ? null : <Button onClick={onAgain}>{t('again')}</Button>}
       {hidden > 0 ? <p>{t('values.hidden', { n: hidden })}</p> : null}
-      {job && found.hasGap ? <GapNote job={job} onAgain={onAgain} /> : null}
+      {job && searchHits.hasGap ? <GapNote job={job} onAgain={onAgain} /> : null}
     </Results>
   );
 }

@@ -32,9 +32,9 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
   const copyPaths = useCopyPaths();
   const isPast = usePastMoment() !== null;
   const [inView, setInView] = useState<readonly string[]>([]);
-  const found = useHits({ job, search, inView, onAgain });
-  const { hits, rows, isLoaded } = found;
-  const folder = useHitFolder(rows, found.searchKey);
+  const searchHits = useHits({ job, search, inView, onAgain });
+  const { hits, rows, isLoaded } = searchHits;
+  const folder = useHitFolder(rows, searchHits.searchKey);
   const paths = hits.map(({ path }) => path);
   const actions = (
     <>
@@ -43,7 +43,7 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
           {t('copyPaths')}
         </Button>
       )}
-      {mayReplace && search ? <ReplaceButton {...{ job, search, found, onAgain }} /> : null}
+      {mayReplace && search ? <ReplaceButton {...{ job, search, found: searchHits, onAgain }} /> : null}
     </>
   );
   const wasLeft = !wasFollowed && isLoaded && search !== null && !isPast && sourceHas('changes');
@@ -62,7 +62,7 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
       <div className={css.found}>
         {/* The job's own counts of matches do not follow the changes. */}
         <JobProgress job={{ ...job, counts: job.counts.filter(([name]) => isCount(name, 'hidden')) }} />
-        <ErrorNote error={found.error} />
+        <ErrorNote error={searchHits.error} />
         <HitTable
           hits={rows}
           folder={folder}
@@ -76,7 +76,7 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
         {job.itemsFound > job.items ? (
           <p className="soft">{tJob('items.cut', { shown: job.items, all: job.itemsFound })}</p>
         ) : null}
-        {found.hasGap || wasLeft ? <GapNote job={job} onAgain={onAgain} /> : null}
+        {searchHits.hasGap || wasLeft ? <GapNote job={job} onAgain={onAgain} /> : null}
       </div>
     </Pane>
   );

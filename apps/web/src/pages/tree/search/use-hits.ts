@@ -37,7 +37,7 @@ export interface HitsOptions {
 /** Returns the results of a search job, with the changes since. */
 export function useHits({ job, search, inView, onAgain }: HitsOptions): Hits {
   const items = useJobItems(job);
-  const found = useMemo(() => {
+  const loadedHits = useMemo(() => {
     const byPath = new Map<string, Hit>();
     for (const { what, path, detail, bytes } of items)
       if (what === 'data' || (what === 'name' && !byPath.has(path)))
@@ -48,12 +48,13 @@ export function useHits({ job, search, inView, onAgain }: HitsOptions): Hits {
   const checks = useMatches({
     search: job === undefined ? null : search,
     inView,
-    job: job && { id: job.id, has: (path) => found.has(path), isWhole: isLoaded },
+    job: job && { id: job.id, has: (path) => loadedHits.has(path), isWhole: isLoaded },
   });
   const { matches, error } = checks;
   const hits = useMemo(
-    () => [...new Map<string, Hit | null>([...found, ...matches]).values()].filter((hit) => hit !== null),
-    [found, matches],
+    () =>
+      [...new Map<string, Hit | null>([...loadedHits, ...matches]).values()].filter((hit) => hit !== null),
+    [loadedHits, matches],
   );
   const isUnannounced = useStream(
     ({ ensemble }) => ensemble !== null && ensemble.treeMeans !== 'recursive watch',
@@ -77,7 +78,9 @@ export function useHits({ job, search, inView, onAgain }: HitsOptions): Hits {
     onAgain();
   });
   useEffect(() => changeEmitter.on('job', (change) => onJob(change.job)), []);
-  const hasNewValues = hits.some(({ what, path }) => what === 'data' && found.get(path)?.what !== 'data');
+  const hasNewValues = hits.some(
+    ({ what, path }) => what === 'data' && loadedHits.get(path)?.what !== 'data',
+  );
   return {
     hits,
     rows: listed.rows,

@@ -22,12 +22,12 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
   const grid = useRef<HTMLTableElement>(null);
   const [position, setPosition] = useState({ at: 0, key: String(current), current });
   const [opened, setOpened] = useState<OpenedMenu<Row> | null>(null);
-  const found = lines.at(position.at)?.key === position.key ? position.at : lines.indexOf(position.key);
-  const cursor = found >= 0 ? found : Math.max(0, Math.min(position.at, lines.count - 1));
+  const index = lines.at(position.at)?.key === position.key ? position.at : lines.indexOf(position.key);
+  const cursor = index >= 0 ? index : Math.max(0, Math.min(position.at, lines.count - 1));
   // Continue from a row that was opened from outside, by a link for example.
   if (position.current !== current)
     setPosition({ at: cursor, key: String(current ?? position.key), current });
-  else if (found >= 0 && found !== position.at) setPosition({ ...position, at: found });
+  else if (index >= 0 && index !== position.at) setPosition({ ...position, at: index });
   const idOf = (at: number): string => `${id}${at}`;
   const put = (at: number): void => setPosition({ at, key: lines.at(at)?.key ?? '', current });
   const focusAt = (at: number): void => {
@@ -95,7 +95,7 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
     onFocus({ target, currentTarget, relatedTarget }: FocusEvent): void {
       if (target !== currentTarget) return;
       // From here on, the cursor stays with its row if others appear above it.
-      if (found < 0) put(cursor);
+      if (index < 0) put(cursor);
       // The focus that returns from a cell or a closed dialog must not scroll.
       const hasArrived = relatedTarget !== null && !currentTarget.contains(relatedTarget);
       if (hasArrived && target.matches(':focus-visible')) show(cursor);
