@@ -35,13 +35,13 @@ export class Masks {
   readonly #declared: () => DeclaredMasks | undefined;
   readonly #listeners: ((isAffected: MaskPredicate) => void)[] = [];
   readonly #pastListeners: (() => void)[] = [];
-  #known: { readonly text: string; readonly rules: EnsembleRules };
+  #cached: { readonly text: string; readonly rules: EnsembleRules };
 
   /** @param declared returns the ensemble's masks in the current file; undefined if the ensemble is not in it */
   constructor(rules: () => EnsembleRules, declared: () => DeclaredMasks | undefined) {
     this.#rules = rules;
     this.#declared = declared;
-    this.#known = { text: textOf(declared()), rules: rules() };
+    this.#cached = { text: textOf(declared()), rules: rules() };
   }
 
   /** The masked paths as they are declared. */
@@ -50,23 +50,23 @@ export class Masks {
   }
 
   readonly isMasked: MaskPredicate = (path) =>
-    this.#known.rules.isMasked(path) || this.#rules().isMasked(path);
+    this.#cached.rules.isMasked(path) || this.#rules().isMasked(path);
 
   /** Like `isMasked`, for a value that was read at `sinceMs`, and may have been moved below a mask since. */
   readonly isMaskedSince = (path: string, sinceMs: number): boolean =>
-    [this.#known.rules, this.#rules()].some(
+    [this.#cached.rules, this.#rules()].some(
       (each) => each.isMasked(path) || isMovedUnder(each, 'isMasked', path, { sinceMs }),
     );
 
   /** Whether a name that was read from a value in the subtree at `path` must be hidden. */
   readonly masksBelow: MaskPredicate = (path) =>
-    this.#known.rules.masksNamesBelow(path) || this.#rules().masksNamesBelow(path);
+    this.#cached.rules.masksNamesBelow(path) || this.#rules().masksNamesBelow(path);
 
   /** The masks for earlier values, which follow moves. They also change with each move. */
   readonly past: HistoryMaskRules = {
-    isMasked: (path) => [this.#known.rules, this.#rules()].some((each) => pastRules(each).isMasked(path)),
+    isMasked: (path) => [this.#cached.rules, this.#rules()].some((each) => pastRules(each).isMasked(path)),
     masksBelow: (path) =>
-      [this.#known.rules, this.#rules()].some((each) => pastRules(each).masksNamesBelow(path)),
+      [this.#cached.rules, this.#rules()].some((each) => pastRules(each).masksNamesBelow(path)),
     onChange: (listener) => {
       this.#listeners.push(listener);
       this.#pastListeners.push(listener);
@@ -75,7 +75,7 @@ export class Masks {
 
   /** Call it after a move has begun or was undone. */
   moved(): void {
-    if (this.#known.rules.masksBelow('/')) for (const listener of this.#pastListeners) listener();
+    if (this.#cached.rules.masksBelow('/')) for (const listener of this.#pastListeners) listener();
   }
 
   /**
@@ -91,9 +91,9 @@ export class Masks {
     const declared = this.#declared();
     // An ensemble that was removed from the file keeps its masks until it has stopped.
     if (declared === undefined) return;
-    const before = this.#known;
-    this.#known = { text: textOf(declared), rules: this.#rules() };
-    if (this.#known.text === before.text) return;
+    const before = this.#cached;
+    this.#cached = { text: textOf(declared), rules: this.#rules() };
+    if (this.#cached.text === before.text) return;
     const isAffected: MaskPredicate = (path) =>
       before.rules.masksBelow(path) || this.#rules().masksBelow(path);
     for (const listener of this.#listeners) listener(isAffected);

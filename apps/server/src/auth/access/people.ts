@@ -35,10 +35,10 @@ export class PeopleStore {
   readonly #byId: Map<string, KnownPerson>;
   #savedMs = 0;
 
-  private constructor(file: JsonFile<typeof schema>, wallMs: () => number, known: readonly KnownPerson[]) {
+  private constructor(file: JsonFile<typeof schema>, wallMs: () => number, stored: readonly KnownPerson[]) {
     this.#file = file;
     this.#wallMs = wallMs;
-    this.#byId = new Map(known.map((each) => [each.id, each]));
+    this.#byId = new Map(stored.map((each) => [each.id, each]));
   }
 
   static async open(dataDir: string, wallMs: () => number): Promise<PeopleStore> {

@@ -15,17 +15,22 @@ const STEP = 100;
  * @param restored the highest epoch of an earlier restore, if the source remembers it
  * @throws StartError
  */
-export function newEpoch(known: number, ageMs: number, chosen: number | undefined, restored = 0): number {
+export function newEpoch(
+  highestEpoch: number,
+  ageMs: number,
+  chosen: number | undefined,
+  restored = 0,
+): number {
   const highest = EPOCH_MAX - ROOM;
-  if (known >= highest)
+  if (highestEpoch >= highest)
     throw new StartError(
-      `the source has reached epoch ${known}, and a restored folder can have at most ${highest}`,
+      `the source has reached epoch ${highestEpoch}, and a restored folder can have at most ${highest}`,
     );
-  if (chosen !== undefined && (chosen <= known || chosen > highest))
+  if (chosen !== undefined && (chosen <= highestEpoch || chosen > highest))
     throw new StartError(
-      `--epoch ${chosen}: must be from ${known + 1} to ${highest}, because the source has reached epoch ${known}`,
+      `--epoch ${chosen}: must be from ${highestEpoch + 1} to ${highest}, because the source has reached epoch ${highestEpoch}`,
     );
   const margin = MARGIN + Math.floor(Math.max(0, ageMs) / 60_000);
-  const raised = known + Math.min(margin, Math.ceil((highest - known) / 2));
+  const raised = highestEpoch + Math.min(margin, Math.ceil((highest - highestEpoch) / 2));
   return chosen ?? Math.max(raised, Math.min(restored + STEP, highest));
 }

@@ -127,12 +127,12 @@ export class ApplicationRegistry {
 
   /** Returns the last known state if ZooKeeper cannot be read. @throws NOT_FOUND, errors of the ZooKeeper reads */
   async state(id: string): Promise<ApplicationState> {
-    const known = () => this.#tracked.get(id)?.state ?? null;
+    const trackedState = () => this.#tracked.get(id)?.state ?? null;
     await this.#updateBriefly().catch((error: unknown) => {
-      if (known() === null) throw error;
+      if (trackedState() === null) throw error;
     });
-    if (known() === null) await this.#updating;
-    const state = known();
+    if (trackedState() === null) await this.#updating;
+    const state = trackedState();
     if (state === null) throw apiError('NOT_FOUND');
     return state;
   }
@@ -268,10 +268,10 @@ export class ApplicationRegistry {
 
   #remember(state: ApplicationState): void {
     const { certainty } = state;
-    const known = clientsOf(state).map(
+    const clients = clientsOf(state).map(
       ({ session, process: { role, name, clientName = name, path } }) =>
         [this.#deps.aliasOf(session), { role, name: clientName, path, certainty }] as const,
     );
-    this.#clients.keep(new Map(known));
+    this.#clients.keep(new Map(clients));
   }
 }

@@ -108,14 +108,14 @@ export class OutlinePublisher {
     this.#text = text;
   }
 
-  #read(known: NodeCache): Promise<OutlineView> {
+  #read(nodeCache: NodeCache): Promise<OutlineView> {
     this.#drawnAtMs = performance.now();
     const { hub, nodeCount, sizes, isApplication, recipesBelow } = this.#deps;
     const hasWrites = this.#deps.areWritesReported();
     const watchedMs = hub.nowMs - this.#startedMs;
     return readOutline({
       atMs: hub.nowMs,
-      known,
+      known: nodeCache,
       recency: this.#recency,
       nodeCount: nodeCount(),
       sizes,

@@ -226,13 +226,13 @@ function lacksWitness({ value: { witness }, phase }: ProblemState<UnitCheck>, la
 
 /** Describes the firing units of a group that are not muted; failing that the muted ones, or else the pending ones. */
 function checkOf(
-  known: Pick<HealthCheck, 'id' | 'about' | 'times'>,
+  identity: Pick<HealthCheck, 'id' | 'about' | 'times'>,
   courses: Group,
   muteOf: MuteOfUnit,
 ): HealthCheck {
   const firing = courses.filter(isFiring);
   const byMute = grouped(firing, ({ value: { unit } }) =>
-    unit === undefined ? null : muteOf(known.id, unit),
+    unit === undefined ? null : muteOf(identity.id, unit),
   );
   const shown = byMute.get(null) ?? (firing.length > 0 ? firing : courses);
   const partialMutes = [...byMute].flatMap(([mute, muted]): PartialMute[] => {
@@ -247,7 +247,7 @@ function checkOf(
     sinceMs,
   );
   return {
-    ...known,
+    ...identity,
     found: description,
     phase,
     units: unitsOf(shown),

@@ -83,9 +83,9 @@ async function visibilityOf(
   walker: FactReader<TreeWalk>,
   { nowMs }: CollectionRound,
 ): Promise<TreeVisibility | null> {
-  const known = await walker.read({ nowMs, pace: 'watched' });
-  if (!('is' in known) || !isRead(known)) return null;
-  const walk = known.value.value;
+  const treeWalk = await walker.read({ nowMs, pace: 'watched' });
+  if (!('is' in treeWalk) || !isRead(treeWalk)) return null;
+  const walk = treeWalk.value.value;
   if (walk === undefined || walk.refused.some((path) => !isWithin(path, '/zookeeper'))) return 'refused';
   return walk.isWhole && walk.nodes.every(({ acl }) => acl !== null) ? 'whole' : 'sampled';
 }

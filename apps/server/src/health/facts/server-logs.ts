@@ -89,15 +89,15 @@ interface Read {
 
 function withWriters(read: readonly Read[], members: readonly MemberView[]): MemberLogFact[] {
   const unnamed = read.filter(({ address }) => address === undefined);
-  const known = members.map((member) => ({
+  const candidates = members.map((member) => ({
     member,
     address: member.address,
     serverId: member.server ?? null,
   }));
   const writers = membersOfLogs(
     unnamed.map(({ report }) => report),
-    known,
-    known.filter(({ address }) => !read.some((each) => each.address === address)),
+    candidates,
+    candidates.filter(({ address }) => !read.some((each) => each.address === address)),
     ({ member }) => !isServing(member),
   );
   const absent = members.filter((member) => !isAnswering(member));

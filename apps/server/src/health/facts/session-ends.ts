@@ -93,10 +93,11 @@ export const sessionEnds: Collector<ExpirySigns> = {
         ends = ends.filter(({ atMs }) => nowMs - atMs < ENDS_RETENTION_MS).slice(-ENDS_MAX);
         expired = expired.filter(({ atMs }) => nowMs - atMs < ENDS_RETENTION_MS);
         const isListed = (current?.expiriesAtMs ?? null) !== null;
-        const known = new Set((isListed ? ends : []).map(({ alias }) => alias));
+        const listedAliases = new Set((isListed ? ends : []).map(({ alias }) => alias));
         const ownUnlisted = source.writer.clients.own.sessions.expired.filter(
           ({ id, atMs }) =>
-            nowMs - atMs < ENDS_RETENTION_MS + COUNTED_MS && (id === null || !known.has(aliases.of(id))),
+            nowMs - atMs < ENDS_RETENTION_MS + COUNTED_MS &&
+            (id === null || !listedAliases.has(aliases.of(id))),
         ).length;
         for (const { id } of counted(ends, expired)) record.inferExpiry(id);
         const confirmed = (isListed ? ends : []).filter((end) => {

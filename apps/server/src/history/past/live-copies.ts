@@ -102,8 +102,8 @@ export class LiveCopies {
     const sizeOf = (path: string) => valueBytes(tree, path);
     for await (const { found } of walk(['/'], (path) => this.#visit(tree, backup, path), { sizeOf })) {
       for (const { path, data, acl, stat } of found) {
-        const known = stat ?? NO_STAT;
-        copy.add(path, data, acl, { ...known, cversion: storedCounterOf(known) });
+        const statOrEmpty = stat ?? NO_STAT;
+        copy.add(path, data, acl, { ...statOrEmpty, cversion: storedCounterOf(statOrEmpty) });
       }
       entry.znodes += found.length;
       if (this.isTooLarge(backup)) throw apiError('TOO_MANY_NODES');
@@ -158,10 +158,10 @@ export class LiveCopies {
 }
 
 /** Fills in the hashes of digest ids that the server has masked, from the first known id of the same user. */
-function withHashes(acl: readonly Acl[], known: readonly Omit<Acl, 'perms'>[]): Acl[] {
+function withHashes(acl: readonly Acl[], identities: readonly Omit<Acl, 'perms'>[]): Acl[] {
   return acl.map((entry) => {
     if (entry.scheme !== 'digest') return entry;
-    const whole = known.find((each) => maskDigests([{ ...each, perms: 0 }])[0]?.id === entry.id);
+    const whole = identities.find((each) => maskDigests([{ ...each, perms: 0 }])[0]?.id === entry.id);
     return whole?.scheme === 'digest' ? { ...entry, id: whole.id } : entry;
   });
 }

@@ -76,10 +76,10 @@ export const oidcRoutes =
         const { declared } = provider;
         if (declared === null) throw apiError('NOT_FOUND');
         const scope = cookieScopeOf(deps);
-        const known = attemptIn(request, scope, request.query.state ?? '');
-        if (known === null)
+        const pendingAttempt = attemptIn(request, scope, request.query.state ?? '');
+        if (pendingAttempt === null)
           return failed(request, reply, { text: 'oidcLost', reason: 'no sign-in has this state' }, '/');
-        const { attempt, to } = known;
+        const { attempt, to } = pendingAttempt;
         reply.header('set-cookie', `${attemptName(scope, attempt.state)}=; Path=${scope.path}; Max-Age=0`);
         // Decide for this attempt only: anybody can send this error, and must not take the groups from others.
         if (request.query.error === 'invalid_scope' && attempt.triesGroups)

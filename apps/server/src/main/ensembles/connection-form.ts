@@ -92,8 +92,8 @@ export function newRecipients(
   const settings = withSavedSecrets(typed, saved, keep);
   const keepsKerberos = saved.options?.kerberos !== undefined && typed.options?.kerberos !== undefined;
   if (isDeepStrictEqual(settings, typed) && !keepsKerberos) return [];
-  const known = isDeepStrictEqual(routeOf(saved), routeOf(typed)) ? addressesOf(saved) : [];
-  const added = addressesOf(typed).filter((address) => !known.includes(address));
+  const savedAddresses = isDeepStrictEqual(routeOf(saved), routeOf(typed)) ? addressesOf(saved) : [];
+  const added = addressesOf(typed).filter((address) => !savedAddresses.includes(address));
   // A backup sends the digest login to the AdminServer.
   const adminPort = adminPortsOf(typed.options?.adminPort)?.zookeeper;
   const isNewPort = adminPort !== undefined && typed.options?.adminPort !== saved.options?.adminPort;

@@ -13,7 +13,7 @@ export class MemberResolver {
   readonly #networks: readonly string[];
   /** Names whose latest addresses may not be used. */
   readonly #forbidden = new Set<string>();
-  readonly #known = new KnownAddresses(async (host) => [...(await this.current(host))]);
+  readonly #addresses = new KnownAddresses(async (host) => [...(await this.current(host))]);
   /** DNS's answers for the names that no longer exist. */
   readonly #withdrawn = new Map<string, unknown>();
 
@@ -51,11 +51,11 @@ export class MemberResolver {
   };
 
   /** Falls back to the last good addresses. Kubernetes withdraws the name of a pod that runs but is not ready. */
-  readonly forStatus: ResolveHost = (host) => this.#known.of(host);
+  readonly forStatus: ResolveHost = (host) => this.#addresses.of(host);
 
   /** Falls back only while DNS fails. The address of a withdrawn name may be a stranger's, who must get no login. */
   readonly forSessions: ResolveHost = async (host) => {
-    const addresses = await this.#known.of(host);
+    const addresses = await this.#addresses.of(host);
     if (this.#withdrawn.has(host)) throw this.#withdrawn.get(host);
     return addresses;
   };

@@ -71,10 +71,10 @@ export class ProvenMembers implements FoundServers {
   /** Compares a server with the session `reference`, or without one, with the stored record of the tree. */
   async identify(where: Where, reference: ZooKeeper | null): Promise<ServerIdentity> {
     if (reference !== null) return identifyServer(this.#clients, reference, where);
-    const known = this.#check?.known ?? null;
+    const knownMembers = this.#check?.known ?? null;
     const { config } = this.#list;
-    if (known === null || config === null) return { kind: 'unknown' };
-    return identifyByRecord(this.#clients, { tree: known, config }, where);
+    if (knownMembers === null || config === null) return { kind: 'unknown' };
+    return identifyByRecord(this.#clients, { tree: knownMembers, config }, where);
   }
 
   async check(server: Endpoint, address: string | null): Promise<ServerIdentity['kind']> {

@@ -47,7 +47,7 @@ export class NamedHosts {
   readonly #options: NamedHostsOptions;
   /** By host and port, and also by path once the port has answered, because one command can fail alone. */
   readonly #pauses = new Map<string, { readonly untilMs: number; readonly isSlow: boolean }>();
-  readonly #known = new Set<string>();
+  readonly #hosts = new Set<string>();
   /** When each port first accepted a connection without answering in time. */
   readonly #slowSinceMs = new Map<string, number>();
   /** When each port first refused a connection. */
@@ -91,7 +91,7 @@ export class NamedHosts {
       this.#pauses.set(this.#keyOf(at, path), { untilMs, isSlow: failure === 'slow' });
       return null;
     }
-    this.#known.add(at);
+    this.#hosts.add(at);
     this.#pauses.delete(this.#keyOf(at, path));
     return { url: `http://${host.includes(':') ? `[${host}]` : host}:${port}${path}`, raw, json };
   }
@@ -128,17 +128,17 @@ export class NamedHosts {
     const since = failure === 'slow' ? this.#slowSinceMs : failure === 'closed' ? this.#closedSinceMs : null;
     const sinceMs = since?.get(at) ?? nowMs;
     since?.set(at, sinceMs);
-    if (this.#known.has(at)) return ASK_KNOWN_AGAIN_MS;
+    if (this.#hosts.has(at)) return ASK_KNOWN_AGAIN_MS;
     return since === null ? ASK_AGAIN_MS : Math.min(ASK_KNOWN_AGAIN_MS + nowMs - sinceMs, ASK_AGAIN_MS);
   }
 
   #mayBeSlow(at: string): boolean {
     const sinceMs = this.#slowSinceMs.get(at);
-    return sinceMs !== undefined && (this.#known.has(at) || this.#nowMs() - sinceMs < SLOW_FOR_MS);
+    return sinceMs !== undefined && (this.#hosts.has(at) || this.#nowMs() - sinceMs < SLOW_FOR_MS);
   }
 
   #keyOf(at: string, path: string): string {
-    return this.#known.has(at) ? at + path : at;
+    return this.#hosts.has(at) ? at + path : at;
   }
 
   #nowMs(): number {

@@ -61,7 +61,7 @@ export interface EnsembleMatch {
 export class KnownEnsembles {
   readonly #dataDir: string;
   readonly #wallMs: () => number;
-  readonly #known = new Map<string, KnownEnsemble>();
+  readonly #ensembles = new Map<string, KnownEnsemble>();
   readonly #files = new Map<string, JsonFile<typeof knownShape>>();
 
   private constructor(dataDir: string, wallMs: () => number) {
@@ -81,7 +81,7 @@ export class KnownEnsembles {
 
   /** Returns the stored state of the embedded ensemble, whose members run in this process. */
   async embedded(): Promise<EnsembleStorage> {
-    if (!this.#known.has(EMBEDDED_NAME))
+    if (!this.#ensembles.has(EMBEDDED_NAME))
       await this.#create(EMBEDDED_NAME, [], [], (label) => label.startsWith('local · '));
     return stateOf(this.#dataDir, EMBEDDED_NAME);
   }
@@ -93,10 +93,10 @@ export class KnownEnsembles {
    */
   async recognise({ hosts, root, tree, name: given, savedAs }: EnsembleObservation): Promise<EnsembleMatch> {
     const addresses = hosts.map(addressKey);
-    const others = [...this.#known.values()].filter((known) => known.name !== EMBEDDED_NAME);
-    const candidates = others.map((known) => {
-      const shared = known.hosts.filter((host) => addresses.includes(host)).length;
-      return { known, shared, ...fitOf(known, tree) };
+    const others = [...this.#ensembles.values()].filter((ensemble) => ensemble.name !== EMBEDDED_NAME);
+    const candidates = others.map((ensemble) => {
+      const shared = ensemble.hosts.filter((host) => addresses.includes(host)).length;
+      return { known: ensemble, shared, ...fitOf(ensemble, tree) };
     });
     const matches = candidates
       .filter(({ known, shared, fit, isSameSetUp }) =>
@@ -120,7 +120,7 @@ export class KnownEnsembles {
     // contradicts the current tree, the user must confirm that the stored state still applies.
     const isContradicted = candidates.some(({ known, fit }) => known.name === name && fit === 'other');
     let note: string | null = null;
-    if (!this.#known.has(chosen)) {
+    if (!this.#ensembles.has(chosen)) {
       // A new ensemble inherits the write protections of known ones with the same servers or the same tree.
       const related = candidates.filter(
         ({ shared, fit }) => shared > 0 || fit === 'same' || fit === 'rewound',
@@ -159,14 +159,14 @@ export class KnownEnsembles {
     tree: TreeObservation | null,
     predecessors: readonly string[] = [],
   ): Promise<string> {
-    const name = this.#known.has(wanted) ? randomName() : wanted;
-    const alike = [...this.#known.values()].filter((known) =>
-      ['same', 'rewound'].includes(fitOf(known, tree).fit),
+    const name = this.#ensembles.has(wanted) ? randomName() : wanted;
+    const alike = [...this.#ensembles.values()].filter((ensemble) =>
+      ['same', 'rewound'].includes(fitOf(ensemble, tree).fit),
     );
     await this.#create(
       name,
       hosts.map(addressKey),
-      [...predecessors, ...alike.map((known) => known.name)],
+      [...predecessors, ...alike.map((ensemble) => ensemble.name)],
       () => false,
     );
     await this.#update(name, [], tree);
@@ -175,7 +175,7 @@ export class KnownEnsembles {
 
   /** Whether servers with this tree are the ensemble `name`, seen from the same chroot, and not a copy of it. */
   isSame(name: string, hosts: readonly string[], tree: TreeObservation): boolean {
-    const existing = this.#known.get(name);
+    const existing = this.#ensembles.get(name);
     if (existing === undefined) return false;
     const sharesHost = hosts.some((host) => existing.hosts.includes(addressKey(host)));
     const facts = this.factsOf({ name, root: tree.root });
@@ -193,10 +193,10 @@ export class KnownEnsembles {
    * @param has whether the ensemble has one of a fingerprint's znodes today; it compares chroots that do not overlap
    */
   async twinsOf(name: string, has: (facts: TreeFingerprint) => Promise<boolean>): Promise<string[]> {
-    const own = this.#known.get(name);
+    const own = this.#ensembles.get(name);
     if (own === undefined) return [];
     const twins: string[] = [];
-    for (const other of this.#known.values()) {
+    for (const other of this.#ensembles.values()) {
       if (other === own || other.name === EMBEDDED_NAME) continue;
       const fits = own.trees.flatMap((ours) => other.trees.map((theirs) => fitBetween(ours, theirs)));
       const sharesHost = other.hosts.some((host) => own.hosts.includes(host));
@@ -215,7 +215,7 @@ export class KnownEnsembles {
    * `root`. Returns null if the tree was never read.
    */
   factsOf({ name, root }: Pick<EnsembleStorage, 'name' | 'root'>): TreeFingerprint | null {
-    return this.#known.get(name)?.trees.find((tree) => tree.root === root) ?? null;
+    return this.#ensembles.get(name)?.trees.find((tree) => tree.root === root) ?? null;
   }
 
   /**
@@ -228,27 +228,27 @@ export class KnownEnsembles {
 
   /** Formats an ensemble's name and hosts for use in a message. */
   describe(name: string): string {
-    const hosts = this.#known.get(name)?.hosts ?? [];
+    const hosts = this.#ensembles.get(name)?.hosts ?? [];
     if (name === EMBEDDED_NAME) return `${name}, which runs inside Vivarium`;
     return hosts.length === 0 ? name : `${name} (${hosts.join(',')})`;
   }
 
   get names(): readonly string[] {
-    return [...this.#known.keys()];
+    return [...this.#ensembles.keys()];
   }
 
   /** Returns the start of `EnsembleStorage.browserScope`. Assigns an id if an earlier release stored none. */
   async #scopeOf(name: string): Promise<string> {
-    let known = this.#known.get(name) as KnownEnsemble;
-    if (known.id === undefined) {
-      known = { ...known, id: randomName(), isIdLate: true };
-      await this.#store(known);
+    let ensemble = this.#ensembles.get(name) as KnownEnsemble;
+    if (ensemble.id === undefined) {
+      ensemble = { ...ensemble, id: randomName(), isIdLate: true };
+      await this.#store(ensemble);
     }
-    return `${known.isIdLate ? `${name}~` : ''}${known.id}`;
+    return `${ensemble.isIdLate ? `${name}~` : ''}${ensemble.id}`;
   }
 
   async #update(name: string, addresses: readonly string[], tree: TreeObservation | null): Promise<void> {
-    const existing = this.#known.get(name);
+    const existing = this.#ensembles.get(name);
     if (existing === undefined) return;
     const { isSynced: _isSynced, ...facts } = tree ?? { isSynced: false };
     await this.#store({
@@ -297,19 +297,19 @@ export class KnownEnsembles {
     const file = ensembleFile(ensembleFolder(this.#dataDir, name));
     const stored = await file.read().catch(nullIf(StoredFileError));
     this.#files.set(name, file);
-    this.#known.set(name, { hosts: [], seenAtMs: 0, trees: [], ...stored, name });
+    this.#ensembles.set(name, { hosts: [], seenAtMs: 0, trees: [], ...stored, name });
   }
 
-  async #store(known: KnownEnsemble): Promise<void> {
-    const file = this.#files.get(known.name) ?? ensembleFile(ensembleFolder(this.#dataDir, known.name));
-    this.#files.set(known.name, file);
-    this.#known.set(known.name, known);
-    if (file.problem !== 'unreadable') await file.write(known);
+  async #store(ensemble: KnownEnsemble): Promise<void> {
+    const file = this.#files.get(ensemble.name) ?? ensembleFile(ensembleFolder(this.#dataDir, ensemble.name));
+    this.#files.set(ensemble.name, file);
+    this.#ensembles.set(ensemble.name, ensemble);
+    if (file.problem !== 'unreadable') await file.write(ensemble);
   }
 
   #freeName(): string {
     let number = 1;
-    while (this.#known.has(`ensemble-${number}`)) number += 1;
+    while (this.#ensembles.has(`ensemble-${number}`)) number += 1;
     return `ensemble-${number}`;
   }
 }

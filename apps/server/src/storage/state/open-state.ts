@@ -40,10 +40,10 @@ export interface StateOptions {
 
 /** Opens Vivarium's stored state for the embedded ensemble. */
 export async function openEmbeddedState(options: StateOptions): Promise<OpenedState> {
-  const known = await openKnown(options);
-  const state = await known.embedded();
+  const knownEnsembles = await openKnown(options);
+  const state = await knownEnsembles.embedded();
   await moveFirstHistory(options.dataDir, state, 'embedded');
-  return { state, known, check: null };
+  return { state, known: knownEnsembles, check: null };
 }
 
 /**
@@ -64,11 +64,11 @@ export async function openConnectedState(
     throw new StartError(
       `--name ${name}: up to 63 of the characters a-z 0-9 . _ - are allowed, the first a letter or digit, and not "${EMBEDDED_NAME}"`,
     );
-  const known = await openKnown(options);
+  const knownEnsembles = await openKnown(options);
   const hosts = clients.addresses;
   const root = clients.chroot || '/';
   const tree = await connectAndRead(clients, root);
-  const { state, twins, note } = await known.recognise({
+  const { state, twins, note } = await knownEnsembles.recognise({
     hosts,
     root,
     tree,
@@ -76,7 +76,7 @@ export async function openConnectedState(
   });
   if (note !== null) options.log(note);
   await moveFirstHistory(options.dataDir, state, [...hosts].sort().join(','));
-  return { state, known, twins, check: checkOf(known, state) };
+  return { state, known: knownEnsembles, twins, check: checkOf(knownEnsembles, state) };
 }
 
 /**

@@ -111,11 +111,11 @@ export class Parts {
 
   /** Returns the result for each path; null for those that are not read when `deadline` ends. @throws as `refresh` */
   async results<T>(source: PartSource<T>, paths: readonly string[], deadline: () => Promise<void>) {
-    const known = this.#bySource.get(source) ?? new Map<string, SubView>();
-    this.#bySource.set(source, known);
+    const subViews = this.#bySource.get(source) ?? new Map<string, SubView>();
+    this.#bySource.set(source, subViews);
     const parts = paths.map((path) => {
-      const part = known.get(path) ?? new SubView(this.#store, source, path, this.#unsettled);
-      known.set(path, part);
+      const part = subViews.get(path) ?? new SubView(this.#store, source, path, this.#unsettled);
+      subViews.set(path, part);
       this.#all.add(part);
       part.isWanted = true;
       if (part.result === null) this.#schedule(part, this.#swept);
@@ -130,11 +130,11 @@ export class Parts {
 
   /** Drops the parts for which `results` was not called since the last call. */
   dropUnwanted(): void {
-    for (const known of this.#bySource.values())
-      for (const [path, part] of known) {
+    for (const subViews of this.#bySource.values())
+      for (const [path, part] of subViews) {
         if (!part.isWanted) {
           part.close();
-          known.delete(path);
+          subViews.delete(path);
           for (const all of [
             this.#all,
             this.#unsettled,
@@ -156,9 +156,9 @@ export class Parts {
   /** Returns whether the parts that hold a znode were current at `atMs` or later. If not, they are read first. */
   confirms(path: string, atMs: number): boolean {
     let isConfirmed = true;
-    for (const known of this.#bySource.values())
+    for (const subViews of this.#bySource.values())
       for (let end = path.length; end > 0; end = path.lastIndexOf('/', end - 1)) {
-        const part = known.get(path.slice(0, end));
+        const part = subViews.get(path.slice(0, end));
         if (part?.result == null || (this.#unused.get(part) ?? part.staleSinceMs) >= atMs) continue;
         isConfirmed = false;
         if (!this.#store.isFollowed) part.doubtedAtMs = atMs;

@@ -175,16 +175,16 @@ export class ChildListing {
     isDescending: boolean,
   ): Promise<readonly ListingEntry[]> {
     if (sort === 'name') return isDescending ? entries.toReversed() : entries;
-    const known: { child: ListingEntry; key: string | number | bigint }[] = [];
+    const keyed: { child: ListingEntry; key: string | number | bigint }[] = [];
     const unknown: ListingEntry[] = [];
     await inSlices(entries, (child) => {
       const key = this.#key(child, sort);
       if (key === null) unknown.push(child);
-      else known.push({ child, key });
+      else keyed.push({ child, key });
     });
     const sign = isDescending ? -1 : 1;
-    known.sort((a, b) => sign * compareKeys(a.key, b.key));
-    return known.map(({ child }) => child).concat(unknown);
+    keyed.sort((a, b) => sign * compareKeys(a.key, b.key));
+    return keyed.map(({ child }) => child).concat(unknown);
   }
 
   #key(child: ListingEntry, sort: Exclude<ChildColumn, 'name'>): string | number | bigint | null {
@@ -262,9 +262,9 @@ function addedTo(
 ): Pick<ListingRows, 'added' | 'unmoved'> {
   const moved = before.findIndex(({ name }, index) => name !== current[index]?.name);
   if (moved < 0 && before.length === current.length) return {};
-  const known = new Set(before.map(({ name }) => name));
+  const previousNames = new Set(before.map(({ name }) => name));
   return {
-    added: current.filter(({ name }) => !known.has(name)).length,
+    added: current.filter(({ name }) => !previousNames.has(name)).length,
     unmoved: moved < 0 ? before.length : moved,
   };
 }

@@ -204,13 +204,13 @@ export async function readNode(
   const shown = content === null ? await tree.stat(path) : content.stat;
   if (shown === 'NONODE') return null;
   // The admin permission is enough to read the ACL, which comes with the stat.
-  const known = orNull(shown ?? 'NOAUTH') ?? (typeof acl === 'object' ? acl.stat : null);
-  const stat = known ?? NO_STAT;
+  const knownStat = orNull(shown ?? 'NOAUTH') ?? (typeof acl === 'object' ? acl.stat : null);
+  const stat = knownStat ?? NO_STAT;
   return {
     node: {
       path,
       stat,
-      hasStat: known !== null,
+      hasStat: knownStat !== null,
       made: await kindOf(path, stat),
       data: content?.data,
       acl: typeof acl === 'object' ? withoutMark(acl.acl) : undefined,

@@ -120,9 +120,9 @@ function encodedNode(
 }
 
 function permissionsOf(names: readonly string[]): number {
-  const known: Readonly<Record<string, number>> = Perms;
-  if (names.some((name) => !Object.hasOwn(known, name))) return Number.NaN;
-  return names.reduce((sum, name) => sum | (known[name] as number), 0);
+  const permissionBits: Readonly<Record<string, number>> = Perms;
+  if (names.some((name) => !Object.hasOwn(permissionBits, name))) return Number.NaN;
+  return names.reduce((sum, name) => sum | (permissionBits[name] as number), 0);
 }
 
 function fieldsOf(parsed: Value | undefined): Fields {

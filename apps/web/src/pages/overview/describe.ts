@@ -56,14 +56,14 @@ export function describe(
   t: Translate,
 ): Description {
   const { path, recipe, znodes, isClosed } = application;
-  const known = recognised.filter((each) => isDrawnAt(each, path));
-  const [first] = known;
+  const applications = recognised.filter((each) => isDrawnAt(each, path));
+  const [first] = applications;
   if (first !== undefined) {
     const { kind } = first.facts;
     const full = local(first.name);
     const name = isSimulated ? tOverview('app.simulated', { name: full }) : full;
     // If the path holds several kinds of software, return no kind rather than picking one of them.
-    const isMixed = known.some(({ facts }) => facts.kind !== kind);
+    const isMixed = applications.some(({ facts }) => facts.kind !== kind);
     return {
       kind: isMixed
         ? null
@@ -71,8 +71,8 @@ export function describe(
             name: first.certainty === 'certain' ? name : tOverview('app.probably', { name }),
             icon: iconOfApplication(first.facts.kind),
           },
-      sentence: known.map(({ summary }) => local(summary)).join(t('between.sentences')),
-      ids: known.map(({ id }) => id),
+      sentence: applications.map(({ summary }) => local(summary)).join(t('between.sentences')),
+      ids: applications.map(({ id }) => id),
     };
   }
   const size = znodes === null ? '' : tOverview('size', { n: znodes });

@@ -9,5 +9,7 @@ export const outlineQuery = queryOptions<OutlineView | null>({
 });
 
 export function forgetEmptyOutline(queries: QueryClient): void {
-  queries.setQueryData(outlineQuery.queryKey, (known) => (known?.applications.length === 0 ? null : known));
+  queries.setQueryData(outlineQuery.queryKey, (previous) =>
+    previous?.applications.length === 0 ? null : previous,
+  );
 }

@@ -5,8 +5,8 @@ import { useFollowedQuery } from '../stores/followed-query.ts';
 /** Returns the ensemble's connection details and data sources, kept up to date over the WebSocket. */
 export function useConnection() {
   useFollowedQuery(connectionQuery, {
-    update: (change, known) =>
-      change.kind === 'means' ? known && { ...known, means: change.means } : undefined,
+    update: (change, previous) =>
+      change.kind === 'means' ? previous && { ...previous, means: change.means } : undefined,
   });
   return useQuery(connectionQuery);
 }

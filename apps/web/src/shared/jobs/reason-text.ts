@@ -23,20 +23,20 @@ export function reasonText(
   const line = failedLineText(item, transfer);
   if (line !== null) return line;
   if (detail !== null && /^[A-Z_]+$/.test(detail)) {
-    const reason = known(`why.${detail}`, t);
+    const reason = translateIfKnown(`why.${detail}`, t);
     return reason === null ? null : t('why.coded', { reason, code: detail });
   }
   // The detail of a skipped znode is its kind, or the session that owns it.
   if (what === 'skipped' && detail !== null && detail !== 'ephemeral')
     return t('why.owned', { owner: idOf(detail) });
-  return known(`why.${detail ?? what}`, t);
+  return translateIfKnown(`why.${detail ?? what}`, t);
 }
 
 /** Says what somebody else did to a znode that a job left alone. */
 export function changeText(detail: string | null, t: TranslateJob): string {
-  return known(`since.${detail}`, t) ?? t('since.BADVERSION');
+  return translateIfKnown(`since.${detail}`, t) ?? t('since.BADVERSION');
 }
 
-function known(key: string, t: TranslateJob): string | null {
+function translateIfKnown(key: string, t: TranslateJob): string | null {
   return Object.hasOwn(en, key) ? t(key as Key) : null;
 }

@@ -21,7 +21,7 @@ export type ChildrenOrder = 'name' | 'newest' | 'oldest' | 'changed';
  * changes and timestamps. It keeps the structure, and the stats are in a `ZnodeStore`.
  */
 export class TreeModel {
-  readonly #known = new Map<string, LoadedNode>();
+  readonly #nodes = new Map<string, LoadedNode>();
   readonly #listeners = new Set<() => void>();
   #rows: readonly Row[] | null = null;
   /** Nodes that changed after `#rows` was computed. Their rows must be rebuilt. */
@@ -51,29 +51,29 @@ export class TreeModel {
   };
 
   openPaths(): string[] {
-    return [...this.#known.values()].filter((node) => node.open).map((node) => node.path);
+    return [...this.#nodes.values()].filter((node) => node.open).map((node) => node.path);
   }
 
   isOpen(path: string): boolean {
-    return this.#known.get(path)?.open ?? false;
+    return this.#nodes.get(path)?.open ?? false;
   }
 
   node(path: string): Readonly<LoadedNode> | undefined {
-    return this.#known.get(path);
+    return this.#nodes.get(path);
   }
 
   has(path: string): boolean {
-    return this.#known.has(path);
+    return this.#nodes.has(path);
   }
 
   needsPage(path: string): boolean {
-    const node = this.#known.get(path);
+    const node = this.#nodes.get(path);
     return node?.open === true && node.names === null && !node.loading;
   }
 
   /** Whether a znode may be among the children that its parent has not fetched yet. */
   isUnlisted(path: string): boolean {
-    const { names = null, more = false } = this.#known.get(parentOf(path)) ?? {};
+    const { names = null, more = false } = this.#nodes.get(parentOf(path)) ?? {};
     return path !== '/' && (names === null || (more && !names.includes(nameOf(path))));
   }
 
@@ -90,7 +90,7 @@ export class TreeModel {
   }
 
   lastName(path: string): string | undefined {
-    return this.#known.get(path)?.names?.at(-1);
+    return this.#nodes.get(path)?.names?.at(-1);
   }
 
   get order(): ChildrenOrder {
@@ -103,7 +103,7 @@ export class TreeModel {
   }
 
   listed(path: string): number {
-    return this.#known.get(path)?.names?.length ?? 0;
+    return this.#nodes.get(path)?.names?.length ?? 0;
   }
 
   open(path: string): void {
@@ -114,7 +114,7 @@ export class TreeModel {
   }
 
   close(path: string): void {
-    const node = this.#known.get(path);
+    const node = this.#nodes.get(path);
     if (node === undefined) return;
     node.open = false;
     this.#changed();
@@ -174,7 +174,7 @@ export class TreeModel {
   }
 
   created(path: string, nowMs: number): void {
-    const parent = this.#known.get(parentOf(path));
+    const parent = this.#nodes.get(parentOf(path));
     if (parent?.names === undefined || parent.names === null || path === '/') return;
     const name = nameOf(path);
     const index = this.#placeOf(parent.names, name);
@@ -182,18 +182,18 @@ export class TreeModel {
     const isListed = index < parent.names.length || !parent.more;
     if (!isListed && parent.pinned !== name) return;
     if (isListed && isNew) parent.names.splice(index, 0, name);
-    const loaded = this.#known.get(path);
+    const loaded = this.#nodes.get(path);
     const node =
       loaded === undefined || loaded.mark === 'deleted' ? blankNode(path, this.#znodes.entry(path)) : loaded;
     node.isUnread = !node.entry.state?.stat;
     this.#mark(node, 'created', nowMs);
-    this.#known.set(path, node);
+    this.#nodes.set(path, node);
     if (isListed) parent.kids?.splice(index, isNew ? 0 : 1, node);
     this.#changed();
   }
 
   changed(path: string, nowMs: number): void {
-    const node = this.#known.get(path);
+    const node = this.#nodes.get(path);
     if (node === undefined) return;
     this.#mark(node, node.mark === 'created' ? 'created' : 'changed', nowMs);
     this.#redraw(node);
@@ -201,16 +201,16 @@ export class TreeModel {
 
   /** Marks a node as deleted. `settle` removes it later. */
   deleted(path: string, nowMs: number): void {
-    const node = this.#known.get(path);
+    const node = this.#nodes.get(path);
     if (node === undefined || path === '/') return;
     this.#mark(node, 'deleted', nowMs);
     this.#redraw(node);
   }
 
   /** Redraws the znodes whose state has changed in the store. */
-  refresh(paths: Iterable<string> = this.#known.keys()): void {
+  refresh(paths: Iterable<string> = this.#nodes.keys()): void {
     for (const path of paths) {
-      const node = this.#known.get(path);
+      const node = this.#nodes.get(path);
       const { stat, isDenied } = node?.entry.state ?? {};
       if (node === undefined || !(stat || isDenied)) continue;
       const total = stat?.numChildren ?? node.total;
@@ -225,7 +225,7 @@ export class TreeModel {
 
   /** Whether `stat` shows that the listed children of a znode are outdated. */
   isMiscounted(path: string, stat: StatView): boolean {
-    const node = this.#known.get(path);
+    const node = this.#nodes.get(path);
     if (!node?.names || node.loading || node.more || node.fault !== null) return false;
     return this.#kidsOf(node).filter(({ mark }) => mark !== 'deleted').length !== stat.numChildren;
   }
@@ -235,7 +235,7 @@ export class TreeModel {
     let next: number | null = null;
     for (const node of [...this.#marked]) {
       // Forget the highlight if this node object is no longer in the tree. Its path may now belong to a new znode.
-      if (this.#known.get(node.path) !== node) {
+      if (this.#nodes.get(node.path) !== node) {
         this.#marked.delete(node);
         continue;
       }
@@ -257,10 +257,10 @@ export class TreeModel {
   }
 
   #ensure(path: string): LoadedNode {
-    let node = this.#known.get(path);
+    let node = this.#nodes.get(path);
     if (node === undefined) {
       node = blankNode(path, this.#znodes.entry(path));
-      this.#known.set(path, node);
+      this.#nodes.set(path, node);
     }
     return node;
   }
@@ -268,7 +268,7 @@ export class TreeModel {
   /** Passes the stats of a page to the store, and highlights the rows whose value has changed. */
   #record(page: ChildrenPage, nowMs: number, requestedAt: number): void {
     const reports = page.rows.map((row) => [joinPath(page.path, row.name), reportOf(row)] as const);
-    const nodes = this.#order === 'name' ? reports.flatMap(([path]) => this.#known.get(path) ?? []) : [];
+    const nodes = this.#order === 'name' ? reports.flatMap(([path]) => this.#nodes.get(path) ?? []) : [];
     const before = nodes.map((node) => statOf(node)?.mzxid);
     this.#znodes.record([[page.path, reportOf(page)], ...reports], requestedAt);
     for (const [index, node] of nodes.entries()) {
@@ -279,7 +279,7 @@ export class TreeModel {
 
   #place(parent: string, row: ChildRow, hasChanged: boolean, nowMs: number): LoadedNode {
     const path = joinPath(parent, row.name);
-    const loaded = this.#known.get(path);
+    const loaded = this.#nodes.get(path);
     const node = loaded ?? blankNode(path, this.#znodes.entry(path));
     if (hasChanged && loaded === undefined) this.#mark(node, 'created', nowMs);
     if (node.mark === 'deleted' && row.stat !== null) {
@@ -288,12 +288,12 @@ export class TreeModel {
     }
     node.isUnread = false;
     node.since = row.since;
-    this.#known.set(path, node);
+    this.#nodes.set(path, node);
     return node;
   }
 
   #remove(path: string): void {
-    const parent = this.#known.get(parentOf(path));
+    const parent = this.#nodes.get(parentOf(path));
     if (parent?.names) {
       const index = this.#placeOf(parent.names, nameOf(path));
       if (parent.names[index] === nameOf(path)) {
@@ -305,10 +305,10 @@ export class TreeModel {
   }
 
   #forget(path: string): void {
-    const node = this.#known.get(path);
+    const node = this.#nodes.get(path);
     const names = node?.names ?? [];
     if (node !== undefined) this.#marked.delete(node);
-    this.#known.delete(path);
+    this.#nodes.delete(path);
     for (const name of names) this.#forget(joinPath(path, name));
   }
 
@@ -393,7 +393,7 @@ export class TreeModel {
 
   #flatten(): Row[] {
     const rows: Row[] = [];
-    const root = this.#known.get('/');
+    const root = this.#nodes.get('/');
     if (root !== undefined) this.#flattenInto(rows, root, 0, 1, 1);
     return rows;
   }
@@ -414,7 +414,7 @@ export class TreeModel {
     }
     if (!node.more) return;
     const isPinned = node.pinned !== null && node.names?.includes(node.pinned) === false;
-    const pinned = isPinned ? this.#known.get(joinPath(node.path, node.pinned ?? '')) : undefined;
+    const pinned = isPinned ? this.#nodes.get(joinPath(node.path, node.pinned ?? '')) : undefined;
     const left = count - at - (pinned === undefined ? 0 : 1);
     if (left > 0 || pinned === undefined) note('more', left);
     if (pinned !== undefined) this.#flattenInto(rows, pinned, depth + 1, 0, count);

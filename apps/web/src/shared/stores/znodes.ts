@@ -248,10 +248,10 @@ function advanceNode(node: NodeView, { stat, data }: ZnodeState): NodeView | nul
 }
 
 /** Views compare by identity, so a repeated report must not render them again. */
-function reuseIfEqual<T extends object>(known: T | null | undefined, next: T): T {
-  if (known == null) return next;
-  const keys = Object.keys({ ...known, ...next }) as (keyof T)[];
-  return keys.every((key) => known[key] === next[key]) ? known : next;
+function reuseIfEqual<T extends object>(previous: T | null | undefined, next: T): T {
+  if (previous == null) return next;
+  const keys = Object.keys({ ...previous, ...next }) as (keyof T)[];
+  return keys.every((key) => previous[key] === next[key]) ? previous : next;
 }
 
 export function useZnode(path: string | null): ZnodeState | undefined {

@@ -26,6 +26,6 @@ export type AccessSearch = ReturnType<typeof validateAccessSearch>;
 /** Returns the path and query of the Access page that explains why an action was refused. */
 export function whyAddress({ about, needs }: Fault): string {
   const { ensemble: on = null, path: at = null } = needs ?? {};
-  const known = { right: about, ...(on === null ? {} : { on }), ...(at === null ? {} : { at }) };
-  return `/access?${new URLSearchParams(known as Record<string, string>)}`;
+  const search = { right: about, ...(on === null ? {} : { on }), ...(at === null ? {} : { at }) };
+  return `/access?${new URLSearchParams(search as Record<string, string>)}`;
 }

@@ -25,11 +25,11 @@ export function failedQueues(
   { model, failedChecks, readAtMs }: ApplicationState,
   limit: number,
 ): FailedCheck[] {
-  const known = new Map(
+  const byPath = new Map(
     failedChecks.flatMap((each) => (each.kind === 'backlog' ? [[each.backlog, each]] : [])),
   );
   return (model.backlogs ?? []).flatMap((backlog): FailedCheck[] => {
-    const check = known.get(backlog);
+    const check = byPath.get(backlog);
     if (backlog.cells?.replica === undefined) return check === undefined ? [] : [check];
     // The rule's limit replaces the application's.
     if ((backlog.waiting ?? 0) < limit) return check === undefined || check.reason === 'long' ? [] : [check];

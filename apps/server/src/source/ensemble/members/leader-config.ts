@@ -82,6 +82,6 @@ export class LeaderConfig {
 
 function addsMembers(config: string, base: string): boolean {
   const { members } = readConfiguration(config);
-  const known = [...readConfiguration(base).members.keys()];
-  return members.size > known.length && known.every((sid) => members.has(sid));
+  const memberIds = [...readConfiguration(base).members.keys()];
+  return members.size > memberIds.length && memberIds.every((sid) => members.has(sid));
 }

@@ -21,7 +21,7 @@ interface MemberSnapshot {
 /** Adds an entry to the event list when a member goes up, down or out of reach, or changes its mode. */
 export class MemberEventPublisher {
   readonly #hub: StreamHub;
-  readonly #known = new Map<number, MemberSnapshot>();
+  readonly #lastSnapshots = new Map<number, MemberSnapshot>();
 
   constructor(hub: StreamHub) {
     this.#hub = hub;
@@ -35,7 +35,7 @@ export class MemberEventPublisher {
 
   #report(member: MemberView, view: EnsembleView): void {
     const { mode, name, condition } = member;
-    const existing = this.#known.get(member.id);
+    const existing = this.#lastSnapshots.get(member.id);
     // An id moves to another name when further members are found.
     const before = existing?.name === name ? existing : undefined;
     const isLate = condition.reason === 'late' && this.#hub.nowMs - (condition.sinceMs ?? 0) >= LATE_MS;
@@ -43,7 +43,7 @@ export class MemberEventPublisher {
     const what = isUp ? 'memberUp' : isLate || isUnreachable(member) ? 'memberUnreachable' : 'memberDown';
     const state = stateName(condition);
     if (before?.what === what && (isUp ? before.mode === mode : before.state === state)) return;
-    this.#known.set(member.id, { name, what, mode, state });
+    this.#lastSnapshots.set(member.id, { name, what, mode, state });
     if (!isUp) {
       const { failure } = member;
       const why = failure === null ? {} : { detail: failure.cause, reason: failure.reason };

@@ -100,6 +100,7 @@ function useFirstTab({ path, stat, data }: NodeView) {
   if (opened.path !== path) setOpened(current);
   return {
     ...(opened.path === path ? opened : current),
-    onChoose: () => setOpened((known) => (known.path === path ? { ...known, isLeaf: false } : known)),
+    onChoose: () =>
+      setOpened((previous) => (previous.path === path ? { ...previous, isLeaf: false } : previous)),
   };
 }
