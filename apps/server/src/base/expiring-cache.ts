@@ -1,6 +1,6 @@
 export interface CachedOptions<T> {
   /** How long a result is cached, ms; or a function that computes this from the duration of the read. */
-  readonly keptMs: number | ((tookMs: number) => number);
+  readonly ttlMs: number | ((tookMs: number) => number);
   readonly nowMs: () => number;
   readonly read: () => Promise<T>;
 }
@@ -9,7 +9,7 @@ interface Answer<T> {
   readonly value: Promise<T>;
   /** When the read finished; null while it is in progress. */
   endedAtMs: number | null;
-  keptMs: number;
+  ttlMs: number;
 }
 
 /** Caches the result of `options.read` for a limited time. If a read fails, the next call tries again. */
@@ -25,9 +25,9 @@ export class ExpiringCache<T> {
   /** Returns the cached value, or calls `read` again if the value is too old. Rejects if `read` fails. */
   get(): Promise<T> {
     const nowMs = this.#options.nowMs();
-    const { endedAtMs = 0, keptMs = -1, value } = this.#answer ?? {};
+    const { endedAtMs = 0, ttlMs = -1, value } = this.#answer ?? {};
     // Use the absolute difference, because a wall clock can be set back.
-    const isFresh = endedAtMs === null || Math.abs(nowMs - endedAtMs) <= keptMs;
+    const isFresh = endedAtMs === null || Math.abs(nowMs - endedAtMs) <= ttlMs;
     return value !== undefined && isFresh ? value : this.#read(nowMs);
   }
 
@@ -44,14 +44,14 @@ export class ExpiringCache<T> {
   }
 
   #read(startedMs: number): Promise<T> {
-    const { keptMs, nowMs, read } = this.#options;
-    const answer: Answer<T> = { value: read(), endedAtMs: null, keptMs: 0 };
+    const { ttlMs, nowMs, read } = this.#options;
+    const answer: Answer<T> = { value: read(), endedAtMs: null, ttlMs: 0 };
     this.#answer = answer;
     answer.value.then(
       (value) => {
         this.#latest = value;
         answer.endedAtMs = nowMs();
-        answer.keptMs = typeof keptMs === 'number' ? keptMs : keptMs(answer.endedAtMs - startedMs);
+        answer.ttlMs = typeof ttlMs === 'number' ? ttlMs : ttlMs(answer.endedAtMs - startedMs);
       },
       () => {
         this.#latest = null;

@@ -23,7 +23,7 @@ export class LargestNodesList {
 
   constructor(parts: LargestNodesParts) {
     this.#parts = parts;
-    this.#list = new ExpiringCache({ keptMs: RETENTION_MS, nowMs: parts.wallMs, read: () => this.#read() });
+    this.#list = new ExpiringCache({ ttlMs: RETENTION_MS, nowMs: parts.wallMs, read: () => this.#read() });
   }
 
   list(): Promise<LargestNodes> {

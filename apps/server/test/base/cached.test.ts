@@ -10,7 +10,7 @@ function counted(retentionMs: number | ((tookMs: number) => number), tookMs = 0)
     if (clock.fails) throw new Error('no connection');
     return clock.reads;
   };
-  return { clock, kept: new ExpiringCache({ keptMs: retentionMs, nowMs: () => clock.nowMs, read }) };
+  return { clock, kept: new ExpiringCache({ ttlMs: retentionMs, nowMs: () => clock.nowMs, read }) };
 }
 
 it('reuses an answer for its time, also if the clock is set back', async () => {

@@ -71,11 +71,11 @@ export class ServerLimit {
     const startedAtMs = performance.now();
     const result = await trial(bytes);
     const slowLinkMs = Math.min(SLOW_TRIAL_FACTOR * (performance.now() - startedAtMs), RESULT_TTL_MS);
-    const keptMs = {
+    const ttlMs = {
       accepted: Math.max(this.#acceptedKeptMs, slowLinkMs),
       refused: RESULT_TTL_MS,
       unknown: UNKNOWN_TTL_MS,
     };
-    this.#latest.set(result.outcome, { bytes, result, untilMs: performance.now() + keptMs[result.outcome] });
+    this.#latest.set(result.outcome, { bytes, result, untilMs: performance.now() + ttlMs[result.outcome] });
   }
 }

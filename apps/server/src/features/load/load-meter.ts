@@ -57,7 +57,7 @@ export class LoadMeter {
     this.#deps = deps;
     this.#requests = new ClientRequests(deps.isOwn);
     this.#paths = new PathRequests(writer.clients.own.reads);
-    this.#asked = new ExpiringCache({ keptMs: APART_MIN_MS, nowMs: deps.wallMs, read: () => this.#ask() });
+    this.#asked = new ExpiringCache({ ttlMs: APART_MIN_MS, nowMs: deps.wallMs, read: () => this.#ask() });
     this.#unlisten = sessions.listen((_lines, _isWhole, { told, blind }) => {
       this.#consAtMs = deps.wallMs();
       this.#blind.cons = blind;

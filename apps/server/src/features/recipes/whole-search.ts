@@ -19,7 +19,7 @@ export class WholeSearch {
   constructor(search: () => Promise<RecipeSearchResult>, wallMs: () => number) {
     this.#wallMs = wallMs;
     this.#cached = new ExpiringCache({
-      keptMs: (tookMs) => Math.max(REST.leastMs, REST.times * tookMs),
+      ttlMs: (tookMs) => Math.max(REST.leastMs, REST.times * tookMs),
       nowMs: wallMs,
       read: async () => {
         const [atMs, changes] = [wallMs(), this.#changes];

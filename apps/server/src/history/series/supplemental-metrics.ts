@@ -33,7 +33,7 @@ export class SupplementalMetrics {
     this.#transactions = transactions;
     // Both `read` functions below throw if the value is unknown, so that nothing is cached and the next sample retries.
     this.#hosts = new ExpiringCache({
-      keptMs: HOSTS_TTL_MS,
+      ttlMs: HOSTS_TTL_MS,
       nowMs,
       async read() {
         const isRunning = status.viewModel.current.members.some(({ thread }) => thread === 'running');
@@ -42,7 +42,7 @@ export class SupplementalMetrics {
       },
     });
     this.#largest = new ExpiringCache({
-      keptMs: (tookMs) => Math.max(LARGEST_TTL_MS, tookMs / LARGEST_COST),
+      ttlMs: (tookMs) => Math.max(LARGEST_TTL_MS, tookMs / LARGEST_COST),
       nowMs,
       async read() {
         const [first] = (await largest.list()).nodes ?? [];
