@@ -21,14 +21,14 @@ type Trial = (bytes: number) => Promise<TrialResult>;
 /** One server's request limit, as far as trials have shown it. */
 export class ServerLimit {
   readonly #maxBytes: number;
-  readonly #acceptedKeptMs: number;
+  readonly #acceptedTtlMs: number;
   readonly #latest = new Map<TrialResult['outcome'], TrialRecord>();
   #running: Promise<void> | null = null;
 
   /** @param maxBytes the largest request that the client may send */
-  constructor(maxBytes: number, acceptedKeptMs = ACCEPTED_TTL_MS) {
+  constructor(maxBytes: number, acceptedTtlMs = ACCEPTED_TTL_MS) {
     this.#maxBytes = maxBytes;
-    this.#acceptedKeptMs = acceptedKeptMs;
+    this.#acceptedTtlMs = acceptedTtlMs;
   }
 
   /** Runs trials, one at a time, until a result covers this size. */
@@ -72,7 +72,7 @@ export class ServerLimit {
     const result = await trial(bytes);
     const slowLinkMs = Math.min(SLOW_TRIAL_FACTOR * (performance.now() - startedAtMs), RESULT_TTL_MS);
     const ttlMs = {
-      accepted: Math.max(this.#acceptedKeptMs, slowLinkMs),
+      accepted: Math.max(this.#acceptedTtlMs, slowLinkMs),
       refused: RESULT_TTL_MS,
       unknown: UNKNOWN_TTL_MS,
     };
