@@ -41,7 +41,7 @@ export type FactDetails = Partial<Pick<Fact, 'path' | 'zxid' | 'about'>>;
 /** The latest events (facts) that scenario clients reported, oldest first. */
 export class FactLog {
   private readonly wallMs: () => number;
-  private readonly kept: Fact[] = [];
+  private readonly retained: Fact[] = [];
   private readonly listeners = new Set<(fact: Fact) => void>();
   private readonly limit: number;
   private count = 0;
@@ -53,15 +53,15 @@ export class FactLog {
   }
 
   get facts(): readonly Fact[] {
-    return this.kept;
+    return this.retained;
   }
 
   add(client: string, what: FactKind, details: FactDetails = {}): void {
     this.count += 1;
     const fact = { n: this.count, atMs: this.wallMs(), client, what, path: null, zxid: null, about: null };
-    this.kept.push({ ...fact, ...details });
-    if (this.kept.length > this.limit) this.kept.shift();
-    for (const listener of [...this.listeners]) listener(this.kept.at(-1) as Fact);
+    this.retained.push({ ...fact, ...details });
+    if (this.retained.length > this.limit) this.retained.shift();
+    for (const listener of [...this.listeners]) listener(this.retained.at(-1) as Fact);
   }
 
   /** Calls `listener` for every later fact. Returns a function that ends the subscription. */

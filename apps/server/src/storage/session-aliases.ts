@@ -13,14 +13,14 @@ const RETAINED_MIN = 200_000;
  */
 export class SessionAliases {
   readonly #key: KeyObject;
-  readonly #kept: number;
+  readonly #capacity: number;
   #ids = new Map<string, bigint>();
   /** The content of `#ids` when it was last full. */
   #olderIds = new Map<string, bigint>();
   readonly #cached = new Map<bigint, string>();
 
   private constructor(key: string, retained: number) {
-    this.#kept = retained;
+    this.#capacity = retained;
     // A text key would be converted again for each alias.
     this.#key = createSecretKey(key, 'utf8');
   }
@@ -39,7 +39,7 @@ export class SessionAliases {
     if (cached !== undefined) return cached;
     const digest = createHmac('sha256', this.#key).update(id.toString(16)).digest('hex');
     const alias = `s-${digest.slice(0, ALIAS_CHARS)}`;
-    if (this.#ids.size >= this.#kept) {
+    if (this.#ids.size >= this.#capacity) {
       this.#olderIds = this.#ids;
       this.#ids = new Map();
       // A cached alias would not enter the new map at its next use.

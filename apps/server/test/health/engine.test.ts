@@ -125,7 +125,7 @@ describe('a collector', () => {
   });
 
   it('keeps spaced answers for rates, and does not count across a restart', () => {
-    const history = new Samples<number>({ kept: 3, apartMs: 10 });
+    const history = new Samples<number>({ maxSamples: 3, apartMs: 10 });
     const add = (atMs: number, value: number) => withHistory(history, member(1), { atMs, value });
     const [first, , , fourth] = [add(0, 100), add(4, 104), add(10, 110), add(12, 112)];
     expect(counterIncrease(first, Number, 60)).toBeNull();

@@ -22,13 +22,13 @@ export function planPurge(
 ): PurgePlan {
   const snapshots = snapshotFiles(snapshotNames);
   const sound = snapshots.filter((snapshot) => verified.has(snapshot.name));
-  const oldestKept = sound.slice(-Math.max(retain, SNAPSHOTS_RETAINED_MIN))[0];
-  if (oldestKept === undefined) return { snapshots: [], logs: [] };
-  const older = logFiles(logNames).filter((log) => log.zxid <= oldestKept.zxid);
+  const oldestRetained = sound.slice(-Math.max(retain, SNAPSHOTS_RETAINED_MIN))[0];
+  if (oldestRetained === undefined) return { snapshots: [], logs: [] };
+  const older = logFiles(logNames).filter((log) => log.zxid <= oldestRetained.zxid);
   // Keep the last log that starts at or before `oldestKept`, because it may also contain later transactions.
   older.pop();
   return {
-    snapshots: snapshots.filter((each) => each.zxid < oldestKept.zxid).map((each) => each.name),
+    snapshots: snapshots.filter((each) => each.zxid < oldestRetained.zxid).map((each) => each.name),
     logs: older.map((each) => each.name),
   };
 }

@@ -14,7 +14,7 @@ export type LoginAfter = (stream: LoginStream, first: Buffer) => Promise<void>;
 export class LoginStream extends Duplex {
   private readonly inner: Duplex;
   private loginAfter: LoginAfter | null;
-  private kept: Buffer = Buffer.alloc(0);
+  private buffered: Buffer = Buffer.alloc(0);
   private hasEnded = false;
   private isPassing = false;
   private wake: () => void = () => {};
@@ -25,7 +25,7 @@ export class LoginStream extends Duplex {
     this.loginAfter = loginAfter;
     inner.on('data', (bytes: Buffer) => {
       if (this.isPassing) this.forward(bytes);
-      else this.kept = Buffer.concat([this.kept, bytes]);
+      else this.buffered = Buffer.concat([this.buffered, bytes]);
       this.wake();
     });
     inner.on('end', () => {
@@ -53,17 +53,17 @@ export class LoginStream extends Duplex {
             isLate = true;
             this.wake();
           }, withinMs);
-    while (this.kept.length < count && !this.hasEnded && !this.destroyed && !isLate)
+    while (this.buffered.length < count && !this.hasEnded && !this.destroyed && !isLate)
       await new Promise<void>((resolve) => {
         this.wake = resolve;
       });
     clearTimeout(timer);
-    return this.kept.length < count ? null : this.kept.subarray(0, count);
+    return this.buffered.length < count ? null : this.buffered.subarray(0, count);
   }
 
   /** Consumes bytes returned by `peek`. */
   skip(count: number): void {
-    this.kept = this.kept.subarray(count);
+    this.buffered = this.buffered.subarray(count);
   }
 
   /** Writes at once, even before the login is over. */
@@ -77,7 +77,7 @@ export class LoginStream extends Duplex {
    */
   pass(before: Uint8Array = Buffer.alloc(0)): this {
     this.isPassing = true;
-    const retained = Buffer.concat([before, this.kept]);
+    const retained = Buffer.concat([before, this.buffered]);
     if (retained.length > 0) this.forward(retained);
     if (this.hasEnded) this.push(null);
     return this;

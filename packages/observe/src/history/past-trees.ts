@@ -77,7 +77,7 @@ interface CachedTree {
 export class PastTrees implements TxnListener {
   readonly #ports: PastTreesPorts;
   /** LRU cache by zxid or by the key of a stored tree, most recently used last. */
-  readonly #kept = new Map<number | string, CachedTree>();
+  readonly #cache = new Map<number | string, CachedTree>();
   readonly #cleaning: ReturnType<typeof setInterval>;
   /** Queue that rebuilds past trees one at a time, to limit memory use. */
   #opening: Promise<unknown> = Promise.resolve();
@@ -108,42 +108,42 @@ export class PastTrees implements TxnListener {
 
   /** Evicts a stored tree. */
   forget(key: string): void {
-    this.#kept.delete(key);
+    this.#cache.delete(key);
   }
 
   async #cached(key: number | string, open: () => Promise<PastTree | null>): Promise<PastTree | null> {
-    const retained = this.#kept.get(key) ?? { tree: this.#next(open), usedAtMs: 0, bytes: 0 };
+    const retained = this.#cache.get(key) ?? { tree: this.#next(open), usedAtMs: 0, bytes: 0 };
     retained.usedAtMs = performance.now();
-    this.#kept.delete(key);
-    this.#kept.set(key, retained);
+    this.#cache.delete(key);
+    this.#cache.set(key, retained);
     try {
       const past = await retained.tree;
-      if (past === null) this.#kept.delete(key);
+      if (past === null) this.#cache.delete(key);
       else retained.bytes = past.tree.reservedBytes + NODE_BYTES * past.tree.slotLimit;
       this.#drop(Number.POSITIVE_INFINITY);
       return past;
     } catch (error) {
-      this.#kept.delete(key);
+      this.#cache.delete(key);
       throw error;
     }
   }
 
   close(): void {
     clearInterval(this.#cleaning);
-    this.#kept.clear();
+    this.#cache.clear();
   }
 
   before(): void {}
 
   after(txn: TxnEntry): void {
-    if (this.#kept.size === 0) return;
+    if (this.#cache.size === 0) return;
     const now = this.#ports.now();
     if (now === null) return;
     for (const op of operationsOf(txn)) {
       if (!('acl' in op)) continue;
       const node = now.find(op.path);
       if (node === NO_NODE || isReadable(now, node, this.#ports.identities())) continue;
-      for (const [key, { tree }] of this.#kept) void this.#close(key, tree, op.path);
+      for (const [key, { tree }] of this.#cache) void this.#close(key, tree, op.path);
     }
   }
 
@@ -153,7 +153,7 @@ export class PastTrees implements TxnListener {
    */
   async #close(key: number | string, opening: CachedTree['tree'], path: string): Promise<void> {
     const past = await opening.catch(() => null);
-    if (past !== null && hideIn(past, path)) this.#kept.delete(key);
+    if (past !== null && hideIn(past, path)) this.#cache.delete(key);
   }
 
   #next(open: () => Promise<PastTree | null>): Promise<PastTree | null> {
@@ -180,11 +180,11 @@ export class PastTrees implements TxnListener {
   /** Evicts trees that exceed the cache limits or have been unused for `unusedMs`. */
   #drop(unusedMs: number): void {
     const nowMs = performance.now();
-    let bytes = [...this.#kept.values()].reduce((sum, each) => sum + each.bytes, 0);
-    for (const [key, retained] of this.#kept) {
-      const isTooMuch = this.#kept.size > 1 && (this.#kept.size > TREES_MAX || bytes > BYTES_MAX);
+    let bytes = [...this.#cache.values()].reduce((sum, each) => sum + each.bytes, 0);
+    for (const [key, retained] of this.#cache) {
+      const isTooMuch = this.#cache.size > 1 && (this.#cache.size > TREES_MAX || bytes > BYTES_MAX);
       if (!isTooMuch && nowMs - retained.usedAtMs < unusedMs) continue;
-      this.#kept.delete(key);
+      this.#cache.delete(key);
       bytes -= retained.bytes;
     }
   }

@@ -49,12 +49,12 @@ export interface Violation {
 export class Violations {
   private readonly found: Violation[] = [];
   private readonly counts = new Map<InvariantId, number>();
-  private static readonly KEPT_MAX = 5;
+  private static readonly RETAINED_MAX = 5;
 
   add(invariant: InvariantId, atUs: number, message: string): void {
     const count = (this.counts.get(invariant) ?? 0) + 1;
     this.counts.set(invariant, count);
-    if (count <= Violations.KEPT_MAX) this.found.push({ invariant, atUs, message });
+    if (count <= Violations.RETAINED_MAX) this.found.push({ invariant, atUs, message });
   }
 
   get all(): readonly Violation[] {

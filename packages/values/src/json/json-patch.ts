@@ -22,7 +22,7 @@ export function patchJson(original: string | JsonTokens, edited: string): string
   const after = new JsonTokens(edited);
   if (after.count === 0) return edited;
   const isValid = isJson(edited);
-  const runs = keptRuns(before, after);
+  const runs = unchangedRuns(before, after);
   let spacing: Spacing | undefined;
   /** Returns the blanks before token `at`, of which `olds` are the candidates in the original. */
   const gapBefore = (at: number, olds: readonly (number | undefined)[]): string => {
@@ -57,7 +57,7 @@ export function patchJson(original: string | JsonTokens, edited: string): string
   return pieces.join('') + gapBefore(after.count, [behind]);
 }
 
-function keptRuns(before: JsonTokens, after: JsonTokens): Run[] {
+function unchangedRuns(before: JsonTokens, after: JsonTokens): Run[] {
   const most = Math.min(before.count, after.count);
   let head = 0;
   while (head < most && before.token(head) === after.token(head)) head += 1;

@@ -31,7 +31,7 @@ const NONE: Readonly<Counts> = { created: 0, deleted: 0, changed: 0, txns: 0, wr
 
 /** Counts the writes of the last minute per subtree. Only subtrees near the root are tracked (see `DEPTH_MAX`). */
 export class WriteRates {
-  readonly #samples = new Samples<Counts>({ kept: STEPS, windowMs: 60_000 });
+  readonly #samples = new Samples<Counts>({ maxSamples: STEPS, windowMs: 60_000 });
   /** When counted paths were deleted, oldest first. Other paths stay, for the time of their last write. */
   readonly #deletedAtMs = new Map<string, number>();
   /** Start of the interval in which idle paths were last forgotten. */

@@ -7,13 +7,13 @@ export interface SendLimit {
 /** Keeps the requests to one destination within its limits. Times are those of one monotonic clock, ms. */
 export class SendRate {
   readonly #rates: readonly SendLimit[];
-  readonly #kept: number;
+  readonly #capacity: number;
   /** Newest first. */
   #sentMs: readonly number[] = [];
 
   constructor(rates: readonly SendLimit[]) {
     this.#rates = rates;
-    this.#kept = Math.max(0, ...rates.map(({ most }) => most));
+    this.#capacity = Math.max(0, ...rates.map(({ most }) => most));
   }
 
   /** The earliest time for the next request. */
@@ -25,6 +25,6 @@ export class SendRate {
   }
 
   add(nowMs: number): void {
-    this.#sentMs = [nowMs, ...this.#sentMs].slice(0, this.#kept);
+    this.#sentMs = [nowMs, ...this.#sentMs].slice(0, this.#capacity);
   }
 }

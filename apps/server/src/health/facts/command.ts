@@ -17,7 +17,7 @@ import { isServing, unansweredGaps } from './status.ts';
 /** For this long after a page was opened, commands skip the queue, so that rates are known soon. It may stay open for weeks. */
 const AT_ONCE_MS = 35_000;
 
-export interface CommandCollectorOptions<T> extends Pick<SampleRetention, 'kept' | 'apartMs'> {
+export interface CommandCollectorOptions<T> extends Pick<SampleRetention, 'maxSamples' | 'apartMs'> {
   readonly word: Word;
   /** Unless hurried, all commands together get at most five turns of the status poll a minute. */
   readonly everyMs: Readonly<Record<CollectionPace, number>>;
@@ -35,12 +35,12 @@ export function parsedBy<T>(reader: ListReader<T>): Pick<CommandCollectorOptions
 export function commandCollector<T>(
   options: CommandCollectorOptions<T>,
 ): Collector<readonly MemberAnswer<T>[]> {
-  const { word, everyMs, kept = 1, apartMs = 0 } = options;
+  const { word, everyMs, maxSamples = 1, apartMs = 0 } = options;
   return {
     name: word,
     cost: 'commands',
     open({ source }) {
-      const samples = new Samples<T>({ kept, apartMs });
+      const samples = new Samples<T>({ maxSamples, apartMs });
       const { fourLetter } = source.sessions;
       let watchedSinceMs: number | null = null;
       return {

@@ -12,7 +12,7 @@ export const cons = commandCollector({
   word: 'cons',
   ask: ({ sessions }, timing) => sessions.connections(timing),
   everyMs: { rest: MIN, watched: 15 * S, hurried: 3 * S },
-  kept: 6,
+  maxSamples: 6,
   apartMs: 14 * S,
 });
 
@@ -44,7 +44,7 @@ export const dirs = commandCollector({
     json: (json) => sizesOf((name) => json[name]),
   }),
   everyMs: { rest: 5 * MIN, watched: 2 * MIN, hurried: 3 * S },
-  kept: 288,
+  maxSamples: 288,
   apartMs: 5 * MIN,
 });
 

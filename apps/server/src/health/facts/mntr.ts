@@ -18,7 +18,7 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
   name: 'mntr',
   cost: 'none',
   open({ source: { status, sessions } }) {
-    const samples = new Samples<Metrics>({ kept: 10, apartMs: 10_000 });
+    const samples = new Samples<Metrics>({ maxSamples: 10, apartMs: 10_000 });
     const parsed = memoized(({ text }: { readonly text: string }, member: MemberView, atMs: number) =>
       withHistory(samples, member, { atMs, value: parseMntr(text) }),
     );

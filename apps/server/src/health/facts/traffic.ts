@@ -54,8 +54,11 @@ export const traffic: Collector<readonly ClientTraffic[]> = {
   cost: 'commands',
   open({ source: { status, writer }, aliases }, follow) {
     const connections = follow(cons);
-    const samples = new Samples<Answer['value']>({ kept: ANSWERS_MAX, apartMs: APART_MS });
-    const writers = new Samples<ReadonlySet<bigint>>({ kept: WRITE_RETENTION_ANSWERS, apartMs: APART_MS });
+    const samples = new Samples<Answer['value']>({ maxSamples: ANSWERS_MAX, apartMs: APART_MS });
+    const writers = new Samples<ReadonlySet<bigint>>({
+      maxSamples: WRITE_RETENTION_ANSWERS,
+      apartMs: APART_MS,
+    });
     return {
       everyMs: Number.POSITIVE_INFINITY,
       read() {

@@ -7,7 +7,7 @@ export const zxids: Collector<readonly TimedSample<bigint>[]> = {
   name: 'zxid',
   cost: 'none',
   open({ source: { status } }) {
-    const history = new Samples<bigint>({ kept: 288, apartMs: 300_000 });
+    const history = new Samples<bigint>({ maxSamples: 288, apartMs: 300_000 });
     return {
       everyMs: 0,
       read({ nowMs }) {

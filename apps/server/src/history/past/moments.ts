@@ -39,7 +39,7 @@ export class MomentResolver {
   }
 
   /** @throws PAST_NOT_KEPT; for a backup NOT_FOUND, BACKUP_DAMAGED */
-  async keptAt(at: string): Promise<PastTree> {
+  async storedTreeAt(at: string): Promise<PastTree> {
     const id = backupOfMoment(at);
     const tree = await (id === null ? this.#recorded(at) : this.#backup(id));
     if (tree === null) throw apiError('PAST_NOT_KEPT');

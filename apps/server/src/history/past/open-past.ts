@@ -127,12 +127,12 @@ export function openPastReader(deps: PastReaderDeps): PastReader {
   };
   /** `later` is null if a backup is compared with an ensemble that cannot be read. */
   const bothOf = async (requested: ComparedMoments): Promise<{ then: PastTree; later: LaterTree | null }> => {
-    const then = await moments.keptAt(requested.at);
+    const then = await moments.storedTreeAt(requested.at);
     if (requested.with === undefined) {
       const later = moments.isWalked(then) ? await moments.liveTree(then) : comparisons.present();
       return { then, later };
     }
-    const later = await moments.keptAt(requested.with);
+    const later = await moments.storedTreeAt(requested.with);
     // If `with` is earlier than `at`, compare `at` with itself, so that nothing differs.
     const isEarlier = (then.origin ?? later.origin) === undefined && later.zxid < then.zxid;
     return { then, later: isEarlier ? then : later };
@@ -140,8 +140,8 @@ export function openPastReader(deps: PastReaderDeps): PastReader {
 
   return {
     moment: (at) => moments.view(at),
-    treeAt: (at) => moments.keptAt(at),
-    readersAt: async (at) => readersOfTree(await moments.keptAt(at)),
+    treeAt: (at) => moments.storedTreeAt(at),
+    readersAt: async (at) => readersOfTree(await moments.storedTreeAt(at)),
     async children(requested, path, after) {
       const { then, later } = await bothOf(requested);
       if (later !== null) return comparisons.children({ then, later }, path, after);

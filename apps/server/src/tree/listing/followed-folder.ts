@@ -105,7 +105,7 @@ export class FollowedFolder {
       for (const name of names) this.#changed.delete(name);
       // Ask again, because the replica must also have the changes that were reported meanwhile.
       const read = await readChildren(bulkReader((await source()).tree), base.path, names, {
-        keptBytes: retainedBytesOf(base.children),
+        retainedBytes: retainedBytesOf(base.children),
         knownBytes: (name) => base.child(name)?.stat?.dataLength,
       });
       const left =

@@ -312,11 +312,11 @@ export class ListingCache {
     const tree = bulkReader(this.#deps.tree, { prefersFollower: true });
     const names = listed ?? orThrow(await tree.children(path)).children;
     view.total = names.length;
-    const onProgress = (done: number, keptBytes: number): void => {
+    const onProgress = (done: number, retainedBytes: number): void => {
       const isWanted = this.#entries.has(view.id) && this.#deps.wallMs() - entry.usedAtMs < ABANDONED_MS;
       if (!isWanted) throw apiError('LISTING_GONE');
       view.done = done;
-      entry.valueBytes = keptBytes;
+      entry.valueBytes = retainedBytes;
     };
     return { children: await readChildren(tree, path, names, { onProgress }), dataOf: () => null };
   }

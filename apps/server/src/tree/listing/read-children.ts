@@ -11,11 +11,11 @@ const VALUE_BYTES_MAX = 67_108_864;
 
 interface ReadOptions {
   /** Size of the values that the listing holds already. */
-  readonly keptBytes?: number;
+  readonly retainedBytes?: number;
   /** Returns the size of a child's value if it is known well enough to plan the reads. */
   readonly knownBytes?: (name: string) => number | undefined;
   /** Called after each round of reads. It may throw to end them. */
-  readonly onProgress?: (done: number, keptBytes: number) => void;
+  readonly onProgress?: (done: number, retainedBytes: number) => void;
 }
 
 export const retainedBytesOf = (children: readonly ListingEntry[]): number =>
@@ -26,7 +26,7 @@ export async function readChildren(
   tree: TreeReader,
   path: string,
   names: string[],
-  { keptBytes = 0, knownBytes, onProgress }: ReadOptions,
+  { retainedBytes = 0, knownBytes, onProgress }: ReadOptions,
 ): Promise<ListingEntry[]> {
   if (names.length === 0) return [];
   // The walk starts at the parent, which has no name here, so that it samples the size of the children's values.
@@ -44,12 +44,12 @@ export async function readChildren(
   for await (const { found } of walk([''], visit, pace)) {
     for (const [name, read] of found.filter((each) => each !== null)) {
       const { data, stat } = orNull(read) ?? { data: null, stat: null };
-      const retained = keptBytes < VALUE_BYTES_MAX ? data : data?.subarray(0, SHOWN_BYTES);
+      const retained = retainedBytes < VALUE_BYTES_MAX ? data : data?.subarray(0, SHOWN_BYTES);
       const value = Buffer.from(retained ?? []).toString('latin1');
       children.push({ name, stat, value });
-      keptBytes += value.length;
+      retainedBytes += value.length;
     }
-    onProgress?.(children.length, keptBytes);
+    onProgress?.(children.length, retainedBytes);
   }
   return sortByName(children);
 }

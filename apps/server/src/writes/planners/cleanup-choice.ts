@@ -40,7 +40,7 @@ export interface CleanupChoice {
   /** The znodes to delete. Each group is one subtree, descendants first. */
   readonly groups: readonly (readonly CleanupCandidate[])[];
   /** Znodes that stay and are listed, each with the name of its count. */
-  readonly kept: readonly (readonly [why: string, path: string])[];
+  readonly skipped: readonly (readonly [why: string, path: string])[];
 }
 
 /** Chooses the znodes that a clean-up will delete, and counts those that stay. */
@@ -65,8 +65,8 @@ export async function chooseCleanup(job: Job<'cleanupPlan'>, context: JobContext
       skipped.push([why, path]);
     },
   };
-  if (rule !== undefined) return { groups: await byRule(survey, rule), kept: skipped };
-  return { groups: await bySelection(survey, applicationsToo), kept: skipped };
+  if (rule !== undefined) return { groups: await byRule(survey, rule), skipped };
+  return { groups: await bySelection(survey, applicationsToo), skipped };
 }
 
 /** Returns a reader that waits through a lost connection, as the job's other reads do. */
@@ -171,7 +171,7 @@ async function selectedStats(
 async function bySelection(survey: Survey, applicationsToo: boolean): Promise<CleanupCandidate[][]> {
   const { job, owners, notes, keep } = survey;
   const selection = await readSelection(job, survey.context, job.spec.body, { deletes: true });
-  for (const [why, path] of selection.kept) keep(why, path);
+  for (const [why, path] of selection.skipped) keep(why, path);
   const children = await selectedStats(survey, selection);
   job.expect(children.length);
   const groups: CleanupCandidate[][] = [];

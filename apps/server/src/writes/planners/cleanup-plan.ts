@@ -20,9 +20,9 @@ export async function planCleanup(planning: PlannerContext<'cleanupPlan' | 'clea
   }
   if (!job.is('cleanupPlan')) return;
   job.names('delete', 'withData', 'ephemeral', 'bytes');
-  const { groups, kept } = await chooseCleanup(job, context);
+  const { groups, skipped } = await chooseCleanup(job, context);
   tally(job, groups.flat());
-  for (const [why, path] of kept) job.item(why, path);
+  for (const [why, path] of skipped) job.item(why, path);
   await planDeletes(planning, await StepChecks.open(job, context, job.spec.path), groups, everythingOf);
 }
 

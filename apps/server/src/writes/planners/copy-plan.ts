@@ -49,10 +49,10 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   const containers = new LikelyContainers();
   const except = [systemPathOf(sourceEnsemble), ...(isForeign ? [] : [target])];
   const compared = body.selection && !body.selection.asListed ? { path: from } : body;
-  const { kept, isTicked, hasChanged } = await readSelection(job, context, compared, {
+  const { skipped, isTicked, hasChanged } = await readSelection(job, context, compared, {
     deletes: kind === 'move',
   });
-  for (const [why, path] of kept) draft.leaveOut('kept', path, why);
+  for (const [why, path] of skipped) draft.leaveOut('kept', path, why);
   const only = (path: string): boolean => isTicked({ op: 'create', path });
   const selected = (await selectedTops(context.listings, body))?.filter(only);
   const tops =

@@ -14,7 +14,7 @@ const IN_FLIGHT = 256;
 /** A selection after its ticked znodes have been read anew. */
 export interface CurrentSelection {
   /** The ticked znodes that are not as the user saw them. They count as unticked. */
-  readonly kept: readonly (readonly [why: 'changedSince' | 'gone', path: string])[];
+  readonly skipped: readonly (readonly [why: 'changedSince' | 'gone', path: string])[];
   readonly stats: ReadonlyMap<string, Stat | Refusal>;
   readonly isTicked: (row: TickableRow) => boolean;
   /** Checks a later read, so that no change slips in while the plan is being made. */
@@ -71,7 +71,7 @@ export async function readSelection(
     if (skipped.has(path)) revisions.delete(path);
   }
   return {
-    kept: [...skipped].map(([path, why]) => [why, path]),
+    skipped: [...skipped].map(([path, why]) => [why, path]),
     stats,
     isTicked: markedBy(
       marks?.map(({ path, isTicked }) => ({ path, isTicked: isTicked && !skipped.has(path) })),

@@ -29,7 +29,7 @@ const STORED_CHARS_MAX = 1_048_576;
 const PREFIX = `${ensembleKey('vivarium.draft')} `;
 
 /** The paths that have a draft, with the most recently edited one last. It is a new set after each edit. */
-export const editedPaths = createStore<ReadonlySet<string>>(new Set(keptPaths()));
+export const editedPaths = createStore<ReadonlySet<string>>(new Set(storedPaths()));
 
 export function useHasDraft(path: string, includesDescendants = false): boolean {
   return useStore(editedPaths, (paths) =>
@@ -49,14 +49,14 @@ export function useDrafts(): DraftMap {
   return useMemo(() => drafts.pick([...paths].sort(compareNames)), [paths]);
 }
 
-function keptPaths(): string[] {
+function storedPaths(): string[] {
   return tabStorage.keys().flatMap((key) => (key.startsWith(PREFIX) ? key.slice(PREFIX.length) : []));
 }
 
 /** Unsaved edits by path. They survive closing the node and, within this tab, a reload. */
 class Drafts {
   readonly #drafts = new Map<string, Draft>();
-  readonly #unkept = new Set<string>();
+  readonly #memoryOnly = new Set<string>();
 
   get(path: string): Draft | undefined {
     return this.#drafts.get(path) ?? this.#read(path);
@@ -76,21 +76,21 @@ class Drafts {
     // An older copy must not come back after a reload, as if it were the whole draft.
     tabStorage.remove(PREFIX + path);
     const fits = draft.text.length + draft.baseText.length <= STORED_CHARS_MAX;
-    if (fits && tabStorage.set(PREFIX + path, JSON.stringify(draft))) this.#unkept.delete(path);
-    else this.#unkept.add(path);
+    if (fits && tabStorage.set(PREFIX + path, JSON.stringify(draft))) this.#memoryOnly.delete(path);
+    else this.#memoryOnly.add(path);
     editedPaths.set(new Set([...editedPaths.get()].filter((each) => each !== path)).add(path));
   }
 
   delete(path: string): void {
     this.#drafts.delete(path);
-    this.#unkept.delete(path);
+    this.#memoryOnly.delete(path);
     tabStorage.remove(PREFIX + path);
     editedPaths.set(new Set([...editedPaths.get()].filter((each) => each !== path)));
   }
 
   /** Returns whether any draft exists only in memory, so that a reload would lose it. */
-  isSomeUnkept(): boolean {
-    return this.#unkept.size > 0;
+  hasMemoryOnlyDrafts(): boolean {
+    return this.#memoryOnly.size > 0;
   }
 
   #read(path: string): Draft | undefined {

@@ -39,7 +39,7 @@ export async function isNewerServed(): Promise<boolean> {
  * very long.
  */
 export function isTextAtStake(): boolean {
-  if (drafts.isSomeUnkept() || document.querySelector('dialog[open]') !== null) return true;
+  if (drafts.hasMemoryOnlyDrafts() || document.querySelector('dialog[open]') !== null) return true;
   const fields = document.querySelectorAll<HTMLInputElement | HTMLTextAreaElement>('input, textarea');
   return [...fields].some(
     ({ readOnly, type, value }) => !readOnly && !/^(checkbox|radio)$/.test(type) && value !== '',

@@ -3,14 +3,14 @@ import { type FocusEvent, useRef } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
 import { Button, IconButton } from './button.tsx';
-import { dismissToast, keptToasts, type Toast, toast } from './toast.ts';
+import { dismissToast, pinnedToasts, type Toast, toast } from './toast.ts';
 import css from './toast-line.module.css';
 
 /** Shows the latest toast message, below the latest one whose action is still offered. */
 export function ToastLine() {
   const t = useTranslate();
   const latest = useStore(toast, (state) => state);
-  const retained = useStore(keptToasts, (all) => all.at(-1));
+  const retained = useStore(pinnedToasts, (all) => all.at(-1));
   const origin = useRef<HTMLElement | null>(null);
   const onFocus = ({ currentTarget, relatedTarget }: FocusEvent): void => {
     if (!currentTarget.contains(relatedTarget)) origin.current = relatedTarget as HTMLElement | null;

@@ -5,7 +5,7 @@ export interface ToastAction {
   readonly text: string;
   readonly run: () => void;
   /** Keeps the offer beside later messages, because it is the only way to recover the user's input. */
-  readonly isKept?: boolean;
+  readonly isPinned?: boolean;
 }
 
 export interface Toast {
@@ -22,17 +22,17 @@ const SAID_MS = 6_000;
 export const toast = createStore<Toast | null>(null);
 
 /** Replaced messages whose action is still offered, oldest first. */
-export const keptToasts = createStore<readonly Toast[]>([]);
+export const pinnedToasts = createStore<readonly Toast[]>([]);
 
 function displayToast(next: Toast): void {
   const previous = toast.get();
-  if (previous?.action?.isKept) keptToasts.set([...keptToasts.get(), previous]);
+  if (previous?.action?.isPinned) pinnedToasts.set([...pinnedToasts.get(), previous]);
   toast.set(next);
 }
 
 export function dismissToast(message: Toast | null): void {
   if (toast.get() === message) toast.set(null);
-  else if (message?.action?.isKept) keptToasts.set(keptToasts.get().filter((each) => each !== message));
+  else if (message?.action?.isPinned) pinnedToasts.set(pinnedToasts.get().filter((each) => each !== message));
 }
 
 /** Shows a message for `forMs`. */

@@ -13,7 +13,7 @@ import { EMPTY_SELECTION, withRows } from '../../../src/pages/tree/selection/sel
 import { SelectionBar } from '../../../src/pages/tree/selection/selection-bar.tsx';
 import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { drafts, editedPaths } from '../../../src/shared/stores/drafts.ts';
-import { keptToasts, toast } from '../../../src/shared/ui/toast.ts';
+import { pinnedToasts, toast } from '../../../src/shared/ui/toast.ts';
 import { button, fill, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
 import { finishedJob } from '../../shared/jobs/finished-job.ts';
 import { heldJob } from '../../shared/jobs/held-job.ts';
@@ -334,7 +334,7 @@ it.each([
     for (const letter of 'zzc') key(letter, true);
     await settle();
     expect([[...editedPaths.get()], row(name)?.dataset.cursor]).toEqual([[`/a/${other}`], 'true']);
-    const offer = keptToasts.get().at(-1);
+    const offer = pinnedToasts.get().at(-1);
     expect(offer?.text).toBe(`Discarded the change to ${name}`);
     act(() => offer?.action?.run());
     expect([drafts.get('/a/c')?.text, drafts.get('/a/b')?.text]).toEqual(['first', 'second']);

@@ -15,7 +15,7 @@ export function useDiscardDrafts(): (...paths: readonly string[]) => void {
     };
     showToast(
       t('editor.discarded', { n: paths.length, name: displayPath(nameOf(paths[0] ?? '/')) || '/' }),
-      { text: t('editor.restore'), run: restore, isKept: true },
+      { text: t('editor.restore'), run: restore, isPinned: true },
       UNDO_OFFER_MS,
     );
   };

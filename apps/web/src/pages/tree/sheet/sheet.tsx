@@ -112,7 +112,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
         cursorRef={cursor}
         onOpen={(row) => (column === 'value' && cells.open(row)) || onOpen(row)}
         isBusy={table.isBusy === true || selection.isPending}
-        scroll={keptScroll(table.question)}
+        scroll={rememberedScroll(table.question)}
         {...(!isPast && {
           selection,
           // Del would act on one row instead of the many that are still being read.
@@ -130,7 +130,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
   );
 }
 
-function keptScroll(table: string): NonNullable<LongTableProps<SheetRow>['scroll']> {
+function rememberedScroll(table: string): NonNullable<LongTableProps<SheetRow>['scroll']> {
   return {
     get first() {
       return new Map(treeLocation.get('tables')).get(table) ?? 0;

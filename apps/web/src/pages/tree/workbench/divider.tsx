@@ -27,8 +27,8 @@ export const liveShare = storedShare('vivarium.nodeShare', 65);
 export const pastShare = storedShare('vivarium.pastNodeShare', 40);
 
 /** The handle between the tree and the node pane. It must stand between their elements. */
-export function Divider({ kept }: { readonly kept: NodeShare }) {
-  const share = useStore(kept, (now) => now);
+export function Divider({ shareStore }: { readonly shareStore: NodeShare }) {
+  const share = useStore(shareStore, (now) => now);
   const t = useNodeTexts();
   /** Pointer position plus width of the node pane when the drag began, px. */
   const anchorPx = useRef(0);
@@ -39,15 +39,15 @@ export function Divider({ kept }: { readonly kept: NodeShare }) {
   };
   const onPointerMove = ({ currentTarget, pointerId, clientX }: PointerEvent): void => {
     if (currentTarget.hasPointerCapture(pointerId))
-      kept.set(shareOf(currentTarget, anchorPx.current - clientX));
+      shareStore.set(shareOf(currentTarget, anchorPx.current - clientX));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const by = { ArrowLeft: STEP, ArrowRight: -STEP, Home: 100, End: -100 }[event.key];
-    if (event.key === 'Enter') kept.set(kept.start);
+    if (event.key === 'Enter') shareStore.set(shareStore.start);
     if (by === undefined || event.altKey) return;
     event.preventDefault();
     const divider = event.currentTarget;
-    kept.set(shareOf(divider, widthOf(divider.nextElementSibling) + (by * innerWidth) / 100));
+    shareStore.set(shareOf(divider, widthOf(divider.nextElementSibling) + (by * innerWidth) / 100));
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: an hr cannot be moved.
@@ -65,7 +65,7 @@ export function Divider({ kept }: { readonly kept: NodeShare }) {
       className={css.divider}
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}
-      onDoubleClick={() => kept.set(kept.start)}
+      onDoubleClick={() => shareStore.set(shareStore.start)}
       onKeyDown={onKeyDown}
     />
   );

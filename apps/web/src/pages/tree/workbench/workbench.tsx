@@ -44,7 +44,7 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
         <div className={css.tree} data-pane-stop>
           {tree}
         </div>
-        <Divider kept={stored} />
+        <Divider shareStore={stored} />
         <div className={css.node} data-pane-stop>
           {node}
         </div>
