@@ -1,4 +1,4 @@
-import { foldFacts, isToldBetter } from './facts/fold-facts.ts';
+import { foldFacts, hasBetterSource } from './facts/fold-facts.ts';
 import { foldHistory } from './history/fold-history.ts';
 import { judge } from './judgement/judge.ts';
 import type { EnsembleView } from './model/ensemble-view.ts';
@@ -13,7 +13,7 @@ import { type ReleasedEvent, withReason } from './released/read-released.ts';
  */
 export function foldEvent(view: EnsembleView, given: TimelineEvent | ReleasedEvent): EnsembleView {
   const event = dated(withReason(given), view);
-  if (isToldBetter(view, event)) return view;
+  if (hasBetterSource(view, event)) return view;
   const noted = foldFacts(view, event);
   const judged = judge(view, noted);
   return foldHistory(view, judged, event);

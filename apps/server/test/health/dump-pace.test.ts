@@ -71,7 +71,7 @@ it.each([1, 2, 3, 4, 5])('fetches a large dump only from leader %i and one follo
     expect(asked.slice(-2)).toContain(leader);
   }
   answer = 'Sessions with Ephemerals (0):\n';
-  expect((await sources.dumps()).told.map((each) => each.member)).toEqual(ids);
+  expect((await sources.dumps()).replies.map((each) => each.member)).toEqual(ids);
 });
 
 it.each([
@@ -91,7 +91,7 @@ it.each([
   );
   const views = ids.map((id) => member(id, { mode: leaders.includes(id) ? 'leader' : 'follower' }));
   const sources = new SessionSources({ fourLetter: new FourLetterClient({ members }), members: () => views });
-  expect((await sources.dumps()).told.map((each) => each.member)).toEqual(told);
+  expect((await sources.dumps()).replies.map((each) => each.member)).toEqual(told);
 });
 
 it.each([
@@ -114,10 +114,10 @@ it.each([
       new NamedHosts({ named: members, ownPorts: () => [] }),
       await listening(http),
     );
-    const { told, costs } = await new SessionSources({
+    const { replies, costs } = await new SessionSources({
       fourLetter: new FourLetterClient({ members, admin }),
     }).dumps();
-    expect([told, pauseAfter(costs)]).toEqual([[], pauseMs]);
+    expect([replies, pauseAfter(costs)]).toEqual([[], pauseMs]);
   },
 );
 

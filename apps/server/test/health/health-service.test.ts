@@ -141,7 +141,7 @@ it('reads the answers of Apache to dirs, envi and hash', async () => {
     hash: '200000580: 62298717102\n',
   };
   const askAll = async ({ word, text }: ListReader<unknown>) => ({
-    told: [{ member: 1, list: text(answers[word] ?? ''), atMs: 1 }],
+    replies: [{ member: 1, list: text(answers[word] ?? ''), atMs: 1 }],
     blind: [],
   });
   const source = {

@@ -14,7 +14,7 @@ import { useLeaderNotice } from './leader-notice.ts';
 import { pageAt } from './pages.ts';
 
 /** How long the note about the duration of an outage is shown, ms. */
-const TOLD_MS = 12_000;
+const OUTAGE_NOTE_MS = 12_000;
 
 /**
  * Shows urgent problems in the favicon, and announces new leaders. Returns the ensemble's health as
@@ -43,7 +43,7 @@ export function GapNote() {
   const t = useTranslate();
   const last = useStream((state) => state.ensemble?.failovers.at(-1));
   const endedMs = (last?.gapSinceMs ?? -Infinity) + (last?.gapMs ?? -Infinity);
-  const isRecent = useClockValue((nowMs) => nowMs - endedMs <= TOLD_MS);
+  const isRecent = useClockValue((nowMs) => nowMs - endedMs <= OUTAGE_NOTE_MS);
   const [dismissed, setDismissed] = useState<number | null>(null);
   // These pages state the outage themselves, and the note would move them while they are watched.
   const isReported = useLocation({

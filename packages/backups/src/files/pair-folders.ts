@@ -56,9 +56,9 @@ export function pairFolders(folders: readonly FoundFolder[]): FolderPair[] {
 export function namesOf(paths: readonly string[]): string[] {
   const parts = paths.map((path) => {
     const all = path.split(sep).map((part) => part.replace(ARCHIVE, ''));
-    const telling = all.filter((part) => withoutRoles(part).length > 0 && !COMMON.test(part));
+    const distinctive = all.filter((part) => withoutRoles(part).length > 0 && !COMMON.test(part));
     const fallback = all.findLast((part) => part !== 'version-2' && part !== '') ?? basename(path);
-    return telling.length > 0 ? telling : [fallback];
+    return distinctive.length > 0 ? distinctive : [fallback];
   });
   const isShared = (part: string): boolean => parts.length > 1 && parts.every((each) => each.includes(part));
   const names = parts.map((each) => each.findLast((part) => !isShared(part)) ?? (each.at(-1) as string));

@@ -28,11 +28,11 @@ export class SessionHold implements Hold {
   private readonly listeners = new Set<(state: LeaseState) => void>();
   private readonly subscriptions: (() => void)[];
   private isReleased = false;
-  private told: LeaseState;
+  private reportedState: LeaseState;
 
   constructor(client: ZooKeeper) {
     this.client = client;
-    this.told = this.state;
+    this.reportedState = this.state;
     const look = () => {
       const cause = finalCause(client.state);
       if (cause === null) this.notifyListeners();
@@ -67,9 +67,9 @@ export class SessionHold implements Hold {
   }
 
   private notifyListeners(): void {
-    const { state, told } = this;
-    if (state === told) return;
-    this.told = state;
-    if (told !== 'lost') callEach(this.listeners, state, this.client.confirmation.onCallbackError);
+    const { state, reportedState } = this;
+    if (state === reportedState) return;
+    this.reportedState = state;
+    if (reportedState !== 'lost') callEach(this.listeners, state, this.client.confirmation.onCallbackError);
   }
 }

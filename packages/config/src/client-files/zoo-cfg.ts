@@ -3,14 +3,14 @@ import { isLoopback } from '../loopback.ts';
 import { hostAndPort, type ParsedSettings, skip, type WrittenSetting } from './written-setting.ts';
 
 const SERVER_LINE = /^server\.\d+$/i;
-const TELLING_KEYS = /^(?:(?:secure)?clientPort|dynamicConfigFile)$/i;
+const ZOO_CFG_KEYS = /^(?:(?:secure)?clientPort|dynamicConfigFile)$/i;
 const WILDCARDS = new Set(['', '0.0.0.0', '::', '[::]']);
 const LOGIN_KEYS = /^(?:requireClientAuthScheme|sessionRequireClientSASLAuth|enforce\.auth\.)/i;
 const ADDRESS = /^(?:(.*):)?(\d+)$/;
 const STORE_KEYS = /^ssl\.(?:keyStore|trustStore)\.location$/i;
 
 export function isZooCfg(written: readonly WrittenSetting[]): boolean {
-  return written.some(({ key }) => SERVER_LINE.test(key) || TELLING_KEYS.test(key));
+  return written.some(({ key }) => SERVER_LINE.test(key) || ZOO_CFG_KEYS.test(key));
 }
 
 /** The addresses in a `server.N` line. */

@@ -54,7 +54,7 @@ interface Holder<W> {
   readonly watches: Map<string, Watch<W>>;
   inDataSet: number;
   /** Value of `WatchTable.trigger` when this watcher was last notified; prevents duplicate events. */
-  told: number;
+  notifiedTrigger: number;
 }
 
 /** The watches of one watcher on one path. */
@@ -216,7 +216,7 @@ export class WatchTable<W extends object> {
   private add(path: string, watcher: W, mode: number): void {
     let holder = this.holders.get(watcher);
     if (holder === undefined) {
-      holder = { watcher, watches: new Map(), inDataSet: 0, told: 0 };
+      holder = { watcher, watches: new Map(), inDataSet: 0, notifiedTrigger: 0 };
       this.holders.set(watcher, holder);
     }
     let watch = holder.watches.get(path);
@@ -315,8 +315,8 @@ export class WatchTable<W extends object> {
   }
 
   private note(holder: Holder<W>): void {
-    if (holder.told === this.trigger) return;
-    holder.told = this.trigger;
+    if (holder.notifiedTrigger === this.trigger) return;
+    holder.notifiedTrigger = this.trigger;
     this.due.push(holder.watcher);
   }
 

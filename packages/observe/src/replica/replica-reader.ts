@@ -207,14 +207,14 @@ export class ReplicaReader {
       onHit({ ...nameHit(tree, node), where: 'data', excerpt });
       return hits < wanted.limit;
     };
-    let toldAtMs = performance.now();
+    let reportedAtMs = performance.now();
     const isScanned = await inSlices(
       () => tree.slotLimit,
       look,
       signal,
       (at) => {
-        if (performance.now() - toldAtMs < 100) return;
-        toldAtMs = performance.now();
+        if (performance.now() - reportedAtMs < 100) return;
+        reportedAtMs = performance.now();
         onProgress(at / tree.slotLimit);
       },
     );

@@ -40,7 +40,7 @@ const BUSY_FOR_MS = 30_000;
  * Minimum time between two commit events of the same epoch, ms. Commits in between produce no event, because the
  * timeline needs only a sample.
  */
-const TELL_MS = 50;
+const REPORT_INTERVAL_MS = 50;
 /**
  * The tap disconnects at this lag. Apache's leader queues what an observer has not read without any limit, so a tap
  * that stays too slow would fill the leader's heap.
@@ -101,7 +101,7 @@ export class QuorumTap {
   /** By server id, the members that accept connections but do not stream, each with its last attempt. */
   private readonly failing = new Map<number, { backOff: HandshakeBackOff; attempt: Attempt }>();
   private readonly backOff = new BackOff();
-  private toldAtMs = Number.NEGATIVE_INFINITY;
+  private reportedAtMs = Number.NEGATIVE_INFINITY;
   private copies = 0;
   /** True if catching up needs a full sync (SNAP), but `COPY_INTERVAL_MS` has not passed since the last one. */
   private needsCopy = false;
@@ -378,8 +378,8 @@ export class QuorumTap {
     const { header, body } = replica.apply(zxid, entry);
     history.append(zxid, entry, replica);
     const nowMs = this.clock.nowMs();
-    if (this.streamed === null || (!isFirst && nowMs - this.toldAtMs < TELL_MS)) return;
-    this.toldAtMs = nowMs;
+    if (this.streamed === null || (!isFirst && nowMs - this.reportedAtMs < REPORT_INTERVAL_MS)) return;
+    this.reportedAtMs = nowMs;
     this.emit(id, committedEvent(header, body, entry.length));
   }
 

@@ -24,7 +24,7 @@ const PASSING_FAILURES: readonly FailureKind[] = ['refused', 'unreachable'];
  * Whether the event should be ignored because an embedded member (one that runs in this process) reports the same facts
  * directly. Polls and other observations from outside arrive later and may be stale.
  */
-export function isToldBetter({ members }: EnsembleView, event: TimedEvent): boolean {
+export function hasBetterSource({ members }: EnsembleView, event: TimedEvent): boolean {
   const member = members.find(({ id }) => id === event.member);
   if (member === undefined || member.thread === null || event.type === 'meansChanged') return false;
   if (event.type === 'modeChanged' && event.reason.code === 'statusPoll') return true;
@@ -106,7 +106,7 @@ function foldMembers(view: EnsembleView, event: TimedEvent): EnsembleView {
   // The vote of a member that has just won or started may have the epoch from before that election, or from after it.
   const isUnsettled = after.phase === 'discovery' || (after.failure !== null && isClosedPort(after.failure));
   if (view.epoch === null && event.type === 'voteSeen' && isUnsettled) return next;
-  const epoch = epochTold(event) ?? epochOfFollower(next, before, after);
+  const epoch = reportedEpoch(event) ?? epochOfFollower(next, before, after);
   return epoch === null || (view.epoch ?? -1) >= epoch ? next : { ...next, epoch };
 }
 
@@ -114,7 +114,7 @@ function foldMembers(view: EnsembleView, event: TimedEvent): EnsembleView {
  * Returns the established epoch that an event reveals, or null. The epoch comes from an `epochEstablished` event, or
  * from a leader's vote or zxid.
  */
-function epochTold(event: TimedEvent): number | null {
+function reportedEpoch(event: TimedEvent): number | null {
   if (event.type === 'epochEstablished') return event.epoch;
   if (event.type === 'voteSeen' && event.state === 'leading') return event.vote.peerEpoch;
   const isLeaders =

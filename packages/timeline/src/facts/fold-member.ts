@@ -110,8 +110,8 @@ function polled(
   const mode = isOwn || isLooking ? member.mode : status.mode;
   const phase = isOwn || isLooking || member.phase === null ? member.phase : 'broadcast';
   const zxid = isOwn ? Math.max(member.zxid ?? 0, status.zxid) : status.zxid;
-  const tellsEpoch = !isOwn && mode !== 'standalone' && event.status.hasPlainZxid !== true;
-  const epoch = tellsEpoch ? epochOf(zxid) : member.epoch;
+  const reportsEpoch = !isOwn && mode !== 'standalone' && event.status.hasPlainZxid !== true;
+  const epoch = reportsEpoch ? epochOf(zxid) : member.epoch;
   const role = member.role ?? (mode === 'observer' ? ('observer' as const) : null);
   return { ...member, ...status, mode, phase, zxid, epoch, role, asOfMs: event.wallMs, failure: null };
 }

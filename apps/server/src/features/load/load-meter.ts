@@ -58,10 +58,10 @@ export class LoadMeter {
     this.#requests = new ClientRequests(deps.isOwn);
     this.#paths = new PathRequests(writer.clients.own.reads);
     this.#asked = new ExpiringCache({ ttlMs: APART_MIN_MS, nowMs: deps.wallMs, read: () => this.#ask() });
-    this.#unlisten = sessions.listen((_lines, _isWhole, { told, blind }) => {
+    this.#unlisten = sessions.listen((_lines, _isWhole, { replies, blind }) => {
       this.#consAtMs = deps.wallMs();
       this.#blind.cons = blind;
-      this.#requests.add(told);
+      this.#requests.add(replies);
     });
     transactions.listen({
       before() {},
@@ -109,10 +109,10 @@ export class LoadMeter {
       ({ id }) => this.#paths.ageOf(id, wallMs()) > METRICS_LATE_MS,
     );
     const isKnown = this.#paths.view({ fromMs: wallMs(), toMs: wallMs() }).paths !== null;
-    const { told, blind } =
-      isLate || !isKnown ? await sessions.fourLetter.askAll(METRICS) : { told: [], blind: [] };
+    const { replies, blind } =
+      isLate || !isKnown ? await sessions.fourLetter.askAll(METRICS) : { replies: [], blind: [] };
     this.#blind.mntr = blind;
-    for (const { member, list } of told) this.#paths.add(member, list, wallMs());
+    for (const { member, list } of replies) this.#paths.add(member, list, wallMs());
     this.#paths.measure(wallMs());
   }
 

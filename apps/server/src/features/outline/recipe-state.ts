@@ -3,13 +3,13 @@ import type { GroupFacts, RecipeParticipant, RecipeState, RecipeView } from '@vi
 
 const NAME_MAX = 200;
 /** Order of preference among recipes at the same depth, most informative kind first. */
-const TELLING = ['lock', 'election', 'queue', 'group', 'configuration'] as const;
+const KINDS_BY_PREFERENCE = ['lock', 'election', 'queue', 'group', 'configuration'] as const;
 
 /** Returns the current state of the recipe nearest to the root; null if there is no recipe. */
 export function recipeStateOf(views: readonly RecipeView[]): RecipeState | null {
   const levels = views.map(({ path }) => path.split('/').length);
   const nearest = views.filter((_, index) => levels[index] === Math.min(...levels));
-  for (const kind of TELLING) {
+  for (const kind of KINDS_BY_PREFERENCE) {
     const view = nearest.find(({ facts }) => facts.kind === kind);
     if (view !== undefined) return stateOf(view);
   }

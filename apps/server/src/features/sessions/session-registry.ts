@@ -246,7 +246,7 @@ export class SessionRegistry {
   async watches({ rows, path }: WatchQuery): Promise<WatchList> {
     const { sources, aliases, wallMs } = this.#options;
     const wchs = await sources.fourLetter.askAll({ word: 'wchs', text: parseWchs, json: watchSumsIn });
-    const sums = wchs.told.map(({ list }) => list).filter((each) => each !== null);
+    const sums = wchs.replies.map(({ list }) => list).filter((each) => each !== null);
     const totals = sums.length === 0 ? null : sums.reduce(sum);
     const list: WatchList = {
       readAtMs: wallMs(),

@@ -48,10 +48,10 @@ export function commandCollector<T>(
         async read({ pace, nowMs }) {
           watchedSinceMs = pace === 'rest' ? null : (watchedSinceMs ?? nowMs);
           const isAtOnce = pace === 'hurried' || nowMs - (watchedSinceMs ?? -Infinity) < AT_ONCE_MS;
-          const { told, blind, costs } = await options.ask(source, isAtOnce ? 'atOnce' : 'inTurn');
+          const { replies, blind, costs } = await options.ask(source, isAtOnce ? 'atOnce' : 'inTurn');
           const { members } = source.status.viewModel.view();
           const withId = (id: number) => members.filter((each) => each.id === id);
-          const value = told.flatMap(({ member, list, atMs }) =>
+          const value = replies.flatMap(({ member, list, atMs }) =>
             withId(member).map((each) => withHistory(samples, each, { atMs, value: list })),
           );
           const refusing = blind.flatMap(({ member, line }) => (line === null ? [] : withId(member)));

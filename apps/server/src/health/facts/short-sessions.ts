@@ -79,9 +79,9 @@ async function sample(
   const passing = new Map<bigint, ConnectionLine>();
   let last: ConnectionLine[] = [];
   for (let index = 0; index < SAMPLES; index++) {
-    const { told, blind } = await sessions.fourLetter.askAll(CONNECTIONS);
+    const { replies, blind } = await sessions.fourLetter.askAll(CONNECTIONS);
     if (blind.some(({ line }) => line === null)) return [];
-    last = told.flatMap(({ list }) => list);
+    last = replies.flatMap(({ list }) => list);
     for (const line of last) passing.set(line.session, line);
     await delay(APART_MS);
   }

@@ -30,7 +30,7 @@ export type CommandTiming = 'atOnce' | 'inTurn';
 
 /** The answers of all members to one command. */
 export interface MemberReplies<T> {
-  readonly told: MemberReply<T>[];
+  readonly replies: MemberReply<T>[];
   readonly blind: BlindSpot[];
   /** One entry for each answer of which anything arrived. */
   readonly costs?: readonly AnswerCost[];
@@ -163,7 +163,7 @@ export class FourLetterClient {
       }),
     );
     return {
-      told: replies.sort((a, b) => a.member - b.member),
+      replies: replies.sort((a, b) => a.member - b.member),
       blind: blind.sort((a, b) => a.member - b.member),
       costs,
     };

@@ -34,9 +34,9 @@ export class ConnectionLimits {
 
   async read(): Promise<readonly ConnectionLimit[]> {
     if (this.#nowMs() >= this.#freshUntilMs) {
-      const { told, blind } = await this.#fourLetter.askAll(LIMIT);
+      const { replies, blind } = await this.#fourLetter.askAll(LIMIT);
       this.#freshUntilMs = this.#nowMs() + (blind.length === 0 ? FRESH_MS : INCOMPLETE_MS);
-      for (const { member, list } of told) this.#limits.set(member, list ?? 0);
+      for (const { member, list } of replies) this.#limits.set(member, list ?? 0);
     }
     return [...this.#limits].flatMap(([member, connections]) =>
       connections === 0 ? [] : [{ member, connections }],

@@ -39,11 +39,11 @@ export class DumpReader {
         const next = await ask([other]);
         rounds.push(next);
         // An answer that was cut off for its size would be cut off on every member.
-        if (next.told.length > 0 || isLarge(next)) break;
+        if (next.replies.length > 0 || isLarge(next)) break;
       }
     } else rounds.push(await ask(others));
     const answers = {
-      told: rounds.flatMap(({ told }) => told).sort((a, b) => a.member - b.member),
+      replies: rounds.flatMap(({ replies }) => replies).sort((a, b) => a.member - b.member),
       blind: rounds.flatMap(({ blind }) => blind).sort((a, b) => a.member - b.member),
       costs: rounds.flatMap(({ costs = [] }) => costs),
     };

@@ -129,7 +129,7 @@ export class SessionSources {
   /** Reads each member's connections, and passes them to the listeners. */
   async connections(timing: CommandTiming = 'atOnce'): Promise<MemberReplies<ConnectionLine[]>> {
     const answers = await this.fourLetter.askAll(CONNECTIONS, timing);
-    const lines = answers.told.flatMap(({ list }) => list);
+    const lines = answers.replies.flatMap(({ list }) => list);
     for (const listener of this.#listeners) listener(lines, answers.blind.length === 0, answers);
     return answers;
   }
@@ -149,15 +149,15 @@ export class SessionSources {
     ]);
     const tapped = unsigned(this.#tapped());
     const connections = new Map<bigint, ConnectionLine & { readonly member: number }>();
-    for (const { member, list } of cons.told)
+    for (const { member, list } of cons.replies)
       for (const line of list) connections.set(line.session, { ...line, member });
     const timeouts = new Map([...tapped].map(([id, { timeoutMs }]) => [id, timeoutMs]));
-    for (const { list } of dumps.told)
+    for (const { list } of dumps.replies)
       for (const [id, timeoutMs] of list.timeouts) timeouts.set(id, timeoutMs);
     for (const { session, timeoutMs } of connections.values())
       if (timeoutMs !== null) timeouts.set(session, timeoutMs);
-    const merged = mergeDumps(dumps.told.map(({ list, atMs }) => timedDump(list, timeouts, atMs)));
-    const watched = this.#watchesBelowChroot(watches?.told ?? []);
+    const merged = mergeDumps(dumps.replies.map(({ list, atMs }) => timedDump(list, timeouts, atMs)));
+    const watched = this.#watchesBelowChroot(watches?.replies ?? []);
     const ids = new Set([
       ...connections.keys(),
       ...merged.expiries.keys(),
@@ -173,12 +173,13 @@ export class SessionSources {
         connection: connections.get(id) ?? null,
         timeoutMs: timeouts.get(id) ?? null,
         expiresMs: merged.expiries.get(id) ?? null,
-        ephemerals: dumps.told.length === 0 ? ofTap : (merged.ephemerals.get(id) ?? []),
+        ephemerals: dumps.replies.length === 0 ? ofTap : (merged.ephemerals.get(id) ?? []),
         watches: watched === null ? null : (watched.get(id) ?? []),
       });
     }
-    const firing = own ?? (watches === null ? { index: null, blind: [] } : toldIndex(watches, this.#chroot));
-    const reported = [...cons.told, ...dumps.told];
+    const firing =
+      own ?? (watches === null ? { index: null, blind: [] } : indexOfReplies(watches, this.#chroot));
+    const reported = [...cons.replies, ...dumps.replies];
     return {
       sessions,
       index: firing.index,
@@ -199,8 +200,8 @@ export class SessionSources {
 
   /** Returns the watched paths of each session; null if no member reports them. */
   async watches(): Promise<{ bySession: Map<bigint, string[]> | null; blind: BlindSpot[] }> {
-    const { told, blind } = await this.#askWatches();
-    return { bySession: this.#watchesBelowChroot(told), blind };
+    const { replies, blind } = await this.#askWatches();
+    return { bySession: this.#watchesBelowChroot(replies), blind };
   }
 
   /** Returns an index of all watches, for finding the sessions that a change notifies. */
@@ -208,7 +209,7 @@ export class SessionSources {
     const own = await this.#ownIndex();
     if (own !== null) return own;
     const watches = await this.#askWatches();
-    const { index, blind } = toldIndex(watches, this.#chroot);
+    const { index, blind } = indexOfReplies(watches, this.#chroot);
     return { index, blind: [...watches.blind, ...blind] };
   }
 
@@ -246,8 +247,8 @@ export class SessionSources {
 
   /** Returns the full paths that each member lists. A member knows only the watches of its own connections. */
   async #askWatches(): Promise<MemberReplies<Map<bigint, string[]>>> {
-    const { told, blind } = await this.fourLetter.askAll(WATCHES);
-    return { told, blind: [...blind, ...unaskedOf(this.#members(), 'wchc')] };
+    const { replies, blind } = await this.fourLetter.askAll(WATCHES);
+    return { replies, blind: [...blind, ...unaskedOf(this.#members(), 'wchc')] };
   }
 
   #watchesBelowChroot(reported: ReportedWatches): Map<bigint, string[]> | null {
@@ -272,11 +273,11 @@ interface WatchCoverage {
 
 type ReportedWatches = readonly MemberReply<ReadonlyMap<bigint, readonly string[]>>[];
 
-function toldIndex({ told }: { readonly told: ReportedWatches }, chroot: string): WatchCoverage {
-  if (told.length === 0) return { index: null, blind: [] };
+function indexOfReplies({ replies }: { readonly replies: ReportedWatches }, chroot: string): WatchCoverage {
+  if (replies.length === 0) return { index: null, blind: [] };
   const index = new WatchIndex();
-  for (const [id, paths] of mergeWatches(told)) index.addReported(id, paths, chroot);
-  return { index, blind: told.map(({ member }) => ({ member, word: 'wchc', ...INCOMPLETE, line: null })) };
+  for (const [id, paths] of mergeWatches(replies)) index.addReported(id, paths, chroot);
+  return { index, blind: replies.map(({ member }) => ({ member, word: 'wchc', ...INCOMPLETE, line: null })) };
 }
 
 /** Awaits `answer`; returns null if it rejects or takes longer than `ms`. */

@@ -99,8 +99,8 @@ export async function watch(
 ) {
   let nowMs = START_MS;
   let answers = answersAt(0, at(0), counters);
-  const told = async (list: unknown) => ({ told: [{ member: 1, list, atMs: nowMs }], blind: [] });
-  const refused = async () => ({ told: [], blind: [{ member: 1, line: 'cons' }] });
+  const told = async (list: unknown) => ({ replies: [{ member: 1, list, atMs: nowMs }], blind: [] });
+  const refused = async () => ({ replies: [], blind: [{ member: 1, line: 'cons' }] });
   const view = statusOf([member(1, { connections: 69, version: '3.9.6' })]);
   const buckets = [{ txns: setting.writesPerSecond ?? 0, spanMs: 1_000 }];
   const viewModel = { current: view.standing, view: () => view, txnBuckets: () => buckets };

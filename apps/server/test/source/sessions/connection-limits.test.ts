@@ -18,7 +18,7 @@ it('keeps the connection limit of a member that stops answering, and rarely requ
       );
       const silent = answers.flatMap((answer, index) => (answer === null ? [index + 1] : []));
       const why = because({ code: 'quoted', text: 'refused' });
-      return { told, blind: silent.map((member) => ({ member, word: 'conf', line: null, ...why })) };
+      return { replies: told, blind: silent.map((member) => ({ member, word: 'conf', line: null, ...why })) };
     },
   } as unknown as FourLetterClient;
   let nowMs = 0;

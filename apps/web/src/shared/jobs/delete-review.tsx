@@ -9,7 +9,7 @@ import css from './plan.module.css';
 import { deletesOf, isCount } from './plan-counts.ts';
 
 /** The counts that describe the deleted znodes. */
-const TOLD: readonly CountName[] = [
+const SHOWN_COUNTS: readonly CountName[] = [
   'ephemeral',
   'container',
   'ttl',
@@ -31,7 +31,7 @@ export function DeleteSummary({
   return (
     <div className={css.summary}>
       <strong data-testid="will-delete">{t('delete.will', { n })}</strong>
-      <JobCounts counts={counts.filter(([name]) => isCount(name, ...TOLD))} />
+      <JobCounts counts={counts.filter(([name]) => isCount(name, ...SHOWN_COUNTS))} />
     </div>
   );
 }

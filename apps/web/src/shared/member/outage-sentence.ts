@@ -120,11 +120,11 @@ export function useOutageSentence(): string | null {
 const isInHeading = createStore(false);
 
 /** Declares that the page's heading tells the outage, so that the top bar does not repeat it. */
-export function useHeadingShowsOutage(tells: boolean): void {
+export function useHeadingShowsOutage(isShown: boolean): void {
   useLayoutEffect(() => {
-    isInHeading.set(tells);
+    isInHeading.set(isShown);
     return () => isInHeading.set(false);
-  }, [tells]);
+  }, [isShown]);
 }
 
 export function useIsOutageInHeading(): boolean {

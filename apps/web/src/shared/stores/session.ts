@@ -43,7 +43,7 @@ export class StreamSession {
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   #topics: Topics = {};
   /** Set while the server has not been told what the page shows, with the position at which that began. */
-  #untold: { readonly seq: number | undefined } | null = null;
+  #pendingPublish: { readonly seq: number | undefined } | null = null;
   #publishTimer: ReturnType<typeof setTimeout> | undefined;
   #reportedAtMs = Number.NEGATIVE_INFINITY;
   /** When the unanswered ping was sent; null if there is none. */
@@ -136,7 +136,7 @@ export class StreamSession {
         ...(this.#servedAt && { servedAt: this.#servedAt }),
       });
       this.#currentAtMs = Date.now();
-      this.#untold ??= { seq: this.#seq };
+      this.#pendingPublish ??= { seq: this.#seq };
       this.#sendSubscription();
       this.#watch();
     };
@@ -169,9 +169,9 @@ export class StreamSession {
       foldMessage(streamStore.get(), message, nowMs, ageMs < BEHIND_MS ? null : this.#currentAtMs),
     );
     if (message.type === 'refused') return;
-    if (this.#untold !== null) this.#subscribeSoon();
+    if (this.#pendingPublish !== null) this.#subscribeSoon();
     if (this.#pingedAtMs === null && ageMs >= PING_MS) {
-      if (this.#untold === null) this.#ping();
+      if (this.#pendingPublish === null) this.#ping();
       else this.#sendSubscription();
     }
     if (message.type === 'reset') this.#stream = message.stream;
@@ -179,7 +179,7 @@ export class StreamSession {
     this.#servedAt = null;
     if (message.type === 'batch') for (const change of message.changes) changeEmitter.emit(change);
     if (message.type !== 'reset') return;
-    if (message.missed === undefined) this.#untold &&= { seq: message.seq };
+    if (message.missed === undefined) this.#pendingPublish &&= { seq: message.seq };
     for (const change of message.missed ?? [{ kind: 'reread' }]) changeEmitter.emit(change);
   }
 
@@ -222,7 +222,7 @@ export class StreamSession {
 
   /** Waits for the last ping's answer, so that messages cannot pile up in a stalled link and arrive all at once. */
   #subscribeSoon = (): void => {
-    this.#untold ??= { seq: this.#seq };
+    this.#pendingPublish ??= { seq: this.#seq };
     this.#publishTimer ??= setTimeout(
       () => {
         this.#publishTimer = undefined;
@@ -233,11 +233,11 @@ export class StreamSession {
   };
 
   #sendSubscription(): void {
-    if (this.#untold === null || this.#socket?.readyState !== WebSocket.OPEN) return;
+    if (this.#pendingPublish === null || this.#socket?.readyState !== WebSocket.OPEN) return;
     const figuresMs = FIGURES_MS[isMotionPaused() ? 'paused' : this.#topics.outline ? 'overview' : 'moving'];
     const hidden = document.visibilityState === 'hidden';
-    const znodes = subscriptionOf([...shownByView.get().values()], this.#untold.seq);
-    this.#untold = null;
+    const znodes = subscriptionOf([...shownByView.get().values()], this.#pendingPublish.seq);
+    this.#pendingPublish = null;
     this.#reportedAtMs = performance.now();
     this.#send({ type: 'look', ...this.#topics, ...znodes, figuresMs, hidden });
     this.#ping();

@@ -83,7 +83,7 @@ export class ElectionLinks {
   /** Election round in which each member was last redialled, by sid. */
   private readonly redialled = new Map<number, number>();
   /** When we last sent our handshake to each member with a larger sid, which then has to connect back. */
-  private readonly told = new Map<number, number>();
+  private readonly handshakeSentMs = new Map<number, number>();
   /** Addresses of members outside the configuration that contacted us; null if unknown. */
   private readonly strangers = new Map<number, Address | null>();
 
@@ -136,8 +136,8 @@ export class ElectionLinks {
   /** Dials a member that has no link to us, unless we just sent it our handshake or it refuses connections. */
   seek(sid: number): void {
     if (this.refusing.has(sid)) return;
-    const toldMs = this.told.get(sid) ?? Number.NEGATIVE_INFINITY;
-    if (this.ports.nowMs() - toldMs >= DIAL_BACK_MS) this.dial(sid);
+    const sentMs = this.handshakeSentMs.get(sid) ?? Number.NEGATIVE_INFINITY;
+    if (this.ports.nowMs() - sentMs >= DIAL_BACK_MS) this.dial(sid);
   }
 
   /** True if nobody listens on the member's election port and it has no link to us. */
@@ -165,7 +165,7 @@ export class ElectionLinks {
     this.ports.send(link, this.greeting());
     if (each.sid > this.self) {
       // The member with the larger sid has to dial. Close the link; our handshake makes that member dial back.
-      this.told.set(each.sid, this.ports.nowMs());
+      this.handshakeSentMs.set(each.sid, this.ports.nowMs());
       this.drop(each, { code: 'largerSidDials' });
       return;
     }

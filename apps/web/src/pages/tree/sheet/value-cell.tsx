@@ -21,7 +21,7 @@ import { type SheetRow, storedOf } from './sheet-row.ts';
 
 /** Characters that a value keeps before its match, so that the match is in view. */
 const LEAD_CHARS = { phone: 4, other: 24 };
-const TOLD_PARAMETERS = /^(group|version|timeout|weight)$/;
+const SHOWN_PARAMETERS = /^(group|version|timeout|weight)$/;
 
 function oneLine(text: string): string {
   if (!text.includes('\n')) return escapeInvisible(text);
@@ -105,7 +105,7 @@ function Value({ row, mark: query }: Pick<ValueCellProps, 'row' | 'mark'>) {
   const { bytes = 0, children = 0 } = facts ?? {};
   const address = !isMatch && text && (facts?.owner || text.includes('"id":')) && addressInValue(text);
   const registration = registrationInName(nameOf(row.path))?.parameters.filter(([name]) =>
-    TOLD_PARAMETERS.test(name),
+    SHOWN_PARAMETERS.test(name),
   );
   const size = lines ? t('value.lines', { n: lines }) : bytes > PREVIEW_BYTES && formatBytes(bytes, tCommon);
   const notes = isMatch
