@@ -79,7 +79,7 @@ class CliSession {
 
   async run(): Promise<number> {
     const { command, output } = this.#args;
-    this.#output.say(`Connecting to ${this.#connectString}`);
+    this.#output.printNote(`Connecting to ${this.#connectString}`);
     const reportTimer = setInterval(() => this.#reportCause(), CAUSE_EVERY_MS);
     try {
       await this.#shell.connect();
@@ -131,7 +131,7 @@ class CliSession {
   }
 
   async #fromTerminal(): Promise<void> {
-    this.#output.say('Welcome to ZooKeeper!');
+    this.#output.printNote('Welcome to ZooKeeper!');
     this.#terminal = new Terminal(this.#shell, async (line, signal) => {
       try {
         return this.#ended(await this.#shell.run(line, signal));
@@ -145,7 +145,7 @@ class CliSession {
   }
 
   async #fromPipe(): Promise<void> {
-    this.#output.say('Welcome to ZooKeeper!');
+    this.#output.printNote('Welcome to ZooKeeper!');
     for await (const { number, text, isGarbled } of scriptLines(process.stdin)) {
       // A later line may delete what this one should have replaced.
       if (isGarbled && usesLostCharacters(this.#shell.plan(text))) {

@@ -6,7 +6,7 @@ export interface CliOutput {
   event(event: ShellEvent): void;
   outcome(outcome: Outcome): void;
   /** Prints a message of the shell itself, such as "Welcome to ZooKeeper!". */
-  say(text: string): void;
+  printNote(text: string): void;
 }
 
 /** Writes to stdout and stderr like zkCli.sh. At a terminal it also explains errors and suggests what to try. */
@@ -17,14 +17,14 @@ export const textOutput: CliOutput = {
     const line = process.stderr.isTTY ? adviceLine(outcome) : null;
     if (line !== null) process.stderr.write(`${line}\n`);
   },
-  say: (text) => void process.stdout.write(`${text}\n`),
+  printNote: (text) => void process.stdout.write(`${text}\n`),
 };
 
 /** Writes all text to stderr, because stdout carries the bytes of a value. */
 export const stderrOutput: CliOutput = {
   ...textOutput,
   print: (line) => textOutput.print({ ...line, stream: 'err' }),
-  say: () => undefined,
+  printNote: () => undefined,
 };
 
 /**
@@ -46,5 +46,5 @@ export const jsonOutput: CliOutput = {
         : { error, ...(code === null ? {} : { code }), ...(meaning === null ? {} : { meaning }) };
     process.stdout.write(`${JSON.stringify({ command, exitCode, ...failure, result })}\n`);
   },
-  say: () => undefined,
+  printNote: () => undefined,
 };

@@ -67,7 +67,7 @@ export class LoginStream extends Duplex {
   }
 
   /** Writes at once, even before the login is over. */
-  say(bytes: Uint8Array): void {
+  send(bytes: Uint8Array): void {
     this.inner.write(bytes);
   }
 

@@ -40,9 +40,9 @@ export function memberLogin(config: QuorumSaslConfig | null | undefined): Socket
     if (side === 'dialled' && port === 'election')
       return new LoginStream(inner, async (stream, first) => {
         const length = greetingLength(first);
-        stream.say(first.subarray(0, length));
+        stream.send(first.subarray(0, length));
         await logIn(stream, config);
-        if (first.length > length) stream.say(first.subarray(length));
+        if (first.length > length) stream.send(first.subarray(length));
         stream.pass();
       });
     const stream = new LoginStream(inner);
@@ -60,7 +60,7 @@ async function logIn(stream: LoginStream, { user }: QuorumSaslConfig): Promise<v
   if (user === null) return;
   const login = new DigestMd5Client(user.name, user.password, digestMd5Tools(), QUORUM_LOGIN);
   for (let token: Uint8Array | null = NOTHING; token !== null; ) {
-    say(stream, QuorumAuthStatus.inProgress, token);
+    sendToken(stream, QuorumAuthStatus.inProgress, token);
     const answer = await hear(stream);
     if (answer.status === QuorumAuthStatus.error)
       throw new ReasonedError({ code: 'loginRefused', user: user.name });
@@ -86,18 +86,18 @@ async function letIn(
   try {
     while (login.user === null) {
       const answer = login.answer((await hear(stream)).token);
-      say(stream, login.user === null ? QuorumAuthStatus.inProgress : QuorumAuthStatus.success, answer);
+      sendToken(stream, login.user === null ? QuorumAuthStatus.inProgress : QuorumAuthStatus.success, answer);
     }
   } catch (error) {
-    say(stream, QuorumAuthStatus.error, NOTHING);
+    sendToken(stream, QuorumAuthStatus.error, NOTHING);
     if (isRequired || !(error instanceof SaslError)) throw error;
   }
 }
 
-function say(stream: LoginStream, status: number, token: Uint8Array): void {
+function sendToken(stream: LoginStream, status: number, token: Uint8Array): void {
   const writer = new ByteWriter(PACKET_BYTES + token.length);
   quorumAuthPacket.write(writer, { magic: QUORUM_AUTH_MAGIC, status, token });
-  stream.say(writer.copy());
+  stream.send(writer.copy());
 }
 
 async function hear(stream: LoginStream): Promise<{ readonly status: number; readonly token: Uint8Array }> {

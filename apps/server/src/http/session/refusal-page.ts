@@ -6,7 +6,7 @@ import { contentPolicy } from './policy.ts';
 
 interface PageTexts {
   readonly title: string;
-  readonly says: string;
+  readonly message: string;
   readonly next: string;
 }
 
@@ -19,7 +19,7 @@ const CHINESE = new Map<string, PageTexts>([
     'NO_SESSION',
     {
       title: '没有会话',
-      says: '此浏览器尚未登录 Vivarium。',
+      message: '此浏览器尚未登录 Vivarium。',
       next: '打开 <code>vivarium up</code> 在终端或容器日志（<code>docker logs</code>）中打印的地址。地址只能使用一次，12 小时内有效。如果刚才打开的就是它，那里会显示新地址。',
     },
   ],
@@ -27,7 +27,7 @@ const CHINESE = new Map<string, PageTexts>([
     'BAD_HOST',
     {
       title: '主机名不对',
-      says: '请求中的主机名不属于此服务器，因此没有显示任何内容。',
+      message: '请求中的主机名不属于此服务器，因此没有显示任何内容。',
       next: '请使用 <code>vivarium up</code> 打印的地址：127.0.0.1 或 localhost，并带上端口。',
     },
   ],
@@ -35,7 +35,7 @@ const CHINESE = new Map<string, PageTexts>([
     'OTHER_HOST',
     {
       title: '请使用另一个地址',
-      says: '此服务器的地址是 <a href="{about}">{about}</a>，而请求中是另一个主机名。',
+      message: '此服务器的地址是 <a href="{about}">{about}</a>，而请求中是另一个主机名。',
       next: '如果你打开的就是该地址，说明前面的代理没有转发主机名。nginx 需要 <code>proxy_set_header Host $http_host;</code>，Apache 需要 <code>ProxyPreserveHost On</code>。',
     },
   ],
@@ -43,19 +43,19 @@ const CHINESE = new Map<string, PageTexts>([
     'OTHER_ORIGIN',
     {
       title: '请使用另一个地址',
-      says: '此服务器的地址是 <a href="{about}">{about}</a>，而浏览器使用了另一种协议。',
+      message: '此服务器的地址是 <a href="{about}">{about}</a>，而浏览器使用了另一种协议。',
       next: '请在该地址登录。如果该地址有误，请修改 <code>publicUrl</code> 或 <code>VIVARIUM_SERVER_PUBLIC_URL</code>。',
     },
   ],
-  ['BAD_ORIGIN', { title: '来自其他页面', says: '请求来自其他页面。', next: '请直接在地址栏中打开。' }],
+  ['BAD_ORIGIN', { title: '来自其他页面', message: '请求来自其他页面。', next: '请直接在地址栏中打开。' }],
   [
     'NOT_FOUND',
-    { title: '此处没有内容', says: '此地址没有内容。', next: '<a href="{path}">打开 Vivarium</a>' },
+    { title: '此处没有内容', message: '此地址没有内容。', next: '<a href="{path}">打开 Vivarium</a>' },
   ],
-  ['SLOW_DOWN', { title: '请求过于频繁', says: '此处的请求过于频繁。', next: '请稍等几秒再试。' }],
+  ['SLOW_DOWN', { title: '请求过于频繁', message: '此处的请求过于频繁。', next: '请稍等几秒再试。' }],
   [
     'OPERATIONTIMEOUT',
-    { title: 'Vivarium 正忙', says: '服务器没有及时响应。', next: `${AGAIN_S} 秒后自动重新加载。` },
+    { title: 'Vivarium 正忙', message: '服务器没有及时响应。', next: `${AGAIN_S} 秒后自动重新加载。` },
   ],
 ]);
 const ENGLISH = new Map<string, PageTexts>([
@@ -63,7 +63,7 @@ const ENGLISH = new Map<string, PageTexts>([
     'NO_SESSION',
     {
       title: 'No session',
-      says: 'This browser is not signed in to Vivarium.',
+      message: 'This browser is not signed in to Vivarium.',
       next: 'Open the address that <code>vivarium up</code> printed in its terminal, or in its container’s log (<code>docker logs</code>). It works once, within 12 hours. If you have just opened it, a new one is printed there.',
     },
   ],
@@ -71,7 +71,7 @@ const ENGLISH = new Map<string, PageTexts>([
     'BAD_HOST',
     {
       title: 'Unknown host name',
-      says: 'This server does not accept the host name in the request.',
+      message: 'This server does not accept the host name in the request.',
       next: 'Use the address that <code>vivarium up</code> printed: 127.0.0.1 or localhost, with the port.',
     },
   ],
@@ -79,7 +79,7 @@ const ENGLISH = new Map<string, PageTexts>([
     'OTHER_HOST',
     {
       title: 'Use another address',
-      says: 'This server is at <a href="{about}">{about}</a>, and the request names another host.',
+      message: 'This server is at <a href="{about}">{about}</a>, and the request names another host.',
       next: 'If that is what you opened, a proxy is not forwarding the Host header. In nginx it needs <code>proxy_set_header Host $http_host;</code>, in Apache <code>ProxyPreserveHost On</code>.',
     },
   ],
@@ -87,7 +87,7 @@ const ENGLISH = new Map<string, PageTexts>([
     'OTHER_ORIGIN',
     {
       title: 'Use another address',
-      says: 'This server is at <a href="{about}">{about}</a>, and the browser uses another protocol.',
+      message: 'This server is at <a href="{about}">{about}</a>, and the browser uses another protocol.',
       next: 'Sign in at that address. If it is wrong, correct <code>publicUrl</code> or <code>VIVARIUM_SERVER_PUBLIC_URL</code>.',
     },
   ],
@@ -95,7 +95,7 @@ const ENGLISH = new Map<string, PageTexts>([
     'OPERATIONTIMEOUT',
     {
       title: 'Vivarium is busy',
-      says: 'The server did not answer in time.',
+      message: 'The server did not answer in time.',
       next: `This page loads again in ${AGAIN_S} seconds.`,
     },
   ],
@@ -103,7 +103,7 @@ const ENGLISH = new Map<string, PageTexts>([
     'NOT_FOUND',
     {
       title: 'Nothing here',
-      says: 'There is nothing at this address.',
+      message: 'There is nothing at this address.',
       next: '<a href="{path}">Open Vivarium</a>',
     },
   ],
@@ -160,7 +160,7 @@ function documentOf(fault: Fault, isChinese: boolean, nonce: string, basePath: s
   const { title, ...words } = (isChinese ? CHINESE : ENGLISH).get(fault.code) ?? wordsOf(fault);
   const filled = (text: string): string =>
     text.replaceAll('{path}', () => basePath).replaceAll('{about}', () => inert(fault.about ?? ''));
-  const [says, next] = [filled(words.says), filled(words.next)];
+  const [says, next] = [filled(words.message), filled(words.next)];
   return `<!doctype html><html lang="${isChinese ? 'zh-CN' : 'en'}"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1"><title>${title} · Vivarium</title>
 <style nonce="${nonce}">${STYLE}</style></head>
@@ -170,7 +170,7 @@ function documentOf(fault: Fault, isChinese: boolean, nonce: string, basePath: s
 
 /** Builds the error page's text from the API's own message. Used for errors that have no page-specific text. */
 function wordsOf({ meaning, next }: Fault): PageTexts {
-  return { title: 'Vivarium', says: inert(meaning), next: inert(next) };
+  return { title: 'Vivarium', message: inert(meaning), next: inert(next) };
 }
 
 /** Escapes a text for HTML. */

@@ -59,7 +59,7 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
       ensemble?.standing.unobserved?.find(({ untilMs }) => untilMs === null)?.sinceMs ?? Infinity,
   );
   const isFrozen = state === 'frozen' || state === 'stale';
-  const says = (subtree: Subtree, among = recognised) =>
+  const describeSubtree = (subtree: Subtree, among = recognised) =>
     describe(subtree, among, simulated.includes(subtree.path), tOverview, local, t);
   const switchTo = (as: 'drawing' | 'list') => {
     const { as: _, ...rest } = search;
@@ -110,16 +110,23 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
         {outline === null || isBare ? (
           <div className={css.bareGround} />
         ) : isList || isNarrow ? (
-          <ApplicationsList outline={outline} describe={says} troubles={troubles} hasParts={!isNarrow} />
+          <ApplicationsList
+            outline={outline}
+            describe={describeSubtree}
+            troubles={troubles}
+            hasParts={!isNarrow}
+          />
         ) : (
           <TreeDrawing
             outline={outline}
-            cards={cardsOf(outline, recognised, troubles, says)}
+            cards={cardsOf(outline, recognised, troubles, describeSubtree)}
             troubles={troubles}
             clients={recognised.flatMap(({ clients }) => clients.map(({ path }) => path))}
             selected={search.sel ?? null}
             isFrozen={isFrozen}
-            fallback={<ApplicationsList outline={outline} describe={says} troubles={troubles} hasParts />}
+            fallback={
+              <ApplicationsList outline={outline} describe={describeSubtree} troubles={troubles} hasParts />
+            }
             onSelect={(path) => go({ ...search, sel: path })}
           />
         )}
