@@ -22,7 +22,7 @@ export interface DiscoveryOptions {
   readonly config: () => Promise<string | null>;
 }
 
-const HERE: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '::1']);
+const LOOPBACK_HOSTS: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '::1']);
 
 /**
  * Discovers the members of an ensemble, and the server id of each address in `targets`.
@@ -98,5 +98,5 @@ function byHost(list: readonly MemberAddress[], targets: readonly Where[], { hos
 }
 
 function isSame(one: string, other: string): boolean {
-  return one.toLowerCase() === other.toLowerCase() || (HERE.has(one) && HERE.has(other));
+  return one.toLowerCase() === other.toLowerCase() || (LOOPBACK_HOSTS.has(one) && LOOPBACK_HOSTS.has(other));
 }

@@ -325,13 +325,13 @@ export class Shell {
 
   /** Runs an earlier line again. If that line fails, its error is printed, but the redo itself succeeds. */
   private async redo(argument: string, signal: AbortSignal | null): Promise<Json> {
-    const here = this.history.length - 1;
+    const currentIndex = this.history.length - 1;
     const index = Number(argument);
-    if (!/^\d+$/.test(argument) || index >= here) throw new ShellError('Command index out of range');
+    if (!/^\d+$/.test(argument) || index >= currentIndex) throw new ShellError('Command index out of range');
     const line = this.history[index]!;
     const words = splitWords(line);
     if (words[0] === undefined || words[0] === 'redo') throw new ShellError('No redoing redos');
-    this.history[here] = line;
+    this.history[currentIndex] = line;
     return (await this.attempt(words[0], words, signal)).result;
   }
 

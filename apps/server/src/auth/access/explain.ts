@@ -33,12 +33,12 @@ export interface Question {
 export function explain(team: DeclaredTeam, person: Person, question: Question): AccessStep[] {
   const { right, ensemble, path } = question;
   const named = linesOf(team, person);
-  const here = named.filter((line) => isOn(line, team, ensemble));
-  const able = here.filter((line) => lineGrants(line, right));
+  const onEnsemble = named.filter((line) => isOn(line, team, ensemble));
+  const able = onEnsemble.filter((line) => lineGrants(line, right));
   const line =
     able.find((each) => coversPath(each, team, right, ensemble, path)) ??
     able[0] ??
-    here.find(({ role }) => role === highestRole(here.map((each) => each.role)));
+    onEnsemble.find(({ role }) => role === highestRole(onEnsemble.map((each) => each.role)));
   const name = (line ?? named[0])?.to.find(matcherOf(person)) ?? null;
   const steps: AccessStep[] = [{ kind: 'name', isMet: name !== null, name }];
   if (name === null) return steps;

@@ -6,7 +6,7 @@ import { JsonFile } from '../../storage/files/json-file.ts';
 
 const SAVE_MS = 60_000;
 /** A person counts as online for this long after a request, ms. An open page makes requests at least this often. */
-const HERE_MS = 30_000;
+const ONLINE_MS = 30_000;
 /** People who have not been online for this long are forgotten, ms. */
 const RETENTION_MS = 90 * DAY_MS;
 
@@ -51,7 +51,7 @@ export class PeopleStore {
   }
 
   isHere({ seenMs }: KnownPerson): boolean {
-    return this.#wallMs() - seenMs < HERE_MS;
+    return this.#wallMs() - seenMs < ONLINE_MS;
   }
 
   note({ id, name, groups }: Person): void {

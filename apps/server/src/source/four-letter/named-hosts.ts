@@ -60,8 +60,8 @@ export class NamedHosts {
   /** Returns how many of the named and the polled servers are on this host. */
   serversOn(host: string): number {
     const { named, polled } = this.#options;
-    const here = [...named, ...(polled?.() ?? [])].filter((each) => each.host === host);
-    return new Set(here.map(({ port }) => port)).size;
+    const onHost = [...named, ...(polled?.() ?? [])].filter((each) => each.host === host);
+    return new Set(onHost.map(({ port }) => port)).size;
   }
 
   /**

@@ -235,8 +235,10 @@ export class SafeModeGuard {
     if (this.#isLocked(caller)) throw this.#lockedFor(caller);
     const { root } = this.#options;
     const elsewhere = this.#choice.prefixes.filter((prefix) => seenFrom(root, prefix).length === 0);
-    const here = prefixes.map((prefix) => (root === '/' ? prefix : prefix === '/' ? root : root + prefix));
-    this.#choice = { ...this.#choice, prefixes: [...elsewhere, ...here] };
+    const belowRoot = prefixes.map((prefix) =>
+      root === '/' ? prefix : prefix === '/' ? root : root + prefix,
+    );
+    this.#choice = { ...this.#choice, prefixes: [...elsewhere, ...belowRoot] };
     await this.#changed();
   }
 

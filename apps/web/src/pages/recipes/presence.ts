@@ -29,7 +29,7 @@ const STRIP_LEAST_MS = 60_000;
 /** Computes when each member was present. Current members are listed first, then former members, most recent first. */
 export function presenceStrip({ members, moves, observedSinceMs }: GroupFacts, nowMs: number): PresenceStrip {
   const fromMs = Math.min(Math.max(observedSinceMs, nowMs - STRIP_MS), nowMs - STRIP_LEAST_MS);
-  const here = new Map(members.map((member) => [member.id, member]));
+  const present = new Map(members.map((member) => [member.id, member]));
   const ids = new Set([...members.map(({ id }) => id), ...moves.map(({ id }) => id)]);
   const rows = [...ids].map((id) => {
     const own = moves.filter((move) => move.id === id);
@@ -45,7 +45,7 @@ export function presenceStrip({ members, moves, observedSinceMs }: GroupFacts, n
         sinceMs = null;
       }
     }
-    const member = here.get(id);
+    const member = present.get(id);
     if (member !== undefined) {
       // If the join was not observed, use the creation time of the znode.
       const beganMs = isBeginSeen && sinceMs !== null ? sinceMs : member.sinceMs;
