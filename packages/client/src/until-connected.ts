@@ -24,17 +24,17 @@ export function untilConnected(
       signal?.removeEventListener('abort', onAbort);
       settle();
     };
-    const look = (state: ClientState) => {
+    const onState = (state: ClientState) => {
       if (state.name === 'connected' || state.name === 'read-only') end(resolve);
       else if (isFinal(state)) end(() => reject(finalError(state)));
     };
     const onAbort = () => end(() => reject(signal?.reason));
-    const unsubscribe = client.subscribe(look);
+    const unsubscribe = client.subscribe(onState);
     const late = () => end(() => reject(noConnection(client.state)));
     const timer = setTimeout(late, Math.min(deadlineMs, LONGEST_TIMER_MS));
     signal?.addEventListener('abort', onAbort);
     if (signal?.aborted === true) onAbort();
-    else look(client.state);
+    else onState(client.state);
   });
 }
 

@@ -29,7 +29,7 @@ export interface ClusterMember {
 const SETTLED_MS = 30_000;
 /** Minimum wait in ms after a kill, partition or similar change. Members need this time to report their new modes. */
 const NOTICED_MS = 100;
-const LOOK_MS = 10;
+const POLL_MS = 10;
 const SERVING_MODES: ReadonlySet<ClusterMember['mode']> = new Set([
   'leader',
   'follower',
@@ -163,7 +163,7 @@ export class TestingCluster {
         const modes = this.members.map(({ id, mode }) => `member ${id} is ${mode ?? 'not running'}`);
         throw new Error(`The cluster has not settled after ${timeoutMs} ms: ${modes.join(', ')}`);
       }
-      await delay(LOOK_MS);
+      await delay(POLL_MS);
     }
   }
 

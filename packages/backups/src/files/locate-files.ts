@@ -47,7 +47,7 @@ export function locateFiles(
     for (const argument of new Set([given].flat())) {
       const halves = await halvesOf(argument);
       if (halves !== null) found.push(await pairOf(argument, halves, options, stack));
-      for (const each of halves === null ? await look(argument, options, stack) : []) {
+      for (const each of halves === null ? await locateSources(argument, options, stack) : []) {
         const real = 'names' in each ? await realpath(each.path) : resolve(argument);
         if (!seen.has(real)) found.push(each);
         seen.add(real);
@@ -125,7 +125,7 @@ async function pairOf(
   stack: CloseStack,
 ): Promise<FolderPair> {
   const found: (FoundFolder | UnnamedMember)[][] = [];
-  for (const half of halves) found.push(await look(half, { ...options, skipsCopies: true }, stack));
+  for (const half of halves) found.push(await locateSources(half, { ...options, skipsCopies: true }, stack));
   const [first = [], second = []] = found;
   const isSame = (a: object, b: object): boolean => 'path' in a && 'path' in b && a.path === b.path;
   // One folder may lie inside the other, as data/log does.
@@ -153,7 +153,7 @@ function withoutCopies(folders: FoundFolder[], top: string): FoundFolder[] {
 }
 
 /** Returns the folders with data at or below a path or in an archive, or the member that a single file stands for. */
-async function look(
+async function locateSources(
   shown: string,
   { unpackedBytesMax = UNPACKED_BYTES_MAX, onUnpack, skipsCopies }: LocateOptions,
   stack: CloseStack,

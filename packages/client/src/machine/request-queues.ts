@@ -41,14 +41,14 @@ export class RequestQueues<R extends Request> {
   expire(nowMs: number): void {
     if (nowMs < this.earliestDeadlineMs) return;
     let earliest = Infinity;
-    const look = (request: R) => {
+    const consider = (request: R) => {
       if (request.phase === 'settled') return;
       if (nowMs >= request.deadlineAtMs) this.settle(request, ErrorCode.requestTimeout);
       else if (request.deadlineAtMs < earliest) earliest = request.deadlineAtMs;
     };
-    for (const request of this.inFlight) look(request);
-    for (const request of this.queued) look(request);
-    for (const request of this.auths) look(request);
+    for (const request of this.inFlight) consider(request);
+    for (const request of this.queued) consider(request);
+    for (const request of this.auths) consider(request);
     this.earliestDeadlineMs = earliest;
   }
 

@@ -94,16 +94,16 @@ export class LeaderElection {
     return within(this.client, options, (term) =>
       term.until(
         new Promise<Lease>((resolve, reject) => {
-          const look = (state: CandidateState) => {
+          const onState = (state: CandidateState) => {
             if (state.name === 'leading') resolve(state.lease);
             else if (state.name === 'lost') reject(state.error);
             else if (state.name === 'closed') reject(new Error('The candidate has withdrawn.'));
             else return;
             unsubscribe();
           };
-          const unsubscribe = this.subscribe(look);
+          const unsubscribe = this.subscribe(onState);
           term.signal.addEventListener('abort', unsubscribe);
-          look(this.current);
+          onState(this.current);
         }),
       ),
     );

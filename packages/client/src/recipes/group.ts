@@ -71,16 +71,16 @@ export class Membership {
     return within(this.client, options, (term) =>
       term.until(
         new Promise<void>((resolve, reject) => {
-          const look = (state: MembershipState) => {
+          const onState = (state: MembershipState) => {
             if (state.name === 'joined') resolve();
             else if (state.name === 'lost') reject(state.error);
             else if (state.name === 'left') reject(new Error('The member has left.'));
             else return;
             unsubscribe();
           };
-          const unsubscribe = this.subscribe(look);
+          const unsubscribe = this.subscribe(onState);
           term.signal.addEventListener('abort', unsubscribe);
-          look(this.current);
+          onState(this.current);
         }),
       ),
     );

@@ -33,13 +33,13 @@ export class SessionHold implements Hold {
   constructor(client: ZooKeeper) {
     this.client = client;
     this.reportedState = this.state;
-    const look = () => {
+    const onState = () => {
       const cause = finalCause(client.state);
       if (cause === null) this.notifyListeners();
       else this.end(new SessionLostError(cause));
     };
-    this.subscriptions = [client.subscribe(look), client.confirmation.subscribe(look)];
-    look();
+    this.subscriptions = [client.subscribe(onState), client.confirmation.subscribe(onState)];
+    onState();
   }
 
   get state(): LeaseState {

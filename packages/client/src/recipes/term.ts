@@ -29,12 +29,12 @@ export class Term {
     this.client = client;
     // Lift Node's limit of 10 listeners: a tree cache sends one request per znode, and each listens to this signal.
     setMaxListeners(0, this.controller.signal);
-    const look = (state: ClientState) => {
+    const onState = (state: ClientState) => {
       const cause = finalCause(state);
       if (cause !== null) this.controller.abort(new SessionLostError(cause));
     };
-    this.endings.push(client.subscribe(look));
-    look(client.state);
+    this.endings.push(client.subscribe(onState));
+    onState(client.state);
     if (signal !== undefined) {
       const onAbort = () => this.controller.abort(signal.reason);
       signal.addEventListener('abort', onAbort);

@@ -5,7 +5,7 @@ import type { MemberEvent } from '../server/event-feed.ts';
  * which the member threads batch their events.
  */
 const WAIT_MS = 30;
-const LOOK_MS = 10;
+const POLL_MS = 10;
 
 /** Merges the events of several threads in time order. Their timestamps must come from the same clock. */
 export class EventMerge {
@@ -44,6 +44,6 @@ export class EventMerge {
       this.timer = null;
       this.flush();
       this.plan();
-    }, LOOK_MS);
+    }, POLL_MS);
   }
 }

@@ -11,12 +11,12 @@ import type { RunningServer } from './running-server.ts';
 import type { ReplaceMember, ServerPorts } from './server-ports.ts';
 
 /** How often to check a full disk for space, ms. */
-const LOOK_MS = 1000;
+const POLL_MS = 1000;
 /**
  * Longest interval between checks for disk space. To prevent flapping, the interval doubles if the disk fills up again
  * within a minute.
  */
-const LOOK_MS_MAX = 30_000;
+const POLL_MS_MAX = 30_000;
 const LASTED_MS = 60_000;
 
 /** Starts a member from its directory. Calls `prepare` before the member serves. */
@@ -38,7 +38,7 @@ export class LastingServer implements RunningServer {
   private readonly leaving = new AbortController();
   private server: MemberServer;
   private sinceMs = now().monotonicMs;
-  private lookMs = LOOK_MS / 2;
+  private pollMs = POLL_MS / 2;
   private cuts: readonly number[] = [];
   private returning: Promise<void> = Promise.resolve();
   private resolveFailed: (cause: Error) => void = () => {};
@@ -174,8 +174,8 @@ export class LastingServer implements RunningServer {
     // Do nothing if this instance has been replaced in the meantime, for example by a snapshot restore.
     if (this.server !== left) return;
     const lasted = now().monotonicMs - this.sinceMs > LASTED_MS;
-    this.lookMs = lasted ? LOOK_MS : Math.min(this.lookMs * 2, LOOK_MS_MAX);
-    await this.startNext(left, this.lookMs);
+    this.pollMs = lasted ? POLL_MS : Math.min(this.pollMs * 2, POLL_MS_MAX);
+    await this.startNext(left, this.pollMs);
   }
 
   private async startNext(left: MemberServer, delayMs: number): Promise<void> {
@@ -196,7 +196,7 @@ export class LastingServer implements RunningServer {
   /** Starts a new member instance once the disk has free space. Returns null if the server is stopped first. */
   private async nextMember(delayMs: number): Promise<MemberServer | null> {
     const { signal } = this.leaving;
-    for (let waitMs = delayMs; ; waitMs = this.lookMs) {
+    for (let waitMs = delayMs; ; waitMs = this.pollMs) {
       await delay(waitMs, null, { signal }).catch(nullIf('ABORT_ERR'));
       if (signal.aborted) return null;
       try {

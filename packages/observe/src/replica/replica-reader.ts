@@ -13,7 +13,7 @@ import { type Acl, ErrorCode, Perms, type SessionId, type Stat, sortByName } fro
 import { AclVisibility, isOnOpenWay, isReadable } from './acl-visibility.ts';
 import { type ChildrenAsked, SortedChildren } from './child-lists.ts';
 import { type ReplicaSession, sessionsOf } from './replica-sessions.ts';
-import { look, type WalkedNode, walkTree } from './replica-walk.ts';
+import { readReplicaNode, type WalkedNode, walkTree } from './replica-walk.ts';
 import { inSlices } from './slices.ts';
 import type { TreeReplica } from './tree-replica.ts';
 
@@ -177,7 +177,7 @@ export class ReplicaReader {
     const encoded: NodeId[] = [];
     const isOpen = (node: NodeId): boolean =>
       visibility.isReadable(node) && !wanted.isMasked?.(tree.path(node));
-    const look = (node: NodeId): boolean => {
+    const searchNode = (node: NodeId): boolean => {
       if (!tree.isLive(node) || !visibility.sees(node)) return true;
       searched += 1;
       const inName = isInNames && node !== ROOT && isNamed(node);
@@ -210,7 +210,7 @@ export class ReplicaReader {
     let reportedAtMs = performance.now();
     const isScanned = await inSlices(
       () => tree.slotLimit,
-      look,
+      searchNode,
       signal,
       (at) => {
         if (performance.now() - reportedAtMs < 100) return;
@@ -268,7 +268,7 @@ export class ReplicaReader {
 
   /** Returns a node, with its data if they are wanted and may be read. Throws NONODE if the node does not exist. */
   node(path: string, wantsData = true): WalkedNode {
-    const node = look(this.tree, path, this.ids(), wantsData);
+    const node = readReplicaNode(this.tree, path, this.ids(), wantsData);
     if (node === null) throw new ZooKeeperError(ErrorCode.noNode, path);
     return node;
   }

@@ -38,7 +38,7 @@ export async function* walkTree(
     for (let at = 0; at < level.length; at += CHUNK) {
       const found: WalkedNode[] = [];
       for (const path of level.slice(at, at + CHUNK)) {
-        const node = look(tree(), path, ids(), wantsData);
+        const node = readReplicaNode(tree(), path, ids(), wantsData);
         if (node === null) continue;
         found.push(node);
         if (node.isReadable) addChildren(tree(), path, next);
@@ -52,7 +52,7 @@ export async function* walkTree(
 }
 
 /** Returns a node; null if it does not exist. Includes the data if they are requested and may be read. */
-export function look(
+export function readReplicaNode(
   tree: DataTree,
   path: string,
   ids: readonly AuthId[],

@@ -31,7 +31,7 @@ export class FollowedLog {
   #settle: () => void = () => {};
 
   /** `lookMs` is the interval of polling the file. Default: 1 s. */
-  constructor(path: string, lookMs?: number) {
+  constructor(path: string, pollMs?: number) {
     this.path = path;
     this.caughtUp = new Promise((resolve) => {
       this.#settle = resolve;
@@ -41,7 +41,7 @@ export class FollowedLog {
       path,
       tailBytes: TAIL_BYTES,
       endsIdleLine: true,
-      lookMs,
+      pollMs,
       // The first poll reads old lines, and the second may deliver the last of them.
       onText: (lines) => {
         this.#readAtMs = Date.now();

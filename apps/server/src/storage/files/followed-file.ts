@@ -19,7 +19,7 @@ export interface FollowedFileOptions {
   /** If true, a last line without a line end is delivered once the file is idle. */
   readonly endsIdleLine?: boolean;
   /** Interval of polling the file for new lines, ms. Default: 1 s. */
-  readonly lookMs?: number | undefined;
+  readonly pollMs?: number | undefined;
 }
 
 /** Passes the complete lines of a text to `onText`, and returns the unterminated rest. */
@@ -69,7 +69,7 @@ export class FollowedFile {
     if (this.#isClosed) return;
     this.#timer = setTimeout(() => {
       this.#polling = this.#poll();
-    }, this.#options.lookMs ?? CHECK_INTERVAL_MS);
+    }, this.#options.pollMs ?? CHECK_INTERVAL_MS);
   }
 
   async #follow(): Promise<void> {

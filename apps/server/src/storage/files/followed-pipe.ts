@@ -23,7 +23,7 @@ export class FollowedPipe {
 
   private constructor(
     fd: number,
-    { onText, onEnd, onFault, lookMs = CHECK_INTERVAL_MS }: FollowedFileOptions,
+    { onText, onEnd, onFault, pollMs = CHECK_INTERVAL_MS }: FollowedFileOptions,
   ) {
     let rest = '';
     let modifiedMs = 0;
@@ -45,7 +45,7 @@ export class FollowedPipe {
       pollsLeft = isIdle && modifiedMs > 0 ? 0 : pollsLeft - 1;
       if (pollsLeft <= 0) onEnd?.({ modifiedMs, isIdle });
       isIdle = true;
-    }, lookMs);
+    }, pollMs);
   }
 
   close(): void {

@@ -25,7 +25,7 @@ function follow(tailBytes = 1_000): void {
     text += lines;
   };
   const onFault = (cause: string | null): void => void faults.push(cause);
-  file = new FollowedFile({ path, tailBytes, onText, onFault, lookMs: 5 });
+  file = new FollowedFile({ path, tailBytes, onText, onFault, pollMs: 5 });
 }
 
 const hasRead = (expected: string): Promise<void> => expect.poll(() => text).toBe(expected);

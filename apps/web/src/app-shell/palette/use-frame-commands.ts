@@ -59,7 +59,7 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
           search: { member: String(id) },
         }),
     }));
-    const looks: PaletteCommand[] = [
+    const appearanceCommands: PaletteCommand[] = [
       ...THEMES.map((theme) => ({
         id: `theme ${theme}`,
         text: tPalette('theme', { theme: t(`theme.${theme}`) }),
@@ -93,7 +93,7 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
       ...command,
       disabledReason,
     }));
-    return [...pages, ...entries, ...members, ...controls, ...looks];
+    return [...pages, ...entries, ...members, ...controls, ...appearanceCommands];
   }, [
     ensemble,
     t,
