@@ -12,7 +12,7 @@ export interface HandOverReport {
 }
 
 /** Timeout of a handover. The leader abandons a handover within syncLimit, which is typically shorter than this. */
-const PATIENCE_MS = 30_000;
+const HANDOVER_TIMEOUT_MS = 30_000;
 /** Errors after which the client refuses every request. A closed client reports SESSIONEXPIRED too. */
 const FINAL_CODES: readonly number[] = [ErrorCode.sessionExpired, ErrorCode.authFailed];
 
@@ -36,7 +36,7 @@ export async function measureHandOver(zk: ZooKeeper, ask: () => Promise<unknown>
   const epoch = epochOf(zk.lastZxid as Zxid);
   await ask();
   let last = performance.now();
-  const endMs = last + PATIENCE_MS;
+  const endMs = last + HANDOVER_TIMEOUT_MS;
   for (let gapMs = 0; ; ) {
     const isAcknowledged = await acknowledged(zk);
     const now = performance.now();

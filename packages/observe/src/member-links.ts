@@ -12,7 +12,7 @@ export const LEADER_READ_MS = 100;
 /** The leader gets this many reads for each read that goes to all members. The latter are used to compare zxids. */
 const READS_PER_ROUND = 10;
 /** A member counts as silent (paused or hard to reach) if it does not answer a read within this time. */
-const PATIENCE_MS = 1_000;
+const READ_TIMEOUT_MS = 1_000;
 /** Drop a session that has been disconnected for this long. StatusPoller notices when the member serves again. */
 const GIVE_UP_MS = 20_000;
 /** Initial retry delay after a member refuses a session; doubles with each refusal. */
@@ -206,7 +206,7 @@ export class MemberLinks {
     if (client === null || link.connectedAtMs === null) return;
     const nowMs = clock.nowMs();
     if (askedAtMs !== null) {
-      if (nowMs - askedAtMs < PATIENCE_MS) return;
+      if (nowMs - askedAtMs < READ_TIMEOUT_MS) return;
       // Check again on the next event loop turn: if this process was paused, the answer may be waiting in the socket.
       clock.after(0, () => {
         if (link.client === client && link.askedAtMs === askedAtMs) this.reportSilent(link);

@@ -3,7 +3,7 @@ import { lookup } from 'node:dns/promises';
 import type { LookupFunction } from 'node:net';
 
 /** How long a name with known addresses waits for DNS, whose queries can vanish for many seconds. */
-const DNS_PATIENCE_MS = 500;
+const DNS_WAIT_MS = 500;
 
 type Resolve = (host: string) => Promise<LookupAddress[]>;
 
@@ -24,7 +24,7 @@ export class KnownAddresses {
     const last = this.#last.get(host);
     if (last === undefined) return query;
     return new Promise((resolve) => {
-      const timer = setTimeout(resolve, DNS_PATIENCE_MS, last);
+      const timer = setTimeout(resolve, DNS_WAIT_MS, last);
       void query.then(resolve, () => resolve(last)).then(() => clearTimeout(timer));
     });
   }

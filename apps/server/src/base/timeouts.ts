@@ -19,4 +19,4 @@ export const CONNECTION_LIMITS = {
  */
 export const SHELL_TIMEOUT_MS = 150_000;
 /** Timeout for slow requests, such as long polls and those that wait for a member to recover its data directory. */
-export const PATIENT_TIMEOUT_MS = 60_000;
+export const LONG_TIMEOUT_MS = 60_000;

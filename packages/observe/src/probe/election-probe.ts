@@ -21,7 +21,7 @@ import { addressOf } from '../status-poller.ts';
 export const PROBE_BUSY_MS = 20;
 export const PROBE_IDLE_MS = 500;
 /** Reconnect to a member that has not answered for this long. */
-const PATIENCE_MS = 2_000;
+const TIMEOUT_MS = 2_000;
 /** Minimum delay before connecting again to a member that refused the connection. */
 const REDIAL_MS = 100;
 /** Time for which the probe keeps polling at the fast rate after all members have found a leader. */
@@ -147,7 +147,7 @@ export class ElectionProbe {
       return;
     }
     if (!each.isAnswered) {
-      if (nowMs - each.askedAtMs < PATIENCE_MS) return;
+      if (nowMs - each.askedAtMs < TIMEOUT_MS) return;
       each.socket.destroy();
       this.fail(each, { code: each.isOpen ? 'electionPortSilent' : 'electionPortBusy', at: whereOf(each) });
       return;

@@ -23,7 +23,7 @@ type Role = 'participant' | 'observer';
 type ReconfigChange = Omit<TypeOf<typeof reconfigRequest>, 'curConfigId'>;
 
 const EVERY_MS_MAX = 8000;
-const PATIENCE_US = 5_000_000;
+const TIMEOUT_US = 5_000_000;
 const SESSION_TIMEOUT_MS = 4000;
 /** Minimum number of voters that the simulated administrator keeps, so that most single faults leave a quorum. */
 export const VOTERS_MIN = 3;
@@ -65,7 +65,7 @@ export class Operator {
     const member = prng.pick(world.hosts).node;
     const frames = new SimFrameBuffer();
     let isOpen = false;
-    const wire: Wire = network.dial('o0', member, 'client', PATIENCE_US, {
+    const wire: Wire = network.dial('o0', member, 'client', TIMEOUT_US, {
       opened: () => wire.send(0, greeting()),
       received: (bytes) =>
         frames.push(bytes, (frame) => {
@@ -75,7 +75,7 @@ export class Operator {
         }),
       closed: () => {},
     });
-    schedule.after(PATIENCE_US, () => wire.close(0));
+    schedule.after(TIMEOUT_US, () => wire.close(0));
   }
 
   private answered(wire: Wire, frame: ByteReader): void {

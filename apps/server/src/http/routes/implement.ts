@@ -7,9 +7,9 @@ import type {
   RouteHandlerMethod,
   RouteOptions,
 } from 'fastify';
-import { PATIENT_TIMEOUT_MS, SHELL_TIMEOUT_MS, TRANSFER_TIMEOUT_MS } from '../../base/timeouts.ts';
+import { LONG_TIMEOUT_MS, SHELL_TIMEOUT_MS, TRANSFER_TIMEOUT_MS } from '../../base/timeouts.ts';
 
-const TIMEOUTS_MS = { patient: PATIENT_TIMEOUT_MS, shell: SHELL_TIMEOUT_MS, transfer: TRANSFER_TIMEOUT_MS };
+const TIMEOUTS_MS = { patient: LONG_TIMEOUT_MS, shell: SHELL_TIMEOUT_MS, transfer: TRANSFER_TIMEOUT_MS };
 
 /** The routes of one resource, as a Fastify plugin. */
 export type Routes = FastifyPluginAsync;

@@ -47,7 +47,7 @@ export interface CleanupChoice {
 export async function chooseCleanup(job: Job<'cleanupPlan'>, context: JobContext): Promise<CleanupChoice> {
   const { path: top, rule, applicationsToo = false } = job.spec.body;
   const replica = await upToDate(job, context, top);
-  const tree = replica === null ? patient(job, context.tree) : replicaTree(() => replica);
+  const tree = replica === null ? retryingReader(job, context.tree) : replicaTree(() => replica);
   const skipped: [string, string][] = [];
   const system = context.writes.isKeeperSystem(KEEPER_SYSTEM_PATH) ? [KEEPER_SYSTEM_PATH] : [];
   // A request confirms only the protected prefix that contains its path.
@@ -70,7 +70,7 @@ export async function chooseCleanup(job: Job<'cleanupPlan'>, context: JobContext
 }
 
 /** Returns a reader that waits through a lost connection, as the job's other reads do. */
-function patient(job: Job<'cleanupPlan'>, tree: TreeReader): TreeReader {
+function retryingReader(job: Job<'cleanupPlan'>, tree: TreeReader): TreeReader {
   return {
     stat: (path) => job.withRetry(() => tree.stat(path)),
     data: (path) => job.withRetry(() => tree.data(path)),
@@ -159,7 +159,7 @@ async function selectedStats(
 ): Promise<(readonly [string, Stat | Refusal])[]> {
   const tops = (await selectedTops(context.listings, job.spec.body)) ?? [job.spec.path];
   await syncWithLeader(job, context);
-  const { stat } = patient(job, context.tree);
+  const { stat } = retryingReader(job, context.tree);
   const withTicks = tops.filter((path) => isTicked({ op: 'create', path }));
   return inParallel(
     withTicks,
