@@ -137,7 +137,7 @@ export class BackupService {
   }
 
   /** Null without a schedule. */
-  get standing(): BackupHealth | null {
+  get health(): BackupHealth | null {
     if (this.#schedule === null) return null;
     const failure = this.#listFailure ?? this.#lastFailure();
     return {
@@ -170,8 +170,8 @@ export class BackupService {
         alertAfterMs: schedule.alertAfterMs,
       },
       retention: this.#keep,
-      sources: this.#sources().map(({ name, standing }) => {
-        const { isUsable, note } = standing();
+      sources: this.#sources().map(({ name, availability }) => {
+        const { isUsable, note } = availability();
         return { source: name, isUsable, note: isUsable === null ? (this.#notes.get(name) ?? note) : note };
       }),
       running,

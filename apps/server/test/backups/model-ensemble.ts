@@ -89,7 +89,7 @@ export class ModelEnsemble {
   source(name: 'tap' | 'walk'): CaptureSource {
     return {
       name,
-      standing: () => ({ isUsable: true, note: null }),
+      availability: () => ({ isUsable: true, note: null }),
       read: ({ wallMs }, write) => {
         const zxid = this.#replay.lastZxid;
         const chunks = snapshotChunks({ tree: this.#tree, sessions: new Map(), lastZxid: zxid });

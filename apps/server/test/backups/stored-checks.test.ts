@@ -147,7 +147,7 @@ describe('a snapshot whose table of ACLs lacks the ACL of a znode', () => {
     const standing = () => ({ isUsable: true, note: null });
     const made = await takeBackup(
       { ...NO_ENSEMBLE, storage: store.storage },
-      { ...RUN, sources: [{ name: 'admin', standing, read: (_, write) => write(capture) }] },
+      { ...RUN, sources: [{ name: 'admin', availability: standing, read: (_, write) => write(capture) }] },
     );
     expect(stateOf(made).problem?.text.en).toContain('lacks the ACL of 1 znode: /app.');
     await store.check(old, Date.now);

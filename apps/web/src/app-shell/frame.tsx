@@ -60,7 +60,7 @@ export function Frame() {
   const isLost = useStream(isQuorumLost);
   const isDark = useStream(isLeaderless);
   const isMissing = useStream(({ link }) => link.state === 'refused' && link.fault.code === 'NOT_FOUND');
-  const standing = useStatusIndicators();
+  const indicators = useStatusIndicators();
   const isLoud = useStream((state) => state.guard?.tag === LOUD_TAG);
   const isPhone = useIsPhone();
   const at = useMomentParam();
@@ -76,7 +76,7 @@ export function Frame() {
   return (
     <>
       <div aria-live={isLost ? 'assertive' : 'polite'} className="unseen">
-        {standing}
+        {indicators}
       </div>
       <Shell
         isLeaderless={isDark}

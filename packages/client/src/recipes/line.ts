@@ -57,7 +57,7 @@ export const theOneAhead: WaitsFor = (places, mine) => places[mine - 1] ?? null;
  * Paths that already belong to a `LinePosition`, per client. `findMine` skips them when it searches for a node whose create
  * reply was lost.
  */
-const standing = new WeakMap<ZooKeeper, Set<string>>();
+const claimedPaths = new WeakMap<ZooKeeper, Set<string>>();
 
 /** This client's place in the waiting line of a lock or an election: one sequential ephemeral node. */
 export class LinePosition {
@@ -78,7 +78,7 @@ export class LinePosition {
     this.name = name;
     this.path = joinPath(line.path, name);
     this.czxid = czxid;
-    standing.set(client, (standing.get(client) ?? new Set()).add(this.path));
+    claimedPaths.set(client, (claimedPaths.get(client) ?? new Set()).add(this.path));
     this.lost = new Promise((resolve) => {
       this.losing = resolve;
     });
@@ -181,7 +181,7 @@ export class LinePosition {
       await deleteSurely(term, this.path);
     } finally {
       term.end();
-      standing.get(this.client)?.delete(this.path);
+      claimedPaths.get(this.client)?.delete(this.path);
     }
   }
 
@@ -246,7 +246,7 @@ async function findMine(
     const { state } = client;
     const owner = 'sessionId' in state ? BigInt(state.sessionId) : null;
     const isMine = read.stat.ephemeralOwner === owner && isSame(read.data, bytes);
-    const isKnown = standing.get(client)?.has(path) ?? false;
+    const isKnown = claimedPaths.get(client)?.has(path) ?? false;
     if (line.isProtected || (isMine && !isKnown)) return { path, czxid: read.stat.czxid };
   }
   return null;

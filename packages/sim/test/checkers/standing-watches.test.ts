@@ -1,7 +1,7 @@
 import { EventType, type Zxid } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
 import { Effects } from '../../src/checkers/witness/effects.ts';
-import { StandingWatches } from '../../src/checkers/witness/standing-watches.ts';
+import { ActiveWatches } from '../../src/checkers/witness/standing-watches.ts';
 
 const CLIENT = 1;
 const at = (zxid: number): Zxid => zxid as Zxid;
@@ -20,7 +20,7 @@ function effects(): Effects {
 
 function watching(isRecursive: boolean) {
   const reports: string[] = [];
-  const watches = new StandingWatches(CLIENT, effects(), (message) => reports.push(message));
+  const watches = new ActiveWatches(CLIENT, effects(), (message) => reports.push(message));
   watches.add({ type: 'addWatch', path: '/a', isRecursive }, at(1));
   return { watches, reports };
 }
@@ -66,7 +66,7 @@ describe('the check of persistent watches', () => {
       ],
       at(3),
     );
-    const watches = new StandingWatches(CLIENT, changes, (message) => reports.push(message));
+    const watches = new ActiveWatches(CLIENT, changes, (message) => reports.push(message));
     watches.add({ type: 'addWatch', path: '/a', isRecursive: true }, at(1));
     expect(watches.told(nodeCreated, '/a', at(2))).toBe(false);
     expect(watches.told(nodeCreated, '/a', at(3))).toBe(true);

@@ -20,7 +20,7 @@ export function adminSource({ clients, port, ownPorts }: AdminSourceDeps): Captu
   const isOff = port === null || clients.chroot !== '';
   return {
     name: 'admin',
-    standing: () =>
+    availability: () =>
       isOff
         ? { isUsable: false, note: off.reason }
         : { isUsable: null, note: localizeBackup((t) => t.adminNeeds) },

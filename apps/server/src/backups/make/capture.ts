@@ -28,7 +28,7 @@ export interface CaptureRun {
 export interface CaptureSource {
   readonly name: BackupSource;
   /** `isUsable` is null if only trying can show it. */
-  standing(): { readonly isUsable: boolean | null; readonly note: LocalText | null };
+  availability(): { readonly isUsable: boolean | null; readonly note: LocalText | null };
   /** Passes the snapshot to `write`, and returns its result. @throws SourceError */
   read<T>(run: CaptureRun, write: (capture: Capture) => Promise<T>): Promise<T>;
 }

@@ -44,7 +44,8 @@ export function tapSource(
   const whyNot = (): SourceError => (chroot === '' ? tapDown(live) : new SourceError((t) => t.chroot('tap')));
   return {
     name: 'tap',
-    standing: () => (isOn() ? { isUsable: true, note: null } : { isUsable: false, note: whyNot().reason }),
+    availability: () =>
+      isOn() ? { isUsable: true, note: null } : { isUsable: false, note: whyNot().reason },
     async read({ client, signal, wallMs }, write) {
       if (live === null) throw whyNot();
       const hasOneLine = !isOn() && (await serverLinesOf(client)) === 1;

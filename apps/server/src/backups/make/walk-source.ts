@@ -32,7 +32,7 @@ interface Read {
 export function walkSource(chroot: string): CaptureSource {
   return {
     name: 'walk',
-    standing: () => ({ isUsable: true, note: null }),
+    availability: () => ({ isUsable: true, note: null }),
     async read({ client, signal, wallMs, onBytes }, write) {
       const [zxid, atMs] = [client.lastZxid as Zxid, wallMs()];
       const tree = bulkReader(

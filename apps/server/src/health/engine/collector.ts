@@ -75,7 +75,7 @@ export interface CollectorDeps {
   readonly recipes: RecipeRegistry;
   readonly sessionEnds: SessionEnds;
   readonly demo: Pick<DemoRunner, 'view'>;
-  readonly backups?: Pick<BackupService, 'standing'>;
+  readonly backups?: Pick<BackupService, 'health'>;
   /** Returns the setting `maskSecrets`; undefined if the dashboard has a single user. */
   readonly masksSecrets?: () => boolean | undefined;
   readonly aliases: SessionAliases;

@@ -5,5 +5,5 @@ import type { Collector } from '../engine/collector.ts';
 export const backups: Collector<{ readonly standing: BackupHealth | null }> = {
   name: 'backups',
   cost: 'none',
-  open: (deps) => ({ everyMs: 1_000, read: () => ({ value: { standing: deps.backups?.standing ?? null } }) }),
+  open: (deps) => ({ everyMs: 1_000, read: () => ({ value: { standing: deps.backups?.health ?? null } }) }),
 };

@@ -22,7 +22,7 @@ export function processFamilies(): Family[] {
 
 export interface MetricsDeps {
   readonly health: Pick<HealthEngine, 'view'>;
-  readonly backups?: Pick<BackupService, 'lastVerifiedAtMs' | 'standing'>;
+  readonly backups?: Pick<BackupService, 'lastVerifiedAtMs' | 'health'>;
   readonly hub: StreamHub;
   readonly jobs: JobRunner;
   readonly requests: RequestMeter;
@@ -65,7 +65,10 @@ export function dashboardFamilies({
   ];
 }
 
-function backupFamilies({ lastVerifiedAtMs, standing }: NonNullable<MetricsDeps['backups']>): Family[] {
+function backupFamilies({
+  lastVerifiedAtMs,
+  health: standing,
+}: NonNullable<MetricsDeps['backups']>): Family[] {
   const time = (name: string, text: string, ms: number | null | undefined): Family[] =>
     typeof ms === 'number' ? [gauge(`backup_${name}_timestamp_seconds`, text, ms / 1_000)] : [];
   return [

@@ -110,7 +110,7 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
       const { isMasked } = pastRules(deps.rules(), since);
       const steps = await storedPlanOf(deps.jobs, query.id);
       // An undo may bring back values that only the login of somebody's shell could read.
-      const us = kind === 'undo' ? await deps.identity.standing().catch(() => NO_LOGIN) : null;
+      const us = kind === 'undo' ? await deps.identity.identities().catch(() => NO_LOGIN) : null;
       return planRows(
         steps,
         query,

@@ -34,7 +34,7 @@ export class SessionLogins {
 
   /** Returns the identities, and the permissions that a znode's ACL gives them if those are certain. */
   async at(path: string): Promise<IdentityView> {
-    const us = await this.standing();
+    const us = await this.identities();
     const identities = us.identities && [...us.identities];
     try {
       const { acl } = await this.#options.client().getACL(path);
@@ -59,10 +59,10 @@ export class SessionLogins {
    * and otherwise the error code LOCKS_DASHBOARD or LOCKS_EVERYBODY.
    */
   async lockOutOf(acl: readonly AclView[]): Promise<LockOut | null> {
-    return lockOutOf(acl, await this.standing());
+    return lockOutOf(acl, await this.identities());
   }
 
-  async standing(): Promise<SessionIdentities> {
+  async identities(): Promise<SessionIdentities> {
     return { ...(await this.read()), digestIds: [...this.#options.clients.digestIds, ...this.#digestIds] };
   }
 

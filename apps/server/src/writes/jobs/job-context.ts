@@ -21,7 +21,7 @@ export interface JobContext extends Required<Sources> {
   readonly writes: GuardedWrites;
   readonly undo: UndoStore;
   readonly moves: MoveHistory;
-  readonly identity: Pick<SessionLogins, 'standing'>;
+  readonly identity: Pick<SessionLogins, 'identities'>;
   readonly quotas: Quotas;
   readonly jobs: JobRunner;
   readonly uploads: UploadStore;

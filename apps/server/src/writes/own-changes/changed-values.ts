@@ -69,7 +69,7 @@ async function couldRead(
   if (step.op === 'setData' && step.write === undefined) return current?.stat.czxid === step.czxid;
   const { readers } = step.op === 'create' ? readersOf(step.acl) : (step.write ?? {});
   if (readers === undefined) return true;
-  const us = await identity.standing();
+  const us = await identity.identities();
   if (current !== null && isStoredAs(current.acl, readers, us)) return true;
   const named = readers.filter(({ scheme }) => scheme !== 'auth');
   return named.length > 0 && aclMayGrant(named, Perms.read, provenIdentities(us));

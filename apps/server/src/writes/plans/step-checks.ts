@@ -89,7 +89,7 @@ export class StepChecks {
     ...roots: [string, ...string[]]
   ): Promise<StepChecks> {
     const [us, ...quotas] = await job.withRetry(() =>
-      Promise.all([context.identity.standing(), ...roots.map((root) => context.quotas.around(root))]),
+      Promise.all([context.identity.identities(), ...roots.map((root) => context.quotas.around(root))]),
     );
     return new StepChecks(job, context, us, quotas.flat(), roots);
   }

@@ -105,7 +105,7 @@ export class TreeMaker {
   /** Reads what the scheme `auth` stands for, if a step has it. */
   async learnIdentities(steps: readonly WriteStep[]): Promise<void> {
     if (steps.some((step) => hasAuth(comparedEntries(step))))
-      this.#us ??= await this.#job.withRetry(() => this.#context.identity.standing());
+      this.#us ??= await this.#job.withRetry(() => this.#context.identity.identities());
   }
 
   /** Reads as much of a step's znode as is needed to judge the step and to undo it. */

@@ -23,7 +23,7 @@ export interface WriteSession {
   readonly tree: TreeReader;
   readonly replica: ReplicaSource;
   readonly kindOf: KindSource;
-  readonly identity: Pick<SessionLogins, 'standing'>;
+  readonly identity: Pick<SessionLogins, 'identities'>;
   readonly writer: ZnodeWriter;
   readonly quotas: Quotas;
 }
@@ -61,7 +61,7 @@ export function sessionOpener(options: SessionOpenerOptions): SessionOpener {
       replica: () => null,
       kindOf: reader.kindOf,
       identity: {
-        standing: async () => ({ identities: await identitiesOf(client()), digestIds: own.digestIds }),
+        identities: async () => ({ identities: await identitiesOf(client()), digestIds: own.digestIds }),
       },
       writer: new ZnodeWriter({ client, reader, shown: reader.masked(isMasked), writes, undo }),
       quotas: new Quotas(client, writes, undo, chroot !== ''),

@@ -43,7 +43,7 @@ const silentIn = (card: EnsembleCard): string[] => namesIn(card, ({ isDown }) =>
 /** Returns the state of an ensemble in a few words. If much could not be checked, it says so first. */
 export function stateText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize): string {
   const { state, health } = card;
-  const text = standingText(card, t, local);
+  const text = statusText(card, t, local);
   if (state !== 'well' || health?.state !== 'healthy' || health.isPartial !== true) return text;
   return t('state.partial', {
     text,
@@ -52,7 +52,7 @@ export function stateText(card: EnsembleCard, t: EnsemblesTranslate, local: Loca
   });
 }
 
-function standingText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize): string {
+function statusText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize): string {
   const { state, verdict, members } = card;
   if (state === 'unknown') return t('state.unknown');
   switch (verdict.kind) {

@@ -85,14 +85,14 @@ export class Election {
   /** When the wait for a better vote ends, monotonic ms; null while no quorum supports our vote. */
   private finalAtMs: number | null = null;
   /** Our final vote in the last election, sent in reply to members that are still electing. */
-  private standing: CastVote;
+  private lastVote: CastVote;
 
   constructor(candidate: Candidate, links: ElectionNetwork, times: ElectionTimes = ELECTION_TIMES) {
     this.candidate = candidate;
     this.links = links;
     this.times = times;
     this.proposal = this.initialVote();
-    this.standing = this.cast(this.proposal, 'looking');
+    this.lastVote = this.cast(this.proposal, 'looking');
   }
 
   /**
@@ -136,11 +136,11 @@ export class Election {
       // Answer non-voters (observers, probes), but never count their votes. Answer only if the sender is LOOKING:
       // otherwise two non-voters that both have a leader would answer each other for ever.
       if (notification.state === 'looking')
-        this.answer(sid, this.state === 'looking' ? this.cast(this.proposal, 'looking') : this.standing);
+        this.answer(sid, this.state === 'looking' ? this.cast(this.proposal, 'looking') : this.lastVote);
       return null;
     }
     if (this.state !== 'looking') {
-      if (notification.state === 'looking') this.answer(sid, this.standing);
+      if (notification.state === 'looking') this.answer(sid, this.lastVote);
       return null;
     }
     this.resendAtMs = nowMs + this.resendMs;
@@ -166,14 +166,14 @@ export class Election {
    * collect a quorum of identical votes (docs/development/protocol.md, pitfall 6).
    */
   establish(epoch: number): void {
-    this.standing = { ...this.standing, peerEpoch: epoch };
+    this.lastVote = { ...this.lastVote, peerEpoch: epoch };
     this.failedLeaders.clear();
   }
 
   /** Call when this member stops following. `wasConnected` is false if it never reached the leader. */
   leftLeader(wasConnected: boolean): void {
-    if (wasConnected) this.failedLeaders.reached(this.standing.leader);
-    else this.failedLeaders.failed(this.standing.leader);
+    if (wasConnected) this.failedLeaders.reached(this.lastVote.leader);
+    else this.failedLeaders.failed(this.lastVote.leader);
   }
 
   /** Accepts the leader that a new configuration designates, without an election. */
@@ -188,7 +188,7 @@ export class Election {
 
   /** Resends our final vote with the state LOOKING, because a member that has a leader replies only to that state. */
   repeatVote(to: number): void {
-    this.answer(to, { ...this.standing, state: 'looking' });
+    this.answer(to, { ...this.lastVote, state: 'looking' });
   }
 
   private receiveLooking(sid: number, notification: Notification, nowMs: number): ElectionOutcome | null {
@@ -296,10 +296,10 @@ export class Election {
    * each of which waits for the other as a follower. Discovery checks this leader like any other.
    */
   private waitingLeader(nowMs: number): CastVote | null {
-    const { proposal, standing } = this;
+    const { proposal, lastVote } = this;
     if (this.leaders.has(proposal.leader)) return null;
     for (const [sid, vote] of this.leaders) {
-      const hasLeftIt = standing.leader === sid && standing.round === vote.round;
+      const hasLeftIt = lastVote.leader === sid && lastVote.round === vote.round;
       if (hasLeftIt || this.links.isUnreachable(sid) || !this.isEligible(sid, nowMs)) continue;
       // With equal server ids, only the histories are compared.
       if (!beats({ ...proposal, leader: sid }, vote)) return vote;
@@ -312,7 +312,7 @@ export class Election {
     const learning: PeerState = isObserver ? 'observing' : 'following';
     this.state = vote.leader === sid ? 'leading' : learning;
     this.finalAtMs = null;
-    this.standing = { ...voteOf(vote), round: vote.round, state: this.state, version: NOTIFICATION_VERSION };
+    this.lastVote = { ...voteOf(vote), round: vote.round, state: this.state, version: NOTIFICATION_VERSION };
     return { ...voteOf(vote), round: vote.round, state: this.state as ElectionOutcome['state'], by };
   }
 

@@ -15,7 +15,7 @@ interface PersistentWatch {
  * shows the change. A client that rereads the nodes after restoring its watches therefore misses nothing. Watches do
  * not report changes of nodes that only another client may read.
  */
-export class StandingWatches {
+export class ActiveWatches {
   private readonly client: number;
   private readonly effects: Effects;
   private readonly report: (message: string) => void;

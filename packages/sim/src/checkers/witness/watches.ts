@@ -3,7 +3,7 @@ import { isRead } from '../../history/call.ts';
 import type { SessionRecord, StreamItem } from '../../history/history.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Effects, TxnEffect } from './effects.ts';
-import { StandingWatches } from './standing-watches.ts';
+import { ActiveWatches } from './standing-watches.ts';
 
 interface ArmedWatch {
   readonly kind: 'data' | 'children';
@@ -45,7 +45,7 @@ class WatchChecker {
   private readonly effects: Effects;
   private readonly checker: InvariantChecker;
   private readonly armed = new Map<string, ArmedWatch>();
-  private readonly standing: StandingWatches;
+  private readonly standing: ActiveWatches;
   /** Existing znodes whose missed changes the member has reported on the current connection. */
   private missedPaths: string[] = [];
 
@@ -53,7 +53,7 @@ class WatchChecker {
     this.session = session;
     this.effects = effects;
     this.checker = checker;
-    this.standing = new StandingWatches(session.client, effects, (message) => this.report(message));
+    this.standing = new ActiveWatches(session.client, effects, (message) => this.report(message));
   }
 
   run(): void {

@@ -34,7 +34,7 @@ export class TrackedApplication {
   /** The last state in which the index was not behind. */
   #caughtUp: ApplicationState | null = null;
   /** The failed checks of the model itself. The others depend on the time, and are found again in each update. */
-  #standing: readonly FailedCheck[] = [];
+  #modelChecks: readonly FailedCheck[] = [];
 
   constructor(instance: ApplicationInstance, index: TreeIndex, retirement: RetirementTracker) {
     this.id = idOf(instance);
@@ -105,9 +105,9 @@ export class TrackedApplication {
     const context = { root: this.instance.root, model, lives };
     const failed = failedChecksOf(context, statuses, isComplete(coverage), nowMs);
     const absence = this.#retirement.note(this.id, lifeOf(model, failed), this.#lastChange, nowMs);
-    const seenMs = new Map(this.#standing.map(({ key, sinceMs }) => [key, sinceMs]));
+    const seenMs = new Map(this.#modelChecks.map(({ key, sinceMs }) => [key, sinceMs]));
     if (absence !== undefined) seenMs.set('gone', absence.goneSinceMs);
-    this.#standing = failed.map((check) => ({ ...check, sinceMs: seenMs.get(check.key) ?? nowMs }));
+    this.#modelChecks = failed.map((check) => ({ ...check, sinceMs: seenMs.get(check.key) ?? nowMs }));
     this.#state = {
       ...this.instance,
       ...context,
@@ -117,7 +117,7 @@ export class TrackedApplication {
       coverage,
       leftAtMs: this.#memory.leftAtMs,
       remembered,
-      failedChecks: this.#standing,
+      failedChecks: this.#modelChecks,
       isForgotten: absence?.isForgotten === true,
       isLeftover: absence?.isLeftover === true,
       refusals: this.#view.refusals,
@@ -147,12 +147,12 @@ export class TrackedApplication {
   #addTimed(nowMs: number, result: IndexResult<ReadModel>): void {
     if (this.#state === null) return;
     const timed = this.#history.failedChecksOf(this.#state.model, nowMs);
-    const isGone = this.#standing[0]?.kind === 'gone';
+    const isGone = this.#modelChecks[0]?.kind === 'gone';
     // A stale unit can seem broken beside a current list of processes.
     const isConfirmed = (each: FailedCheck): boolean =>
       !('unit' in each) || this.#view.confirms(each.unit.path, each.sinceMs);
-    const standing = result.is === 'current' ? this.#standing : this.#standing.filter(isConfirmed);
-    const failedChecks = isGone || timed.length === 0 ? standing : [...standing, ...timed];
+    const modelChecks = result.is === 'current' ? this.#modelChecks : this.#modelChecks.filter(isConfirmed);
+    const failedChecks = isGone || timed.length === 0 ? modelChecks : [...modelChecks, ...timed];
     this.#state = { ...this.#state, readAtMs: nowMs, failedChecks, age: ageOf(result) };
   }
 }

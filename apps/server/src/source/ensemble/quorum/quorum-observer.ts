@@ -258,7 +258,7 @@ export class QuorumObserver {
   }
 
   /** Returns the state of the observer tap (our connection to the leader as an observer); null if it never started. */
-  async standing() {
+  async tapStatus() {
     const replica = this.#replica;
     if (replica === null || this.#tap === null) return null;
     const { history, tree } = replica;

@@ -97,25 +97,25 @@ export async function connectionView(
   quorumObserver: QuorumObserver | null,
   mntr: (id: number) => Answer | null,
 ): Promise<ConnectionView> {
-  const standing = (await quorumObserver?.standing()) ?? null;
+  const tapStatus = (await quorumObserver?.tapStatus()) ?? null;
   const refusedWords = view.members.flatMap(({ id }) => {
     const answer = mntr(id);
     if (answer === null || answer.outcome === 'text') return [];
     return [{ id, word: 'mntr', cause: answer.cause, reason: answer.reason }];
   });
-  const { cause: fault, reason } = causedBy(standing?.historyFault ?? null);
+  const { cause: fault, reason } = causedBy(tapStatus?.historyFault ?? null);
   const { label, embedded } = connected;
   const means = dataSourcesOf(view, connected, quorumObserver?.lag ?? null);
-  if (standing === null) return { label, embedded, means, refusedWords, replica: null, history: null };
-  const { streaming, leader, zxid, nodes, copies, lastCopyAtMs } = standing;
-  const lagMs = standing.lagMs === null ? null : Math.round(standing.lagMs);
-  const fromZxid = standing.historyFrom === null ? null : hex64(standing.historyFrom);
+  if (tapStatus === null) return { label, embedded, means, refusedWords, replica: null, history: null };
+  const { streaming, leader, zxid, nodes, copies, lastCopyAtMs } = tapStatus;
+  const lagMs = tapStatus.lagMs === null ? null : Math.round(tapStatus.lagMs);
+  const fromZxid = tapStatus.historyFrom === null ? null : hex64(tapStatus.historyFrom);
   return {
     label,
     embedded,
     means,
     refusedWords,
     replica: { streaming, lagMs, leader, zxid: hex64(zxid), nodes, copies, lastCopyAtMs },
-    history: { bytes: standing.historyBytes, fromZxid, fault, reason },
+    history: { bytes: tapStatus.historyBytes, fromZxid, fault, reason },
   };
 }
