@@ -320,17 +320,17 @@ export class StatusPoller {
     // lets a request time out was already silent when it was sent.
     const latestAtMs = answer.outcome === 'timeout' ? askedAtMs : answeredAtMs;
     const seen = { ...between(each.askedAtMs ?? askedAtMs, latestAtMs), askedAtMs };
-    const isNews = each.last !== null && each.last !== answer.outcome;
+    const hasChanged = each.last !== null && each.last !== answer.outcome;
     if ('reason' in answer && answer.reason.code === 'nothingListens') each.closedAtMs = askedAtMs;
     else if (!isMissed(answer)) each.closedAtMs = null;
     if (!isMissed(answer)) each.askedAtMs = askedAtMs;
     this.space(each, answer, askedAtMs);
     this.planMntr(each, answer);
     this.events.tell(each, answer, answeredAtMs - askedAtMs, seen);
-    each.changes = answer.outcome === 'text' ? 0 : each.changes + Number(isNews);
+    each.changes = answer.outcome === 'text' ? 0 : each.changes + Number(hasChanged);
     if (answer.outcome === 'text') each.session.served(askedAtMs);
     // The other members are the witnesses of a change, so ask them now.
-    else if (isNews && each.changes <= CHANGES_MAX) this.shake(each);
+    else if (hasChanged && each.changes <= CHANGES_MAX) this.shake(each);
     this.updateState();
   }
 
@@ -357,11 +357,11 @@ export class StatusPoller {
    * in a rolling restart, and the old answers together with the new one would look like a lost quorum.
    */
   private awaitsOthers(each: PollState, { outcome }: Answer, askedAtMs: number): boolean {
-    const isNews = isAbsent(outcome) && !isAbsent(each.last) && this.options.busyIntervalMs !== undefined;
+    const hasChanged = isAbsent(outcome) && !isAbsent(each.last) && this.options.busyIntervalMs !== undefined;
     const sinceAtMs = each.absentAtMs ?? askedAtMs;
     const isOutdated = (other: PollState): boolean =>
       isAbsent(other.last) && (other.askedAtMs ?? 0) < sinceAtMs - SAME_MOMENT_MS;
-    const isWaiting = isNews && this.watched.some(isOutdated);
+    const isWaiting = hasChanged && this.watched.some(isOutdated);
     each.absentAtMs = isWaiting ? sinceAtMs : null;
     if (isWaiting) this.pace.restart();
     return isWaiting;

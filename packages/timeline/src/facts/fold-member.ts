@@ -24,8 +24,8 @@ export function foldMember(member: MemberView, event: TimedEvent, latestEpoch: n
       if (member.failure?.kind === kind && isSame(member.failure.reason, reason)) return member;
       // Ignore the failed poll if the member's disk has failed, or if the member is stopped or starting.
       if (member.failure?.kind === 'disk' || isStopped(member) || member.thread === 'starting') return member;
-      const isNews = kind === 'not-serving' && member.thread === null;
-      const mode = isNews ? 'looking' : member.mode;
+      const hasChanged = kind === 'not-serving' && member.thread === null;
+      const mode = hasChanged ? 'looking' : member.mode;
       const sinceMs = member.failure?.sinceMs ?? wallMs;
       return { ...member, mode, failure: { kind, cause, reason, sinceMs } };
     }

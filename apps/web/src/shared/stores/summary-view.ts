@@ -7,7 +7,7 @@ import { streamStore } from './stream-store.ts';
 import { ZnodeView } from './znode-view.ts';
 
 /** The messages after which any summary may be outdated. */
-const NEWS = ['event', 'health', 'notices', 'job', 'guard', 'failover', 'means'] as const;
+const CHANGE_MESSAGES = ['event', 'health', 'notices', 'job', 'guard', 'failover', 'means'] as const;
 /** The server may need this long to judge and record what it has announced, ms. */
 const SETTLE_MS = 15_000;
 /** A summary also changes with time alone, and with what no message announces. It is never older than this, ms. */
@@ -74,7 +74,7 @@ export class SummaryView {
     this.#view.show({});
     document.addEventListener('visibilitychange', this.#schedule);
     this.#unsubscribe = [
-      ...NEWS.map((kind) => changeEmitter.on(kind, (change) => this.#notice(isUrgent(change)))),
+      ...CHANGE_MESSAGES.map((kind) => changeEmitter.on(kind, (change) => this.#notice(isUrgent(change)))),
       // The outline also changes while its rates of writes fall, which is no news.
       changeEmitter.on('outline', (change) => isUrgent(change) && this.#notice(true)),
       () => document.removeEventListener('visibilitychange', this.#schedule),
