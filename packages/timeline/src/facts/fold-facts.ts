@@ -12,9 +12,9 @@ export const POLLED_MODE = 'status poll';
 
 /** Notes what the event says, and when. It draws no conclusion. */
 export function foldFacts(view: EnsembleView, event: TimedEvent): EnsembleView {
-  const isSightLost = isProxyLost(event) || (event.type === 'suspended' && !isEmbedded(view));
+  const isObservationLost = isProxyLost(event) || (event.type === 'suspended' && !isEmbedded(view));
   const next = foldStanding(view, event);
-  return foldRound(view, isSightLost ? withoutStatus(next) : next, event);
+  return foldRound(view, isObservationLost ? withoutStatus(next) : next, event);
 }
 
 /** A member refuses connections while it starts, and closes all of them when it leaves its role. */

@@ -144,8 +144,8 @@ export class KnownEnsembles {
    * Registers the observed ensemble under a new name, even if its servers are already known. It inherits the write
    * protections of the known ensembles that share those servers.
    */
-  async separate(sighting: Omit<EnsembleObservation, 'name'>): Promise<EnsembleStorage> {
-    return (await this.recognise({ ...sighting, name: this.#freeName() })).state;
+  async separate(observation: Omit<EnsembleObservation, 'name'>): Promise<EnsembleStorage> {
+    return (await this.recognise({ ...observation, name: this.#freeName() })).state;
   }
 
   /**

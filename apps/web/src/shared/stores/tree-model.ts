@@ -163,9 +163,9 @@ export class TreeModel {
       if (!present.has(name) && !isBefore(name) && !isBehind(name)) this.#forget(joinPath(page.path, name));
     }
     const end = before.at(-1);
-    const wasInSight = (name: string) =>
+    const wasVisible = (name: string) =>
       wasListed && (wasWhole || (end !== undefined && compareNames(name, end) <= 0));
-    for (const row of page.rows) this.#place(page.path, row, wasInSight(row.name), nowMs);
+    for (const row of page.rows) this.#place(page.path, row, wasVisible(row.name), nowMs);
     const behind = before.filter(isBehind);
     node.names = [...before.filter(isBefore), ...names, ...behind];
     node.kids = null;
