@@ -17,7 +17,7 @@ const EVENTS_PER_SECOND_MAX = 40;
 /** Time to wait for all changes caused by one transaction, so that they are sent in one batch. */
 const GATHER_MS = 4;
 /** Shortest time between two batches that are sent early, ms. */
-const HURRY_MS = 250;
+const EARLY_FLUSH_INTERVAL_MS = 250;
 /** Maximum number of paths for which the result of `isSeen` (whether any page shows the path) is cached. */
 const SEEN_MAX = 10_000;
 
@@ -151,7 +151,7 @@ export class StreamHub {
 
   /** Sends the next batch at once, so that a value does not wait a whole interval behind the event that announced it. */
   sendNow(): void {
-    if (this.#batch === undefined || performance.now() - this.#hurriedAtMs < HURRY_MS) return;
+    if (this.#batch === undefined || performance.now() - this.#hurriedAtMs < EARLY_FLUSH_INTERVAL_MS) return;
     this.#hurriedAtMs = performance.now();
     this.#flush();
   }
