@@ -23,7 +23,7 @@ export function openIndex({ stack, hub, source, masks, audit, wallMs }: Ensemble
   let connectedAtMs = status.viewModel.view().client.sinceMs;
   const index = new TreeIndex({
     tree: shown(writer.tree),
-    aside: status.isFreeToAsk ? undefined : shown(stack.use(new SideSession(writer)).tree),
+    aside: status.isCheapToQuery ? undefined : shown(stack.use(new SideSession(writer)).tree),
     // A snapshot from the leader replaces the replica's tree without any transaction.
     feed: () => (replica() && transactions.tree) ?? watch,
     connection: () => connectedAtMs,

@@ -61,9 +61,9 @@ export function openReaders(context: EnsembleContext) {
     }),
   );
   const reader = new RecipeReader({ aliasOf, wallMs, endOf });
-  const { isFreeToAsk } = status;
+  const { isCheapToQuery } = status;
   const owned = () => applications.owned();
-  const recipes = stack.use(new RecipeRegistry({ hub, index, reader, tree, replica, isFreeToAsk, owned }));
+  const recipes = stack.use(new RecipeRegistry({ hub, index, reader, tree, replica, isCheapToQuery, owned }));
   const listings = openListings(context);
   masks.onChange((isAffected) => {
     applications.forgetValues();

@@ -55,7 +55,7 @@ export interface Status {
   /** Whether members report their own events, such as opened and closed sessions. */
   readonly hasMemberEvents: boolean;
   /** False if requests are costly, for example because members log each four-letter command. */
-  readonly isFreeToAsk: boolean;
+  readonly isCheapToQuery: boolean;
   /** Returns a member's last answer to the poll's `mntr`; null before the first. */
   mntr(id: number): Answer | null;
   /** Sends a command with `ask` in place of a poll, so that the member's log gets no additional line. */
@@ -112,7 +112,7 @@ export function capabilitiesOf({ status, writer, controls, closeSession, sandbox
     closeSessions: closeSession !== undefined,
     sandbox: sandbox !== undefined,
     memberEvents: status?.hasMemberEvents === true,
-    freeQueries: status?.isFreeToAsk === true,
+    freeQueries: status?.isCheapToQuery === true,
   };
   return (Object.keys(has) as Capability[]).filter((each) => has[each]);
 }

@@ -68,7 +68,7 @@ export interface RecipeRegistryDeps {
   readonly reader: RecipeReader;
   readonly tree: TreeReader;
   readonly replica: ReplicaSource;
-  readonly isFreeToAsk: boolean;
+  readonly isCheapToQuery: boolean;
   /** Returns the root paths of the subtrees that belong to recognised applications, such as Kafka. */
   readonly owned: () => Promise<readonly string[]>;
 }
@@ -195,7 +195,7 @@ export class RecipeRegistry {
   }
 
   get #areReadsCheap(): boolean {
-    return this.#deps.isFreeToAsk || this.#deps.replica() !== null;
+    return this.#deps.isCheapToQuery || this.#deps.replica() !== null;
   }
 
   #mayRead({ isRequested }: RegistryEntry): boolean {

@@ -133,7 +133,7 @@ export async function watchEnsemble(
       membership,
       viewModel,
       hasMemberEvents: embedded,
-      isFreeToAsk: embedded,
+      isCheapToQuery: embedded,
       mntr: (id) => observer.mntr(id),
       inTurn: (member, word, send) =>
         watched.busyPollMs === undefined ? send(member, word) : observer.inTurn(member.id, word, send),

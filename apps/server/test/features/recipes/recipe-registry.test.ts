@@ -22,7 +22,7 @@ afterEach(() => {
 });
 
 /** Creates a `RecipeRegistry` for an external ensemble that has one lock. `asked` records the reads from its servers. */
-function open(hasReplica: boolean, isFreeToAsk = false) {
+function open(hasReplica: boolean, isCheapToQuery = false) {
   const ensemble = { hasReplica, holders: ['lock-0000000000'] };
   const names = (path: string) =>
     path === DEEP_LOCK ? [...ensemble.holders] : isWithin(path, DEEP_LOCK) ? [] : ['a'];
@@ -50,7 +50,7 @@ function open(hasReplica: boolean, isFreeToAsk = false) {
     reader,
     tree,
     replica,
-    isFreeToAsk,
+    isCheapToQuery,
     owned: async () => [],
   });
   return { ensemble, index, asked, hub };

@@ -13,7 +13,7 @@ function factsOf(thread: 'running' | null, isTapped: boolean) {
   let nowMs = 0;
   const tree = { nodes: 9, dataBytes: 700, ephemerals: 2, children: 3, isClosed: false };
   const deps = {
-    status: { isFreeToAsk: thread !== null, viewModel: { current: { members: [{ id: 1, thread }] } } },
+    status: { isCheapToQuery: thread !== null, viewModel: { current: { members: [{ id: 1, thread }] } } },
     transactions: {
       replica: () => (isTapped ? {} : null),
       counts: { ready: async () => undefined, of: () => tree },
