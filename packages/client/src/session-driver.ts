@@ -241,8 +241,8 @@ export class SessionDriver {
     if (type === 'received' || type === 'connectionDown') this.isGreeting = false;
     const pending = this.isGreeting && this.outbox.hangUp !== null ? this.connection : null;
     // A close that ends with received bytes was confirmed by the server.
-    const isLeft = final === 'auth-failed' || (final === 'closed' && type !== 'received');
-    if (pending === null && !(isLeft && ticket.isKnown)) return;
+    const isAbandoned = final === 'auth-failed' || (final === 'closed' && type !== 'received');
+    if (pending === null && !(isAbandoned && ticket.isKnown)) return;
     this.isGreeting = false;
     if (pending !== null) this.connection = null;
     const { tls, limits } = this.options;

@@ -238,8 +238,8 @@ export class UndoStore {
     const [file, undone] = [this.#file(id), this.#file(id + UNDONE)];
     const steps = await this.#last.read(file);
     const keys = new Set(left.map(keyOf));
-    const isLeft = (step: UndoStep): boolean => keys.size > 0 && keys.has(keyOf(step));
-    const applied = steps.filter((step) => !isLeft(step));
+    const isUnapplied = (step: UndoStep): boolean => keys.size > 0 && keys.has(keyOf(step));
+    const applied = steps.filter((step) => !isUnapplied(step));
     if (applied.length === 0) return;
     const archive = async (): Promise<void> => {
       const isWhole = left.length + file.lost === 0 && !this.has(id + UNDONE);
@@ -251,7 +251,7 @@ export class UndoStore {
     // Even on a full disk, the steps must leave the record, so that they cannot be applied twice.
     await archive().catch(nullIf(StoredFileError)).catch(nullIfSystemError);
     const newestFirst = steps.toReversed();
-    await this.#replace(id, file, inheritParents(newestFirst.filter(isLeft), newestFirst).reverse());
+    await this.#replace(id, file, inheritParents(newestFirst.filter(isUnapplied), newestFirst).reverse());
   }
 
   /** Deletes the undo steps of a job or write. */

@@ -54,7 +54,7 @@ export function useTreeDispatch(
       (pointer === undefined || hasPath(selectionStore.get(), path));
     rowMenu.set({ at, path, isOfSelection, facts: stat && factsOf(stat) });
     if (isOfSelection) return;
-    setSelection({ ...selectionStore.get(), isLeft: true });
+    setSelection({ ...selectionStore.get(), isDismissed: true });
     steppedTo.set(path === cursor ? null : path);
     void go({ path, pane: search.pane }, true);
   };

@@ -25,7 +25,7 @@ export function useSetSelection(): (next: Selection) => void {
 /** Notes that the user opens a znode. Ticks stay, so that those of another folder can join them. */
 export function leaveSelection(): void {
   const current = selectionStore.get();
-  setSelection(current.isFleeting ? EMPTY_SELECTION : { ...current, isLeft: true });
+  setSelection(current.isFleeting ? EMPTY_SELECTION : { ...current, isDismissed: true });
 }
 
 /** The znode to which the tree itself is moving the cursor. Every other way to a znode leaves the selection. */

@@ -24,7 +24,7 @@ export function SelectionBar() {
   const scope = scopeOfSelection(selection);
   const bytes = bytesOf(selection);
   const scopeText = tNode('events.under', { path: shortPath(displayPath(scope.path), 24) });
-  const detail = selection.isLeft ? scopeText : inherited === 0 && bytes > 0 && formatBytes(bytes, t);
+  const detail = selection.isDismissed ? scopeText : inherited === 0 && bytes > 0 && formatBytes(bytes, t);
   return (
     <div className={css.bar} data-testid="selection">
       <span role="status">

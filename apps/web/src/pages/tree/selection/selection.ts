@@ -30,7 +30,7 @@ export interface Selection {
   /** Set if only Ctrl and Shift made the selection. A plain click then ends it, as in a file manager. */
   readonly isFleeting?: boolean;
   /** Set once the user has turned to another znode, until the next tick. */
-  readonly isLeft?: boolean;
+  readonly isDismissed?: boolean;
 }
 
 export const EMPTY_SELECTION: Selection = { picked: new Map(), unticked: new Map() };
@@ -49,7 +49,7 @@ export function hasRow(selection: Selection, row: SelectableNode): boolean {
 
 /** Whether the keys and the menu of the znode at `path` act on the selection instead. */
 export function isInCharge(selection: Selection, path: string): boolean {
-  return selection !== EMPTY_SELECTION && (selection.isLeft !== true || selection.picked.has(path));
+  return selection !== EMPTY_SELECTION && (selection.isDismissed !== true || selection.picked.has(path));
 }
 
 /** Ticks or unticks rows. */
