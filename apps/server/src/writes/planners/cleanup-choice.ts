@@ -155,7 +155,7 @@ async function sampleStats(job: Job<'cleanupPlan'>, { tree }: JobContext): Promi
 /** Returns the tops of the selected subtrees with their current stats. */
 async function selectedStats(
   { job, context }: Survey,
-  { stats, isTicked }: CurrentSelection,
+  { stats, isChecked: isTicked }: CurrentSelection,
 ): Promise<(readonly [string, Stat | Refusal])[]> {
   const tops = (await selectedTops(context.listings, job.spec.body)) ?? [job.spec.path];
   await syncWithLeader(job, context);
@@ -209,7 +209,7 @@ async function bySelection(survey: Survey, applicationsToo: boolean): Promise<Cl
 /** Returns a selected child after its descendants, or the name of the count that says why all of them stay. */
 async function subtreeOf(
   survey: Survey,
-  { isTicked, hasChanged }: CurrentSelection,
+  { isChecked: isTicked, hasChanged }: CurrentSelection,
   top: string,
   listed: Stat,
 ): Promise<CleanupCandidate[] | CountName<'cleanupPlan'>> {

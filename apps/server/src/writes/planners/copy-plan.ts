@@ -49,7 +49,11 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   const containers = new LikelyContainers();
   const except = [systemPathOf(sourceEnsemble), ...(isForeign ? [] : [target])];
   const compared = body.selection && !body.selection.asListed ? { path: from } : body;
-  const { skipped, isTicked, hasChanged } = await readSelection(job, context, compared, {
+  const {
+    skipped,
+    isChecked: isTicked,
+    hasChanged,
+  } = await readSelection(job, context, compared, {
     deletes: kind === 'move',
   });
   for (const [why, path] of skipped) draft.leaveOut('kept', path, why);

@@ -16,7 +16,7 @@ export interface CurrentSelection {
   /** The ticked znodes that are not as the user saw them. They count as unticked. */
   readonly skipped: readonly (readonly [why: 'changedSince' | 'gone', path: string])[];
   readonly stats: ReadonlyMap<string, Stat | Refusal>;
-  readonly isTicked: (row: TickableRow) => boolean;
+  readonly isChecked: (row: TickableRow) => boolean;
   /** Checks a later read, so that no change slips in while the plan is being made. */
   readonly hasChanged: (path: string, stat: Stat) => boolean;
 }
@@ -73,7 +73,7 @@ export async function readSelection(
   return {
     skipped: [...skipped].map(([path, why]) => [why, path]),
     stats,
-    isTicked: markedBy(
+    isChecked: markedBy(
       marks?.map(({ path, isTicked }) => ({ path, isTicked: isTicked && !skipped.has(path) })),
     ),
     hasChanged,

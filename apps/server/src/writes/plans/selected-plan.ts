@@ -123,7 +123,7 @@ class Tally {
   readonly #whole: PlanSummary;
   readonly #counts: Map<PlanCount, number>;
   readonly #owners = new Set<string>();
-  #unticked = 0;
+  #unchecked = 0;
   #znodes: number;
 
   constructor(whole: PlanSummary) {
@@ -156,7 +156,7 @@ class Tally {
   }
 
   summary(): Omit<PlanSummary, 'sha256'> {
-    if (this.#unticked === 0) return this.#whole;
+    if (this.#unchecked === 0) return this.#whole;
     const counts = this.#counts;
     // The steps do not say what they add to these.
     for (const name of ['watches', 'bytes', 'nodes', 'withData'] as const) counts.delete(name);
@@ -165,11 +165,11 @@ class Tally {
     if (isWarned) counts.set('undoable', 0);
     else if (UNDO_WARNINGS.some((name) => counts.has(name)) && !isTooLargeToUndo([...counts]))
       counts.set('undoable', 1);
-    return { ...this.#whole, counts: [...counts, ['unticked', this.#unticked]], znodes: this.#znodes };
+    return { ...this.#whole, counts: [...counts, ['unticked', this.#unchecked]], znodes: this.#znodes };
   }
 
   #remove(step: PlannedStep): void {
-    this.#unticked += 1;
+    this.#unchecked += 1;
     if (step.op === 'counter') this.#subtract('countersDue');
     else this.#znodes -= 1;
     if (step.op !== 'counter' && step.op !== 'none') this.#subtract(step.op);

@@ -40,7 +40,7 @@ export function useActionKeys(...where: readonly string[]): (action: KeyAction, 
   };
   return (what, path) => {
     const selection = isInCharge(selectionStore.get(), path) ? selectionStore.get() : EMPTY_SELECTION;
-    const paths = [...selection.picked.keys()];
+    const paths = [...selection.checked.keys()];
     if (what === 'copy' && selection.all) return showToast(t('selection.inTable'));
     if (what === 'copy') return copyPaths(paths.length === 0 ? [path] : paths);
     if (!sourceHas('writes')) return;

@@ -45,7 +45,7 @@ export function ZnodeActions(props: ZnodeActionsProps) {
     const stop = changeEmitter.on('znode', ({ change, path, stat, isDenied }) => {
       const current = selectionStore.get();
       const isGone = change === 'deleted' || (change === 'stat' && stat === null && !isDenied);
-      if (isGone && current.picked.has(path))
+      if (isGone && current.checked.has(path))
         setSelection({ ...current, ...withRows(current, [{ path, facts: null }], false) });
     });
     return () => {

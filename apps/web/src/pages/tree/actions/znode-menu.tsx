@@ -70,7 +70,7 @@ export function ZnodeMenu(props: ZnodeMenuProps) {
   const selection = useSelection();
   if (!props.isOfSelection || selection === EMPTY_SELECTION) return <MenuOfOne {...props} />;
   const n = countOf(selection);
-  const [first] = selection.picked.keys();
+  const [first] = selection.checked.keys();
   if (n === 1 && !selection.all && first !== undefined)
     return <MenuOfOne {...props} path={first} {...{ selection, heading }} />;
   return <MenuOfSeveral {...props} {...{ selection, heading }} />;
@@ -84,7 +84,7 @@ function MenuOfSeveral({ selection, ...menu }: PartProps & { readonly selection:
   const t = useNodeTexts();
   const itemFor = useDialogItems(scopeOfSelection(selection), false);
   const copyPaths = useCopyPaths();
-  const paths = selection.all ? [] : [...selection.picked.keys()];
+  const paths = selection.all ? [] : [...selection.checked.keys()];
   const items = grouped<MenuItem>({
     transfer: [itemFor('copy'), itemFor('move'), itemFor('export')],
     other: [

@@ -54,8 +54,8 @@ interface ChildrenTableProps {
 }
 
 /** Counts the ticked children of a folder that are ephemeral, or those that are not. */
-export const ticksIn = ({ picked }: Selection, folder: string, isEphemeral: boolean): number =>
-  [...picked.values()].filter(
+export const ticksIn = ({ checked }: Selection, folder: string, isEphemeral: boolean): number =>
+  [...checked.values()].filter(
     ({ path, facts }) => parentOf(path) === folder && !!facts?.owner === isEphemeral,
   ).length;
 
@@ -65,9 +65,9 @@ export function isAllChecked(
   { matches, ephemeral, unreadable }: ListingRows,
 ): boolean {
   if (hasPath(selection, folder))
-    return ![...selection.unticked.keys()].some((path) => parentOf(path) === folder);
+    return ![...selection.unchecked.keys()].some((path) => parentOf(path) === folder);
   return selection.all
-    ? selection.unticked.size === 0
+    ? selection.unchecked.size === 0
     : ticksIn(selection, folder, false) >= Math.max(1, matches - ephemeral - unreadable);
 }
 
@@ -106,7 +106,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
     // A request names each ticked znode twice, and adds its version.
     const most = Math.min(SELECTED_NAMES_MAX, SELECTION_BYTES_MAX / (3 * (at(0)?.path.length ?? 0) + 150));
     if (first && paging.count > most) {
-      if ([...base.picked.keys()].some((each) => parentOf(each) !== path)) showToast(t('othersUnticked'));
+      if ([...base.checked.keys()].some((each) => parentOf(each) !== path)) showToast(t('othersUnticked'));
       return { ...EMPTY_SELECTION, all: { path, listing: query.listing, filter, first } };
     }
     // A filter has judged the versions of its listing. A row that has changed since may not match any more.

@@ -268,7 +268,7 @@ function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTa
     const isAll = next.type === 'tick' && next.by === 'all';
     if (!isAll) dispatch(next);
     const unseen = hits
-      .filter(({ path }) => isAll || selectionStore.get().picked.get(path)?.facts === null)
+      .filter(({ path }) => isAll || selectionStore.get().checked.get(path)?.facts === null)
       .map(rowOf);
     if (unseen.length === 0) return;
     select(withRows(selectionStore.get(), unseen, false));

@@ -17,7 +17,7 @@ export function setSelection(next: Selection): void {
 export function useSetSelection(): (next: Selection) => void {
   const t = useNodeTexts();
   return (next) => {
-    if (Math.max(next.picked.size, next.unticked.size) <= SELECTED_NAMES_MAX) setSelection(next);
+    if (Math.max(next.checked.size, next.unchecked.size) <= SELECTED_NAMES_MAX) setSelection(next);
     else showToast(t('selection.tooMany', { n: SELECTED_NAMES_MAX }));
   };
 }

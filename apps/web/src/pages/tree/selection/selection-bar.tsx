@@ -33,9 +33,9 @@ export function SelectionBar() {
           {[inherited > 0 && tNode('selection.inherited', { n: inherited }), detail]
             .filter(Boolean)
             .join(' · ')}
-          {selection.all || selection.unticked.size === 0
+          {selection.all || selection.unchecked.size === 0
             ? null
-            : ` ${tNode('selection.except', { n: selection.unticked.size })}`}
+            : ` ${tNode('selection.except', { n: selection.unchecked.size })}`}
         </span>
       </span>
       <Button

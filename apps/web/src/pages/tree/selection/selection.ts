@@ -16,8 +16,8 @@ export interface SelectableNode {
 
 /** The selected znodes, of any folders. A znode follows the nearest tick or exception at or above its path. */
 export interface Selection {
-  readonly picked: ReadonlyMap<string, SelectableNode>;
-  readonly unticked: ReadonlyMap<string, SelectableNode>;
+  readonly checked: ReadonlyMap<string, SelectableNode>;
+  readonly unchecked: ReadonlyMap<string, SelectableNode>;
   /** Ticks all readable persistent rows of a table whose names the page does not have. Its listing has their versions. */
   readonly all?:
     | {
@@ -33,46 +33,46 @@ export interface Selection {
   readonly isDismissed?: boolean;
 }
 
-export const EMPTY_SELECTION: Selection = { picked: new Map(), unticked: new Map() };
+export const EMPTY_SELECTION: Selection = { checked: new Map(), unchecked: new Map() };
 
 /** Whether the box of a znode is ticked, by itself or with a folder above it. */
-export function hasPath({ picked, unticked }: Selection, path: string): boolean {
-  return picked.has(pathsFromRoot(path).findLast((each) => picked.has(each) || unticked.has(each)) ?? '');
+export function hasPath({ checked, unchecked }: Selection, path: string): boolean {
+  return checked.has(pathsFromRoot(path).findLast((each) => checked.has(each) || unchecked.has(each)) ?? '');
 }
 
 const isInAll = ({ all }: Selection, { facts }: SelectableNode): boolean =>
   all !== undefined && facts?.owner === null;
 
 export function hasRow(selection: Selection, row: SelectableNode): boolean {
-  return isInAll(selection, row) ? !selection.unticked.has(row.path) : hasPath(selection, row.path);
+  return isInAll(selection, row) ? !selection.unchecked.has(row.path) : hasPath(selection, row.path);
 }
 
 /** Whether the keys and the menu of the znode at `path` act on the selection instead. */
 export function isInCharge(selection: Selection, path: string): boolean {
-  return selection !== EMPTY_SELECTION && (selection.isDismissed !== true || selection.picked.has(path));
+  return selection !== EMPTY_SELECTION && (selection.isDismissed !== true || selection.checked.has(path));
 }
 
 /** Ticks or unticks rows. */
 export function withRows(selection: Selection, rows: readonly SelectableNode[], isOn: boolean): Selection {
   const next = {
     all: selection.all,
-    picked: new Map(selection.picked),
-    unticked: new Map(selection.unticked),
+    checked: new Map(selection.checked),
+    unchecked: new Map(selection.unchecked),
   };
   for (const row of rows) {
-    (isOn ? next.unticked : next.picked).delete(row.path);
-    if (!isOn) next.unticked.set(row.path, row);
-    else if (!isInAll(next, row)) next.picked.set(row.path, row);
+    (isOn ? next.unchecked : next.checked).delete(row.path);
+    if (!isOn) next.unchecked.set(row.path, row);
+    else if (!isInAll(next, row)) next.checked.set(row.path, row);
   }
   // An exception lasts as long as the tick above it.
-  for (const [path, row] of next.unticked)
-    if (!isInAll(next, row) && !hasPath(next, parentOf(path))) next.unticked.delete(path);
+  for (const [path, row] of next.unchecked)
+    if (!isInAll(next, row) && !hasPath(next, parentOf(path))) next.unchecked.delete(path);
   return next;
 }
 
 /** Deselects the individually selected children of a folder, which a filter may hide. A selected folder keeps them. */
 export function withoutFilterable(selection: Selection, folder: string): Selection {
-  const rows = [...selection.picked.values()].filter(({ path }) => parentOf(path) === folder);
+  const rows = [...selection.checked.values()].filter(({ path }) => parentOf(path) === folder);
   return rows.length === 0 || hasPath(selection, folder) ? selection : withRows(selection, rows, false);
 }
 
@@ -87,7 +87,7 @@ export function totalOf(selection: Selection, listed: readonly SelectableNode[])
   if (selection.all !== undefined) return { count: countOf(selection), isLowerBound: false };
   const childCounts = new Map<string, number | undefined>();
   const knownChildren = new Map<string, number>();
-  for (const { path, facts } of [...selection.picked.values(), ...selection.unticked.values(), ...listed]) {
+  for (const { path, facts } of [...selection.checked.values(), ...selection.unchecked.values(), ...listed]) {
     for (let at = path; at !== '/' && !childCounts.has(at); at = parentOf(at)) {
       childCounts.set(at, undefined);
       knownChildren.set(parentOf(at), (knownChildren.get(parentOf(at)) ?? 0) + 1);
@@ -106,31 +106,31 @@ export function totalOf(selection: Selection, listed: readonly SelectableNode[])
 }
 
 /** Counts the znodes that were selected themselves, not through a parent. */
-export function countOf({ picked, unticked, all }: Selection): number {
-  if (all === undefined) return picked.size;
+export function countOf({ checked, unchecked, all }: Selection): number {
+  if (all === undefined) return checked.size;
   const { matches, ephemeral, unreadable } = all.first;
-  return picked.size + matches - ephemeral - unreadable - unticked.size;
+  return checked.size + matches - ephemeral - unreadable - unchecked.size;
 }
 
 /** Returns the size of the selected znodes' own data; NaN if a part of it is unknown. */
-export function bytesOf({ picked, unticked, all }: Selection): number {
-  const sum = (rows: Selection['picked']): number =>
+export function bytesOf({ checked, unchecked, all }: Selection): number {
+  const sum = (rows: Selection['checked']): number =>
     [...rows.values()].reduce((bytes, { facts }) => bytes + (facts?.bytes ?? Number.NaN), 0);
-  return sum(picked) + (all === undefined ? 0 : all.first.bytes - sum(unticked));
+  return sum(checked) + (all === undefined ? 0 : all.first.bytes - sum(unchecked));
 }
 
-export function scopeOfSelection({ picked, unticked, all }: Selection): Scope {
+export function scopeOfSelection({ checked, unchecked, all }: Selection): Scope {
   if (all !== undefined) {
-    const [names = [], except = []] = [picked, unticked].map((rows) => [...rows.keys()].map(nameOf));
+    const [names = [], except = []] = [checked, unchecked].map((rows) => [...rows.keys()].map(nameOf));
     return {
       path: all.path,
       selection: { listing: all.listing, all: all.filter, names, except, asListed: true },
     };
   }
-  const marks: SelectionMarks = [...unticked.keys()].map((path) => ({ path, isTicked: false }));
-  for (const { path, facts } of picked.values())
+  const marks: SelectionMarks = [...unchecked.keys()].map((path) => ({ path, isTicked: false }));
+  for (const { path, facts } of checked.values())
     marks.push({ path, isTicked: true, ...(facts?.revision && { seen: facts.revision }) });
-  return { ...scopeOf([...picked.keys()]), marks };
+  return { ...scopeOf([...checked.keys()]), marks };
 }
 
 /** Returns the scope of an action on one znode. If its box is ticked, that leaves out what is unticked below it. */
@@ -138,5 +138,5 @@ export function scopeOfZnode(selection: Selection, path: string): Scope {
   if (selection.all !== undefined || !hasPath(selection, path)) return { path };
   const marks = (scopeOfSelection(selection).marks ?? []).filter((mark) => isWithin(mark.path, path));
   if (marks.length === 0) return { path };
-  return { path, marks: selection.picked.has(path) ? marks : [{ path, isTicked: true }, ...marks] };
+  return { path, marks: selection.checked.has(path) ? marks : [{ path, isTicked: true }, ...marks] };
 }
