@@ -41,7 +41,7 @@ export interface ImportDialogProps {
 export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const t = useTransferTexts();
   const tJob = useJobTexts();
-  const { picked, choice, share, result, fault = null, send, clear } = useUpload();
+  const { source, choice, share, result, fault = null, send, clear } = useUpload();
   /** Null once a file or folder is chosen instead. */
   const [text, setText] = useState<string | null>(pendingText.get);
   const field = useRef<HTMLTextAreaElement>(null);
@@ -93,7 +93,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const form = (
     <>
       <div className={css.ends}>
-        <SourcePicker picked={isText ? null : picked} onPick={onPick} />
+        <SourcePicker source={isText ? null : source} onPick={onPick} />
         <Field
           label={t('import.target')}
           value={typed ?? withSlash(obvious ?? path)}
@@ -102,14 +102,14 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
         />
       </div>
       {isText ? <PasteField field={field} text={text} onText={onText} /> : null}
-      {picked === null ? (
+      {source === null ? (
         <p className="soft">{t('import.note')}</p>
       ) : (
         <ReadAs
           upload={result ?? null}
           fault={refusal}
           choice={choice}
-          onChoose={(next) => void send(picked, next)}
+          onChoose={(next) => void send(source, next)}
         />
       )}
       {share === undefined ? null : (
@@ -152,7 +152,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       nothing={plan && isAllSame(plan) ? t('import.nothing') : undefined}
       action={plan === undefined ? null : action}
       actions={
-        picked === null && text?.trim() ? (
+        source === null && text?.trim() ? (
           <Button
             variant="primary"
             onClick={() => {

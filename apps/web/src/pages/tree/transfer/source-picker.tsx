@@ -9,12 +9,12 @@ import { bytesOf, chosenFolder, droppedFiles, type PickedSource } from './picked
 import own from './transfer.module.css';
 
 interface SourcePickerProps {
-  readonly picked: PickedSource | null;
-  readonly onPick: (picked: PickedSource) => void;
+  readonly source: PickedSource | null;
+  readonly onPick: (source: PickedSource) => void;
 }
 
 /** Lets the user choose or drop the file or folder to import. */
-export function SourcePicker({ picked, onPick }: SourcePickerProps) {
+export function SourcePicker({ source, onPick }: SourcePickerProps) {
   const t = useTransferTexts();
   const tCommon = useTranslate();
   const fileInput = useRef<HTMLInputElement>(null);
@@ -40,7 +40,7 @@ export function SourcePicker({ picked, onPick }: SourcePickerProps) {
       <div className={own.picker} data-over={isOver}>
         <Button onClick={() => fileInput.current?.click()}>{t('import.choose')}</Button>
         <Button onClick={() => folderInput.current?.click()}>{t('import.chooseFolder')}</Button>
-        <output className={own.fileName}>{picked === null ? t('import.noFile') : describe(picked)}</output>
+        <output className={own.fileName}>{source === null ? t('import.noFile') : describe(source)}</output>
         <input
           ref={fileInput}
           type="file"
@@ -51,7 +51,7 @@ export function SourcePicker({ picked, onPick }: SourcePickerProps) {
         />
         <input ref={folderInput} type="file" hidden {...{ webkitdirectory: '' }} onChange={choose} />
       </div>
-      {picked !== null && 'lacksEmptyFolders' in picked ? (
+      {source !== null && 'lacksEmptyFolders' in source ? (
         <p className={css.note}>{t('import.noEmptyFolders')}</p>
       ) : null}
     </>
@@ -59,7 +59,7 @@ export function SourcePicker({ picked, onPick }: SourcePickerProps) {
 }
 
 /** Takes files that are dropped anywhere, because a browser opens one that misses its aim. Returns whether any hover. */
-function useDrop(onPick: (picked: PickedSource) => void): boolean {
+function useDrop(onPick: (source: PickedSource) => void): boolean {
   const [isOver, setOver] = useState(false);
   const pick = useEffectEvent(onPick);
   useEffect(() => {
@@ -68,7 +68,7 @@ function useDrop(onPick: (picked: PickedSource) => void): boolean {
       if (dataTransfer?.types.includes('Files') !== true) return;
       event.preventDefault();
       setOver(type === 'dragover');
-      if (type === 'drop') void droppedFiles(dataTransfer).then((picked) => picked && pick(picked));
+      if (type === 'drop') void droppedFiles(dataTransfer).then((source) => source && pick(source));
     };
     const listening = new AbortController();
     for (const type of ['dragover', 'dragleave', 'drop'] as const)
