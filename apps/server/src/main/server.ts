@@ -199,7 +199,7 @@ export class DashboardServer {
 
   close(): Promise<void> {
     this.#isClosed = true;
-    this.#dispatcher.refuse();
+    this.#dispatcher.stopListening();
     return this.#stack.close();
   }
 

@@ -160,17 +160,17 @@ async function locateSources(
 ): Promise<(FoundFolder | UnnamedMember)[]> {
   if (shown === '') throw new StartError('A path is empty. Name a data folder, a snapshot or an archive');
   const path = resolve(shown);
-  const refuse = (error: unknown): never => {
+  const throwUnreadable = (error: unknown): never => {
     throw unreadable(shown, error);
   };
-  const found = await stat(path).catch(refuse);
+  const found = await stat(path).catch(throwUnreadable);
   if (found.isDirectory()) {
     const folders = await findFolders({ path, shown: join(shown, '.') }, null);
     return skipsCopies ? withoutCopies(folders, path) : folders;
   }
   if (!found.isFile())
     throw new StartError(`${shown} is neither a file nor a folder. Save it as a file first`);
-  const kind = await kindOfFile(path).catch(refuse);
+  const kind = await kindOfFile(path).catch(throwUnreadable);
   if (kind !== 'tar' && kind !== 'tar.gz' && kind !== 'zip')
     return [await describeFile({ path, shown }, kind)];
   onUnpack?.(shown);

@@ -113,7 +113,7 @@ export class Dispatcher {
   }
 
   /** Accepts no more connections. */
-  refuse(): void {
+  stopListening(): void {
     this.#certificate?.close();
     this.#server.close();
   }

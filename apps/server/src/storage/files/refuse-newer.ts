@@ -18,17 +18,18 @@ import { ensembleFile } from '../state/known-ensembles.ts';
  */
 export async function refuseNewer(dataDir: string): Promise<void> {
   const log = join(dataDir, 'audit.jsonl');
-  if (isNewer((await newestRecord(log)).v, AUDIT_VERSION)) refuse((await auditFiles(log)).at(-1) ?? log);
+  if (isNewer((await newestRecord(log)).v, AUDIT_VERSION))
+    throwNewerFormat((await auditFiles(log)).at(-1) ?? log);
   for (const name of (await readdir(join(dataDir, ENSEMBLES)).catch(nullIf(...MISSING))) ?? []) {
     const dir = ensembleFolder(dataDir, name);
     for (const file of [ensembleFile(dir), new GuardFile(join(dir, 'guard.json'))]) {
       await file.read().catch(nullIf(StoredFileError));
-      if (file.problem === 'newer') refuse(file.path);
+      if (file.problem === 'newer') throwNewerFormat(file.path);
     }
   }
 }
 
-function refuse(path: string): never {
+function throwNewerFormat(path: string): never {
   throw new StartError(
     `${path} ${FILE_PROBLEM_TEXTS.newer.is}. Nothing was changed: start the newer one, or choose another folder with --data`,
   );
