@@ -121,7 +121,7 @@ export interface OwnProblem {
   /** The names of the units or processes that it sums up. One that is added later escapes its mute. */
   readonly units?: readonly string[];
   /** The keys of the problems that it replaces without refuting them. Their findings stay. */
-  readonly hides?: readonly string[];
+  readonly supersedes?: readonly string[];
   /** How long it must last, ms. Default: as long as a failover may take. */
   readonly pendingMs?: number;
 }

@@ -138,13 +138,13 @@ function problemsOf(
     ];
   if (down.length === 0 && replicas.length > 0 && !replicas.some(mayLead))
     return [{ ...common, key: 'no-candidate', path: root, texts: localize((t) => t.noCandidate) }];
-  const hides = [
+  const supersedes = [
     ...(lacksStandby ? ['no-standby'] : []),
     ...(replicas.some(mayLead) ? [] : ['no-candidate']),
   ];
   return down.map(({ name, path, state }) => {
     const texts = localize((t) => t.replicaDown(name, state === 'gone'));
-    return { ...common, key: `replica:${name}`, path, texts, hides };
+    return { ...common, key: `replica:${name}`, path, texts, supersedes };
   });
 }
 

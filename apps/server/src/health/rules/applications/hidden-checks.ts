@@ -48,7 +48,7 @@ function hasWorsened(check: FailedCheck, { before, now }: Comparison): boolean {
     );
   }
   if (check.kind !== 'own') return false;
-  if (now.model.problems?.some(({ hides }) => hides?.includes(check.problem.key))) return true;
+  if (now.model.problems?.some(({ supersedes }) => supersedes?.includes(check.problem.key))) return true;
   const wasLed = before.model.leaders?.[0]?.holder.is === 'held';
   return (wasLed && now.failedChecks[0]?.kind === 'noLeader') || (isUrgent(now) && !isUrgent(before));
 }
