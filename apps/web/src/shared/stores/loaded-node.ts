@@ -1,13 +1,13 @@
 import type { ChildRow, Fault, StatView } from '@vivarium/contract';
 import { nameOf } from '../path.ts';
-import type { ZnodeEntry } from './znodes.ts';
+import type { CachedZnode } from './znodes.ts';
 
 export type ChangeMark = 'created' | 'changed' | 'deleted';
 
 /** A znode that the tree view has loaded. */
 export interface LoadedNode {
   readonly path: string;
-  readonly entry: Readonly<ZnodeEntry>;
+  readonly entry: Readonly<CachedZnode>;
   /** Set for a znode that only an event has named. Its stat is read when it comes into view. */
   isUnread: boolean;
   /** When viewing a past tree: how the znode has changed since. */
@@ -98,7 +98,7 @@ export function rowOf(node: LoadedNode, depth: number, position: number, setSize
   return node.row;
 }
 
-export function blankNode(path: string, entry: Readonly<ZnodeEntry>): LoadedNode {
+export function blankNode(path: string, entry: Readonly<CachedZnode>): LoadedNode {
   return {
     path,
     entry,

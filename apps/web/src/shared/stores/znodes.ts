@@ -24,7 +24,7 @@ export interface ZnodeState extends ZnodeReport {
 }
 
 /** The store's record of a znode. It lasts while a view refers to it, so views need not release their rows. */
-export interface ZnodeEntry {
+export interface CachedZnode {
   /** Undefined until the znode is reported, and after changes were missed. */
   state: ZnodeState | undefined;
   /** The stat to draw, which outlasts a deletion and missed changes. Null if there was none, or access is denied. */
@@ -37,12 +37,12 @@ type ZnodeListener = (paths: readonly string[]) => void;
 
 /** Holds the stat, value and deletion of znodes, and decides between the stream and responses that overtake each other. */
 export class ZnodeStore {
-  readonly #entries = new Map<string, WeakRef<ZnodeEntry>>();
+  readonly #entries = new Map<string, WeakRef<CachedZnode>>();
   readonly #collected = new FinalizationRegistry<string>((path) => {
     if (this.#find(path) === undefined) this.#entries.delete(path);
   });
   /** Keeps the entries that are followed, or that the stream has recently reported. */
-  readonly #recent = new Map<string, ZnodeEntry>();
+  readonly #recent = new Map<string, CachedZnode>();
   readonly #nodes = new Map<string, NodeView>();
   readonly #listeners = new Set<ZnodeListener>();
   #followed: ReadonlySet<string> = new Set();
@@ -74,10 +74,10 @@ export class ZnodeStore {
     return this.#find(path)?.state;
   }
 
-  entry(path: string): Readonly<ZnodeEntry> {
+  entry(path: string): Readonly<CachedZnode> {
     const znodeEntry = this.#find(path);
     if (znodeEntry !== undefined) return znodeEntry;
-    const entry: ZnodeEntry = { state: undefined, lastStat: null, reportedAt: 0 };
+    const entry: CachedZnode = { state: undefined, lastStat: null, reportedAt: 0 };
     this.#entries.set(path, new WeakRef(entry));
     this.#collected.register(entry, path);
     return entry;
@@ -130,7 +130,7 @@ export class ZnodeStore {
     this.#nodes.delete(path);
   }
 
-  #find(path: string): ZnodeEntry | undefined {
+  #find(path: string): CachedZnode | undefined {
     return this.#entries.get(path)?.deref();
   }
 
@@ -143,7 +143,7 @@ export class ZnodeStore {
   }
 
   #apply(path: string, report: ZnodeReport, isLive: boolean): void {
-    const entry: ZnodeEntry = this.entry(path);
+    const entry: CachedZnode = this.entry(path);
     const state = entry.state;
     const stat = report.stat && reuseIfEqual(entry.lastStat, report.stat);
     const isSameValue = stat !== null && state?.stat?.mzxid === stat.mzxid;
@@ -212,7 +212,7 @@ export class ZnodeStore {
 export const znodes = ZnodeStore.following();
 
 /** Reduces an entry to its preview. Returns whether that changed it. */
-function unfollow(entry: ZnodeEntry): boolean {
+function unfollow(entry: CachedZnode): boolean {
   if (entry.state === undefined) return false;
   const { data, ...preview } = entry.state;
   if (!preview.isLive && data === undefined) return false;
@@ -223,7 +223,7 @@ function unfollow(entry: ZnodeEntry): boolean {
 /** Whether the store is ahead of a response. Versions alone cannot tell, because a restored ensemble has lower ones. */
 function isOutdated(
   { stat }: ZnodeReport,
-  { state, lastStat, reportedAt }: ZnodeEntry,
+  { state, lastStat, reportedAt }: CachedZnode,
   requestedAt: number,
 ): boolean {
   const isOvertaken = reportedAt > requestedAt;

@@ -1,7 +1,7 @@
 import type { Match } from '@vivarium/contract';
 import {
+  type CachedZnode,
   isDeleted,
-  type ZnodeEntry,
   type ZnodeReport,
   type ZnodeStore,
 } from '../../../shared/stores/znodes.ts';
@@ -15,7 +15,7 @@ export interface Hit extends Omit<Match, 'stat'> {
 /** A search match in a znode. The znode's stat and value are in the store. */
 export interface MatchResult {
   readonly location: Omit<Match, 'stat' | 'text' | 'isMasked'>;
-  readonly entry: Readonly<ZnodeEntry>;
+  readonly entry: Readonly<CachedZnode>;
   /** The version that was tested; null if the value could not be read. */
   readonly tested: { readonly czxid: string; readonly mzxid: string } | null;
 }
