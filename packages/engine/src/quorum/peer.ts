@@ -9,7 +9,7 @@ import { QuorumConfiguration } from './configuration.ts';
 import { DissentTracker } from './election/dissent-tracker.ts';
 import { type Candidate, Election, type ElectionOutcome } from './election/election.ts';
 import type { Notification, PeerState } from './election/notification.ts';
-import { StandingFaults } from './faults/standing-faults.ts';
+import { PersistentFaults } from './faults/standing-faults.ts';
 import { HistoryChange } from './history-change.ts';
 import { LeaderDialler } from './leader-dialler.ts';
 import { ElectionLinks } from './links/election-links.ts';
@@ -43,7 +43,7 @@ export class Peer {
   private readonly links: ElectionLinks;
   private readonly election: Election;
   private readonly dissent: DissentTracker;
-  private readonly faults: StandingFaults;
+  private readonly faults: PersistentFaults;
   private readonly history = new CommittedLog();
   private readonly packets: PacketLinks;
   private readonly disk: QuorumDisk;
@@ -78,7 +78,7 @@ export class Peer {
       isInSync: (next) => this.leader?.isInSync(next) ?? false,
       leave: (leader) => this.leave(this.succession.appoint(leader, MEMBERS_CHANGED)),
     });
-    this.faults = new StandingFaults(sid, membership, (faults) =>
+    this.faults = new PersistentFaults(sid, membership, (faults) =>
       owner.note({ type: 'faultsChanged', faults }),
     );
     this.links = new ElectionLinks(sid, configuration, {

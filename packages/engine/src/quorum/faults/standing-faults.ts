@@ -22,7 +22,7 @@ const REFUSAL_SPAN_MS = 150_000;
 type FaultOf<Kind extends StandingFault['kind']> = StandingFault & { readonly kind: Kind };
 
 /** Detects errors in the configuration of the ensemble from what other members send. */
-export class StandingFaults {
+export class PersistentFaults {
   private readonly self: number;
   private membership: Membership;
   private readonly changed: (faults: readonly StandingFault[]) => void;

@@ -1,7 +1,7 @@
 import { because, type StandingFault } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { faultSentence } from '../../../src/quorum/faults/fault-sentence.ts';
-import { StandingFaults } from '../../../src/quorum/faults/standing-faults.ts';
+import { PersistentFaults } from '../../../src/quorum/faults/standing-faults.ts';
 import type { Membership } from '../../../src/quorum/membership.ts';
 
 function membership(voters: number): Membership {
@@ -16,9 +16,9 @@ function membership(voters: number): Membership {
   return { members: new Map(members.map((each) => [each.sid, each])), version: 0, groups: null };
 }
 
-function watched(voters = 3): { faults: StandingFaults; told: (readonly StandingFault[])[] } {
+function watched(voters = 3): { faults: PersistentFaults; told: (readonly StandingFault[])[] } {
   const told: (readonly StandingFault[])[] = [];
-  const faults = new StandingFaults(1, membership(voters), (all) => told.push(all));
+  const faults = new PersistentFaults(1, membership(voters), (all) => told.push(all));
   faults.begin();
   return { faults, told };
 }
