@@ -1,19 +1,13 @@
 import { resolve } from 'node:path';
-import { checkKerberosFiles, type DeclaredKerberos, TYPED_CACHE } from '@vivarium/config';
+import { checkKerberosFiles, type DeclaredKerberos, KERBEROS_FLAGS, TYPED_CACHE } from '@vivarium/config';
+import { omitUnset } from '@vivarium/platform';
+import { optionsOfFlags, type TextFlagValues, textOptions } from './text-flags.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Flags of `vivarium up` and `vivarium cli`, as `parseArgs` takes them. Each of them turns Kerberos on. */
-export const KERBEROS_OPTIONS = {
-  kerberos: { type: 'boolean' },
-  keytab: { type: 'string' },
-  principal: { type: 'string' },
-  'ticket-cache': { type: 'string' },
-  'service-principal': { type: 'string' },
-} as const;
+export const KERBEROS_OPTIONS = { kerberos: { type: 'boolean' }, ...textOptions(KERBEROS_FLAGS) } as const;
 
-export type KerberosFlags = {
-  readonly [Name in keyof typeof KERBEROS_OPTIONS]?: Name extends 'kerberos' ? boolean : string;
-};
+export type KerberosFlags = TextFlagValues<typeof KERBEROS_FLAGS> & { readonly kerberos?: boolean };
 
 /**
  * Returns the login that the flags describe; null if none of them is given.
@@ -24,13 +18,13 @@ export function kerberosOf(flags: KerberosFlags): DeclaredKerberos | null {
   if (names.every((name) => flags[name] === undefined)) return null;
   const empty = names.find((name) => flags[name] === '');
   if (empty !== undefined) throw new UsageError(`--${empty}: must not be empty`);
-  const { keytab, principal, 'ticket-cache': cache, 'service-principal': servicePrincipal } = flags;
-  const login = {
-    ...(keytab === undefined ? {} : { keytab: resolve(keytab) }),
-    ...(principal === undefined ? {} : { principal }),
-    ...(cache === undefined ? {} : { ticketCache: TYPED_CACHE.test(cache) ? cache : resolve(cache) }),
-    ...(servicePrincipal === undefined ? {} : { servicePrincipal }),
-  };
+  const options = optionsOfFlags(KERBEROS_FLAGS, flags);
+  const { keytab, ticketCache } = options;
+  const login = omitUnset<DeclaredKerberos>({
+    ...options,
+    keytab: keytab && resolve(keytab),
+    ticketCache: ticketCache && (TYPED_CACHE.test(ticketCache) ? ticketCache : resolve(ticketCache)),
+  });
   checkKerberosFiles(login, '--');
   return login;
 }

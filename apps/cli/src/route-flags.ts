@@ -1,40 +1,18 @@
 import { parseConnectString } from '@vivarium/client';
-import { kubeConnectString, tunnelOf } from '@vivarium/config';
+import { kubeConnectString, ROUTE_FLAGS, type RouteOptions, tunnelOf } from '@vivarium/config';
+import { optionsOfFlags, type TextFlagValues, textOptions } from './text-flags.ts';
 import { UsageError } from './usage-error.ts';
 
 /** The flags that choose how the servers are reached. */
-export const ROUTE_OPTIONS = {
-  proxy: { type: 'string' },
-  ssh: { type: 'string' },
-  kube: { type: 'string' },
-  'kube-context': { type: 'string' },
-} as const;
-
-export interface RouteFlags {
-  readonly proxy?: string;
-  readonly ssh?: string;
-  readonly kube?: string;
-  readonly kubeContext?: string;
-}
+export const ROUTE_OPTIONS = textOptions(ROUTE_FLAGS);
 
 /**
  * @param hasServers whether other flags name the servers
  * @throws UsageError
  */
-export function routeFlagsOf(
-  {
-    proxy,
-    ssh,
-    kube,
-    'kube-context': kubeContext,
-  }: { readonly [Flag in keyof typeof ROUTE_OPTIONS]?: string | undefined },
-  hasServers: boolean,
-): RouteFlags {
-  const route = { proxy, ssh, kube, kubeContext };
-  const tunnel = tunnelOf(
-    route,
-    (key, mistake) => new UsageError(`--${key === 'kubeContext' ? 'kube-context' : key}: ${mistake}`),
-  );
+export function routeFlagsOf(flags: TextFlagValues<typeof ROUTE_FLAGS>, hasServers: boolean): RouteOptions {
+  const route = optionsOfFlags(ROUTE_FLAGS, flags);
+  const tunnel = tunnelOf(route, (key, mistake) => new UsageError(`--${ROUTE_FLAGS[key]}: ${mistake}`));
   if (tunnel?.kind === 'kube') {
     if (hasServers)
       throw new UsageError(
@@ -46,5 +24,5 @@ export function routeFlagsOf(
       throw new UsageError(`--kube: ${(error as Error).message}`);
     }
   }
-  return Object.fromEntries(Object.entries(route).filter(([, value]) => value !== undefined));
+  return route;
 }

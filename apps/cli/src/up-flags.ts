@@ -1,12 +1,12 @@
 import { parseArgs } from 'node:util';
 import { parseConnectString } from '@vivarium/client';
-import { ConfigError } from '@vivarium/config';
+import { ConfigError, type RouteOptions } from '@vivarium/config';
 import { checkChosenSettings } from '@vivarium/host';
 import { omitUnset } from '@vivarium/platform';
 import type { DashboardOptions } from '@vivarium/server';
 import { BACKUP_OPTIONS, backupsOf } from './backup-flags.ts';
 import { KERBEROS_OPTIONS, kerberosOf } from './kerberos-flags.ts';
-import { ROUTE_OPTIONS, type RouteFlags, routeFlagsOf } from './route-flags.ts';
+import { ROUTE_OPTIONS, routeFlagsOf } from './route-flags.ts';
 import { checkPort, PAGE_OPTIONS, pageOptionsOf } from './serve-page.ts';
 import { UsageError } from './usage-error.ts';
 import { parseWatchFlags, WATCH_OPTIONS } from './watch-flags.ts';
@@ -95,7 +95,7 @@ function loginOf(options: FlagValues, isElsewhere: boolean): Pick<DashboardOptio
 function routeOf(
   options: FlagValues,
   isElsewhere: boolean,
-): RouteFlags & Pick<DashboardOptions, 'clientFiles'> {
+): RouteOptions & Pick<DashboardOptions, 'clientFiles'> {
   const stray = ['proxy', 'ssh', 'client-config'].find((flag) => flag in options);
   if (!isElsewhere && stray !== undefined) throw new UsageError(`--${stray} needs --connect`);
   const { connect, 'connect-config': file, 'client-config': clientFiles } = options;

@@ -6,7 +6,7 @@ import { choice, filePath, flag, flagAt, password, text } from './field-types.ts
 import { guardedPaths } from './guard-paths.ts';
 import { kerberos } from './kerberos.ts';
 import { tagWarning } from './prod-tag.ts';
-import { proxy } from './proxy.ts';
+import { ROUTE_FIELDS } from './route.ts';
 import { kubeConnectString, tunnelOf } from './tunnel.ts';
 import { watch } from './watch.ts';
 import type { ParsedAddress, YamlValue } from './yaml-value.ts';
@@ -82,10 +82,7 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     { description: 'TLS to the servers.', anyOf: [{ type: 'boolean' }, tlsFiles.schema] },
     tlsAt,
   ),
-  proxy,
-  ssh: text('Jump host to which ssh opens a tunnel: HOST, USER@HOST or USER@HOST:PORT.'),
-  kube: text('NAMESPACE/NAME of a Service or StatefulSet, which kubectl reaches; in place of connect.'),
-  kubeContext: text('Context of kubectl. Default: the current one when Vivarium starts.'),
+  ...ROUTE_FIELDS,
   watch,
   writes: mapping('Safeguards for writes.', {
     mode: choice(

@@ -2,6 +2,7 @@ import { accessSync, constants } from 'node:fs';
 import { ConfigError } from './config-error.ts';
 import { Field, mapping, type ValueOf } from './field.ts';
 import { absolute, filePath, flag, flagAt, text } from './field-types.ts';
+import { flagNamesOf, withTextFlag } from './text-flags.ts';
 
 type Keys = ValueOf<typeof keys>;
 
@@ -11,18 +12,34 @@ export type DeclaredKerberos = { readonly [Key in keyof Keys]?: NonNullable<Keys
 /** Matches a ticket cache that is named with its type, such as `KEYRING:persistent:1000`, and not by a path. */
 export const TYPED_CACHE = /^[A-Z]{2,}:/;
 
-const keys = mapping('Without a keytab, the ticket of kinit is used.', {
-  principal: text('Who logs in. Default: the first in the keytab, or the owner of the ticket cache.'),
-  keytab: filePath('Keys of the principal, with which tickets are fetched and renewed.'),
-  ticketCache: text('Path of a ticket cache, or TYPE:name.').map((name, at) =>
-    TYPED_CACHE.test(name) ? name : absolute(name, at),
+const FIELDS = {
+  principal: withTextFlag(
+    'principal',
+    text('Who logs in. Default: the first in the keytab, or the owner of the ticket cache.'),
   ),
-  servicePrincipal: text('Principal of the servers; _HOST stands for the host. Default: zookeeper/_HOST.'),
+  keytab: withTextFlag(
+    'keytab',
+    filePath('Keys of the principal, with which tickets are fetched and renewed.'),
+  ),
+  ticketCache: withTextFlag(
+    'ticket-cache',
+    text('Path of a ticket cache, or TYPE:name.').map((name, at) =>
+      TYPED_CACHE.test(name) ? name : absolute(name, at),
+    ),
+  ),
+  servicePrincipal: withTextFlag(
+    'service-principal',
+    text('Principal of the servers; _HOST stands for the host. Default: zookeeper/_HOST.'),
+  ),
   serviceName: text('Replaces zookeeper in the default principal of the servers.'),
   serverRealm: text('Realm of the servers, if their principal names none.'),
   canonicalizeHostname: flag('false uses the host as it is written in connect, without reverse DNS.'),
   krb5Conf: filePath('Replaces /etc/krb5.conf.'),
-});
+};
+
+const keys = mapping('Without a keytab, the ticket of kinit is used.', FIELDS);
+
+export const KERBEROS_FLAGS = flagNamesOf(FIELDS);
 
 /** Reads `true` or a mapping. Null if Kerberos is not used. */
 export const kerberos = new Field(

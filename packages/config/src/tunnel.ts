@@ -1,5 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { ConfigError } from './config-error.ts';
+import type { RouteOptions } from './route.ts';
 
 export interface SshTarget {
   readonly kind: 'ssh';
@@ -26,14 +27,11 @@ export interface KubeTarget {
 export type DeclaredTunnel = SshTarget | KubeTarget;
 
 /** The settings that choose a route, as flags, files and the page write them. */
-export interface WrittenRoute {
-  readonly proxy?: unknown;
-  readonly ssh?: string | null | undefined;
-  readonly kube?: string | null | undefined;
-  readonly kubeContext?: string | null | undefined;
-}
+export type WrittenRoute = {
+  readonly [Key in keyof RouteOptions]?: Key extends 'proxy' ? unknown : string | null | undefined;
+};
 
-type RouteErrorFactory = (key: 'ssh' | 'kube' | 'kubeContext', mistake: string) => Error;
+type RouteErrorFactory = (key: Exclude<keyof RouteOptions, 'proxy'>, mistake: string) => Error;
 
 /**
  * No part begins with a hyphen, or has a character that the shell of a user's ProxyCommand would interpret. The

@@ -1,9 +1,9 @@
-import type { DeclaredKerberos } from '@vivarium/config';
+import type { DeclaredKerberos, RouteOptions } from '@vivarium/config';
 import { KERBEROS_OPTIONS, kerberosOf } from '../kerberos-flags.ts';
-import { ROUTE_OPTIONS, type RouteFlags, routeFlagsOf } from '../route-flags.ts';
+import { ROUTE_OPTIONS, routeFlagsOf } from '../route-flags.ts';
 import { UsageError } from '../usage-error.ts';
 
-export interface CliArguments extends RouteFlags {
+export interface CliArguments extends RouteOptions {
   /** Connect string from `-server`; null if a file may name the servers. */
   readonly server: string | null;
   /** YAML file that declares an ensemble, with its login and TLS settings. */

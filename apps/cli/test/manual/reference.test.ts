@@ -1,4 +1,4 @@
-import { WATCH_FLAGS } from '@vivarium/config';
+import { KERBEROS_FLAGS, ROUTE_FLAGS, WATCH_FLAGS } from '@vivarium/config';
 import { expect, it } from 'vitest';
 import { sources, text } from '../../../../packages/tooling/test/sources.ts';
 import { COMMANDS } from '../../src/commands.ts';
@@ -60,6 +60,9 @@ const table = (head: readonly string[], rows: readonly (readonly string[])[]): s
 
 function declaredFlags(file: string): string[] {
   if (file.endsWith('/watch-flags.ts')) return WATCH_FLAGS.map(({ name }) => `--${name}`);
+  if (file.endsWith('/route-flags.ts')) return Object.values(ROUTE_FLAGS).map((name) => `--${name}`);
+  if (file.endsWith('/kerberos-flags.ts'))
+    return ['kerberos', ...Object.values(KERBEROS_FLAGS)].map((name) => `--${name}`);
   const pattern = /([a-z\d-]+)'?: \{ type: '(?:string|boolean)'|word [=!]== '(-[a-z-]+)'/g;
   return [...text(file).matchAll(pattern)].map(([, name, word]) => word ?? `--${name}`);
 }

@@ -10,6 +10,7 @@ import {
   loadEnsemble,
   overrideWatch,
   proxyOfFlag,
+  type RouteOptions,
   type WatchOverrides,
   withRoute,
 } from '@vivarium/config';
@@ -53,7 +54,7 @@ interface Overrides extends WatchOverrides {
   readonly protectedPrefixes?: readonly string[];
 }
 
-export interface ConnectionFlags extends Overrides {
+export interface ConnectionFlags extends Overrides, RouteOptions {
   /**
    * Connect string of an external ensemble: `host:port,host:port/chroot`. If neither this nor `connectConfig` is given,
    * an embedded ensemble is started.
@@ -63,14 +64,6 @@ export interface ConnectionFlags extends Overrides {
   readonly connectConfig?: ConnectConfig;
   /** Kerberos login at the external ensemble. It has priority over the SASL login in `connectConfig`. */
   readonly kerberos?: DeclaredKerberos;
-  /** SOCKS5 proxy for all connections to external servers: `socks5://HOST:PORT`. Default: none. */
-  readonly proxy?: string;
-  /** Jump host to which `ssh` opens a tunnel for all connections: `[USER@]HOST[:PORT]`. */
-  readonly ssh?: string;
-  /** A Service or StatefulSet that `kubectl` reaches, in place of `connect`: `[NAMESPACE/]NAME[:PORT][/CHROOT]`. */
-  readonly kube?: string;
-  /** Default: kubectl's current context at the start. */
-  readonly kubeContext?: string;
   /** Files of other programs with logins or TLS settings for the external servers, such as a JAAS file. */
   readonly clientFiles?: readonly string[];
 }
