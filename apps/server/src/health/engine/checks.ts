@@ -162,7 +162,10 @@ export class CheckRunner {
     if (cycle.courses.size + ended.size === 0) return { ...setting, ...rest, checks: [], ended: [], gaps };
     const isHidden = ({ value, phase, lastSeenMs }: ProblemState<UnitCheck>): boolean =>
       context.nowMs - lastSeenMs < HIDDEN_MAX_MS[phase] && isUnobservable(value.about, gaps, value.gaps);
-    cycle.settle(context.nowMs, (each) => lacksWitness(each, latest) || (isUnknown ?? isHidden)(each));
+    cycle.settle(
+      context.nowMs,
+      (each) => lacksWitness(each, latest) || (isUnknown?.(each) ?? isHidden(each)),
+    );
     const unknown = [...cycle.courses.values()].filter(({ reading }) => reading === 'unknown');
     const shown = [...broken, ...unknown].filter((each) => isFiring(each) || !setting.rule.isOrdinaryAtFirst);
     const groups = grouped(new Set(shown), ({ value }) => value.about);

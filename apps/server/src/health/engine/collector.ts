@@ -60,6 +60,8 @@ export interface FactReader<T> {
   read(
     round: CollectionRound,
   ): Reading<T> | IndexResult<Reading<T>> | Promise<Reading<T> | IndexResult<Reading<T>>>;
+  /** Whether something has happened since the read that began at `readMs`, so that the next is due at once. */
+  isOutdated?(readMs: number, nowMs: number): boolean;
   /** Drops znode data that it has kept, because the masks have changed. */
   forgetValues?(): void;
   close?(): void;

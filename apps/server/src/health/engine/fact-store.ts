@@ -115,11 +115,15 @@ export class FactStore {
     if (readAtMs !== null && Math.abs(nowMs - readAtMs) < (reading.pauseMs ?? 0)) return false;
     const everyMs = intervalOf(reader, pace);
     const waitMs = failures === 0 ? everyMs : Math.min(everyMs, RETRY_MS * 2 ** (failures - 1));
-    return nowMs - startedAtMs >= waitMs || nowMs < startedAtMs;
+    return (
+      nowMs - startedAtMs >= waitMs || nowMs < startedAtMs || reader.isOutdated?.(startedAtMs, nowMs) === true
+    );
   }
 
   async #read(each: CollectorState, round: CollectionRound): Promise<void> {
     const { nowMs, pace, isForced } = round;
+    // Start the retries anew, because the earlier failures had another cause.
+    if (each.reader.isOutdated?.(each.startedAtMs, nowMs)) each.failures = 0;
     each.current = round;
     each.startedAtMs = nowMs;
     try {

@@ -73,8 +73,8 @@ export interface RuleOutcome {
   readonly findings?: readonly FindingDraft[];
   /** Replaces `findings` in a rule whose findings consist of units. */
   readonly failures?: readonly UnitCheck[];
-  /** Whether an earlier failure that is not found again is out of sight. Default: whether a new gap may concern it. */
-  isUnknown?(course: ProblemState<UnitCheck>): boolean;
+  /** Whether an earlier failure that is not found again is out of sight. Without an answer, it is if a new gap may concern it. */
+  isUnknown?(course: ProblemState<UnitCheck>): boolean | undefined;
   /** Parts that the rule could not check although it had its facts, for example a metric that a version lacks. */
   readonly gaps?: readonly MissingData[];
   /** The figure to show beside a passed rule, such as "2.8 ms". */

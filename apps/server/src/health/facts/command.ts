@@ -12,7 +12,7 @@ import type { CollectionPace, Collector, MissingData } from '../engine/collector
 import { localizeCommon } from '../engine/localize.ts';
 import { type MemberIdentity, namesOf } from '../engine/subjects.ts';
 import { type MemberAnswer, withHistory } from './member-history.ts';
-import { isServing, unansweredGaps } from './status.ts';
+import { hasStartedSince, isServing, unansweredGaps } from './status.ts';
 
 /** For this long after a page was opened, commands skip the queue, so that rates are known soon. It may stay open for weeks. */
 const AT_ONCE_MS = 35_000;
@@ -22,6 +22,8 @@ export interface CommandCollectorOptions<T> extends Pick<SampleRetention, 'maxSa
   /** Unless hurried, all commands together get at most five turns of the status poll a minute. */
   readonly everyMs: Readonly<Record<CollectionPace, number>>;
   readonly ask: (source: LiveSource, timing: CommandTiming) => Promise<MemberReplies<T>>;
+  /** Set if the answer changes when a member restarts, so that the members are asked again then. */
+  readonly changesWithRestart?: true;
   /** Returns the least time until the command is sent again, ms. Default: only `everyMs` applies. */
   readonly pauseAfter?: (costs?: readonly AnswerCost[]) => number;
 }
@@ -45,6 +47,12 @@ export function commandCollector<T>(
       let watchedSinceMs: number | null = null;
       return {
         everyMs,
+        // A start seems to lie in the future after the clock was set back.
+        isOutdated: (readMs, nowMs) =>
+          options.changesWithRestart === true &&
+          source.status.viewModel
+            .view()
+            .members.some((member) => hasStartedSince(member, readMs) && !hasStartedSince(member, nowMs)),
         async read({ pace, nowMs }) {
           watchedSinceMs = pace === 'rest' ? null : (watchedSinceMs ?? nowMs);
           const isAtOnce = pace === 'hurried' || nowMs - (watchedSinceMs ?? -Infinity) < AT_ONCE_MS;

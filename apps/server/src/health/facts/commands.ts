@@ -28,12 +28,14 @@ export const dump = commandCollector({
 export const conf = commandCollector({
   ...parsedBy(pairs('conf', (name) => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase()))),
   everyMs: { rest: 10 * MIN, watched: 5 * MIN, hurried: MIN },
+  changesWithRestart: true,
 });
 
 /** Each member's environment: `java.version`, `os.memory.max`. When hurried, it is also read without a quorum. */
 export const envi = commandCollector({
   ...parsedBy(pairs('envi', (name) => name)),
   everyMs: { rest: 30 * MIN, watched: 10 * MIN, hurried: MIN },
+  changesWithRestart: true,
 });
 
 /** The sizes of each member's `datadir_size` and `logdir_size` in bytes, with a history of up to a day. */

@@ -1,6 +1,6 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { MemberView } from '@vivarium/contract';
-import type { Where } from '@vivarium/observe';
+import { setUpFaults, type Where } from '@vivarium/observe';
 import { markedBelow } from '../../source/connection/own-sessions.ts';
 import { configOf } from '../../source/ensemble/members/read-config.ts';
 import type { Collector } from '../engine/collector.ts';
@@ -12,7 +12,7 @@ import { hasZooCfg, isServing } from './status.ts';
 export const USUAL_MIN_MS = 10_000;
 /** Apache's default maximum. Curator asks for 60 s by default, so clients usually have exactly this much, ms. */
 export const USUAL_MAX_MS = 40_000;
-const AGAIN_MS = { read: 1_800_000, failed: 60_000 };
+const AGAIN_MS = { read: 1_800_000, firstRetry: 5_000, lastRetry: 60_000 };
 const STEP = { deadlineMs: 5_000 };
 
 export interface ServedSettings {
@@ -29,6 +29,10 @@ interface Visit {
   readonly change: string;
   readonly dueMs: number;
   readonly settings: ServedSettings | null;
+  /** Number of failed visits in a row since `change`. */
+  readonly failures: number;
+  /** Whether the member has ever shown a /zookeeper/config. ZooKeeper 3.4 has none, so asking again would not help. */
+  readonly hasConfig: boolean;
 }
 
 /**
@@ -41,6 +45,8 @@ export const servedSettings: Collector<readonly ServedSettings[]> = {
   open({ source: { status, writer } }, follow) {
     const configs = follow(conf);
     const visits = new Map<string, Visit>();
+    /** Addresses of leaders whose /zookeeper/config may be older than their zoo.cfg. */
+    const doubted = new Set<string>();
     const open = new Set<ZooKeeper>();
     let isClosed = false;
     const ask = async (where: Where, usualMs: number): Promise<GrantedTimeout | null> => {
@@ -88,18 +94,49 @@ export const servedSettings: Collector<readonly ServedSettings[]> = {
           if (last?.change === change && nowMs < last.dueMs && !isForced) return last.settings;
           if (client.state !== 'connected') return null;
           const settings = await settingsOf(member);
+          const isSame = last?.change === change;
+          const hasConfig = last?.hasConfig === true || settings?.config != null;
+          const hasFailed = settings === null || (hasConfig && settings.config === null);
+          const failures = hasFailed ? (isSame ? last.failures : 0) + 1 : 0;
           visits.set(member.address, {
             change,
             settings,
-            dueMs: nowMs + AGAIN_MS[settings ? 'read' : 'failed'],
+            failures,
+            hasConfig,
+            dueMs: nowMs + pauseMs(failures),
           });
+          if (!isSame && hasLedSinceRestart(member)) doubted.add(member.address);
+          else if (!isSame) doubted.delete(member.address);
           return settings;
         });
-        return { value: (await Promise.all(current)).filter((each) => each !== null) };
+        const read = (await Promise.all(current)).filter((each) => each !== null);
+        if (doubted.size > 0 && doListsAgree(read))
+          for (const { member } of read) doubted.delete(member.address);
+        return {
+          value: read.map((each) => (doubted.has(each.member.address) ? { ...each, config: null } : each)),
+        };
       },
     };
   },
 };
+
+function pauseMs(failures: number): number {
+  if (failures === 0) return AGAIN_MS.read;
+  return Math.min(AGAIN_MS.lastRetry, AGAIN_MS.firstRetry * 2 ** (failures - 1));
+}
+
+/** An Apache server that has led since its start shows the server lines of its last snapshot, not those of its zoo.cfg. */
+function hasLedSinceRestart({ changes = [] }: MemberView): boolean {
+  const lastDown = changes.findLastIndex(({ state }) => state === 'down');
+  return (
+    lastDown >= 0 && changes.slice(lastDown).every(({ mode }) => mode === undefined || mode === 'leader')
+  );
+}
+
+function doListsAgree(read: readonly ServedSettings[]): boolean {
+  const lists = read.flatMap(({ member: { id }, config: text }) => (text === null ? [] : { id, text }));
+  return lists.length > 1 && setUpFaults(lists, null).every(({ fault }) => fault.kind !== 'listsDiffer');
+}
 
 const hasServers = (settings: ReadonlyMap<string, string>): boolean =>
   [...settings.keys()].some((name) => name.startsWith('server.'));

@@ -6,7 +6,7 @@ import {
   type TxnBucket,
   type VerdictView,
 } from '@vivarium/contract';
-import { hasQuorum, isAnswering, isSilent, isVoter, servesClients } from '@vivarium/timeline';
+import { hasQuorum, isAnswering, isMute, isSilent, isVoter, servesClients } from '@vivarium/timeline';
 import type { Collector, MissingData } from '../engine/collector.ts';
 import { localizeCommon } from '../engine/localize.ts';
 import { namesOf } from '../engine/subjects.ts';
@@ -78,6 +78,14 @@ export function isUnresolved({ reason }: MemberView): boolean {
 /** Whether a member serves, and its figures are current. The probe can show the first while `srvr` is blocked. */
 export function isServing(member: MemberView): boolean {
   return servesClients(member) && member.cause === null;
+}
+
+/** Whether a member serves, and has begun to after `atMs` because it is new or was out. It may then have a new zoo.cfg. */
+export function hasStartedSince(member: MemberView, atMs: number): boolean {
+  const { changes = [] } = member;
+  const lastOut = changes.findLastIndex(({ state, reason }) => isMute(state) && reason !== 'late');
+  const start = changes.slice(lastOut + 1).find(({ state }) => state === 'serving' || state === 'standalone');
+  return isServing(member) && start !== undefined && start.sinceMs > atMs;
 }
 
 /** Whether a member is not polled, and no other data source shows its state. */

@@ -4,7 +4,7 @@ import { type Answer, type Ask, EnsembleObserver, type PolledMember } from '@viv
 import { type EnsembleView, isInSync, type MemberView } from '@vivarium/timeline';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { reporterTo } from './event-reporter.ts';
-import { MembershipTracker } from './members/membership.ts';
+import { MembershipTracker, type UncountedServer } from './members/membership.ts';
 import { ServerIds } from './members/server-ids.ts';
 
 const CONNECT_MS = 5_000;
@@ -18,6 +18,7 @@ export interface ObservedOnce extends EnsembleView {
   /** The given and the discovered addresses. */
   readonly polledMembers: readonly PolledMember[];
   readonly spareAddresses: readonly SpareAddress[];
+  readonly uncountedServers?: readonly UncountedServer[];
 }
 
 /** Finds an ensemble's members as the dashboard does, and returns its view as soon as each has answered or failed. */
@@ -66,7 +67,8 @@ export async function observeOnce(clients: EnsembleClients): Promise<ObservedOnc
     await Promise.all([membership.refresh(), polled(observer)]);
     await membership.settled();
     await polled(observer);
-    return { ...observer.view, polledMembers: members, spareAddresses };
+    const uncountedServers = membership.uncountedServers();
+    return { ...observer.view, polledMembers: members, spareAddresses, uncountedServers };
   } finally {
     membership.stop();
     await Promise.all([observer.close(), session.close({ deadlineMs: CLOSE_MS })]);

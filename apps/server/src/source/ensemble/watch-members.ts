@@ -74,6 +74,7 @@ export function watchMembers(watched: WatchedEnsemble, parts: Parts): MembersWat
     ? watchSetUp({
         members,
         ask: clients.ask,
+        observer,
         client,
         onReasons: (reasons) => viewModel.derive(reasons),
         onConf: (text) => membership.offer(text),

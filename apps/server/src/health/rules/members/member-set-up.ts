@@ -1,13 +1,14 @@
 import { reasonText } from '@vivarium/base';
-import type { ReasonView } from '@vivarium/contract';
-import { setUpFaults, type ToldList } from '@vivarium/observe';
+import type { MemberView, ReasonView } from '@vivarium/contract';
+import { readConfiguration, setUpFaults, type ToldList } from '@vivarium/observe';
 import { hasServerLines } from '../../../source/ensemble/members/server-lines.ts';
 import { SERVER_LINES } from '../../engine/diagnostic-command.ts';
-import { defineRule, type FindingDraft } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft, type RuleOutcome } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
+import type { MemberAnswer } from '../../facts/member-history.ts';
 import { type ServedSettings, servedSettings } from '../../facts/served-settings.ts';
-import { status } from '../../facts/status.ts';
+import { hasStartedSince, isServing, status, unansweredGaps } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 
 export const memberSetUp = defineRule({
@@ -20,10 +21,10 @@ export const memberSetUp = defineRule({
   procedure: 'restart',
   needs: { status },
   uses: { conf, servedSettings },
-  check({ status: { members, standing }, servedSettings: served = [] }, { gapsOf }) {
+  check({ status: { members, standing }, conf: confs = [], servedSettings: served = [] }, { gapsOf }) {
     if (members.length < 2 && standing.reasons.length === 0) return { isUnused: true };
     const named = (ids: readonly number[]) => members.filter(({ id }) => ids.includes(id));
-    const lists = listsIn(served);
+    const lists = listsOf(members, confs, served);
     const isReported = standing.reasons.some(({ kind }) => kind === 'listsDiffer');
     const reasons = [...standing.reasons, ...(isReported ? [] : differencesOf(lists))];
     const findings = reasons.flatMap((reason): FindingDraft[] => {
@@ -32,8 +33,9 @@ export const memberSetUp = defineRule({
       const about = odd === undefined ? aboutEnsemble(members) : aboutMember(odd);
       switch (reason.kind) {
         case 'listsDiffer': {
+          const sizes = sizesOf(lists, [reason.by, reason.seenBy[0]]);
           const texts = localize((t) =>
-            t.memberSetUp.lists({ ...reason, name: odd?.name ?? `${reason.by}`, seers }),
+            t.memberSetUp.lists({ ...reason, name: odd?.name ?? `${reason.by}`, seers, sizes }),
           );
           return [{ ...about, key: `server.${reason.sid}`, texts }];
         }
@@ -51,19 +53,54 @@ export const memberSetUp = defineRule({
       }
     });
     // Embedded members report such faults themselves.
-    const isCompared = lists.length === members.length || members.some(({ embedded }) => embedded);
-    return { findings, gaps: isCompared ? [] : gapsOf(conf) };
+    if (members.some(({ embedded }) => embedded)) return { findings };
+    const unread = members.filter(({ id }) => !lists.some((each) => each.id === id));
+    const isUnknown: RuleOutcome['isUnknown'] = ({ phase, value: { about, witness } }) => {
+      if (phase !== 'firing' || !about?.includes(' server.')) return undefined;
+      const subject = members.find(({ name }) => name === witness);
+      // Vivarium's own server reports a difference in `srvr`, so its silence about it is evidence.
+      if (subject === undefined || (isServing(subject) && subject.version?.includes('-vivarium-')))
+        return false;
+      return unread.includes(subject) || lists.length < 2;
+    };
+    if (unread.length === 0) return { findings, isUnknown };
+    const gaps = gapsOf(conf);
+    // ZooKeeper 3.4 shows its server lines nowhere.
+    const isExplained = gaps.length > 0 || lists.length === 0;
+    return { findings, isUnknown, gaps: isExplained ? gaps : unansweredGaps('conf', unread) };
   },
 });
 
-/** Returns the members' server lists, except those that were read before a `reconfig`. Static lists have the version 0. */
-function listsIn(served: readonly ServedSettings[]): ToldList[] {
-  const lists = served.flatMap(({ member: { id }, config: text }) =>
-    text !== null && hasServerLines(text)
-      ? { id, text, version: BigInt(`0x${/^version=([\da-f]+)/m.exec(text)?.[1] ?? 0}`) }
-      : [],
-  );
+/**
+ * Returns the server lists that were read since their members started, except those that were read before a `reconfig`.
+ * Static lists have the version 0.
+ */
+function listsOf(
+  members: readonly MemberView[],
+  confs: readonly MemberAnswer<ReadonlyMap<string, string>>[],
+  served: readonly ServedSettings[],
+): ToldList[] {
+  const lists = members.flatMap((member) => {
+    const { id } = member;
+    const answer = confs.find((each) => each.member.id === id && !hasStartedSince(member, each.atMs));
+    const confText = [...(answer?.value ?? [])].map((pair) => pair.join('=')).join('\n');
+    const text = hasServerLines(confText) ? confText : served.find((each) => each.member.id === id)?.config;
+    if (text == null || !hasServerLines(text) || !isServing(member) || member.isShared) return [];
+    return { id, text, version: BigInt(`0x${/^version=([\da-f]+)/m.exec(text)?.[1] ?? 0}`) };
+  });
   return lists.filter(({ version }) => lists.every((other) => other.version <= version));
+}
+
+/** Returns the numbers of servers that two members list; null if they are unknown or equal. */
+function sizesOf(
+  lists: readonly ToldList[],
+  ids: readonly (number | undefined)[],
+): { theirs: number; ours: number } | null {
+  const [theirs, ours] = ids.map((id) => {
+    const text = lists.find((each) => each.id === id)?.text;
+    return text === undefined ? undefined : readConfiguration(text).members.size;
+  });
+  return theirs === undefined || ours === undefined || theirs === ours ? null : { theirs, ours };
 }
 
 function differencesOf(lists: readonly ToldList[]): ReasonView[] {

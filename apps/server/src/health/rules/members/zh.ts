@@ -336,7 +336,7 @@ export const zh: typeof en = {
     title: '服务器列表一致',
     lists: (v) => ({
       text: `各成员对 server ${v.sid} 的配置不一致`,
-      evidence: `${v.name}：${v.theirs ?? '没有此行'}；${v.seers}：${v.ours ?? '没有此行'}。`,
+      evidence: `${v.name}：${v.theirs ?? '没有此行'}；${v.seers}：${v.ours ?? '没有此行'}。${v.sizes === null ? '' : `${v.name} 列出了 ${v.sizes.theirs} 台服务器，而不是 ${v.sizes.ours} 台。`}`,
       source: '各成员的服务器列表',
       consequence: '各成员计算的多数派可能不同，选举可能失败或导致分裂。',
       fix: '请比较所有成员的 server 行，确认以哪份为准。如果某个成员曾在另一个多数派中服务过，它加入本集群时会丢掉那些写入。',

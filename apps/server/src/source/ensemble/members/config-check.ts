@@ -1,6 +1,13 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type { ReasonView } from '@vivarium/contract';
-import { type Ask, type PolledMember, setUpFaults, type ToldList } from '@vivarium/observe';
+import {
+  type Ask,
+  type EnsembleObserver,
+  type PolledMember,
+  setUpFaults,
+  type ToldList,
+} from '@vivarium/observe';
+import { isMute, servesClients } from '@vivarium/timeline';
 import { configOf } from './read-config.ts';
 
 /**
@@ -18,6 +25,7 @@ export interface SetUpWatchOptions {
   /** Members to query. The caller may modify this array later. */
   readonly members: readonly PolledMember[];
   readonly ask: Ask;
+  readonly observer: Pick<EnsembleObserver, 'view' | 'subscribe'>;
   /** Returns the ZooKeeper client; throws if it is not connected. */
   readonly client: () => ZooKeeper;
   /** Called after each check with the configuration problems that were found. */
@@ -27,18 +35,28 @@ export interface SetUpWatchOptions {
 }
 
 /**
- * Periodically checks the members' configuration for problems. This is for members that do not report such problems
- * themselves. Uses the four-letter command `conf` if it is allowed, otherwise /zookeeper/config.
+ * Checks the members' configuration for problems, periodically and after a restart. This is for members that do not
+ * report such problems themselves. Uses the four-letter command `conf` if it is allowed, otherwise /zookeeper/config.
  *
  * @returns a function that stops the checks
  */
-export function watchSetUp({ members, ask, client, onReasons, onConf }: SetUpWatchOptions): () => void {
+export function watchSetUp({
+  members,
+  ask,
+  observer,
+  client,
+  onReasons,
+  onConf,
+}: SetUpWatchOptions): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isOver = false;
   let checks = 0;
   const check = async (): Promise<void> => {
+    clearTimeout(timer);
+    checks += 1;
+    const own = checks;
     const [reported, config] = await Promise.all([listsOf(members, ask), configOf(client)]);
-    if (isOver) return;
+    if (isOver || own !== checks) return;
     for (const { text } of reported) onConf(text);
     onReasons(
       setUpFaults(reported, config).map(({ fault, seenBy, means }) => ({
@@ -47,12 +65,20 @@ export function watchSetUp({ members, ask, client, onReasons, onConf }: SetUpWat
         means,
       })),
     );
-    checks += 1;
     const isReported = reported.length > 0 || config !== null || checks >= FIRST_CHECKS;
     timer = setTimeout(() => void check(), isReported ? CHECK_MS : FIRST_CHECK_MS);
   };
+  /** Addresses of the members that have been out, and do not serve again yet. */
+  const absent = new Set<string>();
+  const unsubscribe = observer.subscribe(() => {
+    for (const member of observer.view.members) {
+      if (isMute(member.condition.state) && member.failure !== null) absent.add(member.address);
+      else if (servesClients(member) && absent.delete(member.address)) void check();
+    }
+  });
   void check();
   return () => {
+    unsubscribe();
     isOver = true;
     clearTimeout(timer);
   };

@@ -37,6 +37,11 @@ const [PENDING_MS, PENDING_STEP_MS] = [1_000, 20];
 /** Differences between the given addresses and the members that the user can settle. */
 export type ConnectionAdvice = Pick<StandingView, 'spareAddresses' | 'portsUnknownAt'>;
 
+export interface UncountedServer {
+  readonly sid: number;
+  readonly host: string;
+}
+
 export interface MembershipOptions {
   /** The polled members, at first those of the connect string. The list is changed in place. */
   readonly members: PolledMember[];
@@ -72,6 +77,8 @@ export class MembershipTracker {
   #retried: Promise<void> = Promise.resolve();
   #text: string | null = null;
   #offered: string | null = null;
+  /** The /zookeeper/config of the session's server, which can differ from the leader's. */
+  #ownText: string | null = null;
   #isFromZnode = false;
   #isDynamic = false;
   #usesServerIds = false;
@@ -140,6 +147,14 @@ export class MembershipTracker {
     return member.role === undefined ? this.#addresses.sidOf(member) : member.id;
   }
 
+  /** Returns the servers that the session's server lists and the leader does not, as during a rolling growth. */
+  uncountedServers(): UncountedServer[] {
+    if (this.#ownText === null || this.#text === null) return [];
+    const counted = readConfiguration(this.#text).members;
+    const own = [...readConfiguration(this.#ownText).members.values()];
+    return own.filter(({ sid }) => !counted.has(sid)).map(({ sid, host }) => ({ sid, host }));
+  }
+
   /** Looks for members at these ports of the hosts that several server lines share. Returns the ports that have one. */
   async tryPorts(ports: readonly number[]): Promise<number[]> {
     const search = this.#refreshed.then(async () => {
@@ -195,6 +210,7 @@ export class MembershipTracker {
     const read = isKeeper ? await keeperConfigOf(clients, client) : await configOf(client);
     const isListed = read !== null && hasServerLines(read);
     this.#isFromZnode ||= isListed;
+    this.#ownText = isListed ? read : null;
     if (this.#text === null && isListed) await this.#awaitFirstAnswers();
     if (isListed) this.#isDynamic = !isKeeper && !/^version=0$/m.test(read);
     const isStatic = isListed && follows && !isKeeper && !this.#isDynamic;
