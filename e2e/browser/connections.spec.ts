@@ -43,12 +43,12 @@ test('an ensemble that runs elsewhere hides what its data sources cannot provide
 
     const card = page.locator('[data-testid^=member-card-]').first();
     await expect(card.getByTestId('stop')).toHaveAttribute('data-outcome', /safe|newElection/);
-    await card.locator('button[aria-expanded]').click();
+    await card.getByRole('rowheader').click();
     await expect(page.getByTestId('member-details').getByRole('button', { name: 'Kill' })).toHaveCount(0);
-    await page.getByTestId('member-details').getByRole('button', { name: 'mntr' }).click();
+    await page.getByLabel('Command').selectOption('mntr');
     await expect(page.getByTestId('member-panel')).toContainText(/Blocked on .*: mntr\. How to see more/);
-    await page.getByTestId('member-panel').getByRole('button', { name: '4lw' }).click();
-    await expect(page.getByTestId('word-pairs')).toContainText('Zookeeper version');
+    await page.getByLabel('Command').selectOption('srvr');
+    await expect(page.getByTestId('word-raw')).toContainText('Zookeeper version');
 
     await page.getByTitle('Failover (G F)').click();
     await expect(page.getByText('No election seen since Vivarium connected.')).toBeVisible();
@@ -57,9 +57,7 @@ test('an ensemble that runs elsewhere hides what its data sources cannot provide
     await expect(page.getByRole('button', { name: 'Pause animation' })).toHaveCount(0);
     await openPage(page, 'Clients');
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('1 session owns ephemeral znodes.');
-    await expect(page.getByRole('table', { name: 'Connections by member' }).locator('tbody tr')).toHaveCount(
-      3,
-    );
+    await expect(page.getByRole('table', { name: 'Clients by member' }).locator('tbody tr')).toHaveCount(3);
     await page.getByText(`0x${stat.ephemeralOwner.toString(16)}`).click();
     await expect(page.getByTestId('vanishing')).toContainText('/worker');
     await expect(page.getByRole('main')).not.toContainText(/whitelist=|Blocked|expired/);

@@ -113,15 +113,14 @@ test('isolating members loses the quorum, and reconnecting them restores it @rel
   await vivarium.open(page, ENSEMBLE);
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
   const act = async (name: string, action: string) => {
-    const toggle = card(page, name).locator('button[aria-expanded]');
-    if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click();
+    await card(page, name).getByRole('rowheader').click();
     await page.getByTestId(`actions-${name}`).getByRole('button', { name: action }).click();
   };
   await act('zk-1', 'Isolate');
   await confirm(page);
   await expect(card(page, 'zk-1')).toHaveAttribute('data-kind', 'isolated');
   await expectLed(page);
-  await card(page, 'zk-2').locator('button[aria-expanded]').click();
+  await card(page, 'zk-2').getByRole('rowheader').click();
   await expect(page.getByTestId('actions-zk-2').getByRole('button', { name: 'Isolate' })).toBeVisible();
   await page.getByTestId('actions-zk-2').getByRole('button', { name: 'Isolate' }).hover();
   await expect(page.getByTestId('consequence')).toContainText('all writes stop');
@@ -160,12 +159,12 @@ test('each member shows whether it may be stopped, and the address keeps its ope
   await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '1');
   const stop = (kind: string) => page.locator(`tr[data-kind=${kind}]`).first().getByTestId('stop');
   await expect(stop('leader')).toHaveAttribute('data-outcome', 'newElection');
-  await expect(stop('follower')).toHaveText('Safe to stop');
-  await expect(stop('observer')).toHaveText('Safe to stop: it has no vote');
+  await expect(stop('follower')).toHaveText('Yes');
+  await expect(stop('observer')).toHaveText('Yes, it has no vote');
 
   const follower = page.locator('tr[data-kind=follower]').first();
   const name = (await follower.getAttribute('data-testid'))?.slice('member-card-'.length) as string;
-  await follower.locator('button[aria-expanded]').click();
+  await follower.getByRole('rowheader').click();
   await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Pause 60 s' }).click();
   await confirm(page);
   await expect(page.getByTestId(`member-card-${name}`)).toHaveAttribute('data-kind', 'paused');
@@ -174,21 +173,21 @@ test('each member shows whether it may be stopped, and the address keeps its ope
   await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Resume' }).click();
   await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '1');
 
-  await page.getByRole('button', { name: 'mntr' }).click();
-  await expect(page).toHaveURL(/panel=mntr/);
   const panel = page.getByTestId('member-panel');
+  await expect(panel.getByTestId('word-raw')).toContainText('Mode: follower');
+  await panel.getByLabel('Command').selectOption('mntr');
+  await expect(page).toHaveURL(/word=mntr/);
   await expect(panel.getByTestId('word-pairs')).toContainText('zk_server_state');
-  await panel.getByRole('button', { name: '4lw' }).click();
   await panel.getByLabel('Command').selectOption('isro');
   await expect(panel.getByTestId('word-raw')).toHaveText('rw');
-  await panel.getByRole('button', { name: 'Configuration' }).click();
+  await panel.getByLabel('Command').selectOption('conf');
   await expect(panel.getByTestId('word-pairs')).toContainText('tickTime');
   await panel.getByRole('button', { name: 'Raw' }).click();
-  await expect(page).toHaveURL(/panel=config.*as=raw/);
+  await expect(page).toHaveURL(/word=conf.*as=raw/);
   await page.reload();
   await expect(panel.getByTestId('word-raw')).toContainText('tickTime=');
-  await panel.getByRole('button', { name: 'Close the panel' }).click();
-  await expect(panel).toHaveCount(0);
+  await vivarium.open(page, `${ENSEMBLE}?member=1&panel=config`);
+  await expect(panel.getByTestId('word-pairs')).toContainText('tickTime');
   expect(strays).toEqual([]);
 });
 
@@ -262,7 +261,7 @@ test('the leader hands over from its row, and another one leads @release', async
   const leader = page.locator('[data-testid^=member-card-][data-leads=true]');
   await expect(leader).toHaveCount(1);
   const before = (await leader.getAttribute('data-testid')) as string;
-  await leader.locator('button[aria-expanded]').click();
+  await leader.getByRole('rowheader').click();
   await page.getByRole('button', { name: 'Hand over leadership' }).click();
   await confirm(page);
   await expect(leader).toHaveAttribute('data-testid', new RegExp(`^(?!${before}$)`));

@@ -33,12 +33,13 @@ export async function replaceMember(
   try {
     await vivarium.open(page, '/c/local/ensemble');
     const margin = page.getByTestId('margin');
-    await expect(margin).toHaveText('Can lose 1 more voter.');
+    await expect(margin).toHaveText('The ensemble can lose 1 voter.');
     const stateOf = (sid: number) => page.locator(`tr[data-server="${sid}"]`);
     await expect(stateOf(3)).toHaveAttribute('data-kind', 'leader');
 
     const [quorum, election, port] = [await freePort(), await freePort(), await freePort()];
-    await page.getByRole('button', { name: 'Replace', exact: true }).click();
+    await page.getByRole('button', { name: 'Change members' }).click();
+    await page.getByRole('menuitem', { name: 'Replace' }).click();
     await page.getByLabel('Member to remove').selectOption('1');
     await page.getByLabel('Id of the new server').pressSequentially('4');
     await page
@@ -74,14 +75,15 @@ export async function replaceMember(
     await next('vote');
     await expect(stateOf(1)).toHaveCount(0);
     // Only an observer has its role after its id.
-    await expect(stateOf(4).getByRole('rowheader')).toHaveText(/server\.4$/);
+    await stateOf(4).getByRole('rowheader').click();
+    await expect(page.getByTestId('member-details')).toContainText(/Server ID4(?! · observer)/);
     await expect(stateOf(4)).toHaveAttribute('data-kind', 'follower');
     await ensemble.member(1).server.stop();
 
     // The new member counts towards the quorum: the ensemble survives another failure.
-    await expect(margin).toHaveText('Can lose 1 more voter.');
+    await expect(margin).toHaveText('The ensemble can lose 1 voter.');
     await ensemble.member(2).server.kill();
-    await expect(margin).toHaveText('Cannot lose another voter.');
+    await expect(margin).toHaveText('The ensemble cannot lose another voter.');
     const client = await vivarium.client();
     await client.create('/after-the-change');
     await client.close();

@@ -216,7 +216,7 @@ test('the last known sessions are shown with their age without a quorum, and can
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
   const isolate = async (name: string, stopsWrites: boolean) => {
     const card = page.getByTestId(`member-card-${name}`);
-    await card.locator('button[aria-expanded]').click();
+    await card.getByRole('rowheader').click();
     await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Isolate' }).click();
     await confirm(page, stopsWrites);
   };
@@ -232,7 +232,7 @@ test('the last known sessions are shown with their age without a quorum, and can
   await expect(page.getByRole('button', { name: 'Close session' })).toHaveCount(0);
   await openPage(page, 'Ensemble');
   for (const name of ['zk-1', 'zk-2']) {
-    await page.getByTestId(`member-card-${name}`).locator('button[aria-expanded]').click();
+    await page.getByTestId(`member-card-${name}`).getByRole('rowheader').click();
     await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Rejoin' }).click();
   }
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');

@@ -22,7 +22,8 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
   const vivarium = await Vivarium.connectedTo(ensemble.address);
   try {
     await vivarium.open(page, '/c/local/members');
-    await page.getByRole('button', { name: 'Add', exact: true }).click();
+    await page.getByRole('button', { name: 'Change members' }).click();
+    await page.getByRole('menuitem', { name: 'Add' }).click();
     await page.getByLabel('Id of the new server').fill('4');
     await page.getByLabel('host:quorumPort:electionPort').fill('zk4:2888:3888');
     await expect(page.getByText('server.4=zk4:2888:3888:participant')).toBeVisible();

@@ -69,7 +69,10 @@ const memberSeries = Type.Object(
     silent: Type.Array(Type.Integer()),
     /** The member's recorded states that overlap the time axis, oldest first. Unobserved times are gaps. */
     states: Type.Optional(Type.Array(stateSpan)),
-    /** Whether the member's `latencyMs` is that of each interval, not an average since the last statistics reset. */
+    /**
+     * Whether the member's `latencyMs` is that of each interval, not an average since the last statistics reset. Absent
+     * while the member is not serving.
+     */
     hasCurrentLatency: Type.Optional(Type.Boolean()),
     /** Average per time step, keyed by metric name. Metrics without any value are omitted. */
     averages: Type.Record(Type.String(), points),

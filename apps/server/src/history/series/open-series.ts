@@ -1,5 +1,6 @@
 import type { GrowthView, SeriesPage } from '@vivarium/contract';
 import { systemClock } from '@vivarium/observe';
+import { servesClients } from '@vivarium/timeline';
 import { givenName, storedName } from '../../source/ensemble/members/pod-names.ts';
 import type { EventLog } from '../activity/event-log.ts';
 import type { MemberSample } from './member-sample.ts';
@@ -92,10 +93,10 @@ export async function openSeries(
       const members = page.members.map((series) => {
         const member = current.find(({ id }) => id === series.id);
         const names = member === undefined ? [] : [member.name, storedName(member, current)];
-        return {
-          ...withStates(series, stateSpansOf(events, names, wallMs()), page),
-          hasCurrentLatency: member?.figures?.requests !== undefined,
-        };
+        const complete = withStates(series, stateSpansOf(events, names, wallMs()), page);
+        if (member !== undefined && servesClients(member))
+          complete.hasCurrentLatency = member.figures?.requests !== undefined;
+        return complete;
       });
       return { ...page, members };
     },

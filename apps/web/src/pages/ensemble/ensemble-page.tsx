@@ -1,67 +1,93 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
+import type { EnsembleView } from '@vivarium/contract';
+import { useRef, useState } from 'react';
+import { useLastHour } from '../../shared/charts/trend.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
+import { isUnobserved } from '../../shared/member/appearance.ts';
 import { hasCapability } from '../../shared/stores/capabilities.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { Pane, Panes } from '../../shared/ui/pane.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
 import type { EnsembleSearch } from '../../shared/url/page-search.ts';
 import { ChangePanes } from './change/change-panes.tsx';
+import { MemberDetails } from './details/member-details.tsx';
 import css from './ensemble.module.css';
-import { MemberPanel } from './four-letter/member-panel.tsx';
+import { Heading } from './heading.tsx';
 import { LinkGrid } from './link-grid.tsx';
 import { MembersPane } from './members-pane.tsx';
-import { Margin } from './reasons.tsx';
 
-/** Shows the status of each member, and plans changes of the members. */
+/** Shows the status of each member and the details of one, and plans changes of the members. */
 export function EnsemblePage() {
   const t = useTranslate();
   usePageTitle(t('nav.ensemble'));
   const ensemble = useStream((state) => state.ensemble);
+  return ensemble === null ? (
+    <PageHeading caption={t('verdict.connecting')} />
+  ) : (
+    <Members ensemble={ensemble} />
+  );
+}
+
+function Members({ ensemble }: { readonly ensemble: EnsembleView }) {
+  const t = useTranslate();
   // Do not throw: during a navigation, the route changes while this component is still mounted.
   const search = useSearch({ from: '/c/$conn/ensemble', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/ensemble' });
-  const selected = search.member === undefined ? null : Number(search.member);
   const go = (next: EnsembleSearch) =>
     void navigate({ search: (current) => ({ ...current, ...next }), replace: true });
-  const select = (id: number | null) =>
-    go(
-      id === null
-        ? { member: undefined, panel: undefined, word: undefined, as: undefined }
-        : { member: String(id) },
-    );
-  if (ensemble === null) return <PageHeading caption={t('verdict.connecting')} />;
-  const member = ensemble.members.find(({ id, isPolled }) => id === selected && isPolled !== false);
+  const lastHour = useLastHour();
+  const details = useRef<HTMLDivElement>(null);
+  const { members, standing } = ensemble;
+  const { defaultId, pin } = useDefaultMember(standing.leader);
+  const member =
+    members.find(({ id }) => id === Number(search.member)) ??
+    members.find(({ id }) => id === defaultId) ??
+    members.find((each) => !isUnobserved(each));
+  const select = (id: number): void => {
+    go({ member: String(id) });
+    details.current?.querySelector('h2')?.scrollIntoView({ block: 'nearest' });
+  };
   return (
     <>
-      <Margin ensemble={ensemble} />
-      <Panes>
-        <MembersPane
-          ensemble={ensemble}
-          selected={selected}
-          panel={search.panel ?? null}
-          onSelect={select}
-          onPanel={(panel) => go({ panel, as: undefined })}
-        />
-        {member === undefined || search.panel === undefined ? null : (
-          <MemberPanel
-            member={member}
-            panel={search.panel}
-            word={search.word ?? 'srvr'}
-            isRaw={search.as === 'raw'}
-            className={css.panel}
-            onGo={go}
-          />
+      <Heading ensemble={ensemble} onGo={go} />
+      <div className={`page ${css.page}`}>
+        <MembersPane ensemble={ensemble} lastHour={lastHour} selected={member?.id} onSelect={select} />
+        {search.change === undefined || standing.verdict.kind === 'standalone' ? null : (
+          <ChangePanes ensemble={ensemble} search={search} onGo={go} />
         )}
-        {hasCapability(ensemble, 'controls') && ensemble.members.length > 1 ? (
-          <Pane title={t('links.summary', { n: ensemble.standing.cuts.length })}>
+        {member === undefined ? null : (
+          // biome-ignore lint/a11y/noStaticElementInteractions: the handlers only notice that the pane is in use.
+          <div
+            ref={details}
+            className={css.details}
+            data-testid="member-details"
+            onPointerMove={pin}
+            onFocus={pin}
+          >
+            <MemberDetails key={member.id} {...{ ensemble, member, lastHour, search }} onGo={go} />
+          </div>
+        )}
+        {hasCapability(ensemble, 'controls') && members.length > 1 ? (
+          <Pane title={t('links.summary', { n: standing.cuts.length })}>
             <LinkGrid ensemble={ensemble} />
           </Pane>
         ) : null}
-        {ensemble.standing.verdict.kind === 'standalone' ? null : (
-          <ChangePanes ensemble={ensemble} search={search} onGo={go} />
-        )}
-      </Panes>
+      </div>
     </>
   );
+}
+
+/**
+ * Returns the latest leader. After `pin`, it returns the same member, so that an election does not give the buttons
+ * under the pointer another target.
+ */
+function useDefaultMember(leader: number | null): {
+  readonly defaultId: number | null;
+  readonly pin: () => void;
+} {
+  const [defaultId, setDefaultId] = useState(leader);
+  const [isPinned, setIsPinned] = useState(false);
+  if (!isPinned && leader !== null && leader !== defaultId) setDefaultId(leader);
+  return { defaultId, pin: () => setIsPinned(true) };
 }

@@ -1,32 +1,29 @@
-import type { EnsembleView, MemberView } from '@vivarium/contract';
+import type { EnsembleView, MemberView, SeriesPage } from '@vivarium/contract';
 import { isAnswering, isInSync, isStoppedOnRequest, isUnreachable, judgeStop } from '@vivarium/timeline';
-import { Check, ChevronDown, ChevronRight, CircleHelp, Copy, OctagonX, Vote } from 'lucide-react';
+import { Check, CircleHelp, OctagonX, Vote } from 'lucide-react';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import {
   glyphOf,
   isLeadingMember,
   isUnobserved,
   judgedEnsemble,
-  lagText,
   modeLine,
-  statusText,
 } from '../../shared/member/appearance.ts';
 import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
+import { useLagText } from '../../shared/member/use-lag-text.ts';
 import { keeperRelease } from '../../shared/stores/keeper.ts';
 import { useShortenNames } from '../../shared/stores/member-names.ts';
 import { isBehind, useStream } from '../../shared/stores/stream-store.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { copyText } from '../../shared/ui/copy.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table, UnknownValue } from '../../shared/ui/table/table.tsx';
-import type { MemberPanelName } from '../../shared/url/page-search.ts';
+import { Age } from './answer-age.tsx';
 import { ClientPortsForm, SpareAddresses } from './connection-advice.tsx';
+import { isVivariums } from './details/member-actions.tsx';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
-import { isVivariums } from './member-actions.tsx';
-import { Age, formatMs, MemberDetails } from './member-details.tsx';
+import { useTrendColumns } from './member-trends.tsx';
 import { Reasons } from './reasons.tsx';
 
 const STOP_ICONS = {
@@ -38,35 +35,35 @@ const STOP_ICONS = {
   onlyServer: OctagonX,
 };
 
+/** With more members than this, the rows are lower, to leave room for the details. */
+const ROOMY_MAX = 4;
+
 const isObserver = ({ role, mode }: MemberView): boolean => role === 'observer' || mode === 'observer';
 
 export interface MembersPaneProps {
   readonly ensemble: EnsembleView;
-  readonly selected: number | null;
-  /** The open panel of the selected member. */
-  readonly panel: MemberPanelName | null;
-  readonly onSelect: (id: number | null) => void;
-  readonly onPanel: (panel: MemberPanelName) => void;
+  readonly lastHour: SeriesPage | undefined;
+  readonly selected: number | undefined;
+  readonly onSelect: (id: number) => void;
 }
 
 /** Shows the status of each member, like running `zkServer.sh status` on every server. */
-export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: MembersPaneProps) {
+export function MembersPane({ ensemble, lastHour, selected, onSelect }: MembersPaneProps) {
   const t = useTranslate();
   const tEnsemble = useEnsembleTexts();
   const shorten = useShortenNames();
   const explain = useExplainReason();
   const { members, standing } = ensemble;
-  const clients = useClientColumn(members);
+  const clients = useClientColumn();
+  const { modes, requests, latency } = useTrendColumns(lastHour);
   const isReplaced = (member: MemberView): boolean =>
     member.mode === 'leader' && isAnswering(member) && glyphOf(member, standing) === 'unknown';
   const mode = (member: MemberView) => (
     <span className={css.mode} data-testid="mode">
-      <Glyph kind={glyphOf(member, standing)} size={18} />
+      <Glyph kind={glyphOf(member, standing)} size={16} />
       {isReplaced(member) ? t('member.noMode') : modeLine(member, t)}
     </span>
   );
-  const latency = (member: MemberView) =>
-    member.latencyMs === null || member.cause !== null ? <UnknownValue /> : formatMs(member.latencyMs.avg);
   const advice = (member: MemberView) => (
     <>
       {isUnobserved(member) ? <UnknownValue /> : <StopNote ensemble={ensemble} member={member} />}
@@ -80,17 +77,8 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
       )}
     </>
   );
-  const copy = () => copyText(statusText(ensemble, t), t('members.copied'));
   return (
-    <Pane
-      title={t('members.title')}
-      end={
-        <Button variant="quiet" onClick={() => void copy()}>
-          <Copy size={14} />
-          {t('members.copy')}
-        </Button>
-      }
-    >
+    <Pane title={t('members.title')} head={null}>
       <Table
         label={t('members.title')}
         className={css.members}
@@ -99,29 +87,26 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
         rowData={(member) => ({
           'data-testid': `member-card-${member.name}`,
           'data-kind': glyphOf(member, standing),
+          'data-dense': members.length > ROOMY_MAX,
           'data-leads': isLeadingMember(member, standing),
           'data-server': member.server ?? undefined,
         })}
         isStacked
         isUrgent
-        details={(member) =>
-          member.id === selected ? <MemberDetails {...{ ensemble, member, panel, onPanel }} /> : null
-        }
+        current={selected}
+        onOpen={({ id }) => onSelect(id)}
         columns={[
           {
             head: tEnsemble('column.member'),
-            cell: (member) => <Name {...{ member, selected, onSelect }} />,
+            cell: (member) => <Name member={member} />,
           },
           { head: tEnsemble('column.mode'), cell: mode, variant: 'mono' },
+          modes,
           { head: 'zxid', cell: (member) => <Zxid member={member} />, variant: 'mono' },
           { head: tEnsemble('column.lag'), cell: (member) => <Lag member={member} /> },
           clients,
-          {
-            head: tEnsemble('column.latency'),
-            hint: tEnsemble('column.latency.hint'),
-            cell: latency,
-            variant: 'number',
-          },
+          requests,
+          latency,
           {
             head: tEnsemble('column.version'),
             cell: (member) => <Version member={member} />,
@@ -145,31 +130,17 @@ interface MemberProps {
   readonly member: MemberView;
 }
 
-/** Opens the member's details. Below the name is its place in the configuration. */
-function Name({ member, selected, onSelect }: MemberProps & Pick<MembersPaneProps, 'selected' | 'onSelect'>) {
+/** Names a member, and says that it is an observer while its mode does not. */
+function Name({ member }: MemberProps) {
   const t = useEnsembleTexts();
   const shorten = useShortenNames();
-  const { id, name, server = null, role, group, weight = 1 } = member;
-  const isOpen = id === selected;
-  const Chevron = isOpen ? ChevronDown : ChevronRight;
-  const seat = [
-    server === null ? [] : `server.${server}`,
-    role === 'observer' ? t('role.observer') : [],
-    group === undefined ? [] : t('vote', { group, weight }),
-  ];
+  const { name, role, mode } = member;
+  const isShownByMode = mode === 'observer' && isInSync(member);
   return (
-    <button
-      type="button"
-      className={css.name}
-      title={name}
-      aria-expanded={isOpen}
-      disabled={isUnobserved(member)}
-      onClick={() => onSelect(isOpen ? null : id)}
-    >
-      <Chevron size={14} />
-      <b>{shorten(name)}</b>
-      <span className="label">{seat.flat().join(' · ')}</span>
-    </button>
+    <>
+      <b title={name}>{shorten(name)}</b>
+      {role === 'observer' && !isShownByMode ? <span className="label"> {t('role.observer')}</span> : null}
+    </>
   );
 }
 
@@ -213,7 +184,12 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
   const isSplit = outcome === 'onlyServer' && ensemble.standing.verdict.kind === 'split';
   const Icon = STOP_ICONS[outcome];
   return (
-    <span data-testid="stop" data-outcome={outcome} className={css.stop}>
+    <span
+      data-testid="stop"
+      data-outcome={outcome}
+      className={css.stop}
+      title={outcome === 'newElection' && !isVivariums(member) ? t('cannotHandOver') : undefined}
+    >
       <Icon size={15} />
       {t(isWithheld ? 'stop.behind' : `stop.${isSplit ? 'ownTree' : key}`, { after, needed })}
     </span>
@@ -222,6 +198,7 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
 
 function Lag({ member }: MemberProps) {
   const t = useTranslate();
+  const lag = useLagText()(member);
   if (
     member.lagTxns === null ||
     !isAnswering(member) ||
@@ -234,8 +211,8 @@ function Lag({ member }: MemberProps) {
       </span>
     );
   return (
-    <span className={css.lag} data-figure="lag" data-far={member.lagTxns > 10 || !isInSync(member)}>
-      {lagText(member.lagTxns, t)}
+    <span className={css.lag} data-figure="lag" data-far={lag !== null}>
+      {lag ?? t('member.inStep')}
     </span>
   );
 }

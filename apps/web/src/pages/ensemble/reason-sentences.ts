@@ -5,13 +5,20 @@ import { nameOfMember } from '../../shared/member/appearance.ts';
 import type { EnsembleTranslate } from './en.ts';
 
 /** Rules whose findings this page states from the members' status, without the rules' grace period. */
-const STATED = ['no-leader', 'two-leaders', 'member-silent', 'member-set-up'];
+const STATED = ['no-leader', 'two-leaders', 'member-silent'];
 
 /** Returns the problems of members that `reasonSentences` does not state, such as lag or a slow disk. */
-export function memberProblems(problems: readonly Finding[]): Finding[] {
+export function memberProblems(problems: readonly Finding[], reasons: readonly ReasonView[] = []): Finding[] {
+  // With only `srvr`, the status lacks differences between the server lists, but Health finds them.
+  const stated = reasons.some(({ kind }) => kind !== 'evenVoters') ? [...STATED, 'member-set-up'] : STATED;
   return problems.filter(
-    ({ rule, subject: { kind } }) => (kind === 'member' || kind === 'ensemble') && !STATED.includes(rule),
+    ({ rule, subject: { kind } }) => (kind === 'member' || kind === 'ensemble') && !stated.includes(rule),
   );
+}
+
+/** Whether a finding says that the members' server lists differ. */
+export function isAboutServerLists({ id, rule }: Finding): boolean {
+  return rule === 'member-set-up' && / server\.\d+$/.test(id);
 }
 
 /** Returns sentences about the members and their configuration that the table does not show. */

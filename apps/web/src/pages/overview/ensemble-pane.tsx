@@ -7,14 +7,9 @@ import { startText } from '../../shared/failover/start-text.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import {
-  areVotersDisputed,
-  glyphOf,
-  isLeadingMember,
-  lagText,
-  roleWord,
-} from '../../shared/member/appearance.ts';
+import { areVotersDisputed, glyphOf, isLeadingMember, roleWord } from '../../shared/member/appearance.ts';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
+import { useLagText } from '../../shared/member/use-lag-text.ts';
 import { useShortenNames } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -57,12 +52,13 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
   const t = useTranslate();
   const shorten = useShortenNames();
   const tOverview = useOverviewTexts();
-  const clients = useClientColumn(members);
+  const clients = useClientColumn();
+  const lagText = useLagText();
   const role = (member: MemberView) => (
     <>
       {roleWord(member, standing, t)}
-      {isLeadingMember(member, standing) || !isAnswering(member) || !member.lagTxns ? null : (
-        <small>{lagText(member.lagTxns, t)}</small>
+      {isLeadingMember(member, standing) || !isAnswering(member) || lagText(member) === null ? null : (
+        <small>{lagText(member)}</small>
       )}
     </>
   );

@@ -2,7 +2,8 @@ import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { glyphOf, lagText, roleOf, roleWord } from '../../shared/member/appearance.ts';
+import { glyphOf, roleOf, roleWord } from '../../shared/member/appearance.ts';
+import { useLagText } from '../../shared/member/use-lag-text.ts';
 import { diagramNames } from '../../shared/short-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import css from './member-strip.module.css';
@@ -10,13 +11,16 @@ import css from './member-strip.module.css';
 /** Shows the members side by side on phones. Each member links to the actions available for it. */
 export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
+  const lagText = useLagText();
   const { members, standing } = ensemble;
   const names = diagramNames(members.map(({ name }) => name));
   const longest = Math.max(...names.map(({ length }) => length));
   const wordOf = (member: MemberView): string => {
     const role = roleOf(member, standing);
     const isLearner = role !== undefined && role !== 'leader' && !member.isShared;
-    return isLearner && member.lagTxns !== null ? lagText(member.lagTxns, t) : roleWord(member, standing, t);
+    return isLearner && member.lagTxns !== null
+      ? (lagText(member) ?? t('member.inStep'))
+      : roleWord(member, standing, t);
   };
   return (
     <ul

@@ -1,5 +1,5 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { ControlBody, MembersBody, MembershipQuery, Word } from '@vivarium/contract';
+import type { ControlBody, MembersBody, MembershipQuery, MemberView, Word } from '@vivarium/contract';
 import { get, post } from '../http/call.ts';
 
 const REPLAN_MS = 4_000;
@@ -22,11 +22,11 @@ export const membershipPlanQuery = (change: MembershipQuery) =>
 export const fetchWord = (member: number, word: Word, signal?: AbortSignal) =>
   get('/api/words', { member: String(member), word }, signal);
 
-/** A member's answer to a four-letter command. */
-export const wordQuery = (member: number, word: Word) =>
+/** A member's answer to a four-letter command. It is read again when the member's state or mode changes. */
+export const wordQuery = ({ id, condition, mode }: MemberView, word: Word) =>
   queryOptions({
-    queryKey: ['word', member, word],
-    queryFn: ({ signal }) => fetchWord(member, word, signal),
+    queryKey: ['word', id, word, condition.state, mode],
+    queryFn: ({ signal }) => fetchWord(id, word, signal),
     // Do not cache: opening the panel again must ask again.
     gcTime: 0,
   });

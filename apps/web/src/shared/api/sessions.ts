@@ -53,18 +53,6 @@ export const sessionPageQuery = (body: SessionPageBody, roleCount: number) =>
     gcTime: 0,
   });
 
-/** The figures of the session list. They are read again after `everyMs`, and when `memberStates` changes. */
-export const sessionCountsQuery = (everyMs: number, memberStates: string) =>
-  queryOptions({
-    queryKey: ['sessions', 'counts', memberStates],
-    queryFn: ({ signal, client, queryKey }) => {
-      const maxAgeMs = client.getQueryData(queryKey) === undefined ? 0 : everyMs;
-      return post('/api/sessions/page', { limit: 1, maxAgeMs }, signal);
-    },
-    refetchInterval: everyMs,
-    staleTime: everyMs,
-  });
-
 /** The client address of each session, by alias. It is not polled. */
 export const sessionHostsQuery = queryOptions({
   queryKey: ['session hosts'],

@@ -39,5 +39,11 @@ export function trendOf(page: SeriesPage | undefined, name: ChartName): Trend {
 
 /** Returns the metric that shows the current latency. `srvr` has only an average since the server started. */
 export function latencyMetricOf(page: SeriesPage | undefined): 'latencyMs' | 'answerMs' {
-  return page?.members.some(({ hasCurrentLatency }) => hasCurrentLatency) ? 'latencyMs' : 'answerMs';
+  const members = page?.members ?? [];
+  const isMeasured = members.some(
+    (member) => member.hasCurrentLatency && member.averages.latencyMs !== undefined,
+  );
+  return isMeasured && members.every((member) => member.hasCurrentLatency !== false)
+    ? 'latencyMs'
+    : 'answerMs';
 }

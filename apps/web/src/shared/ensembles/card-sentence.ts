@@ -86,7 +86,7 @@ function statusText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize):
 
 /** Returns why an ensemble needs attention, and what that means for its clients. */
 export function whyText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize): string {
-  const { state, verdict, connections } = card;
+  const { state, verdict } = card;
   if (state === 'unknown' || verdict.kind === 'unreachable') return t('why.unknown');
   const parts: string[] = [];
   const silent = silentIn(card);
@@ -95,7 +95,7 @@ export function whyText(card: EnsembleCard, t: EnsemblesTranslate, local: Locali
     if (silent.length > 0) parts.push(t('why.silent', { names: namesOf(silent, t), n: silent.length }));
     if (electing.length > 0 && verdict.voters > 1)
       parts.push(t('why.electing', { names: namesOf(electing, t), n: electing.length }));
-    if (connections > 0 && !isPartlySeen(verdict)) parts.push(t('why.clients', { n: connections }));
+    if (!isPartlySeen(verdict)) parts.push(t('why.clients'));
     return joined(parts, t);
   }
   if (verdict.kind === 'split') return t('why.split');

@@ -51,7 +51,7 @@ export const en = {
 
   'why.silent': ({ names }) => `No answer from ${names}.`,
   'why.electing': ({ names }) => `Members trying to elect a leader: ${names}.`,
-  'why.clients': ({ n }) => `${plural(n, 'client', 'clients')} cannot read or write.`,
+  'why.clients': 'Clients cannot read or write.',
   'why.unknown': 'Cannot tell whether clients can read and write.',
   'why.split': 'Each server has its own data.',
   'why.quorum': ({ n, all }) => `Quorum is held by ${voters(n, all)}.`,

@@ -45,7 +45,7 @@ export const zh: Record<keyof typeof en, Message> = {
 
   'why.silent': ({ names }) => `${names} 无应答。`,
   'why.electing': ({ names }) => `${names} 正在尝试选举 leader。`,
-  'why.clients': ({ n }) => `${formatInteger(n)} 个客户端无法读写。`,
+  'why.clients': '客户端无法读写。',
   'why.unknown': '无法确定客户端能否读写。',
   'why.split': '各服务器的数据相互独立。',
   'why.quorum': ({ n, all }) => `多数派由 ${n}/${all} 个投票成员维持。`,

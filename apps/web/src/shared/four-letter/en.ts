@@ -3,12 +3,6 @@ import { plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
-  close: 'Close the panel',
-  panels: 'Details of the member',
-  'panel.mntr': 'mntr',
-  'panel.4lw': '4lw',
-  'panel.config': 'Configuration',
-  'panel.log': 'Events',
   word: 'Command',
   form: 'Shown as',
   parsed: 'Parsed',
@@ -16,6 +10,8 @@ export const en = {
   name: 'Name',
   value: 'Value',
   again: 'Refresh',
+  copy: 'Copy the output',
+  copied: 'Output copied',
   asking: 'Reading…',
   readAt: ({ age }) => `read ${age}`,
   notParsed: 'This answer is plain text.',
@@ -28,9 +24,6 @@ export const en = {
   possibleWatchers: ({ n }) =>
     `${plural(n, 'session watches a parent, and is', 'sessions watch a parent, and are')} notified too if that watch is recursive:`,
   blind: 'Blocked or unanswered four-letter commands',
-  noEvents: 'This member has had no events since you opened the page.',
-  time: 'Time',
-  event: 'Event',
 } satisfies Catalogue;
 
 export const useFourLetterTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

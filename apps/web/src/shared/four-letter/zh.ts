@@ -2,12 +2,6 @@ import type { Message } from '../i18n/message.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
-  close: '关闭面板',
-  panels: '成员详情',
-  'panel.mntr': 'mntr',
-  'panel.4lw': '四字命令',
-  'panel.config': '配置',
-  'panel.log': '事件',
   word: '命令',
   form: '显示方式',
   parsed: '解析后',
@@ -15,6 +9,8 @@ export const zh: Record<keyof typeof en, Message> = {
   name: '名称',
   value: '值',
   again: '刷新',
+  copy: '复制输出',
+  copied: '已复制输出',
   asking: '正在查询…',
   readAt: ({ age }) => `${age}读取`,
   notParsed: '该应答是纯文本。',
@@ -25,7 +21,4 @@ export const zh: Record<keyof typeof en, Message> = {
   unasked: ({ member, word, cause }) => `未向 ${member} 查询 ${word}：${cause}`,
   possibleWatchers: ({ n }) => `${n} 个会话在上级节点设有 watch，若是递归 watch，也会收到通知：`,
   blind: '被禁用或没有应答的四字命令',
-  noEvents: '打开页面以来，该成员没有发生任何事件。',
-  time: '时间',
-  event: '事件',
 };

@@ -1,4 +1,5 @@
 import { type GuardView, REASON_MIN, UNLOCKED_MS } from '@vivarium/contract';
+import { clientCountOf } from '@vivarium/timeline';
 import { LockOpen, ShieldCheck, UsersRound } from 'lucide-react';
 import { useState } from 'react';
 import { formatTime } from '../i18n/format.ts';
@@ -26,7 +27,7 @@ export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) 
   const t = useGuardTexts();
   const nowMs = useNowMs();
   const clients = useStream(({ ensemble }) =>
-    ensemble?.members.reduce((sum, { connections }) => sum + (connections ?? 0), 0),
+    ensemble?.members.reduce((sum, member) => sum + (clientCountOf(member) ?? 0), 0),
   );
   const [typed, setTyped] = useState({ reason: '', ticket: '', name: '' });
   const { submit, fault } = useGuardChange();

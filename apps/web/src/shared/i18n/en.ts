@@ -155,20 +155,6 @@ export const en = {
   'events.shown': 'Events to show',
   'events.important': 'Important',
   'events.all': 'All',
-  'event.znodeCreated': 'created',
-  'event.znodeDeleted': 'deleted',
-  'event.znodeChanged': 'changed',
-  'event.memberUp': ({ member }) => `${member} is reachable`,
-  'event.memberDown': ({ member, detail }) => `${member} does not answer: ${detail}`,
-  'event.memberUnreachable': ({ member, detail }) => `${member} is not reachable from here: ${detail}`,
-  'event.modeChanged': ({ member, detail }) =>
-    detail === 'looking' ? `${member} is electing a leader` : `${member} is now ${detail}`,
-  'event.sessionOpened': 'the dashboard’s ZooKeeper session opened',
-  'event.sessionLost': 'the dashboard’s ZooKeeper session was lost',
-  'event.changesMissed': 'changes may have been missed; reloading the znodes',
-
-  'event.eventsThinned': ({ n }) =>
-    `${plural(n, 'more znode change', 'more znode changes')} in the same second, not listed`,
 
   'timeline.label': 'Recent transactions',
   'timeline.look': 'Transaction history. Arrow keys move, Shift selects a range, Esc returns to live.',
@@ -224,8 +210,6 @@ export const en = {
   'motion.reduced':
     'Your system is set to reduce motion, so messages between members are counted instead of animated',
   'members.title': 'Members',
-  'member.znodes': ({ n }) => plural(n, 'znode', 'znodes'),
-  'member.connections': ({ n }) => `${plural(n, 'connection', 'connections')}, including Vivarium’s own`,
   'members.copy': 'Copy status',
   'members.copied': 'Status of all members copied',
   'member.and': ({ others, last }) => `${others} and ${last}`,

@@ -148,19 +148,6 @@ export const zh = {
   'events.shown': '显示哪些事件',
   'events.important': '重要',
   'events.all': '全部',
-  'event.znodeCreated': '已创建',
-  'event.znodeDeleted': '已删除',
-  'event.znodeChanged': '已修改',
-  'event.memberUp': ({ member }) => `${member} 可以连通`,
-  'event.memberDown': ({ member, detail }) => `${member} 没有应答：${detail}`,
-  'event.memberUnreachable': ({ member, detail }) => `从本机连接不到 ${member}：${detail}`,
-  'event.modeChanged': ({ member, detail }) =>
-    detail === 'looking' ? `${member} 正在选举 leader` : `${member} 现为 ${detail}`,
-  'event.sessionOpened': '仪表盘的 ZooKeeper 会话已建立',
-  'event.sessionLost': '仪表盘的 ZooKeeper 会话已丢失',
-  'event.changesMissed': '可能漏掉了变更，正在重新读取节点',
-
-  'event.eventsThinned': ({ n }) => `该秒内另有 ${formatInteger(n)} 个 znode 变更未列出`,
 
   'timeline.label': '最近的事务',
   'timeline.look': '事务历史。方向键移动，Shift 选择范围，Esc 回到实时。',
@@ -214,8 +201,6 @@ export const zh = {
   'motion.resume': '恢复动画',
   'motion.reduced': '系统已设置为减少动画，因此成员之间的消息只显示计数，不播放动画',
   'members.title': '成员',
-  'member.znodes': ({ n }) => `${formatInteger(n)} 个 znode`,
-  'member.connections': ({ n }) => `${formatInteger(n)} 个连接（含 Vivarium 自己的）`,
   'members.copy': '复制状态',
   'members.copied': '所有成员的状态已复制',
   'member.and': ({ others, last }) => `${others} 和 ${last}`,

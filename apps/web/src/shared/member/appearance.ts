@@ -1,6 +1,5 @@
 import type { EnsembleView, MemberView, StandingView } from '@vivarium/contract';
 import { countedState, drawnState, isStale, votersInSync } from '@vivarium/timeline';
-import { formatCount } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 import type { DrawnMember, Pair } from '../ring/ring-scene.tsx';
 import { diagramNames, shortNameIn } from '../short-names.ts';
@@ -36,11 +35,6 @@ export function glyphOf(member: MemberView, status: StandingView, draw = drawnSt
 export function roleOf(member: MemberView, status: StandingView): GlyphKind | undefined {
   const counted = glyphOf(member, status, countedState);
   return ROLES.find((role) => role === counted);
-}
-
-/** Formats a member's lag behind the leader, in transactions. */
-export function lagText(lagTxns: number, t: Translate): string {
-  return lagTxns === 0 ? t('member.inStep') : t('member.behind', { n: formatCount(lagTxns) });
 }
 
 /** Returns the last line that `zkServer.sh status` would print (`Mode: …`), or the state in which there is none. */

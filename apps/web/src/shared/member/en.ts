@@ -5,9 +5,8 @@ import { createTexts } from '../i18n/texts.ts';
 export const en = {
   which: ({ names }) => `Not observed: ${names}.`,
   inSync: ({ n, all }) => `The leader counts ${n} of ${all} followers.`,
-  sessions: 'Sessions',
-  connections: 'Connections',
-  'connections.hint': 'Of clients, without those of Vivarium',
+  clients: 'Clients',
+  'clients.hint': 'Client connections, excluding Vivarium’s own',
   'serve.all': ({ n }) => `${n} members serve`,
   'serve.some': ({ n, all }) => `${n} of ${all} members ${Number(n) === 1 ? 'serves' : 'serve'}`,
   'serve.observed': ({ n }) => plural(n, 'observed member serves', 'observed members serve'),

@@ -4,9 +4,8 @@ import type { en } from './en.ts';
 export const zh: Record<keyof typeof en, Message> = {
   which: ({ names }) => `未观测：${names}。`,
   inSync: ({ n, all }) => `leader 报告 ${all} 个 follower 中有 ${n} 个已连接。`,
-  sessions: '会话数',
-  connections: '连接数',
-  'connections.hint': '客户端的连接，不含 Vivarium 自己的连接',
+  clients: '客户端',
+  'clients.hint': '客户端连接数，不含 Vivarium 自身的连接',
   'serve.all': ({ n }) => `${n} 个成员正在服务`,
   'serve.some': ({ n, all }) => `${all} 个成员中有 ${n} 个正在服务`,
   'serve.observed': ({ n }) => `观测到 ${n} 个成员正在服务`,

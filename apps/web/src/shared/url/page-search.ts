@@ -6,8 +6,7 @@ const integer = matching(/^\d{1,9}$/);
 const decimal = matching(/^-?\d{1,9}(\.\d{1,3})?$/);
 
 /** Panels of a member in the order of their tabs. */
-export const PANELS = ['mntr', '4lw', 'config', 'log'] as const;
-export type MemberPanelName = (typeof PANELS)[number];
+const PANELS = ['mntr', '4lw', 'config', 'log'] as const;
 
 /** State of the list of all ensembles: the filters. */
 export const validateEnsemblesSearch = searchValidator({
@@ -34,7 +33,7 @@ export const validateEnsembleSearch = searchValidator({
   panel: oneOf(...PANELS),
   /** The selected four-letter command. */
   word: oneOf(...WORDS),
-  as: oneOf('raw'),
+  as: oneOf('raw', 'parsed'),
   change: oneOf(...MEMBER_CHANGES),
   old: integer,
   id: integer,

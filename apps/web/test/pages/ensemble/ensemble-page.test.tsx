@@ -58,29 +58,66 @@ describe('the page Ensemble', () => {
     }
   });
 
+  it('calls a follower in sync while its lag is only the writes between two polls', async () => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble');
+    const lagAt = (lagTxns: number, txns: number) => {
+      report({
+        ensemble: withFirst({ lagTxns }),
+        txnBuckets: [{ atMs: 0, spanMs: 1_000, txns, zxid: null }],
+      });
+      return texts('[data-figure=lag]')[0];
+    };
+    expect([lagAt(1, 0), lagAt(300, 500), lagAt(300, 5)]).toEqual(['in sync', 'in sync', 'lag 300 txns']);
+  });
+
+  it('names a member that is down in the heading', async () => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble');
+    expect(texts('h1 strong')).toEqual(['All 4 members are serving.']);
+    report({ ensemble: withFirst({ state: 'down', thread: null }) });
+    expect(texts('h1 strong')).toEqual(['zk-1 is down.']);
+  });
+
+  it('shows the details of the latest leader, until the pointer has been in them', async () => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble');
+    const shownWith = (leader: number | null) => {
+      report({ ensemble: ensemble({ standing: { ...ensemble().standing, leader } }) });
+      return texts('[data-testid=member-details] h2')[0];
+    };
+    expect([2, null, 3].map(shownWith)).toEqual(['zk-2', 'zk-2', 'zk-3']);
+    fireEvent.pointerMove(screen.getByTestId('member-details'));
+    expect(shownWith(1)).toBe('zk-3');
+  });
+
   it('says how many voters may fail, and which members may be stopped', async () => {
     await new PageBench().show(<EnsemblePage />, 'ensemble');
     expect([textOf('margin'), stops()]).toEqual([
-      'Can lose 1 more voter.',
+      'The ensemble can lose 1 voter.',
       ['safe', 'newElection', 'safe', 'safe'],
     ]);
     const weakened = withFirst({ state: 'down', thread: 'killed' });
     const verdict = { ...weakened.standing.verdict, inStep: 2 };
     report({ ensemble: { ...weakened, standing: { ...weakened.standing, verdict } } });
     expect([textOf('margin'), stops()]).toEqual([
-      'Cannot lose another voter.',
+      'The ensemble cannot lose another voter.',
       ['quorumLost', 'quorumLost', 'safe'],
     ]);
     expect(textOf('member-card-zk-3')).toContain('Do not stop: 1 voter would be left in sync, 2 needed');
   });
 
   it.each([
-    ['3.9.6-a355171b, built on 2026-03-01', '3.9.6', 'serving for 6 min'],
-    ['3.9.5-vivarium-1.0.0', '3.9.5-vivarium', 'running for 6 min'],
-  ])('shows the latency, the version and the kind of uptime of %s', async (version, short, uptime) => {
+    ['3.9.6-a355171b, built on 2026-03-01', '3.9.6', 'Serving for6 min'],
+    ['3.9.5-vivarium-1.0.0', '3.9.5-vivarium', 'Running for6 min'],
+  ])('shows the response time, the version and the kind of uptime of %s', async (version, short, uptime) => {
     await new PageBench().show(<EnsemblePage />, 'ensemble?member=1');
-    report({ ensemble: withFirst({ version, uptimeMs: 360_000, latencyMs: { min: 0, avg: 1.52, max: 9 } }) });
-    expect(textOf('member-card-zk-1')).toContain(`1.5 ms${short}Safe to stop`);
+    report({
+      ensemble: withFirst({
+        version,
+        uptimeMs: 360_000,
+        answerMs: 1.52,
+        latencyMs: { min: 0, avg: 7, max: 9 },
+      }),
+    });
+    expect(textOf('member-card-zk-1')).toContain(`1.5 ms${short}Yes`);
     expect(textOf('member-details')).toContain(uptime);
   });
 
@@ -115,10 +152,10 @@ describe('the page Ensemble', () => {
     const figures = { nodeCount: 5, connections: 37, clientCounts, polledAtMs: Date.now() };
     await new PageBench().show(<EnsemblePage />, 'ensemble?member=1');
     report({ ensemble: withFirst(figures) });
-    expect(textOf('member-details')).toContain('5 znodes · 37 connections');
+    expect(textOf('member-details')).toContain('Znodes5');
     expect(texts('[data-testid=member-card-zk-1] td')).toContain('35');
     report({ ensemble: withFirst({ ...figures, state: 'down', thread: null }) });
-    expect(textOf('member-details')).not.toContain('znodes');
+    expect(textOf('member-details')).not.toContain('Znodes');
     expect(texts('[data-testid=member-card-zk-1] td')).not.toContain('37');
   });
 
@@ -151,12 +188,7 @@ describe('the page Ensemble', () => {
     ];
     report({ ensemble: ensemble({ members }) });
     await bench.show(<EnsemblePage />, 'ensemble?member=1');
-    expect(texts('tr[data-kind] th')).toEqual([
-      'zk-1server.11',
-      'zk-2server.12',
-      'zk-3server.13',
-      'zk-4server.14 · observer',
-    ]);
+    expect(textOf('member-details')).toContain('Server ID11');
     expect(all('tr[data-kind]').map((row) => row.dataset.kind)).toEqual([
       'down',
       'leader',
@@ -165,6 +197,8 @@ describe('the page Ensemble', () => {
     ]);
     expect([actions('zk-1'), texts('[data-old=true]')]).toEqual([['Start'], ['0x700000001']]);
     report({ ensemble: ensemble({ members, capabilities: [] }) });
+    await bench.go('ensemble?member=4');
+    expect(textOf('member-details')).toContain('Server ID14 · observer');
     await bench.go('ensemble?member=3');
     expect(actions('zk-3')).toEqual([]);
     await bench.go('ensemble?member=2');

@@ -55,7 +55,7 @@ it.each<[string, Partial<SessionPage>]>([
 it('shows the connections and one link instead of refusals if only srvr is allowed', async () => {
   const text = await show(ofTree('current', false));
   expect(text).toContain('No session owns an ephemeral znode.');
-  expect(text).toContain('Connections by member');
+  expect(text).toContain('Clients by member');
   expect(text).not.toContain('cons');
   expect(screen.getAllByText('How to see more')).toHaveLength(1);
 });

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { SegmentedControl } from '../../../shared/ui/button.tsx';
 import { Field, type FieldProps, Select } from '../../../shared/ui/field.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -15,11 +15,13 @@ const CLIENT = /^((\[.+\]|[^:\s,;]+):)?\d{1,5}$/;
 interface ChangeFormProps {
   readonly search: EnsembleSearch;
   readonly configuration: ServerConfiguration;
+  /** Shown at the end of the pane's header. */
+  readonly end: ReactNode;
   readonly onGo: (next: EnsembleSearch) => void;
 }
 
 /** Form for choosing which member leaves and which one joins. Its values are stored in the URL. */
-export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
+export function ChangeForm({ search, configuration, end, onGo }: ChangeFormProps) {
   const t = useMembersTexts();
   const { change, old = '', id = '', server = '', client = '' } = search;
   const { servers } = configuration;
@@ -27,7 +29,7 @@ export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
   const takesId = isByHand(configuration) && change === 'replace';
   const known = takesId ? undefined : servers.find((each) => id === `${each.id}`);
   return (
-    <Pane title={t('plan')}>
+    <Pane title={t('plan')} end={end}>
       <div className={`fields ${css.form}`}>
         <SegmentedControl
           label={t('plan')}

@@ -1,10 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
+import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import { membersQuery } from '../../../shared/api/members.ts';
 import { hasCapability } from '../../../shared/stores/capabilities.ts';
 import { everyWhileSeen } from '../../../shared/stores/while-seen.ts';
+import { IconButton } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import type { EnsembleSearch } from '../../../shared/url/page-search.ts';
 import { ChangeForm, changeOf, isByHand } from './change-form.tsx';
@@ -16,7 +18,7 @@ import { type MemberSwap, type ServerConfiguration, votersAfter } from './plan.t
 import { Steps } from './steps.tsx';
 
 const READ_EVERY_MS = 4_000;
-const EMPTY_FORM: EnsembleSearch = {
+export const EMPTY_FORM: EnsembleSearch = {
   old: undefined,
   id: undefined,
   server: undefined,
@@ -35,20 +37,27 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
   const t = useMembersTexts();
   const isFixed = !hasCapability(ensemble, 'reconfig');
   const isConnected = ensemble.client.state === 'connected';
-  const isPlanning = search.change !== undefined && !isFixed;
   const { data, error, refetch } = useQuery({
     ...membersQuery,
     staleTime: 0,
     enabled: isConnected && !isFixed,
   });
   useEffect(
-    () => (isPlanning ? everyWhileSeen(READ_EVERY_MS, () => void refetch()) : undefined),
-    [refetch, isPlanning],
+    () => (isFixed ? undefined : everyWhileSeen(READ_EVERY_MS, () => void refetch())),
+    [refetch, isFixed],
   );
   // Clear the form when the user picks another kind of change (add, remove, replace).
   const go = (next: EnsembleSearch) => onGo(next.change === undefined ? next : { ...EMPTY_FORM, ...next });
   const states = data === undefined ? null : memberStates(ensemble, data);
-  if (isFixed ? search.change === undefined : states === null && error === null) return null;
+  if (!isFixed && states === null && error === null && isConnected) return null;
+  const close = (
+    <IconButton
+      icon={X}
+      label={t('close')}
+      variant="quiet"
+      onClick={() => onGo({ ...EMPTY_FORM, change: undefined })}
+    />
+  );
   if (
     isFixed ||
     states === null ||
@@ -56,7 +65,7 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
     states.configuration.isWeighted
   )
     return (
-      <Pane title={t('plan')}>
+      <Pane title={t('plan')} end={close}>
         <p className={css.note}>
           {t(isFixed ? 'embedded' : states?.configuration.isWeighted ? 'weighted' : 'noConfiguration')}{' '}
           {isFixed ? <Link to="/add">{t('addEnsemble')}</Link> : null}
@@ -67,29 +76,27 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
   const change = changeOf(search, configuration);
   return (
     <>
-      <ChangeForm search={search} configuration={configuration} onGo={go} />
-      {isPlanning ? (
-        <Pane title={t('steps')}>
-          {change === null ? (
-            <p className={css.note}>{t('fill')}</p>
-          ) : (
-            <>
-              <EvenVoters configuration={configuration} change={change} />
-              {isByHand(configuration) ? (
-                <HandSteps
-                  key={`${change.old} ${change.next?.id} ${change.next?.at}`}
-                  states={states}
-                  change={change}
-                  onGo={go}
-                  since={search.since}
-                />
-              ) : (
-                <Steps states={states} change={change} />
-              )}
-            </>
-          )}
-        </Pane>
-      ) : null}
+      <ChangeForm search={search} configuration={configuration} end={close} onGo={go} />
+      <Pane title={t('steps')}>
+        {change === null ? (
+          <p className={css.note}>{t('fill')}</p>
+        ) : (
+          <>
+            <EvenVoters configuration={configuration} change={change} />
+            {isByHand(configuration) ? (
+              <HandSteps
+                key={`${change.old} ${change.next?.id} ${change.next?.at}`}
+                states={states}
+                change={change}
+                onGo={go}
+                since={search.since}
+              />
+            ) : (
+              <Steps states={states} change={change} />
+            )}
+          </>
+        )}
+      </Pane>
     </>
   );
 }

@@ -7,6 +7,7 @@ const margin = ({ n, voters }: Fill): string => {
 };
 
 export const en = {
+  close: 'Close the form',
   plan: 'Change members',
   'change.replace': 'Replace',
   'change.add': 'Add',

@@ -9,6 +9,7 @@ const margin = ({ n, voters }: Fill): string => {
 };
 
 export const zh: Record<keyof typeof en, Message> = {
+  close: '关闭表单',
   plan: '变更成员',
   'change.replace': '替换',
   'change.add': '添加',

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { COSTLY_WORDS, type MemberView, WORDS, type Word, type WordView } from '@vivarium/contract';
-import { RefreshCw } from 'lucide-react';
+import { Copy, RefreshCw } from 'lucide-react';
 import { useState } from 'react';
 import { wordQuery } from '../../../shared/api/members.ts';
 import { UnansweredCommands } from '../../../shared/four-letter/blind-list.tsx';
@@ -9,79 +9,87 @@ import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useServerNowMs } from '../../../shared/stores/clock.ts';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
-import { Button, SegmentedControl } from '../../../shared/ui/button.tsx';
+import { IconButton, SegmentedControl } from '../../../shared/ui/button.tsx';
+import { copyText } from '../../../shared/ui/copy.ts';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { SearchField } from '../../../shared/ui/field.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
-import css from './four-letter.module.css';
+import type { EnsembleSearch } from '../../../shared/url/page-search.ts';
+import css from './details.module.css';
 
 export interface WordAnswerProps {
   readonly member: MemberView;
   readonly word: Word;
-  readonly canChoose: boolean;
-  readonly isRaw: boolean;
-  readonly onGo: (to: { word?: Word; as?: 'raw' | undefined }) => void;
+  readonly format: 'raw' | 'parsed';
+  readonly onGo: (next: EnsembleSearch) => void;
 }
 
 /** The answer to a four-letter command, parsed or raw. */
-export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerProps) {
+export function WordAnswer({ member, word, format, onGo }: WordAnswerProps) {
   const t = useTranslate();
   const tWord = useFourLetterTexts();
   const disabledReason = useRightDisabledReason('inspect');
   const [filter, setFilter] = useState('');
   const nowMs = useServerNowMs();
-  const { data, error, isFetching, refetch } = useQuery(wordQuery(member.id, word));
+  const { data, error, isFetching, refetch } = useQuery(wordQuery(member, word));
+  const isRaw = format === 'raw';
   const isText = data !== undefined && data.raw !== null;
   const hasPairs = isText && data.pairs.length > 0;
   return (
-    <>
+    <div className={css.command} data-testid="member-panel">
       <div className={css.bar}>
-        {canChoose ? (
-          <select
-            className="mono"
-            aria-label={tWord('word')}
-            value={word}
-            onChange={(event) => onGo({ word: event.target.value as Word })}
-          >
-            {WORDS.map((each) => (
-              <option
-                key={each}
-                {...(disabledReason !== null && COSTLY_WORDS.includes(each)
-                  ? { disabled: true, title: disabledReason }
-                  : {})}
-              >
-                {each}
-              </option>
-            ))}
-          </select>
-        ) : null}
+        <select
+          className="mono"
+          aria-label={tWord('word')}
+          value={word}
+          onChange={(event) => onGo({ word: event.target.value as Word, panel: undefined, as: undefined })}
+        >
+          {WORDS.map((each) => (
+            <option
+              key={each}
+              {...(disabledReason !== null && COSTLY_WORDS.includes(each)
+                ? { disabled: true, title: disabledReason }
+                : {})}
+            >
+              {each}
+            </option>
+          ))}
+        </select>
         {hasPairs ? (
           <SegmentedControl
             label={tWord('form')}
-            value={isRaw ? 'raw' : 'parsed'}
-            onChoose={(next) => onGo({ as: next === 'raw' ? 'raw' : undefined })}
+            value={format}
+            onChoose={(next) => onGo({ as: next })}
             options={[
               { value: 'parsed', text: tWord('parsed') },
               { value: 'raw', text: tWord('raw') },
             ]}
           />
         ) : null}
-        {hasPairs && !isRaw ? (
-          <SearchField className={css.filter} label={tWord('filter')} value={filter} onText={setFilter} />
-        ) : null}
-        <Button variant="quiet" disabled={isFetching} onClick={() => void refetch()}>
-          <RefreshCw size={14} />
-          {tWord('again')}
-        </Button>
         <span className="label">
           {data === undefined
             ? tWord('asking')
             : tWord('readAt', { age: formatAge(nowMs - data.readAtMs, t) })}
         </span>
+        <IconButton
+          icon={RefreshCw}
+          label={tWord('again')}
+          variant="quiet"
+          disabled={isFetching}
+          onClick={() => void refetch()}
+        />
+        <IconButton
+          icon={Copy}
+          label={tWord('copy')}
+          variant="quiet"
+          disabled={!isText}
+          onClick={() => void copyText(data?.raw ?? '', tWord('copied'))}
+        />
       </div>
+      {hasPairs && !isRaw ? <SearchField label={tWord('filter')} value={filter} onText={setFilter} /> : null}
       <ErrorNote error={error} />
       {data === undefined ? null : <Answer view={data} isRaw={isRaw} filter={filter} />}
-    </>
+    </div>
   );
 }
 
@@ -111,6 +119,7 @@ function Answer({ view, isRaw, filter }: { view: WordView; isRaw: boolean; filte
         rows={pairs}
         filter={filter}
         testId="word-pairs"
+        isFlush
         columns={[
           { head: t('name'), value: ([name]) => name, variant: 'mono', fit: 'wrap' },
           { head: t('value'), value: ([, value]) => value, variant: 'number', fit: 'wrap' },

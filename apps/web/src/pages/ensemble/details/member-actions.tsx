@@ -1,14 +1,14 @@
 import { type ControlBody, type EnsembleView, type MemberView, PAUSES_MS } from '@vivarium/contract';
 import { useState } from 'react';
-import { effectOf } from '../../shared/control/effect.ts';
-import { type ControlTranslate, useControlTexts } from '../../shared/control/en.ts';
-import { needsIntent, useControl } from '../../shared/control/use-control.ts';
-import { isInQuorum, isLeadingMember } from '../../shared/member/appearance.ts';
-import { hasCapability } from '../../shared/stores/capabilities.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { useEnsembleTexts } from './en.ts';
-import css from './ensemble.module.css';
+import { effectOf } from '../../../shared/control/effect.ts';
+import { type ControlTranslate, useControlTexts } from '../../../shared/control/en.ts';
+import { needsIntent, useControl } from '../../../shared/control/use-control.ts';
+import { isInQuorum, isLeadingMember } from '../../../shared/member/appearance.ts';
+import { hasCapability } from '../../../shared/stores/capabilities.ts';
+import { Button } from '../../../shared/ui/button.tsx';
+import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { useEnsembleTexts } from '../en.ts';
+import css from '../ensemble.module.css';
 
 interface Action {
   readonly key: string;
@@ -33,8 +33,6 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
   const [aimed, setAimed] = useState<string | null>(null);
   const reported = actions.find(({ key }) => key === aimed) ?? actions[0];
   const noteId = `consequence-${member.id}`;
-  if (isLeader && !isVivariums(member))
-    return <p className={css.consequence}>{tEnsemble('cannotHandOver')}</p>;
   if (actions.length === 0) return null;
   return (
     <div className={css.actions} data-testid={`actions-${member.name}`}>
