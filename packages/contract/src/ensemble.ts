@@ -1,4 +1,5 @@
 import Type, { type Static } from 'typebox';
+import { clientRecovery } from './client-recovery.ts';
 import { connectionProblem } from './connection.ts';
 import { dataSourceName } from './data-sources.ts';
 import { failoverSummary } from './failover.ts';
@@ -289,6 +290,17 @@ export const standingView = Type.Object(
     gapSinceMs: orNull(wallMs),
     /** The latest times in which the ensemble was not observed, oldest first; absent if there were none. */
     unobserved: Type.Optional(Type.Array(unobservedSpan)),
+    /** The clients after the latest outages since Vivarium started, oldest first; absent if there were none. */
+    clientRecoveries: Type.Optional(Type.Array(clientRecovery)),
+    /** The latest members that have left the ensemble, with their history until then; absent if there are none. */
+    removedMembers: Type.Optional(
+      Type.Array(
+        Type.Object(
+          { name: Type.String(), removedMs: wallMs, changes: Type.Array(stateChange), clientCounts },
+          noExtraKeys,
+        ),
+      ),
+    ),
     /** Addresses that did not serve before the members behind them were found; absent if there are none. */
     formerAddresses: Type.Optional(
       Type.Array(Type.Object({ address: Type.String(), changes: Type.Array(stateChange) }, noExtraKeys)),

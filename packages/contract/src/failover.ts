@@ -1,4 +1,5 @@
 import Type, { type Static } from 'typebox';
+import { clientRecovery } from './client-recovery.ts';
 import { dataSourceName } from './data-sources.ts';
 import {
   clientCounts,
@@ -138,6 +139,8 @@ export const failoverSummary = Type.Object(
         noExtraKeys,
       ),
     ),
+    /** The verdict on the clients. Unlike `clients`, it ignores short-lived connections. */
+    clientRecovery: Type.Optional(clientRecovery),
     /** Set in the last message about a record that turned out to be no failover. Lists do not contain it. */
     isWithdrawn: Type.Optional(Type.Literal(true)),
     /** Number of members whose lane has `figures`. They arrive shortly after the election has ended. */

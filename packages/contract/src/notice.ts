@@ -1,4 +1,5 @@
 import Type, { type Static } from 'typebox';
+import { clientRecovery } from './client-recovery.ts';
 import { memberCondition } from './member-condition.ts';
 import { reasonData } from './reason.ts';
 import { hex64, isMasked, noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
@@ -82,6 +83,8 @@ export const noticeFacts = Type.Union([
       wasUnreachable: Type.Optional(Type.Literal(true)),
       /** Set if Vivarium was restarted meanwhile, so that `awayMs` is an upper bound. */
       isUnobserved: Type.Optional(Type.Literal(true)),
+      /** Set if the member was already out when Vivarium started, so that `awayMs` is a lower bound. */
+      wasOutAtStart: Type.Optional(Type.Literal(true)),
       /** Set if the member answers, but had not begun to serve 3 s later. Another event follows when it does. */
       isNotServing: Type.Optional(Type.Literal(true)),
     },
@@ -101,6 +104,8 @@ export const noticeFacts = Type.Union([
   ),
   /** A member that was down or behind has left the list of members, which ends its fault. */
   Type.Object({ what: Type.Literal('memberRemoved'), name: memberNames }, noExtraKeys),
+  /** The clients after an outage have a new verdict, or were still missing when the observation ended. */
+  Type.Object({ what: Type.Literal('clientsCounted'), recovery: clientRecovery }, noExtraKeys),
   /** An election recipe has a new leader. `how` is the way that the previous leader lost its role; null if unknown. */
   Type.Object(
     {

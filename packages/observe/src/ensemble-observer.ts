@@ -115,6 +115,7 @@ export class EnsembleObserver {
         return this.confirmed(where, ask(where, word)).finally(() => this.suspensions?.check());
       },
       areClientsMoving: () => census !== undefined && areClientsMoving(this.current, clock.wallMs()),
+      areClientsObserved: () => this.current.clients?.observation !== undefined,
       isFailingOver: () =>
         isFailingOver(this.current) ||
         lacksWitness(this.current, clock.wallMs()) ||

@@ -34,6 +34,8 @@ export interface StatusPollerOptions {
   readonly isFailingOver?: () => boolean;
   /** Whether clients are changing their members. Those that serve are then asked every second. */
   readonly areClientsMoving?: () => boolean;
+  /** Whether the clients are being counted after an outage. No member then skips a poll to spare its log. */
+  readonly areClientsObserved?: () => boolean;
   /** Returns the survey that notices several servers at a member's address. By default, an address is one server. */
   readonly surveyOf?: (member: PolledMember) => AddressSurvey | undefined;
 }
@@ -196,7 +198,8 @@ export class StatusPoller {
     const isSpared = this.options.busyIntervalMs !== undefined;
     if (!isBusy) each.turns += 1;
     const isAtRest = each.last === 'text' && this.sessionSign(each) !== 'broken';
-    if (isSpared && !isBusy && isAtRest && each.turns % each.linesPerCommand !== 0) return;
+    const maySkip = isSpared && !isBusy && isAtRest && this.options.areClientsObserved?.() !== true;
+    if (maySkip && each.turns % each.linesPerCommand !== 0) return;
     each.busy = true;
     try {
       if (isSpared && !isBusy && (await this.tookTurn(each))) return;

@@ -8,7 +8,8 @@ export { CHANGES_KEPT, changesOf, formerAddressesOf } from './history/state-chan
 export { isOneOfUnknown, judgeStop, type StopSafety, votersInSync } from './judgement/stop-safety.ts';
 export { verdictOf } from './judgement/verdict.ts';
 export { answersOf, hasWitness } from './judgement/witnesses.ts';
-export { CLIENTS_MOVING_MS, clientCountOf, totalClientsOf } from './model/clients.ts';
+export type { ClientRecovery } from './model/client-recovery.ts';
+export { CLIENTS_MOVING_MS, clientCountOf, sumOfCounts, totalClientsOf } from './model/clients.ts';
 export {
   type Condition,
   isAnswering,
@@ -28,6 +29,7 @@ export {
   servesClients,
   stateName,
 } from './model/condition.ts';
+export type { RemovedMember } from './model/ensemble-view.ts';
 export {
   type CanaryView,
   EMPTY_VIEW,

@@ -2,6 +2,7 @@ import type { ClientCount } from '../model/clients.ts';
 import { isOut, servesClients } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
 import type { TimedEvent } from '../model/event-times.ts';
+import { isVoter } from '../model/quorum.ts';
 import { MINUTE_MS } from '../model/time-units.ts';
 
 /** Counts are kept for as long as the live lanes reach back. */
@@ -50,4 +51,12 @@ export function withCount(counts: readonly ClientCount[], next: ClientCount): Cl
     return count && previous ? Math.abs(count - previous) : Number.POSITIVE_INFINITY;
   });
   return [...counts.toSpliced(1 + steps.indexOf(Math.min(...steps)), 1), next];
+}
+
+/** Without a list of members, the given addresses are all of them only if they are an odd number with a leader. */
+export function mayLackMembers({ members, verdict }: EnsembleView): boolean {
+  const isListed = members.some(({ server, thread }) => server !== undefined || thread !== null);
+  if (isListed || members.every(({ mode }) => mode === 'standalone')) return false;
+  const { length } = members.filter(isVoter);
+  return length === 1 || length % 2 === 0 || verdict.kind === 'leaderUnseen';
 }

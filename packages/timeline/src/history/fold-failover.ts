@@ -5,6 +5,7 @@ import { epochOf } from '../model/epoch-of.ts';
 import type { TimedEvent } from '../model/event-times.ts';
 import { FAILOVERS_KEPT, type FailoverRecord, isElection } from '../model/failover.ts';
 import { isVoter } from '../model/quorum.ts';
+import { MINUTE_MS } from '../model/time-units.ts';
 import { hasQuorum } from '../model/verdict.ts';
 import { PROMPT_MS, STRAGGLERS_MS, TICK_MS, TIMED_OUT_MS } from '../model/waiting-times.ts';
 import { BEFORE_START, causeOf, leaderOf, withCause } from './failover-cause.ts';
@@ -16,6 +17,7 @@ import { gapBeforeFirstLeader } from './fold-gap.ts';
 import { duringMissedOutage } from './fold-outage-bounds.ts';
 import { endedSilence } from './fold-silence.ts';
 import { blameSuspension, withSuspension, withUnseenStart } from './fold-suspension.ts';
+import { changesOf } from './state-changes.ts';
 
 /**
  * Applies an event to the list of recorded elections. A new record begins when a serving leader can no longer commit,
@@ -59,7 +61,8 @@ export function foldFailovers(
       -FAILOVERS_KEPT,
     );
   }
-  if (isRecorded || !hasEpochRisen(before, after)) return records;
+  if (isRecorded || !(hasEpochRisen(before, after) || hasUnrecordedRestart(before, after, event)))
+    return records;
   const during = duringMissedOutage(before, event);
   const record =
     during === null
@@ -180,8 +183,32 @@ function ended(record: FailoverRecord, view: EnsembleView, { wallMs }: TimedEven
 }
 
 /** Returns the epoch that the election led to. A poll may show it only after the new leader, or without one. */
-function epochReached({ fromEpoch, toEpoch }: FailoverRecord, { epoch }: EnsembleView): number | null {
-  return toEpoch ?? (fromEpoch !== null && epoch !== null && epoch > fromEpoch ? epoch : null);
+function epochReached(record: FailoverRecord, view: EnsembleView): number | null {
+  const { fromEpoch, toEpoch } = record;
+  const { epoch } = view;
+  return (
+    toEpoch ??
+    (fromEpoch !== null && epoch !== null && epoch > fromEpoch ? epoch : epochOfOtherTree(record, view))
+  );
+}
+
+/** Returns the epoch of a leader that has restarted with wiped or restored data. It need not be higher than the last one. */
+function epochOfOtherTree({ toLeader, startedMs }: FailoverRecord, view: EnsembleView): number | null {
+  const zxid = view.members.find(({ id }) => id === toLeader)?.zxid;
+  if (toLeader === null || zxid == null) return null;
+  const wasDown = changesOf(view, toLeader).some(
+    ({ state }, at, all) => state === 'down' && (all[at + 1]?.sinceMs ?? 0) > startedMs,
+  );
+  const hasLostWrites = wasDown && zxid < (view.evidence?.zxid ?? 0);
+  return hasLostWrites || (view.otherTree?.sinceMs ?? 0) > startedMs ? epochOf(zxid) : null;
+}
+
+/** Whether the members have returned with another tree, and no record has the election that they must have held. */
+function hasUnrecordedRestart(before: EnsembleView, after: EnsembleView, { wallMs }: TimedEvent): boolean {
+  const span = after.unobserved?.at(-1);
+  if (before.otherTree !== undefined || after.otherTree === undefined || span === undefined) return false;
+  const isRecorded = after.failovers.some(({ endedMs }) => (endedMs ?? wallMs) >= span.sinceMs);
+  return !isRecorded && after.members.length > 1 && wallMs - (span.untilMs ?? wallMs) < MINUTE_MS;
 }
 
 function withMarks(

@@ -2,24 +2,30 @@ import type { EnsembleView } from '../model/ensemble-view.ts';
 import type { TimedEvent } from '../model/event-times.ts';
 import { foldClientCounts } from './client-counts.ts';
 import { withClients } from './failover-clients.ts';
+import { foldClientRecovery } from './fold-client-recovery.ts';
 import { foldEvidence } from './fold-evidence.ts';
 import { foldFailovers } from './fold-failover.ts';
 import { foldGap } from './fold-gap.ts';
 import { foldOutageBounds } from './fold-outage-bounds.ts';
 import { foldSilence } from './fold-silence.ts';
 import { foldUnobserved } from './fold-unobserved.ts';
+import { foldRemovedMembers } from './removed-members.ts';
 import { foldChanges, withPodNamed } from './state-changes.ts';
 
 /** Records the judged view. Each step writes its own part, and reads only the parts above it. */
 export function foldHistory(view: EnsembleView, judged: EnsembleView, event: TimedEvent): EnsembleView {
   let next = foldChanges(view, withPodNamed(judged, event), event);
   next = foldClientCounts(view, next, event);
+  next = foldRemovedMembers(view, next, event);
   next = foldEvidence(view, next, event);
   next = foldOutageBounds(view, foldGap(view, next, event), event);
   next = foldSilence(view, next, event);
   next = foldUnobserved(view, next, event);
-  const failovers = withClients(foldFailovers(view, next, event), next, event.wallMs);
-  if (failovers === next.failovers) return next;
+  const records = foldFailovers(view, next, event);
+  if (records !== next.failovers) next = { ...next, failovers: records };
+  next = foldClientRecovery(view, next, event);
+  const failovers = withClients(next, event.wallMs);
+  if (failovers === view.failovers) return next;
   return {
     ...next,
     failovers,

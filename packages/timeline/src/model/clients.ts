@@ -1,3 +1,4 @@
+import type { ClientRecovery } from './client-recovery.ts';
 import type { StateChange } from './state-change.ts';
 
 /** Most clients have found another member this long after theirs has stopped serving, ms. */
@@ -33,7 +34,7 @@ export function sumOfCounts(counts: readonly (number | null)[]): number | null {
   return counts.reduce<number>((sum, count) => sum + (count ?? 0), 0);
 }
 
-/** How many client connections an ensemble had before a failover, and how many came back. */
+/** Single readings of the total before and after a failover, as the API has them. */
 export interface ClientTotals {
   readonly before: number;
   /** The highest total since the outage; null until the members were counted again. */
@@ -47,6 +48,8 @@ export interface ClientTotals {
 }
 
 export interface RecordedClients extends ClientTotals {
+  /** The verdict, which pages show. Absent in records of earlier releases. */
+  readonly recovery?: ClientRecovery | undefined;
   /** By member id. Each list begins with the count from before the failover. */
   readonly counts: Readonly<Record<number, readonly ClientCount[]>>;
   /** By member id: its changes after the end of its lane, until the last count. Clients may return to a restarted member. */

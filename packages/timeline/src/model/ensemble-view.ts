@@ -1,4 +1,5 @@
 import type { Reason } from '../reason/reason.ts';
+import type { ClientHistory } from './client-recovery.ts';
 import type { ClientCount } from './clients.ts';
 import type { Condition } from './condition.ts';
 import type {
@@ -102,6 +103,16 @@ export interface MemberView extends Seat {
   readonly faults: readonly StandingFault[];
 }
 
+/** A member that has left the ensemble, with its history until then. */
+export interface RemovedMember {
+  readonly name: string;
+  readonly address: string;
+  readonly server: number;
+  readonly removedMs: number;
+  readonly changes: readonly StateChange[];
+  readonly clientCounts: readonly ClientCount[];
+}
+
 /** Period in which no write can be acknowledged. */
 export interface Gap {
   /** Start of the outage, by the wall clock and by the monotonic clock, ms. */
@@ -157,6 +168,10 @@ export interface EnsembleView {
   readonly unobserved?: readonly UnobservedSpan[];
   /** Set while the servers hold another tree than before and nobody has accepted it. `sinceMs` is by the wall clock. */
   readonly otherTree?: ReplacedZxids & { readonly sinceMs: number };
+  /** The latest members that have left, oldest first; absent until one has. */
+  readonly removedMembers?: readonly RemovedMember[];
+  /** Absent until a member has served. */
+  readonly clients?: ClientHistory;
   /** Recorded elections, oldest first, at most `FAILOVERS_KEPT`. The last one may still be running. */
   readonly failovers: readonly FailoverRecord[];
   /** The highest id so far, which may be that of a withdrawn record. */

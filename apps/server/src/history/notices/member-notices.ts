@@ -13,7 +13,9 @@ import {
 import { LifeCycle, type ProblemState } from '../../base/life-cycle.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
 import type { StreamHub } from '../../stream/hub.ts';
+import { ClientNotices } from './client-notices.ts';
 import {
+  absenceAtStart,
   endOf,
   type FaultNotice,
   hasCaughtUp,
@@ -69,6 +71,7 @@ export class MemberNotices {
     resolveAfterMs: phase === 'firing' ? STEADY_MS : 0,
     datedMs: this.#sinceMs.get(keyOfFault(value)) ?? sinceMs,
   }));
+  readonly #clients = new ClientNotices();
   readonly #timers = new Set<ReturnType<typeof setTimeout>>();
   readonly #unfollow: () => void;
 
@@ -83,6 +86,8 @@ export class MemberNotices {
       this.#behind(viewModel.current, hub.nowMs);
       this.#endRemoved(viewModel.current, hub.nowMs);
       this.#endServed(hub.nowMs);
+      for (const { facts, atMs } of this.#clients.update(viewModel.current.clients?.recoveries ?? []))
+        this.#notify(facts, atMs);
     });
   }
 
@@ -150,12 +155,17 @@ export class MemberNotices {
     if (!isLost || hasQuorum(verdict) !== false) this.#note(QUORUM, null, nowMs);
     else if (this.#wasLed) this.#note(QUORUM, { what: 'quorumLost' }, nowMs);
     this.#gapSinceMs = gapSinceMs;
+    // A loss that an earlier run has reported still lasts, so this run will see its end.
+    const earlier = this.#unended.get(QUORUM);
+    if (earlier?.isUnobserved && verdict.kind === 'noQuorum' && hasQuorum(verdict) === false)
+      this.#unended.set(QUORUM, { fault: earlier.fault, sinceMs: earlier.sinceMs });
   }
 
   #member({ what, member, condition, detail, reason, atMs, sinceMs = atMs }: EventView): void {
     if (member === null) return;
     const key = keyOfFault({ what: 'memberDown', name: member });
     if (what === 'memberUp') {
+      if (!this.#seen.has(member)) this.#firstAnswer(member, atMs);
       this.#seen.add(member);
       this.#note(key, null, atMs);
     } else if (condition !== undefined && this.#seen.has(member)) {
@@ -175,6 +185,20 @@ export class MemberNotices {
       if (this.#corrects(key, facts) && !isBooting) this.#notify(facts, sinceMs);
       this.#note(key, facts, atMs);
     }
+  }
+
+  /** Opens a fault for a member that was out from the start, so that its return gets an event. */
+  #firstAnswer(name: string, atMs: number): void {
+    const view = this.#viewModel.current;
+    const member = view.members.find((each) => each.name === name);
+    if (member === undefined || member.thread !== null) return;
+    const absence = absenceAtStart(member, view);
+    const isKnown = [name, member.address].some(
+      (each) => this.#seen.has(each) || this.#unended.has(keyOfFault({ what: 'memberDown', name: each })),
+    );
+    if (absence === undefined || isKnown || atMs - absence.sinceMs < STEADY_MS) return;
+    const fault = { what: 'memberDown', name, cause: null, reason: null } as const;
+    this.#unended.set(keyOfFault(fault), { fault, sinceMs: absence.sinceMs, wasOutAtStart: true });
   }
 
   #behind(view: EnsembleView, nowMs: number): void {

@@ -86,6 +86,8 @@ export function keyOfNotice(facts: NoticeFacts): string {
     case 'unobserved':
     case 'treeLost':
       return facts.what;
+    case 'clientsCounted':
+      return `${facts.what} ${facts.recovery.sinceMs} ${facts.recovery.verdict} ${facts.recovery.isFinal}`;
     case 'memberDown':
       return `${facts.isUnobserved ? 'memberUnreachable' : facts.what} ${facts.name}`;
     case 'memberBack':

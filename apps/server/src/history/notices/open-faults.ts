@@ -1,11 +1,13 @@
 import type { NoticeFacts } from '@vivarium/contract';
 import {
+  changesOf,
   type EnsembleView,
   hasQuorum,
   isInSync,
   isStale,
   LATE_MS,
   type MemberView,
+  type StateChange,
 } from '@vivarium/timeline';
 
 /** An event that a later one must end. */
@@ -19,6 +21,8 @@ export interface OpenFault {
   readonly answeredMs?: number;
   /** Set if an earlier run has reported it. */
   readonly isUnobserved?: true;
+  /** Set if no event has reported it, because the member was already out when this run started. */
+  readonly wasOutAtStart?: true;
 }
 
 export interface TimedNotice {
@@ -68,9 +72,10 @@ export function keysEndedBy(facts: NoticeFacts): string[] {
 /** Returns the event that ends a fault; null until its member, or the ensemble, is seen to have recovered. */
 export function endOf(
   { fault, sinceMs, answeredMs, ...unseen }: OpenFault,
-  { members, verdict }: EnsembleView,
+  view: EnsembleView,
   earliestMs: number,
 ): TimedNotice | null {
+  const { members, verdict } = view;
   if (fault.what === 'quorumLost')
     return hasQuorum(verdict) === true
       ? { facts: { what: 'quorumBack', ...unseen }, atMs: earliestMs }
@@ -81,12 +86,22 @@ export function endOf(
   const atMs = Math.max(answeredMs ?? earliestMs, member.condition.sinceMs ?? earliestMs);
   const forMs = atMs - sinceMs;
   if (fault.what === 'memberDown') {
-    const facts = { what: 'memberBack', name, awayMs: forMs, isServing: true, ...unseen } as const;
+    const back = { what: 'memberBack', name, awayMs: forMs, isServing: true } as const;
+    // This run has seen the return if it found the member still out.
+    const facts = unseen.isUnobserved && absenceAtStart(member, view) ? back : { ...back, ...unseen };
     return { facts: fault.isUnobserved ? { ...facts, wasUnreachable: true } : facts, atMs };
   }
   // The first answers of a run cannot show yet that a zxid still stands.
   if (unseen.isUnobserved && atMs - (member.condition.sinceMs ?? 0) < 2 * LATE_MS) return null;
   return hasCaughtUp(member) ? { facts: { what: 'memberCaughtUp', name, forMs, ...unseen }, atMs } : null;
+}
+
+/** Returns the first state of a member if it was down or silent then, and this is its first return or still ahead of it. */
+export function absenceAtStart({ id }: MemberView, view: EnsembleView): StateChange | undefined {
+  const known = changesOf(view, id).filter(({ state }) => state !== 'unknown' && state !== 'unreachable');
+  const [first] = known;
+  const hasServedBefore = known.slice(0, -1).some(({ state }) => state === 'serving');
+  return !hasServedBefore && (first?.state === 'down' || first?.state === 'silent') ? first : undefined;
 }
 
 export function hasCaughtUp(member: MemberView): boolean {

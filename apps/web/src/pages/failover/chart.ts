@@ -21,7 +21,9 @@ import {
 import { glyphOf, ROLES } from '../../shared/member/appearance.ts';
 import { isMinority } from '../../shared/member/verdict.ts';
 import { diagramNames } from '../../shared/short-names.ts';
+import { type ClientCounts, totalCounts, zeroWhileSilent } from './client-total.ts';
 import { type LiveAxis, liveAxis } from './live-axis.ts';
+import { pastLanes } from './past-lanes.ts';
 import type { TimeAxis } from './time-axis.ts';
 
 /** How far the live lanes reach back, ms. */
@@ -64,10 +66,23 @@ export interface ChartLane {
   /** The number of its clients over time, and at the same moment as `state`. Null is unknown. */
   readonly clients: readonly ChartBand<number | null>[];
   readonly clientCount: number | null;
+  readonly isRemoved?: boolean;
+}
+
+/** The clients of all members together. */
+export interface TotalLane {
+  readonly counts: readonly ChartBand<number | null>[];
+  /** The total at the position of the replay, or else the latest one. */
+  readonly count: number | null;
+  /** The level before the outage; null in the live lanes unless clients are being observed after one. */
+  readonly before: number | null;
+  readonly areMissing: boolean;
 }
 
 export interface FailoverChartData {
   readonly lanes: readonly ChartLane[];
+  /** Null for a record without counts. */
+  readonly total: TotalLane | null;
   readonly writes: readonly ChartBand<WriteState>[];
   readonly writeState: WriteState;
   readonly live: LiveAxis | null;
@@ -83,7 +98,7 @@ export interface ChartInput {
 /** Returns the lanes of a recorded election, with the states at `tMs`. */
 export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY): FailoverChartData {
   const { ensemble, view, axis, showsPhases } = input;
-  if (view === undefined) return { lanes: [], writes: [], writeState: 'unknown', live: null };
+  if (view === undefined) return { lanes: [], total: null, writes: [], writeState: 'unknown', live: null };
   const placed = <State>(changes: readonly LaneChange<State>[]): ChartBand<State>[] =>
     joined(changes.map((change) => ({ state: change.state, from: axis.placeOf(change.tMs) })));
   const names = diagramNames(view.lanes.map(({ name }) => name));
@@ -92,6 +107,7 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
     present[index] ? { ...present[index], id } : [],
   );
   const { members, writes } = recordedLanes(view, seats.length === present.length ? seats : undefined);
+  const counted: ClientCounts[] = [];
   const lanes = members.map(({ id, changes: recorded }, position): ChartLane => {
     const later = (view.lanes[position]?.laterChanges ?? []).map((each) => ({
       tMs: each.sinceMs - view.summary.startedAtMs,
@@ -104,6 +120,7 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
       tMs: index === 0 ? Number.NEGATIVE_INFINITY : Math.max(0, sinceMs - view.summary.startedAtMs),
       state: count,
     }));
+    counted.push(zeroWhileSilent(counts, changes));
     return {
       id,
       name,
@@ -115,8 +132,19 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
       clientCount: counts.findLast((each) => each.tMs <= tMs)?.state ?? null,
     };
   });
+  const totals = totalCounts(counted);
+  const recovery = view.summary.clientRecovery;
+  const count = totals.findLast((each) => each.tMs <= tMs)?.state ?? null;
+  const total = {
+    counts: placed(totals),
+    // The steady levels, so that the figures agree with the verdict.
+    count: Number.isFinite(tMs) ? count : (recovery?.after ?? count),
+    before: recovery?.before ?? totals[0]?.state ?? null,
+    areMissing: recovery?.verdict === 'missing',
+  };
   return {
     lanes,
+    total: totals.length === 0 ? null : total,
     writes: withRecord(placed(writes), view.summary, 0, 1),
     writeState: stateAt(writes, tMs),
     live: null,
@@ -129,7 +157,7 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
  */
 export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: number | null): FailoverChartData {
   const drawn = lanesUntil(ensemble, nowMs, lostAtMs);
-  const former = formerLanes(ensemble.standing, nowMs);
+  const former = pastLanes(ensemble.standing, nowMs - WINDOW_MS);
   const all = { ...drawn, members: [...drawn.members, ...former] };
   const live = liveAxis(all, startOf(ensemble, all, nowMs), nowMs);
   const placed = <State>(changes: readonly LaneChange<State>[]): ChartBand<State>[] =>
@@ -141,10 +169,12 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
       }),
     );
   const names = diagramNames(ensemble.members.map(({ name }) => name));
+  const counted = former.map(({ counts }) => counts);
   const lanes = ensemble.members.map((member, index): ChartLane => {
     const changes = drawn.members[index]?.changes ?? [];
     const counts = (member.clientCounts ?? []).map(({ sinceMs, count }) => ({ tMs: sinceMs, state: count }));
     if (lostAtMs !== null) counts.push({ tMs: lostAtMs, state: null });
+    if (member.server !== null) counted.push(zeroWhileSilent(counts, changes));
     return {
       id: member.id,
       name: names[index] ?? member.name,
@@ -156,7 +186,7 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
       clientCount: counts.at(-1)?.state ?? null,
     };
   });
-  for (const { id, name, changes } of former)
+  for (const { id, name, changes, counts, isRemoved } of former)
     lanes.push({
       id,
       name,
@@ -164,8 +194,9 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
       state: 'unknown',
       bands: placed(changes),
       absences: [],
-      clients: [],
+      clients: placed(counts),
       clientCount: null,
+      isRemoved,
     });
   const writes = ensemble.failovers.reduce((bands, record) => {
     const { gapSinceMs, gapMs } = record;
@@ -173,18 +204,17 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
       ? bands
       : withRecord(bands, record, live.placeOf(gapSinceMs), live.placeOf(gapSinceMs + gapMs));
   }, placed(drawn.writes));
-  return { lanes, writes, writeState: stateAt(drawn.writes, Number.POSITIVE_INFINITY), live };
-}
-
-/** Returns the lanes of the addresses that stood for the members in the last minutes. Their ids are those of no member. */
-function formerLanes({ formerAddresses = [] }: StandingView, nowMs: number) {
-  return formerAddresses
-    .filter(({ changes }) => changes.some(({ sinceMs }) => sinceMs > nowMs - WINDOW_MS))
-    .map(({ address, changes }, index) => ({
-      id: -1 - index,
-      name: address,
-      changes: changes.map((each) => ({ tMs: each.sinceMs, state: drawnState(each) })),
-    }));
+  const totals = totalCounts(counted);
+  const recovery = ensemble.standing.clientRecoveries?.findLast(
+    ({ isFinal, before }) => !isFinal && before > 0,
+  );
+  const total = {
+    counts: placed(totals),
+    count: totals.at(-1)?.state ?? null,
+    before: recovery?.before ?? null,
+    areMissing: recovery?.verdict === 'missing',
+  };
+  return { lanes, total, writes, writeState: stateAt(drawn.writes, Number.POSITIVE_INFINITY), live };
 }
 
 /** Returns the absences that have ended. One that was partly out of sight has no known length. */

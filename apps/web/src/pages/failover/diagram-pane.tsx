@@ -86,7 +86,7 @@ export function DiagramPane(props: DiagramPaneProps) {
   return (
     <Pane title={t('failover.title')} head={head} className={css.diagram}>
       <FaultNote fault={fault} />
-      <div className={css.drawings}>
+      <div className={css.drawings} data-crowded={chart.lanes.length > 4}>
         <div className={css.ring} data-testid="ring">
           {live === null && view !== undefined ? (
             <RecordedRing view={view} chart={chart} tMs={replay.tMs ?? Number.POSITIVE_INFINITY} />

@@ -1,7 +1,8 @@
 import { Link, useNavigate } from '@tanstack/react-router';
-import type { EnsembleView, FailoverSummary, StandingView } from '@vivarium/contract';
+import type { ClientRecoveryView, EnsembleView, FailoverSummary, StandingView } from '@vivarium/contract';
 import { isPartlySeen, startBoundsOf } from '@vivarium/timeline';
 import { causeSentence, recordedNames } from '../../shared/failover/cause-sentence.ts';
+import { clientVerdictDetail, clientVerdictText } from '../../shared/failover/client-verdict.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { boundTimes } from '../../shared/failover/start-text.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
@@ -22,21 +23,23 @@ interface ElectionListProps {
 }
 
 type Span = NonNullable<StandingView['unobserved']>[number];
-type Row = FailoverSummary | Span;
+type Row = FailoverSummary | Span | ClientRecoveryView;
 
 const startOf = (row: Row): number => ('id' in row ? row.startedAtMs : row.sinceMs);
 
 export const linkTo = (id: number) =>
   ({ to: '/c/$conn/failover/$id', params: { conn: currentEnsemble, id: String(id) } }) as const;
 
-/** Lists the recorded elections, and the times in which the ensemble was not observed. */
+/** Lists the recorded elections, the clients after other outages, and the times in which the ensemble was not observed. */
 export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {
   const t = useTranslate();
   const tFailover = useFailoverTexts();
   const navigate = useNavigate();
   // A time without sight in which a leader was elected has a record.
   const spans = ensemble.standing.unobserved?.filter(({ hadElection }) => hadElection !== true) ?? [];
-  const rows: Row[] = [...ensemble.failovers, ...spans].sort((a, b) => startOf(a) - startOf(b)).reverse();
+  const rows: Row[] = [...ensemble.failovers, ...spans, ...recoveriesWithoutRecord(ensemble)]
+    .sort((a, b) => startOf(a) - startOf(b))
+    .reverse();
   if (rows.length === 0)
     return (
       <div className={css.none}>
@@ -68,17 +71,31 @@ export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {
         <EarlierDay atMs={row.sinceMs} />
       </>
     );
-  const cause = (row: Row) =>
-    'id' in row ? (
+  const cause = (row: Row) => {
+    if ('verdict' in row)
+      return (
+        <>
+          <span className={row.verdict === 'missing' ? css.missing : undefined}>
+            {clientVerdictText(row, t)}
+          </span>
+          <p className="label">{clientVerdictDetail(row, t)}</p>
+        </>
+      );
+    if (!('id' in row))
+      return <Unobserved span={row} isLeaderSilent={ensemble.standing.verdict.kind === 'leaderUnseen'} />;
+    const { clientRecovery: recovery } = row;
+    return (
       <>
         {causeSentence(row, recordedNames(row, ensemble), t)}
         {row.cause.kind === 'started' || row.isUnobserved ? null : (
           <p className="label">{gapText(row, ensemble, t)}</p>
         )}
+        {recovery?.verdict === 'missing' ? (
+          <p className={`label ${css.missing}`}>{clientVerdictText(recovery, t)}</p>
+        ) : null}
       </>
-    ) : (
-      <Unobserved span={row} />
     );
+  };
   return (
     <Pane
       title={t('failover.records')}
@@ -89,7 +106,9 @@ export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {
       <Table
         label={t('failover.records')}
         rows={rows}
-        rowKey={(row) => ('id' in row ? row.id : `unobserved ${row.sinceMs}`)}
+        rowKey={(row) =>
+          'id' in row ? row.id : `${'verdict' in row ? 'clients' : 'unobserved'} ${row.sinceMs}`
+        }
         current={current}
         isHeadUnseen
         onOpen={open}
@@ -99,6 +118,16 @@ export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {
         ]}
       />
     </Pane>
+  );
+}
+
+/** A failover's record has its own verdict, so these are the outages of followers, observers and standalone servers. */
+function recoveriesWithoutRecord({ standing, failovers }: EnsembleView): ClientRecoveryView[] {
+  return (standing.clientRecoveries ?? []).filter(
+    ({ sinceMs, before, transient, members }) =>
+      before + transient > 0 &&
+      members.length > 0 &&
+      failovers.every(({ clientRecovery }) => clientRecovery?.sinceMs !== sinceMs),
   );
 }
 
@@ -114,13 +143,14 @@ function StartTime({ summary }: { readonly summary: FailoverSummary }) {
   );
 }
 
-function Unobserved({ span: { sinceMs, untilMs, hadElection, hadWrites } }: { readonly span: Span }) {
+function Unobserved({ span, isLeaderSilent }: { readonly span: Span; readonly isLeaderSilent: boolean }) {
+  const { sinceMs, untilMs, hadElection, hadWrites } = span;
   const t = useTranslate();
   const tFailover = useFailoverTexts();
   return (
     <>
       {untilMs === null
-        ? tFailover('unobserved.lasts')
+        ? tFailover(isLeaderSilent ? 'unobserved.leader' : 'unobserved.lasts')
         : t('unobserved.for', { took: formatElapsed(untilMs - sinceMs, t) })}
       {hadElection === null ? null : (
         <p className="label">{t(hadWrites ? 'unobserved.written' : 'unobserved.calm')}</p>

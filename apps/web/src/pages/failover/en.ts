@@ -4,7 +4,6 @@ import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
 const connections = (n: Parameters<typeof plural>[0]): string =>
   plural(n, 'client connection', 'client connections');
-const are = (n: Parameters<typeof plural>[0]): string => plural(n, 'is', 'are');
 
 export const en = {
   play: 'Play',
@@ -34,6 +33,7 @@ export const en = {
   'column.time': 'Time',
   'column.cause': 'What happened',
   'unobserved.lasts': 'Not observed since then',
+  'unobserved.leader': 'The leader has not answered since then',
   'none.standalone': 'A standalone server has no elections.',
   figures: 'Durations that the members measured',
   'figures.member': 'Measured by',
@@ -87,20 +87,17 @@ export const en = {
   'step.writes': ({ took }) => `Writes worked again after ${took}.`,
   'step.syncLimit': 'For most of that time, the followers waited for their leader until syncLimit ran out.',
   'step.expired': ({ n }) => `${plural(n, 'session', 'sessions')} expired.`,
-  'step.clients.none': 'No clients were connected.',
-  'step.clients.back': ({ before, after, took }) =>
-    `The clients were back within ${took}: ${plural(before, 'connection', 'connections')} before, ${formatInteger(after)} after.`,
-  'step.clients.missing': ({ before, after, missing }) =>
-    `Of ${connections(before)}, ${are(after)} back and ${are(missing)} still missing.`,
-  'step.clients.lost': ({ before, after, missing, took }) =>
-    `Of ${connections(before)}, ${formatInteger(after)} came back and ${plural(missing, 'was', 'were')} still missing after ${took}.`,
+  'step.clients.within': ({ took }) => `reached within ${took}`,
+  'step.clients.since': ({ time }) => `compared with the count before the outage at ${time}`,
+  'step.clients.observing': 'still being observed',
   'step.clients.counted': ({ before, after }) =>
-    `The members had ${connections(before)} before, and ${formatInteger(after)} after.`,
+    `The members had ${connections(before)} before, and up to ${formatInteger(after)} after.`,
   'step.clients.partial': ({ before, after }) =>
-    `The members that could be counted had ${connections(before)} before, and ${formatInteger(after)} after.`,
+    `The members that could be counted had ${connections(before)} before, and up to ${formatInteger(after)} after.`,
   clients: 'Clients',
   'clients.hint': 'Connections, without those of Vivarium',
-  'clients.total': 'in all',
+  'clients.total': 'Total',
+  removed: 'Removed',
   absence: ({ took }) => `back after ${took}`,
   'legend.looking': 'election',
   'legend.discovery': 'discovery (agreeing on the epoch)',

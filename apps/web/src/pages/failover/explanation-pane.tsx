@@ -33,6 +33,7 @@ export function ExplanationPane({ summary, steps, tMs, toolbar, children }: Expl
         {steps.map((step, index) => (
           <li
             key={step.about}
+            data-bad={step.isBad}
             data-ahead={tMs !== null && tMs < (step.tMs ?? Number.POSITIVE_INFINITY)}
             {...(step.about === 'winner' && { 'data-testid': 'election-ms', 'data-ms': electionMs })}
             {...(step.about === 'writes' && { 'data-testid': 'gap-ms', 'data-ms': gapMs })}
@@ -43,6 +44,7 @@ export function ExplanationPane({ summary, steps, tMs, toolbar, children }: Expl
               {step.about === 'writes' && outageText(summary, t) !== null ? (
                 <Method summary={summary} />
               ) : null}
+              {step.note ? <span className="label">{step.note}</span> : null}
             </p>
           </li>
         ))}

@@ -1,4 +1,4 @@
-import type { FailoverView } from '@vivarium/contract';
+import type { FailoverSummary, FailoverView } from '@vivarium/contract';
 import {
   countedLanes,
   hasWaitedForSyncLimit,
@@ -14,6 +14,7 @@ import {
   hasLostQuorum,
   listNames,
 } from '../../shared/failover/cause-sentence.ts';
+import { clientVerdictText, transientText } from '../../shared/failover/client-verdict.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
 import { lastedText, outageText } from '../../shared/failover/outage-text.ts';
 import { startText } from '../../shared/failover/start-text.ts';
@@ -28,10 +29,17 @@ export interface ElectionStep {
   /** When it happened; undefined if that is unknown, or if it has not happened yet. */
   readonly tMs?: number | undefined;
   readonly text: string;
+  /** Small print after the text. */
+  readonly note?: string | undefined;
+  /** Set for a lasting problem, which stands out from the other steps. */
+  readonly isBad?: boolean;
 }
 
 /** A shorter outage cannot have expired a session, so an expiry during it is not part of its story, ms. */
 const EXPIRY_MIN_MS = 1_000;
+
+/** A recovery of clients that began longer before a record belongs to an earlier outage, ms. */
+const SAME_OUTAGE_MS = 5_000;
 
 type RecordedLane = FailoverView['lanes'][number];
 
@@ -163,25 +171,42 @@ function writes(view: FailoverView, { t, tFailover, isStuck }: Context): Electio
   };
 }
 
-function clients({ summary }: FailoverView, { t, tFailover }: Context): ElectionStep | null {
-  if (summary.clients === undefined) return null;
-  const { before, after, afterTMs, untilTMs, isPartial } = summary.clients;
-  if (after === null || afterTMs === null || (isPartial && summary.state === 'running')) return null;
-  const step = (text: string): ElectionStep => ({
-    about: 'clients',
-    tMs: before === 0 ? undefined : afterTMs,
-    text,
-  });
-  const counts = { before, after, missing: before - after };
-  const isTimed = startBoundsOf(summary) === null;
-  if (isPartial) return step(tFailover('step.clients.partial', counts));
-  if (before + after === 0) return step(tFailover('step.clients.none'));
-  if (after < before && untilTMs === null) return step(tFailover('step.clients.missing', counts));
-  if (after < before && untilTMs !== null && isTimed)
-    return step(tFailover('step.clients.lost', { ...counts, took: lastedText(untilTMs, t) }));
+function clients({ summary }: FailoverView, context: Context): ElectionStep | null {
+  const { t, tFailover } = context;
+  const { clientRecovery: recovery, startedAtMs, state, gapMs } = summary;
+  if (recovery === undefined) return clientsWithoutVerdict(summary, context);
+  if (state === 'running' && gapMs === null) return null;
+  const { verdict, before, backMs, sinceMs, isFinal } = recovery;
   // Without an election, the clients may have kept their connections.
-  if (before === 0 || !isTimed || !isElection(summary))
-    return step(tFailover('step.clients.counted', counts));
-  const took = lastedText(1_000 * Math.ceil(afterTMs / 1_000), t);
-  return step(tFailover('step.clients.back', { ...counts, took }));
+  const isTimed =
+    backMs !== null && backMs > startedAtMs && startBoundsOf(summary) === null && isElection(summary);
+  const tMs = isTimed && before > 0 ? backMs - startedAtMs : undefined;
+  const notes = [
+    tMs === undefined
+      ? []
+      : tFailover('step.clients.within', { took: lastedText(1_000 * Math.ceil(tMs / 1_000), t) }),
+    startedAtMs - sinceMs > SAME_OUTAGE_MS
+      ? tFailover('step.clients.since', { time: formatTime(sinceMs) })
+      : [],
+    isFinal || verdict === 'counting' || before === 0 ? [] : tFailover('step.clients.observing'),
+  ];
+  const sentences = [
+    t('failover.heading', { what: clientVerdictText(recovery, t) }),
+    transientText(recovery, t) ?? [],
+  ];
+  return {
+    about: 'clients',
+    tMs,
+    text: sentences.flat().join(t('between.sentences')),
+    note: notes.flat().join(t('between.clauses')),
+    isBad: verdict === 'missing',
+  };
+}
+
+/** Records of earlier releases have only the highest total, which a short job can have raised. */
+function clientsWithoutVerdict({ clients }: FailoverSummary, { tFailover }: Context): ElectionStep | null {
+  if (clients?.after == null) return null;
+  const { before, after, isPartial } = clients;
+  const text = tFailover(isPartial ? 'step.clients.partial' : 'step.clients.counted', { before, after });
+  return { about: 'clients', text };
 }

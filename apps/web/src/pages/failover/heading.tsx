@@ -1,9 +1,11 @@
 import type { EnsembleView, FailoverView } from '@vivarium/contract';
 import { hasQuorum, isInSync, MINUTE_MS, startBoundsOf } from '@vivarium/timeline';
 import { causeSentence, isSuperseded } from '../../shared/failover/cause-sentence.ts';
+import { clientVerdictText } from '../../shared/failover/client-verdict.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { boundTimes } from '../../shared/failover/start-text.ts';
+import { useMissingClientsSentence } from '../../shared/failover/use-missing-clients.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
@@ -51,19 +53,31 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
   const hasLaterElection = useStream(
     ({ ensemble }) => view !== undefined && isSuperseded(view.summary, ensemble?.standing.epoch ?? null),
   );
-  const isOutdated = isOld || !isWell || hasLaterElection;
+  const hasLaterOutage = useStream(({ ensemble }) => {
+    const sinceMs = ensemble?.standing.clientRecoveries?.at(-1)?.sinceMs ?? 0;
+    return sinceMs > (view?.summary.endedAtMs ?? sinceMs);
+  });
+  const missingNow = useMissingClientsSentence();
+  const isOutdated = isOld || !isWell || hasLaterElection || hasLaterOutage || missingNow !== null;
   const reported =
     outage !== null || (isLive && (isOutdated || view?.summary.cause.kind === 'started')) ? undefined : view;
   const what = reported
     ? t('failover.heading', { what: causeSentence(reported.summary, namesOf(reported), t) })
     : (outage ?? serving);
   const took = reported === undefined ? null : (outageText(reported.summary, t) ?? soFar);
+  const recovery = reported?.summary.clientRecovery;
+  const recorded =
+    recovery?.verdict === 'missing' ? t('failover.heading', { what: clientVerdictText(recovery, t) }) : null;
+  const missing = recorded ?? (isLive && outage === null ? missingNow : null);
   return (
     <div className={`heading ${css.heading}`}>
       <h1>
         {reported && isLive ? whenText(reported, tFailover) : null}
         <strong>{what}</strong>
         {took === null ? null : tFailover('heading.outage', { took })}
+        {missing === null ? null : (
+          <strong className={css.missing}>{t('between.sentences') + missing}</strong>
+        )}
       </h1>
     </div>
   );

@@ -1,5 +1,5 @@
 import type { DrawnState, WriteState } from '@vivarium/timeline';
-import { Ban, CircleHelp, PenLine } from 'lucide-react';
+import { Ban, CircleHelp, PenLine, Plug } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatCount, formatElapsed } from '../../shared/i18n/format.ts';
@@ -10,11 +10,11 @@ import { useTextMeasurer } from '../../shared/ui/use-text-measurer.ts';
 import type { ChartBand, ChartLane, FailoverChartData } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './lanes.module.css';
-import { Absences, Bands, ClientBars, OutageLengths, type Ruler } from './track.tsx';
+import { Absences, Bands, ClientBars, OutageLengths, type Ruler, SCALE_MIN, TotalCurve } from './track.tsx';
 
 const FONT = '600 11px "Instrument Sans Variable", sans-serif';
-/** Fewer clients do not fill the height of a lane. */
-const SCALE_MIN = 8;
+/** With more lanes than this, a low screen has room only for their bands. */
+const ROOMY_MAX = 5;
 const WRITE_ICONS = { writable: PenLine, blocked: Ban, unknown: CircleHelp };
 
 interface LanesProps {
@@ -27,12 +27,15 @@ interface LanesProps {
   readonly children?: ReactNode;
 }
 
-/** Draws one lane for each member with its modes and its clients, and one for the writes. Time runs from left to right. */
-export function Lanes({ chart: { lanes, writes, writeState, live }, label, beside, children }: LanesProps) {
+/** Draws one lane for each member with its modes and its clients, one for all clients, and one for the writes. */
+export function Lanes({ chart, label, beside, children }: LanesProps) {
+  const { lanes, total, writes, writeState, live } = chart;
   const t = useTranslate();
   const tFailover = useFailoverTexts();
-  const wordFor = ({ member }: ChartLane, state: DrawnState): string =>
-    member?.isShared && state === 'follower' ? t('member.shared') : t(`glyph.${state}`);
+  const wordFor = ({ member, isRemoved }: ChartLane, state: DrawnState): string => {
+    if (isRemoved && state === 'unknown') return tFailover('removed');
+    return member?.isShared && state === 'follower' ? t('member.shared') : t(`glyph.${state}`);
+  };
   const [track, { width }] = useSize<HTMLDivElement>({ width: 700, height: 0 });
   const pen = useTextMeasurer();
   const ruler: Ruler = { widthPx: width, measure: (text) => pen(text, FONT) };
@@ -53,14 +56,18 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
     ...lanes.flatMap(({ clients }) => clients.map(({ state }) => state ?? 0)),
   );
   const isLive = live !== null;
-  const hasClients = isLive || lanes.some(({ clients }) => clients.length > 0);
   const Icon = WRITE_ICONS[writeState];
   return (
-    <figure className={css.lanes} aria-label={label} style={{ '--members': lanes.length } as CSSProperties}>
+    <figure
+      className={css.lanes}
+      aria-label={label}
+      data-dense={lanes.length > ROOMY_MAX}
+      style={{ '--members': lanes.length } as CSSProperties}
+    >
       {lanes.map((lane, index) => (
         <div
           key={lane.id}
-          className={css.lane}
+          className={`${css.lane} ${css.member}`}
           style={{ gridRow: index + 2 }}
           data-testid={`lane-${lane.member?.name ?? lane.name}`}
           data-state={lane.state}
@@ -74,20 +81,39 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
           </p>
           <div className={css.track}>
             <div className={css.above} aria-hidden="true">
-              <ClientBars counts={lane.clients} highest={highest} ruler={ruler} />
+              <ClientBars counts={lane.clients} highest={highest} />
               <Absences absences={lane.absences} ruler={ruler} />
             </div>
             <Bands bands={lane.bands} text={(band) => bandText(lane, band)} ruler={ruler} />
           </div>
-          {hasClients ? (
+          {total ? (
             <p className={css.clients} data-testid="clients">
               <span className="unseen">{tFailover('clients')} </span>
-              <ClientFigure lanes={[lane]} isLive={isLive} />
+              <ClientFigure
+                before={isLive ? undefined : (lane.clients[0]?.state ?? null)}
+                count={lane.clientCount}
+              />
             </p>
           ) : null}
           {beside?.(lane)}
         </div>
       ))}
+      {total ? (
+        <div className={`${css.lane} ${css.total}`} data-missing={total.areMissing}>
+          <p className={css.who} title={tFailover('clients.hint')}>
+            <Plug size={16} />
+            <b>{tFailover('clients')}</b>
+            <small>{tFailover('clients.total')}</small>
+          </p>
+          <div className={css.track}>
+            <TotalCurve total={total} />
+          </div>
+          <p className={css.clients} data-testid="client-total">
+            <span className="unseen">{tFailover('clients')} </span>
+            <ClientFigure before={isLive ? (total.before ?? undefined) : total.before} count={total.count} />
+          </p>
+        </div>
+      ) : null}
       <div className={`${css.lane} ${css.writes}`} data-testid="writes" data-state={writeState}>
         <p className={css.who}>
           <Icon size={16} />
@@ -101,18 +127,9 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
           <Bands bands={writes} text={writeText} ruler={ruler} />
         </div>
       </div>
-      {hasClients ? (
+      {total ? (
         <p className={`label ${css.clientsHead}`} title={tFailover('clients.hint')} aria-hidden="true">
           {tFailover('clients')}
-        </p>
-      ) : null}
-      {hasClients && lanes.length > 1 ? (
-        <p className={`${css.clients} ${css.total}`} data-testid="client-total">
-          <span className="label">{tFailover('clients.total')} </span>
-          <ClientFigure
-            lanes={isLive ? lanes.filter(({ member }) => member !== undefined) : lanes}
-            isLive={isLive}
-          />
         </p>
       ) : null}
       {children}
@@ -120,14 +137,18 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
   );
 }
 
-/** Shows the clients of some lanes together, and in a record also their number before it. */
-function ClientFigure({ lanes, isLive }: { readonly lanes: readonly ChartLane[]; readonly isLive: boolean }) {
-  const sumOf = (counts: readonly (number | null)[]): string =>
-    counts.includes(null) ? '–' : formatCount(counts.reduce<number>((sum, count) => sum + (count ?? 0), 0));
+interface ClientFigureProps {
+  /** Undefined if there is nothing to compare with. Null is unknown. */
+  readonly before: number | null | undefined;
+  readonly count: number | null;
+}
+
+function ClientFigure({ before, count }: ClientFigureProps) {
+  const text = (clients: number | null): string => (clients === null ? '–' : formatCount(clients));
   return (
     <span className="mono">
-      {isLive ? null : <small>{sumOf(lanes.map(({ clients }) => clients[0]?.state ?? null))} → </small>}
-      {sumOf(lanes.map(({ clientCount }) => clientCount))}
+      {before === undefined ? null : <small>{text(before)} → </small>}
+      {text(count)}
     </span>
   );
 }

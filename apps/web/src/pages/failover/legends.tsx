@@ -39,19 +39,13 @@ export function MessageLegend() {
   );
 }
 
-/** Legend for the clients, and for the faults in view, which are often too short to carry their labels. */
+/** Legend for the faults in view, which are often too short to carry their labels. */
 export function LaneLegend({ chart: { lanes } }: { readonly chart: FailoverChartData }) {
   const t = useTranslate();
-  const tFailover = useFailoverTexts();
   const states = new Set(lanes.flatMap(({ bands }) => bands.map(({ state }) => state)));
   const faults = [...states].filter((state) => !ROLES.includes(state) && state !== 'standalone').sort();
   return (
     <ul className={`label ${css.legend} ${css.faults}`} aria-hidden="true">
-      {lanes.some(({ clients }) => clients.some(({ state }) => state)) ? (
-        <li data-label={tFailover('clients')}>
-          <i className={`${lanesCss.count} ${lanesCss.swatch}`} />
-        </li>
-      ) : null}
       {faults.map((state) => (
         <li key={state} data-label={t(`glyph.${state}`)}>
           <i className={`${lanesCss.band} ${lanesCss.swatch}`} data-state={state} />

@@ -1,12 +1,12 @@
 import { formatCount, formatElapsed } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { type Absence, type ChartBand, percent } from './chart.ts';
+import { type Absence, type ChartBand, percent, type TotalLane } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import { fittingText, type MeasureText, spreadLabels } from './fit-labels.ts';
 import css from './lanes.module.css';
 
-/** A count stands inside its bar from this share of the highest bar on, and otherwise above it. */
-const INSIDE_SHARE = 0.55;
+/** Fewer clients do not fill the height of a lane. */
+export const SCALE_MIN = 8;
 
 /** The width of the lanes, and of a text in their font. */
 export interface Ruler {
@@ -68,11 +68,10 @@ interface ClientBarsProps {
   readonly counts: readonly ChartBand<number | null>[];
   /** The highest count in any lane, so that the lanes can be compared. */
   readonly highest: number;
-  readonly ruler: Ruler;
 }
 
 /** Draws the number of a member's clients as steps. */
-export function ClientBars({ counts, highest, ruler }: ClientBarsProps) {
+export function ClientBars({ counts, highest }: ClientBarsProps) {
   return stretchesOf(counts).map(({ state: count, ...step }, index) =>
     count ? (
       <i
@@ -81,10 +80,32 @@ export function ClientBars({ counts, highest, ruler }: ClientBarsProps) {
         className={css.count}
         style={{ ...edgesOf(step), height: percent(count / highest) }}
         title={formatCount(count)}
-        data-label={textWithin(step, [formatCount(count)], ruler)}
-        data-inside={count / highest >= INSIDE_SHARE}
       />
     ) : null,
+  );
+}
+
+/** Draws the clients of all members as one curve, with a dashed line at their level before the outage. */
+export function TotalCurve({ total: { counts, before } }: { readonly total: TotalLane }) {
+  const highest = Math.max(SCALE_MIN, before ?? 0, ...counts.map(({ state }) => state ?? 0));
+  const yOf = (count: number): number => 1 - count / highest;
+  const steps = stretchesOf(counts);
+  const line = steps.map(({ state, from, to }, index) => {
+    if (state === null) return '';
+    return `${steps[index - 1]?.state == null ? 'M' : 'L'}${from} ${yOf(state)}H${to}`;
+  });
+  return (
+    <svg className={css.curve} viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+      {steps.map(({ state, from, to }) =>
+        state ? (
+          <rect key={from} x={from} y={yOf(state)} width={to - from} height={state / highest}>
+            <title>{formatCount(state)}</title>
+          </rect>
+        ) : null,
+      )}
+      {before === null ? null : <line x1={0} x2={1} y1={yOf(before)} y2={yOf(before)} />}
+      <path d={line.join('')} />
+    </svg>
   );
 }
 

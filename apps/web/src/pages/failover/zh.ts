@@ -31,6 +31,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'column.time': '时间',
   'column.cause': '经过',
   'unobserved.lasts': '此后一直未观测',
+  'unobserved.leader': '此后 leader 一直无应答',
   'none.standalone': '单机服务器没有选举。',
   figures: '成员自己测得的耗时',
   'figures.member': '测量方',
@@ -83,20 +84,17 @@ export const zh: Record<keyof typeof en, Message> = {
   'step.writes': ({ took }) => `写入中断${spaced(took)} 后恢复。`,
   'step.syncLimit': '其中大部分时间是 follower 在等待原 leader，直到 syncLimit 超时。',
   'step.expired': ({ n }) => `${formatInteger(n)} 个会话已过期。`,
-  'step.clients.none': '当时没有客户端连接。',
-  'step.clients.back': ({ before, after, took }) =>
-    `客户端已恢复连接，用时不超过 ${took}：之前 ${formatInteger(before)} 个，之后 ${formatInteger(after)} 个。`,
-  'step.clients.missing': ({ before, after, missing }) =>
-    `原有 ${formatInteger(before)} 个客户端连接，${formatInteger(after)} 个已恢复，${formatInteger(missing)} 个尚未恢复。`,
-  'step.clients.lost': ({ before, after, missing, took }) =>
-    `原有 ${formatInteger(before)} 个客户端连接，${formatInteger(after)} 个已恢复；经过 ${took}，仍有 ${formatInteger(missing)} 个未恢复。`,
+  'step.clients.within': ({ took }) => `${took} 内恢复`,
+  'step.clients.since': ({ time }) => `与 ${time} 故障之前的数量相比`,
+  'step.clients.observing': '仍在观测',
   'step.clients.counted': ({ before, after }) =>
-    `客户端连接之前有 ${formatInteger(before)} 个，之后有 ${formatInteger(after)} 个。`,
+    `客户端连接之前有 ${formatInteger(before)} 个，之后最多有 ${formatInteger(after)} 个。`,
   'step.clients.partial': ({ before, after }) =>
-    `在能统计的成员上，客户端连接之前有 ${formatInteger(before)} 个，之后有 ${formatInteger(after)} 个。`,
+    `在能统计的成员上，客户端连接之前有 ${formatInteger(before)} 个，之后最多有 ${formatInteger(after)} 个。`,
   clients: '客户端',
   'clients.hint': '连接数，不含 Vivarium 自己的连接',
   'clients.total': '合计',
+  removed: '已移除',
   absence: ({ took }) => `缺席 ${took}`,
   'legend.looking': '选举',
   'legend.discovery': '发现（协商 epoch）',

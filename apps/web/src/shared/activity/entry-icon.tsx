@@ -54,6 +54,9 @@ function signOf(entry: SingleEntry): [LucideIcon, string | undefined] {
       return [EyeOff, undefined];
     case 'memberBehind':
       return [CircleAlert, css.warn];
+    case 'clientsCounted':
+      if (facts.recovery.verdict === 'missing') return [Unplug, css.bad];
+      return [Plug, facts.recovery.verdict === 'back' ? css.good : undefined];
     case 'memberRemoved':
       return [Unplug, undefined];
     case 'memberBack':

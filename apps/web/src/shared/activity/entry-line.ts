@@ -15,6 +15,7 @@ import type { useAlertTexts } from '../alerts/en.ts';
 import { type RoleLabels, roleText } from '../applications/session-roles.ts';
 import type { DemoTranslate } from '../demo/en.ts';
 import { workloadName } from '../demo/workload-name.ts';
+import { clientVerdictDetail, clientVerdictText } from '../failover/client-verdict.ts';
 import { electedOutageText } from '../failover/outage-text.ts';
 import { boundTimes } from '../failover/start-text.ts';
 import { authorName } from '../i18n/author-name.ts';
@@ -209,8 +210,10 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
     ...plainLine(text, detail, name, at('member')),
     name,
   });
-  const after = (took: string): string =>
-    'isUnobserved' in facts ? at('event.orEarlier') : at('event.away', { took });
+  const after = (took: string): string => {
+    if ('isUnobserved' in facts) return at('event.orEarlier');
+    return at('event.away', { took: 'wasOutAtStart' in facts ? t('failover.gap.atLeast', { took }) : took });
+  };
   switch (facts.what) {
     case 'elected': {
       const { name, from, epoch } = facts;
@@ -254,6 +257,14 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
       return memberLine(at('event.memberCaughtUp'), facts.name, after(spanText(facts.forMs, at)));
     case 'memberRemoved':
       return memberLine(at('event.memberRemoved'), facts.name, '');
+    case 'clientsCounted': {
+      const { recovery } = facts;
+      return plainLine(
+        clientVerdictText(recovery, t, 'past'),
+        clientVerdictDetail(recovery, t),
+        at('ensemble'),
+      );
+    }
     case 'suspended': {
       const text = t('cause.suspended', { took: formatElapsed(facts.forMs, t) });
       const detail = t(facts.hasSlept ? 'suspended.slept' : 'suspended.stopped');

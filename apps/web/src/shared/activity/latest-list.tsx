@@ -1,7 +1,6 @@
 import type { LatestQuery } from '@vivarium/contract';
-import { DAY_MS } from '@vivarium/timeline';
 import { memo } from 'react';
-import { formatMonthDay, formatTime, formatTimestamp } from '../i18n/format.ts';
+import { formatIsoDate, formatMonthDay, formatTime, formatTimestamp } from '../i18n/format.ts';
 import { useStream } from '../stores/stream-store.ts';
 import { useTableTexts } from '../ui/table/en.ts';
 import { Table } from '../ui/table/table.tsx';
@@ -24,7 +23,9 @@ export const LatestList = memo(function LatestList({
 }: LatestQuery & { readonly label: string }) {
   const { at } = useEntryTexts();
   const t = useTableTexts();
-  const { data, error } = useLatestEvents(query);
+  const { data: cached, error, isFetching, isFetchedAfterMount } = useLatestEvents(query);
+  // An empty list from an earlier visit would deny the events since then.
+  const data = cached?.entries.length === 0 && isFetching && !isFetchedAfterMount ? undefined : cached;
   const isWhole = useStream(({ ensemble }) => ensemble?.treeMeans === 'recursive watch');
   const none = query.level === 'important' ? 'none.important' : isWhole ? 'none.any' : 'none.open';
   return (
@@ -43,7 +44,7 @@ export const LatestList = memo(function LatestList({
           variant: 'mono',
           className: css.time,
           title: (entry) => formatTimestamp(timeOf(entry)),
-          cell: (entry) => (isRecent(timeOf(entry)) ? formatTime : formatMonthDay)(timeOf(entry)),
+          cell: (entry) => <EventTime atMs={timeOf(entry)} />,
         },
         { head: t('event'), fit: 'wrap', cell: (entry) => <EventSummary entry={entry} hasLink /> },
       ]}
@@ -51,8 +52,17 @@ export const LatestList = memo(function LatestList({
   );
 });
 
-const isRecent = (atMs: number): boolean => Date.now() - atMs < DAY_MS;
-const sinceText = (atMs: number): string => (isRecent(atMs) ? formatTime : formatTimestamp)(atMs);
+const isToday = (atMs: number): boolean => formatIsoDate(atMs) === formatIsoDate(Date.now());
+const sinceText = (atMs: number): string => (isToday(atMs) ? formatTime : formatTimestamp)(atMs);
+
+function EventTime({ atMs }: { readonly atMs: number }) {
+  return (
+    <>
+      {isToday(atMs) ? null : <div>{formatMonthDay(atMs)}</div>}
+      {formatTime(atMs)}
+    </>
+  );
+}
 
 /** An entry's icon, sentence and detail. With `hasLink`, it leads to its znode and says if Vivarium made it. */
 export const EventSummary = memo(function EventSummary({

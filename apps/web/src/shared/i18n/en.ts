@@ -1,6 +1,6 @@
 import { enStates, stateClause } from '@vivarium/timeline';
 import type { Catalogue } from './message.ts';
-import { plural } from './plural.ts';
+import { formatInteger, plural } from './plural.ts';
 import { stateMessages } from './state-messages.ts';
 
 /**
@@ -250,6 +250,28 @@ export const en = {
   'failover.by.tap': 'estimated from what Vivarium received as a ZooKeeper observer',
   'failover.by.probe': 'estimated by polling the election ports',
   'failover.by.poll': 'estimated by polling member status',
+  'clients.of': ({ n, before }) => `${formatInteger(n)} of ${plural(before, 'client', 'clients')}`,
+  'clients.counts': ({ before, after }) =>
+    `${plural(before, 'connection', 'connections')} before, ${formatInteger(after)} after`,
+  'clients.missing': ({ clients, n }) => `${clients} ${Number(n) === 1 ? 'is' : 'are'} missing`,
+  'clients.wereMissing': ({ clients, n }) => `${clients} ${Number(n) === 1 ? 'was' : 'were'} missing`,
+  'clients.fromAnswering': ({ what }) => `${what} from the members that answer`,
+  'clients.unconfirmed': ({ what, n }) => `${what}, not counting ${formatInteger(n)} that just connected`,
+  'clients.lost': ({ clients, took }) => `${clients} had not returned after ${took}`,
+  'clients.waiting': 'Waiting for the clients to reconnect',
+  'clients.counting': ({ before, after }) =>
+    `Waiting for a steady client count: ${plural(before, 'connection', 'connections')} before, ${formatInteger(after)} now`,
+  'clients.unsettled': 'The client count had not settled when the observation ended',
+  'clients.back': ({ counts }) => `About as many clients as before: ${counts}`,
+  'clients.more': ({ counts }) => `More clients than before, so new ones may hide missing ones: ${counts}`,
+  'clients.unknown': 'Vivarium cannot tell whether all clients are back',
+  'clients.partial': ({ counts }) =>
+    `Vivarium cannot tell whether all clients are back, but counted ${counts}`,
+  'clients.none': 'No clients were connected',
+  'clients.transient': ({ n }) =>
+    `Not counted: ${plural(n, 'connection', 'connections')} that opened shortly before the outage and did not stay.`,
+  'clients.outage': ({ time }) => `after the outage at ${time}`,
+  'clients.outageOf': ({ names, time }) => `after the outage of ${names} at ${time}`,
   'failover.marks': 'What happened',
   'failover.lanes': 'One lane per member, time from left to right',
   'failover.back': 'One event back',

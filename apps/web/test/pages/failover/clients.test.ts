@@ -1,5 +1,6 @@
-import type { FailoverSummary } from '@vivarium/contract';
+import type { ClientRecoveryView, FailoverSummary } from '@vivarium/contract';
 import { expect, it } from 'vitest';
+import { totalCounts } from '../../../src/pages/failover/client-total.ts';
 import { en, type FailoverTranslate } from '../../../src/pages/failover/en.ts';
 import { explain } from '../../../src/pages/failover/explanation.ts';
 import { fittingText, spreadLabels } from '../../../src/pages/failover/fit-labels.ts';
@@ -15,18 +16,56 @@ const sentenceOf = (facts: Partial<FailoverSummary>): string[] =>
     ({ text }) => text,
   );
 
-it.each([
-  ['Of 30 client connections, 20 are back and 10 are still missing.', {}],
+const RECOVERY: ClientRecoveryView = {
+  sinceMs: summary.startedAtMs,
+  members: ['zk3'],
+  verdict: 'missing',
+  before: 30,
+  after: 20,
+  fluctuation: 1,
+  transient: 0,
+  unconfirmed: 0,
+  hasSilentMember: false,
+  backMs: null,
+  asOfMs: summary.startedAtMs + 45_600,
+  isFinal: false,
+};
+
+it.each<[string, Partial<ClientRecoveryView>]>([
+  ['10 of 30 clients are missing.', {}],
+  ['10 of 30 clients are missing, not counting 12 that just connected.', { unconfirmed: 12 }],
+  ['10 of 30 clients are missing from the members that answer.', { hasSilentMember: true }],
+  ['1 of 30 clients had not returned after 45 s.', { after: 29, isFinal: true }],
+  ['Waiting for a steady client count: 30 connections before, 20 now.', { verdict: 'counting' }],
+  ['About as many clients as before: 30 connections before, 31 after.', { verdict: 'back', after: 31 }],
   [
-    'Of 30 client connections, 29 came back and 1 was still missing after 45 s.',
-    { after: 29, untilTMs: 45_600 },
+    'More clients than before, so new ones may hide missing ones: 30 connections before, 40 after.',
+    { verdict: 'more', after: 40 },
   ],
-  ['The clients were back within 3 s: 30 connections before, 31 after.', { after: 31 }],
-  ['The members that could be counted had 30 client connections before, and 20 after.', { isPartial: true }],
-  ['No clients were connected.', { before: 0, after: 0 }],
-])('ends the story of a failover with "%s"', (sentence, counts) => {
-  const clients = { before: 30, after: 20, afterTMs: 2_100, untilTMs: null, isPartial: false, ...counts };
+  [
+    'Vivarium cannot tell whether all clients are back, but counted 30 connections before, 20 after.',
+    { verdict: 'unknown' },
+  ],
+  ['No clients were connected.', { verdict: 'back', before: 0, after: 0 }],
+])('ends the story of a failover with "%s"', (sentence, facts) => {
+  expect(sentenceOf({ clientRecovery: { ...RECOVERY, ...facts } }).at(-1)).toBe(sentence);
+});
+
+it.each([
+  ['The members had 30 client connections before, and up to 31 after.', false],
+  ['The members that could be counted had 30 client connections before, and up to 31 after.', true],
+])('ends a record of an earlier release with "%s"', (sentence, isPartial) => {
+  const clients = { before: 30, after: 31, afterTMs: 2_100, untilTMs: 2_100, isPartial };
   expect(sentenceOf({ clients }).at(-1)).toBe(sentence);
+});
+
+it('adds up the clients of members that join at different times, and not while one is unknown', () => {
+  const first = [
+    { tMs: 0, state: 5 },
+    { tMs: 20, state: null },
+    { tMs: 30, state: 7 },
+  ];
+  expect(totalCounts([first, [{ tMs: 10, state: 2 }]]).map(({ state }) => state)).toEqual([5, 7, null, 9]);
 });
 
 it('tells an election that was not observed by two times, and without a length', () => {

@@ -46,11 +46,16 @@ export function failoverSummaryOf(record: FailoverRecord): FailoverSummary {
   };
 }
 
-function clientTotalsOf({ clients, isKept }: FailoverRecord): Pick<FailoverSummary, 'clients'> {
+function clientTotalsOf({
+  clients,
+  isKept,
+}: FailoverRecord): Pick<FailoverSummary, 'clients' | 'clientRecovery'> {
   if (clients === undefined) return {};
-  const { counts: _counts, laterChanges: _laterChanges, ...totals } = clients;
+  const { counts: _counts, laterChanges: _laterChanges, recovery, ...totals } = clients;
   // An earlier run may have ended while it awaited clients.
-  return { clients: isKept ? { ...totals, untilTMs: totals.untilTMs ?? totals.afterTMs } : totals };
+  if (isKept) totals.untilTMs ??= totals.afterTMs;
+  if (recovery === undefined) return { clients: totals };
+  return { clients: totals, clientRecovery: isKept ? { ...recovery, isFinal: true } : recovery };
 }
 
 /** Returns the last summary of a withdrawn record. To a program that ignores the flag, the same leader went on. */

@@ -19,7 +19,7 @@ import {
 import type { ConnectionAdvice } from '../members/membership.ts';
 import { TxnBuckets } from '../txns/txn-buckets.ts';
 import { failoverSummaryOf, failoverViewOf, markForPage, withdrawalOf } from './failover-views.ts';
-import { memberForPage, statusForPage } from './member-views.ts';
+import { memberForPage, removedMemberForPage, statusForPage } from './member-views.ts';
 
 export interface ViewModelOptions {
   readonly label: string;
@@ -107,11 +107,16 @@ export class EnsembleViewModel {
 
   standing(): StandingView {
     const unobserved = [...this.#earlierSpans, ...(this.#view.unobserved ?? [])].slice(-SPANS_KEPT);
-    return {
+    const standing: StandingView = {
       ...statusForPage(this.#view, this.#derived),
       ...(unobserved.length === 0 ? {} : { unobserved }),
       ...this.#advice,
     };
+    const recoveries = this.#view.clients?.recoveries ?? [];
+    if (recoveries.length > 0) standing.clientRecoveries = [...recoveries];
+    const { removedMembers = [] } = this.#view;
+    if (removedMembers.length > 0) standing.removedMembers = removedMembers.map(removedMemberForPage);
+    return standing;
   }
 
   /** Replaces the list of problems found by comparing the members' configurations. */
@@ -233,6 +238,8 @@ function isSameStatus(before: EnsembleView, current: EnsembleView): boolean {
     isSameFaults(before, current) &&
     before.gap === current.gap &&
     before.unobserved === current.unobserved &&
+    before.clients?.recoveries.at(-1) === current.clients?.recoveries.at(-1) &&
+    before.removedMembers === current.removedMembers &&
     before.otherTree === current.otherTree &&
     before.canary === current.canary
   );

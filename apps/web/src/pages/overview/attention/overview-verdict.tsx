@@ -1,4 +1,5 @@
 import type { Finding } from '@vivarium/contract';
+import { useMissingClientsSentence } from '../../../shared/failover/use-missing-clients.ts';
 import { useShortText } from '../../../shared/health/finding-parts.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import {
@@ -11,7 +12,7 @@ import css from './attention.module.css';
 
 const MEMBER_RULES = ['member-silent', 'not-serving'];
 
-/** Heading of the Overview: the outage, the worst urgent finding, or else who is missing, who serves and who leads. */
+/** Heading of the Overview: the outage, or else missing clients and the worst urgent finding or who serves and leads. */
 export function OverviewVerdict({ problems }: { readonly problems: readonly Finding[] }) {
   const t = useTranslate();
   const local = useShortText();
@@ -23,10 +24,14 @@ export function OverviewVerdict({ problems }: { readonly problems: readonly Find
   const members = absence === null ? serving : absence + t('between.sentences') + serving;
   // Such a finding names only one of the members.
   const isOfMembers = urgent === undefined || (absence !== null && MEMBER_RULES.includes(urgent.rule));
-  const text = outage ?? (isOfMembers ? members : local(urgent.text));
+  const missing = useMissingClientsSentence();
+  const present = isOfMembers ? members : local(urgent.text);
+  // Missing clients come first, because the heading is cut after one line.
+  const text = outage ?? (missing === null ? present : missing + t('between.sentences') + present);
+  const isUrgent = outage !== null || urgent !== undefined || missing !== null;
   return (
     <div className="heading">
-      <h1 className={css.verdict} data-urgent={outage !== null || urgent !== undefined} title={text}>
+      <h1 className={css.verdict} data-urgent={isUrgent} title={text}>
         <strong>{text}</strong>
       </h1>
     </div>

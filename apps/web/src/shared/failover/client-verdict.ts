@@ -1,0 +1,43 @@
+import type { ClientRecoveryView } from '@vivarium/contract';
+import { formatTime } from '../i18n/format.ts';
+import type { Translate } from '../i18n/language.ts';
+import { lastedText } from './outage-text.ts';
+
+/**
+ * Returns the verdict on the clients after an outage, without a final period.
+ * @param tense `past` for a log entry, which is still read when the verdict has changed
+ */
+export function clientVerdictText(
+  recovery: ClientRecoveryView,
+  t: Translate,
+  tense: 'present' | 'past' = 'present',
+): string {
+  const { verdict, before, after, transient, isFinal } = recovery;
+  if (verdict === 'counting' && isFinal) return t('clients.unsettled');
+  if (after === null) return t(verdict === 'counting' ? 'clients.waiting' : 'clients.unknown');
+  const counts = t('clients.counts', { before, after });
+  if (verdict === 'unknown') return t('clients.partial', { counts });
+  if (before + transient === 0) return t('clients.none');
+  if (verdict === 'counting') return t('clients.counting', { before, after });
+  if (verdict !== 'missing') return t(`clients.${verdict}`, { counts });
+
+  const n = before - after;
+  const clients = t('clients.of', { n, before });
+  if (isFinal) return t('clients.lost', { clients, took: lastedText(recovery.asOfMs - recovery.sinceMs, t) });
+  const missing = t(tense === 'past' ? 'clients.wereMissing' : 'clients.missing', { clients, n });
+  const what = recovery.hasSilentMember ? t('clients.fromAnswering', { what: missing }) : missing;
+  return recovery.unconfirmed > 0 ? t('clients.unconfirmed', { what, n: recovery.unconfirmed }) : what;
+}
+
+/** Returns the sentence about connections that the verdict leaves out; null if there are none. */
+export function transientText({ transient }: ClientRecoveryView, t: Translate): string | null {
+  return transient === 0 ? null : t('clients.transient', { n: transient });
+}
+
+/** Names the outage that a verdict belongs to, and adds the connections that it leaves out. */
+export function clientVerdictDetail(recovery: ClientRecoveryView, t: Translate): string {
+  const { members, sinceMs } = recovery;
+  const values = { names: members.join(t('between.items')), time: formatTime(sinceMs) };
+  const outage = t(members.length === 0 ? 'clients.outage' : 'clients.outageOf', values);
+  return [outage, transientText(recovery, t) ?? []].flat().join(' · ');
+}

@@ -1,0 +1,64 @@
+import type { ClientBaseline, ClientRecovery } from '../model/client-recovery.ts';
+import type { ClientCount } from '../model/clients.ts';
+import { reachedMs, steadyLevel } from './client-levels.ts';
+
+/** Clients have this long to reconnect after a member has gone out or returned, before they count as missing, ms. */
+const RECONNECT_MS = 15_000;
+/** Connections are part of the steady level after an outage once they have lasted this long, ms. */
+const STEADY_MS = 20_000;
+/** Missing clients usually know only the member that went out. New connections at other members must last longer, ms. */
+const STEADY_ELSEWHERE_MS = 60_000;
+
+export interface VerdictInput {
+  readonly totals: readonly ClientCount[];
+  readonly baseline: ClientBaseline;
+  /** When a member last went out or returned. */
+  readonly changedMs: number;
+  readonly nowMs: number;
+  /** The present clients of the members that went out. */
+  readonly atLostMembers: number;
+}
+
+type Comparison = Pick<
+  ClientRecovery,
+  'verdict' | 'before' | 'after' | 'fluctuation' | 'transient' | 'unconfirmed' | 'backMs'
+>;
+
+/** Compares the steady levels before and after an outage. Returns null if the previous verdict stands. */
+export function compareClients(previous: ClientRecovery, input: VerdictInput): Comparison | null {
+  const { totals, baseline, changedMs, nowMs, atLostMembers } = input;
+  const { steady, fluctuation } = baseline;
+  const settledMs = changedMs + RECONNECT_MS;
+  const latest = totals.at(-1)?.count ?? null;
+  const plain = { before: steady, fluctuation, transient: 0, unconfirmed: 0, backMs: null };
+  if (latest === null) {
+    const isOverdue = previous.verdict === 'counting' && nowMs >= settledMs;
+    return isOverdue ? { ...plain, verdict: 'unknown', after: null } : null;
+  }
+  const counting: Comparison = { ...plain, verdict: 'counting', after: latest };
+  if (nowMs < settledMs) {
+    const haveReturned = previous.verdict === 'missing' && latest >= previous.before - fluctuation;
+    return previous.verdict === 'counting' || haveReturned ? counting : null;
+  }
+  const rise = latest - (previous.after ?? latest);
+  const isElsewhere = previous.verdict === 'missing' && atLostMembers < rise - fluctuation;
+  // The clients of a silent member move to the others, but only after two thirds of their session timeout.
+  const mayBeMoving = previous.hasSilentMember && nowMs - changedMs < STEADY_ELSEWHERE_MS;
+  const steadyMs = isElsewhere && !mayBeMoving ? STEADY_ELSEWHERE_MS : STEADY_MS;
+  const after = steadyLevel(totals, Math.max(settledMs, nowMs - steadyMs), nowMs) ?? latest;
+  if (baseline.isUnreliable) return { ...plain, verdict: 'unknown', after };
+
+  // Connections that opened just before the outage were a job if all of them are gone, and otherwise are new clients.
+  const recent = baseline.latest - steady > fluctuation ? baseline.latest - steady : 0;
+  const before = after > steady + fluctuation ? steady + recent : steady;
+  const compared = { ...plain, before, after, transient: steady + recent - before };
+  if (after < before - fluctuation) {
+    const unconfirmed = latest - after > Math.max(fluctuation, 1) ? latest - after : 0;
+    return { ...compared, verdict: 'missing', unconfirmed };
+  }
+  const backMs = Math.max(reachedMs(totals, before - fluctuation) ?? nowMs, previous.sinceMs);
+  if (nowMs - backMs < STEADY_MS) return counting;
+  return after > before + fluctuation
+    ? { ...compared, verdict: 'more' }
+    : { ...compared, verdict: 'back', backMs };
+}

@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest';
+import type { ClientRecovery } from '../src/index.ts';
+import { THREE, Watched, zxidIn } from './watched.ts';
+
+/** The clients of zk1, zk2 and the leader zk3. Null is a member that refuses connections. */
+type Counts = readonly [number | null, number, number];
+
+/** An ensemble that is polled every six seconds. */
+class Polled {
+  readonly #watched = new Watched(THREE, [1, 2, 3]);
+  /** Each verdict so far, without repeats. */
+  readonly verdicts: string[] = [];
+
+  get recovery(): ClientRecovery | undefined {
+    return this.#watched.view.clients?.recoveries.at(-1);
+  }
+
+  has(counts: Counts, seconds: number): this {
+    for (let second = 0; second < seconds; second += 6) {
+      for (const [index, clients] of counts.entries())
+        if (clients === null) this.#watched.fails(index + 1, 'refused');
+        else this.#watched.says(index + 1, index === 2 ? 'leader' : 'follower', zxidIn(1), { clients });
+      const verdict = this.recovery?.verdict;
+      if (verdict !== undefined && verdict !== this.verdicts.at(-1)) this.verdicts.push(verdict);
+      this.#watched.wait(5_850);
+    }
+    return this;
+  }
+}
+
+const calm = (): Polled => new Polled().has([40, 30, 30], 90);
+
+describe("the clients after a follower's outage", () => {
+  it('are missing until the observation ends, and then keep their count', () => {
+    const polled = calm().has([null, 40, 40], 30);
+    expect(polled.recovery).toMatchObject({ verdict: 'missing', before: 100, after: 80, members: ['zk1'] });
+    polled.has([null, 40, 40], 100).has([null, 50, 50], 90);
+    expect(polled.recovery).toMatchObject({ verdict: 'missing', after: 80, isFinal: true });
+  });
+
+  it.each([6, 12, 30, 48])('stay missing while a job of the same size runs for %i s', (seconds) => {
+    const polled = calm().has([null, 40, 40], 30).has([null, 50, 50], seconds);
+    expect(polled.has([null, 40, 40], 90).verdicts).toEqual(['counting', 'missing']);
+  });
+
+  it('are back when they return to the restarted member', () => {
+    const polled = calm().has([null, 40, 40], 30).has([20, 40, 40], 30);
+    expect(polled.verdicts).toEqual(['counting', 'missing', 'counting', 'back']);
+  });
+
+  it('are called missing after all if a long job has hidden them', () => {
+    const polled = calm().has([null, 50, 50], 42).has([null, 40, 40], 12);
+    expect(polled.verdicts).toEqual(['counting', 'back', 'missing']);
+  });
+
+  it('are not called back while there are more than before', () => {
+    expect(calm().has([null, 55, 55], 60).verdicts).toEqual(['counting', 'more']);
+  });
+
+  it('do not include a job that started shortly before', () => {
+    const polled = calm().has([47, 37, 36], 24).has([null, 60, 60], 12).has([null, 50, 50], 30);
+    expect(polled.verdicts).toEqual(['counting', 'back']);
+    expect(polled.recovery).toMatchObject({ before: 100, after: 100, transient: 20 });
+  });
+
+  it('include those that connected only to that follower shortly before', () => {
+    const polled = calm().has([60, 30, 30], 18).has([null, 50, 50], 30);
+    expect(polled.recovery).toMatchObject({ verdict: 'missing', before: 120, after: 100 });
+  });
+
+  it('are compared with the count before the first of two outages', () => {
+    const polled = calm().has([null, 40, 40], 30).has([0, 40, 40], 60).has([null, 40, 40], 30);
+    expect(polled.verdicts).toEqual(['counting', 'missing']);
+    expect(polled.recovery).toMatchObject({ before: 100, after: 80 });
+  });
+
+  it('may differ by a cron job, unless there are only a few', () => {
+    const noisy = calm().has([41, 30, 30], 6).has([41, 31, 30], 60).has([null, 50, 50], 42);
+    expect(noisy.recovery).toMatchObject({ verdict: 'back', before: 102, after: 100 });
+    const few = new Polled().has([1, 1, 1], 60).has([null, 1, 1], 30);
+    expect(few.recovery).toMatchObject({ verdict: 'missing', before: 3, after: 2 });
+  });
+});
