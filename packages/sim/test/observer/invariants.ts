@@ -25,6 +25,8 @@ export const OBSERVER_INVARIANTS = {
   O23: 'no band of a lane contradicts an answer of its member, or begins before the band to its left',
   O24: 'two leaders are drawn at once only if both answered as leader',
   O25: 'each stated time contains the true one, and no length of an outage measures a suspension',
+  O26: 'once the counts have settled, clients are not called back while they are missing, or the reverse',
+  O27: 'once the counts have settled, every outage has a verdict on its clients, with about the right number',
 } as const;
 export type ObserverInvariant = keyof typeof OBSERVER_INVARIANTS;
 

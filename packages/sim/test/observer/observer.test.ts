@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { PLANTED_BUGS } from './planted-bugs.ts';
+import { simulateClients } from './simulate-clients.ts';
 import { INCIDENT_CASES, type IncidentCase, simulateIncident } from './simulate-incident.ts';
 import { simulateObserver } from './simulate-observer.ts';
 import { simulateSuspension } from './simulate-suspension.ts';
@@ -38,6 +39,10 @@ describe('the observer in the simulator', { timeout: 300_000 }, () => {
       expect([...(await simulateSuspension(seed)).violations]).toEqual([]);
     },
   );
+
+  it.each([1, 16, 28])('judges the clients of seed %i truly', async (seed) => {
+    expect([...(await simulateClients(seed)).violations]).toEqual([]);
+  });
 
   it('runs the same way for the same seed', async () => {
     expect(await simulateObserver(17)).toEqual(await simulateObserver(17));

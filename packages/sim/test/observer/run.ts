@@ -1,5 +1,6 @@
 // `npm run sim -- --dashboard A..B` lets the observer watch the runs of these seeds. One seed prints its whole course.
 import { OBSERVER_INVARIANTS } from './invariants.ts';
+import { simulateClients } from './simulate-clients.ts';
 import { simulateIncident } from './simulate-incident.ts';
 import { simulateObserver } from './simulate-observer.ts';
 import { simulateSuspension } from './simulate-suspension.ts';
@@ -17,6 +18,7 @@ for (let seed = Number(from); seed <= Number(to); seed++) {
     await simulateObserver(seed, options),
     await simulateIncident(seed, options),
     await simulateSuspension(seed, options),
+    await simulateClients(seed, options),
   ];
   const [violations, records] = [
     runs.flatMap((each) => [...each.violations]),

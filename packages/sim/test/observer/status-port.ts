@@ -9,6 +9,8 @@ export const READ = 'read';
 
 /** Answers `srvr`, `mntr` and the reads of monitoring sessions from the state of a simulated member. */
 export class StatusPort {
+  /** If set, replaces the member's own number of connections. */
+  connections: (() => number) | undefined;
   readonly #host: MemberHost;
   readonly #setUp: SetUp;
   readonly #sessions = new Set<Wire>();
@@ -74,21 +76,21 @@ export class StatusPort {
       return [`${command} is not executed because it is not in the whitelist.`];
     if (!this.#isOpen) return ['This ZooKeeper instance is not currently serving requests'];
     return command === 'srvr'
-      ? srvr(member, this.#setUp.version, this.#received)
+      ? srvr(member, this.#setUp.version, this.#received, this.connections?.())
       : mntr(member, this.#reads.get(member) ?? 0).filter(
           (line) => this.#setUp.version !== '3.4.14' || !/^zk_(cnt|sum)_/.test(line),
         );
   }
 }
 
-function srvr(member: SimMember, version: string, received: number): string[] {
+function srvr(member: SimMember, version: string, received: number, connections?: number): string[] {
   const view = member.view();
   return [
     `Zookeeper version: ${version}`,
     'Latency min/avg/max: 0/0.0/0',
     `Received: ${received}`,
     `Sent: ${view.sent}`,
-    `Connections: ${view.connections}`,
+    `Connections: ${connections ?? view.connections}`,
     `Outstanding: ${view.outstanding}`,
     `Zxid: ${hex64(view.zxid)}`,
     `Mode: ${view.mode}`,
