@@ -1,8 +1,9 @@
+import type { ChildProcess } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
 import { DashboardClient } from '../../../../harness/dashboard-client.ts';
 import { vivariumCommand } from '../../../../harness/index.ts';
 import { kill } from '../../../../harness/network.ts';
-import { BITNAMI, CLIENT_PORT } from '../../../../harness/stateful-set.ts';
+import { BITNAMI, CLIENT_PORT, type Pod } from '../../../../harness/stateful-set.ts';
 import { until } from '../../../../harness/until.ts';
 import type { Vivarium } from '../../../../harness/vivarium-up.ts';
 import { connectClients } from '../clients.ts';
@@ -29,6 +30,10 @@ export interface ScriptedScene {
 }
 
 const WHOLE = /3 of 3 voters/;
+/** A count describes the time before an outage only if it is at least this much older. */
+const COUNTED_MS = 4_000;
+/** Clients are observed for this long after an outage. */
+const OBSERVED_MS = 120_000;
 
 export const SCRIPTED_SCENES: readonly ScriptedScene[] = [
   {
@@ -53,6 +58,8 @@ export const SCRIPTED_SCENES: readonly ScriptedScene[] = [
     scripts: {
       'no clients beside a health check': countNoClients,
       'ten of thirty clients stranded': strandClients,
+      'a job beside twelve stranded clients': runJobAfterFailover,
+      'a follower with twenty pinned clients': killFollowerWithClients,
     },
   },
   {
@@ -198,15 +205,69 @@ async function strandClients(stage: Stage): Promise<void> {
   await stage.startDashboard(WHOLE);
   await visitor.read('Clients', visitor.page.getByTestId('client-total'), says(' 30$'));
   const summary = visitor.page.getByTestId('failover-numbers');
+  await delay(COUNTED_MS);
   await members.crash(leader);
+  await visitor.read('What happened', summary, says('10 of 30 clients are missing\\.'));
+  await mend(stage);
+  await visitor.read('What happened', summary, says('30 connections before, 30 (now|after)\\.'));
   await visitor.read(
     'What happened',
     summary,
-    says('Of 30 client connections, 20 are back and 10 are still missing\\.$'),
+    says('as before: 30 connections before, 30 after\\. reached within'),
   );
-  await mend(stage);
-  await visitor.read('What happened', summary, says('back within .*: 30 connections before, 30 after\\.$'));
   await kill(clients);
+}
+
+/** Connects 30 clients that know all members and `pinned` that know only `victim`, and crashes that member. */
+async function strandPinned(stage: Stage, victim: Pod, pinned: number): Promise<ChildProcess> {
+  const { members, visitor } = stage;
+  const known = Array.from({ length: 30 + pinned }, (_, at) => (at < pinned ? [victim] : members.set.pods));
+  const clients = await connectClients(members.set, known);
+  await stage.startDashboard(WHOLE);
+  await visitor.read('Clients', visitor.page.getByTestId('client-total'), says(` ${known.length}$`));
+  await delay(COUNTED_MS);
+  visitor.never.push('as many clients as before');
+  await members.crash(victim);
+  return clients;
+}
+
+async function runJobAfterFailover(stage: Stage): Promise<void> {
+  const { members, visitor } = stage;
+  const clients = await strandPinned(stage, members.leader, 12);
+  const story = visitor.page.getByTestId('failover-numbers');
+  const missing = '12 of 42 clients are missing';
+  await visitor.read('What happened', story, says(`${missing}\\.`));
+  const job = await connectClients(
+    members.set,
+    Array.from({ length: 20 }, () => members.set.pods),
+  );
+  await visitor.read('Clients', visitor.page.getByTestId('client-total'), says(' 50$'));
+  for (let second = 0; second < 12; second++) {
+    visitor.grade('What happened', await story.innerText(), says(missing));
+    visitor.grade('Failover', await visitor.heading.innerText(), says(missing));
+    await delay(1_000);
+  }
+  await kill(job);
+  await visitor.read('Clients', visitor.page.getByTestId('client-total'), says(' 30$'));
+  await visitor.read('What happened', story, says(`${missing}\\.`));
+  await kill(clients);
+  await mend(stage);
+}
+
+async function killFollowerWithClients(stage: Stage): Promise<void> {
+  const { members, visitor } = stage;
+  const { page } = visitor;
+  const clients = await strandPinned(stage, members.followers[0]!, 20);
+  const missing = says('20 of 50 clients are missing\\.');
+  await visitor.read('Failover', visitor.heading, missing);
+  await visitor.open('');
+  await visitor.read('Overview', page.getByRole('main').getByText(/clients were missing/), says('20 of 50'));
+  await visitor.read('Overview', visitor.heading, missing);
+  await delay(OBSERVED_MS - 30_000);
+  await visitor.read('Overview', page.getByRole('main').getByText(/had not returned/), says('20 of 50'));
+  await visitor.read('Overview', visitor.heading, says('^(?!.*missing)'));
+  await kill(clients);
+  await mend(stage);
 }
 
 async function findSeparateTrees(stage: Stage): Promise<void> {
