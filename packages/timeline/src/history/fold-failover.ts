@@ -192,15 +192,16 @@ function epochReached(record: FailoverRecord, view: EnsembleView): number | null
   );
 }
 
-/** Returns the epoch of a leader that has restarted with wiped or restored data. It need not be higher than the last one. */
+/** Returns the epoch of members that have restarted with wiped or restored data. It need not be higher than the last one. */
 function epochOfOtherTree({ toLeader, startedMs }: FailoverRecord, view: EnsembleView): number | null {
+  const { otherTree } = view;
+  if (otherTree !== undefined && otherTree.sinceMs > startedMs) return epochOf(otherTree.found);
   const zxid = view.members.find(({ id }) => id === toLeader)?.zxid;
   if (toLeader === null || zxid == null) return null;
   const wasDown = changesOf(view, toLeader).some(
     ({ state }, at, all) => state === 'down' && (all[at + 1]?.sinceMs ?? 0) > startedMs,
   );
-  const hasLostWrites = wasDown && zxid < (view.evidence?.zxid ?? 0);
-  return hasLostWrites || (view.otherTree?.sinceMs ?? 0) > startedMs ? epochOf(zxid) : null;
+  return wasDown && zxid < (view.evidence?.zxid ?? 0) ? epochOf(zxid) : null;
 }
 
 /** Whether the members have returned with another tree, and no record has the election that they must have held. */

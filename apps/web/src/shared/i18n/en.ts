@@ -270,8 +270,8 @@ export const en = {
   'clients.none': 'No clients were connected',
   'clients.transient': ({ n }) =>
     `Not counted: ${plural(n, 'connection', 'connections')} that opened shortly before the outage and did not stay.`,
-  'clients.outage': ({ time }) => `after the outage at ${time}`,
-  'clients.outageOf': ({ names, time }) => `after the outage of ${names} at ${time}`,
+  'clients.outage': ({ time }) => `outage at ${time}`,
+  'clients.outageOf': ({ names, time }) => `outage of ${names} at ${time}`,
   'failover.marks': 'What happened',
   'failover.lanes': 'One lane per member, time from left to right',
   'failover.back': 'One event back',
