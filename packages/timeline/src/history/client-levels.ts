@@ -70,10 +70,12 @@ export function baselineAt(
     );
     const least = Math.min(...others);
     const calmMs = recent[others.findLastIndex((count) => count <= least + NOISE)]?.lastMs ?? atMs;
-    return least + (steadyLevel(clientCounts, calmMs - NEXT_POLL_MS, calmMs) ?? 0);
+    const levelOf = (counts: readonly ClientCount[]): number =>
+      steadyLevel(counts, calmMs - NEXT_POLL_MS, calmMs) ?? 0;
+    return Math.min(least + levelOf(clientCounts), levelOf(totals));
   });
   const fluctuation = usualFluctuation(totals, atMs, latest);
-  const steady = Math.max(lowest, ...withPinned.filter((count) => count > lowest + fluctuation));
+  const steady = Math.max(lowest, ...withPinned.filter((count) => count > lowest + fluctuation + NOISE));
   return { atMs, steady, latest, fluctuation };
 }
 
