@@ -18,7 +18,8 @@ const HELP = `Stages ZooKeeper incidents on loopback addresses (Linux).
   stage NAME       starts one, and prints its connection flags and logs
   check [NAME…]    runs "vivarium doctor" against each and prints a table; all drills if none is named
   follow [NAME…]   carries out the manual's procedures, changes of the members by restarts, and an upgrade
-  soak NAME        watches healthy, ordinary, demo or kafka; fails at any finding of level now or soon
+  soak NAME        watches healthy, ordinary, demo or kafka; fails at any finding of level now or soon,
+                   and with ordinary also at any pending problem
   recipes          runs the recipes of kazoo and Curator beside private znodes; fails unless all is healthy
   memory           watches 200,000 znodes with 250 writes a second; fails if the live heap keeps growing
 

@@ -4,10 +4,11 @@ import { Vivarium } from '../../harness/vivarium-up.ts';
 import { startService } from '../deployment.ts';
 import { describeFinding } from '../doctor.ts';
 import type { Drill } from '../drill.ts';
-import { DrillClient } from '../drill-client.ts';
+import { DrillClient, EPHEMERAL, SEQUENTIAL } from '../drill-client.ts';
 import { receiveAlerts } from '../receive-alerts.ts';
 import type { Scene } from '../scene.ts';
 import { numbered, startWithShop } from '../shop.ts';
+import { createApplications } from '../soaks/applications.ts';
 
 /** Curator's default, of which Apache's server grants 40 s. */
 const CURATOR_TIMEOUT_MS = 60_000;
@@ -56,6 +57,44 @@ async function startOrdinaryClients(scene: Scene): Promise<void> {
   scene.every(240_000, () => scene.wait(30_000).then(deploy));
 }
 
+/** Starts a busy lock, an election that keeps its leader, and a queue that fills and drains. */
+async function startRecipes(scene: Scene): Promise<void> {
+  const worker = scene.client(80);
+  await worker.createAll(['/shop/election', '/shop/queue']);
+  copies(scene, 3, 81, 300, async (client) => {
+    const mine = await client.create('/shop/locks/lock-', '', EPHEMERAL | SEQUENTIAL);
+    await scene.wait(1_000);
+    await client.delete(mine);
+  });
+  for (const host of [84, 85, 86]) {
+    const candidate = scene.client(host);
+    await candidate.create('/shop/election/lock-', '', EPHEMERAL | SEQUENTIAL);
+    scene.every(5_000, () => candidate.ping());
+  }
+  scene.every(5_000, async () => {
+    const items: string[] = [];
+    for (let at = 0; at < 100; at += 1) {
+      items.push(await worker.create('/shop/queue/qn-', 'job', SEQUENTIAL));
+      await scene.wait(200);
+    }
+    for (const item of items) await worker.delete(item);
+  });
+}
+
+/** Returns a set that receives each problem that the dashboard shows as pending, however briefly. */
+function collectPending(api: DashboardClient): ReadonlySet<string> {
+  const seen = new Set<string>();
+  const listening = api.listen((message) => {
+    for (const change of 'changes' in message ? message.changes : []) {
+      if (change.kind !== 'health') continue;
+      for (const { rule, text } of change.health.pendingProblems ?? [])
+        seen.add(`pending: ${rule}: ${text.en}`);
+    }
+  });
+  void listening.catch(String).then((reason) => seen.add(`the stream ended: ${reason ?? 'closed'}`));
+  return seen;
+}
+
 const ORDINARY = {
   cause:
     'Nothing is wrong: 40 copies of services create a znode if it is absent, cron jobs come and go, and a service is deployed.',
@@ -75,21 +114,25 @@ export const ordinaryClients: Drill = {
   },
 };
 
-/** The same clients beside a dashboard that sends alerts. */
+/** The same clients, with recipes and applications, beside a dashboard that must show no pending problem and send no alert. */
 export const ordinaryWorkload: Drill = {
   ...ORDINARY,
   name: 'ordinary',
   async stage(scene) {
     await startOrdinaryClients(scene);
+    await startRecipes(scene);
+    await createApplications(scene);
     const alerts: string[] = [];
     const file = await receiveAlerts(scene, alerts);
     const dashboard = await Vivarium.connectedTo(scene.addresses.join(), '--alerts', file);
     scene.atEnd(() => dashboard.discard());
     const api = await DashboardClient.enter(dashboard);
+    const pending = collectPending(api);
     const ownFindings = async (): Promise<string[]> => {
       const { findings } = await api.get<HealthView>('/api/health');
       const raised = findings.filter(({ level, rule }) => level !== 'advice' || OF_CLIENTS.test(rule));
       return [
+        ...pending,
         ...alerts.map((alert) => `alert: ${alert}`),
         ...raised.map(({ level, rule, text }) => `dashboard: ${level} ${rule}: ${text.en}`),
       ];
