@@ -194,6 +194,22 @@ describe('join-loop', () => {
   const check = (...entries: string[]) =>
     textsOf(judge(joinLoop, { status: having(OUT), conf, serverLogs: [logOf(OUT, ...entries)] }, NOW_MS));
 
+  it.each(['connectToLeader', 'registerWithLeader', 'syncWithLeader'])(
+    'points to the network and not to TLS when attempts time out in %s',
+    (method) => {
+      const timeouts = [1, 12].map((second) =>
+        loss(second, method).replace(
+          'java.io.EOFException',
+          'java.net.SocketTimeoutException: Read timed out',
+        ),
+      );
+      const facts = { status: having(OUT), conf, serverLogs: [logOf(OUT, ...timeouts)] };
+      const [finding] = judge(joinLoop, facts, NOW_MS).findings;
+      expect(finding?.fix.en).toMatch(/firewall/);
+      expect(`${finding?.text.en} ${finding?.fix.en}`).not.toMatch(/TLS|connection ends/);
+    },
+  );
+
   it('names the step at which two attempts in a row have failed', () => {
     expect(check(...copies(10, 0, 20))).toEqual([expect.stringContaining('initLimit')]);
     expect(check(...copies(1, 0, 20))).toEqual([expect.stringContaining('breaks off')]);

@@ -97,12 +97,14 @@ export const en = {
   noLog: (names: string): string => `Needs the log of ${names}.`,
   restarts: {
     title: 'Members keep running',
+    observed: ({ count, spanMs }: RecurrenceRate): string =>
+      `It went down at least ${plural(count, 'time')} in ${span(spanMs, 'en')}.`,
     found: (name: string, path: string, { count, spanMs }: RecurrenceRate): FindingText => ({
       text: `${name} restarts again and again`,
       evidence: `It started ${plural(count, 'time')} in ${span(spanMs, 'en')}.`,
       source: path,
       consequence: 'Each restart disconnects its clients, and that of a leader stops all writes.',
-      fix: 'Unless these restarts were planned, read the entries before each start. Without an error there, the process was killed, as by a memory limit or a liveness probe: see dmesg or kubectl describe pod.',
+      fix: 'Unless these restarts were planned, read the log entries before each start. Without an error there, the process was killed, as by a memory limit or a liveness probe: see dmesg or kubectl describe pod.',
     }),
   },
   repeatedElections: {

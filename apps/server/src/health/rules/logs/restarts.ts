@@ -1,6 +1,8 @@
 import { rateOf } from '../../../source/server-logs/recurrence.ts';
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
+import { aboutMember } from '../../engine/subjects.ts';
+import { memberStops } from '../../facts/member-stops.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
@@ -13,22 +15,31 @@ export const restarts = defineRule({
   id: 'restarts',
   level: 'soon',
   title: localize((t) => t.restarts.title),
-  when: "a member's log shows at least as many starts within an hour as the limit, and they have not stopped",
+  when: "a member's log shows at least as many starts within an hour as the limit, or it was seen to go down as often, and they have not stopped",
   limit: 4,
   command: LAST_ERRORS,
   needs: { status, serverLogs },
+  uses: { memberStops },
   check(facts, { nowMs, limit }) {
-    const findings = (facts.serverLogs ?? []).flatMap(
+    const recurrence = { least: limit, resolveAfterMs: RESOLVE_AFTER_MS };
+    const logged = (facts.serverLogs ?? []).flatMap(
       ({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
-        const rate = rateOf(trouble?.starts ?? [], nowMs - lagMs, {
-          least: limit,
-          resolveAfterMs: RESOLVE_AFTER_MS,
-        });
+        const rate = rateOf(trouble?.starts ?? [], nowMs - lagMs, recurrence);
         if (rate === null) return [];
         const texts = localize((t) => t.restarts.found(member?.name ?? path, path, rate));
         return [{ ...aboutLog(facts.status, path, member), value: rate.count, texts }];
       },
     );
-    return logRuleOutcome(facts, findings);
+    const observed = facts.status.members.flatMap((member): FindingDraft[] => {
+      const stops = (facts.memberStops?.get(member.id) ?? []).map((at) => ({ at, count: 1 }));
+      const rate = rateOf(stops, nowMs, recurrence);
+      if (rate === null || logged.some(({ subject }) => subject.member === member.id)) return [];
+      const texts = localize((t) => ({
+        ...t.restarts.found(member.name, 'srvr', rate),
+        evidence: t.restarts.observed(rate),
+      }));
+      return [{ ...aboutMember(member), value: rate.count, texts }];
+    });
+    return logRuleOutcome(facts, [...logged, ...observed]);
   },
 });

@@ -87,6 +87,7 @@ export const zh: typeof en = {
   noLog: (names) => `需要 ${names} 的日志。`,
   restarts: {
     title: '成员持续运行',
+    observed: (rate) => `${span(rate.spanMs, 'zh')}内至少宕机了 ${count(rate.count)} 次。`,
     found: (name, path, rate) => ({
       text: `${name} 反复重启`,
       evidence: `${span(rate.spanMs, 'zh')}内启动了 ${count(rate.count)} 次。`,

@@ -1,6 +1,6 @@
 import { count, type FindingText, plural, span } from '@vivarium/base';
 
-export type JoinFailure = 'connect' | 'handshake' | 'too-slow' | 'copy';
+export type JoinFailure = 'connect' | 'handshake' | 'no-answer' | 'too-slow' | 'copy';
 
 export interface LogEvidence {
   readonly name: string;
@@ -22,6 +22,10 @@ const FAILURES: Readonly<Record<JoinFailure, readonly [string, string]>> = {
   handshake: [
     'the connection ends before the leader sends data',
     'Read the leader’s log at the same time. Usual causes are a leader without a quorum, a proxy in between, and different settings for TLS or SASL.',
+  ],
+  'no-answer': [
+    'its attempts time out before the leader answers',
+    'Check the network between this member and the leader’s quorum port for packet loss, a firewall that drops packets, or a stalled proxy. If the network is fine, check whether the leader is pausing.',
   ],
   'too-slow': [
     'copying the data takes longer than initLimit allows',

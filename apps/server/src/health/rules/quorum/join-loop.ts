@@ -105,6 +105,7 @@ function failing(
 }
 
 function failureOf({ stage, isTimeout, tookMs }: LeaderLoss, limitMs: number | null): JoinFailure {
+  if (stage === 'handshake' && isTimeout) return 'no-answer';
   if (stage === 'connect' || stage === 'handshake') return stage;
   const isAtLimit = tookMs !== null && limitMs !== null && tookMs >= OF_LIMIT_IN_LOG * limitMs;
   return isTimeout || isAtLimit ? 'too-slow' : 'copy';

@@ -11,6 +11,10 @@ const FAILURES: Readonly<Record<JoinFailure, readonly [string, string]>> = {
     'leader 还没发送数据，连接就断开了',
     '请查看 leader 同一时间的日志。常见原因有：leader 没有凑齐多数派、中间有代理、TLS 或 SASL 配置不一致。',
   ],
+  'no-answer': [
+    '等待 leader 应答超时',
+    '请检查该成员到 leader quorum 端口的网络：是否丢包、防火墙是否丢弃数据包、代理是否卡住。如果网络正常，再检查 leader 是否有停顿。',
+  ],
   'too-slow': [
     '同步数据的耗时超过了 initLimit',
     '请对比最新快照的大小与网络及该成员磁盘的速度。leader 上的 initLimit × tickTime 必须足够完成整个同步。',
