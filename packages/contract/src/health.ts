@@ -178,14 +178,66 @@ export type UncheckedRule = Static<typeof uncheckedRule>;
 const checkCost = Type.Union([Type.Literal('none'), Type.Literal('commands'), Type.Literal('reads')]);
 export type CheckCost = Static<typeof checkCost>;
 
+/** A group of rules that the page sums up in one tile. */
+const healthArea = Type.Union([
+  Type.Literal('quorum'),
+  Type.Literal('latency'),
+  Type.Literal('data'),
+  Type.Literal('clients'),
+  Type.Literal('applications'),
+  Type.Literal('security'),
+]);
+export type HealthArea = Static<typeof healthArea>;
+
+/** Figures that only the checks collect. Each is null until it has been read. */
+const healthFigures = Type.Object(
+  {
+    /** Znodes that `world:anyone` may change. A lower bound if only a part of the tree was read. */
+    openZnodes: orNull(Type.Object({ count, isLowerBound: Type.Boolean() }, noExtraKeys)),
+    znodesDayAgo: orNull(count),
+  },
+  noExtraKeys,
+);
+export type HealthFigures = Static<typeof healthFigures>;
+
+/** Findings of level now or soon that have ended in the last 24 hours. They are not stored. */
+const resolvedProblems = Type.Object(
+  {
+    /** Start of the time that the list covers. */
+    fromMs: wallMs,
+    /** Newest first. */
+    problems: Type.Array(
+      Type.Object(
+        { ...Type.Pick(finding, ['id', 'rule', 'level', 'text', 'sinceMs']).properties, endedMs: wallMs },
+        noExtraKeys,
+      ),
+    ),
+  },
+  noExtraKeys,
+);
+export type ResolvedProblems = Static<typeof resolvedProblems>;
+
 export const healthView = Type.Object(
   {
     ...live,
     checkedAtMs: wallMs,
     /** `summary` is the figure that passed, such as "2.8 ms". Rules for something that is not in use are left out. */
     passed: Type.Array(
-      Type.Object({ rule: Type.String(), title: localText, summary: orNull(localText) }, noExtraKeys),
+      Type.Object(
+        {
+          rule: Type.String(),
+          title: localText,
+          summary: orNull(localText),
+          /** The limit with which `summary` was compared, in the same unit. */
+          summaryLimit: Type.Optional(localText),
+        },
+        noExtraKeys,
+      ),
     ),
+    /** The area of each rule, by the rule's id. Rules about Vivarium itself have none. */
+    areas: Type.Optional(Type.Record(Type.String(), healthArea)),
+    figures: Type.Optional(healthFigures),
+    resolved: Type.Optional(resolvedProblems),
     /** Rules that could not be checked, wholly or for some members. Such a rule may have findings too. */
     unchecked: Type.Array(uncheckedRule),
     /** The sources of facts. `text` says how much a source with a budget has covered. */

@@ -1,5 +1,6 @@
 import { span } from '@vivarium/base';
 import { expect, it } from 'vitest';
+import { AREAS } from '../../src/health/engine/areas.ts';
 import { alertOf } from '../../src/health/rule-settings.ts';
 import { RULES } from '../../src/health/rules/all-rules.ts';
 
@@ -27,8 +28,13 @@ it('lists the rules in docs/reference/health-rules.md; renew it with --update', 
   const table = [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
   const intro =
     'This table is generated from the rules. A finding can have another level than its rule, as when a limit is reached.\n' +
-    '[Health](../guide/health.md) explains the levels. If a rule lacks a data source, the page names it under **Could not be checked**.';
+    '[Health](../guide/health.md) explains the levels. If a rule lacks a data source, the page names it in Settings.';
   await expect(`# Health rules\n\n${intro}\n\n${table}`).toMatchFileSnapshot(
     '../../../../docs/reference/health-rules.md',
   );
+});
+
+it('gives every rule about the ensemble an area', () => {
+  const ids = RULES.map(({ id }) => id).filter((id) => id !== 'audit' && id !== 'dashboard-disk');
+  expect(Object.keys(AREAS).sort()).toEqual(ids.sort());
 });

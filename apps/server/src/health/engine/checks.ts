@@ -11,7 +11,7 @@ import { localizeCommon } from './localize.ts';
 import type { FindingDraft, Rule, RuleContext, RuleOutcome, UnitCheck } from './rule.ts';
 
 /** A rule that runs with a new gap may have it for good, so the gap keeps a failure only for this long, ms. */
-const HIDDEN_MAX_MS = { pending: 60_000, firing: HOUR_MS };
+export const HIDDEN_MAX_MS = { pending: 60_000, firing: HOUR_MS };
 /** Once a rule has had its facts, it may wait this long for newer ones without withholding the verdict, ms. */
 const CATCH_UP_MS = 30_000;
 /** Gaps that further answers close. A dashboard polls too rarely to withhold its verdict for them, but a check-up waits. */
@@ -55,7 +55,7 @@ export interface HealthCheck
   readonly times: number;
 }
 
-export interface RuleResult extends RuleSetting, Pick<RuleOutcome, 'summary' | 'isUnused'> {
+export interface RuleResult extends RuleSetting, Pick<RuleOutcome, 'summary' | 'summaryLimit' | 'isUnused'> {
   readonly checks: readonly HealthCheck[];
   /** The findings that a reading has refuted. They are kept only in a check-up. */
   readonly ended: readonly HealthCheck[];

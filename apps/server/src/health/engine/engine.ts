@@ -3,11 +3,14 @@ import type { Change, HealthState, HealthView, MuteBody } from '@vivarium/contra
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import type { StreamHub } from '../../stream/hub.ts';
+import { AREAS } from './areas.ts';
 import { CheckRunner, collectorsOf, type FactLookup, type RuleResult, type RuleSetting } from './checks.ts';
 import type { CollectionPace, CollectorDeps } from './collector.ts';
 import { FactStore } from './fact-store.ts';
+import { figuresOf } from './figures.ts';
 import { healthOf } from './health-view.ts';
 import type { MuteStore } from './mutes.ts';
+import { ResolvedLog } from './resolved-log.ts';
 
 const STEP_MS = 1_000;
 /** After this many steps without news or a change of the verdict, only one in `CALM_STRIDE` is taken while no page is open. */
@@ -40,6 +43,7 @@ export class HealthEngine {
   readonly #listeners = new Set<StepListener>();
   readonly #timer: ReturnType<typeof setInterval>;
   readonly #unfollow: () => void;
+  #resolved: ResolvedLog;
   #published = '';
   #calmSteps = 0;
   #results: readonly RuleResult[] = [];
@@ -54,6 +58,7 @@ export class HealthEngine {
     this.#options = options;
     this.#facts = new FactStore(collectorsOf(settings), deps, wallMs);
     this.#checks = new CheckRunner(settings, checkUpMs / 2);
+    this.#resolved = new ResolvedLog(wallMs());
     this.#view = this.evaluate();
     this.#timer = setInterval(() => this.#tick(), STEP_MS);
     this.#unfollow = options.hub.followEach(({ kind }) => {
@@ -135,6 +140,7 @@ export class HealthEngine {
   forgetValues(): void {
     this.#facts.forgetValues();
     this.#checks.forgetValues();
+    this.#resolved = new ResolvedLog(this.#options.wallMs());
     this.#step();
   }
 
@@ -147,7 +153,14 @@ export class HealthEngine {
     const isUnreachable = deps.source.status.viewModel.current.verdict.kind === 'unreachable';
     const health = healthOf({ results, muteOf: mutes.of, isMuted: mutes.covers, isUnreachable });
     this.#results = results;
-    this.#view = { ...health, checkedAtMs, coverage: this.#facts.coverage() };
+    this.#view = {
+      ...health,
+      checkedAtMs,
+      coverage: this.#facts.coverage(),
+      areas: AREAS,
+      figures: figuresOf(this.#facts.peek),
+      resolved: this.#resolved.step(results, health.findings, checkedAtMs),
+    };
     this.#publish(this.state);
     for (const listener of this.#listeners) listener(results, this.#view);
     return this.#view;

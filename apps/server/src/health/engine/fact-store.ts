@@ -57,6 +57,10 @@ export class FactStore {
 
   readonly latest = <T>(collector: Collector<T>): Reading<T> => this.#open(collector).reading as Reading<T>;
 
+  /** Like `latest`, but starts no collector that the rules do not need. */
+  readonly peek = <T>(collector: Collector<T>): Reading<T> =>
+    this.#running.has(collector) ? this.latest(collector) : {};
+
   /** Starts the reads that are due, and all those of the `forced` costs. Resolves when they have ended, and never rejects. */
   async readDue(pace: CollectionPace, forced: readonly CheckCost[] = []): Promise<void> {
     const round = { nowMs: this.#wallMs(), pace };

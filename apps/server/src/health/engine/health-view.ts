@@ -47,7 +47,7 @@ export function healthOf({
   const explain = explainerOf(results);
   const asOne = blockedAsOne(results.flatMap(({ gaps }) => gaps));
   let isOpen = false;
-  for (const { rule, checks, gaps, summary, isUnused, isSettled } of results) {
+  for (const { rule, checks, gaps, summary, summaryLimit, isUnused, isSettled } of results) {
     const { id, title } = rule;
     const own = checks.map((each) => withFinding(rule, each, muteOf));
     const all = own.filter(isFiring);
@@ -71,8 +71,11 @@ export function healthOf({
     isOpen ||=
       !(rule.hasSpikes && isSettled) && own.some(({ hasPending, level }) => hasPending && level !== 'advice');
     if (missing.length > 0) unchecked.push(uncheckedOf(rule, missing));
-    else if (all.length === 0 && isUnused !== true)
-      passed.push({ rule: id, title, summary: summary ?? null });
+    else if (all.length === 0 && isUnused !== true) {
+      const check: HealthView['passed'][number] = { rule: id, title, summary: summary ?? null };
+      if (summaryLimit !== undefined) check.summaryLimit = summaryLimit;
+      passed.push(check);
+    }
   }
   const findings = absorbSymptoms(candidates);
   const outages = results.flatMap(({ rule }) => (rule.isOutage ? rule.id : []));

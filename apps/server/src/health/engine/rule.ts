@@ -79,6 +79,8 @@ export interface RuleOutcome {
   readonly gaps?: readonly MissingData[];
   /** The figure to show beside a passed rule, such as "2.8 ms". */
   readonly summary?: LocalText;
+  /** The limit with which `summary` was compared, in the same unit. */
+  readonly summaryLimit?: LocalText;
   /** Set if the rule is about something that this ensemble does not use, such as TLS. It is not listed then. */
   readonly isUnused?: boolean;
 }

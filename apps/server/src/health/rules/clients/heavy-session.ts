@@ -68,6 +68,7 @@ export const heavySession = defineRule({
     return {
       findings,
       summary: plain(bytes(owners.reduce((most, each) => Math.max(most, each.pathBytes), 0))),
+      summaryLimit: plain(bytes(Math.round((percent * limit) / 100))),
     };
   },
 });

@@ -1,5 +1,5 @@
-import { count, plain } from '@vivarium/base';
 import { ensembleRates } from '../../../source/four-letter/load-rates.ts';
+import { measured } from '../../engine/measured.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
 import { mntr, summaryMetric } from '../../facts/mntr.ts';
@@ -78,6 +78,6 @@ export const readStorm = defineRule({
         },
       ];
     });
-    return { findings, summary: plain(`${count(byHost(traffic)[0]?.perSecond ?? 0)}/s`) };
+    return { findings, ...measured(byHost(traffic)[0]?.perSecond ?? 0, limit, '/s') };
   },
 });

@@ -1,4 +1,4 @@
-import { count, plain } from '@vivarium/base';
+import { measured } from '../../engine/measured.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { mntr } from '../../facts/mntr.ts';
@@ -23,7 +23,7 @@ export const sessionChurn = defineRule({
   check({ shortSessions: { rate, hosts }, status: { members }, mntr: answers }, context) {
     const gaps = connectGaps(answers, rate !== null, context);
     if (rate === null) return { gaps };
-    if (rate.perMinute < context.limit) return { gaps, summary: plain(`${count(rate.perMinute)}/min`) };
+    if (rate.perMinute < context.limit) return { gaps, ...measured(rate.perMinute, context.limit, '/min') };
     const finding: FindingDraft = {
       ...(hosts.length === 0 ? aboutEnsemble(members) : aboutClients(hosts)),
       level: rate.perMinute >= SOON_FACTOR * context.limit ? 'soon' : 'advice',

@@ -17,7 +17,8 @@ export const dashboardDisk = defineRule({
   needs: { freeSpace },
   check({ freeSpace: { freeBytes } }, { limit }) {
     if (freeBytes === null) return { isUnused: true };
-    if (freeBytes >= limit * MIB) return { summary: plain(bytes(freeBytes)) };
+    if (freeBytes >= limit * MIB)
+      return { summary: plain(bytes(freeBytes)), summaryLimit: plain(`≥ ${bytes(limit * MIB)}`) };
     const isFull = freeBytes < FULL_BYTES;
     return {
       findings: [

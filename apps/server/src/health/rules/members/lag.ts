@@ -1,4 +1,5 @@
 import { localizeCommon } from '../../engine/localize.ts';
+import { measured } from '../../engine/measured.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { isServing, status, unansweredGaps } from '../../facts/status.ts';
@@ -35,6 +36,7 @@ export const lag = defineRule({
     });
     return {
       findings,
+      ...measured(Math.max(0, ...members.filter(isServing).map((lagTxns ) => lagTxns ?? 0)), tolerated),
       gaps: unansweredGaps(
         'srvr',
         members.filter((each) => !isServing(each)),

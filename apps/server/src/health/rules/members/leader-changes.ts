@@ -46,9 +46,10 @@ export const leaderChanges = defineRule({
         ],
       };
     if (members.every(isSilent)) return { gaps: unansweredGaps('srvr', members) };
-    return {
-      summary: localize((t) => t.leaderChanges.summary(changes.length, Math.min(watchedMs, WINDOW_MS))),
-    };
+    const summary = localize((t) => t.leaderChanges.summary(changes.length, Math.min(watchedMs, WINDOW_MS)));
+    // The summary includes deliberate changes, to which the limit does not apply.
+    if (changes.length > value) return { summary };
+    return { summary, summaryLimit: localize((t) => t.leaderChanges.summary(limit, WINDOW_MS)) };
   },
 });
 

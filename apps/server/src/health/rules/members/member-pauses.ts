@@ -1,7 +1,7 @@
-import { count, plain } from '@vivarium/base';
 import { STALL_MS } from '../../../source/server-logs/log-event.ts';
 import type { MissingData } from '../../engine/collector.ts';
 import { diagnostic } from '../../engine/diagnostic-command.ts';
+import { measured } from '../../engine/measured.ts';
 import { defineRule, type FindingDraft, type RuleOutcome } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
@@ -99,7 +99,7 @@ export const memberPauses = defineRule({
     // The gaps hide nothing: answers to the polls refute a finding, also without the pause monitor.
     const isUnknown: RuleOutcome['isUnknown'] = ({ value: { about } }) =>
       polls.some(({ member, polls: recent }) => member.name === about && !recent.at(-1)?.status);
-    return { findings, gaps, isUnknown, summary: plain(`${count(most)} %`) };
+    return { findings, gaps, isUnknown, ...measured(most, limit, ' %') };
   },
 });
 

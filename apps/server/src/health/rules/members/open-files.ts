@@ -1,4 +1,4 @@
-import { count, plain } from '@vivarium/base';
+import { measured } from '../../engine/measured.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
@@ -39,7 +39,7 @@ export const openFiles = defineRule({
     return {
       findings,
       gaps: notReported('open_file_descriptor_count', others),
-      summary: plain(`${count(most)} %`),
+      ...measured(most, limit, ' %'),
     };
   },
 });

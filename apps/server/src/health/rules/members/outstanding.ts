@@ -1,4 +1,4 @@
-import { count, plain } from '@vivarium/base';
+import { measured } from '../../engine/measured.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { isServing, status, unansweredGaps } from '../../facts/status.ts';
@@ -33,7 +33,7 @@ export const outstanding = defineRule({
         'srvr',
         members.filter((each) => !isServing(each) || each.outstanding === null),
       ),
-      summary: plain(count(Math.max(0, ...serving.map(({ outstanding }) => outstanding ?? 0)))),
+      ...measured(Math.max(0, ...serving.map(({ outstanding }) => outstanding ?? 0)), limit),
     };
   },
 });

@@ -55,6 +55,6 @@ export const slowDisk = defineRule({
         gaps.push({ code: 'tooFew', reason, members: [member.name], isPending: syncs === null });
       }
     }
-    return { findings, gaps, summary: plain(`${slowestMs} ms`) };
+    return { findings, gaps, summary: plain(`${slowestMs} ms`), summaryLimit: plain(`${limit} ms`) };
   },
 });

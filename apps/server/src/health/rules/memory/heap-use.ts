@@ -1,8 +1,8 @@
-import { count, plain } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
 import type { ConnectionLine } from '../../../source/four-letter/parse-cons.ts';
 import { HEAP_FLAGS } from '../../engine/diagnostic-command.ts';
+import { measured } from '../../engine/measured.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { cons, envi } from '../../facts/commands.ts';
@@ -66,7 +66,7 @@ export const heapUse = defineRule({
         ),
       });
     }
-    return { findings, gaps, isUnused, summary: plain(`${count(most)} %`) };
+    return { findings, gaps, isUnused, ...measured(most, limit, ' %') };
   },
 });
 

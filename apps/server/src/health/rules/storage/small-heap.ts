@@ -1,5 +1,5 @@
-import { count, plain } from '@vivarium/base';
 import { HEAP_FLAGS } from '../../engine/diagnostic-command.ts';
+import { measured } from '../../engine/measured.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { envi } from '../../facts/commands.ts';
@@ -31,6 +31,6 @@ export const smallHeap = defineRule({
         texts,
       });
     }
-    return { findings, gaps, isUnused, summary: plain(`${count(most)} %`) };
+    return { findings, gaps, isUnused, ...measured(most, limit, ' %') };
   },
 });

@@ -1,7 +1,7 @@
-import { plain } from '@vivarium/base';
 import { type FindingLevel, keeperReleaseOf } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { localizeCommon } from '../../engine/localize.ts';
+import { measured } from '../../engine/measured.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status } from '../../facts/status.ts';
@@ -42,7 +42,7 @@ export const zxidRollover = defineRule({
     let level: FindingLevel;
     if (left <= LAST || leftMs <= 48 * HOUR_MS) level = 'now';
     else if (percent >= limit || leftMs <= 30 * 24 * HOUR_MS) level = 'soon';
-    else return { summary: plain(`${Math.floor(percent)} %`) };
+    else return measured(Math.floor(percent), limit, ' %');
     const zxid = `0x${last.value.toString(16)}`;
     const texts = localize((t) => t.zxidRollover.found({ zxid, left, perSecond, spanMs, leftMs }));
     return {

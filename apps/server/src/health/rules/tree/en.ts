@@ -44,6 +44,7 @@ export const en = {
   },
   largeZnode: {
     title: 'Largest values and lists of children',
+    summary: (size: number, isExact: boolean) => `value of ${isExact ? '' : 'at least '}${bytes(size)}`,
     data: (v: SizeDetails): FindingText => ({
       text: `Znode ${v.path} holds ${bytes(v.size)}${over(v)}`,
       evidence: limitOf(v),
@@ -134,8 +135,8 @@ export const en = {
   openAcls: {
     title: 'Write access needs a login',
     found: (v: { path: string; n: number; open: number; walked: number }): FindingText => ({
-      text: `Anybody may change ${v.path}${v.n > 1 ? ' and znodes below it' : ''}`,
-      evidence: `world:anyone has more than the right to read on ${plural(v.n, 'znode')} there, and on ${count(v.open)} of all ${count(v.walked)} that were read.`,
+      text: `Anyone can change ${v.path}${v.n > 1 ? ' and znodes below it' : ''}`,
+      evidence: `Anyone can change ${count(v.open)} of the ${plural(v.walked, 'znode')} checked (ACL world:anyone), including ${count(v.n)} here.`,
       source: 'getAcl',
       consequence: 'Whoever reaches the client port can change or delete data without logging in.',
       fix: 'Check who can reach the client port, and which applications log in. A stricter ACL would lock out those that do not, and ACLs are not inherited.',

@@ -1,8 +1,11 @@
+import { bytes, plain } from '@vivarium/base';
 import { LARGE_ZNODE_SHARE } from '@vivarium/contract';
+import { memoized } from '../../../base/memoized.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum/quorum-observer.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { type LargeZnodes, largeZnodes } from '../../facts/recipes.ts';
+import { type TreeWalk, treeWalk } from '../../facts/tree-walk.ts';
 import { shellLine } from '../shell-line.ts';
 import { localize } from './localize.ts';
 
@@ -12,13 +15,18 @@ export function limitOf({ large, limitBytes }: LargeZnodes): number {
   return limitBytes ?? Math.max(DEFAULT_MAX_BUFFER_BYTES, ...accepted);
 }
 
+const largestValueIn = memoized(({ nodes }: TreeWalk): number =>
+  nodes.reduce((most, { stat }) => Math.max(most, stat.dataLength), 0),
+);
+
 export const largeZnode = defineRule({
   id: 'large-znode',
   level: 'soon',
   title: localize((t) => t.largeZnode.title),
   when: 'a znode or the names of its children reach 75 % of `jute.maxbuffer`',
   needs: { largeZnodes },
-  check({ largeZnodes }) {
+  uses: { treeWalk },
+  check({ largeZnodes, treeWalk: walk }) {
     if (largeZnodes === null) return { isUnused: true };
     const { large, limitBytes: known } = largeZnodes;
     const limitBytes = limitOf(largeZnodes);
@@ -37,6 +45,12 @@ export const largeZnode = defineRule({
           ...shellLine('stat', path),
         };
       });
-    return { findings };
+    if (walk === undefined) return { findings };
+    const isExact = walk.isWhole && walk.refused.length === 0;
+    return {
+      findings,
+      summary: localize((t) => t.largeZnode.summary(largestValueIn(walk), isExact)),
+      summaryLimit: plain(bytes(Math.round(isHigher ? limitBytes : LARGE_ZNODE_SHARE * limitBytes))),
+    };
   },
 });

@@ -36,6 +36,7 @@ export const zh: typeof en = {
       `Vivarium 无权读取 ${paths}${more > 0 ? ` 和另外 ${count(more)} 个路径` : ''}。请为连接配置登录凭据，例如通过 --connect-config FILE。`,
   },
   largeZnode: {
+    summary: (size, isExact) => `最大值${isExact ? '' : '至少'} ${bytes(size)}`,
     title: '无过大的值或子节点列表',
     data: (v) => ({
       text: `znode ${v.path} 的数据达到 ${bytes(v.size)}${over(v)}`,
@@ -109,7 +110,7 @@ export const zh: typeof en = {
     title: '写入需要登录',
     found: (v) => ({
       text: `任何人都可以修改 ${v.path}${v.n > 1 ? ' 及其下的 znode' : ''}`,
-      evidence: `world:anyone 在此处的 ${count(v.n)} 个 znode 上拥有读以外的权限；已读取的 ${count(v.walked)} 个 znode 中共有 ${count(v.open)} 个如此。`,
+      evidence: `已检查的 ${count(v.walked)} 个 znode 中，有 ${count(v.open)} 个任何人都可以修改（ACL 为 world:anyone），其中 ${count(v.n)} 个在此路径下。`,
       source: 'getAcl',
       consequence: '只要能连上客户端端口，无需登录即可修改或删除数据。',
       fix: '请确认谁能访问客户端端口，以及哪些应用会登录。收紧 ACL 会把不登录的应用挡在外面，而且 ACL 不会继承。',

@@ -1,5 +1,5 @@
-import { count, plain } from '@vivarium/base';
 import { HOUR_MS } from '@vivarium/timeline';
+import { measured } from '../../engine/measured.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status } from '../../facts/status.ts';
@@ -20,7 +20,8 @@ export const znodes = defineRule({
   needs: { znodeCount, status },
   check({ znodeCount: { now, dayAgo }, status: { members } }, { limit }) {
     const factor = 1 + limit / 100;
-    if (now <= factor * Math.max(dayAgo ?? 0, ZNODES_MIN)) return { summary: plain(count(now)) };
+    const allowed = Math.floor(factor * Math.max(dayAgo ?? 0, ZNODES_MIN));
+    if (now <= allowed) return measured(now, allowed);
     if (dayAgo === null) return { gaps: [{ code: 'tooEarly', reason: localize((t) => t.znodes.tooEarly) }] };
     const value = Math.round((100 * (now - dayAgo)) / Math.max(1, dayAgo));
     const texts = localize((t) => t.znodes.found({ now, dayAgo, percent: value }));
