@@ -28,7 +28,8 @@ export async function createApplications(scene: Scene): Promise<void> {
 
 /** Unlike an import, this also creates the ephemeral znodes. */
 async function createExportedTree(client: ZooKeeper, file: string): Promise<void> {
-  const [, ...lines] = readFileSync(file, 'utf8').trim().split('\n');
+  // The first and the last line describe the export.
+  const lines = readFileSync(file, 'utf8').trim().split('\n').slice(1, -1);
   for (const line of lines) {
     const { path, kind, text = '', base64 }: ExportedZnode = JSON.parse(line);
     if (path === '/') continue;

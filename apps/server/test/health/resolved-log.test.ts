@@ -10,7 +10,7 @@ import { settingOf } from './rule-bench.ts';
 
 const TEXT = { text: 'T', evidence: 'E', source: 'S', consequence: 'C', fix: 'F' };
 const DRAFT = { ...aboutZnode('/a'), texts: { en: TEXT, zh: TEXT } };
-const BROKEN: RuleOutcome = { found: [DRAFT] };
+const BROKEN: RuleOutcome = { findings: [DRAFT] };
 const UNSEEN: RuleOutcome = { gaps: [{ code: 'unanswered', reason: plain('No answer.') }] };
 
 /** Returns the log after a rule has had each outcome at its time. */
@@ -53,7 +53,7 @@ describe('the list of resolved problems', () => {
   it('has neither advice nor a finding that only went out of sight', () => {
     expect(
       logAfter([
-        [10, { found: [{ ...DRAFT, level: 'advice' }] }],
+        [10, { findings: [{ ...DRAFT, level: 'advice' }] }],
         [20, {}],
       ])?.problems,
     ).toEqual([]);

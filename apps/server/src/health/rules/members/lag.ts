@@ -36,7 +36,7 @@ export const lag = defineRule({
     });
     return {
       findings,
-      ...measured(Math.max(0, ...members.filter(isServing).map((lagTxns ) => lagTxns ?? 0)), tolerated),
+      ...measured(Math.max(0, ...members.filter(isServing).map(({ lagTxns }) => lagTxns ?? 0)), tolerated),
       gaps: unansweredGaps(
         'srvr',
         members.filter((each) => !isServing(each)),
