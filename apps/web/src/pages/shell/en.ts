@@ -4,7 +4,9 @@ import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 /** Texts of the zkCli page. Commands and their output are the same in every language. */
 export const en = {
   title: 'Shell',
-  caption: 'zkCli.sh commands in this page’s own session, and four-letter commands such as srvr',
+  caption: 'zkCli.sh commands in this page’s own session, and four-letter commands such as mntr | grep watch',
+  badPipeline:
+    'Only grep can follow a four-letter command, with -i, -v or -E and one valid pattern: mntr | grep -i watch',
   log: 'Commands and output',
   line: 'Command',
   prompt: 'Command, as in zkCli.sh',

@@ -3,13 +3,21 @@ import { fetchWord } from '../../shared/api/members.ts';
 import { faultOf } from '../../shared/http/fault.ts';
 import { streamStore } from '../../shared/stores/stream-store.ts';
 
-/** Returns the four-letter command that a line consists of. `stat` alone is one too, because zkCli's needs a path. */
+/** Returns the four-letter command that a line consists of, apart from a pipeline. `stat` alone is one too, because zkCli's needs a path. */
 export function wordOf(line: string): Word | undefined {
-  return WORDS.find((word) => word === line.trim());
+  return WORDS.find((word) => word === line.split('|')[0]?.trim());
 }
 
-/** Sends a four-letter command to each member. Returns their answers below their names, and why others gave none. */
-export async function askMembers(word: Word): Promise<{ lines: ShellLine[]; blind: BlindSpot[] }> {
+/** Returns what follows the four-letter command of a line, such as "| grep watch". */
+export function pipelineOf(line: string): string {
+  return line.includes('|') ? line.slice(line.indexOf('|')).trim() : '';
+}
+
+/** Sends a four-letter command to each member. Returns the shown lines of their answers below their names, and why others gave none. */
+export async function askMembers(
+  word: Word,
+  isShown: (line: string) => boolean = () => true,
+): Promise<{ lines: ShellLine[]; blind: BlindSpot[] }> {
   const queried = (streamStore.get().ensemble?.members ?? []).map(async ({ id, name }) => {
     try {
       return [{ name, ...(await fetchWord(id, word)) }];
@@ -22,7 +30,14 @@ export async function askMembers(word: Word): Promise<{ lines: ShellLine[]; blin
   const answers = (await Promise.all(queried)).flat();
   return {
     lines: answers.flatMap(({ name, raw }): ShellLine[] =>
-      raw === null ? [] : [{ stream: 'out', parts: [`--- ${name} ---\n${raw.trimEnd()}`] }],
+      raw === null
+        ? []
+        : [
+            {
+              stream: 'out',
+              parts: [[`--- ${name} ---`, ...raw.trimEnd().split('\n').filter(isShown)].join('\n')],
+            },
+          ],
     ),
     blind: answers.flatMap(({ member, cause, reason, line }) =>
       cause === null || reason === null ? [] : [{ member, word, cause, reason, line }],

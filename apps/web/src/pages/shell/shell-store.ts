@@ -7,7 +7,8 @@ import type { ImpactCheck } from '../../shared/impact/use-impact.ts';
 import { createStore } from '../../shared/store.ts';
 import { impactOfCommand } from './command-impact.ts';
 import { cutValueOf } from './cut-value.ts';
-import { askMembers, wordOf } from './four-letter.ts';
+import { askMembers, pipelineOf, wordOf } from './four-letter.ts';
+import { grepFilterOf } from './grep.ts';
 import { addToHistory, emptyHistory, isKeepable, type LineHistory } from './line-history.ts';
 
 /** An entry of the shell transcript: a command with its output, or a watch notification if `line` is null. */
@@ -28,6 +29,8 @@ export interface TranscriptEntry {
   readonly result: Omit<ShellResult, 'session'> | null;
   /** The members that did not answer a four-letter command. */
   readonly blind?: readonly BlindSpot[];
+  /** Whether a four-letter command was not sent, because something other than grep follows it. */
+  readonly hasBadPipeline?: boolean;
   /** Set if the server refused to run the line. */
   readonly fault: Fault | null;
   /** Whether the command ran in a new session because the previous one had ended. */
@@ -137,10 +140,15 @@ async function send(
   try {
     const word = wordOf(line);
     if (word !== undefined) {
-      const { lines, blind } = await askMembers(word);
+      const filter = grepFilterOf(pipelineOf(line));
+      const { lines, blind } = filter === null ? { lines: [], blind: [] } : await askMembers(word, filter);
       const watches = shell.get().entries.findLast(({ result }) => result !== null)?.result?.watches ?? false;
       const exitCode = lines.length > 0 ? 0 : 1;
-      change(id, { blind, result: { lines, cut: null, exitCode, code: null, terminalOnly: null, watches } });
+      change(id, {
+        blind,
+        hasBadPipeline: filter === null,
+        result: { lines, cut: null, exitCode, code: null, terminalOnly: null, watches },
+      });
       return exitCode === 0;
     }
     const { timeZone } = Intl.DateTimeFormat().resolvedOptions();

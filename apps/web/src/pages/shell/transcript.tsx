@@ -57,6 +57,7 @@ export const EntryView = memo(function EntryView({ entry, onWrite }: EntryProps)
       {isAsking ? <Confirmation entry={entry} /> : <Answer entry={entry} lines={lines} onWrite={onWrite} />}
       {result?.job === undefined && result?.undo !== undefined ? <Undo id={result.undo.id} /> : null}
       {entry.blind?.length ? <UnansweredCommands blind={entry.blind} /> : null}
+      {entry.hasBadPipeline ? <p className={css.note}>{t('badPipeline')}</p> : null}
       {result?.cut === 'lines' ? <p className={css.note}>{t('cutLines', { n: SHELL_LINES_MAX })}</p> : null}
       {result?.cut === 'time' ? (
         <p className={css.note}>
