@@ -87,6 +87,7 @@ export const en = {
     `At ${time}, znodes changed faster than Vivarium could follow. Other znodes and applications are updated late until the writes calm down.`,
   'version.newer': 'A newer version of the dashboard is available.',
   'part.fault': 'This part of the page could not be loaded. Reload the page to try again.',
+  'session.noId': ({ n }) => `ID unavailable (#${n})`,
   'sight.link': 'How to see more',
 
   'verdict.connecting': 'Connecting to the members…',

@@ -85,6 +85,7 @@ export const zh = {
     `${time} 时 znode 变更过快，Vivarium 来不及接收。写入回落之前，其他 znode 和应用的信息会延迟更新。`,
   'version.newer': '仪表盘有新版本可用。',
   'part.fault': '无法加载页面的这一部分。请重新加载页面后再试。',
+  'session.noId': ({ n }) => `ID 不可见（#${n}）`,
   'sight.link': '如何启用',
 
   'verdict.connecting': '正在连接成员…',

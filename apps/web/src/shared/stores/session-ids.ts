@@ -1,4 +1,5 @@
 import { fetchSessionIds } from '../api/sessions.ts';
+import { useTranslate } from '../i18n/language.ts';
 import { sourceHas } from '../source.ts';
 import { createStore, useStore } from '../store.ts';
 
@@ -7,19 +8,30 @@ const ALIASES_PER_REQUEST = 200;
 /** An alias whose id the server did not return is not asked for again within this time, ms. */
 const AGAIN_MS = 60_000;
 
-const ids = createStore<ReadonlyMap<string, string>>(new Map());
+/** The id of each alias that was asked for; null if the server did not return one. */
+const ids = createStore<ReadonlyMap<string, string | null>>(new Map());
+/** Numbers that tell the sessions without an id apart while this page is open. */
+const ordinals = new Map<string, number>();
 const askedAtMs = new Map<string, number>();
 const waiting: string[] = [];
 
 /**
- * Returns a function that turns a session's alias into the id that the servers' logs use. It returns the alias until the
- * id has arrived, and to users who may not see ids. Links must keep the alias, because an id is a credential.
+ * Returns a function that turns a session's alias into the id that the servers' logs use, or into a placeholder for users
+ * who may not see ids. The page never shows an alias, but links must keep it, because an id is a credential.
  */
 export function useSessionId(): (alias: string) => string {
+  const t = useTranslate();
   const knownIds = useStore(ids, (state) => state);
   return (alias) => {
-    if (!knownIds.has(alias) && ALIAS.test(alias) && sourceHas('sessions')) ask(alias);
-    return knownIds.get(alias) ?? alias;
+    const id = ALIAS.test(alias) ? knownIds.get(alias) : alias;
+    if (typeof id === 'string') return id;
+    if (sourceHas('sessions')) {
+      ask(alias);
+      if (id === undefined) return '…';
+    }
+    const n = ordinals.get(alias) ?? ordinals.size + 1;
+    ordinals.set(alias, n);
+    return t('session.noId', { n });
   };
 }
 
@@ -35,10 +47,10 @@ function ask(alias: string): void {
 }
 
 async function fetchIds(aliases: readonly string[]): Promise<void> {
-  // After a failure the aliases stay, which also name the sessions. The frame reports a lost connection.
+  // The frame reports a lost connection, and the ids are asked for again.
   const answer = await fetchSessionIds(aliases).catch(() => null);
-  const pairs = aliases.flatMap((alias, index) =>
-    answer?.ids[index] ? [[alias, answer.ids[index]] as const] : [],
-  );
-  if (pairs.length > 0) ids.set(new Map([...ids.get(), ...pairs]));
+  const next = new Map(ids.get());
+  for (const [index, alias] of aliases.entries())
+    next.set(alias, answer?.ids[index] ?? next.get(alias) ?? null);
+  ids.set(next);
 }
