@@ -7,11 +7,16 @@ import { useDebounced } from '../../shared/ui/use-debounced.ts';
 const TEXT_MAX = 4_096;
 const LABELS_MAX = 2_000;
 const LABEL_MAX = 200;
+/** Without "0x", fewer hex digits are more likely a word or a port. */
+const ID_DIGITS_MIN = 7;
 
 type WantedSessions = Pick<SessionPageBody, 'by' | 'open' | 'chosen'>;
 
 /** Other searches, as in the palette, are not worth a search of the tree for owners. */
-const isWholeId = (q: string): boolean => readSessionSearch(q).isWholeId;
+function looksLikeId(q: string): boolean {
+  const { digits } = readSessionSearch(q);
+  return digits !== null && (/^0x/i.test(q) || digits.length >= ID_DIGITS_MIN);
+}
 
 /** Polls a part of the session list; without a grouping, only for a search. While another part loads, `list` is the previous one. */
 export function useSessionPage(
@@ -25,7 +30,7 @@ export function useSessionPage(
   const client = useQueryClient();
   const queryFor = (q: string) =>
     sessionPageQuery(
-      { ...wanted, q, labels: labelsFor(q, roles), withOwners: wanted.by !== undefined || isWholeId(q) },
+      { ...wanted, q, labels: labelsFor(q, roles), withOwners: wanted.by !== undefined || looksLikeId(q) },
       roles.size,
     );
   const { data, error, refetch } = useQuery({
