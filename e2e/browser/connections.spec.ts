@@ -1,6 +1,6 @@
 import { ZooKeeper } from '@vivarium/client';
 import { startEnsemble } from '../harness/index.ts';
-import { openPage, unfold } from './menu.ts';
+import { openPage } from './menu.ts';
 import { expect, test, Vivarium } from './vivarium.ts';
 
 test('all data sources of the embedded ensemble are on, and a server is tested step by step @release', async ({
@@ -14,7 +14,6 @@ test('all data sources of the embedded ensemble are on, and a server is tested s
   }
   await expect(page.getByTestId('safe-mode')).toHaveText('Direct');
   await expect(page.getByTestId('storage-members')).toHaveText(/^[\d.]+ [KMG]iB$/);
-  await unfold(page, 'Test a server');
   await page.getByLabel('Hosts, as host:port').fill(`${vivarium.members[0]},127.0.0.1:1`);
   await page.getByRole('button', { name: 'Test', exact: true }).click();
   const [reached, refused] = [page.getByTestId('reach-host').nth(0), page.getByTestId('reach-host').nth(1)];

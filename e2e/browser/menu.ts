@@ -34,8 +34,3 @@ export async function openPage(page: Page, name: string): Promise<void> {
   await link('Pages', entry ?? name).click();
   if (entry !== undefined) await link(`Tabs of ${entry}`, name).click();
 }
-
-/** Opens a folded pane by its English title. */
-export async function unfold(page: Page, title: string): Promise<void> {
-  await page.getByRole('region', { name: title }).locator('summary').first().click();
-}

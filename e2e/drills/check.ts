@@ -72,7 +72,7 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
       for (; isExpected && lateSeconds < LATE_SECONDS_MAX && !(await showsRule()); lateSeconds += 1)
         await scene.wait(1_000);
       const heading = await overview.verdict();
-      const isHealthy = /^(Healthy|No problem found in)\b/.test(heading);
+      const isHealthy = /^(Healthy|No problems found)\./.test(heading);
       const isNamed = await showsRule();
       const named = lateSeconds === 0 ? 'named' : `named ${lateSeconds} s later`;
       cells.overview = isNamed ? named : heading.slice(0, OVERVIEW_CELL_MAX);

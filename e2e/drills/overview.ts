@@ -34,7 +34,7 @@ export async function openOverview(vivarium: Vivarium): Promise<OpenOverview> {
     return {
       verdict: () =>
         onHealth(async () => {
-          await mayAppear(heading.filter({ hasNotText: 'Checking…' }));
+          await mayAppear(heading.filter({ hasNotText: /^Waiting|so far|^Health is not|^[^.]* pending\./ }));
           return (await heading.innerText()).replace(/\s+/g, ' ');
         }),
       checkNow: () =>

@@ -119,7 +119,7 @@ async function takeIncidents(browser: Browser, vivarium: Vivarium): Promise<void
     await page.setViewportSize(LAPTOP);
     await page.goto(`${vivarium.origin}/c/local/health`);
     await page.getByRole('main').getByText('solr-1').filter({ visible: true }).first().waitFor();
-    await capture(page, 'health', /^\d+ problem/);
+    await capture(page, 'health', /^\d+ (critical problems?|warnings?)\./);
     await page.setViewportSize(DESKTOP);
     await show('applications', 'applications?app=solr:/demo/solr', /no working replica/);
     await show('metrics');

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { unfold } from '../menu.ts';
 import { branchAt } from '../overlaps.ts';
 import { accessibilityProblems, expectClean, PHONE, WIDE } from '../page-checks.ts';
 import { test } from '../reused-page.ts';
 import { confirm, expect, Vivarium } from '../vivarium.ts';
 
 async function explainLines(page: Page): Promise<void> {
-  const pane = page.getByRole('region', { name: 'Explain log lines' });
+  const pane = page.getByRole('dialog', { name: 'Explain log lines' });
   const lines = pane.getByLabel('Lines of a server log');
-  await unfold(page, 'Explain log lines');
+  await page.getByRole('button', { name: 'More actions' }).click();
+  await page.getByRole('menuitem', { name: 'Explain log lines' }).click();
   await lines.fill('<b>hello</b>');
   await pane.getByRole('button', { name: 'Explain' }).click();
   await expect(pane).toContainText('No known cause in 1 log entry.');
@@ -17,6 +17,7 @@ async function explainLines(page: Page): Promise<void> {
   await expect(pane).not.toContainText('No known cause');
   await pane.getByRole('button', { name: 'Explain' }).click();
   await expect(pane).toContainText(/cannot read a transaction of 2\.19 MiB.*vivarium open/);
+  await pane.getByRole('button', { name: 'Close' }).click();
 }
 
 test('the finding about a stopped member is read, downloaded, muted and unmuted @ci', async ({ page }) => {
@@ -32,12 +33,18 @@ test('the finding about a stopped member is read, downloaded, muted and unmuted 
     .click();
   const heading = page.getByTestId('health-verdict');
   const row = page.locator('[data-rule="member-silent"]');
-  await expect(heading).toContainText('1 problem needs action now.');
+  await expect(heading).toContainText('1 critical problem.');
   await expect(page).toHaveTitle(/^1 problem · Health · /);
   await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', /problem/);
   await expect(row).toContainText(/zk-\d is down.*Source: srvr.*Vivarium runs these members/);
-  await expect(page.getByRole('region', { name: 'Passed' })).toContainText('A leader serves');
-  await expect(page.getByRole('region', { name: 'Could not be checked' })).toContainText('Disk sync time');
+  await expect(page.getByRole('region', { name: 'checks passed' })).toContainText('A leader serves');
+  await expect(page.getByTestId('tile-quorum')).toHaveAttribute('data-state', 'now');
+  await expect(page.getByTestId('tile-quorum')).toContainText('2 of 3');
+  await page.getByRole('link', { name: 'See what each check needs' }).click();
+  await expect(page.getByRole('region', { name: 'What this connection cannot see' })).toContainText(
+    'Disk sync time',
+  );
+  await page.goBack();
   await explainLines(page);
   for (const size of [PHONE, WIDE]) {
     await page.setViewportSize(size);
@@ -45,14 +52,13 @@ test('the finding about a stopped member is read, downloaded, muted and unmuted 
   }
   await page.getByRole('button', { name: 'Check now' }).click();
   await expect(page.getByText('The checks have run')).toBeVisible();
-  await page.getByRole('button', { name: 'Download report' }).click();
+  await page.getByRole('button', { name: 'More actions' }).click();
   const download = page.waitForEvent('download');
   await page.getByRole('menuitem', { name: 'As Markdown' }).click();
   expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/zk-\d is down/);
 
   await page.keyboard.press('ArrowDown');
-  await expect(page.getByRole('grid', { name: 'Findings' })).toBeFocused();
-  await expect(row).toHaveAttribute('data-cursor', 'true');
+  await expect(row.getByRole('button', { expanded: true })).toBeFocused();
   await row.getByRole('button', { name: 'Mute…' }).click();
   await page.getByLabel('Reason').fill('planned <b>repair</b>');
   await page.keyboard.press('Enter');
@@ -61,7 +67,7 @@ test('the finding about a stopped member is read, downloaded, muted and unmuted 
   await expect(page).toHaveURL(/show=muted/);
   await expect(row).toContainText('planned <b>repair</b>');
   await row.getByRole('button', { name: 'Unmute' }).click();
-  await expect(heading).toContainText('1 problem needs action now.');
+  await expect(heading).toContainText('1 critical problem.');
   await vivarium.discard();
 });
 

@@ -8,7 +8,9 @@ test('Health compares the embedded members, and shows a lost quorum as one probl
   const vivarium = await Vivarium.start('--members', '3');
   try {
     await vivarium.open(page, '/c/local/health');
-    await expect(page.getByRole('region', { name: 'Passed' })).toContainText('Members hold the same data');
+    await expect(page.getByRole('region', { name: 'checks passed' })).toContainText(
+      'Members hold the same data',
+    );
     const headers = { origin: vivarium.origin };
     for (const member of [1, 2])
       await page.request.post(`${vivarium.origin}/api/ensemble/control`, {
@@ -19,7 +21,7 @@ test('Health compares the embedded members, and shows a lost quorum as one probl
       .getByRole('list', { name: 'Related findings' })
       .locator('[data-symptom="member-silent"]');
     await expect(symptoms).toContainText([/zk-1 is down/, /zk-2 is down/]);
-    await expect(page.getByTestId('health-verdict')).toContainText('1 problem needs action now.');
+    await expect(page.getByTestId('health-verdict')).toContainText('1 critical problem.');
     await expect(page.locator('[data-urgent="true"][data-rule]')).toHaveAttribute('data-rule', 'no-leader');
     await expectClean(page);
     await page.setViewportSize(PHONE);

@@ -53,7 +53,7 @@ export const UPGRADE: Exercise = {
     expect(failovers.map(({ fromLeader, toLeader }) => [fromLeader, toLeader].map(addressOf))).toEqual([
       [first.address, (await scene.leader()).address],
     ]);
-    await expect(health.getByTestId('health-verdict')).toContainText('No problem found');
+    await expect(health.getByTestId('health-verdict')).toContainText('No problems found.');
     return writer.expectServed();
   },
 };

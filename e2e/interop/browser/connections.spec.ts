@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import type { ConnectionView, HealthView } from '@vivarium/contract';
-import { openPage, unfold } from '../../browser/menu.ts';
+import { openPage } from '../../browser/menu.ts';
 import { press, row } from '../../browser/vivarium.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { freshDirectory, installAdminServer, NEWEST_KIND } from '../../harness/index.ts';
@@ -94,7 +94,6 @@ async function connectAndEdit(page: Page, url: string): Promise<void> {
   await expectAllModes(page);
 
   await openPage(page, 'Settings');
-  await unfold(page, 'What this connection cannot see');
   await expect(page.getByTestId('unseen-observer-tap')).toContainText(
     'costs the leader one copy of its tree',
   );

@@ -107,7 +107,7 @@ async function unlock(page: Page): Promise<void> {
 
 async function changeAndUndo(page: Page): Promise<void> {
   await openPage(page, 'Health');
-  await expect(page.getByRole('region', { name: 'Passed' })).toContainText(/^Passed[1-9]/);
+  await expect(page.getByRole('region', { name: /checks? passed/ })).toContainText(/^[1-9]/);
   await unlock(page);
   await openPage(page, 'Tree');
   await row(page, '/flag').click();

@@ -193,7 +193,7 @@ export type HealthArea = Static<typeof healthArea>;
 const healthFigures = Type.Object(
   {
     /** Znodes that `world:anyone` may change. A lower bound if only a part of the tree was read. */
-    openZnodes: orNull(Type.Object({ count, isLowerBound: Type.Boolean() }, noExtraKeys)),
+    openZnodes: orNull(Type.Object({ count, isLowerBound: Type.Boolean(), readAtMs: wallMs }, noExtraKeys)),
     znodesDayAgo: orNull(count),
   },
   noExtraKeys,

@@ -2,8 +2,8 @@ import type { EnsembleView, HealthVerdict, UncheckedRule } from '@vivarium/contr
 import { describe, expect, it } from 'vitest';
 import { memberProblems } from '../../src/pages/ensemble/reason-sentences.ts';
 import { isAboutAll, joinAlike, withSubject } from '../../src/pages/health/alike-advice.ts';
-import { groupUnchecked } from '../../src/pages/health/unchecked-groups.ts';
 import { shownStateOf } from '../../src/shared/health/findings.ts';
+import { groupUnchecked } from '../../src/shared/health/unchecked-groups.ts';
 import { en } from '../../src/shared/i18n/en.ts';
 import { translate } from '../../src/shared/i18n/message.ts';
 import { verdictSentence } from '../../src/shared/member/verdict.ts';
@@ -66,18 +66,19 @@ it('the Ensemble page adds the findings about members that it does not state its
   expect(memberProblems([finding('member-silent'), finding('lag'), znode])).toEqual([finding('lag')]);
 });
 
-it('checks that could not run share one link to the whitelist line, and the others are grouped by reason', () => {
-  const blocked = (rule: string, words: string): UncheckedRule =>
-    unchecked(rule, { setting: `4lw.commands.whitelist=${words}` });
-  const groups = groupUnchecked([
-    unchecked('a'),
-    blocked('b', 'srvr, mntr'),
-    unchecked('c'),
-    blocked('d', 'srvr, cons\n--server-log FILE'),
-  ]);
-  expect(groups.map(({ rules, isOnSettings }) => [rules.map(({ rule }) => rule), isOnSettings])).toEqual([
-    [['b', 'd'], true],
-    [['a', 'c'], false],
+it('checks that could not run are grouped by what they lack, blocked commands first', () => {
+  const reason = { en: 'Blocked.', zh: '' };
+  const blocked = { code: 'blocked', reason, setting: '4lw.commands.whitelist=srvr, mntr' };
+  const noLog = { code: 'noLog', reason, setting: '--server-log FILE' };
+  const rules: UncheckedRule[] = [
+    ...['a', 'c', 'e'].map((rule) => unchecked(rule)),
+    unchecked('b', { gaps: [blocked, blocked] }),
+    unchecked('d', { gaps: [noLog, blocked] }),
+  ];
+  expect(groupUnchecked(rules).map((group) => [group.rules.map(({ rule }) => rule), group.setting])).toEqual([
+    [['b', 'd'], blocked.setting],
+    [['a', 'c', 'e'], null],
+    [['d'], noLog.setting],
   ]);
 });
 

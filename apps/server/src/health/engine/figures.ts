@@ -10,5 +10,8 @@ export function figuresOf(latest: FactLookup): HealthFigures {
   const znodesDayAgo = latest(znodeCount).value?.dayAgo ?? null;
   if (walk === undefined) return { openZnodes: null, znodesDayAgo };
   const isLowerBound = !walk.isWhole || walk.refused.length > 0;
-  return { openZnodes: { count: openSubtreesOf(walk).total, isLowerBound }, znodesDayAgo };
+  return {
+    openZnodes: { count: openSubtreesOf(walk).total, isLowerBound, readAtMs: walk.atMs },
+    znodesDayAgo,
+  };
 }

@@ -13,6 +13,7 @@ import { isCloseFit, rankMatches } from './rank.ts';
 import { useDemoCommands } from './use-demo-commands.ts';
 import { useEnsembleCommands } from './use-ensemble-commands.ts';
 import { useFrameCommands } from './use-frame-commands.ts';
+import { useHealthCommands } from './use-health-commands.ts';
 import { usePathRows } from './use-path-rows.ts';
 import { useSearchRows } from './use-search-rows.ts';
 
@@ -30,6 +31,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
   const t = usePaletteTexts();
   const [typed, setTyped] = useState(early);
   const ofFrame = useFrameCommands(onHelp);
+  const ofHealth = useHealthCommands();
   const ofDemo = useDemoCommands();
   const ensembles = useEnsembleCommands();
   const navigate = useNavigate();
@@ -46,7 +48,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
   const rows = isPath
     ? paths
     : withFound(
-        [...(isHome ? [] : bookmarks), ...ofDemo, ...ofFrame, ...ensembles],
+        [...(isHome ? [] : bookmarks), ...ofDemo, ...ofFrame, ...ofHealth, ...ensembles],
         // A decoded name can contain slashes. If a name matches, the text was no path.
         found[0]?.id.startsWith('/') ? found : [...paths, ...found],
         typed.replace(/^>\s*/, ''),

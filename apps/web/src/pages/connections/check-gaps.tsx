@@ -1,30 +1,70 @@
 import { useQuery } from '@tanstack/react-query';
+import type { HealthView } from '@vivarium/contract';
 import { healthQuery } from '../../shared/api/health.ts';
 import { EditConnectionLink } from '../../shared/connection/edit-link.tsx';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { useCurrentSavedConnection } from '../../shared/connection/use-saved.ts';
 import { Copyable, useShortText } from '../../shared/health/finding-parts.tsx';
+import { groupUnchecked } from '../../shared/health/unchecked-groups.ts';
+import { formatTime } from '../../shared/i18n/format.ts';
+import css from './connections.module.css';
 import type { VisibilityGap } from './gap.ts';
 
 const LOG_FLAG = '--server-log ';
-/** Matches the remedies that have a row of their own: the list of allowed commands, and the tap. */
-const HAS_OWN_ROW = /^(4lw\.commands\.whitelist=|<four_letter_word_allow_list>|--tap$)/;
+/** The sources that read within a budget, and so may cover only a part. */
+const BUDGETED = [
+  'tree',
+  'applications',
+  'recipe-search',
+  'tree-trends',
+  'owners',
+  'comparison of members',
+  'server logs',
+] as const;
 
-/** Returns a gap for each further setting that would allow checks of Health. */
+/** Returns a gap for each thing that checks of Health lack, and one that says how much the others have read. */
 export function useCheckGaps(): VisibilityGap[] {
   const local = useShortText();
-  const rules = useQuery(healthQuery).data?.unchecked ?? [];
-  const lines = new Set(rules.flatMap(({ setting }) => setting?.split('\n') ?? []));
-  return [...lines]
-    .filter((line) => !HAS_OWN_ROW.test(line))
-    .map((line) => ({
+  const { unchecked = [], coverage = [] } = useQuery(healthQuery).data ?? {};
+  const gaps = groupUnchecked(unchecked.filter(({ isPending }) => !isPending)).map(
+    ({ key, rules, reasons, setting, isBlocked }): VisibilityGap => ({
       kind: 'checks',
-      key: line,
-      detail: rules
-        .filter(({ setting }) => setting?.split('\n').includes(line))
-        .map(({ rule, title }) => <p key={rule}>{local(title)}</p>),
-      change: <Setting line={line} />,
-    }));
+      key,
+      detail: (
+        <ul className={css.names}>
+          {rules.map(({ rule, title }) => (
+            <li key={rule}>{local(title)}</li>
+          ))}
+        </ul>
+      ),
+      change: (
+        <>
+          {reasons.map((reason) => (
+            <p key={reason.en}>{local(reason)}</p>
+          ))}
+          {/* The allowed commands and the tap have rows of their own. */}
+          {setting === null || isBlocked || setting === '--tap' ? null : <Setting line={setting} />}
+        </>
+      ),
+    }),
+  );
+  return [...gaps, ...useCoverageGaps(coverage)];
+}
+
+function useCoverageGaps(coverage: HealthView['coverage']): VisibilityGap[] {
+  const t = useConnectionTexts();
+  const local = useShortText();
+  const lines = BUDGETED.flatMap((source) => {
+    const { readAtMs, text } = coverage.find((each) => each.source === source) ?? {};
+    if (!readAtMs || !text) return [];
+    return (
+      <p key={source}>
+        <strong>{t(`coverage.${source}`)}</strong> · {local(text)}{' '}
+        <span className="soft">{t('coverage.read', { time: formatTime(readAtMs) })}</span>
+      </p>
+    );
+  });
+  return lines.length === 0 ? [] : [{ kind: 'coverage', detail: t('sight.coverage.which'), change: lines }];
 }
 
 /** Shows a line for zoo.cfg or a flag. A saved connection ignores the flag for logs, and has a field instead. */

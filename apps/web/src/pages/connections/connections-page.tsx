@@ -12,17 +12,17 @@ import { useStream } from '../../shared/stores/stream-store.ts';
 import { useEnsembleLabel } from '../../shared/stores/use-ensemble-label.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { FoldedPane } from '../../shared/ui/folded-pane.tsx';
 import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
+import { AlertsPane } from './alerts-pane.tsx';
 import css from './connections.module.css';
 import { DataSourceList } from './data-source-list.tsx';
 import { ReachPane } from './reach-pane.tsx';
 import { StoragePane } from './storage-pane.tsx';
 import { VisibilityPane } from './visibility-pane.tsx';
 
-/** Shows the connection and its safe mode. What it cannot see, its data sources and a test of servers are folded. */
+/** Shows the connection, its safe mode, where alerts go, what it cannot see, and its data sources. */
 export function ConnectionsPage() {
   const t = useTranslate();
   const tConnection = useConnectionTexts();
@@ -34,6 +34,7 @@ export function ConnectionsPage() {
       <Panes className={css.columns}>
         <WhatPane />
         <GuardPane />
+        <AlertsPane />
         {error === null ? null : (
           <div className={css.wide}>
             <ErrorNote error={error} />
@@ -42,9 +43,9 @@ export function ConnectionsPage() {
         {data === undefined ? null : (
           <>
             <VisibilityPane view={data} />
-            <FoldedPane title={tConnection('sources')} className={css.wide}>
+            <Pane title={tConnection('sources')} className={css.wide}>
               <DataSourceList view={data} />
-            </FoldedPane>
+            </Pane>
           </>
         )}
         <ReplicaPane />
@@ -124,7 +125,7 @@ function ReplicaPane() {
   const name = leader === null ? '?' : nameOfMember(leader);
   const { history } = data;
   return (
-    <FoldedPane title={tConnection('replica')} className={css.wide}>
+    <Pane title={tConnection('replica')} className={css.wide}>
       <TapBehindNote />
       <div className={css.body}>
         <Facts>
@@ -152,6 +153,6 @@ function ReplicaPane() {
           )}
         </Facts>
       </div>
-    </FoldedPane>
+    </Pane>
   );
 }

@@ -1,4 +1,3 @@
-import { useLocation } from '@tanstack/react-router';
 import type { ReachResult, ReachStep } from '@vivarium/contract';
 import { useState } from 'react';
 import { reachMutation } from '../../shared/api/connection.ts';
@@ -14,17 +13,16 @@ import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
-import { FoldedPane } from '../../shared/ui/folded-pane.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import css from './connections.module.css';
 import { ensembleYaml } from './ensemble-yaml.ts';
+import { LinkedPane } from './linked-pane.tsx';
 
 /** Tests whether ZooKeeper answers at an address. Each host is tested up to the first step that fails. */
 export function ReachPane() {
   const t = useConnectionTexts();
   const disabledReason = useRightDisabledReason('connections');
   const canAdd = useEnsembles().data?.canAdd === true;
-  const isLinked = useLocation({ select: ({ hash }) => hash === TEST_HASH });
   const own = useStream(ownServers);
   const [typed, setHosts] = useState<string | null>(null);
   const hosts = typed ?? own;
@@ -34,7 +32,7 @@ export function ReachPane() {
   const test = () => void submit(hosts.trim(), { onSuccess: setResult, onError: () => setResult(null) });
   const copy = (reached: ReachResult) => copyText(ensembleYaml(reached), t('copiedYaml'));
   return (
-    <FoldedPane title={t('reach')} className={css.wide} isOpen={isLinked}>
+    <LinkedPane title={t('reach')} hash={TEST_HASH}>
       <div className={css.body}>
         <Form className={`fields ${css.form}`} onSubmit={test}>
           <Field
@@ -74,7 +72,7 @@ export function ReachPane() {
           <Button onClick={() => void copy(result)}>{t('copyYaml')}</Button>
         ) : null}
       </div>
-    </FoldedPane>
+    </LinkedPane>
   );
 }
 

@@ -5,7 +5,6 @@ import { formatBytes } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Fact, Figures } from '../../shared/ui/facts.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { FoldedPane } from '../../shared/ui/folded-pane.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import css from './connections.module.css';
 
@@ -24,7 +23,7 @@ export function StoragePane() {
     );
   const all = PARTS.reduce((sum, part) => sum + data[part], 0);
   return (
-    <FoldedPane title={tConnection('storage')} caption={formatBytes(all, t)} className={css.wide}>
+    <Pane title={tConnection('storage')} caption={formatBytes(all, t)} className={css.wide}>
       <p className="note mono">{data.folder}</p>
       <Figures>
         {PARTS.map((part) => (
@@ -35,6 +34,6 @@ export function StoragePane() {
         <Fact name={tConnection('storage.all')}>{formatBytes(all, t)}</Fact>
       </Figures>
       <p className="note">{tConnection('storage.free', { size: formatBytes(data.freeBytes, t) })}</p>
-    </FoldedPane>
+    </Pane>
   );
 }

@@ -1,4 +1,3 @@
-import { useLocation } from '@tanstack/react-router';
 import type { ConnectionView, Word } from '@vivarium/contract';
 import { isUnreachable } from '@vivarium/timeline';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
@@ -14,11 +13,11 @@ import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { FoldedPane } from '../../shared/ui/folded-pane.tsx';
 import { VISIBILITY_HASH } from '../../shared/ui/visibility-link.tsx';
 import { useCheckGaps } from './check-gaps.tsx';
 import css from './connections.module.css';
 import type { VisibilityGap } from './gap.ts';
+import { LinkedPane } from './linked-pane.tsx';
 
 /** The commands of the proposed line, by what they add to the pages. */
 const ADDITIONS = [
@@ -32,12 +31,10 @@ const ADDITIONS = [
 /** Lists what this connection cannot see, the greatest loss first. Other pages link here. */
 export function VisibilityPane({ view }: { readonly view: ConnectionView }) {
   const t = useConnectionTexts();
-  const isLinked = useLocation({ select: ({ hash }) => hash === VISIBILITY_HASH });
   const external = [...useMemberGaps(), ...useCommandGaps(view), ...useSourceGaps(view)];
   const gaps = [...(view.embedded ? [] : external), ...useCheckGaps()];
-  if (gaps.length === 0 && !isLinked) return null;
   return (
-    <FoldedPane title={t('sight')} className={css.wide} isOpen={isLinked}>
+    <LinkedPane title={t('sight')} hash={VISIBILITY_HASH}>
       {gaps.length === 0 ? <p className="note">{t('sight.none')}</p> : null}
       <ul>
         {gaps.map(({ kind, key = kind, detail, change }) => (
@@ -50,7 +47,7 @@ export function VisibilityPane({ view }: { readonly view: ConnectionView }) {
           </li>
         ))}
       </ul>
-    </FoldedPane>
+    </LinkedPane>
   );
 }
 

@@ -1,98 +1,85 @@
-import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { Finding } from '@vivarium/contract';
 import { useRef, useState } from 'react';
-import { needsAction, useFindings } from '../../shared/health/findings.ts';
+import { needsAction, useFindings, usePendingProblems } from '../../shared/health/findings.ts';
 import { MuteDialog } from '../../shared/health/mute-dialog.tsx';
+import { useMuting } from '../../shared/health/muting.tsx';
 import { SegmentedControl } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { useListKeys } from '../../shared/ui/list-keys.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { Table } from '../../shared/ui/table/table.tsx';
-import { AdviceRow, useAdviceText } from './advice-row.tsx';
 import { type FindingGroup, joinAlike } from './alike-advice.ts';
 import { useHealthTexts } from './en.ts';
-import { useFindingColumns } from './finding-columns.tsx';
-import css from './health.module.css';
+import { FindingRow } from './finding-row.tsx';
+import css from './findings.module.css';
 import { Symptoms } from './symptoms.tsx';
+import { useHealthSearch } from './use-health-search.ts';
+import { useRowText } from './use-row-text.ts';
 
-/**
- * Lists the open or the muted findings, worst first, each with its symptoms below it. Open advice takes one line each.
- * Without findings there is no pane, because the verdict says so.
- */
+/** Lists the problems, then the pending ones, then advice; or the muted findings. Each has its symptoms below it. */
 export function FindingsPane() {
   const t = useHealthTexts();
-  const show = useSearch({ from: '/c/$conn/health', shouldThrow: false })?.show ?? 'open';
-  const navigate = useNavigate({ from: '/c/$conn/health' });
-  const findings = useFindings();
-  const causes = findings.filter(({ symptomOf }) => symptomOf === undefined);
-  const open = causes.filter(({ mute }) => mute === null);
-  const muted = causes.filter(({ mute }) => mute !== null);
-  const problems = open.filter(needsAction);
-  const advice = joinAlike(open.filter((each) => !needsAction(each)));
-  const counts = { open: problems.length + advice.length, muted: muted.length };
-  const textOf = useAdviceText();
+  const [{ show = 'open' }, go] = useHealthSearch();
+  const all: readonly Finding[] = [...useFindings(), ...usePendingProblems()];
+  const causes = all.filter(({ symptomOf }) => symptomOf === undefined);
+  const problems = causes.filter(needsAction);
+  const advice = joinAlike(causes.filter(({ level, mute }) => level === 'advice' && mute === null));
+  const alone = (finding: Finding): FindingGroup => [finding];
+  const rows = {
+    open: [...problems.map(alone), ...advice],
+    muted: causes.filter(({ mute }) => mute !== null).map(alone),
+  };
+  const textOf = useRowText();
   // The dialog keeps its own copy, so that typed text survives a finding that disappears for a moment.
-  const [muting, setMuting] = useState<FindingGroup | null>(null);
-  const { columns, menu, fault } = useFindingColumns((finding) =>
-    setMuting(advice.find(([first]) => first === finding) ?? [finding]),
+  const [toMute, setToMute] = useState<FindingGroup | null>(null);
+  const { muting, fault } = useMuting((finding) =>
+    setToMute(advice.find(([first]) => first === finding) ?? [finding]),
   );
-  const list = useRef<HTMLDivElement>(null);
+  const list = useRef<HTMLUListElement>(null);
   useListKeys(list);
-  const hasChoice = muted.length > 0 || show === 'muted';
+  const hasChoice = rows.muted.length > 0 || show === 'muted';
   const choice = hasChoice && (
-    <SegmentedControl
-      label={t('show')}
-      value={show}
-      options={(['open', 'muted'] as const).map((value) => ({
-        value,
-        text: t(`show.${value}`, { n: counts[value] }),
-      }))}
-      onChoose={(next) => void navigate({ search: next === 'muted' ? { show: next } : {}, replace: true })}
-    />
+    <div className={css.choice}>
+      <SegmentedControl
+        label={t('show')}
+        value={show}
+        options={(['open', 'muted'] as const).map((value) => ({
+          value,
+          text: t(`show.${value}`, { n: rows[value].length }),
+        }))}
+        onChoose={(next) => go({ show: next === 'muted' ? next : undefined })}
+      />
+    </div>
   );
   const symptomsOf = (cause: Finding) => {
-    const symptoms = findings.filter(({ symptomOf }) => symptomOf === cause.id);
+    const symptoms = all.filter(({ symptomOf }) => symptomOf === cause.id);
     return symptoms.length === 0 ? null : <Symptoms key={cause.id} cause={cause} symptoms={symptoms} />;
   };
-  const rows = show === 'muted' ? muted : problems;
   return (
     <>
       {causes.length === 0 && !hasChoice ? null : (
-        <Pane title={t('findings')} caption={rows.length > 1 ? t('order') : null} end={choice}>
+        <Pane title={t('findings')} head={choice}>
           <FaultNote fault={fault} />
-          <div ref={list} className={css.findings}>
-            {rows.length === 0 && show === 'open' ? null : (
-              <Table
-                label={t('findings')}
-                rows={rows}
-                columns={columns}
-                menu={menu}
-                rowKey={({ id }) => id}
-                details={symptomsOf}
-                isStacked
-                isUrgent
-                rowData={({ rule, level, mute }) => ({
-                  'data-rule': rule,
-                  'data-urgent': level === 'now' && mute === null,
-                })}
-                manual="health"
-                empty={t('none.muted')}
-              />
-            )}
-            {(show === 'open' ? advice : []).map((row) => (
-              <AdviceRow key={row[0].id} row={row} muting={menu(row[0])}>
+          {show === 'muted' && rows.muted.length === 0 ? <p className="note">{t('none.muted')}</p> : null}
+          <ul ref={list}>
+            {rows[show].map((row, index) => (
+              <FindingRow
+                key={row[0].id}
+                row={row}
+                muting={muting(row[0])}
+                isOpenByDefault={show === 'muted' || (index === 0 && problems.length > 0)}
+              >
                 {row.map(symptomsOf)}
-              </AdviceRow>
+              </FindingRow>
             ))}
-          </div>
+          </ul>
         </Pane>
       )}
-      {muting === null ? null : (
+      {toMute === null ? null : (
         <MuteDialog
-          finding={muting[0]}
-          alike={muting.slice(1)}
-          text={textOf(muting)}
-          onClose={() => setMuting(null)}
+          finding={toMute[0]}
+          alike={toMute.slice(1)}
+          text={textOf(toMute)}
+          onClose={() => setToMute(null)}
         />
       )}
     </>

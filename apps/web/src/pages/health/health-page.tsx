@@ -1,67 +1,44 @@
-import { useFindingTexts } from '../../shared/health/en.ts';
-import { shownStateOf } from '../../shared/health/findings.ts';
 import { useChecks } from '../../shared/health/use-checks.ts';
-import { stateText } from '../../shared/health/verdict-text.ts';
-import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { useStream } from '../../shared/stores/stream-store.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Panes } from '../../shared/ui/pane.tsx';
-import { CoveragePane, PassedPane, PendingPane, UncheckedPane } from './check-panes.tsx';
-import { useHealthTexts } from './en.ts';
-import { ExplainPane } from './explain-pane.tsx';
+import { AlertsCard } from './alerts-card.tsx';
+import { ChecksPane } from './checks-pane.tsx';
+import { ExplainDialog } from './explain-dialog.tsx';
 import { FindingsPane } from './findings-pane.tsx';
 import css from './health.module.css';
-import { HealthToolbar } from './health-toolbar.tsx';
+import { HealthHeading } from './health-heading.tsx';
+import { ResolvedCard } from './resolved-card.tsx';
+import { Tiles } from './tiles.tsx';
+import { UncheckedCard } from './unchecked-card.tsx';
+import { useHealthSearch } from './use-health-search.ts';
 
-/** Shows the verdict and the findings. The checks behind them are folded. */
+/** Shows the verdict, a tile for each area, the problems, and the checks behind them. */
 export function HealthPage() {
   const t = useTranslate();
   usePageTitle(t('nav.health'));
+  const [{ dialog }, go] = useHealthSearch();
   const { data: checks, error } = useChecks();
-  const open = checks?.unchecked ?? [];
   return (
     <>
-      <Heading checkedAtMs={checks?.checkedAtMs} />
+      <HealthHeading checks={checks} />
       <Panes>
-        <FindingsPane />
         <ErrorNote error={error} />
-        <UncheckedPane rules={open.filter(({ isPending }) => !isPending)} />
-        <PendingPane rules={open.filter(({ isPending }) => isPending)} />
-        {checks === undefined ? null : <PassedPane passed={checks.passed} />}
-        <CoveragePane coverage={checks?.coverage ?? []} />
-        <ExplainPane />
+        <Tiles checks={error === null ? checks : undefined} />
+        <div className={css.columns}>
+          <div className={css.column}>
+            <FindingsPane />
+            {checks === undefined ? null : <ChecksPane checks={checks} />}
+          </div>
+          <div className={css.column}>
+            <UncheckedCard rules={checks?.unchecked ?? []} />
+            <AlertsCard />
+            {checks?.resolved === undefined ? null : <ResolvedCard {...checks.resolved} />}
+          </div>
+        </div>
       </Panes>
+      {dialog === 'explain' ? <ExplainDialog onClose={() => go({ dialog: undefined })} /> : null}
     </>
-  );
-}
-
-function Heading({ checkedAtMs }: { readonly checkedAtMs: number | undefined }) {
-  const t = useTranslate();
-  const tFinding = useFindingTexts();
-  const tHealth = useHealthTexts();
-  const state = useStream(shownStateOf);
-  const verdict = useStream(({ health }) => health?.verdict);
-  const { soon = 0, muted = 0 } = verdict ?? {};
-  const rest = [
-    state === 'now' && soon > 0 && tHealth('moreSoon', { n: soon }),
-    muted > 0 && tHealth('muted', { n: muted }),
-  ];
-  return (
-    <div className={`heading ${css.heading}`}>
-      <h1 data-testid="health-verdict" data-state={state}>
-        <strong>{stateText(state, verdict, tFinding)}</strong>
-        {rest.flatMap((sentence) => (sentence ? t('between.sentences') + sentence : []))}
-      </h1>
-      <div className={css.tools}>
-        {checkedAtMs === undefined ? null : (
-          <span className="caption unseen-on-phone">
-            {tHealth('checkedAt', { time: formatTime(checkedAtMs) })}
-          </span>
-        )}
-        <HealthToolbar />
-      </div>
-    </div>
   );
 }

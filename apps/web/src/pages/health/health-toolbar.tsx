@@ -1,21 +1,29 @@
 import type { Fault } from '@vivarium/contract';
-import { RefreshCw } from 'lucide-react';
+import { Ellipsis, RefreshCw } from 'lucide-react';
 import { checkNowMutation, reportMutation } from '../../shared/api/health.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
-import { ReportMenu } from '../../shared/health/report-menu.tsx';
+import { useReportItems } from '../../shared/health/report-menu.tsx';
 import { useFaultText } from '../../shared/i18n/language.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { Menu } from '../../shared/ui/menu.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
 import { useHealthTexts } from './en.ts';
+import { useHealthSearch } from './use-health-search.ts';
 
-/** Buttons that run the checks at once and download the report. */
+/** The button that runs the checks at once, and a menu that explains log lines and downloads the report. */
 export function HealthToolbar() {
   const t = useHealthTexts();
   const faultText = useFaultText();
   const disabledReason = useRightDisabledReason('operate');
   const check = useSubmit(checkNowMutation);
   const onError = (fault: Fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`);
+  const [, go] = useHealthSearch();
+  const reports = useReportItems({ name: 'health', mutation: reportMutation });
+  const items = [
+    { id: 'explain', text: t('explain.open'), run: () => go({ dialog: 'explain' }) },
+    ...reports.map((item) => ({ ...item, group: 'report' })),
+  ];
   return (
     <>
       <Button
@@ -26,7 +34,7 @@ export function HealthToolbar() {
         <RefreshCw size={14} />
         <span className="unseen-on-phone">{t(check.isPending ? 'checking' : 'check')}</span>
       </Button>
-      <ReportMenu name="health" mutation={reportMutation} />
+      <Menu label={t('more')} face={<Ellipsis size={14} />} items={items} />
     </>
   );
 }

@@ -1,9 +1,10 @@
 import type { Finding } from '@vivarium/contract';
 import { CornerDownRight } from 'lucide-react';
-import { FindingSubjectLink, useShortText } from '../../shared/health/finding-parts.tsx';
+import { FindingSubjectLink, PendingLabel, useShortText } from '../../shared/health/finding-parts.tsx';
+import { isPendingProblem } from '../../shared/health/findings.ts';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { useHealthTexts } from './en.ts';
-import css from './health.module.css';
+import css from './findings.module.css';
 
 interface SymptomsProps {
   readonly cause: Finding;
@@ -17,14 +18,15 @@ export function Symptoms({ cause, symptoms }: SymptomsProps) {
   const others = symptoms.filter(({ rule }) => rule !== cause.rule);
   const label = t(others.length === 0 ? 'parts' : 'symptoms');
   return (
-    <div className={css.symptoms} data-urgent={cause.level === 'now' && cause.mute === null}>
+    <div className={css.symptoms}>
       <span className="label">{label}</span>
       <ul aria-label={label}>
         {symptoms.map((each) => (
           <li key={each.id} data-symptom={each.rule}>
             <CornerDownRight size={13} />
             <div>
-              <strong>{local(each.text)}</strong> <FindingSubjectLink finding={each} />
+              <strong>{local(each.text)}</strong> <FindingSubjectLink finding={each} />{' '}
+              {isPendingProblem(each) ? <PendingLabel problem={each} /> : null}
               <p className="soft">{local(each.evidence)}</p>
               {each.isFixHeld === true ? null : (
                 <div>

@@ -23,7 +23,6 @@ export const en = {
     `Each point covers ${span}: the average for rates, durations and sizes, and the maximum for outstanding requests and connections.`,
   keys: 'Press ← or → to move the cursor. To zoom in, drag or press +. To zoom out, double-click or press −.',
   silent: 'A red bar below a chart marks a time at which a member did not answer.',
-  toAlerts: 'Go to alerts',
 
   'growth.subtree': ({ n }) => `grows by ${plural(n, 'znode', 'znodes')} a day`,
   'growth.grew': ({ n, span }) => `${formatInteger(n)} more in ${span}`,

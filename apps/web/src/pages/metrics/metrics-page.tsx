@@ -1,7 +1,6 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { SeriesPage } from '@vivarium/contract';
-import { type ReactNode, useDeferredValue, useMemo, useRef } from 'react';
-import { AlertsPane } from '../../shared/alerts/alerts-pane.tsx';
+import { type ReactNode, useDeferredValue, useMemo } from 'react';
 import { chartsOf } from '../../shared/charts/charts.ts';
 import { leaderAt, marksOf } from '../../shared/charts/marks.ts';
 import { momentText } from '../../shared/charts/time-ticks.ts';
@@ -96,7 +95,6 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
   );
   // Paint the charts at the top before the rest of the page is rendered.
   const isWhole = useDeferredValue(true, false);
-  const alerts = useRef<HTMLDivElement>(null);
   const { fromMs, stepMs, count, sinceMs } = page;
   const marks = useMemo(() => marksOf(page, failovers ?? []), [page, failovers]);
   const newest = useMemo(() => newestStep(page), [page]);
@@ -111,9 +109,6 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
         <span className="soft">{tMetrics('since', { time: momentText(sinceMs, windowOfPage(page)) })}</span>
       ) : null}
       {toolbar}
-      <Button variant="quiet" onClick={() => alerts.current?.scrollIntoView()}>
-        {tMetrics('toAlerts')}
-      </Button>
     </>
   );
   return (
@@ -139,9 +134,6 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
           {t('between.sentences')}
           {tMetrics('keys')}
         </p>
-        <div ref={alerts} className={css.alerts}>
-          {isWhole ? <AlertsPane /> : null}
-        </div>
       </section>
     </>
   );

@@ -1,13 +1,16 @@
 import type { AlertsView } from '@vivarium/contract';
 import { testAlertMutation } from '../api/alerts.ts';
 import { useSubmit } from '../api/use-submit.ts';
+import { Copyable } from '../health/finding-parts.tsx';
 import { useFaultText } from '../i18n/language.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { Button } from '../ui/button.tsx';
 import { Table } from '../ui/table/table.tsx';
-import css from './alerts-pane.module.css';
+import css from './alerts.module.css';
 import { deliveryCauseText } from './delivery-cause.ts';
 import { useAlertTexts } from './en.ts';
+
+const EXAMPLE = 'alerts:\n  to:\n    - webhook: https://example.com/hook';
 
 /** Lists the destinations of alert notifications, with a button to test each. */
 export function Destinations({ destinations }: Pick<AlertsView, 'destinations'>) {
@@ -22,9 +25,12 @@ export function Destinations({ destinations }: Pick<AlertsView, 'destinations'>)
         isStacked
         manual="alerts"
         empty={
-          <p>
-            {t('noDestinations')} <code className="mono">vivarium up --alerts FILE</code>
-          </p>
+          <div>
+            <p>{t('noDestinations')}</p>
+            <Copyable text={EXAMPLE} />
+            <p>{t('noDestinations.restart')}</p>
+            <Copyable text="--alerts alerts.yaml" />
+          </div>
         }
         columns={[
           { head: t('column.kind'), cell: ({ destination }) => t(`kind.${destination.kind}`) },

@@ -4,20 +4,20 @@ import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   title: 'Alerts',
-  caption: 'what Vivarium monitors',
-  rules: 'Problems that are reported',
+  rules: 'Alert rules',
   'time.s': ({ n }) => `${n} s`,
   'time.min': ({ n }) => `${n} min`,
   'time.h': ({ n }) => `${n} h`,
   well: 'no problem',
   found: 'found, no alert',
+  pending: 'pending',
   unchecked: 'not checked',
   unused: 'does not apply',
   since: ({ time }) => `since ${time}`,
 
   language: 'en',
-  'rule.fails': ({ title }) => `The check “${title}” fails`,
-  'rule.failsFor': ({ title, time }) => `The check “${title}” fails for ${time}`,
+  'rule.fails': ({ title }) => `${title}: alert as soon as this check fails`,
+  'rule.failsFor': ({ title, time }) => `${title}: alert after this check has failed for ${time}`,
   'rule.no-leader': ({ time }) => `No leader has been reachable for ${time}`,
   'rule.two-leaders': ({ time }) => `Two members claim to be leader for ${time}`,
   'rule.member-silent': ({ time }) => `A member has been unreachable for ${time}`,
@@ -51,7 +51,9 @@ export const en = {
 
   destinations: 'Alert messages go to',
   noDestinations:
-    'Alerts are shown only here. To send them to a chat, Alertmanager or a webhook, start Vivarium with:',
+    'Alerts are not sent anywhere. To send them to a chat, Alertmanager or a webhook, save a file like this one:',
+  'noDestinations.restart':
+    'For vivarium serve, put these lines in vivarium.yaml and restart it. Otherwise, restart with this option:',
   'kind.webhook': 'Webhook',
   'kind.slack': 'Slack',
   'kind.alertmanager': 'Alertmanager',

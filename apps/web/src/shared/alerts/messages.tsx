@@ -2,7 +2,7 @@ import type { AlertDelivery, AlertsView } from '@vivarium/contract';
 import { formatTimestamp } from '../i18n/format.ts';
 import { Table } from '../ui/table/table.tsx';
 import { alertSentence } from './alert-sentence.ts';
-import css from './alerts-pane.module.css';
+import css from './alerts.module.css';
 import { deliveryCauseText } from './delivery-cause.ts';
 import { useAlertTexts } from './en.ts';
 

@@ -4,20 +4,20 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: '告警',
-  caption: 'Vivarium 持续检查的问题',
-  rules: '会报告的问题',
+  rules: '告警规则',
   'time.s': ({ n }) => `${n} 秒`,
   'time.min': ({ n }) => `${n} 分钟`,
   'time.h': ({ n }) => `${n} 小时`,
   well: '正常',
   found: '有问题，未告警',
+  pending: '待确认',
   unchecked: '未检查',
   unused: '不适用',
   since: ({ time }) => `始于 ${time}`,
 
   language: 'zh',
-  'rule.fails': ({ title }) => `检查“${title}”未通过`,
-  'rule.failsFor': ({ title, time }) => `检查“${title}”未通过，持续 ${time}`,
+  'rule.fails': ({ title }) => `${title}：检查未通过时立即告警`,
+  'rule.failsFor': ({ title, time }) => `${title}：检查持续 ${time}未通过时告警`,
   'rule.no-leader': ({ time }) => `连接不到 leader，持续 ${time}`,
   'rule.two-leaders': ({ time }) => `两个成员都自称 leader，持续 ${time}`,
   'rule.member-silent': ({ time }) => `成员无应答，持续 ${time}`,
@@ -46,7 +46,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'alert.no-approval': ({ about }) => `未经另一人批准的写入：${about}`,
 
   destinations: '告警消息发送到',
-  noDestinations: '告警只显示在这里。要发送到群聊、Alertmanager 或 webhook，请用以下参数启动 Vivarium：',
+  noDestinations: '告警不会发送到任何地方。如需发送到群聊、Alertmanager 或 Webhook，请先保存这样一个文件：',
+  'noDestinations.restart':
+    '使用 vivarium serve 时，把这几行写入 vivarium.yaml 后重启；否则加上这个参数重启：',
   'kind.webhook': 'Webhook',
   'kind.slack': 'Slack',
   'kind.alertmanager': 'Alertmanager',

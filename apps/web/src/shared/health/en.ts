@@ -1,26 +1,23 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { formatInteger, plural } from '../i18n/plural.ts';
-import { createTexts, type TranslateArea } from '../i18n/texts.ts';
+import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
-  'state.now': ({ n }) => `${plural(n, 'problem needs', 'problems need')} action now.`,
-  'state.soon': ({ n }) => `${plural(n, 'problem needs', 'problems need')} action soon.`,
-  'state.healthy': 'Healthy.',
-  'state.partial': ({ n, all }) =>
-    `No problem found in ${formatInteger(n)} of ${plural(all, 'check', 'checks')}.`,
-  'state.checking': 'Checking…',
-  'state.unknown': 'Could not check: no member answers.',
-  'state.unconfirmed': 'Health is not confirmed.',
-  'level.now': 'Now',
-  'level.soon': 'Soon',
+  'level.now': 'Critical',
+  'level.soon': 'Warning',
+  pending: 'Pending',
+  'pending.for': ({ time }) => `Pending for another ${time}`,
   'level.advice': 'Advice',
+  'span.s': ({ n }) => `${n} s`,
+  'span.min': ({ n }) => `${n} min`,
+  'span.h': ({ n }) => `${n} h`,
+  'span.d': ({ n }) => `${n} d`,
   fix: 'Fix: ',
   'subject.member': ({ name }) => `member ${name}`,
   'subject.client': ({ name }) => `client ${name}`,
   'subject.ensemble': 'whole ensemble',
   report: 'Download report',
-  'report.markdown': 'As Markdown',
-  'report.json': 'As JSON',
+  'report.markdown': 'Download report as Markdown',
+  'report.json': 'Download report as JSON',
   procedure: 'Before you change a member, read: ',
   'procedure.restart': 'Restart members one by one',
   'procedure.replace': 'Replace the data of one member',
@@ -31,4 +28,3 @@ export const en = {
 } satisfies Catalogue;
 
 export const useFindingTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
-export type FindingTranslate = TranslateArea<typeof en>;

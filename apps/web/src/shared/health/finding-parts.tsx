@@ -1,9 +1,10 @@
 import { Link } from '@tanstack/react-router';
-import type { Finding, FindingLevel, LocalText } from '@vivarium/contract';
-import { Clock, Copy, Lightbulb, TriangleAlert } from 'lucide-react';
+import type { Finding, FindingLevel, LocalText, PendingProblem } from '@vivarium/contract';
+import { Clock, Copy, Info, TriangleAlert } from 'lucide-react';
 import { currentEnsemble } from '../http/address.ts';
 import { useLanguage } from '../i18n/language.ts';
 import { escapeInvisible } from '../path.ts';
+import { useClockValue } from '../stores/clock.ts';
 import { useShortenNames } from '../stores/member-names.ts';
 import { IconButton } from '../ui/button.tsx';
 import { copyText } from '../ui/copy.ts';
@@ -11,7 +12,7 @@ import { SessionName, WrappingPath } from '../ui/links.tsx';
 import { useFindingTexts } from './en.ts';
 import css from './finding-parts.module.css';
 
-const ICONS = { now: TriangleAlert, soon: Clock, advice: Lightbulb } as const;
+export const LEVEL_ICONS = { now: TriangleAlert, soon: Clock, advice: Info } as const;
 
 /** Returns a function that picks the page's language from a text of the server, which can contain names of znodes. */
 export function useLocalText(): (text: LocalText) => string {
@@ -28,13 +29,37 @@ export function useShortText(): (text: LocalText) => string {
 
 export function FindingLevelLabel({ level }: { readonly level: FindingLevel }) {
   const t = useFindingTexts();
-  const Icon = ICONS[level];
+  const Icon = LEVEL_ICONS[level];
   return (
     <span className={css.level} data-level={level}>
       <Icon size={15} />
       {t(`level.${level}`)}
     </span>
   );
+}
+
+/** Returns a function that formats a duration in one unit, such as "41 s" or "3 min". */
+export function useSpanText(): (ms: number) => string {
+  const t = useFindingTexts();
+  return (ms) => {
+    const seconds = Math.max(1, Math.round(ms / 1_000));
+    if (seconds < 90) return t('span.s', { n: seconds });
+    if (seconds < 90 * 60) return t('span.min', { n: Math.round(seconds / 60) });
+    const hours = Math.round(seconds / 3_600);
+    return hours < 48 ? t('span.h', { n: hours }) : t('span.d', { n: Math.round(hours / 24) });
+  };
+}
+
+/** Says how much longer a problem must last to become a finding. */
+export function PendingLabel({ problem }: { readonly problem: Pick<PendingProblem, 'confirmAtMs'> }) {
+  const t = useFindingTexts();
+  const spanText = useSpanText();
+  const text = useClockValue((nowMs) =>
+    nowMs < problem.confirmAtMs
+      ? t('pending.for', { time: spanText(problem.confirmAtMs - nowMs) })
+      : t('pending'),
+  );
+  return <span className={css.pending}>{text}</span>;
 }
 
 /** Names the subject of a finding, as a link to the page that shows it. A session is named by its role. */

@@ -18,6 +18,8 @@ export function usePendingProblems(): readonly PendingProblem[] {
   return useStream(({ health }) => health?.pendingProblems ?? NONE);
 }
 
+export const isPendingProblem = (problem: Finding): problem is PendingProblem => 'confirmAtMs' in problem;
+
 export const needsAction = ({ level, mute }: Finding): boolean => level !== 'advice' && mute === null;
 
 /** Returns the findings that need action now or soon, worst first and without their symptoms. */
@@ -31,12 +33,12 @@ export function useProblems(): readonly Finding[] {
 
 /**
  * Returns the server's verdict. The status of the members can be up to a second newer than that verdict, and a mute
- * does not repair a member, so "healthy" also needs the status to agree.
+ * does not repair a member, so "healthy" and "checking" also need the status to agree.
  */
 export function shownStateOf({ link, ensemble, guard, health }: StreamState): ShownState {
   if (health === null || ensemble === null) return 'checking';
   const { state } = health.verdict;
-  if (state !== 'healthy') return state;
+  if (state !== 'healthy' && state !== 'checking') return state;
   return link.state === 'live' && guard?.doubt === undefined && isIntact(ensemble) ? state : 'unconfirmed';
 }
 

@@ -5,7 +5,7 @@ import { useSubmit } from '../api/use-submit.ts';
 import { formatShortStamp } from '../i18n/format.ts';
 import { escapeInvisible } from '../path.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
-import { Button } from '../ui/button.tsx';
+import { Button, IconButton } from '../ui/button.tsx';
 import type { MenuItem } from '../ui/menu.tsx';
 import { showToast } from '../ui/toast.ts';
 import { useMuteTexts } from './mute-en.ts';
@@ -27,12 +27,20 @@ export function useMuting(onMute: (finding: Finding) => void) {
   return { muting, fault: unmute.fault };
 }
 
-export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) {
+interface MuteButtonsProps {
+  readonly items: readonly MenuItem[];
+  readonly isIconOnly?: boolean;
+}
+
+export function MuteButtons({ items, isIconOnly = false }: MuteButtonsProps) {
   return items.map(({ id, text, disabledReason = null, run }, index) => {
     const Icon = id === 'mute' ? BellOff : Bell;
+    const props = { variant: 'quiet', disabledReason, onClick: run } as const;
+    // The first button keeps its key, and so the focus, when it turns from Mute into Unmute.
+    const key = index === 0 ? 'first' : id;
+    if (isIconOnly) return <IconButton key={key} icon={Icon} label={text} {...props} />;
     return (
-      // The first button keeps its key, and so the focus, when it turns from Mute into Unmute.
-      <Button key={index === 0 ? 'first' : id} variant="quiet" disabledReason={disabledReason} onClick={run}>
+      <Button key={key} {...props}>
         <Icon size={13} />
         {text}
       </Button>

@@ -3,7 +3,7 @@ import { Download } from 'lucide-react';
 import { useSubmit } from '../api/use-submit.ts';
 import { currentEnsemble } from '../http/address.ts';
 import { type UiLanguage, useFaultText, useLanguage } from '../i18n/language.ts';
-import { Menu } from '../ui/menu.tsx';
+import { Menu, type MenuItem } from '../ui/menu.tsx';
 import { saveText } from '../ui/save-file.ts';
 import { showToast } from '../ui/toast.ts';
 import { useFindingTexts } from './en.ts';
@@ -19,13 +19,13 @@ interface ReportMenuProps {
   readonly mutation: UseMutationOptions<string, Error, { format: 'json' | 'markdown'; language: UiLanguage }>;
 }
 
-/** Downloads a report of findings as Markdown or JSON. */
-export function ReportMenu({ name, mutation }: ReportMenuProps) {
+/** Returns the menu items that download a report of findings as Markdown or JSON. */
+export function useReportItems({ name, mutation }: ReportMenuProps): MenuItem[] {
   const t = useFindingTexts();
   const language = useLanguage();
   const faultText = useFaultText();
   const { submit } = useSubmit(mutation);
-  const items = FORMATS.map(({ format, ending, type }) => ({
+  return FORMATS.map(({ format, ending, type }) => ({
     id: format,
     text: t(`report.${format}`),
     run: () =>
@@ -37,6 +37,11 @@ export function ReportMenu({ name, mutation }: ReportMenuProps) {
         },
       ),
   }));
+}
+
+export function ReportMenu({ name, mutation }: ReportMenuProps) {
+  const t = useFindingTexts();
+  const items = useReportItems({ name, mutation });
   return (
     <Menu
       id={`${name}-report`}

@@ -46,8 +46,13 @@ export const validateEnsembleSearch = searchValidator({
 });
 export type EnsembleSearch = ReturnType<typeof validateEnsembleSearch>;
 
-/** State of the Health page: whether it lists the muted findings instead of the open ones. */
-export const validateHealthSearch = searchValidator({ show: oneOf('muted') });
+/** State of the Health page: muted instead of open findings, alert rules instead of checks, and the open dialog. */
+export const validateHealthSearch = searchValidator({
+  show: oneOf('muted'),
+  list: oneOf('alerts'),
+  dialog: oneOf('explain'),
+});
+export type HealthSearch = ReturnType<typeof validateHealthSearch>;
 
 /** State of the Backups page: the selected backup. */
 export const validateBackupsSearch = searchValidator({ id: text });

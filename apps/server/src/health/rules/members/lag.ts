@@ -36,7 +36,10 @@ export const lag = defineRule({
     });
     return {
       findings,
-      ...measured(Math.max(0, ...members.filter(isServing).map(({ lagTxns }) => lagTxns ?? 0)), tolerated),
+      ...measured(Math.max(0, ...members.filter(isServing).map(({ lagTxns }) => lagTxns ?? 0)), tolerated, {
+        en: ' transactions',
+        zh: ' 条事务',
+      }),
       gaps: unansweredGaps(
         'srvr',
         members.filter((each) => !isServing(each)),

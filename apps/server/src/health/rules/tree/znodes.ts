@@ -21,7 +21,7 @@ export const znodes = defineRule({
   check({ znodeCount: { now, dayAgo }, status: { members } }, { limit }) {
     const factor = 1 + limit / 100;
     const allowed = Math.floor(factor * Math.max(dayAgo ?? 0, ZNODES_MIN));
-    if (now <= allowed) return measured(now, allowed);
+    if (now <= allowed) return measured(now, allowed, { en: ' znodes', zh: ' 个 znode' });
     if (dayAgo === null) return { gaps: [{ code: 'tooEarly', reason: localize((t) => t.znodes.tooEarly) }] };
     const value = Math.round((100 * (now - dayAgo)) / Math.max(1, dayAgo));
     const texts = localize((t) => t.znodes.found({ now, dayAgo, percent: value }));

@@ -6,14 +6,14 @@ import { useFindingTexts } from '../../shared/health/en.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { Button } from '../../shared/ui/button.tsx';
+import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { FoldedPane } from '../../shared/ui/folded-pane.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import { useHealthTexts } from './en.ts';
-import css from './explain-pane.module.css';
+import css from './explain-dialog.module.css';
 
 /** Explains pasted lines of a server's log. */
-export function ExplainPane() {
+export function ExplainDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useHealthTexts();
   const [text, setText] = useState('');
   // Keep the text with its result, so that an answer never stands below other lines.
@@ -26,11 +26,11 @@ export function ExplainPane() {
   };
   const isCurrent = requested === text && !isPending;
   return (
-    <FoldedPane title={t('explain')}>
+    <Dialog title={t('explain')} onClose={onClose}>
       <Form className={css.form} onSubmit={onSubmit}>
         <textarea
           className="mono"
-          rows={4}
+          rows={8}
           wrap="off"
           spellCheck={false}
           aria-label={t('explain.lines')}
@@ -51,7 +51,8 @@ export function ExplainPane() {
         {isCurrent && fault !== null ? <FaultNote fault={fault} /> : null}
         {isCurrent && data !== undefined ? <Causes {...data} /> : null}
       </div>
-    </FoldedPane>
+      <DialogActions onClose={onClose} />
+    </Dialog>
   );
 }
 

@@ -1,0 +1,26 @@
+import { useQuery } from '@tanstack/react-query';
+import { ALERTS_HASH } from '../../shared/alerts/alerts-hash.ts';
+import { Destinations } from '../../shared/alerts/destinations.tsx';
+import { useAlertTexts } from '../../shared/alerts/en.ts';
+import { Messages } from '../../shared/alerts/messages.tsx';
+import { alertsQuery } from '../../shared/api/alerts.ts';
+import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import css from './connections.module.css';
+import { LinkedPane } from './linked-pane.tsx';
+
+/** Shows where alerts go, and the latest messages. */
+export function AlertsPane() {
+  const t = useAlertTexts();
+  const { data, error } = useQuery(alertsQuery);
+  return (
+    <LinkedPane title={t('title')} hash={ALERTS_HASH}>
+      <ErrorNote error={error} />
+      {data === undefined ? null : (
+        <div className={css.alerts}>
+          <Destinations destinations={data.destinations} />
+          <Messages messages={data.messages} destinations={data.destinations} />
+        </div>
+      )}
+    </LinkedPane>
+  );
+}

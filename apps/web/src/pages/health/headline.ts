@@ -1,0 +1,41 @@
+import type { HealthState, UncheckedRule } from '@vivarium/contract';
+import type { ShownState } from '../../shared/health/findings.ts';
+import type { HealthTranslate } from './en.ts';
+
+/** Returns the sentences of the heading, the most important first. */
+export function headlineOf(
+  state: ShownState,
+  health: HealthState | null,
+  unchecked: readonly UncheckedRule[],
+  t: HealthTranslate,
+): string[] {
+  if (health === null) return [t('heading.waiting')];
+  const { verdict, pendingProblems = [] } = health;
+  const muted = verdict.muted > 0 ? [t('heading.muted', { n: verdict.muted })] : [];
+  if (state === 'unknown') return [t('heading.unknown'), ...muted];
+  const pending = pendingProblems.filter(({ symptomOf }) => symptomOf === undefined);
+  const counts = [
+    ['now', verdict.now],
+    ['soon', verdict.soon],
+    ['pending.now', pending.filter(({ level }) => level === 'now').length],
+    ['pending.soon', pending.filter(({ level }) => level === 'soon').length],
+  ] as const;
+  const problems = counts.filter(([, n]) => n > 0).map(([key, n]) => t(`heading.${key}`, { n }));
+  const tree = treeSentence(unchecked, t);
+  if (problems.length > 0) return [...problems, ...tree, ...muted];
+  if (state === 'unconfirmed') return [t('heading.unconfirmed'), ...tree, ...muted];
+  if (state === 'healthy' && verdict.isPartial !== true) return [t('heading.healthy'), ...muted];
+  const lead = t(state === 'checking' ? 'heading.noneYet' : 'heading.none');
+  if (tree.length > 0) return [lead, ...tree, ...muted];
+  if (state === 'checking' && verdict.pending > 0)
+    return [lead, t('heading.running', { n: verdict.pending }), ...muted];
+  return [lead, t('heading.unchecked', { n: verdict.unchecked }), ...muted];
+}
+
+/** Says that the tree, or a part that the checks need, has not been read. */
+function treeSentence(unchecked: readonly UncheckedRule[], t: HealthTranslate): string[] {
+  const codes = unchecked.find(({ rule }) => rule === 'unread-tree')?.gaps?.map(({ code }) => code) ?? [];
+  // Secrets of applications are hidden on purpose, and no check needs them.
+  if (codes.every((code) => code === 'secret')) return [];
+  return [t(codes.includes('private') ? 'heading.treePrivate' : 'heading.treeUnread')];
+}

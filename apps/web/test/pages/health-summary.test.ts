@@ -1,0 +1,78 @@
+import type { HealthState, HealthVerdict, PendingProblem, UncheckedRule } from '@vivarium/contract';
+import { describe, expect, it } from 'vitest';
+import { summarizeArea } from '../../src/pages/health/area-state.ts';
+import { en } from '../../src/pages/health/en.ts';
+import { headlineOf } from '../../src/pages/health/headline.ts';
+import { translate } from '../../src/shared/i18n/message.ts';
+import { finding, passed, unchecked } from './findings.ts';
+
+const pending = (rule: string, facts: Partial<PendingProblem> = {}): PendingProblem => ({
+  ...finding(rule, { level: 'soon' }),
+  confirmAtMs: 1,
+  ...facts,
+});
+
+describe('the heading of Health', () => {
+  function heading(
+    counts: Partial<HealthVerdict>,
+    pendingProblems: PendingProblem[] = [],
+    rules: UncheckedRule[] = [],
+  ) {
+    const none = { now: 0, soon: 0, advice: 0, muted: 0, passed: 9, unchecked: 0, pending: 0 };
+    const verdict: HealthVerdict = { state: 'healthy', ...none, ...counts };
+    const health: HealthState = { verdict, findings: [], pendingProblems, limits: {} };
+    return headlineOf(verdict.state, health, rules, translate(en)).join(' ');
+  }
+  const tree = (code: string) => [
+    unchecked('unread-tree', { gaps: [{ code, reason: { en: '', zh: '' }, setting: null }] }),
+  ];
+
+  it('counts problems and pending problems, but not their symptoms', () => {
+    const problems = [pending('a'), pending('b', { symptomOf: 'a' })];
+    expect(heading({ state: 'now', now: 1 }, problems)).toBe('1 critical problem. 1 warning is pending.');
+    expect(heading({ state: 'checking', pending: 2 }, problems)).toBe('1 warning is pending.');
+  });
+
+  it('says what was not checked when it has found nothing', () => {
+    expect(heading({})).toBe('Healthy.');
+    expect(heading({ isPartial: true, unchecked: 36 })).toBe('No problems found. 36 checks could not run.');
+    expect(heading({ state: 'checking', pending: 1 })).toBe(
+      'No problems found so far. 1 check is still running.',
+    );
+    expect(heading({ state: 'checking' }, [], tree('pending'))).toContain('The tree has not been read.');
+    expect(heading({ isPartial: true }, [], tree('private'))).toContain('ACLs hide part of the tree.');
+  });
+});
+
+describe('a tile of Health', () => {
+  const names = (prefix: string, n: number) => Array.from({ length: n }, (_, index) => `${prefix}${index}`);
+  function checksOf(passedCount: number, uncheckedCount: number) {
+    const rules = ['x', ...names('p', passedCount), ...names('u', uncheckedCount)];
+    return {
+      areas: Object.fromEntries(rules.map((rule) => [rule, 'data'] as const)),
+      passed: [...names('p', passedCount), 'elsewhere'].map(passed),
+      unchecked: names('u', uncheckedCount).map((rule) => unchecked(rule)),
+    };
+  }
+
+  it('has a check mark only if most of its checks have run, and counts the others', () => {
+    for (let ran = 0; ran < 6; ran += 1)
+      for (let notRun = 0; notRun < 6; notRun += 1)
+        expect(summarizeArea('data', checksOf(ran, notRun), [])).toEqual({
+          state: ran > notRun ? 'passed' : 'unchecked',
+          count: notRun,
+        });
+  });
+
+  it('has no check mark while a problem is open, pending, muted or explained elsewhere', () => {
+    const mute = { reason: '', who: '', atMs: 0, untilMs: 1 };
+    const problems = [
+      finding('x'),
+      pending('x'),
+      finding('x', { mute }),
+      finding('x', { symptomOf: 'other' }),
+    ];
+    const states = problems.map((problem) => summarizeArea('data', checksOf(5, 0), [problem]).state);
+    expect(states).toEqual(['now', 'pending', 'muted', 'now']);
+  });
+});
