@@ -69,7 +69,7 @@ describe('ZooKeeper before a change of an application', () => {
   it('had a leader all the time only if all of the session timeout was observed', () => {
     const { view, say } = watched();
     expect(say(30)).toBe('unobserved null: ZooKeeper was not observed for all of the 45 s before.');
-    expect(say(30, 10_000)).toBe('led null: ZooKeeper had a leader all the time in the 15 s before.');
+    expect(say(30, 10_000)).toBe('led null: ZooKeeper had no election or loss of quorum in the 15 s before.');
     Object.assign(view, {
       unobserved: [{ sinceMs: 100_000, untilMs: 110_000 }],
       suspension: { sinceMs: 280_000, forMs: 20_000 },

@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { ALERTS_HASH } from '../../shared/alerts/alerts-hash.ts';
-import { Destinations } from '../../shared/alerts/destinations.tsx';
 import { useAlertTexts } from '../../shared/alerts/en.ts';
-import { Messages } from '../../shared/alerts/messages.tsx';
 import { alertsQuery } from '../../shared/api/alerts.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import { Destinations } from './alert-destinations.tsx';
+import { Messages } from './alert-messages.tsx';
 import css from './connections.module.css';
 import { LinkedPane } from './linked-pane.tsx';
 

@@ -4,8 +4,8 @@ import { CircleAlert } from 'lucide-react';
 import { alertsQuery } from '../api/alerts.ts';
 import { formatTimestamp } from '../i18n/format.ts';
 import { Table } from '../ui/table/table.tsx';
+import css from './alert-rules.module.css';
 import { alertSentence, ruleSentence } from './alert-sentence.ts';
-import css from './alerts.module.css';
 import { useAlertTexts } from './en.ts';
 import { quietStateOf } from './quiet-state.ts';
 

@@ -189,7 +189,7 @@ export const en = {
   quiet: (name: string): string => `The log of ${name} shows no cause so far.`,
   oldError: (name: string, line: string): string =>
     `${name} may have restarted since its log ended with this error: ${line}`,
-  repeatedTitle: 'No warning keeps coming',
+  repeatedTitle: 'No warning repeats in the logs',
   repeated: (v: LogLocation, meaning: LogLineKind | null, rate: RecurrenceRate): FindingText => ({
     text: `A warning keeps coming on ${v.name}${meaning === null ? '' : causeOf(meaning, false)}`,
     ...quoted(v, rate),

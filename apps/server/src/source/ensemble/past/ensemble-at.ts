@@ -86,7 +86,7 @@ const localize = createLocalizer<Sentences>({
     pause: (took, ago, member) =>
       `${member === null ? "ZooKeeper's leader" : `ZooKeeper's member ${member}`} did not answer for ${took}${until(ago)}.`,
     unobserved: (took) => `ZooKeeper was not observed for all of the ${took} before.`,
-    led: (took) => `ZooKeeper had a leader all the time in the ${took} before.`,
+    led: (took) => `ZooKeeper had no election or loss of quorum in the ${took} before.`,
   },
   zh: {
     noQuorum: (took, ago) => `${ended(ago)}ZooKeeper 有 ${took}没有多数派。`,

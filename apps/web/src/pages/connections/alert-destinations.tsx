@@ -1,14 +1,14 @@
 import type { AlertsView } from '@vivarium/contract';
-import { testAlertMutation } from '../api/alerts.ts';
-import { useSubmit } from '../api/use-submit.ts';
-import { Copyable } from '../health/finding-parts.tsx';
-import { useFaultText } from '../i18n/language.ts';
-import { useRightDisabledReason } from '../stores/disabled-reason.ts';
-import { Button } from '../ui/button.tsx';
-import { Table } from '../ui/table/table.tsx';
+import { deliveryCauseText } from '../../shared/alerts/delivery-cause.ts';
+import { useAlertTexts } from '../../shared/alerts/en.ts';
+import { testAlertMutation } from '../../shared/api/alerts.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
+import { Copyable } from '../../shared/health/finding-parts.tsx';
+import { useFaultText } from '../../shared/i18n/language.ts';
+import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { Table } from '../../shared/ui/table/table.tsx';
 import css from './alerts.module.css';
-import { deliveryCauseText } from './delivery-cause.ts';
-import { useAlertTexts } from './en.ts';
 
 const EXAMPLE = 'alerts:\n  to:\n    - webhook: https://example.com/hook';
 

@@ -1,10 +1,10 @@
 import type { AlertDelivery, AlertsView } from '@vivarium/contract';
-import { formatTimestamp } from '../i18n/format.ts';
-import { Table } from '../ui/table/table.tsx';
-import { alertSentence } from './alert-sentence.ts';
+import { alertSentence } from '../../shared/alerts/alert-sentence.ts';
+import { deliveryCauseText } from '../../shared/alerts/delivery-cause.ts';
+import { useAlertTexts } from '../../shared/alerts/en.ts';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
+import { Table } from '../../shared/ui/table/table.tsx';
 import css from './alerts.module.css';
-import { deliveryCauseText } from './delivery-cause.ts';
-import { useAlertTexts } from './en.ts';
 
 const SHOWN = 10;
 
