@@ -44,9 +44,9 @@ test('an ensemble that runs elsewhere hides what its data sources cannot provide
     await expect(card.getByTestId('stop')).toHaveAttribute('data-outcome', /safe|newElection/);
     await card.getByRole('rowheader').click();
     await expect(page.getByTestId('member-details').getByRole('button', { name: 'Kill' })).toHaveCount(0);
-    await page.getByLabel('Command').selectOption('mntr');
+    await page.getByLabel('Command', { exact: true }).selectOption('mntr');
     await expect(page.getByTestId('member-panel')).toContainText(/Blocked on .*: mntr\. How to see more/);
-    await page.getByLabel('Command').selectOption('srvr');
+    await page.getByLabel('Command', { exact: true }).selectOption('srvr');
     await expect(page.getByTestId('word-raw')).toContainText('Zookeeper version');
 
     await page.getByTitle('Failover (G F)').click();

@@ -43,7 +43,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
   const before = await expectModes(page, vivarium, all);
   expect([...before].sort()).toEqual(['Mode: follower', 'Mode: follower', 'Mode: leader', 'Mode: observer']);
   const leader = before.indexOf('Mode: leader');
-  await card(page, nameOf(leader)).getByRole('button', { expanded: false }).click();
+  await card(page, nameOf(leader)).getByRole('rowheader').click();
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
   await expect(page.getByTestId('control-effect')).toContainText(
     `${nameOf(leader)} stops. 2 of 3 voters remain and elect a new leader`,
@@ -74,7 +74,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
   const after = await expectModes(page, vivarium, survivors);
   expect(after.filter((mode) => mode === 'Mode: leader').length).toBe(1);
 
-  await card(page, nameOf(leader)).getByRole('button', { expanded: false }).click();
+  await card(page, nameOf(leader)).getByRole('rowheader').click();
   await page.getByRole('button', { name: 'Start' }).click();
   await expectModes(page, vivarium, all);
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
@@ -130,7 +130,9 @@ test('isolating members loses the quorum, and reconnecting them restores it @rel
   await expect(page).toHaveTitle(/^No quorum · /);
   await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', /no-quorum/);
   await expect(page.getByTestId('verdict')).toContainText(/^No quorum for \d+ s: zk-1 and zk-2 are isolated/);
-  await expect.poll(() => amber(page, 'body *')).toBe(0);
+  // Only the record of past leaders may be amber.
+  const history = '[data-testid=mode-strip] *, [data-chart] *, [aria-label="Recent events"] *';
+  await expect.poll(() => amber(page, `body *:not(${history})`)).toBe(0);
   await vivarium.open(page, treeUrl('/quorum'));
   await expect(page.getByTestId('verdict')).toContainText('No quorum');
   const create = page.getByRole('button', { name: 'Create child' });
