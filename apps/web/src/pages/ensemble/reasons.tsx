@@ -35,7 +35,9 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
           <Link to="/c/$conn/health" params={{ conn: currentEnsemble }}>
             {shorten(local(problem.text))}
           </Link>
-          {isAboutServerLists(problem) ? shorten(local(problem.evidence)) : null}
+          {isAboutServerLists(problem) ? (
+            <span className={css.evidence}>{shorten(local(problem.evidence))}</span>
+          ) : null}
         </li>
       ))}
     </ul>

@@ -400,7 +400,7 @@ export const en = {
       sizes: { theirs: number; ours: number } | null;
     }): FindingText => ({
       text: `The configurations disagree about server ${v.sid}`,
-      evidence: `${v.name} has ${v.theirs ?? 'no such line'}, but ${v.seers} ${v.ours ?? 'no such line'}.${v.sizes === null ? '' : ` ${v.name} lists ${v.sizes.theirs} servers, not ${v.sizes.ours}.`}`,
+      evidence: `${v.name} has ${v.theirs ?? 'no such line'}, but ${v.seers} ${v.seers.includes(', ') ? 'have' : 'has'} ${v.ours ?? 'no such line'}.${v.sizes === null ? '' : ` ${v.name} lists ${v.sizes.theirs} servers, not ${v.sizes.ours}.`}`,
       source: 'server list of each member',
       consequence: 'The members may count the quorum differently, so an election can fail or split them.',
       fix: 'Compare the server lines of all members, and find out which list is intended. If a member has served in another quorum, it has writes that are lost when it joins this one.',

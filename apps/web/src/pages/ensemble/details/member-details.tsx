@@ -38,7 +38,9 @@ export function MemberDetails({ ensemble, member, lastHour, search, onGo }: Memb
   return (
     <Pane
       title={name}
-      caption={member.address === name ? null : <span className="mono">{member.address}</span>}
+      caption={
+        member.address === name ? null : <span className={`mono ${css.address}`}>{member.address}</span>
+      }
       end={servesClients(member) ? clients : null}
     >
       <MemberActions ensemble={ensemble} member={member} />
