@@ -19,8 +19,7 @@ test('opens a moment of the timeline, and lists only what matches a filter @rele
   await slider.press('End');
   await page.getByRole('link', { name: 'Open in Activity' }).click();
   await expect(page).toHaveURL(/\/activity\?from=\d+&to=\d+/);
-  await page.getByRole('button', { name: /^Path/ }).click();
-  await page.getByLabel('At or below this path').fill('/kept');
+  await page.getByRole('searchbox').fill('/kept');
   await page.keyboard.press('Enter');
   const activity = page.getByTestId('activity-list');
   await expect(activity).toContainText('/kept/below created');

@@ -34,7 +34,7 @@ test('a write is found, compared and undone in the list of changes @ci', async (
   expect(set).toBe(200);
 
   await vivarium.open(page, '/c/local/audit?path=/audited');
-  const table = page.getByTestId('changes');
+  const table = page.getByTestId('activity-list');
   await table.getByRole('link', { name: '/audited changed' }).click();
   await expect(page).toHaveURL(/seq=\d+/);
   await expect(page.getByText('a better word')).toBeVisible();
@@ -52,22 +52,22 @@ test('a write is found, compared and undone in the list of changes @ci', async (
     .toBe('first');
   await expect(table.getByRole('gridcell', { name: 'undone', exact: true })).toBeVisible();
 
-  await page.getByLabel('At or below path').fill('/elsewhere');
+  await page.getByRole('searchbox').fill('/elsewhere');
   await page.keyboard.press('Enter');
-  await expect(page.getByText('No record matches the filter.')).toBeVisible();
-  await page.getByRole('button', { name: 'Clear the filter' }).click();
+  await expect(page.getByText('No recorded entry in this time range matches the filters.')).toBeVisible();
+  await page.getByRole('searchbox').clear();
   // Count only this test's rows.
   await expect(table.getByRole('row').filter({ hasText: '/audited' })).toHaveCount(3);
 
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: 'Verify log integrity' }).click();
+  await page.getByRole('button', { name: /^Audit log/ }).click();
+  await page.getByRole('button', { name: 'Verify log integrity' }).click();
   await expect(page.getByTestId('chain')).toHaveAttribute('data-broken', 'false');
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
 
-  await page.getByRole('button', { name: 'More actions' }).click();
+  await page.getByRole('button', { name: 'Export' }).click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('menuitem', { name: 'Export' }).click(),
+    page.getByRole('menuitem', { name: 'Export the audit log' }).click(),
   ]);
   const lines = readFileSync(await download.path(), 'utf8')
     .trim()

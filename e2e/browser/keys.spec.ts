@@ -211,9 +211,9 @@ async function checkEverywhere(page: Page, check: Check): Promise<string[]> {
   for (const { keys, does } of shortcuts.toSorted((a, b) => a.keys.localeCompare(b.keys))) {
     // Move the focus out of any text field of the previous page.
     await menu.getByRole('link').first().focus();
-    // A page is marked in the menu or in its tabs; Jobs, Kafka and Timeline are in neither.
+    // A page is marked in the menu or in its tabs; Jobs, Kafka and Full history are in neither.
     const marked = page.getByTitle(`${does} (${keys})`).and(page.locator('[aria-current=page]'));
-    const address = { Jobs: /\/jobs$/, Kafka: /\/kafka$|app=kafka/, Timeline: /\/activity\b/ }[does];
+    const address = { Jobs: /\/jobs$/, Kafka: /\/kafka$|app=kafka/, 'Full history': /\/audit\b/ }[does];
     await check(pressName(keys), () =>
       address === undefined ? expect(marked.first()).toBeVisible() : expect(page).toHaveURL(address),
     );

@@ -43,13 +43,13 @@ test('says after a restart what changed between two minutes, and who did it @rel
     await page.getByRole('button', { name: 'Show' }).click();
     const activity = page.getByTestId('activity-list');
     await expect(activity).toContainText(`zk-${next} took over from zk-${leader}`);
-    await expect(page.getByTestId('activity-heading')).toContainText('/config deleted, with 9 descendants');
+    await expect(activity).toContainText('/config deleted, with 9 descendants');
     await activity.getByRole('row', { name: /\/config deleted, with 9 descendants/ }).click();
     const details = page.getByRole('region', { name: 'Details' }).first();
     await expect(details).toContainText('127.0.0.1:');
     await expect(details).toContainText('not sent through Vivarium');
 
-    await activity.getByRole('row', { name: /took over from/ }).click();
+    await activity.getByRole('link', { name: /took over from/ }).click();
     await details.getByRole('link', { name: 'Open failover record' }).click();
     await expect(page.getByTestId('failover-numbers')).toBeVisible();
   } finally {

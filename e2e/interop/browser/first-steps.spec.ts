@@ -130,9 +130,7 @@ async function restoreSubtree(page: Page): Promise<void> {
   await Promise.all(paths.toReversed().map((path) => other.delete(path)));
   await unlock(page);
   await openPage(page, 'Activity');
-  await page.getByRole('button', { name: 'More actions' }).click();
-  await page.getByRole('menuitem', { name: 'Timeline' }).click();
-  await page.getByRole('region', { name: 'Timeline' }).getByText('deleted, with 5 descendants').click();
+  await page.getByTestId('activity-list').getByText('deleted, with 5 descendants').click();
   await page.keyboard.press('t');
   await page.getByRole('button', { name: /^Restore .*descendants…$/ }).click();
   await page

@@ -50,6 +50,16 @@ export const activityQuery = Type.Object(
     seen: Type.Optional(Type.Literal('true')),
     /** Return the newest entries of the time range instead of the oldest. */
     newest: Type.Optional(Type.Literal('true')),
+    /**
+     * Return the feed of the Activity page, which implies `seen` and `newest`. Frequent changes become `znode` entries
+     * with a `group`, and the end of a session becomes one `sessionEnd` entry with its effects. The kind `members`
+     * includes elections. Ignored with `application` or `failover`.
+     */
+    grouped: Type.Optional(Type.Literal('true')),
+    /** With `grouped`: only entries whose path, host, person or text contains this, ignoring case. `counts` ignores it. */
+    text: Type.Optional(Type.String({ minLength: 1, maxLength: 100 })),
+    /** With `grouped`: leave out the actions that the user can read in the audit log. */
+    others: Type.Optional(Type.Literal('true')),
   },
   noExtraKeys,
 );
@@ -178,12 +188,43 @@ export const applicationEntry = Type.Object(
 );
 export type ApplicationEntry = Static<typeof applicationEntry>;
 
+const znodeOp = Type.Union([Type.Literal('create'), Type.Literal('setData'), Type.Literal('delete')]);
+const rowRange = Type.Object({ from: position, to: position }, noExtraKeys);
+
+/** Numbers of changes. `all` also includes new values, and changes whose kind an earlier release did not store. */
+const changeCounts = Type.Object(
+  { all: Type.Number(), created: Type.Number(), deleted: Type.Number() },
+  noExtraKeys,
+);
+export type ChangeCounts = Static<typeof changeCounts>;
+
+/** Details of an entry that sums up a burst or a steady stream of changes. */
+const changeGroup = Type.Object(
+  {
+    total: changeCounts,
+    /** Estimated rate over the last minute; null if the changes have stopped. */
+    perSecond: orNull(changeCounts),
+    /** Whether the changes may have begun before the time range or the recording did. */
+    mayBeOlder: Type.Boolean(),
+    /** Whether the numbers are lower bounds, because some changes were missed or counted without their path. */
+    isPartial: Type.Boolean(),
+    /** The newest of the changes whose paths were recorded, newest first. */
+    latest: Type.Array(
+      Type.Object({ op: orNull(znodeOp), path: znodePath, count: Type.Integer(), atMs: wallMs }, noExtraKeys),
+    ),
+    /** First and last row of the changes in the activity index; null without the tap. */
+    rows: orNull(rowRange),
+  },
+  noExtraKeys,
+);
+export type ChangeGroup = Static<typeof changeGroup>;
+
 /** Changes by other clients that the watch has seen. A watch does not say who made them. */
 const znodeEntry = Type.Object(
   {
     kind: Type.Literal('znode'),
     /** Null for changes of several kinds. */
-    op: orNull(Type.Union([Type.Literal('create'), Type.Literal('setData'), Type.Literal('delete')])),
+    op: orNull(znodeOp),
     /** Null for changes that were only counted, because too many paths changed at once. */
     path: orNull(znodePath),
     /** Whether the entry sums up changes below `path`. */
@@ -191,10 +232,58 @@ const znodeEntry = Type.Object(
     count: Type.Integer(),
     firstAtMs: wallMs,
     atMs: wallMs,
+    /** Only for a query with `grouped`. */
+    group: Type.Optional(changeGroup),
   },
   noExtraKeys,
 );
 export type ZnodeEntry = Static<typeof znodeEntry>;
+
+/** An ensemble event, such as an election, or an action that a user took in Vivarium. */
+const eventEntry = Type.Object(
+  {
+    kind: Type.Literal('event'),
+    atMs: wallMs,
+    about: activityKind,
+    facts: noticeFacts,
+    who: orNull(Type.String()),
+    /** Id of the recorded leader election that this event belongs to; null if there is none. */
+    failover: orNull(Type.Integer()),
+    job: orNull(Type.String()),
+    /** Number of writes that the job has made so far; null if they were not observed. */
+    writes: orNull(Type.Integer()),
+    ...repeats,
+  },
+  noExtraKeys,
+);
+
+/** Ephemeral znodes of one session that were removed together, with the session's end and its effects. */
+const sessionEndEntry = Type.Object(
+  {
+    kind: Type.Literal('sessionEnd'),
+    /** Time of the removal. Without the tap, the end of the session is noticed later. */
+    atMs: wallMs,
+    /** The closing transaction; null without the tap. */
+    zxid: orNull(hex64),
+    client: activityClient,
+    /**
+     * `disconnected`: the members no longer list the client, but the cause is unknown. Null if nothing shows that the
+     * session has ended, so that a client may have deleted the znodes.
+     */
+    how: orNull(Type.Union([Type.Literal('expired'), Type.Literal('closed'), Type.Literal('disconnected')])),
+    /** Number of removed znodes. Without the tap, it includes only those whose owner had been read. */
+    removed: Type.Integer(),
+    /** The first of those znodes. */
+    paths: Type.Array(znodePath),
+    effects: Type.Array(Type.Union([applicationEntry, eventEntry])),
+    /** Null if that is no longer known. */
+    zookeeper: orNull(ensembleAtChange),
+    /** With `count`, the entry stands for that many sessions, and `client` is the last of them. */
+    ...repeats,
+  },
+  noExtraKeys,
+);
+export type SessionEndEntry = Static<typeof sessionEndEntry>;
 
 export const activityEntry = Type.Union([
   applicationEntry,
@@ -215,23 +304,8 @@ export const activityEntry = Type.Union([
     },
     noExtraKeys,
   ),
-  /** An ensemble event, such as an election, or an action that a user took in Vivarium. */
-  Type.Object(
-    {
-      kind: Type.Literal('event'),
-      atMs: wallMs,
-      about: activityKind,
-      facts: noticeFacts,
-      who: orNull(Type.String()),
-      /** Id of the recorded leader election that this event belongs to; null if there is none. */
-      failover: orNull(Type.Integer()),
-      job: orNull(Type.String()),
-      /** Number of writes that the job has made so far; null if they were not observed. */
-      writes: orNull(Type.Integer()),
-      ...repeats,
-    },
-    noExtraKeys,
-  ),
+  eventEntry,
+  sessionEndEntry,
   /** An alert that fired or was resolved. */
   Type.Object({ kind: Type.Literal('alert'), atMs: wallMs, alert: alertView, ...repeats }, noExtraKeys),
   /** Writes that get no entry of their own (see `activityReason`), collapsed into one entry. */
@@ -244,7 +318,7 @@ export const activityEntry = Type.Union([
        * First and last row of these writes in the activity index. Null if the writes were not recorded and their number
        * was computed from zxids.
        */
-      rows: orNull(Type.Object({ from: position, to: position }, noExtraKeys)),
+      rows: orNull(rowRange),
       writes: Type.Integer(),
       clients: Type.Integer(),
       /** Histogram of the writes over time. */
@@ -259,6 +333,9 @@ export const activityEntry = Type.Union([
   ),
 ]);
 export type ActivityEntry = Static<typeof activityEntry>;
+
+const countAccuracy = Type.Union([Type.Literal('exact'), Type.Literal('atLeast'), Type.Literal('about')]);
+export type CountAccuracy = Static<typeof countAccuracy>;
 
 export const activityPage = Type.Object(
   {
@@ -277,6 +354,10 @@ export const activityPage = Type.Object(
     writesBy: Type.Union([Type.Literal('tap'), Type.Literal('watch'), Type.Literal('count')]),
     /** Totals by kind for the whole time range, regardless of which entries are listed. */
     counts: Type.Record(activityKind, Type.Integer()),
+    /** With `grouped`: how exact two of the `counts` are for the time since `keptFromMs`. The others are exact. */
+    accuracy: Type.Optional(Type.Object({ writes: countAccuracy, sessions: countAccuracy }, noExtraKeys)),
+    /** Number of changes that were counted without their path, and may or may not match the query's `path` or `text`. */
+    unnamed: Type.Optional(Type.Integer()),
     /** Answers a query with `countOwn`: the number of entries that it left out. */
     ownChanges: Type.Optional(Type.Integer()),
     /** Earliest first. */

@@ -127,7 +127,6 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
       'pages/activity',
       'pages/applications',
       'pages/backups',
-      'pages/changes',
       'pages/connections',
       'pages/ensemble',
       'pages/ensembles',

@@ -24,7 +24,7 @@ export type HistoryServices = Awaited<ReturnType<typeof openHistory>>;
 export async function openHistory(
   context: EnsembleContext,
   { watched: { auditLogs = [] } }: HistoryOptions,
-  { applications, largest, sessionEnds }: Readers,
+  { applications, largest, sessionEnds, index }: Readers,
   { sessions, eventLog, alerts }: { sessions: SessionRegistry; eventLog: EventLog; alerts: Alerts },
   backups: BackupStore,
 ) {
@@ -42,6 +42,7 @@ export async function openHistory(
     sessions: source.sessions,
     sessionEnds,
     alerts,
+    treeIndex: index,
   };
   const activity = await openActivity(
     { ...events, dir: state.dir, writer, auditLogs, applications, masks, aliases, audit, wallMs, log },

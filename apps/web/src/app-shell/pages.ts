@@ -148,8 +148,8 @@ const ALL_ENTRIES: readonly MenuEntry[] = [
     name: 'nav.activity',
     icon: History,
     pages: [
-      { to: '/c/$conn/audit', name: 'nav.activity', letter: 'A', needs: 'writes', hasNoTab: true },
-      { to: '/c/$conn/activity', name: 'nav.timeline', letter: 'H', hasNoTab: true },
+      { to: '/c/$conn/activity', name: 'nav.activity', letter: 'A', hasNoTab: true },
+      { to: '/c/$conn/audit', name: 'nav.history', letter: 'H', hasNoTab: true },
     ],
   },
   {
@@ -208,7 +208,7 @@ export function linkTo({ to, kind, view }: Page): PageLink {
 /** Returns the page that an address shows; undefined if there is none. */
 export function pageAt({ pathname, search }: { pathname: string; search: object }): Page | undefined {
   const [, , , named = '', kind] = pathname.split('/');
-  const area = named === 'jobs' && sourceHas('writes') ? 'audit' : named;
+  const area = named === 'jobs' && sourceHas('writes') ? 'activity' : named;
   const { view } = search as { readonly view?: unknown };
   const inArea = PAGES.filter(({ to }) => (to.split('/')[3] ?? '') === area);
   return inArea.find((page) => page.kind === kind && page.view === view) ?? inArea[0];

@@ -80,7 +80,7 @@ function page<const Path extends string, Search extends object>(
 
 const KEEPS_MOMENT = { keepsMoment: true };
 const noSearch = () => ({});
-const ChangesPage = lazy(() => import('../pages/changes/changes-page.tsx'), 'ChangesPage');
+const ActivityPage = lazy(() => import('../pages/activity/activity-page.tsx'), 'ActivityPage');
 
 /** One component for both of its addresses, so that a replay survives the step from one to the other. */
 const FailoverPage = lazy(() => import('../pages/failover/failover-page.tsx'), 'FailoverPage');
@@ -116,17 +116,17 @@ const ROUTES = [
   page('/c/$conn/sessions', lazy(() => import('../pages/sessions/sessions-page.tsx'), 'SessionsPage'), validateSessionsSearch),
   page('/c/$conn/watches', lazy(() => import('../pages/watches/watches-page.tsx'), 'WatchesPage'), validateWatchesSearch),
   page('/c/$conn/load', lazy(() => import('../pages/load/load-page.tsx'), 'LoadPage'), validateLoadSearch),
-  page('/c/$conn/activity', lazy(() => import('../pages/activity/activity-page.tsx'), 'ActivityPage'), validateActivitySearch),
+  page('/c/$conn/activity', ActivityPage, validateActivitySearch),
   page('/c/$conn/metrics', lazy(() => import('../pages/metrics/metrics-page.tsx'), 'MetricsPage'), validateMetricsSearch),
   page('/c/$conn/health', lazy(() => import('../pages/health/health-page.tsx'), 'HealthPage'), validateHealthSearch),
   page('/c/$conn/backups', lazy(() => import('../pages/backups/backups-page.tsx'), 'BackupsPage'), validateBackupsSearch),
   page('/c/$conn/files', lazy(() => import('../pages/files/files-page.tsx'), 'FilesPage'), validateFilesSearch),
-  page('/c/$conn/audit', ChangesPage, validateAuditSearch),
+  page('/c/$conn/audit', ActivityPage, validateAuditSearch),
   page('/c/$conn/connections', lazy(() => import('../pages/connections/connections-page.tsx'), 'ConnectionsPage'), noSearch),
   page('/c/$conn/search', lazy(() => import('../pages/tree/search/search-page.tsx'), 'SearchPage'), validateSearchSearch, KEEPS_MOMENT),
   page('/c/$conn/compare', lazy(() => import('../pages/tree/compare/compare-page.tsx'), 'ComparePage'), validateCompareSearch),
-  page('/c/$conn/jobs', ChangesPage, validateAuditSearch),
-  page('/c/$conn/jobs/$id', ChangesPage, validateAuditSearch),
+  page('/c/$conn/jobs', ActivityPage, validateAuditSearch),
+  page('/c/$conn/jobs/$id', ActivityPage, validateAuditSearch),
   page('/access', lazy(() => import('../pages/access/access-page.tsx'), 'AccessPage'), validateAccessSearch),
 ] as const;
 

@@ -14,7 +14,7 @@ describe('the menu', () => {
       PAGES.find(({ letter }) => letter === key)?.name.slice(4),
     );
     expect(opened.join(' ')).toBe(
-      'overview ensemble failover tree sessions watches locks kafka timeline metrics activity jobs cli',
+      'overview ensemble failover tree sessions watches locks kafka history metrics activity jobs cli',
     );
   });
 
@@ -30,7 +30,8 @@ describe('the menu', () => {
     ['/recipes/locks', {}, 'applications', 'locks'],
     ['/applications', { app: 'solr:/solr' }, 'applications', 'applications'],
     ['/kafka', {}, 'applications', 'kafka'],
-    ['/audit', {}, 'activity', 'activity'],
+    ['/activity', {}, 'activity', 'activity'],
+    ['/audit', {}, 'activity', 'history'],
     ['/jobs/7', {}, 'activity', 'activity'],
     ['/nothing', {}, undefined, undefined],
   ])('finds the entry and the tab of the address "%s" with %o', (path, search, entryName, pageName) => {

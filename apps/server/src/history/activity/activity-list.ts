@@ -5,6 +5,7 @@ import { FoldMaker } from './fold-maker.ts';
 import { type ListItem, listedWrite, type TimedEntry } from './list-parts.ts';
 import type { PersonAction } from './person-actions.ts';
 import { type FilterDeps, type Filters, RowFilter } from './row-filter.ts';
+import type { WriteTally } from './write-tally.ts';
 
 const SET_ACL = INDEXED_OPS.indexOf('setACL');
 const DELETE = INDEXED_OPS.indexOf('delete');
@@ -33,6 +34,8 @@ export interface ActivityListDeps extends FilterDeps {
    * Writes by a client that had not written to the same subtree for 24 hours, as positions in the transaction index.
    */
   readonly firsts: ReadonlySet<number>;
+  /** Takes the ordinary writes, and the znodes that ended with a session, instead of the list. */
+  readonly tally?: WriteTally;
 }
 
 /**
@@ -66,6 +69,8 @@ export class ActivityList {
   #entries: (ListedTxn | ListItem)[] = [];
   /** Whether entries were left out because there are too many. */
   isCut = false;
+  /** Whether the tap missed transactions in the time range. */
+  hasUnseen = false;
   writes = 0;
   sessions = 0;
 
@@ -83,7 +88,11 @@ export class ActivityList {
   addRows(rows: TxnSegment, base: number): void {
     const { fromMs, toMs, kind, who } = this.#query;
     const filter = new RowFilter(rows, this.#query, this.#deps);
-    if (filter.isEmpty) return;
+    const { tally } = this.#deps;
+    if (filter.isEmpty) {
+      this.hasUnseen ||= hasUnseenRows(rows, fromMs, toMs);
+      return;
+    }
     const quotas = rows.table.below(QUOTAS);
     const canary = rows.table.below(CANARY_PATH);
     const own = Uint8Array.from(rows.sessionIds, (id) => (this.#deps.clients.isOwn(id) ? 1 : 0));
@@ -94,21 +103,31 @@ export class ActivityList {
       const op = rows.ops[row] as number;
       if (op === UNSEEN) this.#appendUnseen(timeMs, rows.notes[row] as number);
       this.#lastMs = timeMs;
-      if (op === UNSEEN || !filter.fits(row)) continue;
+      if (op === UNSEEN) continue;
       const flags = rows.flags[row] as number;
+      const isWithSession = (flags & WITH_SESSION) === WITH_SESSION;
+      if (op === CLOSE_SESSION) tally?.addSessionEnd(rows, row);
+      if (isWithSession && tally !== undefined) {
+        if (who === undefined) tally.addRemoval(filter, row);
+        continue;
+      }
+      if (!filter.fits(row)) continue;
       const path = rows.paths[row] as number;
       const session = rows.sessions[row] as number;
       const isOwn = own[session] === 1;
       const isSession = path === NO_PATH;
       // Skip the dashboard's own session events and its canary writes, which only measure latency.
       if (isSession ? isOwn : canary[path] === 1) continue;
-      if (isSession) this.sessions += 1;
-      else if ((flags & WITH_SESSION) !== WITH_SESSION) this.writes += 1;
-      if (kind !== undefined && kind !== (isSession ? 'sessions' : 'writes')) continue;
-      // Skip the descendants in a recursive delete. Only the delete of the topmost znode is listed.
-      if (this.#isUnfolded && this.#query.path === undefined && (flags & RowFlag.joined) !== 0) continue;
+      if (isSession) this.sessions += Number(who === undefined);
+      else if (!isWithSession && who === undefined) this.writes += 1;
+      const isListed = kind === undefined || kind === (isSession ? 'sessions' : 'writes');
+      if (!isListed && who === undefined) continue;
       const action = isSession ? null : this.#actionOf(filter, row, op, timeMs, isOwn);
       if (who !== undefined && action?.who !== who) continue;
+      if (who !== undefined) this.writes += 1;
+      // Skip the descendants in a recursive delete. Only the delete of the topmost znode is listed.
+      const isDescendant = this.#query.path === undefined && (flags & RowFlag.joined) !== 0;
+      if (!isListed || (this.#isUnfolded && isDescendant)) continue;
       if (action !== null && action.job !== null && !this.#isUnfolded) {
         this.#jobs.set(action.job, (this.#jobs.get(action.job) ?? 0) + 1);
         continue;
@@ -122,9 +141,11 @@ export class ActivityList {
         action,
         base + row,
       );
-      if (reason !== null) this.#append({ kind: 'row', filter, row, base, reason, action });
-      else if (!isSession && (flags & RowFlag.joined) === 0)
-        this.#folds.add(timeMs, base + row, clients[session] as number);
+      const isOrdinary =
+        !isSession && (reason === null ? (flags & RowFlag.joined) === 0 : reason === 'filter');
+      if (isOrdinary && tally !== undefined) tally.addWrite(filter, row, base);
+      else if (reason !== null) this.#append({ kind: 'row', filter, row, base, reason, action });
+      else if (isOrdinary) this.#folds.add(timeMs, base + row, clients[session] as number);
     }
   }
 
@@ -172,6 +193,7 @@ export class ActivityList {
 
   #appendUnseen(timeMs: number, writes: number): void {
     const { kind } = this.#query;
+    this.hasUnseen = true;
     if (this.#isUnfolded || (kind !== undefined && kind !== 'writes')) return;
     this.#appendUntil(timeMs);
     this.#append({ kind: 'unseen', fromMs: this.#lastMs, toMs: timeMs, writes });
@@ -210,4 +232,10 @@ export class ActivityList {
     if (isFull) this.#entries = this.#entries.slice(-limit);
     this.#entries.push(entry);
   }
+}
+
+function hasUnseenRows({ ops, times, rows }: TxnSegment, fromMs: number, toMs: number): boolean {
+  for (let row = ops.indexOf(UNSEEN); row >= 0 && row < rows; row = ops.indexOf(UNSEEN, row + 1))
+    if ((times[row] as number) >= fromMs && (times[row] as number) <= toMs) return true;
+  return false;
 }

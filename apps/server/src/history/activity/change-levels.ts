@@ -12,6 +12,11 @@ export function sequenceParentOf(path: string): string | null {
   return at < 0 ? null : path.slice(0, at) || '/';
 }
 
+/** Returns the top-level znode of a path. */
+export function topOf(path: string): string {
+  return path.split('/', 2).join('/');
+}
+
 /** Whether a name in a path says that it holds configuration. Encoded URLs, as Dubbo has them, say nothing. */
 export function isConfigPath(path: string): boolean {
   return path.split('/').some((name) => !name.includes('%') && CONFIG_NAME.test(name));

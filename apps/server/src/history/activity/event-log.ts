@@ -34,7 +34,17 @@ export interface LoggedChange
   readonly zookeeper: EnsembleAt;
 }
 
-export type LoggedZnode = ZnodeEntry & { readonly level: EventLevel };
+/** Changes of one znode, or below one, within a window of `SeenChanges`. */
+export interface LoggedZnode extends Omit<ZnodeEntry, 'group'> {
+  readonly level: EventLevel;
+  /** With `isBelow`: how many of the changes were creates and deletes. Earlier releases did not store that. */
+  readonly created?: number;
+  readonly deleted?: number;
+  /** With `isBelow`: whether all changes were at or below sequential children of `path`. */
+  readonly isSequential?: boolean;
+  /** The session that owned a deleted ephemeral znode. */
+  readonly owner?: string;
+}
 
 export type LoggedFacts =
   | LoggedChange
@@ -71,6 +81,8 @@ export type LoggedFacts =
     }
   /** The end of a session. Recorded only while the transaction feed (observer tap) is off. */
   | { readonly kind: 'sessionEnded'; readonly session: string; readonly how: 'expired' | 'closed' }
+  /** The proven cause of a session's end. `sessionEnded` also says `closed` if the cause is unknown. */
+  | { readonly kind: 'sessionCause'; readonly session: string; readonly how: 'expired' | 'closed' }
   /** A periodic sample of the newest zxid. Recorded only while the transaction feed (observer tap) is off. */
   | { readonly kind: 'zxid'; readonly zxid: number };
 
@@ -81,6 +93,8 @@ const schema = Type.Unsafe<LoggedEvent>(Type.Object({ atMs: Type.Number(), kind:
 export class EventLog {
   /** Time of the last event of earlier runs; null if there is none. */
   readonly lastStoredMs: number | null;
+  /** Rises whenever events are dropped, which shifts the positions in `events`. */
+  compactions = 0;
   readonly #file: JsonLines<typeof schema>;
   readonly #wallMs: () => number;
   /** A busy tree adds 300 events a minute for hours, and only pages read them. */
@@ -137,6 +151,7 @@ export class EventLog {
       const lines = [...retained, ...markOfDropped(all, retained)];
       this.#events = new CompressedList(lines, this.#wallMs);
       this.#bytes = bytesOf(lines);
+      this.compactions += 1;
     }
     // If a write fails, the file reports that, and the events are only in memory.
     this.#writing = this.#writing.then(() => this.#append(events)).catch(() => undefined);

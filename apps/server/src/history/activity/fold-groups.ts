@@ -8,7 +8,6 @@ const GROUPS_MAX = 12;
 const OTHERS_MAX = 0.1;
 /** Paths are grouped by at most this many leading components. */
 const DEPTH_MAX = 4;
-const SOME_CLIENTS = 1_000;
 
 export interface FoldedGroup {
   /** Null for the group of writes whose paths are hidden from the user. */
@@ -65,8 +64,7 @@ export class FoldCounter {
       const [tally, first] = found;
       if (path !== first) tally.only = null;
       tally.writes += 1;
-      if (tally.clients.size < SOME_CLIENTS)
-        tally.clients.add(rows.sessionIds[rows.sessions[row] as number] as bigint);
+      tally.clients.add(rows.sessionIds[rows.sessions[row] as number] as bigint);
     }
   }
 
@@ -113,7 +111,7 @@ function merged(tallies: readonly Tally[], depth: number): Tally[] {
       groups.set(key, { path: top, op, only: null, writes, clients: new Set(clients) });
     else {
       existing.writes += writes;
-      for (const client of clients) if (existing.clients.size < SOME_CLIENTS) existing.clients.add(client);
+      for (const client of clients) existing.clients.add(client);
     }
   }
   return [...groups.values()];

@@ -44,12 +44,37 @@ export function gapEntries(gaps: readonly UnwatchedPeriod[], fromMs: number, toM
 }
 
 /** Returns the time of the newest line of the watch that the log has lost; null if it has lost none. */
-export function droppedUntil(events: readonly LoggedEvent[]): number | null {
+function droppedUntil(events: readonly LoggedEvent[]): number | null {
   const times = events.flatMap(({ kind, atMs }) => (kind === 'dropped' ? [atMs] : []));
   return times.length === 0 ? null : Math.max(...times);
 }
 
 /** Returns since when the log has all that the watch saw; null if there has been no watch. */
-export function recordedFrom(events: readonly LoggedEvent[]): number | null {
+function recordedFrom(events: readonly LoggedEvent[]): number | null {
   return droppedUntil(events) ?? events.find(({ kind }) => kind === 'watching')?.atMs ?? null;
+}
+
+/** Whether the log has what the watch saw in some part of a range. */
+export function wasWatched(
+  events: readonly LoggedEvent[],
+  open: UnwatchedPeriod | null,
+  fromMs: number,
+  toMs: number,
+): boolean {
+  if (toMs < (recordedFrom(events) ?? Infinity)) return false;
+  const untilMs = Math.min(toMs, open?.atMs ?? toMs);
+  return !gapsOf(events, open).some((gap) => gap.fromMs <= fromMs && gap.atMs >= untilMs);
+}
+
+/** Returns since when the tree has been watched without a break of a minute; null while it is not watched. */
+export function watchedFrom(events: readonly LoggedEvent[], open: UnwatchedPeriod | null): number | null {
+  const fromMs = recordedFrom(events);
+  if (fromMs === null || open !== null) return null;
+  return Math.max(fromMs, gapsOf(events).findLast((gap) => gap.atMs - gap.fromMs >= WINDOW_MS)?.atMs ?? 0);
+}
+
+/** Returns the start of the log. With `withSeen`, that is after the last line of the watch that it has lost. */
+export function loggedFrom(events: readonly LoggedEvent[], withSeen: boolean): number | null {
+  const firstMs = events[0]?.atMs ?? null;
+  return withSeen && firstMs !== null ? Math.max(firstMs, droppedUntil(events) ?? 0) : firstMs;
 }

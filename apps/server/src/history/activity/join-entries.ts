@@ -49,7 +49,8 @@ function joinSessions(entries: readonly ListItem[]): ListItem[] {
   return entries.filter((entry) => !dropped.has(entry));
 }
 
-function joinRepeats(entries: readonly ListItem[], roleOf: RoleOf): ListItem[] {
+/** Merges repeated similar writes into the first of them, which gets their count. */
+export function joinRepeats(entries: readonly ListItem[], roleOf: RoleOf): ListItem[] {
   const runs = new Map<string, ListedWrite[]>();
   const all: ListedWrite[][] = [];
   for (const entry of entries) {

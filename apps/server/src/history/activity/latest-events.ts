@@ -5,7 +5,7 @@ import { isConfigPath } from './change-levels.ts';
 import type { TimedEntry } from './list-parts.ts';
 import { WINDOW_MS } from './seen-changes.ts';
 
-const RANKS: Record<EventLevel, number> = { routine: 0, notable: 1, important: 2 };
+export const RANKS: Record<EventLevel, number> = { routine: 0, notable: 1, important: 2 };
 /** Changes below one top-level znode are a burst if there are `BURST_MIN`, each within `BURST_MS` of the next. */
 const [BURST_MIN, BURST_MS] = [4, 15_000];
 

@@ -9,6 +9,7 @@ import type {
   ZnodeEntry,
 } from '@vivarium/contract';
 import { INDEXED_OPS, type IndexedOpName, RowFlag, type TxnSegment } from '@vivarium/observe';
+import type { LoggedZnode } from './event-log.ts';
 import type { PersonAction } from './person-actions.ts';
 
 /** A transaction that has its own entry in the activity list. */
@@ -75,6 +76,9 @@ export interface TimedEntry {
   readonly about: ActivityKind;
   /** Absent if it follows from `told`. */
   readonly level?: EventLevel;
+  /** The stored line or the audit record that the entry comes from. */
+  readonly line?: LoggedZnode;
+  readonly action?: PersonAction;
   readonly told: ListedEvent | ListedAlert | ListedWrite | ApplicationEntry | ZnodeEntry | GapEntry;
 }
 

@@ -9,7 +9,7 @@ import type { PersonAction } from './person-actions.ts';
 import type { Filters } from './row-filter.ts';
 
 export interface EventsRequest {
-  readonly log: EventLog;
+  readonly log: Pick<EventLog, 'events'>;
   readonly actions: readonly PersonAction[];
   readonly nameOf: (member: number) => string;
   readonly aliasOf: (session: bigint) => string;
@@ -94,6 +94,7 @@ function doneOf(action: PersonAction, { nameOf, isTapped, filters }: EventsReque
     {
       atMs,
       about,
+      action,
       told: { kind: 'event', atMs, about, facts, who: action.who, failover: null, job, writes: null },
     },
   ];

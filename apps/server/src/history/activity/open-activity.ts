@@ -11,17 +11,19 @@ import type {
   WritesQuery,
 } from '@vivarium/contract';
 import { TxnIndex } from '@vivarium/observe';
-import type { Masks } from '../../auth/access/masks.ts';
+import type { HistoryMaskRules } from '../../auth/access/masks.ts';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import { pastOf } from '../../source/ensemble/past/ensemble-past.ts';
 import type { Writer } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
+import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import { readEarlierList } from '../notices/notices.ts';
 import { ActivityReader } from './activity-reader.ts';
 import { followAuditLogs } from './audit-addresses.ts';
 import { ClientRegistry } from './client-registry.ts';
+import { EphemeralOwnerLookup } from './ephemeral-owners.ts';
 import type { EventLog, LoggedEvent } from './event-log.ts';
 import { feedIndex } from './feed-index.ts';
 import { PersonActions } from './person-actions.ts';
@@ -46,7 +48,8 @@ export interface ActivityDeps extends EventSources {
   /** Audit logs of the members, which name the addresses of their clients. */
   readonly auditLogs: readonly string[];
   readonly applications: ApplicationRegistry;
-  readonly masks: Pick<Masks, 'isMasked' | 'masksBelow'>;
+  readonly treeIndex: Pick<TreeIndex, 'lastStat'>;
+  readonly masks: HistoryMaskRules;
   readonly aliases: SessionAliases;
   readonly audit: AuditLog;
   readonly wallMs: () => number;
@@ -66,7 +69,9 @@ export async function openActivity(deps: ActivityDeps, log: EventLog, stack: Clo
   stack.defer(followAuditLogs(deps.auditLogs, clients, print));
   stack.defer(watchEvents(deps, log, clients));
   const changes = recordChanges(deps, log, stack);
-  const { seen, openGap } = stack.use(watchChanges(deps, log));
+  const owners = new EphemeralOwnerLookup(deps.treeIndex);
+  stack.defer(deps.sessions.onDump((dumps) => owners.noteDumps(dumps)));
+  const { seen, openGap } = stack.use(watchChanges({ ...deps, owners }, log));
   const earlier = (await readEarlierList(dir)).map(
     ({ id: _id, ...line }): LoggedEvent => ({ kind: 'highlight', ...line }),
   );
@@ -84,10 +89,14 @@ export async function openActivity(deps: ActivityDeps, log: EventLog, stack: Clo
     replica: () => transactions.reader,
     masks: deps.masks,
     unlogged: () => [...earlier, ...seen.open],
+    unloggedRevision: () => seen.revision,
     openGap,
+    wallMs,
+    past: () => pastOf(status.viewModel.current),
     watchesAll: () => status.viewModel.view().treeMeans === 'recursive watch',
     watchedAfter: (failover) => changes.watchedAfter(failover),
   });
+  deps.masks.onChange(() => reader.forgetResults());
   const watchedFromMs = wallMs();
   return {
     events: () => log.events,

@@ -57,6 +57,16 @@ export class PersonActions {
     );
   }
 
+  /** Changes whenever `between` has found new records. */
+  get revision(): number {
+    return this.#lastSeq;
+  }
+
+  /** Whether actions since `fromMs` may have been dropped, because there are too many. */
+  isCutSince(fromMs: number): boolean {
+    return this.#actions.length >= RETAINED_MAX && (this.#actions[0]?.atMs ?? 0) >= fromMs;
+  }
+
   async #read(): Promise<void> {
     const actions: PersonAction[] = [];
     const oldestMs = this.#wallMs() - AGE_MAX_MS;
@@ -77,6 +87,7 @@ export class PersonActions {
         }
       }
     }
+    if (newest === this.#lastSeq) return;
     this.#lastSeq = newest;
     this.#actions = [...this.#actions, ...actions.reverse()].slice(-RETAINED_MAX).map((action) => {
       const path = made.get(action.seq);

@@ -85,3 +85,8 @@ export class RowFilter {
     return client === undefined || isAt(clients.addressOf(id), client);
   }
 }
+
+/** Returns the filters of a query, with its path normalized. */
+export function filtersOf({ path, session, client, who }: Filters): Filters {
+  return { path: path === '/' ? undefined : path?.replace(/\/+$/, ''), session, client, who };
+}

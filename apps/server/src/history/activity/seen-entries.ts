@@ -1,12 +1,13 @@
 import type { NoticeFacts } from '@vivarium/contract';
-import { isWithin } from '@vivarium/jute';
+import { isWithin, parentOrNull } from '@vivarium/jute';
+import { isLineWithin, mayInclude } from './count-changes.ts';
 import type { LoggedEvent } from './event-log.ts';
 import type { TimedEntry } from './list-parts.ts';
 import type { PersonAction } from './person-actions.ts';
 import { WINDOW_MS } from './seen-changes.ts';
 
 /** Two lines about one path tell the same change if they are this close, ms. Recipes are read with a delay. */
-const SAME_MS = WINDOW_MS + 15_000;
+export const SAME_MS = WINDOW_MS + 15_000;
 const OF_OTHERS: readonly unknown[] = ['configured', 'subtreeDeleted', 'roleTaken', 'joined', 'left'];
 
 export interface SeenRequest {
@@ -31,8 +32,11 @@ export function seenEntries(request: SeenRequest): TimedEntry[] {
   const highlights = events
     .filter(isOfOthers)
     .filter(({ facts }) => isWithin(facts.path, path) && maySee(facts.path));
-  const own = timesBy(actions.map((action) => [action.path, action.atMs]));
-  const seen = timesBy(lines.map((line) => [line.path, line.atMs]));
+  const highlighted = new Set<string | null>(highlights.map(({ facts }) => facts.path));
+  const timesAtHighlights = (all: readonly { path: string | null; atMs: number }[]) =>
+    timesBy(all.flatMap((each) => (highlighted.has(each.path) ? [[each.path, each.atMs]] : [])));
+  const own = timesAtHighlights(actions);
+  const seen = timesAtHighlights(lines);
   const ofApplications = timesBy(
     events.flatMap((each) => (each.kind === 'application' ? [[each.root, each.atMs]] : [])),
   );
@@ -40,30 +44,27 @@ export function seenEntries(request: SeenRequest): TimedEntry[] {
     if (facts.what === 'subtreeDeleted') return isNear(own.get(facts.path), atMs);
     if (facts.what === 'configured')
       return isNear(own.get(facts.path), atMs) || isNear(seen.get(facts.path), atMs);
-    return [...ofApplications].some(
-      ([root, times]) => isWithin(facts.path, root ?? '/') && isNear(times, atMs),
-    );
+    return isNearAtOrAbove(ofApplications, facts.path, atMs);
   };
   const reported = highlights.filter((each) => !isReportedElsewhere(each));
-  const subtrees = reported.filter(({ facts }) => facts.what === 'subtreeDeleted');
+  const subtrees = timesBy(
+    reported.flatMap(({ facts, atMs }) => (facts.what === 'subtreeDeleted' ? [[facts.path, atMs]] : [])),
+  );
   /** The number of changes whose paths may not be shown, by time. */
   const hidden = new Map<number, number>();
-  const znodes = lines.flatMap(
-    ({ kind, op, path: at, isBelow, count, firstAtMs, atMs, level }): TimedEntry[] => {
-      // A stored line has further fields, which the API does not allow.
-      const line = { kind, op, path: at, isBelow, count, firstAtMs, atMs };
-      // A folded line may hold changes of any path below it.
-      if (at !== null && !isWithin(at, path) && !(isBelow && isWithin(path, at))) return [];
-      if (at !== null && !maySee(at)) {
-        if (path === '/') hidden.set(atMs, (hidden.get(atMs) ?? 0) + count);
-        return [];
-      }
-      const isInSubtree = ({ facts, atMs }: Highlight): boolean =>
-        at !== null && isWithin(at, facts.path) && isNear([atMs], line.atMs);
-      if (line.op === 'delete' && subtrees.some(isInSubtree)) return [];
-      return [{ atMs: line.atMs, about: 'writes', level, told: line }];
-    },
-  );
+  const znodes = lines.flatMap((line): TimedEntry[] => {
+    const { kind, op, path: at, isBelow, count, firstAtMs, atMs, level } = line;
+    if (!isLineWithin(line, path) && !mayInclude(line, path)) return [];
+    if (at !== null && !maySee(at)) {
+      if (path === '/') hidden.set(atMs, (hidden.get(atMs) ?? 0) + count);
+      return [];
+    }
+    if (op === 'delete' && at !== null && isNearAtOrAbove(subtrees, at, atMs)) return [];
+    // A stored line has further fields, which the API does not allow.
+    return [
+      { atMs, about: 'writes', level, line, told: { kind, op, path: at, isBelow, count, firstAtMs, atMs } },
+    ];
+  });
   const unnamed = [...hidden].map(
     ([atMs, count]): TimedEntry => ({
       ...{ atMs, about: 'writes', level: 'routine' },
@@ -95,12 +96,32 @@ function highlightOf(
   };
 }
 
-function timesBy(pairs: readonly (readonly [string | null, number])[]): Map<string | null, number[]> {
+type TimesByPath = ReadonlyMap<string | null, readonly number[]>;
+
+/** Returns the sorted times of each path. */
+function timesBy(pairs: readonly (readonly [string | null, number])[]): TimesByPath {
   const times = new Map<string | null, number[]>();
   for (const [path, atMs] of pairs) times.get(path)?.push(atMs) ?? times.set(path, [atMs]);
+  for (const list of times.values()) list.sort((a, b) => a - b);
   return times;
 }
 
+function isNearAtOrAbove(times: TimesByPath, path: string, atMs: number): boolean {
+  if (times.size === 0) return false;
+  for (let at: string | null = path; at !== null; at = parentOrNull(at))
+    if (isNear(times.get(at), atMs)) return true;
+  return false;
+}
+
+/** Whether sorted `times` has one within `SAME_MS` of `atMs`. */
 function isNear(times: readonly number[] | undefined, atMs: number): boolean {
-  return times?.some((each) => Math.abs(each - atMs) <= SAME_MS) === true;
+  if (times === undefined) return false;
+  let low = 0;
+  let high = times.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((times[middle] as number) < atMs - SAME_MS) low = middle + 1;
+    else high = middle;
+  }
+  return (times[low] ?? Number.POSITIVE_INFINITY) <= atMs + SAME_MS;
 }

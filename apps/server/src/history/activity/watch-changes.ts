@@ -5,6 +5,7 @@ import type { ApplicationRegistry } from '../../features/applications/applicatio
 import type { Status } from '../../source/source.ts';
 import { type AuditLog, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import type { StreamHub } from '../../stream/hub.ts';
+import type { EphemeralOwnerLookup } from './ephemeral-owners.ts';
 import type { EventLog } from './event-log.ts';
 import type { UnwatchedPeriod } from './gaps.ts';
 import { LATE_MS } from './person-actions.ts';
@@ -17,11 +18,12 @@ interface ChangeSources {
   readonly status: Pick<Status, 'viewModel'>;
   readonly audit: Pick<AuditLog, 'followWrites'>;
   readonly applications: Pick<ApplicationRegistry, 'lastOwned'>;
+  readonly owners?: Pick<EphemeralOwnerLookup, 'created' | 'deleted'>;
 }
 
 /** Records the changes by other clients that the watch reports, and the times in which there was no watch. */
 export function watchChanges(
-  { hub, status, audit, applications }: ChangeSources,
+  { hub, status, audit, applications, owners }: ChangeSources,
   log: EventLog,
 ): { readonly seen: SeenChanges; openGap(): UnwatchedPeriod | null; close(): void } {
   const seen = new SeenChanges(log, (path) => applications.lastOwned.some((root) => isWithin(path, root)));
@@ -35,6 +37,7 @@ export function watchChanges(
   };
   /** Since when there is no watch: null if nothing was ever recorded, and undefined while there is one. */
   let pausedMs: number | null | undefined = endOfLastWatch(log);
+  let resumedMs = 0;
   const pause = (): void => {
     if (pausedMs !== undefined) return;
     pausedMs = hub.nowMs;
@@ -47,6 +50,7 @@ export function watchChanges(
     else if (pausedMs !== undefined) {
       log.add({ kind: 'watching', pausedMs });
       pausedMs = undefined;
+      resumedMs = hub.nowMs;
     }
   };
   noteSession(status.viewModel.view().client);
@@ -61,8 +65,10 @@ export function watchChanges(
       if (each.kind !== 'znode' || !(each.change in OPS) || each.path === CANARY_PATH) return;
       const op = OPS[each.change as keyof typeof OPS];
       const key = `${op} ${each.path}`;
+      if (op === 'create') owners?.created(each.path);
+      const owner = op === 'delete' ? owners?.deleted(each.path, resumedMs, hub.nowMs) : undefined;
       if (own.size > 0 && (isOwn(key) || isOwn(key.replace(/\d{10}$/, UNKNOWN_COUNTER)))) return;
-      seen.add(op, each.path, hub.nowMs);
+      seen.add(op, each.path, hub.nowMs, owner);
     }),
   ];
   const timer = setInterval(() => {

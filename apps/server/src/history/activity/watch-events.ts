@@ -72,6 +72,7 @@ export function watchEvents(
     sessionEnds.listen((session, how) =>
       log.add({ kind: 'sessionEnded', session: hex64(session), how: how ?? 'closed' }),
     ),
+    sessionEnds.onCause((session, how) => log.add({ kind: 'sessionCause', session: hex64(session), how })),
   ];
   let marked: { readonly zxid: string; readonly atMs: number } | null = null;
   const timer = setInterval(() => {

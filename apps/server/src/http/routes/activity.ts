@@ -13,7 +13,7 @@ export const activityRoutes = ({ activity, aliases, may }: ActivityRouteDeps): R
   implementRoutes('activity', {
     'GET /api/activity': ({ query, principal }) => {
       // Without the right `audit`, the list of changes lacks other people's edits, so they stay among the events.
-      const { countOwn: _, ...listingAll } = query;
+      const { countOwn: _countOwn, others: _others, ...listingAll } = query;
       return activity.page(may(principal, 'audit') ? query : listingAll);
     },
     'GET /api/activity/latest': ({ query, principal }) => {

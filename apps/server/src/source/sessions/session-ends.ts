@@ -42,6 +42,7 @@ export class SessionEnds {
   readonly #timeouts = new Map<bigint, number>();
   readonly #unheard = new Map<bigint, SilentSession>();
   readonly #listeners = new Set<(session: bigint, how: End | null) => void>();
+  readonly #causeListeners = new Set<(session: bigint, how: End) => void>();
   #connected = new Set<bigint>();
   #missing: readonly bigint[] = [];
   #tappedSinceMs: number | null = null;
@@ -52,7 +53,7 @@ export class SessionEnds {
     sources.sessions.listen((lines, isWhole) => this.#onConnections(lines, isWhole));
     sources.status.subscribe((event) => {
       if (event.type !== 'sessionClosed' || sources.transactions.history !== null) return;
-      keep(this.#ends, BigInt(event.session), event.cause, ENDS_MAX);
+      this.#noteCause(BigInt(event.session), event.cause);
       this.#announce(BigInt(event.session));
     });
   }
@@ -85,6 +86,12 @@ export class SessionEnds {
     return () => this.#listeners.delete(listener);
   }
 
+  /** Calls `listener` when a source other than the tap shows how a session ended. Returns a function that unsubscribes. */
+  onCause(listener: (session: bigint, how: End) => void): () => void {
+    this.#causeListeners.add(listener);
+    return () => this.#causeListeners.delete(listener);
+  }
+
   /** Records that a session is unheard, or with null that it was heard again. */
   noteUnheard(session: bigint, unheard: SilentSession | null): void {
     if (unheard === null) this.#unheard.delete(session);
@@ -93,7 +100,12 @@ export class SessionEnds {
 
   /** Records an inferred expiry. A reported cause takes precedence, whichever comes first. */
   inferExpiry(session: bigint): void {
-    if (!this.#ends.has(session)) keep(this.#ends, session, 'expired', ENDS_MAX);
+    if (!this.#ends.has(session)) this.#noteCause(session, 'expired');
+  }
+
+  #noteCause(session: bigint, how: End): void {
+    keep(this.#ends, session, how, ENDS_MAX);
+    for (const listener of this.#causeListeners) listener(session, how);
   }
 
   #onTxn({ header, body }: Parameters<TxnListener['before']>[0]): void {

@@ -102,6 +102,7 @@ export class SessionSources {
   readonly #members: () => readonly MemberView[];
   readonly #observing: () => readonly bigint[];
   readonly #listeners = new Set<ConnectionsListener>();
+  readonly #dumpListeners = new Set<(dumps: readonly MemberReply<Dump>[]) => void>();
 
   constructor(options: SessionSourcesOptions) {
     const { fourLetter, own = null, tapped = () => null, chroot = '' } = options;
@@ -135,8 +136,16 @@ export class SessionSources {
   }
 
   /** Reads the members' `dump`, with the paths that are below the chroot. */
-  dumps(timing: CommandTiming = 'atOnce'): Promise<MemberReplies<Dump>> {
-    return this.#dumps.read(timing);
+  async dumps(timing: CommandTiming = 'atOnce'): Promise<MemberReplies<Dump>> {
+    const answers = await this.#dumps.read(timing);
+    for (const listener of this.#dumpListeners) listener(answers.replies);
+    return answers;
+  }
+
+  /** Calls `listener` whenever the members' `dump` is fetched. Returns a function that unsubscribes. */
+  onDump(listener: (dumps: readonly MemberReply<Dump>[]) => void): () => void {
+    this.#dumpListeners.add(listener);
+    return () => this.#dumpListeners.delete(listener);
   }
 
   /** Reads all sessions. Sends `wchc` only if `wantsWatches`, because it is expensive on members with many watches. */

@@ -97,6 +97,11 @@ export class EntryStore {
     this.#feedSeenAtMs = nowMs;
   }
 
+  /** Returns the entry of a znode if some computation holds it. */
+  peek(path: string): IndexEntry | undefined {
+    return this.#entries.get(path);
+  }
+
   changed(path: string, isCreatedOrDeleted: boolean): void {
     for (const each of isCreatedOrDeleted && path !== '/' ? [path, parentOf(path)] : [path]) {
       const entry = this.#entries.get(each);

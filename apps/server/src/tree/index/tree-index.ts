@@ -73,6 +73,11 @@ export class TreeIndex {
     return view;
   }
 
+  /** Returns a znode's stat as it was last read, however old, without sending a request. */
+  lastStat(path: string): Readonly<Pick<IndexEntry, 'stat' | 'readAtMs'>> | undefined {
+    return this.#store.peek(path);
+  }
+
   changed(path: string, isCreatedOrDeleted: boolean): void {
     this.#store.changed(path, isCreatedOrDeleted);
   }

@@ -82,6 +82,7 @@ function lineOf(entry: ActivityEntry): string {
   switch (entry.kind) {
     case 'znode':
     case 'gap':
+    case 'sessionEnd':
       return entry.kind;
     case 'fold':
       return `${entry.writes} writes of ${entry.clients}`;

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import type { ActivityQuery, ClientView } from '@vivarium/contract';
 import type { TxnIndex } from '@vivarium/observe';
 import { expect, it, onTestFinished } from 'vitest';
-import { ActivityReader, type ActivityReaderDeps } from '../../../src/history/activity/activity-reader.ts';
+import { ActivityReader } from '../../../src/history/activity/activity-reader.ts';
+import type { ActivitySources } from '../../../src/history/activity/activity-sources.ts';
 import { EventLog } from '../../../src/history/activity/event-log.ts';
 import { watchChanges } from '../../../src/history/activity/watch-changes.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
@@ -13,7 +14,7 @@ import { storedFolder } from '../../storage/files/stored-folder.ts';
 const MINUTE = 60_000;
 
 /** Starts to record at minute `start`. All times of its result are in minutes. */
-async function started(dir: string, start = 0, more: Partial<ActivityReaderDeps> = {}) {
+async function started(dir: string, start = 0, more: Partial<ActivitySources> = {}) {
   let nowMs = start * MINUTE;
   const [hub, log] = [new StreamHub(() => nowMs), await EventLog.open(dir, () => nowMs)];
   const viewModel = new EnsembleViewModel({ label: '', embedded: false, pollIntervalMs: 1 }, nowMs);
@@ -30,7 +31,7 @@ async function started(dir: string, start = 0, more: Partial<ActivityReaderDeps>
     unlogged: () => watch.seen.open,
     openGap: () => watch.openGap(),
     ...more,
-  } as unknown as ActivityReaderDeps);
+  } as unknown as ActivitySources);
   const stop = async (): Promise<void> => {
     watch.close();
     hub.close();
@@ -53,7 +54,7 @@ async function started(dir: string, start = 0, more: Partial<ActivityReaderDeps>
   };
 }
 
-const running = async (more?: Partial<ActivityReaderDeps>) => started((await storedFolder()).dir, 0, more);
+const running = async (more?: Partial<ActivitySources>) => started((await storedFolder()).dir, 0, more);
 
 it.each<Partial<ClientView>>([{ narrowedSinceMs: 1 }, { isReadOnly: true }, { state: 'lost' }])(
   'lists a gap while the client is %o, and afterwards',

@@ -67,7 +67,7 @@ function Content() {
   );
   if (to === undefined) return <Navigate to="/c/$conn/files" params={{ conn: currentEnsemble }} replace />;
   if (to === '/c/$conn/files' || to === '/c/$conn/jobs') return page;
-  if (to === '/c/$conn/activity') return <WithActivity>{page}</WithActivity>;
+  if (to === '/c/$conn/activity' || to === '/c/$conn/audit') return <WithActivity>{page}</WithActivity>;
   return <WithTree isMoment={to !== '/c/$conn/tree' && to !== '/c/$conn/search'}>{page}</WithTree>;
 }
 

@@ -1,156 +1,112 @@
-import { useNavigate, useSearch } from '@tanstack/react-router';
-import { Download, Link2 } from 'lucide-react';
-import { useState } from 'react';
-import { useActivityTexts } from '../../shared/activity/en.ts';
+import { useNavigate } from '@tanstack/react-router';
+import { useRef, useState } from 'react';
 import { entryByKey, keyOfEntry } from '../../shared/activity/entry-key.ts';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatTimestamp } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { useJobTexts } from '../../shared/jobs/en.ts';
+import { jobsHeading, jobTitle } from '../../shared/jobs/job-labels.ts';
+import { UndoDialog } from '../../shared/jobs/undo-dialog.tsx';
 import { sourceHas } from '../../shared/source.ts';
-import { useCapability } from '../../shared/stores/capabilities.ts';
-import { useIsKeeper } from '../../shared/stores/keeper.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { copyText } from '../../shared/ui/copy.ts';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { ListPage } from '../../shared/ui/list-page.tsx';
+import { useStream } from '../../shared/stores/stream-store.ts';
+import { Details, ListPage } from '../../shared/ui/list-page.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { saveText } from '../../shared/ui/save-file.ts';
-import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import css from './activity.module.css';
-import { ActivityList } from './activity-list.tsx';
+import { AuditBar } from './audit/audit-bar.tsx';
+import { ChangePane } from './audit/change-pane.tsx';
+import { type ChangeRow, wantsRecords } from './audit/change-rows.ts';
+import { useChangesTexts } from './audit/en.ts';
+import { useOpenChange } from './audit/use-changes.ts';
 import { DetailsPane } from './details-pane.tsx';
-import { type ActivityNavigator, Filters } from './filters.tsx';
-import { Heading, seriousFirst } from './heading.tsx';
-import { treeBefore } from './tree-before.ts';
-import { useActivity } from './use-activity.ts';
+import { ExportMenu } from './export-menu.tsx';
+import { auditQueryOf, isAuditOnly, NOTHING_OPEN, useFeedAddress } from './feed-address.ts';
+import { FeedChips } from './feed-chips.tsx';
+import { FeedEnd, useFeedStates } from './feed-notes.tsx';
+import { FeedSearchField } from './feed-search-field.tsx';
+import { FeedTable } from './feed-table.tsx';
+import { RangePicker } from './range-picker.tsx';
+import { treeBeforeRow } from './tree-before.ts';
+import { useFeed } from './use-feed.ts';
 
-/** Page that lists the writes, events and alerts of a time range, and who caused them. */
+/** One feed of changes, sessions, members, applications, alerts and the audit log, newest first. */
 export function ActivityPage() {
-  const t = useActivityTexts();
-  usePageTitle(t('title'));
-  const language = useLanguage();
-  const search: ActivitySearch = useSearch({ from: '/c/$conn/activity', shouldThrow: false }) ?? {};
-  const navigate = useNavigate({ from: '/c/$conn/activity' });
-  const [areUnfolded, setUnfolded] = useState(false);
-  const go: ActivityNavigator = (next) => void navigate({ search: (current) => ({ ...current, ...next }) });
-  const { data: page, error, errorUpdatedAt, dataUpdatedAt } = useActivity(search);
-  // Until a request has succeeded, each new attempt clears `error`.
-  const hasFailed = error !== null || errorUpdatedAt > dataUpdatedAt;
-  const isLive = search.from === undefined;
-  const entries = isLive ? (page?.entries.toReversed() ?? []) : (page?.entries ?? []);
-  // Members that report their own events are tapped without any setup, if they have a quorum port.
-  const isKeeper = useIsKeeper();
-  const hasMemberEvents = useCapability('memberEvents');
-  const isFiltered = [search.path, search.session, search.client, search.who, search.application].some(
-    (each) => each !== undefined,
-  );
-  const isByAuthor = search.session !== undefined || search.client !== undefined;
-  const isOnlyChanges = search.application !== undefined;
-  const chosen = entryByKey(entries, search.sel);
-  const chosenKey = chosen && keyOfEntry(chosen);
-  const day = new Date(Number(search.from ?? 0)).toLocaleDateString(language === 'zh' ? 'zh-CN' : 'en', {
-    dateStyle: 'full',
-  });
-  const copy = async () => {
-    // If the page shows live data, put its current time range into the link, so that it shows the same entries later.
-    const url = new URL(location.href);
-    if (isLive && sourceHas('changes') && page !== undefined) {
-      url.searchParams.set('from', String(Math.floor(page.fromMs)));
-      url.searchParams.set('to', String(Math.ceil(page.toMs)));
-    }
-    await copyText(url.href, t('copied'));
+  const t = useTranslate();
+  const tJob = useJobTexts();
+  const tChanges = useChangesTexts();
+  const navigate = useNavigate();
+  const { search, linkTo, go } = useFeedAddress();
+  const feed = useFeed(search);
+  const { page, rows } = feed;
+  const states = useFeedStates(feed, search);
+  const change = useOpenChange(feed.audit.rows, search);
+  const entry = entryByKey(page?.entries ?? [], search.sel);
+  const current = entry === undefined ? (change?.key ?? search.job) : keyOfEntry(entry);
+  const unfinished = useStream((state) => state.jobs).filter(({ endedAtMs }) => endedAtMs === null);
+  const isKnown = useStream((state) => state.ensemble !== null);
+  // Keep the id here, so that the dialog can show the outcome after the row has lost its undo.
+  const [undoId, setUndoId] = useState<string | null>(null);
+  const field = useRef<HTMLInputElement>(null);
+  const isOnlyJobs = !sourceHas('writes') && isAuditOnly(search);
+  const title = isOnlyJobs ? tJob('title') : t('nav.activity');
+  usePageTitle(change?.job === undefined ? title : jobTitle(change.job, tJob));
+  const hasPast = page?.writesBy === 'tap';
+  const close = () => go(NOTHING_OPEN);
+  const openTree = (row: ChangeRow): void => {
+    const tree = hasPast ? treeBeforeRow(row) : null;
+    if (tree !== null)
+      void navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: tree.search });
   };
   return (
     <>
-      <Heading
-        page={page}
-        hasFailed={hasFailed}
-        isLive={isLive}
-        isFiltered={isFiltered}
-        isByAuthor={isByAuthor}
-        kind={isOnlyChanges ? 'applications' : search.kind}
-      />
-      <ListPage current={chosenKey} onClose={() => go({ sel: undefined })}>
-        <Pane
-          title={t('title')}
-          caption={isLive ? t('live.caption') : t('range.caption', { day })}
-          className={css.list}
-          end={
-            <>
-              <Button variant="quiet" onClick={() => void copy()}>
-                <Link2 size={14} />
-                <span className="unseen-on-phone">{t('copyLink')}</span>
-              </Button>
-              <Button
-                variant="quiet"
-                disabled={page === undefined}
-                onClick={() =>
-                  saveText('vivarium-activity.json', JSON.stringify(page, null, 2), 'application/json')
-                }
-              >
-                <Download size={14} />
-                <span className="unseen-on-phone">{t('export')}</span>
-              </Button>
-              <Button variant="quiet" aria-pressed={areUnfolded} onClick={() => setUnfolded(!areUnfolded)}>
-                {t(areUnfolded ? 'fold' : 'unfold')}
-              </Button>
-            </>
-          }
-        >
-          <Filters search={search} counts={page?.counts} onGo={go} />
-          {page?.writesBy === 'count' && !isOnlyChanges ? (
-            <p className="note">
-              {isKeeper ? t('noTap.keeper') : `${t('noTap')} ${t('noTap.failed')}`}{' '}
-              {hasMemberEvents || isKeeper ? null : <VisibilityLink />}
-            </p>
-          ) : null}
-          {page?.writesBy === 'watch' && isByAuthor ? (
-            <p className="note">
-              <VisibilityLink />
-            </p>
-          ) : null}
-          {page?.writesBy === 'tap' && sourceHas('changes') ? <TapBehindNote /> : null}
-          {page?.writesBy === 'tap' && !isOnlyChanges ? <p className="note">{t('tap.failed')}</p> : null}
-          <ErrorNote error={error} />
-          {page !== undefined && entries.length === 0 ? (
-            <p className="note">
-              {isFiltered || search.kind !== undefined ? `${t('noMatch')} ` : null}
-              {page.keptFromMs !== null && page.keptFromMs > page.fromMs
-                ? t('keptFrom', { time: formatTimestamp(page.keptFromMs) })
-                : null}
-            </p>
-          ) : null}
-          {entries.length === 0 ? null : (
-            <ActivityList
-              key={isLive ? 'live' : `${search.from}-${search.to}`}
-              entries={entries}
-              chosen={chosenKey ?? null}
-              areUnfolded={areUnfolded}
-              onChoose={(key) => go({ sel: key === chosenKey ? undefined : key })}
-              onTree={(entry) => {
-                const tree = treeBefore(entry);
-                if (tree !== null && page?.writesBy === 'tap')
-                  void navigate({
-                    to: '/c/$conn/tree',
-                    params: { conn: currentEnsemble },
-                    search: tree.search,
-                  });
-              }}
-            />
+      <div className={`heading ${css.heading}`}>
+        <h1>{title}</h1>
+        {isOnlyJobs ? null : (
+          <>
+            <FeedSearchField ref={field} search={search} onGo={go} />
+            <RangePicker search={search} onGo={go} />
+            <ExportMenu search={search} page={page} />
+          </>
+        )}
+      </div>
+      <ListPage current={current} onClose={close} search={field} isWide={change !== undefined}>
+        <Pane title={title} head={isOnlyJobs ? null : <FeedChips feed={feed} search={search} onGo={go} />}>
+          {isAuditOnly(search) && !isOnlyJobs ? <AuditBar search={search} onGo={go} /> : null}
+          {hasPast && sourceHas('changes') ? <TapBehindNote /> : null}
+          {unfinished.length === 0 ? null : (
+            <p className="note">{jobsHeading(unfinished, tJob).join(t('between.sentences'))}</p>
           )}
-          {page?.more === true ? <p className="note">{t('more')}</p> : null}
+          <FeedTable
+            {...states}
+            rows={rows}
+            error={feed.error}
+            isBusy={feed.isBusy}
+            showsOperations={wantsRecords(auditQueryOf(search))}
+            current={current}
+            linkTo={(row) => linkTo(selecting(row))}
+            onOpen={(row) => go(selecting(row))}
+            onTree={openTree}
+            onUndo={setUndoId}
+            end={<FeedEnd feed={feed} search={search} onGo={go} />}
+          />
         </Pane>
-        <DetailsPane
-          entry={chosen}
-          hasPast={page?.writesBy === 'tap'}
-          serious={seriousFirst(entries)[0]}
-          onClose={() => go({ sel: undefined })}
-          onFilter={(filter) => go({ ...filter, client: undefined, kind: undefined, sel: undefined })}
-        />
+        {entry !== undefined ? (
+          <DetailsPane entry={entry} search={search} hasPast={hasPast} onClose={close} onGo={go} />
+        ) : change !== undefined ? (
+          <ChangePane key={change.key} row={change} hasPast={hasPast} onClose={close} onUndo={setUndoId} />
+        ) : search.job === undefined ? null : (
+          <Details title={tChanges('detail')} label={tChanges('selected')} onClose={close}>
+            <p className="note">{isKnown && rows !== undefined ? tJob('gone') : ''}</p>
+          </Details>
+        )}
       </ListPage>
+      {undoId === null ? null : <UndoDialog id={undoId} onClose={() => setUndoId(null)} />}
     </>
   );
+}
+
+function selecting({ key, entry, job, record }: ChangeRow): ActivitySearch {
+  if (entry !== undefined) return { ...NOTHING_OPEN, sel: key };
+  return job === undefined ? { ...NOTHING_OPEN, seq: String(record?.seq) } : { ...NOTHING_OPEN, job: job.id };
 }

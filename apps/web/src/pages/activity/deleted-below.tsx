@@ -1,18 +1,19 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ActivityWrite } from '@vivarium/contract';
-import { useActivityTexts } from '../../shared/activity/en.ts';
 import { deletedBelowQuery } from '../../shared/api/activity.ts';
 import { displayPath } from '../../shared/path.ts';
 import css from './details.module.css';
+import { useFeedTexts } from './en.ts';
 
 const SHOWN_MAX = 20;
 
 /** Lists the descendants that were deleted together with the znode of `write`. */
 export function DeletedBelow({ write }: { readonly write: ActivityWrite }) {
-  const t = useActivityTexts();
+  const t = useFeedTexts();
   const { path, removed } = write;
   const { data } = useQuery(deletedBelowQuery(write));
   const below = (data?.writes ?? []).slice(-removed).toReversed();
+  const others = removed - Math.min(below.length, SHOWN_MAX);
   if (path === null || below.length === 0) return null;
   return (
     <>
@@ -23,7 +24,7 @@ export function DeletedBelow({ write }: { readonly write: ActivityWrite }) {
             {displayPath(each.path?.slice(path.length + 1) ?? '')}
           </li>
         ))}
-        {removed > SHOWN_MAX ? <li>{t('othersBelow', { n: removed - SHOWN_MAX })}</li> : null}
+        {others > 0 ? <li>{t('group.others', { n: others })}</li> : null}
       </ul>
     </>
   );

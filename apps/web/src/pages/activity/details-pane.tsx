@@ -1,11 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ActivityEntry, ActivityWrite } from '@vivarium/contract';
-import { History } from 'lucide-react';
 import { pathOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
-import { bareWriteLine, clientName, entryLine, type SingleEntry } from '../../shared/activity/entry-line.ts';
+import { bareWriteLine, sessionIdOf } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
-import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { writesBeforeQuery } from '../../shared/api/activity.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
@@ -15,167 +13,136 @@ import { Button, buttonClass } from '../../shared/ui/button.tsx';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
 import { Details } from '../../shared/ui/list-page.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
+import type { ActivitySearch } from '../../shared/url/activity-search.ts';
+import { ClientFacts } from './client-facts.tsx';
 import { DeletedBelow } from './deleted-below.tsx';
 import css from './details.module.css';
+import { useFeedTexts } from './en.ts';
+import { type FeedAddress, NOTHING_OPEN } from './feed-address.ts';
+import { feedLine, useFeedLineTexts } from './feed-line.ts';
+import { GroupDetails } from './group-details.tsx';
+import { PastTreeLink } from './past-tree-link.tsx';
+import { SessionEndDetails, sessionEndTitle } from './session-end-details.tsx';
 import { treeBefore } from './tree-before.ts';
 import { ValueChange } from './value-change.tsx';
 
 /** How far back to list earlier writes of the same session, ms. */
 const BEFORE_MS = 60_000;
 const BEFORE_MAX = 8;
-const NOBODY = { who: null, job: null };
+const UNFILTERED = { ...NOTHING_OPEN, q: undefined, client: undefined, kind: undefined };
 
-export interface DetailsPaneProps {
-  readonly entry: ActivityEntry | undefined;
-  /** The most serious entry. The pane summarises it while no entry is selected. */
-  readonly serious: SingleEntry | undefined;
+interface DetailsPaneProps {
+  readonly entry: ActivityEntry;
+  readonly search: ActivitySearch;
   /** Whether earlier states of the tree are recorded. */
   readonly hasPast: boolean;
   readonly onClose: () => void;
-  readonly onFilter: (filter: { readonly session: string } | { readonly application: string }) => void;
+  readonly onGo: FeedAddress['go'];
 }
 
-/** Details of the selected activity entry: who caused it and what changed. */
-export function DetailsPane({ entry, serious, hasPast, onClose, onFilter }: DetailsPaneProps) {
-  const { at } = useEntryTexts();
-  if (entry === undefined || entry.kind === 'fold' || entry.kind === 'unseen')
-    return (
-      <Pane title={at('details')}>
-        <p className="note">{at('choose')}</p>
-        {serious === undefined ? null : <Summary entry={serious} />}
-      </Pane>
-    );
-  const isWrite = entry.kind === 'write';
-  const caption = at(isWrite ? 'details.txn' : 'details.event');
+/** Details of the selected entry: who caused it and what changed. */
+export function DetailsPane(props: DetailsPaneProps) {
+  const { entry, search, onClose } = props;
+  const texts = useFeedLineTexts();
+  const t = texts.feed;
+  const line = feedLine(entry, texts);
+  // Zxid 0x0 marks the end of a session that was noticed without the tap.
+  const zxid = entry.kind === 'write' && entry.write.zxid !== '0x0' ? entry.write.zxid : null;
   return (
     <Details
-      title={at('details')}
-      label={caption}
-      {...{ caption, onClose }}
-      end={isWrite ? <span className="mono soft">{entry.write.zxid}</span> : null}
-      foot={<ActionButtons entry={entry} hasPast={hasPast} onFilter={onFilter} />}
+      title={entry.kind === 'sessionEnd' ? sessionEndTitle(entry, t) : t('details')}
+      label={t('details.event')}
+      onClose={onClose}
+      end={zxid && <span className="mono soft">{zxid}</span>}
+      foot={<ActionButtons {...props} />}
     >
       <div className={css.body}>
-        <Headline entry={entry} />
-        {isWrite ? <WriteFacts write={entry.write} /> : <EventFacts entry={entry} />}
-        {isWrite && entry.write.path !== null ? <ValueChange write={entry.write} /> : null}
-        {isWrite && entry.write.op === 'delete' && entry.write.removed > 0 ? (
-          <DeletedBelow write={entry.write} />
-        ) : null}
-        {isWrite ? <JustBefore write={entry.write} /> : null}
+        {entry.kind === 'sessionEnd' ? (
+          <SessionEndDetails entry={entry} />
+        ) : (
+          <>
+            <p className={css.what}>
+              <EntryText line={line} />
+            </p>
+            {line.detail === '' ? null : <p className={css.aside}>{line.detail}</p>}
+            {entry.kind === 'write' ? (
+              <WriteDetails write={entry.write} />
+            ) : entry.kind === 'znode' && entry.group !== undefined ? (
+              <GroupDetails entry={entry} group={entry.group} search={search} />
+            ) : (
+              <EventDetails entry={entry} />
+            )}
+          </>
+        )}
       </div>
     </Details>
   );
 }
 
-function Headline({ entry }: { readonly entry: SingleEntry }) {
-  const line = entryLine(entry, useEntryTexts());
+function WriteDetails({ write }: { readonly write: ActivityWrite }) {
+  const t = useFeedTexts();
+  const { client, who, job, path, atMs, op, removed, zxid } = write;
+  const isNoticed = zxid === '0x0';
   return (
     <>
-      <p className={css.what}>
-        <EntryText line={line} />
-      </p>
-      {line.detail === '' ? null : <p className={css.aside}>{line.detail}</p>}
+      <Facts>
+        <Fact name={t(isNoticed ? 'time.noticed' : 'time')}>{formatTimestamp(atMs)}</Fact>
+        <ClientFacts client={client} />
+        {sourceHas('sessions') && !op.endsWith('Session') ? (
+          <Fact name={t('person')}>{who ?? t('notSent')}</Fact>
+        ) : null}
+        {job === null ? null : <JobFact job={job} />}
+        <PathFact path={path} />
+      </Facts>
+      {path === null ? null : <ValueChange write={write} />}
+      {op === 'delete' && removed > 0 ? <DeletedBelow write={write} /> : null}
+      {isNoticed ? null : <JustBefore write={write} />}
     </>
   );
 }
 
-/** Summary of the most serious entry. It has no controls, because a live update may replace the entry. */
-function Summary({ entry }: { readonly entry: SingleEntry }) {
-  const texts = useEntryTexts();
-  const { at } = texts;
-  return (
-    <div className={`${css.body} ${css.summary}`}>
-      <h3>{at('serious')}</h3>
-      <Headline entry={entry} />
-      <Facts>
-        <Fact name={at('when')}>{formatTimestamp(timeOf(entry))}</Fact>
-        {entry.kind === 'write' ? (
-          <>
-            <Fact name={at('client')}>{clientName(entry.write.client, texts)}</Fact>
-            {sourceHas('writes') ? <Fact name={at('person')}>{entry.write.who ?? at('notSent')}</Fact> : null}
-          </>
-        ) : null}
-      </Facts>
-    </div>
-  );
-}
-
-function WriteFacts({ write }: { readonly write: ActivityWrite }) {
-  const texts = useEntryTexts();
-  const { at } = texts;
-  const { client, who, job, path, atMs } = write;
-  const when = <Fact name={at('when')}>{formatTimestamp(atMs)}</Fact>;
-  if (!sourceHas('sessions'))
-    return (
-      <Facts>
-        {when}
-        <Fact name={at('session')}>
-          <span className="mono">{client.session}</span>
-        </Fact>
-        <PathFact path={path} />
-      </Facts>
-    );
-  const isNamed = client.role !== null || client.own;
-  return (
-    <Facts>
-      {when}
-      <Fact name={at('client')}>
-        {isNamed ? `${clientName(client, texts)} ` : null}
-        <span className="mono">{client.address ?? at('noAddress')}</span>
-      </Fact>
-      <Fact name={at('session')}>
-        <Link
-          to="/c/$conn/sessions"
-          params={{ conn: currentEnsemble }}
-          search={{ id: client.alias }}
-          className="mono"
-        >
-          {client.session}
-        </Link>
-      </Fact>
-      <Fact name={at('person')}>{who ?? at('notSent')}</Fact>
-      {job === null ? null : <JobFact job={job} />}
-      <PathFact path={path} />
-    </Facts>
-  );
-}
-
-function EventFacts({ entry }: { readonly entry: Exclude<SingleEntry, { kind: 'write' }> }) {
-  const { at } = useEntryTexts();
+function EventDetails({ entry }: { readonly entry: ActivityEntry }) {
+  const t = useFeedTexts();
   const idOf = useSessionId();
-  const { atMs } = entry;
-  const { who, job } = entry.kind === 'event' ? entry : NOBODY;
-  const path = pathOfEntry(entry);
+  const { who = null, job = null } = entry.kind === 'event' ? entry : {};
+  const session =
+    entry.kind === 'application' && entry.session !== null ? sessionIdOf(idOf(entry.session)) : null;
   return (
-    <Facts>
-      <Fact name={at('when')}>{formatTimestamp(atMs)}</Fact>
-      {entry.kind === 'application' && entry.session !== null ? (
-        <Fact name={at('session')}>
-          <span className="mono">{idOf(entry.session)}</span>
-        </Fact>
+    <>
+      <Facts>
+        <Fact name={t('time')}>{formatTimestamp(timeOf(entry))}</Fact>
+        {session === null ? null : (
+          <Fact name={t('session')}>
+            <span className="mono">{session}</span>
+          </Fact>
+        )}
+        {who === null ? null : <Fact name={t('person')}>{who}</Fact>}
+        {job === null ? null : <JobFact job={job} />}
+        <PathFact path={pathOfEntry(entry)} />
+      </Facts>
+      {entry.kind === 'znode' ? (
+        <>
+          <h3>{t('cause')}</h3>
+          <p>{t(entry.op === 'delete' ? 'author.unknownDelete' : 'author.unknown')}</p>
+        </>
       ) : null}
-      {who === null ? null : <Fact name={at('person')}>{who}</Fact>}
-      {job === null ? null : <JobFact job={job} />}
-      <PathFact path={path} />
-    </Facts>
+    </>
   );
 }
 
 function PathFact({ path }: { readonly path: string | null }) {
-  const { at } = useEntryTexts();
+  const t = useFeedTexts();
   return path === null ? null : (
-    <Fact name={at('path')}>
+    <Fact name={t('path')}>
       <PathLink path={path} />
     </Fact>
   );
 }
 
 function JobFact({ job }: { readonly job: string }) {
-  const { at } = useEntryTexts();
+  const t = useFeedTexts();
   return (
-    <Fact name={at('job')}>
+    <Fact name={t('job')}>
       <Link to="/c/$conn/jobs/$id" params={{ conn: currentEnsemble, id: job }} className="mono">
         {job}
       </Link>
@@ -185,8 +152,7 @@ function JobFact({ job }: { readonly job: string }) {
 
 /** Lists the writes that the same session made shortly before `write`. */
 function JustBefore({ write }: { readonly write: ActivityWrite }) {
-  const texts = useEntryTexts();
-  const { at } = texts;
+  const texts = useFeedLineTexts();
   const { atMs } = write;
   const { data } = useQuery(writesBeforeQuery(write));
   // Leave out descendants that were deleted together with this znode; `DeletedBelow` lists them.
@@ -196,7 +162,7 @@ function JustBefore({ write }: { readonly write: ActivityWrite }) {
   if (near.length === 0) return null;
   return (
     <>
-      <h3>{at('justBefore')}</h3>
+      <h3>{texts.feed('justBefore')}</h3>
       <ul className={css.before}>
         {near.slice(-BEFORE_MAX).map((each) => (
           <li key={each.position}>
@@ -211,43 +177,42 @@ function JustBefore({ write }: { readonly write: ActivityWrite }) {
   );
 }
 
-function ActionButtons({
-  entry,
-  hasPast,
-  onFilter,
-}: Pick<DetailsPaneProps, 'hasPast' | 'onFilter'> & { readonly entry: SingleEntry }) {
-  const { at } = useEntryTexts();
-  const tree = hasPast ? treeBefore(entry) : null;
-  const failover =
-    entry.kind === 'event' ? entry.failover : entry.kind === 'application' ? entry.zookeeper.failover : null;
+function ActionButtons({ entry, search, hasPast, onGo }: DetailsPaneProps) {
+  const t = useFeedTexts();
+  const failover = failoverOf(entry);
+  const client =
+    entry.kind === 'write' ? entry.write.client : entry.kind === 'sessionEnd' ? entry.client : null;
+  const folder = entry.kind === 'znode' && entry.isBelow && entry.path !== '/' ? entry.path : null;
   return (
     <div className={`row ${css.acts}`}>
-      {tree === null ? null : (
-        <Link
-          to="/c/$conn/tree"
-          params={{ conn: currentEnsemble }}
-          search={tree.search}
-          className={buttonClass('primary')}
-        >
-          <History size={14} />
-          {at('openTree', { time: formatTime(tree.atMs) })}
-        </Link>
-      )}
+      {hasPast ? <PastTreeLink tree={treeBefore(entry)} /> : null}
       {failover === null ? null : (
         <Link
           to="/c/$conn/failover/$id"
           params={{ conn: currentEnsemble, id: String(failover) }}
           className={buttonClass()}
         >
-          {at('openRecord')}
+          {t('openRecord')}
         </Link>
       )}
-      {entry.kind === 'write' ? (
-        <Button onClick={() => onFilter({ session: entry.write.client.alias })}>{at('allOf')}</Button>
-      ) : null}
+      {client === null ? null : (
+        <Button onClick={() => onGo({ ...UNFILTERED, session: client.alias })}>{t('allOfSession')}</Button>
+      )}
       {entry.kind === 'application' ? (
-        <Button onClick={() => onFilter({ application: entry.application })}>{at('application.all')}</Button>
+        <Button onClick={() => onGo({ ...UNFILTERED, application: entry.application })}>
+          {t('allOfApplication')}
+        </Button>
       ) : null}
+      {folder === null || folder === search.path ? null : (
+        <Button onClick={() => onGo({ ...UNFILTERED, path: folder })}>{t('group.filter')}</Button>
+      )}
     </div>
   );
+}
+
+function failoverOf(entry: ActivityEntry): number | null {
+  if (entry.kind === 'event') return entry.failover;
+  return entry.kind === 'application' || entry.kind === 'sessionEnd'
+    ? (entry.zookeeper?.failover ?? null)
+    : null;
 }

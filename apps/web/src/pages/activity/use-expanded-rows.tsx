@@ -2,10 +2,10 @@ import { ChevronDown, ChevronRight } from 'lucide-react';
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import css from './activity.module.css';
 
-/** Holds which rows of a table are expanded. A row that the user has toggled is the opposite of `byDefault`. */
-export function useExpandedRows<Row>(keyOf: (row: Row) => string, byDefault = false) {
+/** Holds which rows of a table are expanded. */
+export function useExpandedRows<Row>(keyOf: (row: Row) => string) {
   const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
-  const isOpen = (row: Row): boolean => byDefault !== (toggled[keyOf(row)] ?? false);
+  const isOpen = (row: Row): boolean => toggled[keyOf(row)] ?? false;
   const toggle = (row: Row): void => setToggled({ ...toggled, [keyOf(row)]: !toggled[keyOf(row)] });
   return {
     isOpen,

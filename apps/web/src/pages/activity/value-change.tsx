@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ActivityWrite } from '@vivarium/contract';
-import { useActivityTexts } from '../../shared/activity/en.ts';
 import { writtenTextsQuery } from '../../shared/api/history.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { Diff } from '../../shared/ui/diff.tsx';
 import css from './details.module.css';
+import { useFeedTexts } from './en.ts';
 
 /** Shows the data of a znode before and after a write, from the history. */
 export function ValueChange({ write }: { readonly write: ActivityWrite }) {
-  const t = useActivityTexts();
+  const t = useFeedTexts();
   const { path, op } = write;
   const hasData = op === 'create' || op === 'setData' || op === 'delete';
   const { data, isPending } = useQuery({ ...writtenTextsQuery(write), enabled: hasData && path !== null });
@@ -23,7 +23,7 @@ export function ValueChange({ write }: { readonly write: ActivityWrite }) {
       ) : before === null || after === null ? (
         <p className={css.aside}>{t('binary')}</p>
       ) : before === after || isGone ? (
-        <pre className={`mono ${css.data}`}>{before === '' ? t('empty') : visibleText(before)}</pre>
+        <pre className={`mono ${css.data}`}>{before === '' ? t('noData') : visibleText(before)}</pre>
       ) : (
         <Diff before={before} after={after} beforeLabel={t('before')} afterLabel={t('after')} />
       )}

@@ -1,4 +1,4 @@
-import type { ActivityEntry } from '@vivarium/contract';
+import type { ActivityEntry, ZnodeEntry } from '@vivarium/contract';
 
 /** Returns a stable key for an entry, which also identifies it in the URL. */
 export function keyOfEntry(entry: ActivityEntry): string {
@@ -11,15 +11,24 @@ export function keyOfEntry(entry: ActivityEntry): string {
       return `a${Math.round(entry.atMs)}-${entry.alert.rule}${suffixOf(entry.alert.about)}`;
     case 'application':
       return `c${Math.round(entry.atMs)}-${hashOf(`${entry.application} ${entry.session} ${entry.text.en.split(' (', 1)[0]}`)}`;
+    case 'sessionEnd':
+      return `x${Math.round(entry.firstAtMs ?? entry.atMs)}-${entry.client.alias}`;
     case 'znode':
+      if (entry.group !== undefined) return keyOfGroup(entry, entry.group.perSecond !== null);
       return `z${Math.round(entry.atMs)}-${hashOf(`${entry.isBelow || entry.op} ${entry.path}`)}`;
     case 'gap':
       return `g${Math.round(entry.fromMs)}`;
     case 'fold':
-      return `f${entry.rows?.from ?? Math.round(entry.fromMs)}`;
+      return `f${entry.rows?.from ?? ''}`;
     case 'unseen':
       return `u${Math.round(entry.toMs)}`;
   }
+}
+
+/** An ongoing group has no time in its key, so that it stays selected while it grows, and after it has ended. */
+function keyOfGroup({ op, path, isBelow, atMs }: ZnodeEntry, isOngoing: boolean): string {
+  const key = `s${hashOf(`${op === 'setData'} ${isBelow} ${path}`)}`;
+  return isOngoing ? key : `${key}-${Math.round(atMs)}`;
 }
 
 /** Returns the entry that a URL names. Earlier releases left the subject out of the keys of alerts and members. */

@@ -18,14 +18,12 @@ import { workloadName } from '../demo/workload-name.ts';
 import { clientVerdictDetail, clientVerdictText } from '../failover/client-verdict.ts';
 import { electedOutageText } from '../failover/outage-text.ts';
 import { boundTimes } from '../failover/start-text.ts';
-import { authorName } from '../i18n/author-name.ts';
 import { capitalize } from '../i18n/capitalize.ts';
 import { formatElapsed, formatTime } from '../i18n/format.ts';
 import type { Explain, Translate, UiLanguage } from '../i18n/language.ts';
 import { spanText } from '../i18n/span-text.ts';
 import { displayPath, escapeInvisible, shortPath } from '../path.ts';
 import type { Shorten } from '../short-names.ts';
-import { sourceHas } from '../source.ts';
 import type { ActivityTranslate } from './en.ts';
 import { mentionsZooKeeper } from './mentions-zookeeper.ts';
 
@@ -60,9 +58,6 @@ export interface EntryLine {
   readonly name: string;
   readonly variant: 'path' | 'leader' | 'plain';
   readonly detail: string;
-  readonly doer: string;
-  /** Source of the entry: the client's address and session. Alerts and dashboard actions have a label instead. */
-  readonly from: string;
 }
 
 type AlertEntry = Extract<ActivityEntry, { kind: 'alert' }>;
@@ -72,7 +67,7 @@ type WriteEntry = Extract<ActivityEntry, { kind: 'write' }>;
 export function writeLine(entry: WriteEntry, texts: EntryTexts): EntryLine {
   const { at } = texts;
   const { write, reason, more, lastAtMs } = entry;
-  const { op, path, client, who, removed, unasked } = write;
+  const { op, path, client, removed, unasked } = write;
   const quota = path === null ? null : QUOTA.exec(path);
   const isSession = op === 'createSession' || op === 'closeSession';
   const name = isSession
@@ -94,8 +89,6 @@ export function writeLine(entry: WriteEntry, texts: EntryTexts): EntryLine {
     name,
     variant: isSession || path === null ? 'plain' : 'path',
     detail: details.join(' · '),
-    doer: who === null ? clientName(client, texts) : authorName(who, texts.t),
-    from: who === null ? clientFrom(client, at) : at('inVivarium'),
   };
 }
 
@@ -117,12 +110,12 @@ export function clientName(
 ): string {
   if (own) return at('vivarium');
   if (role !== null) return capitalize(roleText(role as Parameters<typeof roleText>[0], roles));
-  return address === null ? session : hostOf(address);
+  return address === null ? (sessionIdOf(session) ?? at('someClient')) : hostOf(address);
 }
 
-/** Returns the address and the session id of a client. Users who may not see ids get its alias. */
-export function clientFrom({ address, session }: ActivityClient, t: ActivityTranslate): string {
-  return sourceHas('sessions') ? `${address ?? t('noAddress')} · ${session}` : session;
+/** Returns null for an alias, which users who may not see session ids get in their place. */
+export function sessionIdOf(session: string): string | null {
+  return session.startsWith('0x') ? session : null;
 }
 
 /** Returns the display texts for one write, event or alert. */
@@ -143,7 +136,7 @@ function singleLine(entry: SingleEntry, texts: EntryTexts): EntryLine {
   const { at } = texts;
   if (entry.kind === 'znode') return znodeLine(entry, at);
   if (entry.kind === 'gap')
-    return plainLine(at('gap', { span: spanText(Math.max(1_000, entry.atMs - entry.fromMs), at) }), '', '');
+    return plainLine(at('gap', { span: spanText(Math.max(1_000, entry.atMs - entry.fromMs), at) }), '');
   if (entry.kind === 'alert') return withShortNames(alertLine(entry, texts), texts);
   if (entry.kind === 'application') return applicationLine(entry, texts);
   return entry.kind === 'write' ? writeLine(entry, texts) : withShortNames(eventLine(entry, texts), texts);
@@ -156,7 +149,7 @@ function znodeLine({ op, path, isBelow, count: n }: ZnodeEntry, t: ActivityTrans
       : isBelow || op === null
         ? t(`seen.${op ?? 'mixed'}`, { n })
         : t(`op.${op}`);
-  return { ...plainLine(text, '', t('otherClient')), name: shortened(path ?? ''), variant: 'path' };
+  return { ...plainLine(text, ''), name: shortened(path ?? ''), variant: 'path' };
 }
 
 /** Returns the line for an event of a recipe, or for a deleted subtree. */
@@ -165,7 +158,7 @@ function treeLine(
   t: ActivityTranslate,
 ): EntryLine {
   const line = (text: string, detail = ''): EntryLine => ({
-    ...plainLine(text, detail, t('otherClient')),
+    ...plainLine(text, detail),
     ...{ name: shortened(facts.path), variant: 'path' },
   });
   if (facts.what === 'configured') return line(t('op.setData'), t('version', { n: facts.version }));
@@ -186,28 +179,29 @@ const shortened = (path: string): string => shortPath(displayPath(path), PATH_CH
 
 function withShortNames(line: EntryLine, { shorten }: EntryTexts): EntryLine {
   if (line.variant === 'path') return line;
-  const { text, name, detail, doer } = line;
-  return { ...line, text: shorten(text), name: shorten(name), detail: shorten(detail), doer: shorten(doer) };
+  const { text, name, detail } = line;
+  return { ...line, text: shorten(text), name: shorten(name), detail: shorten(detail) };
 }
 
 function applicationLine(entry: ApplicationEntry, { at, language }: EntryTexts): EntryLine {
   const { name, text, zookeeper } = entry;
-  const doer = escapeInvisible(name[language]);
-  const change = at('application.change', { name: doer, text: escapeInvisible(text[language]) });
+  const change = at('application.change', {
+    name: escapeInvisible(name[language]),
+    text: escapeInvisible(text[language]),
+  });
   const detail = mentionsZooKeeper(entry) ? zookeeper.text[language] : '';
-  return plainLine(change, detail, doer);
+  return plainLine(change, detail);
 }
 
 function alertLine({ alert }: AlertEntry, { at, alerts }: EntryTexts): EntryLine {
   const detail = alert.endedMs === null ? '' : at('alert.began', { time: formatTime(alert.sinceMs) });
-  return plainLine(alertSentence(alert, alerts), detail, alert.about ?? at('ensemble'), at('alert'));
+  return plainLine(alertSentence(alert, alerts), detail);
 }
 
-export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryTexts): EntryLine {
+export function eventLine({ facts, job, writes }: EventEntry, texts: EntryTexts): EntryLine {
   const { at, t, actions, explain } = texts;
-  const done = { doer: who === null ? at('vivarium') : authorName(who, texts.t), from: at('inVivarium') };
   const memberLine = (text: string, name: string, detail: string): EntryLine => ({
-    ...plainLine(text, detail, name, at('member')),
+    ...plainLine(text, detail),
     name,
   });
   const after = (took: string): string => {
@@ -226,9 +220,9 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
         ...(took === null ? [] : [at('event.gap', { took })]),
       ];
       const detail = details.join(' · ');
-      if (name === '') return plainLine(at('event.elected.unseen'), detail, at('ensemble'));
+      if (name === '') return plainLine(at('event.elected.unseen'), detail);
       const text = isReplaced ? at('event.replaced', { from }) : at('event.elected');
-      return { text, name, variant: 'leader', detail, doer: name, from: at('member') };
+      return { text, name, variant: 'leader', detail };
     }
     case 'memberDown': {
       const { name, awayMs } = facts;
@@ -262,48 +256,43 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
       return plainLine(
         clientVerdictText(recovery, t, 'past'),
         clientVerdictDetail(recovery, t),
-        at('ensemble'),
       );
     }
     case 'suspended': {
       const text = t('cause.suspended', { took: formatElapsed(facts.forMs, t) });
       const detail = t(facts.hasSlept ? 'suspended.slept' : 'suspended.stopped');
-      return plainLine(text, detail, at('vivarium'));
+      return plainLine(text, detail);
     }
     case 'unobserved': {
       const text = t('unobserved.for', { took: formatElapsed(facts.forMs, t) });
       const detail = t(facts.hadWrites ? 'unobserved.written' : 'unobserved.calm');
-      return plainLine(text, detail, at('ensemble'));
+      return plainLine(text, detail);
     }
     case 'treeLost': {
       const detail = `zxid ${facts.expectedZxid} → ${facts.foundZxid}`;
-      return plainLine(at('event.treeLost'), detail, at('ensemble'));
+      return plainLine(at('event.treeLost'), detail);
     }
     case 'written': {
       const text = actionSentence(facts, actions, job !== null);
       const detail = writes === null ? '' : at('event.writes', { n: writes });
-      return { text, name: displayPath(facts.path), variant: 'path', detail, ...done };
+      return { text, name: displayPath(facts.path), variant: 'path', detail };
     }
     case 'controlled': {
       const text = actionSentence(facts, actions);
       const name = facts.op.startsWith('demo ') ? workloadName(facts.about, texts.demo) : facts.about;
-      return { text, name: escapeInvisible(name), variant: 'plain', detail: '', ...done };
+      return { text, name: escapeInvisible(name), variant: 'plain', detail: '' };
     }
     case 'quorumLost':
     case 'quorumBack':
-      return plainLine(
-        at(`event.${facts.what}`),
-        'isUnobserved' in facts ? at('event.orEarlier') : '',
-        at('ensemble'),
-      );
+      return plainLine(at(`event.${facts.what}`), 'isUnobserved' in facts ? at('event.orEarlier') : '');
     default:
       return treeLine(facts, at);
   }
 }
 
 /** Returns a line whose sentence has no name to set apart. */
-function plainLine(text: string, detail: string, doer: string, from = ''): EntryLine {
-  return { text, name: '', variant: 'plain', detail, doer, from };
+function plainLine(text: string, detail: string): EntryLine {
+  return { text, name: '', variant: 'plain', detail };
 }
 
 /** Whether a change is bad for its application. A process that leaves may have been stopped on purpose. */

@@ -9,26 +9,31 @@ import type {
 } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
 import { get, post } from '../http/call.ts';
-import type { ActivitySearch } from '../url/activity-search.ts';
 
 /** How many rows before a write are searched for other writes of its session. */
 const BEFORE_ROWS = 65_536;
 
-/** The entries of a time range. If `search` has none, each fetch calls `liveRange` for the current one. */
-export function activityQuery(
-  { from, to, ...filters }: Omit<ActivitySearch, 'sel'>,
-  liveRange: () => Pick<ActivityQuery, 'from' | 'to'>,
+/** The feed of the Activity page, with the duration of its request. Each fetch calls `range` for the current times. */
+export function feedQuery(
+  filters: Partial<ActivityQuery>,
+  rangeName: string,
+  range: () => { readonly fromMs: number; readonly toMs: number },
 ) {
-  const isLive = from === undefined || to === undefined;
   return queryOptions({
-    queryKey: ['activity', from ?? null, to ?? null, filters],
-    queryFn: ({ signal }) =>
-      get(
-        '/api/activity',
-        { ...(isLive ? { ...liveRange(), newest: 'true' } : { from, to }), ...filters, seen: 'true' },
-        signal,
-      ),
-    placeholderData: (before, query) => (isLive && query?.queryKey[1] === null ? before : undefined),
+    queryKey: ['activity', rangeName, filters],
+    queryFn: async ({ signal }) => {
+      const startMs = performance.now();
+      const { fromMs, toMs } = range();
+      const query = {
+        ...filters,
+        from: String(fromMs),
+        to: String(toMs),
+        grouped: 'true',
+        newest: 'true',
+      } as const;
+      return { page: await get('/api/activity', query, signal), tookMs: performance.now() - startMs };
+    },
+    placeholderData: (before, query) => (query?.queryKey[1] === rangeName ? before : undefined),
     staleTime: 0,
     gcTime: 60_000,
   });
@@ -61,7 +66,7 @@ export const electionCostQuery = ({ id, startedAtMs, gapSinceMs, endedAtMs }: Fa
 /** The routine writes of a collapsed row, grouped by path and operation. */
 export const foldQuery = (rows: FoldQuery) =>
   queryOptions({
-    queryKey: ['activity fold', rows.from, rows.to],
+    queryKey: ['activity fold', rows],
     queryFn: ({ signal }) => get('/api/activity/fold', rows, signal),
     placeholderData: (before) => before,
   });

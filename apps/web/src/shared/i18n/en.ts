@@ -29,7 +29,7 @@ export const en = {
   'nav.activity': 'Activity',
   'nav.health': 'Health',
   'nav.metrics': 'Metrics',
-  'nav.timeline': 'Timeline',
+  'nav.history': 'Full history',
   'nav.connections': 'Settings',
   'nav.locks': 'Locks',
   'nav.elections': 'Elections',

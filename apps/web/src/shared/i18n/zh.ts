@@ -27,7 +27,7 @@ export const zh = {
   'nav.activity': '活动',
   'nav.health': '健康',
   'nav.metrics': '指标',
-  'nav.timeline': '时间线',
+  'nav.history': '全部历史',
   'nav.connections': '设置',
   'nav.locks': '锁',
   'nav.elections': '选主',

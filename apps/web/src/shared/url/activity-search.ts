@@ -10,6 +10,10 @@ export const ACTIVITY_KINDS = [
   'alerts',
 ] as const satisfies readonly ActivityKind[];
 
+export const AUDIT_KINDS = ['job', 'write', 'control', 'guard'] as const;
+export const LIVE_RANGES = ['15m', '1h', '24h', '7d', 'all'] as const;
+export type LiveRange = (typeof LIVE_RANGES)[number];
+
 const shortText = matching(/^.{1,100}$/s);
 
 /**
@@ -19,6 +23,10 @@ export const validateActivitySearch = searchValidator({
   /** Start and end of the time range, ms since 1970. */
   from: rangeEnd(0),
   to: rangeEnd(0),
+  /** Without `from` and `to`: the length of the range that follows the present. Default: one hour. */
+  last: oneOf(...LIVE_RANGES),
+  /** Any text that a row must contain. */
+  q: shortText,
   path: pathBelowRoot,
   /** Alias of the session to filter by. The URL never holds the session id, because that is a credential. */
   session: matching(/^s-[0-9a-f]{8}$/),
@@ -27,7 +35,12 @@ export const validateActivitySearch = searchValidator({
   who: shortText,
   /** Id of the application whose changes are shown. */
   application: text,
-  kind: oneOf(...ACTIVITY_KINDS),
+  /** `audit` and the kinds of its records show only the audit log, which `op` filters by operation. */
+  kind: oneOf(...ACTIVITY_KINDS, 'audit', ...AUDIT_KINDS),
+  op: text,
+  /** The selected audit record, job or entry. */
+  seq: text,
+  job: text,
   sel: matching(/^[a-z0-9-]{1,64}$/),
 });
 export type ActivitySearch = ReturnType<typeof validateActivitySearch>;

@@ -1,55 +1,117 @@
 // @vitest-environment happy-dom
-import { QueryClientProvider } from '@tanstack/react-query';
-import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
-import { act, cleanup, render, screen, waitFor } from '@testing-library/react';
-import { afterEach, expect, it, vi } from 'vitest';
+import { act, fireEvent, screen } from '@testing-library/react';
+import type { ActivityEntry, EnsembleView, ActivityPage as Page, SessionEndEntry } from '@vivarium/contract';
+import { expect, it } from 'vitest';
 import { ActivityPage } from '../../../src/pages/activity/activity-page.tsx';
-import { createQueryClient } from '../../../src/shared/api/query-client.ts';
+import { PageBench, report, settle, textOf } from '../../page-bench.tsx';
+import { ensemble } from '../ensemble/members.ts';
 
-const FAILED = 'The history could not be read';
+const FAILED = /The history could not be read/;
+const QUIET = /Nothing was recorded in this time range/;
 const counts = { writes: 0, sessions: 0, members: 0, elections: 0, alerts: 0, applications: 0 };
-const quiet = { fromMs: 0, toMs: 1, keptFromMs: null, more: false, writesBy: 'count', counts, entries: [] };
+const quiet: Page = {
+  fromMs: 0,
+  toMs: 1e6,
+  keptFromMs: null,
+  more: false,
+  writesBy: 'watch',
+  counts,
+  entries: [],
+};
+const client = { alias: 's-0123abcd', session: '0x1000a3b5c7d0004', address: null, role: null, own: false };
+const removal: SessionEndEntry = {
+  ...{ kind: 'sessionEnd', atMs: 5, zxid: null, client, how: null, removed: 1 },
+  ...{ paths: ['/registry/pay-2'], effects: [], zookeeper: null },
+};
 
 const fail = () => Promise.reject(new TypeError('Failed to fetch'));
-const hang = () => new Promise<Response>(() => {});
-const heading = () => screen.getByTestId('activity-heading').textContent;
-
-afterEach(() => {
-  cleanup();
-  vi.unstubAllGlobals();
-});
+const hang = () => new Promise(() => {});
+const shown = () => document.body.textContent;
 
 /** Opens Activity. Returns a function that polls once more, with another answer. */
-function open(first: () => Promise<Response>) {
-  let answer = first;
-  vi.stubGlobal('fetch', (address: string) => (address.includes('/activity?') ? answer() : hang()));
-  const queries = createQueryClient();
-  const routeTree = createRootRoute({ component: ActivityPage });
-  render(
-    <QueryClientProvider client={queries}>
-      <RouterProvider router={createRouter({ routeTree, history: createMemoryHistory() })} />
-    </QueryClientProvider>,
-  );
-  return (next: () => Promise<Response>) => {
-    answer = next;
-    act(() => void queries.refetchQueries({ queryKey: ['activity'] }));
+async function open(first: () => unknown, address = 'activity') {
+  const bench = new PageBench();
+  bench.answers['/audit'] = () => ({ records: [], more: false });
+  bench.answers['/activity'] = first;
+  await bench.show(<ActivityPage />, address);
+  return async (next: () => unknown) => {
+    bench.answers['/activity'] = next;
+    act(() => void bench.queries.refetchQueries({ queryKey: ['activity'] }));
+    await settle();
   };
 }
 
-it('heads Activity with the failure of its first request, also during the next attempt', async () => {
-  const poll = open(fail);
-  await waitFor(() => expect(heading()).toBe(FAILED));
-  poll(hang);
-  await waitFor(() => expect(screen.queryByRole('alert')).toBeNull());
-  expect(heading()).toBe(FAILED);
+it('reports the failure of the first request, also during the next attempt', async () => {
+  const poll = await open(fail);
+  screen.getByRole('alert');
+  await poll(hang);
+  expect(screen.queryByRole('alert')).toBeNull();
+  expect(shown()).toMatch(FAILED);
 });
 
 it('does not call Activity quiet while its requests fail', async () => {
-  const succeed = async () => Response.json(quiet);
-  const poll = open(succeed);
-  await waitFor(() => expect(heading()).toMatch(/^No notable event/));
-  poll(fail);
-  await waitFor(() => expect(heading()).toBe(FAILED));
-  poll(succeed);
-  await waitFor(() => expect(heading()).toMatch(/^No notable event/));
+  const poll = await open(() => quiet);
+  expect(shown()).toMatch(QUIET);
+  await poll(fail);
+  screen.getByRole('alert');
+  expect(shown()).not.toMatch(QUIET);
+  await poll(() => quiet);
+  expect(shown()).toMatch(QUIET);
+});
+
+it.each(['noQuorum', 'electing'])('does not call Activity quiet while the verdict is %s', async (kind) => {
+  await open(() => quiet);
+  const verdict = { kind, answering: 1, voters: 3, needed: 2 };
+  report({ ensemble: { ...ensemble(), standing: { verdict } } as unknown as EnsembleView });
+  expect(shown()).toMatch(/cannot see a working ensemble/);
+  expect(shown()).not.toMatch(QUIET);
+});
+
+it.each<[Partial<Page>, string, RegExp]>([
+  [{ keptFromMs: 500_000 }, '', /Recorded since /],
+  [{ keptFromMs: 2_000_000 }, '', /Vivarium has no record of this time/],
+  [{ entries: [{ kind: 'gap', fromMs: 0, atMs: 998_000 }] }, '', /Changes may have been missed for 16 min/],
+  [{ writesBy: 'count' }, '?path=/a', /matches the filters.*changes by other clients are missing/],
+  [{}, '?client=10.0.0.1', /cannot see which client made a change/],
+  [{ unnamed: 74 }, '?path=/a', /74 changes in busy folders could not be searched/],
+  [{}, '?kind=sessions', /sessions can end unnoticed/],
+  [{ counts: { ...counts, alerts: 2, members: 1, elections: 2 } }, '', /Members 3.*Alerts 2/],
+  [
+    { counts: { ...counts, writes: 2, sessions: 1 }, accuracy: { writes: 'about', sessions: 'atLeast' } },
+    '',
+    /Znodes ≈2Sessions 1\+/,
+  ],
+  [{ more: true, entries: [removal] }, '', /are not listed, but the totals include them/],
+])('says only what is known, given %j and "%s"', async (page, query, text) => {
+  await open(() => ({ ...quiet, ...page }), `activity${query}`);
+  expect(shown()).toMatch(text);
+});
+
+it.each<[Partial<SessionEndEntry>, RegExp]>([
+  [{}, /Ephemeral znode \/registry\/pay-2 was removedsession 0x1000a3b5c7d0004/],
+  [
+    { how: 'expired', client: { ...client, address: '10.2.0.82:4100' } },
+    /was removed; its session expired10\.2\.0\.82/,
+  ],
+  [{ client: { ...client, session: client.alias } }, /was removed$/],
+])('names the owner of a removed ephemeral znode, and only a known cause: %j', async (facts, text) => {
+  await open(() => ({ ...quiet, entries: [{ ...removal, ...facts }] }));
+  expect(textOf('activity-list')).toMatch(text);
+  fireEvent.click(screen.getByText('/registry/pay-2'));
+  await settle();
+  screen.getByText('1 ephemeral znode was removed');
+  expect(shown()).not.toContain(client.alias);
+});
+
+it('pins a steady stream above newer rows, with its rate and its growth', async () => {
+  const total = { all: 600, created: 540, deleted: 60 };
+  const perSecond = { all: 10, created: 9, deleted: 1 };
+  const stream: ActivityEntry = {
+    ...{ kind: 'znode', op: null, path: '/tenants', isBelow: true, count: 600, firstAtMs: 1, atMs: 2 },
+    group: { total, perSecond, mayBeOlder: false, isPartial: false, latest: [], rows: null },
+  };
+  await open(() => ({ ...quiet, entries: [stream, removal] }));
+  expect(textOf('activity-list')).toMatch(
+    /ongoingAbout 9 znodes created and 1 deleted per second under \/tenants · 540 created, 60 deleted · net \+480.*Ephemeral/,
+  );
 });

@@ -1,0 +1,161 @@
+import { grouped } from '@vivarium/base';
+import type { SessionEndEntry } from '@vivarium/contract';
+import { hex64, parentOrNull } from '@vivarium/jute';
+import { describeEnsembleAt, ensembleAt } from '../../source/ensemble/past/ensemble-at.ts';
+import type { ActivitySources } from './activity-sources.ts';
+import { chainsOf } from './chains.ts';
+import { isLineWithin } from './count-changes.ts';
+import type { LoggedEvent, LoggedZnode } from './event-log.ts';
+import { STEADY_GAP_MS } from './group-changes.ts';
+import type { TimedEntry } from './list-parts.ts';
+import { SAME_MS } from './seen-entries.ts';
+
+export const PATHS_MAX = 20;
+/** The end of a session deletes its znodes in one transaction, so their events arrive within this time, ms. */
+const TOGETHER_MS = 1_000;
+/** Polling can notice that a client has gone this long before or after the removal of its znodes, ms. */
+export const NOTICED_MS = 300_000;
+/** An application's model shows the consequences of one change within this time, ms. */
+const CONSEQUENCE_MS = 2_000;
+/** This many similar removals in a row are churn, and do not get a row each. */
+const CHURN_MIN = 10;
+
+/** Ephemeral znodes of one session that were deleted together. */
+export interface Removal {
+  readonly session: bigint;
+  readonly firstAtMs: number;
+  readonly atMs: number;
+  readonly zxid: number | null;
+  how: SessionEndEntry['how'];
+  count: number;
+  /** Some of the znodes, beginning with one that matches the filters. */
+  readonly paths: string[];
+  isMatch: boolean;
+  /** The lines of the watch that report the same deletes. */
+  readonly lines: readonly LoggedZnode[];
+}
+
+/** Returns the removals that the watch saw. Only the last removal of a session can belong to its end. */
+export function watchedRemovals(events: readonly LoggedEvent[], path: string | undefined): Removal[] {
+  const owned = events.flatMap((event) =>
+    event.kind === 'znode' && event.owner && event.count === 1 ? event : [],
+  );
+  const removals = chainsOf(
+    owned,
+    ({ owner = '' }) => owner,
+    () => TOGETHER_MS,
+  ).map((lines): Removal => {
+    const { owner = '', atMs } = lines[0] as LoggedZnode;
+    const matching = lines.filter((line) => isLineWithin(line, path));
+    const paths = [...new Set([...matching, ...lines].flatMap((line) => line.path ?? []))];
+    const isMatch = matching.length > 0;
+    return {
+      session: BigInt(owner),
+      firstAtMs: atMs,
+      atMs,
+      zxid: null,
+      how: null,
+      count: lines.length,
+      paths,
+      isMatch,
+      lines,
+    };
+  });
+  const last = new Map(removals.map((removal) => [removal.session, removal]));
+  for (const event of events) {
+    if (event.kind !== 'sessionEnded' && event.kind !== 'sessionCause') continue;
+    const removal = last.get(BigInt(event.session));
+    if (removal === undefined || Math.abs(event.atMs - removal.atMs) > NOTICED_MS) continue;
+    if (event.kind === 'sessionCause' || event.how === 'expired') removal.how = event.how;
+    else removal.how ??= 'disconnected';
+  }
+  return removals;
+}
+
+/** Finds the changes of applications and recipes that each removal explains. */
+export function effectsOf(
+  removals: readonly Removal[],
+  changes: readonly TimedEntry[],
+  aliasOf: (session: bigint) => string,
+): Map<Removal, TimedEntry[]> {
+  const effects = new Map<Removal, TimedEntry[]>();
+  if (changes.length === 0) return effects;
+  const sorted = removals.toSorted((a, b) => a.atMs - b.atMs);
+  const bySession = grouped(sorted, ({ session }) => aliasOf(session));
+  const owned = sorted.flatMap((removal) => removal.paths.map((path) => ({ removal, path })));
+  const byParent = grouped(owned, ({ path }) => parentOrNull(path));
+  const candidatesOf = ({ told }: TimedEntry): readonly Removal[] => {
+    if (told.kind === 'application')
+      return told.what === 'joined' || told.more > 0 ? [] : (bySession.get(told.session ?? '') ?? []);
+    if (told.kind !== 'event' || (told.facts.what !== 'left' && told.facts.what !== 'roleTaken')) return [];
+    const { what, path, name } = told.facts;
+    const inRecipe = byParent.get(path) ?? [];
+    return inRecipe.flatMap((each) =>
+      what === 'roleTaken' || each.path.endsWith(`/${name}`) ? each.removal : [],
+    );
+  };
+  const add = (removal: Removal, change: TimedEntry) =>
+    effects.set(removal, [...(effects.get(removal) ?? []), change]);
+  const explained: { readonly removal: Removal; readonly application: string; readonly atMs: number }[] = [];
+  for (const change of changes) {
+    const { told, atMs } = change;
+    const removal = candidatesOf(change).findLast((each) => each.atMs <= atMs + CONSEQUENCE_MS);
+    if (removal === undefined || atMs - removal.atMs > SAME_MS) continue;
+    add(removal, change);
+    if (told.kind === 'application') explained.push({ removal, application: told.application, atMs });
+  }
+  // A change of units names no session. It belongs to a removal only if no other one explains it as well.
+  for (const change of changes) {
+    const { told, atMs } = change;
+    if (told.kind !== 'application' || (told.what !== 'unitsDown' && told.what !== 'unitsMoved')) continue;
+    const near = explained.filter(
+      (each) =>
+        each.application === told.application && atMs >= each.atMs && atMs - each.atMs <= CONSEQUENCE_MS,
+    );
+    const [only, other] = new Set(near.map(({ removal }) => removal));
+    if (only !== undefined && other === undefined) add(only, change);
+  }
+  return effects;
+}
+
+/**
+ * Returns the removals of each row. Churn in one folder shares a row. If nothing shows that its sessions have ended, it
+ * gets no row, and its deletes are listed as ordinary changes.
+ */
+export function removalRows(removals: readonly Removal[]): Removal[][] {
+  const keyOf = ({ how, paths }: Removal): string => `${how} ${parentOrNull(paths[0] ?? '/')}`;
+  return chainsOf(removals, keyOf, () => STEADY_GAP_MS).flatMap((chain) => {
+    if (chain.length < CHURN_MIN) return chain.map((removal) => [removal]);
+    return chain[0]?.how === null ? [] : [chain];
+  });
+}
+
+export function sessionEndEntry(
+  row: readonly Removal[],
+  changes: readonly TimedEntry[],
+  { clients, past }: Pick<ActivitySources, 'clients' | 'past'>,
+): SessionEndEntry {
+  const { session, atMs, zxid, how } = row.at(-1) as Removal;
+  const effects = changes.flatMap(({ told }) =>
+    told.kind === 'application' || told.kind === 'event' ? told : [],
+  );
+  const recorded = past?.();
+  const observed =
+    recorded && recorded.fromMs <= atMs ? describeEnsembleAt(ensembleAt(recorded, atMs)) : null;
+  const entry: SessionEndEntry = {
+    kind: 'sessionEnd',
+    atMs,
+    zxid: zxid === null ? null : hex64(zxid),
+    client: clients.view(session),
+    how,
+    removed: row.reduce((sum, { count }) => sum + count, 0),
+    paths: row
+      .slice(-PATHS_MAX)
+      .reverse()
+      .flatMap(({ paths }) => paths)
+      .slice(0, PATHS_MAX),
+    effects,
+    zookeeper: effects.find((effect) => effect.kind === 'application')?.zookeeper ?? observed,
+  };
+  return row.length === 1 ? entry : { ...entry, count: row.length, firstAtMs: (row[0] as Removal).atMs };
+}

@@ -1,0 +1,55 @@
+import { type AuditRecord, isReadOnlyJob } from '@vivarium/contract';
+import { actionSentence } from '../../../shared/actions/action-sentence.ts';
+import { useActionTexts } from '../../../shared/actions/en.ts';
+import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
+import { useMemberName } from '../../../shared/stores/member-names.ts';
+import { ZnodeName } from '../../../shared/ui/name.tsx';
+import css from './changes.module.css';
+import { useChangesTexts } from './en.ts';
+
+/** Says what an audit record describes. An action that may not have happened is named as an attempt. */
+export function Sentence({ record }: { readonly record: AuditRecord }) {
+  const t = useChangesTexts();
+  const actionTexts = useActionTexts();
+  const nameOf = useMemberName();
+  const { kind, op, path, members, undoes, outcome } = record;
+  const about = path ?? members.map(nameOf).join(', ');
+  const isUndo = kind === 'write' && undoes !== null;
+  const action = isUndo ? { op: 'undo', about: op } : { op, about };
+  const text =
+    outcome !== 'ok' && kind !== 'job'
+      ? t('attempt', { op })
+      : isReadOnlyJob(op)
+        ? `${op} \0`
+        : actionSentence({ what: 'controlled', ...action }, actionTexts, kind === 'job');
+  const [before, after] = text.split('\0');
+  return (
+    <>
+      {before}
+      {after === undefined ? null : (
+        <span className="mono">
+          <ZnodeName of={about} />
+        </span>
+      )}
+      {after}
+    </>
+  );
+}
+
+/** Returns why the user cannot undo the action of a record; null if they can. */
+export function useUndoDisabledReason(record: AuditRecord | undefined): string | null {
+  const paths = record?.kind === 'write' && record.path !== null ? [record.path] : [];
+  return useWriteDisabledReason(record?.op === 'setQuota' ? 'maintain' : 'edit', ...paths);
+}
+
+/** Outcome of an operation; unknown if its end was not recorded. */
+export function Outcome({ record: { outcome, isRunning, isUndone } }: { readonly record: AuditRecord }) {
+  const t = useChangesTexts();
+  if (isRunning) return t('outcome.running');
+  if (isUndone) return t('outcome.undone');
+  if (outcome === 'ok') return <span className={css.ok}>{t('outcome.ok')}</span>;
+  if (outcome === 'cancelled' || outcome === 'failed' || outcome === 'interrupted')
+    return <span className={css.failed}>{t(`outcome.${outcome}`)}</span>;
+  if (outcome === null) return <span className={css.unknown}>{t('outcome.unknown')}</span>;
+  return <span className={`mono ${css.failed}`}>{outcome}</span>;
+}

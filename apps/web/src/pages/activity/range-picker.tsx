@@ -1,0 +1,82 @@
+import { ChevronDown } from 'lucide-react';
+import { useState } from 'react';
+import { formatInputTime, formatShortStamp } from '../../shared/i18n/format.ts';
+import { useLoggedSpan } from '../../shared/past/use-logged-span.ts';
+import { sourceHas } from '../../shared/source.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { Field } from '../../shared/ui/field.tsx';
+import { Form } from '../../shared/ui/form.tsx';
+import { Popup, usePopup } from '../../shared/ui/popup.tsx';
+import { type ActivitySearch, LIVE_RANGES } from '../../shared/url/activity-search.ts';
+import css from './activity.module.css';
+import { useFeedTexts } from './en.ts';
+import { type FeedAddress, NOTHING_OPEN, OPEN_END_MS } from './feed-address.ts';
+import { liveRangeOf, rangeOf } from './time-range.ts';
+
+/** Button for the time range: one that follows the present, or two fixed times. */
+export function RangePicker({
+  search,
+  onGo,
+}: {
+  readonly search: ActivitySearch;
+  readonly onGo: FeedAddress['go'];
+}) {
+  const t = useFeedTexts();
+  const { button, popup } = usePopup();
+  const [isReversed, setReversed] = useState(false);
+  const logged = useLoggedSpan();
+  const live = liveRangeOf(search);
+  const { fromMs, toMs } = rangeOf(search);
+  const isOpenEnded = toMs >= OPEN_END_MS;
+  const fixed = `${fromMs === 0 ? '…' : formatShortStamp(fromMs)} – ${isOpenEnded ? t('range.now') : formatShortStamp(toMs)}`;
+  const name = live === null ? fixed : t(`range.${live}`);
+  const choose = (range: ActivitySearch): void => {
+    setReversed(false);
+    onGo({ ...NOTHING_OPEN, from: undefined, to: undefined, last: undefined, ...range });
+    popup?.onClose();
+  };
+  const onSubmit = (fields: FormData): void => {
+    const [startMs, endMs] = [Date.parse(String(fields.get('from'))), Date.parse(String(fields.get('to')))];
+    if (startMs < endMs) choose({ from: String(startMs), to: String(endMs) });
+    else setReversed(true);
+  };
+  const defaults = {
+    from: fromMs || (logged?.fromMs ?? rangeOf({}).fromMs),
+    to: isOpenEnded ? (logged?.toMs ?? Date.now()) + 1_000 : toMs,
+  };
+  return (
+    <div>
+      <Button aria-label={t('range.current', { name })} {...button}>
+        {name}
+        <ChevronDown size={14} />
+      </Button>
+      {popup ? (
+        <Popup {...popup} label={t('range')}>
+          <Form className={css.range} aria-label={t('range')} onSubmit={onSubmit}>
+            <div className={css.presets}>
+              {(sourceHas('changes') ? LIVE_RANGES : (['all'] as const)).map((last) => (
+                <Button key={last} aria-pressed={last === live} onClick={() => choose({ last })}>
+                  {t(`range.${last}`)}
+                </Button>
+              ))}
+            </div>
+            {(['from', 'to'] as const).map((end) => (
+              <Field
+                key={end}
+                name={end}
+                label={t(`range.${end}`)}
+                type="datetime-local"
+                step={1}
+                defaultValue={formatInputTime(defaults[end])}
+              />
+            ))}
+            {isReversed ? <p role="alert">{t('range.reversed')}</p> : null}
+            <Button type="submit" variant="primary">
+              {t('range.show')}
+            </Button>
+          </Form>
+        </Popup>
+      ) : null}
+    </div>
+  );
+}

@@ -1,0 +1,59 @@
+import type { SessionEndEntry } from '@vivarium/contract';
+import { keyOfEntry } from '../../shared/activity/entry-key.ts';
+import { entryLine } from '../../shared/activity/entry-line.ts';
+import { EntryText } from '../../shared/activity/entry-text.tsx';
+import { formatTimestamp } from '../../shared/i18n/format.ts';
+import { Fact, Facts } from '../../shared/ui/facts.tsx';
+import { PathLink } from '../../shared/ui/links.tsx';
+import { ClientFacts } from './client-facts.tsx';
+import css from './details.module.css';
+import type { FeedTranslate } from './en.ts';
+import { useFeedLineTexts } from './feed-line.ts';
+
+export function sessionEndTitle({ how, count }: SessionEndEntry, t: FeedTranslate): string {
+  return count === undefined ? t(`title.${how ?? 'removed'}`) : t('title.several', { n: count });
+}
+
+/** The owner of removed ephemeral znodes, the cause as far as it is known, and the effects. */
+export function SessionEndDetails({ entry }: { readonly entry: SessionEndEntry }) {
+  const texts = useFeedLineTexts();
+  const t = texts.feed;
+  const { atMs, zxid, client, how, removed, paths, effects, zookeeper, count } = entry;
+  const shown = [...new Set(paths)];
+  return (
+    <>
+      <Facts>
+        <Fact name={t('time')}>{formatTimestamp(atMs)}</Fact>
+        <ClientFacts client={client} isLast={count !== undefined} />
+      </Facts>
+      <h3>{t('removed.heading', { n: removed })}</h3>
+      <ul className={css.below}>
+        {shown.map((path) => (
+          <li key={path}>
+            <PathLink path={path} />
+          </li>
+        ))}
+        {removed > shown.length ? <li>{t('group.others', { n: removed - shown.length })}</li> : null}
+      </ul>
+      {zxid === null && how !== null ? <p className={css.aside}>{t('removed.perhapsMore')}</p> : null}
+      {how === null || how === 'disconnected' ? (
+        <>
+          <h3>{t('cause')}</h3>
+          <p>{t(`cause.${how ?? 'unknown'}`)}</p>
+        </>
+      ) : null}
+      {effects.length === 0 ? null : <h3>{t('effect')}</h3>}
+      {effects.map((effect) => (
+        <p key={keyOfEntry(effect)}>
+          <EntryText line={entryLine(effect, texts)} />
+        </p>
+      ))}
+      {zookeeper === null ? null : (
+        <>
+          <h3>{t('zookeeper')}</h3>
+          <p>{zookeeper.text[texts.language]}</p>
+        </>
+      )}
+    </>
+  );
+}
