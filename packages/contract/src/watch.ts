@@ -17,6 +17,8 @@ export const watchQuery = Type.Object(
 );
 export type WatchQuery = Static<typeof watchQuery>;
 
+const ranking = Type.Array(Type.Object({ name: Type.String(), count: Type.Integer() }, noExtraKeys));
+
 export const watchList = Type.Object(
   {
     readAtMs: wallMs,
@@ -26,10 +28,20 @@ export const watchList = Type.Object(
     ),
     /** Sessions that watch each path. */
     byPath: Type.Array(Type.Object({ path: znodePath, sessions: Type.Array(Type.String()) }, noExtraKeys)),
-    /** Paths that each session watches. */
-    bySession: Type.Array(Type.Object({ session: Type.String(), paths: Type.Array(znodePath) }, noExtraKeys)),
-    /** Whether there are more watches than listed. */
+    /** Paths that each session watches, at most SESSION_PATHS_MAX. `count` includes those that are not listed. */
+    bySession: Type.Array(
+      Type.Object(
+        { session: Type.String(), paths: Type.Array(znodePath), count: Type.Optional(Type.Integer()) },
+        noExtraKeys,
+      ),
+    ),
+    /** Whether rows were left out. The listed ones are those with the most watches. */
     more: Type.Boolean(),
+    /** Numbers of watching sessions and of distinct watched paths, listed or not. Absent if no rows were requested. */
+    counts: Type.Optional(Type.Object({ sessions: Type.Integer(), paths: Type.Integer() }, noExtraKeys)),
+    /** The session aliases with the most watches, and the paths with the most watchers, among all watches. */
+    topSessions: Type.Optional(ranking),
+    topPaths: Type.Optional(ranking),
     blind: Type.Array(blindSpot),
   },
   noExtraKeys,

@@ -7,7 +7,6 @@ import {
   SESSION_PATHS_MAX,
   type SessionList,
   type SessionView,
-  WATCH_ROWS_MAX,
   type WatchList,
   type WatchQuery,
   type ZnodeSessions,
@@ -30,6 +29,7 @@ import { nodeKind } from '../../tree/node-kind.ts';
 import type { SafeModeGuard } from '../../writes/guard/safe-mode.ts';
 import { type EndedSessionsDeps, endedSessions } from './ended-sessions.ts';
 import { type EphemeralOwners, type TreeOwners, unknownSessionFacts, withOwners } from './tree-owners.ts';
+import { listWatches } from './watch-list.ts';
 
 export interface SessionRegistryOptions {
   readonly sources: SessionSources;
@@ -154,17 +154,19 @@ export class SessionRegistry {
     if (facts === undefined) throw apiError('NO_SUCH_SESSION');
     const notified = new Set<bigint>();
     const possible = new Set<bigint>();
-    const vanishing = (facts.ephemerals ?? []).slice(0, SESSION_PATHS_MAX).map((path) => {
+    const vanishing = (facts.ephemerals ?? []).map((path) => {
       const ids = index?.notifiedOfEnd(path) ?? new Set();
       // The ended session itself cannot be notified.
       ids.delete(facts.id);
       for (const id of ids) notified.add(id);
       for (const id of index?.possiblyWatching(path) ?? []) possible.add(id);
-      return { path, watchedBy: [...ids].map((id) => aliases.of(id)) };
+      return { path, ids };
     });
     return {
       session: this.#view(facts, withIds),
-      vanishing,
+      vanishing: vanishing
+        .slice(0, SESSION_PATHS_MAX)
+        .map(({ path, ids }) => ({ path, watchedBy: [...ids].map((id) => aliases.of(id)) })),
       told: [...notified].map((id) => aliases.of(id)),
       possiblyTold: this.#others(possible, new Set([...notified, facts.id])),
       watches: [...(facts.watches ?? [])].sort(compareNames).slice(0, SESSION_PATHS_MAX),
@@ -260,21 +262,9 @@ export class SessionRegistry {
     const { bySession, blind } = await sources.watches();
     const wanted = [...(bySession ?? [])].map(([id, paths]): [string, string[]] => [
       aliases.of(id),
-      paths.filter((each) => path === undefined || each === path).sort(compareNames),
+      paths.filter((each) => path === undefined || each === path),
     ]);
-    const some = wanted.filter(([, paths]) => paths.length > 0);
-    if (rows === 'session') {
-      list.bySession = some
-        .slice(0, WATCH_ROWS_MAX)
-        .map(([session, paths]) => ({ session, paths: paths.slice(0, SESSION_PATHS_MAX) }));
-      return { ...list, more: some.length > WATCH_ROWS_MAX, blind: [...wchs.blind, ...blind] };
-    }
-    const byPath = new Map<string, string[]>();
-    for (const [session, paths] of some)
-      for (const each of paths) byPath.set(each, [...(byPath.get(each) ?? []), session]);
-    const sorted = [...byPath].sort(([a], [b]) => compareNames(a, b));
-    list.byPath = sorted.slice(0, WATCH_ROWS_MAX).map(([each, sessions]) => ({ path: each, sessions }));
-    return { ...list, more: sorted.length > WATCH_ROWS_MAX, blind: [...wchs.blind, ...blind] };
+    return { ...list, ...listWatches(new Map(wanted), rows ?? 'path'), blind: [...wchs.blind, ...blind] };
   }
 
   /** Returns the owner of a znode, and the sessions that watch it. */

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { plural } from '../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -35,7 +35,11 @@ export const en = {
   'most.paths': 'Paths with most watchers',
   'most.paths.caption': 'by number of watching sessions',
   empty: 'No watch is listed here. Watches on children and recursive watches on a parent may still exist.',
-  more: 'The list is not complete.',
+  'more.path': ({ shown, n }) =>
+    `Showing the ${formatInteger(shown)} most watched of ${formatInteger(n)} paths.`,
+  'more.session': ({ shown, n }) =>
+    `Showing the ${formatInteger(shown)} sessions with the most watches, of ${formatInteger(n)}.`,
+  host: 'Host',
   filter: 'Filter listed watches',
   and: ({ n }) => `and ${n} more`,
   thunderingHerd: ({ n, path }) =>

@@ -1,7 +1,9 @@
-import type { WatchList } from '@vivarium/contract';
+import { hostOf, type WatchList } from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
+import { formatCount } from '../../shared/i18n/format.ts';
 import { displayPath } from '../../shared/path.ts';
+import { useSessionAddresses } from '../../shared/stores/session-addresses.ts';
 import { PathLink, SessionName } from '../../shared/ui/links.tsx';
 import { LongTable } from '../../shared/ui/table/long-table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
@@ -16,6 +18,8 @@ const PHONE_NAMES_MAX = 4;
 interface Line {
   readonly key: string;
   readonly names: readonly string[];
+  /** Number of watches, including those that `names` leaves out. */
+  readonly count: number;
 }
 
 /** Lists watches by path or by session, those with the most watches first. */
@@ -23,17 +27,30 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
   const t = useWatchTexts();
   const roles = useSessionRoles();
   const namesMax = useIsPhone() ? PHONE_NAMES_MAX : NAMES_MAX;
+  const addresses = useSessionAddresses();
   const isByPath = by === 'path';
   const lines: readonly Line[] = isByPath
-    ? byCrowd(list.byPath).map(({ path, sessions }) => ({ key: path, names: sessions }))
-    : list.bySession.map(({ session, paths }) => ({ key: session, names: paths }));
+    ? byCrowd(list.byPath).map(({ path, sessions }) => ({
+        key: path,
+        names: sessions,
+        count: sessions.length,
+      }))
+    : list.bySession.map(({ session, paths, count = paths.length }) => ({
+        key: session,
+        names: paths,
+        count,
+      }));
   const wordsOf = (name: string): string => `${name} ${roles.get(name)?.text ?? displayPath(name)}`;
   const link = (name: string, isPath: boolean) =>
     isPath ? <PathLink key={name} path={name} /> : <Watcher key={name} session={name} />;
   return (
     <>
       {isByPath ? <ThunderingHerds list={list} /> : null}
-      {list.more ? <p className="note">{t('more')}</p> : null}
+      {list.more ? (
+        <p className="note">
+          {t(`more.${by}`, { shown: lines.length, n: list.counts?.[isByPath ? 'paths' : 'sessions'] ?? 0 })}
+        </p>
+      ) : null}
       <LongTable
         label={t(`by.${by}`)}
         testId="watch-rows"
@@ -54,15 +71,30 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
             searchText: ({ key }) => wordsOf(key),
             cell: ({ key }) => link(key, isByPath),
           },
-          { id: 'count', head: t('count'), variant: 'number', width: 90, value: ({ names }) => names.length },
+          !isByPath &&
+            addresses.size > 0 && {
+              head: t('host'),
+              variant: 'mono',
+              width: 150,
+              fit: 'wrap',
+              value: ({ key }) => hostOf(addresses.get(key) ?? ''),
+            },
+          {
+            id: 'count',
+            head: t('count'),
+            variant: 'number',
+            width: 90,
+            value: ({ count }) => count,
+            cell: ({ count }) => formatCount(count),
+          },
           {
             head: t(isByPath ? 'sessions' : 'path'),
             fit: 'wrap',
             searchText: ({ names }) => names.map(wordsOf).join(' '),
-            cell: ({ names }) => (
+            cell: ({ names, count }) => (
               <span className={css.names}>
                 {names.slice(0, namesMax).map((name) => link(name, !isByPath))}
-                {names.length > namesMax ? <span>{t('and', { n: names.length - namesMax })}</span> : null}
+                {count > namesMax ? <span>{t('and', { n: formatCount(count - namesMax) })}</span> : null}
               </span>
             ),
           },

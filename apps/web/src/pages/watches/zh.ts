@@ -34,7 +34,11 @@ export const zh: Record<keyof typeof en, Message> = {
   'most.paths': '被 watch 最多的路径',
   'most.paths.caption': '按注册了 watch 的会话数排序',
   empty: '这里没有列出 watch，但仍可能存在子节点 watch 或上级节点的递归 watch。',
-  more: '列表不完整。',
+  'more.path': ({ shown, n }) =>
+    `共 ${formatInteger(n)} 个路径，仅显示 watch 最多的 ${formatInteger(shown)} 个。`,
+  'more.session': ({ shown, n }) =>
+    `共 ${formatInteger(n)} 个会话，仅显示 watch 最多的 ${formatInteger(shown)} 个。`,
+  host: '主机',
   filter: '筛选已列出的 watch',
   and: ({ n }) => `另有 ${n} 个`,
   thunderingHerd: ({ n, path }) => `惊群：${path} 的一次变化会同时唤醒 ${n} 个会话。`,

@@ -10,7 +10,9 @@ import { Table } from './table/table.tsx';
 export const answersCss = css.answers;
 
 export interface RankingItem {
-  /** A path, an id or another name that no other row has. */
+  /** Identifies the row. Defaults to `name`. */
+  readonly key?: string;
+  /** A path, an id or another name. */
   readonly name: string;
   /** The session's role in its application, such as Kafka's "broker 3". Shown instead of `name`. */
   readonly role?: string | undefined;
@@ -43,7 +45,7 @@ export function RankingList({ title, caption, none, rows }: RankingListProps) {
         className={css.rows}
         isHeadUnseen
         rows={rows}
-        rowKey={({ name }) => name}
+        rowKey={({ key, name }) => key ?? name}
         rowData={({ problem }) => ({ 'data-problem': Boolean(problem) })}
         empty={none}
         onOpen={({ onPick }) => onPick()}
@@ -52,7 +54,7 @@ export function RankingList({ title, caption, none, rows }: RankingListProps) {
             head: t('name'),
             fit: 'fill',
             title: ({ name }) => escapeInvisible(name),
-            cell: (row) => <Label {...row} />,
+            cell: ({ key: _, ...row }) => <Label {...row} />,
           },
           {
             head: t('value'),
