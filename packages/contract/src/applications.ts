@@ -102,6 +102,15 @@ export const applicationView = Type.Object(
     summary: localText,
     /** The level of its worst problem, however brief; null if it has none. */
     worst: orNull(findingLevel),
+    /** `degraded`: a process has left or a unit lacks copies, which need not be a problem. `retired`: it was forgotten. */
+    condition: Type.Optional(
+      Type.Union([
+        Type.Literal('complete'),
+        Type.Literal('degraded'),
+        Type.Literal('partlyRead'),
+        Type.Literal('retired'),
+      ]),
+    ),
     /** Confidence of the detection: `probable` if other software could have the same znodes. */
     certainty: Type.Union([Type.Literal('certain'), Type.Literal('probable')]),
     facts: applicationFacts,

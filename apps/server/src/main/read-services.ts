@@ -6,6 +6,7 @@ import { openOutline } from '../features/outline/open-outline.ts';
 import { RecipeReader } from '../features/recipes/recipe-reader.ts';
 import { RecipeRegistry } from '../features/recipes/recipe-registry.ts';
 import { explainLosses } from '../features/recipes/reign-end.ts';
+import { rolesOf } from '../features/sessions/session-groups.ts';
 import { SessionPages } from '../features/sessions/session-pages.ts';
 import { SessionRegistry } from '../features/sessions/session-registry.ts';
 import { TreeOwners } from '../features/sessions/tree-owners.ts';
@@ -119,7 +120,12 @@ export function openClientViews(
   const { nameOf } = source.status.viewModel;
   return {
     sessions,
-    sessionPages: new SessionPages({ sessions, applications: () => applications.latest(), nameOf, wallMs }),
+    sessionPages: new SessionPages({
+      sessions,
+      roles: () => rolesOf(applications.latestClients(), (session) => aliases.of(session)),
+      nameOf,
+      wallMs,
+    }),
     load: stack.use(new LoadMeter({ source, aliases, isOwn: isOwnIn(source), wallMs })),
   };
 }
@@ -134,12 +140,7 @@ export function openSessions(
   const isOwn = isOwnIn(source);
   const clientOf = (alias: string) => applications.clientOf(alias);
   const registered = () =>
-    (applications.latest()?.applications ?? [])
-      .flatMap(({ clients }) => clients)
-      .flatMap(({ path, session }) => {
-        const id = aliases.idOf(session);
-        return id === null ? [] : [[path, id] as const];
-      });
+    applications.latestClients().map(({ path, session }) => [path, BigInt.asUintN(64, session)] as const);
   const isConnected = () => status.viewModel.view().client.state === 'connected';
   return new SessionRegistry({
     owners: new TreeOwners({ index, registered, isConnected, wallMs }),

@@ -1,7 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { type ApplicationInstance, idOf, MANY_NAMES, meaningsOf } from '@vivarium/applications';
 import { inParallel } from '@vivarium/base';
-import type { EndedSession, RecognisedApplications, ZnodeMeanings } from '@vivarium/contract';
+import type {
+  ApplicationClient,
+  EndedSession,
+  RecognisedApplication,
+  RecognisedApplications,
+  ZnodeMeanings,
+} from '@vivarium/contract';
 import type { Masks } from '../../auth/access/masks.ts';
 import { apiError } from '../../base/faults.ts';
 import { type Age, failureOf, isRead } from '../../tree/index/index-result.ts';
@@ -14,7 +20,7 @@ import { type KnownClient, KnownClients, type StoreClient } from './tracker/know
 import { RetirementTracker } from './tracker/retirement.ts';
 import { type ApplicationState, isComplete } from './tracker/state.ts';
 import { TrackedApplication } from './tracker/tracked-application.ts';
-import { clientsOf, listOf } from './views/list.ts';
+import { CLIENTS_MAX, clientsOf, listOf } from './views/list.ts';
 
 const REST_MAX_MS = 1_000;
 /** A request waits this long for an update, and is then answered from the previous one, ms. */
@@ -37,6 +43,12 @@ export interface ApplicationRegistryDeps {
   readonly masks: Pick<Masks, 'masksBelow'>;
   readonly aliasOf: (session: bigint) => string;
   readonly wallMs: () => number;
+}
+
+/** A session that has registered a process of an application. */
+export interface RegisteredClient extends Pick<ApplicationClient, 'role' | 'name' | 'path'> {
+  readonly session: bigint;
+  readonly application: Pick<RecognisedApplication, 'root' | 'certainty'> & { readonly kind: string };
 }
 
 type ChangeListener = (changes: readonly ApplicationChange[]) => void;
@@ -119,10 +131,21 @@ export class ApplicationRegistry {
     return this.listed;
   }
 
-  /** Returns the last list without waiting, and renews it in the background; null if there is none. */
-  latest(): RecognisedApplications | null {
+  /** Returns all known clients of all applications without waiting, and renews them in the background. */
+  latestClients(): RegisteredClient[] {
     this.update(true).catch(() => undefined);
-    return this.#last === null ? null : this.listed;
+    if (this.#last === null) return [];
+    return this.states.flatMap((state) => {
+      const { root, certainty, model } = state;
+      const application = { root, certainty, kind: model.facts.kind };
+      return clientsOf(state).map(({ session, process: { role, name, clientName = name, path } }) => ({
+        session,
+        role,
+        name: clientName,
+        path,
+        application,
+      }));
+    });
   }
 
   /** Returns the last known state if ZooKeeper cannot be read. @throws NOT_FOUND, errors of the ZooKeeper reads */
@@ -268,7 +291,7 @@ export class ApplicationRegistry {
 
   #remember(state: ApplicationState): void {
     const { certainty } = state;
-    const clients = clientsOf(state).map(
+    const clients = clientsOf(state, CLIENTS_MAX).map(
       ({ session, process: { role, name, clientName = name, path } }) =>
         [this.#deps.aliasOf(session), { role, name: clientName, path, certainty }] as const,
     );

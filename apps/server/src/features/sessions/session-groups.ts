@@ -2,12 +2,11 @@ import {
   type ApplicationClient,
   hostOf,
   isSessionLate,
-  type RecognisedApplication,
-  type RecognisedApplications,
   type SessionGroup,
   type SessionView,
 } from '@vivarium/contract';
 import { compareNames } from '@vivarium/jute';
+import type { RegisteredClient } from '../applications/application-registry.ts';
 
 type GroupTitle = SessionGroup['title'];
 
@@ -15,20 +14,25 @@ type GroupTitle = SessionGroup['title'];
 export interface SessionRole {
   readonly role: ApplicationClient['role'];
   readonly text: string;
-  readonly application: Pick<RecognisedApplication, 'root' | 'facts'>;
+  readonly application: RegisteredClient['application'];
 }
 
 /** Returns one role per session alias. A certain role wins over a guess; otherwise the first wins. */
-export function rolesOf(list: RecognisedApplications | null): ReadonlyMap<string, SessionRole> {
+export function rolesOf(
+  clients: readonly RegisteredClient[],
+  aliasOf: (session: bigint) => string,
+): ReadonlyMap<string, SessionRole> {
   const roles = new Map<string, SessionRole>();
   for (const wanted of ['certain', 'probable'])
-    for (const application of list?.applications.filter(({ certainty }) => certainty === wanted) ?? [])
-      for (const { session, role, name } of application.clients)
-        if (!roles.has(session)) roles.set(session, { role, text: `${role} ${name}`, application });
+    for (const { session, role, name, application } of clients) {
+      if (application.certainty !== wanted) continue;
+      const alias = aliasOf(session);
+      if (!roles.has(alias)) roles.set(alias, { role, text: `${role} ${name}`, application });
+    }
   return roles;
 }
 
-/** Groups are sorted by kind in this order, then by name, so that they do not move when clients connect or leave. */
+/** Groups are sorted by kind in this order, then by size. */
 const ORDER: readonly GroupTitle['of'][] = ['application', 'host', 'member', 'others', 'own'];
 
 export interface GroupPorts {
@@ -49,7 +53,7 @@ export function groupsOf(
     if (session.own) return { of: 'own' };
     const application = roles.get(session.alias)?.application;
     if (application === undefined) return { of: 'others' };
-    return { of: by, kind: application.facts.kind, root: application.root };
+    return { of: by, kind: application.kind, root: application.root };
   };
   const groups = new Map<string, { readonly title: GroupTitle; readonly members: SessionView[] }>();
   for (const session of sessions) {
@@ -71,10 +75,11 @@ export function groupsOf(
       heardSinceMs: heardSince(members.filter((session) => !isAlarming(session))),
     }))
     .sort(
-      ({ title: a, key }, { title: b, key: other }) =>
-        ORDER.indexOf(a.of) - ORDER.indexOf(b.of) ||
-        Number(nameOf(a) === null) - Number(nameOf(b) === null) ||
-        compareNames(key, other),
+      (a, b) =>
+        ORDER.indexOf(a.title.of) - ORDER.indexOf(b.title.of) ||
+        Number(nameOf(a.title) === null) - Number(nameOf(b.title) === null) ||
+        b.count - a.count ||
+        compareNames(a.key, b.key),
     );
 }
 

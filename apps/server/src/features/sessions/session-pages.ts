@@ -3,7 +3,6 @@ import {
   hostOf,
   isSessionLate,
   MANY_SESSIONS,
-  type RecognisedApplications,
   readSessionSearch,
   type SessionGroup,
   type SessionList,
@@ -13,7 +12,7 @@ import {
 } from '@vivarium/contract';
 import { memoized } from '../../base/memoized.ts';
 import { matchingSessions } from './match-sessions.ts';
-import { groupsOf, rolesOf } from './session-groups.ts';
+import { groupsOf, type SessionRole } from './session-groups.ts';
 import { busiestHosts, expiringFirst, mostEphemerals } from './session-rankings.ts';
 import type { SessionReading, SessionRegistry } from './session-registry.ts';
 
@@ -30,8 +29,8 @@ const GROUP_ROWS_MAX = 200;
 
 export interface SessionPagesDeps {
   readonly sessions: Pick<SessionRegistry, 'read'>;
-  /** Returns the applications that are known, without waiting for a search. */
-  readonly applications: () => RecognisedApplications | null;
+  /** Returns the known role of each session by alias, without waiting for a search. */
+  readonly roles: () => ReadonlyMap<string, SessionRole>;
   readonly nameOf: (member: number) => string;
   readonly wallMs: () => number;
 }
@@ -146,10 +145,10 @@ export class SessionPages {
     by: 'application' | 'host' | 'member',
     { open = [], chosen }: SessionPageBody,
   ): SessionGroup[] {
-    const { applications, nameOf } = this.#deps;
+    const { roles, nameOf } = this.#deps;
     const memberName = ({ member }: SessionView) => (member === null ? null : nameOf(member));
     const isChosen = ({ alias }: SessionView): boolean => alias === chosen;
-    const groups = groupsOf(sessions, by, { roles: rolesOf(applications()), readAtMs, memberName }).filter(
+    const groups = groupsOf(sessions, by, { roles: roles(), readAtMs, memberName }).filter(
       (group, index) => index < GROUPS_MAX || group.late > 0 || group.sessions.some(isChosen),
     );
     const wanted = new Map(open.map(({ key, rows }) => [key, rows]));

@@ -77,7 +77,11 @@ export class SessionEnds {
   /** Returns the ended owners of ephemeral znodes, oldest first; null if the tap has shown no transaction. */
   owners(): { readonly sinceMs: number; readonly ended: EndedOwner[] } | null {
     const sinceMs = this.#tappedSinceMs;
-    return sinceMs === null ? null : { sinceMs, ended: [...this.#owners.values()] };
+    if (sinceMs === null) return null;
+    const ended = [...this.#owners.values()];
+    // A full list has dropped its oldest entries, so it covers a shorter time.
+    const oldestMs = ended.length < OWNERS_MAX ? sinceMs : (ended[0]?.atMs ?? sinceMs);
+    return { sinceMs: Math.max(sinceMs, oldestMs), ended };
   }
 
   /** Calls `listener` for each client that leaves while there is no tap. Returns a function that unsubscribes. */

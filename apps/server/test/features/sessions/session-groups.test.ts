@@ -6,14 +6,11 @@ import { sessionView } from './session-view.ts';
 const role = (of: ApplicationClient['role'], name: string, root = '/hbase'): SessionRole => ({
   text: `${of} ${name}`,
   role: of,
-  application: {
-    root,
-    facts: { kind: 'hbase', regionServers: 3, master: { is: 'held', by: 'm' }, standbys: 0 },
-  },
+  application: { root, kind: 'hbase', certainty: 'certain' },
 });
 const named = (alias: string, facts: Partial<SessionView> = {}) => sessionView({ alias, ...facts });
 
-it('groups sessions by application, with late clients and single roles first', () => {
+it('groups sessions by application, largest first, with late clients and single roles first', () => {
   const roles = new Map([
     ['s-10', role('regionServer', '10')],
     ['s-2', role('regionServer', '2')],
@@ -32,8 +29,8 @@ it('groups sessions by application, with late clients and single roles first', (
   ];
   const groups = groupsOf(sessions, 'application', { roles, readAtMs: 4_000, memberName: () => null });
   expect(groups.map(({ key, sessions: of, late }) => [key, of.map(({ alias }) => alias), late])).toEqual([
-    ['/a hbase', ['s-a'], 0],
     ['/hbase hbase', ['s-3', 's-m', 's-2', 's-10'], 1],
+    ['/a hbase', ['s-a'], 0],
     ['others', ['s-x'], 0],
     ['own', ['s-own'], 0],
   ]);
@@ -62,8 +59,8 @@ it('groups sessions by host or member, and lists unknown ones last', () => {
     [null, ['s-1']],
   ]);
   expect(titles('member')).toEqual([
-    ['zk-1', ['s-3']],
     ['zk-2', ['s-2', 's-4']],
+    ['zk-1', ['s-3']],
     [null, ['s-1']],
   ]);
 });

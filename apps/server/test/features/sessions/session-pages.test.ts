@@ -19,7 +19,7 @@ function open(sessions = SESSIONS, pauseMs = 0) {
     const count = list().sessions.length;
     return { readAtMs, hasSource, count, pauseMs, list, find: async () => ({ aliases: [] }) };
   };
-  const deps = { sessions: { read }, applications: () => null, nameOf: (id: number) => `zk-${id}` };
+  const deps = { sessions: { read }, roles: () => new Map(), nameOf: (id: number) => `zk-${id}` };
   return { state, pages: new SessionPages({ ...deps, wallMs: () => state.nowMs }) };
 }
 

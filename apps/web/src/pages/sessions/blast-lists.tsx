@@ -68,6 +68,9 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
             {told.slice(0, LISTED).map((alias) => (
               <SessionName key={alias} session={alias} />
             ))}
+            {told.length > LISTED ? (
+              <span className={css.aside}>{t('more', { n: told.length - LISTED })}</span>
+            ) : null}
           </p>
           {possiblyTold.length === 0 ? null : <p>{t('possiblyTold', { n: possiblyTold.length })}</p>}
         </section>

@@ -2,6 +2,7 @@ import type { SessionView } from '@vivarium/contract';
 import { hostOf } from '@vivarium/contract';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { displayPath, escapeInvisible, parentOf, shortPath } from '../../shared/path.ts';
+import { useSessionId } from '../../shared/stores/session-ids.ts';
 
 const PATH_CHARS = 30;
 /**
@@ -34,7 +35,8 @@ export function clientName(
   return address === null ? null : { text: hostOf(address), whole: address, isCode: true };
 }
 
-/** Returns the session id as client logs print it, or the session's alias if the user may not see ids. */
-export function shownId({ id, alias }: Pick<SessionView, 'id' | 'alias'>): string {
-  return id ?? alias;
+/** Returns a function that gives a session's id as client logs print it, or a placeholder if the user may not see ids. */
+export function useShownId(): (session: Pick<SessionView, 'id' | 'alias'>) => string {
+  const idOf = useSessionId();
+  return ({ id, alias }) => id ?? idOf(alias);
 }

@@ -9,7 +9,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
-import { shownId } from './client-name.ts';
+import { useShownId } from './client-name.ts';
 import { useSessionTexts } from './en.ts';
 
 export interface CloseDialogProps {
@@ -26,7 +26,7 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
   const tSession = useSessionTexts();
   const { session, told } = blast;
   const { alias, ephemeralCount } = session;
-  const id = shownId(session);
+  const id = useShownId()(session);
   const nameOfMember = useMemberName();
   const name = session.member === null ? null : nameOfMember(session.member);
   const draft = useGuardDraftFor('operate', [], []);

@@ -38,7 +38,6 @@ export const en = {
   reading: 'Reading the sessions…',
   readAt: ({ age }) => `read ${age}`,
   client: 'Client',
-  alias: 'Session',
   address: 'Address',
   member: 'Member',
   timeout: 'Timeout',
@@ -95,7 +94,6 @@ export const en = {
   id: 'Session id',
   idHint:
     'The id as it appears in client logs. Treat it as a password: only users allowed to close sessions see it.',
-  aliasOf: 'Alias (replaces the id in links and the audit log)',
   copyId: 'Copy id',
   copied: 'Session id copied',
   vanish: ({ n }) => `${plural(n, 'ephemeral node is deleted', 'ephemeral nodes are deleted')}`,

@@ -4,7 +4,7 @@ import { formatTime } from '../../shared/i18n/format.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { clientName, shownId } from './client-name.ts';
+import { clientName, useShownId } from './client-name.ts';
 import { useSessionTexts } from './en.ts';
 import css from './session-table.module.css';
 
@@ -56,7 +56,7 @@ function EndedClient({ session, present }: EndedClientProps) {
   const { client, paths, how, ephemeralCount } = session;
   const [holds] = paths;
   const held = clientName({ ...(holds === undefined ? {} : { holds }), address: null }, undefined);
-  const id = shownId(session);
+  const id = useShownId()(session);
   const role = client === null ? null : roleText(client, texts);
   // Only a role with a name, such as "broker 3", shows that the same client is back. A role without a name may now
   // belong to a different client.

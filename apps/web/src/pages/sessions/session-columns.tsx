@@ -5,7 +5,7 @@ import { useMemberName } from '../../shared/stores/member-names.ts';
 import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { shareLeft } from './answers.ts';
-import { clientName, shownId } from './client-name.ts';
+import { clientName, useShownId } from './client-name.ts';
 import { useSessionTexts } from './en.ts';
 import { ExpiresIn } from './expires-in.tsx';
 import css from './session-table.module.css';
@@ -17,6 +17,7 @@ export function useSessionColumns(
 ): (Column<SessionView> | false)[] {
   const t = useSessionTexts();
   const nameOfMember = useMemberName();
+  const shownId = useShownId();
   const isWide = !useIsPhone();
   const isLate = (session: SessionView): boolean => !session.own && isSessionLate(session, readAtMs);
   const nameOf = (session: SessionView) =>
@@ -33,11 +34,11 @@ export function useSessionColumns(
             {session.own ? t('own') : (nameOf(session)?.text ?? shownId(session))}
           </span>
           {isLate(session) ? <strong className={css.late}> {t('late')}</strong> : null}
-          {isWide ? null : <span className={`mono ${css.below}`}>{shownId(session)}</span>}
+          {isWide || !hasIds ? null : <span className={`mono ${css.below}`}>{shownId(session)}</span>}
         </>
       ),
     },
-    isWide && { head: t(hasIds ? 'id' : 'alias'), variant: 'mono', cell: shownId },
+    isWide && hasIds && { head: t('id'), variant: 'mono', cell: shownId },
     isWide &&
       counts.withAddress > 0 && {
         head: t('address'),

@@ -81,10 +81,9 @@ function Facts({ blast: { session } }: { readonly blast: BlastRadius }) {
   const t = useSessionTexts();
   const nameOfMember = useMemberName();
   const name = session.member === null ? null : nameOfMember(session.member);
-  const { alias, address, timeoutMs, establishedMs, lastOp, lastSeenMs, received, sent, id } = session;
+  const { address, timeoutMs, establishedMs, lastOp, lastSeenMs, received, sent, id } = session;
   const rows: readonly (readonly [string, string | null, string?])[] = [
     ...(id === null ? [] : [[t('id'), id, t('idHint')] as const]),
-    [t(id === null ? 'alias' : 'aliasOf'), alias],
     [t('address'), address],
     [t('member'), name],
     [t('since'), establishedMs === null ? null : formatTimestamp(establishedMs)],

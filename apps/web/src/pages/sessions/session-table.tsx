@@ -1,6 +1,8 @@
 import type { SessionPage } from '@vivarium/contract';
+import { useState } from 'react';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
+import { useHeldRows } from '../../shared/ui/table/use-held-rows.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
 import { useSessionTexts } from './en.ts';
@@ -27,7 +29,15 @@ export interface SessionTableProps {
 
 /** Lists all sessions in groups, or only the sessions that match a search. */
 export function SessionTable({ list, isWhole, roles, none, open, chosen, onChoose }: SessionTableProps) {
-  const { groups, matches, counts } = list;
+  const { matches, counts, readAtMs } = list;
+  // Groups are sorted by size, but must not change places under the pointer.
+  const [isPointedAt, setPointedAt] = useState(false);
+  const { rows: groups } = useHeldRows(list.groups, {
+    keyOf: ({ key }) => key,
+    inUse: isPointedAt ? 0 : -1,
+    resetKey: list.groups[0]?.title.of ?? '',
+    dropsRemoved: true,
+  });
   const t = useSessionTexts();
   const [box, { height }] = useSize<HTMLDivElement>({ width: 0, height: 0 });
   const lines = useIsPhone()
@@ -35,16 +45,21 @@ export function SessionTable({ list, isWhole, roles, none, open, chosen, onChoos
     : height > 0
       ? Math.floor(height / LINE_PX) - 1
       : null;
-  const grouped = useTableGroups(list, open, lines, chosen);
+  const grouped = useTableGroups({ groups: [...groups], readAtMs }, open, lines, chosen);
   const total = matches?.count ?? counts.all;
-  const listed = matches?.sessions.length ?? groups.reduce((sum, { count }) => sum + count, 0);
+  const listed = matches?.sessions.length ?? list.groups.reduce((sum, { count }) => sum + count, 0);
   return (
     <>
       {isWhole && counts.own === counts.all ? (
         <p className="note">{t('onlyOwn', { n: counts.all })}</p>
       ) : null}
       {listed < total ? <p className="note">{t('cut', { shown: listed, total })}</p> : null}
-      <div ref={box} className={css.box}>
+      <div
+        ref={box}
+        className={css.box}
+        onPointerEnter={({ pointerType }) => setPointedAt(pointerType !== 'touch')}
+        onPointerLeave={() => setPointedAt(false)}
+      >
         <Table
           label={t('list')}
           testId="sessions"

@@ -2,7 +2,7 @@ import { type ConnectionLimit, hostOf, type SessionPage, type SessionView } from
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { answersCss, RankingList } from '../../shared/ui/ranking-list.tsx';
-import { clientName, shownId } from './client-name.ts';
+import { clientName, useShownId } from './client-name.ts';
 import { type SessionTranslate, useSessionTexts } from './en.ts';
 import { EndedPane } from './ended-pane.tsx';
 import { MemberConnections } from './member-connections.tsx';
@@ -24,6 +24,7 @@ export interface SummaryProps {
  */
 export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
   const t = useSessionTexts();
+  const shownId = useShownId();
   const { counts, limits = [], ended } = list;
   const isLong = counts.all > FEW_SESSIONS;
   const holders = isLong ? list.holders : [];
@@ -42,6 +43,7 @@ export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
       <RankingList
         title={t('most.title')}
         rows={holders.map((session) => ({
+          key: session.alias,
           name: shownId(session),
           role: nameOf(session)?.text,
           aside: clientHostOf(session),

@@ -1,10 +1,18 @@
-import { APPLICATIONS, type Application, localize, type Process, productOf } from '@vivarium/applications';
+import {
+  APPLICATIONS,
+  type Application,
+  isUnitProblem,
+  localize,
+  type Process,
+  productOf,
+} from '@vivarium/applications';
 import type { LocalText, RecognisedApplication, RecognisedApplications } from '@vivarium/contract';
 import type { ApplicationState } from '../tracker/state.ts';
 import { problemsOf } from './problems.ts';
-import { summaryOf } from './summary.ts';
+import { summaryOf, unreadOf } from './summary.ts';
 
-const CLIENTS_MAX = 200;
+/** Most clients of an application that are sent to a page. */
+export const CLIENTS_MAX = 200;
 
 /** The product's name of each kind. */
 export const KIND_NAMES: Readonly<Record<string, LocalText>> = Object.fromEntries(
@@ -20,11 +28,14 @@ const rolesOf = ({ texts }: Application): [string, LocalText][] =>
 /** Of applications that share a role, the first one names it. */
 const ROLES = Object.fromEntries(APPLICATIONS.toReversed().flatMap(rolesOf));
 
-/** Returns the first sessions of an application, each with its process. */
-export function clientsOf({ model }: ApplicationState): { session: bigint; process: Process }[] {
+/** Returns the sessions of an application, each with its process. It stops adding processes at `limit` sessions. */
+export function clientsOf(
+  { model }: ApplicationState,
+  limit = Number.POSITIVE_INFINITY,
+): { session: bigint; process: Process }[] {
   const clients = new Map<bigint, Process>();
   for (const process of model.processes ?? []) {
-    if (clients.size >= CLIENTS_MAX) break;
+    if (clients.size >= limit) break;
     for (const session of process.sessions) if (!clients.has(session)) clients.set(session, process);
   }
   return [...clients].map(([session, process]) => ({ session, process }));
@@ -48,9 +59,10 @@ export function listOf(
       root,
       summary: summaryOf(state),
       worst: problemsOf(state)[0]?.level ?? null,
+      condition: conditionOf(state),
       certainty,
       facts: model.facts,
-      clients: clientsOf(state).map(({ session, process }) => {
+      clients: clientsOf(state, CLIENTS_MAX).map(({ session, process }) => {
         const { role, path, clientName: name = process.name } = process;
         return { session: aliasOf(session), role, name, path, impact: impactOf(state, process) };
       }),
@@ -58,6 +70,13 @@ export function listOf(
   });
   const present = Object.fromEntries(states.flatMap(({ application }) => rolesOf(application)));
   return { ...facts, applications, roles: { ...present, ...ROLES }, kinds: KIND_NAMES };
+}
+
+function conditionOf(state: ApplicationState): NonNullable<RecognisedApplication['condition']> {
+  if (state.isForgotten) return 'retired';
+  const hasLostProcess = state.model.processes?.some((process) => process.state === 'gone');
+  if (hasLostProcess || state.statuses.some(isUnitProblem)) return 'degraded';
+  return unreadOf(state) === null ? 'complete' : 'partlyRead';
 }
 
 function impactOf({ application, model }: ApplicationState, { role, name }: Process): LocalText {
