@@ -25,6 +25,7 @@ export * from './me.ts';
 export type * from './member-condition.ts';
 export * from './node.ts';
 export * from './own-changes.ts';
+export * from './own-lock.ts';
 export * from './plant.ts';
 export * from './quota.ts';
 export * from './reason.ts';

@@ -1,3 +1,4 @@
+import { waitersBehindOwnLock } from './own-lock.ts';
 import type { FoundRecipe, RecipeParticipant, RecipeSummary, RecipeView } from './recipes.ts';
 
 type Facts = Exclude<RecipeView['facts'], { kind: 'none' }>;
@@ -18,8 +19,10 @@ function sizeOf(facts: Facts): number {
 
 function summaryOf(facts: Facts): RecipeSummary {
   switch (facts.kind) {
-    case 'lock':
-      return inLine(facts.holders[0], facts.total - facts.holders.length);
+    case 'lock': {
+      const summary = inLine(facts.holders[0], facts.waiting ?? facts.total - facts.holders.length);
+      return waitersBehindOwnLock(facts).length > 0 ? { ...summary, isBehindOwnLock: true } : summary;
+    }
     case 'election':
       return inLine(facts.leader ?? undefined, facts.total - (facts.leader === null ? 0 : 1));
     case 'queue': {
@@ -42,5 +45,6 @@ function summaryOf(facts: Facts): RecipeSummary {
 
 function inLine(first: RecipeParticipant | undefined, waiting: number): RecipeSummary {
   const { text = null, name = null, session = null, heldSinceMs = null } = first ?? {};
-  return { by: text ?? name, session, sinceMs: heldSinceMs, waiting, perSecond: null };
+  const summary = { by: text ?? name, session, sinceMs: heldSinceMs, waiting, perSecond: null };
+  return first?.heldSinceKind === 'atLeast' ? { ...summary, earliestSinceMs: first.sinceMs } : summary;
 }

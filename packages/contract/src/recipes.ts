@@ -65,8 +65,8 @@ export const recipeParticipant = Type.Object(
     /** When the participant acquired the lock or leadership; null while it waits. See also `heldSinceKind`. */
     heldSinceMs: orNull(wallMs),
     /**
-     * Precision of `heldSinceMs`. `seen`: the dashboard observed the acquisition. `atLeast`: the participant already
-     * held the lock when the dashboard first read the recipe, and `heldSinceMs` is the time of that read.
+     * Precision of `heldSinceMs`. `seen`: the dashboard observed the acquisition, or the parent's stat proves its time.
+     * `atLeast`: the participant acquired the lock at some time between `sinceMs` and `heldSinceMs`.
      */
     heldSinceKind: orNull(Type.Union([Type.Literal('seen'), Type.Literal('atLeast')])),
     /** The czxid, which is the holder's fencing token. */
@@ -101,6 +101,8 @@ export const lockFacts = Type.Object(
     herds: Type.Array(Type.Object({ path: znodePath, waiters: Type.Integer() }, noExtraKeys)),
     /** Total number of holders and waiters; the lists are truncated at RECIPE_ROWS_MAX. */
     total: Type.Integer(),
+    /** Number of waiters, listed or not. */
+    waiting: Type.Optional(Type.Integer()),
   },
   noExtraKeys,
 );
@@ -300,6 +302,10 @@ export const recipeSummary = Type.Object(
      * For a configuration: when it last changed.
      */
     sinceMs: orNull(wallMs),
+    /** Present if the time of the acquisition is not known exactly. It lies between this and `sinceMs`. */
+    earliestSinceMs: Type.Optional(wallMs),
+    /** Present if a session that holds the lock is also waiting for it. */
+    isBehindOwnLock: Type.Optional(Type.Literal(true)),
     /** Number of waiting clients, of items in a queue, or of members in a group. */
     waiting: Type.Integer(),
     /** Growth of a queue, in items per second; null if unknown. */

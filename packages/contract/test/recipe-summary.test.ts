@@ -73,3 +73,15 @@ it('keeps a listed recipe unchanged without a view of its path and kind', () => 
     for (const other of [lock([], 0), view({ kind: 'none' }), null])
       expect(withSummary(recipe, other)).toBe(recipe);
 });
+
+it('gives a range for a hold whose start is unknown, and marks a session behind its own lock', () => {
+  const holder = { ...participant(1, 9_000), heldSinceKind: 'atLeast' } as const;
+  const waiters = [{ ...participant(2, null), session: holder.session }];
+  const facts = { kind: 'lock', isReadWrite: false, total: 2 } as const;
+  const stuck = view({ ...facts, next: [], herds: [], holders: [holder], waiters });
+  expect(withSummary(listed('lock'), stuck).summary).toMatchObject({
+    earliestSinceMs: 1_000,
+    sinceMs: 9_000,
+    isBehindOwnLock: true,
+  });
+});

@@ -6,8 +6,9 @@ import {
   RECIPE_ROWS_MAX,
   type RecipeParticipant,
 } from '@vivarium/contract';
-import { hex64, joinPath } from '@vivarium/jute';
+import { hex64, joinPath, type Stat } from '@vivarium/jute';
 import { isSession } from '../../tree/node-kind.ts';
+import { holdStartOf } from './hold-start.ts';
 import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 import type { LeadershipEndLookup } from './reign-end.ts';
@@ -53,6 +54,8 @@ export type SessionAliasLookup = (owner: bigint) => string;
 
 interface LineRead {
   readonly path: string;
+  /** Stat of the parent, read with the names. */
+  readonly parent: Stat;
   readonly line: readonly InLine[];
   /** Znodes of the participants, by name. Includes only the first participants, as many as the page shows. */
   readonly nodes: ReadonlyMap<string, NodeFacts>;
@@ -64,8 +67,6 @@ export function lockFacts(read: LineRead, memory: RecipeMemory): LockFacts {
   const { line } = read;
   const held = holdersOf(line);
   const everyone = participants(read, held, memory);
-  const herds = new Map<string, number>();
-  for (const { watches } of everyone) if (watches !== null) herds.set(watches, (herds.get(watches) ?? 0) + 1);
   const rest = line.slice(held);
   return {
     kind: 'lock',
@@ -73,9 +74,23 @@ export function lockFacts(read: LineRead, memory: RecipeMemory): LockFacts {
     holders: everyone.filter(({ watches }) => watches === null),
     waiters: everyone.filter(({ watches }) => watches !== null),
     next: rest.slice(0, holdersOf(rest)).map(({ name }) => name),
-    herds: [...herds].filter(([, waiters]) => waiters > 1).map(([path, waiters]) => ({ path, waiters })),
+    herds: herdsOf(read),
     total: line.length,
+    waiting: rest.length,
   };
+}
+
+/** Returns the writers whose deletion wakes several readers, counted over the whole line. */
+function herdsOf({ path, line }: LineRead): LockFacts['herds'] {
+  const herds: LockFacts['herds'] = [];
+  let current: LockFacts['herds'][number] | undefined;
+  for (const { name, access } of line) {
+    if (access !== 'read') {
+      current = { path: joinPath(path, name), waiters: 0 };
+      herds.push(current);
+    } else if (current !== undefined) current.waiters += 1;
+  }
+  return herds.filter(({ waiters }) => waiters > 1).slice(0, RECIPE_ROWS_MAX);
 }
 
 export function electionFacts(
@@ -109,7 +124,7 @@ export function electionFacts(
 
 /** Returns the participants to show. Skips a participant whose znode was deleted after the `getChildren` call. */
 function participants(
-  { path, line, nodes, nowMs, aliasOf }: LineRead,
+  { path, parent, line, nodes, nowMs, aliasOf }: LineRead,
   held: number,
   memory: RecipeMemory,
 ): RecipeParticipant[] {
@@ -117,6 +132,7 @@ function participants(
     line.slice(0, held).map(({ name }) => name),
     nowMs,
   );
+  const siblings = [...nodes.values()].map(({ stat }) => stat);
   const result: RecipeParticipant[] = [];
   for (const [index, { name, number, access }] of line.slice(0, RECIPE_ROWS_MAX).entries()) {
     const node = nodes.get(name);
@@ -124,15 +140,17 @@ function participants(
     const { stat } = node;
     const holds = index < held;
     const ahead = holds ? null : waitsFor(line, index);
-    const holding = since.get(name);
+    const observed = since.get(name);
+    const start = observed && holdStartOf(observed, { number, position: index, stat }, parent, siblings);
+    if (start !== undefined) memory.narrow(name, start);
     result.push({
       name,
       path: node.path,
       number,
       session: isSession(stat.ephemeralOwner) ? aliasOf(stat.ephemeralOwner) : null,
       sinceMs: stat.ctime,
-      heldSinceMs: holding === undefined ? null : Math.max(holding.sinceMs, stat.ctime),
-      heldSinceKind: holding?.kind ?? null,
+      heldSinceMs: start?.sinceMs ?? null,
+      heldSinceKind: start?.kind ?? null,
       token: hex64(stat.czxid),
       access,
       watches: ahead === null ? null : joinPath(path, ahead.name),

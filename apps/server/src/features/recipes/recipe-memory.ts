@@ -6,12 +6,8 @@ import {
   RECIPE_HISTORY_MAX,
   type RecipeReign,
 } from '@vivarium/contract';
+import type { HoldStart } from './hold-start.ts';
 import type { LeadershipEndLookup } from './reign-end.ts';
-
-interface HoldRecord {
-  readonly sinceMs: number;
-  readonly kind: 'seen' | 'atLeast';
-}
 
 const RATES_OVER_MS = 10_000;
 /**
@@ -31,7 +27,7 @@ export class RecipeMemory {
    */
   recognised: RecipeMatch | null = null;
   private reads = 0;
-  private held = new Map<string, HoldRecord>();
+  private held = new Map<string, HoldStart>();
   private readonly reigns: RecipeReign[] = [];
   private members: ReadonlySet<string> | null = null;
   private readonly moved: GroupFacts['moves'] = [];
@@ -46,11 +42,21 @@ export class RecipeMemory {
    * Records the current holders of the lock and returns when each acquired it. If a holder already had the lock at the
    * first read, the time of that read is returned, although it may have acquired the lock earlier.
    */
-  holding(names: readonly string[], nowMs: number): ReadonlyMap<string, HoldRecord> {
+  holding(names: readonly string[], nowMs: number): ReadonlyMap<string, HoldStart> {
     const kind = this.reads === 0 ? 'atLeast' : 'seen';
     this.reads += 1;
     this.held = new Map(names.map((name) => [name, this.held.get(name) ?? { sinceMs: nowMs, kind }]));
     return this.held;
+  }
+
+  /** Replaces the recorded start of a hold with a more precise one, whose proof may not last. */
+  narrow(name: string, start: HoldStart): void {
+    this.held.set(name, start);
+  }
+
+  /** Records that the recipe may have changed unobserved, so that the next new holder has no exact start. */
+  interrupt(): void {
+    this.reads = 0;
   }
 
   /** Records the current leader and returns all leadership terms, oldest first. `endOf` finds how a term ended. */

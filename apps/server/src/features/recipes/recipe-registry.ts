@@ -237,7 +237,10 @@ export class RecipeRegistry {
   }
 
   #onChange(change: Change): void {
-    if (change.kind === 'reread') this.#survey.outdate();
+    if (change.kind === 'reread') {
+      this.#survey.outdate();
+      for (const { memory } of this.#remembered.values()) memory.interrupt();
+    }
     if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) return;
     const isKnown = (path: string) => isIdleLine(path) || this.#remembered.has(keyOf({ path, as: null }));
     if (change.change !== 'changed' && !concerned(change.path).some(isKnown)) this.#survey.outdate();

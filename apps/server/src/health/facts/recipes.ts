@@ -5,6 +5,7 @@ import {
   type RecipeKind,
   type RecipeParticipant,
   type RecipeView,
+  waitersBehindOwnLock,
 } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
 import type { QueueDepth, SurveyResult } from '../../features/recipes/recipe-survey.ts';
@@ -76,19 +77,32 @@ export interface HeldLock {
   /** The token of each session that was in line during these holds. It is empty once `isReused` is set. */
   readonly tokens: ReadonlyMap<string | null, string>;
   readonly waiting: number;
+  /** Whether the holder's session is among the waiters. */
+  readonly isBehindOwnLock: boolean;
 }
 
 function heldLockOf(
   path: string,
   holder: RecipeParticipant,
-  { holders, waiters }: LockFacts,
+  facts: LockFacts,
   before: HeldLock | undefined,
 ): HeldLock {
-  const waiting = waiters.length;
-  if (before?.holder.token === holder.token) return { ...before, holder, waiting };
+  const { holders, waiters, waiting = waiters.length } = facts;
+  const isBehindOwnLock = waitersBehindOwnLock(facts).length > 0;
+  if (before?.holder.token === holder.token) return { ...before, holder, waiting, isBehindOwnLock };
   const sinceMs = (holder.heldSinceKind === 'seen' ? holder.heldSinceMs : null) ?? holder.sinceMs;
   const tokens = new Map([...holders, ...waiters].map(({ session, token }) => [session, token]));
-  const first = { path, holder, waiting, sinceMs, usualMs: 0, shortHolds: 0, isReused: false, tokens };
+  const first = {
+    path,
+    holder,
+    waiting,
+    isBehindOwnLock,
+    sinceMs,
+    usualMs: 0,
+    shortHolds: 0,
+    isReused: false,
+    tokens,
+  };
   if (before === undefined) return first;
   // Other clients may have held it between two readings.
   const holdsOf = (count: number): number => Math.max(1, Math.min(Math.floor(count), UNSEEN_HOLDS_MAX));

@@ -5,48 +5,68 @@ import { useApplications } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
-import { spanText } from '../../shared/i18n/span-text.ts';
 import { escapeInvisible, isWithin } from '../../shared/path.ts';
-import type { RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
+import { PAGE_OF } from '../../shared/recipes/recipe-kinds.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
+import type { DetectedRecipes } from '../../shared/recipes/use-detected-recipes.ts';
 import { SessionName, WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table, UnknownValue } from '../../shared/ui/table/table.tsx';
-import { Confidence } from './detected-recipes-pane.tsx';
+import { Confidence } from './confidence.tsx';
 import type { RecipeTranslate } from './en.ts';
+import { holdTimeText } from './hold-time.ts';
 import css from './recipes.module.css';
-import { useReferenceTime } from './standing.ts';
+import { useReferenceTime } from './reference-time.ts';
 
 export interface AllPaneProps {
-  readonly page: RecipePageName;
   readonly kind: RecipeKind;
+  readonly detected: DetectedRecipes;
+  /** The recipes of `kind`, in display order. */
   readonly recipes: readonly FoundRecipe[];
-  readonly atMs: number;
   readonly shown: string | null;
+  readonly onSelect: (path: string) => void;
   readonly tRecipe: RecipeTranslate;
   readonly children: ReactNode;
 }
 
-/** Table that compares all recipes of one kind, such as locks by time held. Shown while no recipe is selected. */
-export function AllPane({ page, kind, recipes, atMs, shown, tRecipe, children }: AllPaneProps) {
-  const { nowMs } = useReferenceTime(atMs);
-  const rows = recipes.toSorted((a, b) => weightOf(kind, b) - weightOf(kind, a));
+/** Table that compares all recipes of one kind, such as locks by time held. */
+export function AllPane({
+  kind,
+  detected: { list, fault },
+  recipes,
+  shown,
+  onSelect,
+  tRecipe,
+  children,
+}: AllPaneProps) {
+  const { nowMs } = useReferenceTime(list?.atMs ?? 0);
   const link = ({ path }: FoundRecipe) => (
     <Link
       to="/c/$conn/recipes/$kind"
-      params={{ conn: currentEnsemble, kind: page }}
+      params={{ conn: currentEnsemble, kind: PAGE_OF[kind] }}
       search={{ path }}
       title={escapeInvisible(path)}
     >
       <WrappingPath path={path} charsMax={80} />
     </Link>
   );
-  const ageOf = ({ summary }: FoundRecipe) => (summary?.sinceMs == null ? null : nowMs - summary.sinceMs);
+  const ageOf = ({ summary }: FoundRecipe) =>
+    summary?.sinceMs == null ? null : nowMs - (summary.earliestSinceMs ?? summary.sinceMs);
+  const age = ({ summary }: FoundRecipe) =>
+    summary?.sinceMs == null ? (
+      <UnknownValue />
+    ) : (
+      holdTimeText(summary.earliestSinceMs ?? summary.sinceMs, summary.sinceMs, nowMs, tRecipe)
+    );
   return (
-    <Pane title={tRecipe(`all.${kind}`)} caption={tRecipe(`all.order.${kind}`)} className={css.recipe}>
+    <Pane title={tRecipe(`all.${kind}`)} caption={tRecipe(`all.order.${kind}`)} className={css.all}>
       <Table
         label={tRecipe(`all.${kind}`)}
-        rows={rows}
+        rows={list === null ? undefined : recipes}
+        loading={tRecipe(fault === null ? 'found.looking' : 'found.unread')}
+        manual="recipes"
+        empty={<strong>{tRecipe(`none.${kind}`)}</strong>}
+        onOpen={({ path }) => onSelect(path)}
         rowKey={({ path }) => path}
         rowData={({ path }) => ({ 'data-key': path })}
         current={shown}
@@ -70,8 +90,7 @@ export function AllPane({ page, kind, recipes, atMs, shown, tRecipe, children }:
           kind !== 'group' && {
             head: tRecipe(`all.since.${kind}`),
             value: ageOf,
-            cell: (recipe) =>
-              ageOf(recipe) === null ? <UnknownValue /> : spanText(ageOf(recipe) ?? 0, tRecipe),
+            cell: age,
             variant: 'mono',
           },
           kind !== 'configuration' && {
@@ -86,7 +105,7 @@ export function AllPane({ page, kind, recipes, atMs, shown, tRecipe, children }:
             cell: ({ summary }) => growthText(summary?.perSecond ?? null, tRecipe),
             variant: 'number',
           },
-          {
+          recipes.some(({ confidence }) => confidence !== 'certain') && {
             head: tRecipe('column.confidence'),
             cell: ({ confidence }) => <Confidence confidence={confidence} tRecipe={tRecipe} />,
             hideBelow: 600,
@@ -96,17 +115,6 @@ export function AllPane({ page, kind, recipes, atMs, shown, tRecipe, children }:
       {children}
     </Pane>
   );
-}
-
-/**
- * Returns a recipe's sort key; higher keys come first. Groups are sorted largest first, configurations newest first,
- * and all other kinds oldest first.
- */
-function weightOf(kind: RecipeKind, { summary }: FoundRecipe): number {
-  if (kind === 'group') return summary?.waiting ?? 0;
-  const sinceMs = summary?.sinceMs ?? null;
-  if (sinceMs === null) return -Number.MAX_VALUE;
-  return kind === 'configuration' ? sinceMs : -sinceMs;
 }
 
 /** Links to the page of the application that a path belongs to. One whose root is `/` shares the tree with others. */
@@ -133,7 +141,12 @@ function Holder({
   const { by, session } = summary;
   if (by === null) return tRecipe('queue.unclaimed');
   const name = recipeName(by);
-  return session === null ? name : <SessionName session={session}>{name}</SessionName>;
+  return (
+    <>
+      {session === null ? name : <SessionName session={session}>{name}</SessionName>}
+      {summary.isBehindOwnLock ? <strong className={css.ownLock}>{tRecipe('ownLock.short')}</strong> : null}
+    </>
+  );
 }
 
 /** Formats the growth of a queue in items per second, for example "+3/s". */

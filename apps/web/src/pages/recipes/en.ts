@@ -37,8 +37,6 @@ export const en = {
   'point.go': 'Inspect',
   'point.slash': 'A path begins with /.',
 
-  'found.title': 'Detected recipes',
-  'found.caption': 'based on znode names and types',
   'found.looking': 'Scanning the tree…',
   'found.unread': 'Not scanned yet: no member is serving requests.',
   'found.looked': ({ n }) => `Scanned ${plural(n, 'znode', 'znodes')}`,
@@ -64,7 +62,7 @@ export const en = {
   'all.queue': 'All queues',
   'all.group': 'All groups',
   'all.configuration': 'All configuration nodes',
-  'all.order.lock': 'held longest first',
+  'all.order.lock': 'locks with waiters first, then by time held',
   'all.order.election': 'longest leadership first',
   'all.order.queue': 'oldest item first',
   'all.order.group': 'largest first',
@@ -82,7 +80,6 @@ export const en = {
   'all.application': 'Application',
   'all.growth': 'Backlog growth',
 
-  'confidence.certain': 'certain match',
   'confidence.likely': 'likely match',
   'confidence.possible': 'possible match',
   'confidence.told': 'type chosen by you',
@@ -114,9 +111,7 @@ export const en = {
   reading: 'Reading…',
 
   'state.holds': ({ age }) => `held for ${age}`,
-  'state.holdsAtLeast': ({ age }) => `held for at least ${age}`,
   'state.leads': ({ age }) => `leading for ${age}`,
-  'state.leadsAtLeast': ({ age }) => `leading for at least ${age}`,
   'state.waits': ({ age }) => `waiting for ${age}`,
   'state.standsBy': ({ age }) => `waiting for ${age}`,
   'state.unconfirmed.lock': 'last known holder',
@@ -133,6 +128,12 @@ export const en = {
   noSession: 'no owner session',
   more: ({ n }) => `${formatInteger(n)} more are not listed.`,
 
+  range: ({ min, max }) => `${min} to ${max}`,
+  'ownLock.title': 'A session is waiting behind its own lock.',
+  ownLock: ({ name }) =>
+    `${name} belongs to the session that holds the lock. If the same thread asked twice, it is deadlocked.`,
+  'ownLock.short': 'waiting behind its own lock',
+  'heading.partial': 'in the scanned part of the tree',
   'lock.next': ({ holder, next }) => `If ${holder} goes away, ${next} gets the lock.`,
   'lock.nextOfMany': ({ next }) => `When all readers have released the lock, ${next} gets it.`,
   'lock.alone': ({ holder }) => `${holder} holds the lock, nobody is waiting.`,
@@ -209,8 +210,6 @@ export const en = {
   'config.nobody': 'Nobody watches this node.',
   'config.noneListed': 'No watch is listed for this node itself.',
   'config.notTold': 'Watchers unknown: no member returned a list of watches.',
-  'column.path': 'Path',
-  'column.size': 'Size',
   'column.confidence': 'Match',
   'column.time': 'Time',
   'column.change': 'Change',

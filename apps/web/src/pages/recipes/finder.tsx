@@ -10,16 +10,13 @@ import type { RecipeTranslate } from './en.ts';
 import css from './recipes.module.css';
 
 interface FinderProps {
-  readonly found: DetectedRecipes;
-  /** The page holds the typed path, because this part moves to another pane when a second recipe appears. */
-  readonly text: string;
-  readonly onText: (text: string) => void;
+  readonly detected: DetectedRecipes;
   readonly onPoint: (path: string) => void;
   readonly tRecipe: RecipeTranslate;
 }
 
 /** The foot of a list of recipes: a field to open any other path, and how much of the tree was scanned. */
-export function Finder({ found: { list, fault }, tRecipe, ...field }: FinderProps) {
+export function Finder({ detected: { list, fault }, onPoint, tRecipe }: FinderProps) {
   const total = useStream(({ ensemble }) =>
     Math.max(0, ...(ensemble?.members ?? []).map(({ nodeCount }) => nodeCount ?? 0)),
   );
@@ -27,7 +24,7 @@ export function Finder({ found: { list, fault }, tRecipe, ...field }: FinderProp
     <>
       <FaultNote fault={fault} />
       <div className={css.finder}>
-        <PointAt {...field} tRecipe={tRecipe} />
+        <PointAt onPoint={onPoint} tRecipe={tRecipe} />
         {list === null ? null : (
           <p className={`label ${css.looked}`}>
             {list.isPartial && total > list.looked
@@ -56,7 +53,8 @@ function ScanAll({ tRecipe }: { readonly tRecipe: RecipeTranslate }) {
   );
 }
 
-function PointAt({ text, onText, onPoint, tRecipe }: Omit<FinderProps, 'found'>) {
+function PointAt({ onPoint, tRecipe }: Omit<FinderProps, 'detected'>) {
+  const [text, setText] = useState('');
   const [isWrong, setWrong] = useState(false);
   const submit = () => {
     const path = text.length > 1 ? text.replace(/\/$/, '') : text;
@@ -79,7 +77,7 @@ function PointAt({ text, onText, onPoint, tRecipe }: Omit<FinderProps, 'found'>)
           autoComplete="off"
           aria-invalid={isWrong}
           aria-describedby={isWrong ? 'recipe-path-wrong' : undefined}
-          onChange={(event) => onText(event.target.value)}
+          onChange={(event) => setText(event.target.value)}
         />
         <Button type="submit">{tRecipe('point.go')}</Button>
       </span>

@@ -4,13 +4,14 @@ import type { RecipeTranslate } from './en.ts';
 
 export interface HeadingProps {
   readonly kind: RecipeKind;
-  /** The detected recipes of this kind; empty while the user has selected a single recipe. */
   readonly recipes: readonly FoundRecipe[];
+  /** Whether only a part of the tree was scanned. */
+  readonly isPartial: boolean;
   readonly tRecipe: RecipeTranslate;
 }
 
 /** Summarises all recipes of a kind, such as how many locks are held and how many clients wait. */
-export function Heading({ kind, recipes, tRecipe }: HeadingProps) {
+export function Heading({ kind, recipes, isPartial, tRecipe }: HeadingProps) {
   const summaries = recipes.flatMap(({ summary }) => (summary === undefined ? [] : [summary]));
   const isIncomplete = kind !== 'configuration' && summaries.length < recipes.length;
   if (recipes.length === 0 || isIncomplete) return <PageHeading />;
@@ -26,6 +27,7 @@ export function Heading({ kind, recipes, tRecipe }: HeadingProps) {
           {kind === 'lock' ? tRecipe('heading.waiting', { n: waiting }) : null}
         </>
       }
+      caption={isPartial ? <span className="caption">{tRecipe('heading.partial')}</span> : null}
     />
   );
 }

@@ -3,11 +3,12 @@ import { spanText } from '../../shared/i18n/span-text.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import type { RecipeTranslate } from './en.ts';
+import { holdTimeText } from './hold-time.ts';
 import { Leaf } from './leaf.tsx';
 import css from './line.module.css';
 import { arrowsOf, GUTTER_PX, LEAF_PX, middleOf, ROW_PX } from './line-shape.ts';
+import type { RecipeClock } from './reference-time.ts';
 import { SessionLink } from './session-link.tsx';
-import type { RecipeClock } from './standing.ts';
 import { valueText } from './value-text.ts';
 
 export interface WaitingLineProps {
@@ -108,8 +109,8 @@ function stateOf(
   // When the page shows a past state, we do not know how long a client had held the lock or been the leader.
   if (moment.isPast) return '';
   if (moment.isUnconfirmed) return tRecipe(`state.unconfirmed.${kind}`);
-  const key = isLock ? 'state.holds' : 'state.leads';
-  return tRecipe(row.heldSinceKind === 'seen' ? key : `${key}AtLeast`, {
-    age: age(row.heldSinceMs ?? row.sinceMs),
+  const latestMs = row.heldSinceMs ?? row.sinceMs;
+  return tRecipe(isLock ? 'state.holds' : 'state.leads', {
+    age: holdTimeText(row.heldSinceKind === 'seen' ? latestMs : row.sinceMs, latestMs, moment.nowMs, tRecipe),
   });
 }

@@ -1,4 +1,4 @@
-import type { LockFacts } from '@vivarium/contract';
+import { type LockFacts, waitersBehindOwnLock } from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import type { RecipeTranslate } from './en.ts';
@@ -8,9 +8,19 @@ import type { RecipeViewProps } from './recipe-view-props.ts';
 
 /** Shows who holds the lock, who waits and who is next. */
 export function LockPanel({ facts, moment, hosts, tRecipe }: RecipeViewProps<LockFacts>) {
+  const [blocked] = waitersBehindOwnLock(facts);
   return (
     <>
       <p className={`caption ${css.fact}`}>{nextSentence(facts, tRecipe)}</p>
+      {blocked === undefined ? null : (
+        <p className={css.warning} data-testid="own-lock">
+          <TriangleAlert size={16} />
+          <span>
+            <strong>{tRecipe('ownLock.title')}</strong>{' '}
+            {tRecipe('ownLock', { name: recipeName(blocked.name) })}
+          </span>
+        </p>
+      )}
       {facts.herds.map(({ path, waiters }) => (
         <p key={path} className={css.warning}>
           <TriangleAlert size={16} />

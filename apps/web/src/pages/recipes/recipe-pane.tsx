@@ -9,20 +9,20 @@ import { escapeInvisible } from '../../shared/path.ts';
 import { PAGE_OF } from '../../shared/recipes/recipe-kinds.ts';
 import type { RecipeQueryState } from '../../shared/recipes/use-recipe.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
+import { useSessionAddresses } from '../../shared/stores/session-addresses.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
+import { Confidence } from './confidence.tsx';
 import { ConfigurationPanel } from './configuration-panel.tsx';
 import { declarationOf } from './declaration.ts';
-import { Confidence } from './detected-recipes-pane.tsx';
 import { ElectionPanel } from './election-panel.tsx';
 import type { RecipeTranslate } from './en.ts';
 import { GroupPanel } from './group-panel.tsx';
 import { LockPanel } from './lock-panel.tsx';
 import { QueuePanel } from './queue-panel.tsx';
 import css from './recipes.module.css';
-import { type RecipeClock, useReferenceTime } from './standing.ts';
-import { useHosts } from './use-hosts.ts';
+import { type RecipeClock, useReferenceTime } from './reference-time.ts';
 
 export interface RecipePaneProps {
   readonly path: string;
@@ -60,7 +60,7 @@ export function RecipePane({ path, kind, as, followed, onTreat, tRecipe }: Recip
             ))}
           </select>
         </label>
-        {view === null || view.evidence.length === 0 ? null : (
+        {view === null || view.confidence === 'certain' || view.evidence.length === 0 ? null : (
           <p className={`label ${css.evidence}`}>
             {tRecipe('why', {
               why: view.evidence.map((each) => tRecipe(`evidence.${each}`)).join(tRecipe('why.and')),
@@ -95,7 +95,7 @@ interface DrawingProps {
 
 function Drawing({ view, kind, isGone, tRecipe }: DrawingProps) {
   const moment = useReferenceTime(view.atMs);
-  const hosts = useHosts(sessionsOf(view));
+  const hosts = useSessionAddresses(sessionsOf(view));
   const { facts } = view;
   if (facts.kind === 'none')
     return (

@@ -1,6 +1,6 @@
 import type { RecipeView } from '@vivarium/contract';
 import type { RecipeTranslate } from './en.ts';
-import type { RecipeClock } from './standing.ts';
+import type { RecipeClock } from './reference-time.ts';
 
 /** Properties that all recipe views share. */
 export interface RecipeViewProps<F extends RecipeView['facts']> {

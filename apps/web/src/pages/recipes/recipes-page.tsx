@@ -1,6 +1,5 @@
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { type RecipeKind, withSummary } from '@vivarium/contract';
-import { useState } from 'react';
 import { usePresentDemo } from '../../shared/demo/demo-store.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -12,7 +11,6 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import type { RecipeSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { AllPane } from './all-pane.tsx';
-import { DetectedRecipesPane } from './detected-recipes-pane.tsx';
 import { type RecipeTranslate, useRecipeTexts } from './en.ts';
 import { Finder } from './finder.tsx';
 import { Heading } from './heading.tsx';
@@ -20,12 +18,7 @@ import { inOrder } from './in-order.ts';
 import { RecipePane } from './recipe-pane.tsx';
 import css from './recipes.module.css';
 import { ScenarioPane } from './scenario-pane.tsx';
-
-/**
- * If there are at most this many recipes, the page shows the first recipe's details by default, in addition to the
- * table that compares them all.
- */
-const FEW_RECIPES = 5;
+import { useDefaultRecipe } from './use-default-recipe.ts';
 
 /** Lists recipes of one kind and shows the selected one. */
 export function RecipesPage() {
@@ -38,14 +31,11 @@ export function RecipesPage() {
   const search: RecipeSearch = useSearch({ from: '/c/$conn/recipes/$kind', shouldThrow: false }) ?? {};
   const navigate = useNavigate();
   const detected = useDetectedRecipes();
-  const [typed, setTyped] = useState('');
   const isPast = usePastMoment() !== null;
   const hasDemo = usePresentDemo() !== null && !isPast;
   const listed = inOrder(detected.list?.recipes ?? [], kind);
-  const isCompared = search.path === undefined && listed.length > 1;
-  // If there are only a few recipes, select the first one in `listed` by default. Do not use the first row of the
-  // comparison table, because that table is re-sorted whenever a lock holder or leader changes.
-  const path = search.path ?? (listed.length <= FEW_RECIPES ? listed[0]?.path : undefined) ?? null;
+  const defaultPath = useDefaultRecipe(listed);
+  const path = search.path ?? defaultPath;
   const as = search.as ?? null;
   const followed = useRecipe(path, as);
   // The list is only polled. Merge in the live state of the selected recipe, so that list and details agree.
@@ -59,59 +49,36 @@ export function RecipesPage() {
     });
   const treat = (next: RecipeKind | null) =>
     go({ ...(path === null ? {} : { path }), ...(next === null ? {} : { as: next }) }, true);
-  const finder = (
-    <Finder
-      text={typed}
-      onText={setTyped}
-      found={detected}
-      onPoint={(next) => go({ path: next })}
-      tRecipe={tRecipe}
-    />
-  );
   return (
     <>
       {isPast ? null : (
-        <Heading kind={kind} recipes={search.path === undefined ? recipes : []} tRecipe={tRecipe} />
+        <Heading
+          kind={kind}
+          recipes={recipes}
+          isPartial={detected.list?.isPartial === true}
+          tRecipe={tRecipe}
+        />
       )}
       <div className={`page ${css.page}`}>
         <div className={`column ${css.side}`}>
-          {isCompared ? null : (
-            <DetectedRecipesPane
-              page={page}
-              found={detected}
-              recipes={recipes}
-              shown={path}
-              tRecipe={tRecipe}
-            >
-              {finder}
-            </DetectedRecipesPane>
-          )}
           {hasDemo ? (
             <ScenarioPane key={page} scenario={SCENARIO_OF[kind]} onShow={(next) => go({ path: next })} />
           ) : null}
         </div>
         <div className={`column ${css.main}`}>
-          {isCompared && detected.list !== null ? (
-            <AllPane
-              page={page}
-              kind={kind}
-              recipes={recipes}
-              atMs={detected.list.atMs}
-              shown={path}
-              tRecipe={tRecipe}
-            >
-              {finder}
-            </AllPane>
-          ) : null}
-          {path === null && !isCompared ? (
+          <AllPane
+            kind={kind}
+            detected={detected}
+            recipes={recipes}
+            shown={path}
+            onSelect={(next) => go({ path: next })}
+            tRecipe={tRecipe}
+          >
+            <Finder detected={detected} onPoint={(next) => go({ path: next })} tRecipe={tRecipe} />
+          </AllPane>
+          {path === null && detected.list !== null ? (
             <Pane title={tRecipe(`kind.${kind}`)} className={css.recipe}>
-              {detected.list === null ? (
-                <p className={`note ${css.wait}`}>
-                  {tRecipe(detected.fault === null ? 'found.looking' : 'found.unread')}
-                </p>
-              ) : (
-                <LooksLike kind={kind} tRecipe={tRecipe} />
-              )}
+              <LooksLike kind={kind} tRecipe={tRecipe} />
             </Pane>
           ) : null}
           {path === null ? null : (

@@ -46,11 +46,18 @@ export const en = {
       fix: 'The holder should release the lock. Its log, or a dump of its threads, shows what it waits for.',
     }),
     unclear: (v: { path: string; name: string; waiting: number }): FindingText => ({
-      text: `${v.path} is a lock that is held for long, or an election`,
+      text: `The lock ${v.path} has not been released, and clients are waiting`,
       evidence: `${v.name} is first in line, and its znode is more than 5 minutes old. Znodes do not show whether that is intended.`,
       source: 'children of the lock',
       consequence: `${plural(v.waiting, 'client is', 'clients are')} waiting.`,
       fix: 'If it elects a leader, nothing is wrong. Otherwise find out from the holder’s log why it keeps the lock.',
+    }),
+    ownLock: (v: { path: string; name: string; waiting: number }): FindingText => ({
+      text: `A session is waiting behind its own lock at ${v.path}`,
+      evidence: `The session that holds the lock as ${v.name} has requested it again. The holder’s znode is more than 5 minutes old.`,
+      source: 'children of the lock',
+      consequence: `${plural(v.waiting, 'client is', 'clients are')} waiting. If the same thread asked twice, the lock will never be released.`,
+      fix: 'Take a thread dump of the holder, and check whether it acquires a non-reentrant lock twice.',
     }),
   },
   growingQueue: {

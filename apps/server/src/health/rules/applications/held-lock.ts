@@ -24,6 +24,8 @@ export const heldLock = defineRule({
         const { path, holder, waiting, sinceMs, usualMs, shortHolds, isReused } = lock;
         // Znodes cannot tell a stuck holder from an elected leader. Only the lock's past can.
         const isRegular = isReused && shortHolds >= REGULAR_HOLDS;
+        const usualWording = isRegular ? 'found' : 'unclear';
+        const wording = lock.isBehindOwnLock ? 'ownLock' : usualWording;
         return {
           ...aboutZnode(path),
           link: { page: 'recipes/locks', search: { path } },
@@ -31,9 +33,7 @@ export const heldLock = defineRule({
           sinceMs,
           isDated: true,
           pendingMs: Math.max(HELD_MS, UNUSUAL * usualMs),
-          texts: localize((t) =>
-            t.heldLock[isRegular ? 'found' : 'unclear']({ path, name: holder.name, waiting }),
-          ),
+          texts: localize((t) => t.heldLock[wording]({ path, name: holder.name, waiting })),
           ...shellLine('ls', path),
         };
       }),

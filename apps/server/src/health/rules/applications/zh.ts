@@ -47,11 +47,18 @@ export const zh: typeof en = {
       fix: '持有者应当释放这把锁。请从它的日志或线程栈中查明它在等什么。',
     }),
     unclear: (v) => ({
-      text: `${v.path} 可能是长时间未释放的锁，也可能用于选主`,
+      text: `锁 ${v.path} 尚未释放，有客户端在等待`,
       evidence: `${v.name} 排在队首，其 znode 已创建超过 5 分钟。仅凭 znode 无法判断这是否正常。`,
       source: '锁的子节点',
       consequence: `${count(v.waiting)} 个客户端在等待。`,
       fix: '如果用于选主，则无需处理；否则请从持有者的日志中查明它为何不释放。',
+    }),
+    ownLock: (v) => ({
+      text: `有会话在等待自己持有的锁 ${v.path}`,
+      evidence: `以 ${v.name} 持有该锁的会话再次申请了这把锁。持有者的 znode 已创建超过 5 分钟。`,
+      source: '锁的子节点',
+      consequence: `${count(v.waiting)} 个客户端在等待。如果两次申请来自同一线程，这把锁将永远不会释放。`,
+      fix: '请导出持有者的线程栈，检查是否重复获取了不可重入的锁。',
     }),
   },
   growingQueue: {
