@@ -1,4 +1,5 @@
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
+import { useSessionId } from '../../shared/stores/session-ids.ts';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { useLoadTexts } from './en.ts';
 import css from './load.module.css';
@@ -20,26 +21,24 @@ export interface ClientSelection {
 export function useClientName(): (client: Client) => string {
   const t = useLoadTexts();
   const roles = useSessionRoles();
+  const idOf = useSessionId();
   return ({ alias, id, own, address }) =>
-    own ? t('own') : (roles.get(alias)?.text ?? address ?? id ?? alias);
+    own ? t('own') : (roles.get(alias)?.text ?? address ?? id ?? idOf(alias));
 }
 
 /** Returns the column that names a client. */
 export function useClientColumn(): Column<Client> {
   const t = useLoadTexts();
   const nameOf = useClientName();
+  const roles = useSessionRoles();
   return {
     head: t('client'),
-    fit: 'fill',
+    fit: 'wrap',
     className: css.text,
     value: nameOf,
-    title: (client) => `${nameOf(client)} · ${client.id ?? client.alias}`,
+    title: ({ id }) => id ?? undefined,
     cell: (client) => (
-      <span
-        className={[client.address, client.id, client.alias].includes(nameOf(client)) ? 'mono' : undefined}
-      >
-        {nameOf(client)}
-      </span>
+      <span className={client.own || roles.has(client.alias) ? undefined : 'mono'}>{nameOf(client)}</span>
     ),
   };
 }

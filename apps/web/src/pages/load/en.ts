@@ -4,11 +4,13 @@ import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
   title: 'Load',
-  'heading.client': ({ name, share }) => `${name} sends ${share} of all requests.`,
-  'heading.clientOfSome': ({ name, share }) => `${name} sends ${share} of the measured requests.`,
+  'heading.client': ({ name, rate, share }) =>
+    `${name} is the busiest client, with ${rate} requests/s (${share}).`,
+  'heading.clientOfSome': ({ name, rate, share }) =>
+    `${name} is the busiest of the measured clients, with ${rate} requests/s (${share}).`,
   'heading.rose': ({ from, to, time }) => ` Its rate rose from ${from}/s to ${to}/s at about ${time}.`,
-  'heading.none': 'No client stands out.',
-  'heading.noneOfSome': 'None of the measured clients stands out.',
+  'heading.none': 'No client is sending requests.',
+  'heading.noneOfSome': 'None of the measured clients is sending requests.',
   caption: ({ rate, age }) => `${rate} requests/s, read ${age}`,
   span: 'Period of the curves',
   'span.15m': '15 min',

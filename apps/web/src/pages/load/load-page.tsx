@@ -19,7 +19,7 @@ import { LOAD_SPANS, type LoadSearch } from '../../shared/url/page-search.ts';
 import { useClientName } from './client-label.tsx';
 import { useLoadTexts } from './en.ts';
 import css from './load.module.css';
-import { formatRate, formatShare, lastRise, standingOut } from './rates.ts';
+import { busiestPath, dominantClient, formatRate, formatShare, lastRise } from './rates.ts';
 import { ClientsPane, HostsPane, PathsPane } from './request-panes.tsx';
 import { WritersPane } from './writers-pane.tsx';
 
@@ -36,7 +36,7 @@ export function LoadPage() {
   const box = useRef<HTMLDivElement>(null);
   useListKeys(box);
   const clients = [...(view?.clients?.rows ?? []), ...(view?.writers?.rows ?? [])];
-  const first = view?.clients ? standingOut(view.clients) : undefined;
+  const first = view?.clients ? dominantClient(view.clients) : undefined;
   const isWithheld = useIsWithheld();
   const isEmpty = view?.hasTap === false && isWithheld(view.blind, 'cons') && isWithheld(view.blind, 'mntr');
   if (isEmpty)
@@ -92,8 +92,10 @@ function Heading({ view }: { readonly view: LoadView | undefined }) {
   if (view === undefined || clients === null) return <PageHeading />;
   const isWhole = clients.unmeasured === 0 && !view.blind.some(({ word }) => word === 'cons');
   const total = clients.requests.perSecond;
-  const first = standingOut(clients);
-  const rise = first === undefined ? null : lastRise(first.requests, view);
+  const first = clients.rows.find(({ own, requests }) => !own && requests.perSecond > 0);
+  const rise =
+    first !== undefined && first === dominantClient(clients) ? lastRise(first.requests, view) : null;
+  const path = busiestPath(view.paths);
   const perSecond = first?.requests.perSecond ?? 0;
   const share = formatShare(perSecond, total);
   return (
@@ -103,7 +105,11 @@ function Heading({ view }: { readonly view: LoadView | undefined }) {
           <strong>
             {first === undefined
               ? tLoad(isWhole ? 'heading.none' : 'heading.noneOfSome')
-              : tLoad(isWhole ? 'heading.client' : 'heading.clientOfSome', { name: nameOf(first), share })}
+              : tLoad(isWhole ? 'heading.client' : 'heading.clientOfSome', {
+                  name: nameOf(first),
+                  rate: formatRate(perSecond),
+                  share,
+                })}
           </strong>
           {rise &&
             tLoad('heading.rose', {
@@ -111,6 +117,7 @@ function Heading({ view }: { readonly view: LoadView | undefined }) {
               to: formatRate(perSecond),
               time: formatTime(rise.atMs, 'minutes'),
             })}
+          {path && t('between.sentences') + tLoad('paths.caption', path)}
         </>
       }
       caption={

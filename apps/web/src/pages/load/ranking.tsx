@@ -12,7 +12,7 @@ export interface RankingProps<Row> {
   readonly ranking: { readonly rows: readonly Row[]; readonly count: number; readonly overMs: number };
   readonly none: string;
   readonly keyOf: (row: Row) => string;
-  readonly columns: readonly Column<Row>[];
+  readonly columns: readonly (Column<Row> | false)[];
   readonly isMarked?: (row: Row) => boolean;
   readonly onOpen?: (row: Row) => void;
   /** A sentence about the load of Vivarium, which the rows leave out. */
@@ -37,12 +37,14 @@ export function Ranking<Row>(props: RankingProps<Row>) {
     </>
   );
   // The last row sums up the others, and its first cell reveals them.
-  const footed = columns.map(
-    (column, index): Column<Row> => ({
-      ...column,
-      foot: (shown) => (index === 0 ? toggle || null : others > 0 ? column.foot?.(shown) : null),
-    }),
-  );
+  const footed = columns
+    .filter((column) => column !== false)
+    .map(
+      (column, index): Column<Row> => ({
+        ...column,
+        foot: (shown) => (index === 0 ? toggle || null : others > 0 ? column.foot?.(shown) : null),
+      }),
+    );
   return (
     <Pane title={t(`${name}.title`)} caption={caption} className={css.pane}>
       {children}

@@ -1,12 +1,14 @@
 import type { LoadRate, LoadView } from '@vivarium/contract';
+import { escapeInvisible } from '../../shared/path.ts';
 
-/** A client stands out from this share of all requests, and this many a second. */
+/** A client dominates from this share of all requests, and this many a second. */
 const SHARE_MIN = 0.5;
 const PER_SECOND_MIN = 100;
 
 export type ClientRow = NonNullable<LoadView['clients']>['rows'][number];
 
-export function standingOut(clients: NonNullable<LoadView['clients']>): ClientRow | undefined {
+/** Returns the client that the page selects by itself, if there is one. */
+export function dominantClient(clients: NonNullable<LoadView['clients']>): ClientRow | undefined {
   const [first] = clients.rows;
   const perSecond = first?.requests.perSecond ?? 0;
   return perSecond >= PER_SECOND_MIN && perSecond >= SHARE_MIN * clients.requests.perSecond
@@ -58,4 +60,16 @@ export function runsOf(curve: LoadRate['curve']): (readonly [at: number, rate: n
     runs.at(-1)?.push([index, rate]);
   }
   return runs;
+}
+
+/** Returns the top-level path with the most reads and its share of them, formatted; null if nothing is read. */
+export function busiestPath(
+  paths: LoadView['paths'],
+): { readonly path: string; readonly share: string } | null {
+  const [most] = paths?.rows.toSorted((a, b) => b.reads.perSecond - a.reads.perSecond) ?? [];
+  if (paths === null || most === undefined || most.reads.perSecond === 0) return null;
+  return {
+    path: escapeInvisible(most.path),
+    share: formatShare(most.reads.perSecond, paths.reads.perSecond),
+  };
 }

@@ -4,7 +4,7 @@ import { UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked-commands.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatInteger } from '../../shared/i18n/plural.ts';
-import { displayPath, escapeInvisible } from '../../shared/path.ts';
+import { displayPath } from '../../shared/path.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import type { Column } from '../../shared/ui/table/table.tsx';
@@ -13,7 +13,7 @@ import { rateColumns } from './columns.tsx';
 import { useLoadTexts } from './en.ts';
 import css from './load.module.css';
 import { NoRanking, Ranking } from './ranking.tsx';
-import { type ClientRow, formatRate, formatShare } from './rates.ts';
+import { busiestPath, type ClientRow, formatRate } from './rates.ts';
 
 export interface RequestPaneProps extends ClientSelection {
   readonly view: LoadView;
@@ -23,7 +23,7 @@ export interface RequestPaneProps extends ClientSelection {
 
 type RowOf<Name extends 'hosts' | 'paths'> = NonNullable<LoadView[Name]>['rows'][number];
 
-const DETAIL = { variant: 'mono', className: css.detail, hideBelow: 620 } as const;
+const DETAIL = { variant: 'mono', fit: 'wrap', className: css.detail, hideBelow: 620 } as const;
 
 /** Returns the members that did not answer a command, whether that is all of them, and whether they block it. */
 function useBlind({ blind: all }: LoadView, word: 'cons' | 'mntr') {
@@ -67,7 +67,12 @@ export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps
       onOpen={({ alias }) => onChoose(alias)}
       columns={[
         client,
-        { ...DETAIL, head: t('host'), value: ({ address }) => hostOf(address ?? '') },
+        // A client without a role is named by its address.
+        clients.rows.some((row) => nameOfClient(row) !== row.address) && {
+          ...DETAIL,
+          head: t('host'),
+          value: ({ address }: ClientRow) => hostOf(address ?? ''),
+        },
         { ...DETAIL, head: t('member'), value: ({ member }) => nameOf(member) },
         rate.curve(period),
         rate.figure(t('requests')),
@@ -138,16 +143,11 @@ export function PathsPane({ view, period }: RequestPaneProps) {
     );
   const reads = rateColumns<RowOf<'paths'>>((row) => row.reads, paths.reads);
   const writes = rateColumns<RowOf<'paths'>>((row) => row.writes, paths.writes);
-  const [most] = paths.rows.toSorted((a, b) => b.reads.perSecond - a.reads.perSecond);
-  const share = formatShare(most?.reads.perSecond ?? 0, paths.reads.perSecond);
+  const busiest = busiestPath(paths);
   return (
     <Ranking
       name="paths"
-      caption={
-        most && most.reads.perSecond > 0
-          ? t('paths.caption', { share, path: escapeInvisible(most.path) })
-          : null
-      }
+      caption={busiest && t('paths.caption', busiest)}
       ranking={paths}
       own={
         paths.ownReads?.perSecond ? t('paths.own', { rate: formatRate(paths.ownReads.perSecond) }) : undefined
@@ -168,7 +168,7 @@ export function PathsPane({ view, period }: RequestPaneProps) {
   );
 }
 
-/** Returns a column of paths or host names. If one is cut, the tooltip has all of it. */
+/** Returns a column of paths or host names, which wrap instead of being truncated. */
 function codeColumn<Row>(head: string, textOf: (row: Row) => string): Column<Row> {
-  return { head, value: textOf, title: textOf, variant: 'mono', fit: 'fill', className: css.text };
+  return { head, value: textOf, variant: 'mono', fit: 'wrap', className: css.text };
 }

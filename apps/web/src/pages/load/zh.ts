@@ -4,11 +4,12 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: '负载',
-  'heading.client': ({ name, share }) => `${name} 发出了全部请求的 ${share}。`,
-  'heading.clientOfSome': ({ name, share }) => `${name} 发出了已测得请求的 ${share}。`,
+  'heading.client': ({ name, rate, share }) => `${name} 是最繁忙的客户端，每秒 ${rate} 次请求（${share}）。`,
+  'heading.clientOfSome': ({ name, rate, share }) =>
+    `已测得的客户端中 ${name} 最繁忙，每秒 ${rate} 次请求（${share}）。`,
   'heading.rose': ({ from, to, time }) => `其速率约在 ${time} 从每秒 ${from} 次升至 ${to} 次。`,
-  'heading.none': '没有请求量突出的客户端。',
-  'heading.noneOfSome': '已测得的客户端中没有请求量突出的。',
+  'heading.none': '没有客户端在发送请求。',
+  'heading.noneOfSome': '已测得的客户端都没有发送请求。',
   caption: ({ rate, age }) => `每秒 ${rate} 个请求，${age}读取`,
   span: '曲线的时间范围',
   'span.15m': '15 分钟',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatRate, lastRise, restOf, runsOf, standingOut } from '../../../src/pages/load/rates.ts';
+import { dominantClient, formatRate, lastRise, restOf, runsOf } from '../../../src/pages/load/rates.ts';
 
 it('names a client from half of all requests and 100 a second', () => {
   const stands = (perSecond: number, total: number): boolean => {
@@ -12,7 +12,7 @@ it('names a client from half of all requests and 100 a second', () => {
       requests: { perSecond, curve: [] },
     };
     const requests = { perSecond: total, curve: [] };
-    return standingOut({ readAtMs: 0, overMs: 0, count: 1, unmeasured: 0, requests, rows: [row] }) === row;
+    return dominantClient({ readAtMs: 0, overMs: 0, count: 1, unmeasured: 0, requests, rows: [row] }) === row;
   };
   expect([stands(100, 200), stands(99, 100), stands(500, 1_001)]).toEqual([true, false, false]);
 });
