@@ -14,7 +14,7 @@ export async function addresses(page: Page, znode: string): Promise<string[]> {
     await expect.poll(() => heading.evaluate((element) => element.isConnected)).toBe(false);
     if ((await entry.getAttribute('href'))?.endsWith('/applications')) {
       // The kinds of recipes are listed only on their own pages.
-      await expect(page.getByTestId('application-verdict')).toBeVisible();
+      await expect(page.getByTestId('applications-verdict')).toBeVisible();
       await page.getByRole('link', { name: /^Recipes/ }).click();
       await expect(page.getByRole('navigation', { name: 'Tabs of Recipes' })).toBeVisible();
     }

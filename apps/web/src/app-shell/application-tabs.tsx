@@ -1,5 +1,5 @@
 import { Link, useNavigate, useSearch } from '@tanstack/react-router';
-import { ChevronDown, Clock, TriangleAlert } from 'lucide-react';
+import { ChevronDown, Clock, Hourglass, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { useApplicationsTexts } from '../pages/applications/en.ts';
 import {
@@ -31,15 +31,26 @@ interface ApplicationTabsProps {
   readonly isOnRecipes: boolean;
 }
 
-/** One tab for each application that was found, then Recipes. */
+/** A tab for the list, one for each application that was found, then Recipes. */
 export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) {
   const t = useTranslate();
+  const tApplications = useApplicationsTexts();
   const { listed = [] } = useSortedApplications();
   const { app } = useSearch({ strict: false });
-  if (listed.length === 0 && isOnRecipes) return null;
   const group = `${buttonCss.group} ${tabsCss.tabs}`;
   return (
     <nav aria-label={t('nav.tabs', { name: t('nav.applications') })} className={tabsCss.groups}>
+      <div className={group}>
+        <Link
+          to="/c/$conn/applications"
+          params={{ conn: currentEnsemble }}
+          activeOptions={{ exact: true }}
+          className={buttonCss.option}
+          aria-current={app === undefined && !isOnRecipes ? 'page' : undefined}
+        >
+          {tApplications('all')}
+        </Link>
+      </div>
       {listed.length >= LIST_FROM ? (
         <Chooser listed={listed} current={listed.find(({ id }) => id === app)} />
       ) : listed.length === 0 ? null : (
@@ -73,14 +84,17 @@ export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) 
 
 function Face({ of, hasRoot }: { readonly of: ApplicationListItem; readonly hasRoot: boolean }) {
   const t = useFindingTexts();
-  const { level, name, root } = of;
-  const Icon = level === 'now' ? TriangleAlert : Clock;
+  const { level, isPending, name, root } = of;
+  const confirmedIcon = level === 'now' ? TriangleAlert : Clock;
+  const Icon = isPending ? Hourglass : confirmedIcon;
   return (
     <>
       {level === null ? null : <Icon size={13} className={css.mark} data-level={level} />}
       {name}
       {hasRoot ? <span className={`mono ${css.root}`}>{escapeInvisible(root)}</span> : null}
-      {level === null ? null : <span className="unseen"> ({t(`level.${level}`)})</span>}
+      {level === null ? null : (
+        <span className="unseen"> ({t(isPending ? 'pending' : `level.${level}`)})</span>
+      )}
     </>
   );
 }

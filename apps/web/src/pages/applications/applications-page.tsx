@@ -1,8 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import { Navigate, useNavigate, useSearch } from '@tanstack/react-router';
+import { useNavigate, useSearch } from '@tanstack/react-router';
 import { detailsQuery } from '../../shared/api/application-page.ts';
 import { TryProcesses } from '../../shared/demo/try-processes.tsx';
-import { currentEnsemble } from '../../shared/http/address.ts';
 import { faultOf } from '../../shared/http/fault.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
@@ -11,16 +10,17 @@ import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import type { ApplicationsSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
+import { ApplicationList } from './application-list.tsx';
 import css from './applications.module.css';
 import { useApplicationsTexts } from './en.ts';
 import { Heading, Notes, Toolbar } from './heading.tsx';
-import { ApplicationLoading, ApplicationNotFound, GuardedRedirect } from './placeholders.tsx';
+import { ApplicationLoading, ApplicationNotFound } from './placeholders.tsx';
 import { ProblemsPane } from './problems-pane.tsx';
 import { useShownProblems } from './shown-problems.ts';
 import { Tables } from './tables.tsx';
 import { type ApplicationListItem, useSortedApplications } from './use-sorted-applications.ts';
 
-/** Shows any application from the server's model of it: its problems, processes, units and backlogs. */
+/** Lists the applications, or shows one from the server's model of it: its problems, processes, units and backlogs. */
 export function ApplicationsPage() {
   const t = useTranslate();
   const search = useSearch({ from: '/c/$conn/applications', shouldThrow: false });
@@ -32,22 +32,7 @@ export function ApplicationsPage() {
   const { app } = search;
   if (app !== undefined) return <Application key={app} id={app} {...{ shown, search, isPartial }} />;
   if (listed === undefined) return <ApplicationLoading error={error} />;
-  const worst = (level: ApplicationListItem['level']) => listed.find((each) => each.level === level);
-  const first = worst('now') ?? worst('soon') ?? listed[0];
-  return (
-    <GuardedRedirect from="applications">
-      {first === undefined ? (
-        <Navigate to="/c/$conn/recipes/$kind" params={{ conn: currentEnsemble, kind: 'locks' }} replace />
-      ) : (
-        <Navigate
-          to="/c/$conn/applications"
-          params={{ conn: currentEnsemble }}
-          search={{ ...search, app: first.id }}
-          replace
-        />
-      )}
-    </GuardedRedirect>
-  );
+  return <ApplicationList applications={listed} error={error} isPartial={isPartial} />;
 }
 
 interface ApplicationProps {

@@ -9,8 +9,7 @@ import { formatAge } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible, isWithin, shortPath } from '../../shared/path.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
-import { isReadingOff, useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { useStream } from '../../shared/stores/stream-store.ts';
+import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { BesideTabs } from '../../shared/ui/beside-tabs.tsx';
 import { Button, buttonClass } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
@@ -21,6 +20,7 @@ import { usePastMoment } from '../../shared/url/past-moment.ts';
 import css from './applications.module.css';
 import { useApplicationsTexts } from './en.ts';
 import { claimOf, isMuted, type ShownProblem } from './shown-problems.ts';
+import { useIsOutdated } from './use-is-outdated.ts';
 
 interface DetailsProps {
   readonly details: ApplicationDetails;
@@ -38,9 +38,7 @@ export function Heading({ details, problems, hasFailed }: HeadingProps) {
   const tApplications = useApplicationsTexts();
   const local = useLocalText();
   const isPast = usePastMoment() !== null;
-  const isCut = useStream(
-    (state) => state.link.state !== 'live' || state.health === null || isReadingOff(state),
-  );
+  const isCut = useIsOutdated();
   const worst = problems.find((each) => !isMuted(each));
   const claim = claimOf(details, problems, isPast ? 'past' : isCut || hasFailed ? 'stale' : 'live');
   const first = worst

@@ -1,7 +1,8 @@
 import type { Finding } from '@vivarium/contract';
 import { useState } from 'react';
 import { useFindingTexts } from '../../shared/health/en.ts';
-import { FindingLevelLabel, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { FindingLevelLabel, PendingLabel, useLocalText } from '../../shared/health/finding-parts.tsx';
+import { usePendingProblems } from '../../shared/health/findings.ts';
 import { Fix } from '../../shared/health/fix-steps.tsx';
 import { MuteDialog } from '../../shared/health/mute-dialog.tsx';
 import { MuteButtons, MutedBy, useMuting } from '../../shared/health/muting.tsx';
@@ -66,14 +67,15 @@ function Problem({ problem, muting }: ProblemProps) {
   const local = useLocalText();
   const isPast = usePastMoment() !== null;
   const { level, text, evidence, consequence, finding } = problem;
+  const pending = usePendingProblems().find(({ id }) => id === problem.id && !isPast);
   return (
     <li className={css.problem} data-rule={finding?.rule} data-urgent={level === 'now' && !isMuted(problem)}>
       <div className={css.when}>
         <FindingLevelLabel level={level} />
         <span className="soft">
-          {finding === null
-            ? tApplications(isPast ? 'seen.then' : 'seen.now')
-            : tApplications('seen.since', { time: formatShortStamp(finding.sinceMs) })}
+          {finding && tApplications('seen.since', { time: formatShortStamp(finding.sinceMs) })}
+          {finding === null &&
+            (pending ? <PendingLabel problem={pending} /> : tApplications(isPast ? 'seen.then' : 'seen.now'))}
         </span>
         {finding && <MuteButtons items={muting(finding)} />}
       </div>
