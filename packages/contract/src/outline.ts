@@ -10,6 +10,10 @@ const size = {
   path: znodePath,
   /** Number of znodes in the subtree, including its root. */
   znodes: known,
+  /** Present if `znodes` is an earlier count to which the creates and deletes seen since then were applied. */
+  isCountEstimated: Type.Optional(Type.Literal(true)),
+  /** Present if `znodes` was counted at this time, and later changes are not known. */
+  countedAtMs: Type.Optional(wallMs),
   /** Total size of the data in the subtree. */
   bytes: known,
   /** Number of ephemeral nodes in the subtree, which indicates how many clients are online. */

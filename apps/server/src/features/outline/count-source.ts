@@ -1,5 +1,6 @@
 import { inParallel } from '@vivarium/base';
-import { joinPath } from '@vivarium/jute';
+import type { Change } from '@vivarium/contract';
+import { joinPath, parentOrNull } from '@vivarium/jute';
 import type { NodeCache } from './node-cache.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
@@ -16,42 +17,77 @@ export interface CountSourceOptions {
   count(path: string): Promise<number | null>;
   /** Whether the tree is small enough to call `count`. */
   readonly mayCount: () => boolean;
+  /** Whether `SubtreeCounts.apply` is called for every create and delete. */
+  readonly areWritesReported: () => boolean;
   readonly wallMs: () => number;
 }
 
-/**
- * Reads subtree sizes from the ensemble, for use when there is no local copy of the tree. Znode counts can be five
- * minutes old, and data sizes are unknown.
- */
-export function countSource({
-  count,
-  mayCount,
-  wallMs,
-}: CountSourceOptions): (nodeCache: NodeCache) => TreeSource {
-  const counts = new Map<string, { readonly atMs: number; readonly znodes: number | null }>();
-  const countBelow = async (path: string): Promise<number | null> => {
-    const cached = counts.get(path);
-    if (cached !== undefined && wallMs() - cached.atMs < COUNT_MS) return cached.znodes;
-    if (!mayCount()) return null;
-    const below = await count(path);
-    if (counts.size >= COUNTS_MAX) counts.clear();
-    const znodes = below === null ? null : below + 1;
-    counts.set(path, { atMs: wallMs(), znodes });
-    return znodes;
-  };
-  return (nodeCache) => sourceOf(nodeCache, countBelow);
+type ZnodeCount = Pick<PartSize, 'znodes' | 'isCountEstimated' | 'countedAtMs'>;
+
+interface CachedCount {
+  readonly atMs: number;
+  readonly znodes: number | null;
+  /** Creates minus deletes since the count; null if there were none. */
+  change: number | null;
+  hasMissedChanges: boolean;
 }
 
-function sourceOf(nodeCache: NodeCache, countBelow: CountSourceOptions['count']): TreeSource {
+/**
+ * Reads subtree sizes from the ensemble, for use when there is no local copy of the tree. Between two counts of a
+ * subtree, it follows the stream's changes. Data sizes are unknown.
+ */
+export class SubtreeCounts {
+  readonly #options: CountSourceOptions;
+  readonly #counts = new Map<string, CachedCount>();
+
+  constructor(options: CountSourceOptions) {
+    this.#options = options;
+  }
+
+  source(nodeCache: NodeCache): TreeSource {
+    return sourceOf(nodeCache, (path) => this.#countOf(path));
+  }
+
+  apply(change: Change): void {
+    if (change.kind === 'reread') for (const cached of this.#counts.values()) cached.hasMissedChanges = true;
+    if (change.kind !== 'znode' || this.#counts.size === 0) return;
+    if (change.change !== 'created' && change.change !== 'deleted') return;
+    this.#counts.delete(change.path);
+    for (let path = parentOrNull(change.path); path !== null; path = parentOrNull(path)) {
+      const cached = this.#counts.get(path);
+      if (cached !== undefined) cached.change = (cached.change ?? 0) + (change.change === 'created' ? 1 : -1);
+    }
+  }
+
+  async #countOf(path: string): Promise<ZnodeCount> {
+    const { count, mayCount, areWritesReported, wallMs } = this.#options;
+    const cached = this.#counts.get(path);
+    if (cached !== undefined && wallMs() - cached.atMs < COUNT_MS) {
+      const { znodes, atMs, change } = cached;
+      cached.hasMissedChanges ||= !areWritesReported();
+      if (znodes === null) return { znodes };
+      if (cached.hasMissedChanges) return { znodes, countedAtMs: atMs };
+      return change === null ? { znodes } : { znodes: Math.max(1, znodes + change), isCountEstimated: true };
+    }
+    if (!mayCount()) return { znodes: null };
+    const below = await count(path);
+    if (this.#counts.size >= COUNTS_MAX) this.#counts.clear();
+    const znodes = below === null ? null : below + 1;
+    this.#counts.set(path, { atMs: wallMs(), znodes, change: null, hasMissedChanges: false });
+    return { znodes };
+  }
+}
+
+function sourceOf(nodeCache: NodeCache, countOf: (path: string) => Promise<ZnodeCount>): TreeSource {
   const size = async (path: string): Promise<PartSize | null> => {
     const node = await nodeCache.read(path);
     if (node === null) return null;
     const { stat, made, names } = node;
     const isEphemeral = made.kind === 'ephemeral';
-    const znodes = stat.numChildren === 0 ? 1 : await countBelow(path);
+    const count = stat.numChildren === 0 ? { znodes: 1 } : await countOf(path);
     return {
       path,
-      znodes,
+      ...count,
       bytes: stat.numChildren === 0 ? stat.dataLength : null,
       ephemerals: stat.numChildren === 0 ? Number(isEphemeral) : null,
       children: stat.numChildren,

@@ -4,7 +4,7 @@ import type { StreamHub } from '../../stream/hub.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { ApplicationRegistry } from '../applications/application-registry.ts';
 import type { RecipeRegistry } from '../recipes/recipe-registry.ts';
-import { countSource } from './count-source.ts';
+import { SubtreeCounts } from './count-source.ts';
 import { countedSource } from './counted-source.ts';
 import { OutlinePublisher } from './outline.ts';
 
@@ -34,7 +34,9 @@ export function openOutline(
     const counts = viewModel.current.members.flatMap(({ nodeCount: count }) => count ?? []);
     return counts.length === 0 ? null : Math.max(...counts);
   };
-  const requested = countSource({
+  const areWritesReported = (): boolean => viewModel.view().treeMeans === 'recursive watch';
+  const requested = new SubtreeCounts({
+    areWritesReported,
     count: (path) => client().getAllChildrenNumber(path).catch(nullIfRefused),
     mayCount: () => (nodeCount() ?? Number.POSITIVE_INFINITY) <= COUNTED_MAX,
     wallMs,
@@ -52,9 +54,10 @@ export function openOutline(
         await counts.ready();
         return countedSource(counts);
       }
-      return requested(nodeCache);
+      return requested.source(nodeCache);
     },
-    areWritesReported: () => viewModel.view().treeMeans === 'recursive watch',
+    onChange: (change) => requested.apply(change),
+    areWritesReported,
     isApplication: (path) => roots.has(path),
     recipesBelow: (path) => recipes.latestBelow(path),
     onUpdate(znodes) {

@@ -1,4 +1,4 @@
-import type { OutlineView, RecipeView } from '@vivarium/contract';
+import type { Change, OutlineView, RecipeView } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 import { MINUTE_MS } from '@vivarium/timeline';
 import type { StreamHub } from '../../stream/hub.ts';
@@ -25,6 +25,8 @@ export interface OutlineDeps {
   readonly kindOf: KindSource;
   /** Returns an object that supplies subtree sizes. Used if the tree is too large to read completely. */
   readonly sizes: (nodeCache: NodeCache) => Promise<TreeSource>;
+  /** Receives every change of the stream. */
+  readonly onChange?: (change: Change) => void;
   /** Number of znodes that the members report; null if unknown. */
   readonly nodeCount: () => number | null;
   /** Whether the dashboard sees every write, not only writes to znodes that a page shows. */
@@ -67,6 +69,7 @@ export class OutlinePublisher {
     this.#startedMs = deps.hub.nowMs;
     this.#wholeFromMs = this.#startedMs;
     this.#unfollow = deps.hub.followEach((change, zxid) => {
+      deps.onChange?.(change);
       if (change.kind === 'reread') this.#wholeFromMs = deps.hub.nowMs;
       else if (change.kind === 'znode' && change.path !== CANARY_PATH) {
         this.#rates.note(change.path, change.change, deps.hub.nowMs, zxid);

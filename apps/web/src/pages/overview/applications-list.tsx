@@ -12,6 +12,7 @@ import { useOverviewTexts } from './en.ts';
 import css from './list.module.css';
 import { PaceBars, WriteRateLabel } from './pace.tsx';
 import type { TreeProblem } from './tree-problem.ts';
+import { isInexact, znodeCountText } from './znode-count.ts';
 
 export interface ApplicationsListProps {
   readonly outline: OutlineView;
@@ -68,7 +69,9 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
         {
           head: t('column.znodes'),
           value: ({ znodes }) => znodes,
-          cell: ({ znodes }) => (znodes === null ? <UnknownValue /> : formatCount(znodes)),
+          cell: (row) =>
+            row.znodes === null ? <UnknownValue /> : (isInexact(row) ? '≈' : '') + formatCount(row.znodes),
+          title: (row) => znodeCountText(row, t) ?? undefined,
           variant: 'number',
           hideBelow: 500,
         },
@@ -83,7 +86,12 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
         others.count > 0 && (
           <p>
             <b>{t('others', { n: formatCount(others.count) })}</b>{' '}
-            {others.znodes === null ? null : t('size', { n: others.znodes })}
+            {others.znodes === null
+              ? null
+              : t(applications.some(isInexact) ? 'size.about' : 'size', {
+                  n: others.znodes,
+                  size: t('size', { n: others.znodes }),
+                })}
           </p>
         )
       }
@@ -109,11 +117,11 @@ function Parts({
   const { path: top } = application;
   const rows =
     nodes === null
-      ? application.parts.map(({ path, znodes, bytes }) => ({
-          path,
+      ? application.parts.map((part) => ({
+          path: part.path,
           text: [
-            ...(znodes === null ? [] : [tOverview('size', { n: znodes })]),
-            ...(bytes === null ? [] : [formatBytes(bytes, t)]),
+            ...(part.znodes === null ? [] : [znodeCountText(part, tOverview)]),
+            ...(part.bytes === null ? [] : [formatBytes(part.bytes, t)]),
           ].join(t('between.clauses')),
         }))
       : nodes

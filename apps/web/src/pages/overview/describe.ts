@@ -6,8 +6,9 @@ import { isWithin } from '../../shared/path.ts';
 import { iconOfApplication, RECIPE_ICONS } from './application-kind.ts';
 import type { OverviewTranslate } from './en.ts';
 import type { TreeProblem } from './tree-problem.ts';
+import { type ZnodeCount, znodeCountText } from './znode-count.ts';
 
-export type Subtree = Pick<OutlineApplication, 'path' | 'recipe' | 'znodes' | 'isClosed'>;
+export type Subtree = Pick<OutlineApplication, 'path' | 'recipe' | 'isClosed'> & ZnodeCount;
 
 /** Kind and current state of an application, which is a top-level subtree on the Overview page. */
 export interface Description {
@@ -55,7 +56,7 @@ export function describe(
   local: (text: LocalText) => string,
   t: Translate,
 ): Description {
-  const { path, recipe, znodes, isClosed } = application;
+  const { path, recipe, isClosed } = application;
   const applications = recognised.filter((each) => isDrawnAt(each, path));
   const [first] = applications;
   if (first !== undefined) {
@@ -75,7 +76,7 @@ export function describe(
       ids: applications.map(({ id }) => id),
     };
   }
-  const size = znodes === null ? '' : tOverview('size', { n: znodes });
+  const size = znodeCountText(application, tOverview) ?? '';
   if (recipe !== null)
     return {
       kind: { name: tOverview(`kind.${recipe.kind}`), icon: RECIPE_ICONS[recipe.kind] },

@@ -1,4 +1,4 @@
-import { useProblems } from '../../shared/health/findings.ts';
+import { usePendingProblems, useProblems } from '../../shared/health/findings.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { hasConnectionProblem, useStream } from '../../shared/stores/stream-store.ts';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
@@ -18,6 +18,7 @@ import { useProblemMarkers } from './use-problem-markers.ts';
 const PastMembers = lazyComponent(
   async () => (await import('../../shared/past/past-members.tsx')).PastMembers,
 );
+const KeyFigures = lazyComponent(async () => (await import('./key-figures.tsx')).KeyFigures);
 const OutagePane = lazyComponent(async () => (await import('./attention/outage-pane.tsx')).OutagePane);
 
 const SILENCE_RULES = ['no-leader', 'member-silent'];
@@ -56,14 +57,25 @@ function LiveOverview() {
   // The banner above the page then says why no member answers, and what to do.
   const isAnnounced = useStream(hasConnectionProblem) && verdict?.kind === 'unreachable';
   const outline = useOutline();
-  const all = useProblems();
+  const confirmed = useProblems();
+  const pending = usePendingProblems().filter(
+    ({ symptomOf, subject }) => symptomOf === undefined && subject.kind === 'znode',
+  );
+  const all = [...confirmed, ...pending];
   const problems = isOut ? all.filter(({ rule }) => !SILENCE_RULES.includes(rule)) : all;
   const troubles = useProblemMarkers(all);
   return (
     <>
       <OverviewVerdict problems={problems} />
       <div className={`page ${css.page}`}>
-        <ApplicationsPane ensemble={ensemble} outline={outline} troubles={troubles} />
+        <div className={css.main}>
+          <div className={css.figures}>
+            <LazyBoundary fallback={null}>
+              <KeyFigures />
+            </LazyBoundary>
+          </div>
+          <ApplicationsPane ensemble={ensemble} outline={outline} troubles={troubles} />
+        </div>
         <div className={`${css.side} ${css.endsInEvents}`}>
           {/* The members come first, so that a new finding does not move them. */}
           {ensemble === null ? null : <EnsemblePane ensemble={ensemble} />}

@@ -1,10 +1,11 @@
 import { Link } from '@tanstack/react-router';
-import type { Finding } from '@vivarium/contract';
+import type { Finding, PendingProblem } from '@vivarium/contract';
 import { Suspense } from 'react';
 import { useFindingTexts } from '../../../shared/health/en.ts';
 import {
   FindingLevelLabel,
   FindingSubjectLink,
+  PendingLabel,
   useShortText,
 } from '../../../shared/health/finding-parts.tsx';
 import { currentEnsemble } from '../../../shared/http/address.ts';
@@ -40,7 +41,7 @@ export function AttentionPane({ problems }: { readonly problems: readonly Findin
   );
 }
 
-function Problem({ finding }: { readonly finding: Finding }) {
+function Problem({ finding }: { readonly finding: Finding | PendingProblem }) {
   const t = useTranslate();
   const tFinding = useFindingTexts();
   const local = useShortText();
@@ -49,6 +50,7 @@ function Problem({ finding }: { readonly finding: Finding }) {
     <li data-rule={rule}>
       <div className={css.about}>
         <FindingLevelLabel level={level} />
+        {'confirmAtMs' in finding ? <PendingLabel problem={finding} /> : null}
         <FindingSubjectLink finding={finding} />
       </div>
       <strong>{local(text)}</strong>

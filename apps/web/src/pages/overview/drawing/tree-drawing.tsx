@@ -94,6 +94,13 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
   const rowPx = Math.min(ROW_MAX, Math.max(ROW_MIN, Math.floor(height / fittedRows)));
   const marginTop = Math.max(0, Math.floor((height - fittedRows * rowPx) / 2));
   const tabStop = placed.find(({ branch }) => branch.id === focused) ?? placed[0];
+  // Without a selection, scroll to the application with the worst problem.
+  const failing =
+    selected === null
+      ? placed.find(
+          ({ branch }) => troubles[0] !== undefined && cards.get(branch.id)?.trouble === troubles[0],
+        )
+      : undefined;
   const inTree = ({ path }: Branch) =>
     void navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path } });
   const press = (branch: Branch): void => {
@@ -165,7 +172,7 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
             tone={(card?.trouble ?? problem)?.tone}
             isLit={isLit}
             isSelected={branch.id === selected}
-            isScrolledTo={branch.id === selected || isJustOpened}
+            isScrolledTo={branch.id === selected || isJustOpened || target === failing}
             isTabStop={target === tabStop}
           />,
         ];
