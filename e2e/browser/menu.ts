@@ -23,9 +23,7 @@ export async function openPage(page: Page, name: string): Promise<void> {
     const tab = link('Tabs of Recipes', name);
     if (!page.url().includes('/recipes/')) {
       await link('Pages', 'Applications').click();
-      // Without an application, the entry opens the recipes by itself.
-      await page.waitForURL(/\/recipes\/|[?&]app=/);
-      if (!page.url().includes('/recipes/')) await link('Tabs of Applications', 'Recipes').click();
+      await link('Tabs of Applications', 'Recipes').click();
     }
     await tab.click();
     return;

@@ -3,7 +3,7 @@ import { TriangleAlert } from 'lucide-react';
 import { momentQuery } from '../shared/api/past.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { areVotersDisputed } from '../shared/member/appearance.ts';
-import { useIsOutageInHeading, useOutageSentence } from '../shared/member/outage-sentence.ts';
+import { useIsQuorumInHeading, useOutageSentence } from '../shared/member/outage-sentence.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
 import { useShortenNames } from '../shared/stores/member-names.ts';
 import { isWhole, showsNoQuorum, useStream } from '../shared/stores/stream-store.ts';
@@ -17,7 +17,7 @@ export function QuorumState({ at }: { readonly at: string | null }) {
   const standing = useStream((state) => state.ensemble?.standing);
   const isLive = useStream((state) => state.link.state === 'live');
   const outage = useOutageSentence();
-  const isInHeading = useIsOutageInHeading();
+  const isInHeading = useIsQuorumInHeading();
   // `PastView` fetches the moment. Without the observer tap, it shows the live page.
   const moment = useQuery({ ...momentQuery(at), enabled: false }).data;
   if (at !== null && moment?.state !== 'noTap') return null;
@@ -29,7 +29,7 @@ export function QuorumState({ at }: { readonly at: string | null }) {
   const tone = showsNoQuorum(verdict) || verdict.kind === 'split' ? 'down' : 'warn';
   return (
     <p
-      className={outage !== null && isInHeading ? 'unseen' : css.quorum}
+      className={isInHeading && (outage !== null || !isDisputed) ? 'unseen' : css.quorum}
       title={sentence}
       data-tone={isAmiss ? tone : undefined}
     >

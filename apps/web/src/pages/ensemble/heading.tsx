@@ -6,7 +6,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, nameOfMember, roleOf, statusText } from '../../shared/member/appearance.ts';
 import {
   useAbsenceSentence,
-  useHeadingShowsOutage,
+  useHeadingShowsQuorum,
   useOutageSentence,
 } from '../../shared/member/outage-sentence.ts';
 import { useServingSentence } from '../../shared/member/use-serving-sentence.ts';
@@ -34,7 +34,7 @@ export function Heading({
   const t = useTranslate();
   const tMembers = useMembersTexts();
   const outage = useOutageSentence();
-  useHeadingShowsOutage(outage !== null);
+  useHeadingShowsQuorum(outage !== null);
   const state = useStateSentence(ensemble);
   const canChange = hasCapability(ensemble, 'reconfig') && ensemble.standing.verdict.kind !== 'standalone';
   const changes = MEMBER_CHANGES.map((change) => ({

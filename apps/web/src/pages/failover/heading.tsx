@@ -11,7 +11,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
 import {
   useAbsenceSentence,
-  useHeadingShowsOutage,
+  useHeadingShowsQuorum,
   useOutageSentence,
 } from '../../shared/member/outage-sentence.ts';
 import { useServingSentence } from '../../shared/member/use-serving-sentence.ts';
@@ -45,7 +45,7 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
     .join(t('between.sentences'));
   const present = useOutageSentence();
   const outage = isLive ? present : null;
-  useHeadingShowsOutage(outage !== null);
+  useHeadingShowsQuorum(outage !== null);
   const isOld = useClockValue((nowMs) => nowMs - (view?.summary.endedAtMs ?? nowMs) > NEWS_MS);
   const isWell = useStream(
     ({ ensemble, link }) => link.state === 'live' && ensemble !== null && doAllServe(ensemble),

@@ -119,14 +119,14 @@ export function useOutageSentence(): string | null {
 
 const isInHeading = createStore(false);
 
-/** Declares that the page's heading tells the outage, so that the top bar does not repeat it. */
-export function useHeadingShowsOutage(isShown: boolean): void {
+/** Declares that the page's heading states the outage or who serves, so that the top bar does not repeat it. */
+export function useHeadingShowsQuorum(isShown: boolean): void {
   useLayoutEffect(() => {
     isInHeading.set(isShown);
     return () => isInHeading.set(false);
   }, [isShown]);
 }
 
-export function useIsOutageInHeading(): boolean {
+export function useIsQuorumInHeading(): boolean {
   return useStore(isInHeading, (state) => state);
 }

@@ -8,6 +8,7 @@ import {
   PendingLabel,
   useShortText,
 } from '../../../shared/health/finding-parts.tsx';
+import { isPendingProblem } from '../../../shared/health/findings.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
@@ -47,10 +48,10 @@ function Problem({ finding }: { readonly finding: Finding | PendingProblem }) {
   const local = useShortText();
   const { rule, level, text, evidence, consequence } = finding;
   return (
-    <li data-rule={rule}>
+    <li data-rule={isPendingProblem(finding) ? undefined : rule}>
       <div className={css.about}>
         <FindingLevelLabel level={level} />
-        {'confirmAtMs' in finding ? <PendingLabel problem={finding} /> : null}
+        {isPendingProblem(finding) ? <PendingLabel problem={finding} /> : null}
         <FindingSubjectLink finding={finding} />
       </div>
       <strong>{local(text)}</strong>

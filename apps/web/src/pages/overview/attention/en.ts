@@ -3,6 +3,7 @@ import { formatInteger } from '../../../shared/i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../../../shared/i18n/texts.ts';
 
 export const en = {
+  pending: ({ text }) => `Pending: ${text}`,
   title: 'Needs attention',
   all: ({ n }) => (Number(n) === 1 ? 'Open Health' : `All ${formatInteger(n)} in Health`),
   todo: 'What to do',

@@ -1,31 +1,39 @@
-import type { Finding } from '@vivarium/contract';
+import type { Finding, PendingProblem } from '@vivarium/contract';
 import { useMissingClientsSentence } from '../../../shared/failover/use-missing-clients.ts';
 import { useShortText } from '../../../shared/health/finding-parts.tsx';
+import { isPendingProblem } from '../../../shared/health/findings.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import {
   useAbsenceSentence,
-  useHeadingShowsOutage,
+  useHeadingShowsQuorum,
   useOutageSentence,
 } from '../../../shared/member/outage-sentence.ts';
 import { useServingSentence } from '../../../shared/member/use-serving-sentence.ts';
 import css from './attention.module.css';
+import { useAttentionTexts } from './en.ts';
 
 const MEMBER_RULES = ['member-silent', 'not-serving'];
 
-/** Heading of the Overview: the outage, or else missing clients and the worst urgent finding or who serves and leads. */
-export function OverviewVerdict({ problems }: { readonly problems: readonly Finding[] }) {
+/** Heading of the Overview: the outage, or else missing clients and the worst problem or who serves and leads. */
+export function OverviewVerdict({ problems }: { readonly problems: readonly (Finding | PendingProblem)[] }) {
   const t = useTranslate();
   const local = useShortText();
-  const serving = useServingSentence() ?? t('nav.overview');
-  const urgent = problems.find(({ level }) => level === 'now');
+  const tAttention = useAttentionTexts();
+  const servingSentence = useServingSentence();
+  const serving = servingSentence ?? t('nav.overview');
+  const urgent = problems.find((each) => each.level === 'now' && !isPendingProblem(each));
   const outage = useOutageSentence();
-  useHeadingShowsOutage(outage !== null);
   const absence = useAbsenceSentence();
   const members = absence === null ? serving : absence + t('between.sentences') + serving;
+  const ofApplication = problems.find(({ subject }) => subject.application !== undefined);
+  const worst = urgent ?? (absence === null ? ofApplication : undefined);
   // Such a finding names only one of the members.
-  const isOfMembers = urgent === undefined || (absence !== null && MEMBER_RULES.includes(urgent.rule));
+  const isOfMembers = worst === undefined || (absence !== null && MEMBER_RULES.includes(worst.rule));
+  useHeadingShowsQuorum(outage !== null || (isOfMembers && servingSentence !== null));
   const missing = useMissingClientsSentence();
-  const present = isOfMembers ? members : local(urgent.text);
+  const problemText = (problem: Finding): string =>
+    isPendingProblem(problem) ? tAttention('pending', { text: local(problem.text) }) : local(problem.text);
+  const present = isOfMembers ? members : problemText(worst);
   // Missing clients come first, because the heading is cut after one line.
   const text = outage ?? (missing === null ? present : missing + t('between.sentences') + present);
   const isUrgent = outage !== null || urgent !== undefined || missing !== null;

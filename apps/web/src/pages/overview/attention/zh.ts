@@ -3,6 +3,7 @@ import { formatInteger } from '../../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
+  pending: ({ text }) => `待确认：${text}`,
   title: '需要处理',
   all: ({ n }) => (Number(n) === 1 ? '打开健康页' : `在健康页查看全部 ${formatInteger(n)} 个`),
   todo: '应对措施',
