@@ -41,13 +41,15 @@ test('a problem is shown with its messages, and each destination can be tested @
     const headers = { origin: vivarium.origin };
     await page.request.post(control, { data: { action: 'kill', member: 4 }, headers });
     await expect(rule).toContainText('zk-4 does not answer');
-    await inBothStyles(page, () => expectClean(page));
     await destinations.click();
     const messages = page.getByRole('region', { name: 'Messages' }).getByRole('row');
     // On a busy machine, zk-4 may have been silent during its start too.
     const newest = messages.filter({ hasText: 'zk-4 does not answer' }).first();
     await expect(newest).toContainText('Webhook: sent');
     expect(received.slice(received.indexOf('test'))).toEqual(['test', 'firing']);
+    await inBothStyles(page, () => expectClean(page));
+    await page.goBack();
+    await expect(rule).toHaveAttribute('data-firing', 'true');
     await inBothStyles(page, () => expectClean(page));
   } finally {
     await vivarium.discard();
