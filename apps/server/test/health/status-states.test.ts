@@ -114,3 +114,8 @@ describe('the summary of vivarium status', () => {
     expect(statusReportOf(watched().view)).toMatchObject({ state, summary });
   });
 });
+
+it('names the servers that one configuration lists and the leader does not count', () => {
+  const { summary } = statusReportOf({ ...led().view, uncountedServers: [{ sid: 4, host: 'zk4' }] });
+  expect(summary).toContain('one server also lists server.4 (zk4), which the leader does not count.');
+});

@@ -1,6 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView, SeriesPage } from '@vivarium/contract';
 import { servesClients } from '@vivarium/timeline';
+import { useBlockedCommands } from '../../../shared/four-letter/use-blocked-commands.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { isUnobserved } from '../../../shared/member/appearance.ts';
 import { useShortenNames } from '../../../shared/stores/member-names.ts';
@@ -30,8 +31,10 @@ export function MemberDetails({ ensemble, member, lastHour, search, onGo }: Memb
   const t = useEnsembleTexts();
   const name = useShortenNames()(member.name);
   const word = (search.panel && PANEL_WORDS[search.panel]) ?? search.word ?? 'srvr';
+  // Without `cons`, sessions have no member, so a filter would hide them all.
+  const filter = useBlockedCommands().byAny('cons') ? {} : ({ q: member.name, by: 'member' } as const);
   const clients = (
-    <Link to="/c/$conn/sessions" params={{ conn: currentEnsemble }} search={{ q: member.name, by: 'member' }}>
+    <Link to="/c/$conn/sessions" params={{ conn: currentEnsemble }} search={filter}>
       {t('showClients')}
     </Link>
   );
