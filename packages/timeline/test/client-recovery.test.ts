@@ -63,6 +63,11 @@ describe("the clients after a follower's outage", () => {
     expect(polled.recovery).toMatchObject({ before: 100, after: 100, transient: 20 });
   });
 
+  it('include those that connected half a minute before and vanished with the outage', () => {
+    const polled = calm().has([44, 34, 34], 36).has([null, 50, 50], 30);
+    expect(polled.recovery).toMatchObject({ verdict: 'missing', before: 112, after: 100 });
+  });
+
   it('include those that connected only to that follower shortly before', () => {
     const polled = calm().has([60, 30, 30], 18).has([null, 50, 50], 30);
     expect(polled.recovery).toMatchObject({ verdict: 'missing', before: 120, after: 100 });

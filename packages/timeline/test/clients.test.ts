@@ -21,14 +21,24 @@ function counted(watched: Watched, first: number, second: number): Watched {
 const clientsOf = ({ view }: Watched) => view.failovers[0]?.clients;
 
 describe('the clients of a failover', () => {
-  it('are awaited until all are back, and not counted after that', () => {
+  it('are awaited until all are back, and their highest total is final after that', () => {
     const watched = counted(afterKill(), 9, 11);
     expect(clientsOf(watched)).toMatchObject({ before: 30, after: 20, untilTMs: null, isPartial: false });
     const whole = clientsOf(watched.wait(30_000).says(3, 'follower', zxidIn(2), { clients: 10 }));
     expect(whole).toMatchObject({ after: 30, afterTMs: 30_250, untilTMs: 30_250 });
     expect(whole?.counts[3]?.map(({ count }) => count)).toEqual([17, 0, 10]);
     expect(whole?.laterChanges?.[3]).toMatchObject([{ mode: 'follower' }]);
-    expect(clientsOf(counted(watched, 50, 50))).toBe(whole);
+    expect(clientsOf(counted(watched, 50, 50))).toMatchObject({
+      after: 30,
+      afterTMs: 30_250,
+      untilTMs: 30_250,
+    });
+  });
+
+  it('are drawn until after a job has ended', () => {
+    const watched = counted(counted(afterKill(), 9, 11).wait(30_000), 19, 21);
+    const counts = clientsOf(counted(watched.wait(12_000), 9, 11))?.counts;
+    expect(counts?.[1]?.slice(-2).map(({ count }) => count)).toEqual([19, 9]);
   });
 
   it('are given up after two minutes', () => {

@@ -7,6 +7,8 @@ import { MINUTE_MS } from '../model/time-units.ts';
 
 /** Connections are part of the steady level before an outage if they had lasted this long, ms. */
 const BASELINE_MS = 45_000;
+/** Connections that had lasted this long are unlikely to end by chance just when a member fails, ms. */
+const LASTING_MS = 25_000;
 /** The usual fluctuation is measured between the levels of consecutive periods of this length, ms. */
 const PERIOD_MS = 18_000;
 const PERIODS = (3 * MINUTE_MS) / PERIOD_MS;
@@ -47,6 +49,11 @@ export function steadyLevel(counts: readonly ClientCount[], fromMs: number, toMs
   return values.length === 0 ? null : Math.min(...values);
 }
 
+/** Returns the highest count in a period; 0 if none is known. */
+export function highestCount(counts: readonly ClientCount[], fromMs: number, toMs: number): number {
+  return Math.max(0, ...countsBetween(counts, fromMs, toMs).map(({ count }) => count));
+}
+
 /** Returns since when no known total has been below `level`; null if the latest one is. */
 export function reachedMs(totals: readonly ClientCount[], level: number): number | null {
   const below = totals.findLastIndex(({ count }) => count !== null && count < level);
@@ -59,7 +66,7 @@ export function baselineAt(
   atMs: number,
   lost: readonly MemberView[],
 ): Omit<ClientBaseline, 'isUnreliable'> | null {
-  const recent = countsBetween(totals, atMs - BASELINE_MS, atMs);
+  const recent = countsBetween(withoutLowStart(totals, atMs), atMs - BASELINE_MS, atMs);
   const latest = recent.at(-1)?.count;
   if (latest === undefined) return null;
   const lowest = Math.min(...recent.map(({ count }) => count));
@@ -76,7 +83,18 @@ export function baselineAt(
   });
   const fluctuation = usualFluctuation(totals, atMs, latest);
   const steady = Math.max(lowest, ...withPinned.filter((count) => count > lowest + fluctuation + NOISE));
-  return { atMs, steady, latest, fluctuation };
+  const lasting = steadyLevel(totals, atMs - LASTING_MS, atMs) ?? steady;
+  return { atMs, steady, lasting, latest, fluctuation };
+}
+
+/** The first total can be slightly too low, because Vivarium subtracts its own sessions while they are still connecting. */
+function withoutLowStart(totals: readonly ClientCount[], atMs: number): readonly ClientCount[] {
+  const [first, second] = totals;
+  if (first?.count == null || second?.count == null || second.sinceMs > atMs) return totals;
+  const isEarly = second.sinceMs - first.sinceMs <= 2 * NEXT_POLL_MS;
+  return isEarly && second.count > first.count && second.count - first.count <= NOISE
+    ? totals.slice(1)
+    : totals;
 }
 
 /** Estimates how far two steady levels differ by chance. The median keeps a batch job from raising the estimate. */

@@ -1,9 +1,11 @@
 import type { ClientBaseline, ClientRecovery } from '../model/client-recovery.ts';
 import type { ClientCount } from '../model/clients.ts';
-import { reachedMs, steadyLevel } from './client-levels.ts';
+import { highestCount, reachedMs, steadyLevel } from './client-levels.ts';
 
 /** Clients have this long to reconnect after a member has gone out or returned, before they count as missing, ms. */
 const RECONNECT_MS = 15_000;
+/** A total can show the time before an outage for this long after its start, ms. */
+const STALE_MS = 5_000;
 /** Connections are part of the steady level after an outage once they have lasted this long, ms. */
 const STEADY_MS = 20_000;
 /** Missing clients usually know only the member that went out. New connections at other members must last longer, ms. */
@@ -27,7 +29,8 @@ type Comparison = Pick<
 /** Compares the steady levels before and after an outage. Returns null if the previous verdict stands. */
 export function compareClients(previous: ClientRecovery, input: VerdictInput): Comparison | null {
   const { totals, baseline, changedMs, nowMs, atLostMembers } = input;
-  const { steady, fluctuation } = baseline;
+  const { fluctuation } = baseline;
+  const steady = levelBefore(previous, input);
   const settledMs = changedMs + RECONNECT_MS;
   const latest = totals.at(-1)?.count ?? null;
   const plain = { before: steady, fluctuation, transient: 0, unconfirmed: 0, backMs: null };
@@ -61,4 +64,13 @@ export function compareClients(previous: ClientRecovery, input: VerdictInput): C
   return after > before + fluctuation
     ? { ...compared, verdict: 'more' }
     : { ...compared, verdict: 'back', backMs };
+}
+
+/** Lasting connections count if they vanished with the outage. If they returned and ended later, they were a job. */
+function levelBefore({ sinceMs }: ClientRecovery, { totals, baseline }: VerdictInput): number {
+  const { steady, lasting, fluctuation } = baseline;
+  if (lasting <= steady + fluctuation) return steady;
+  const haveReturned =
+    highestCount(totals, sinceMs + STALE_MS, sinceMs + RECONNECT_MS) >= lasting - fluctuation;
+  return haveReturned ? steady : lasting;
 }

@@ -1,4 +1,3 @@
-import type { ClientRecovery } from '../model/client-recovery.ts';
 import {
   type ClientCount,
   type ClientTotals,
@@ -27,7 +26,8 @@ export function withClients(view: EnsembleView, nowMs: number): readonly Failove
     if (successor === undefined) {
       const totals = known.untilTMs === null ? highestTotals(known, record, view, nowMs) : known;
       if (totals !== known) clients = { ...clients, ...totals, recovery };
-      if (totals !== known || record.state === 'running' || isNews(known.recovery, recovery))
+      const isNews = totals !== known || known.recovery.verdict !== recovery.verdict;
+      if (isNews || record.state === 'running' || isOutdated(known, view, recovery.fluctuation))
         clients = withCounts(clients, record, view);
       // A record that is still running may be withdrawn.
     } else if (successor.state === 'ended' && known.untilTMs === null)
@@ -38,10 +38,13 @@ export function withClients(view: EnsembleView, nowMs: number): readonly Failove
   return next.every((each, at) => each === records[at]) ? records : next;
 }
 
-/** Whether the lanes need later counts to show how the verdict came about. */
-function isNews(known: ClientRecovery, next: ClientRecovery): boolean {
-  const change = Math.abs((next.after ?? 0) - (known.after ?? 0));
-  return known.verdict !== next.verdict || change > next.fluctuation;
+/** Whether the recorded counts no longer show the present level. Noise alone does not rewrite a record. */
+function isOutdated({ counts }: RecordedClients, view: EnsembleView, fluctuation: number): boolean {
+  const changes = serversOf(view).map((member) => {
+    const recorded = counts[member.id]?.at(-1);
+    return recorded === undefined ? 0 : (clientCountOf(member) ?? 0) - (recorded.count ?? 0);
+  });
+  return Math.abs(sumOf(changes)) > fluctuation;
 }
 
 function serversOf({ members }: EnsembleView): MemberView[] {

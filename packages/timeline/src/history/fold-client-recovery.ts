@@ -116,12 +116,13 @@ function withOutage(
 /** Combines the baselines of two outages in a row. The first one lowers the second, but clients may have been added. */
 function merged(earlier: ClientBaseline, later: ClientBaseline | null, joins: boolean): ClientBaseline {
   if (later === null) return earlier;
-  const { atMs, latest, fluctuation, isUnreliable } = joins ? earlier : later;
+  const { atMs, lasting, latest, fluctuation, isUnreliable } = joins ? earlier : later;
   const hasGrown = later.steady > earlier.steady + earlier.fluctuation;
   const steady = hasGrown ? later.steady : earlier.steady;
   return {
     atMs,
     steady,
+    lasting,
     latest: Math.max(steady, latest, later.latest),
     fluctuation: hasGrown ? fluctuation : earlier.fluctuation,
     isUnreliable,

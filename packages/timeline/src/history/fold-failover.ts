@@ -193,12 +193,15 @@ function epochReached(record: FailoverRecord, view: EnsembleView): number | null
 }
 
 /** Returns the epoch of members that have restarted with wiped or restored data. It need not be higher than the last one. */
-function epochOfOtherTree({ toLeader, startedMs }: FailoverRecord, view: EnsembleView): number | null {
+function epochOfOtherTree({ startedMs }: FailoverRecord, view: EnsembleView): number | null {
   const { otherTree } = view;
   if (otherTree !== undefined && otherTree.sinceMs > startedMs) return epochOf(otherTree.found);
-  const zxid = view.members.find(({ id }) => id === toLeader)?.zxid;
-  if (toLeader === null || zxid == null) return null;
-  const wasDown = changesOf(view, toLeader).some(
+  // Until the other tree is noticed, its leader looks like one of an earlier epoch.
+  const { verdict } = view;
+  if (verdict.kind !== 'led') return null;
+  const zxid = view.members.find(({ id }) => id === verdict.leader)?.zxid;
+  if (zxid == null) return null;
+  const wasDown = changesOf(view, verdict.leader).some(
     ({ state }, at, all) => state === 'down' && (all[at + 1]?.sinceMs ?? 0) > startedMs,
   );
   return wasDown && zxid < (view.evidence?.zxid ?? 0) ? epochOf(zxid) : null;

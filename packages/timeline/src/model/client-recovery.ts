@@ -41,6 +41,8 @@ export interface ClientBaseline {
   /** The last moment at which they were undisturbed, by the wall clock. */
   readonly atMs: number;
   readonly steady: number;
+  /** The level including connections that were too new to be steady, but older than most jobs. */
+  readonly lasting: number;
   /** The total at `atMs`, including connections that had only just opened. */
   readonly latest: number;
   readonly fluctuation: number;

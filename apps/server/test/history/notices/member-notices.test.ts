@@ -403,3 +403,23 @@ it('completes the event of an election once, at the same time, when its winner b
   expect(list.all).toMatchObject([{ count: 1, facts: { name: '3', startBoundsMs: { min: 5, max: 9 } } }]);
   expect(times.size).toBe(1);
 });
+
+it.each([
+  ['a new dashboard', [], { awayMs: expect.closeTo(10_000, -2), wasOutAtStart: true }],
+  ['a restarted dashboard', [START_MS - 5_000], { awayMs: expect.closeTo(15_000, -2), wasUnreachable: true }],
+])('reports the return of a member that was down when %s started', async (_name, loggedMs, expected) => {
+  const { members, viewModel, after } = watchMembers();
+  const down = { what: 'memberDown', name: 'zk-1', cause: null, reason: null, isUnobserved: true } as const;
+  members.resume(loggedMs.map((atMs) => ({ facts: down, atMs })));
+  const events: unknown[] = [];
+  members.listen((facts) => events.push(facts));
+  await after(0, 'memberDown');
+  const changes = [
+    { state: 'down', reason: 'refused', sinceMs: START_MS },
+    { state: 'serving', reason: 'answers', sinceMs: START_MS + 10_000 },
+  ] as StateChange[];
+  viewModel.update({ ...viewModel.current, changes: { '#1': changes } });
+  await after(10_000, 'memberUp');
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(events).toEqual([{ what: 'memberBack', name: 'zk-1', isServing: true, ...expected }]);
+});

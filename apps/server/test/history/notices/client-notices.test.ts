@@ -1,0 +1,39 @@
+import type { ClientRecovery } from '@vivarium/timeline';
+import { expect, it } from 'vitest';
+import { ClientNotices } from '../../../src/history/notices/client-notices.ts';
+
+const COUNTING: ClientRecovery = {
+  sinceMs: 0,
+  members: ['zk1'],
+  verdict: 'counting',
+  before: 100,
+  after: 80,
+  fluctuation: 2,
+  transient: 0,
+  unconfirmed: 0,
+  hasSilentMember: false,
+  backMs: null,
+  asOfMs: 0,
+  isFinal: false,
+};
+
+/** Returns the indexes of the states that get an event. */
+function reportedOf(...states: Partial<ClientRecovery>[]): number[] {
+  const notices = new ClientNotices();
+  return states.flatMap((state, asOfMs) =>
+    notices.update([{ ...COUNTING, ...state, asOfMs }]).map(({ atMs }) => atMs),
+  );
+}
+
+it('reports a withdrawn all-clear, and clients that were still missing at the end', () => {
+  const missing = { verdict: 'missing' } as const;
+  const final = { ...missing, isFinal: true };
+  expect(reportedOf({}, { verdict: 'back' }, missing, { ...missing, after: 81 }, final, final)).toEqual([
+    1, 2, 4,
+  ]);
+});
+
+it('reports clients that are back once, and nothing for an ensemble without clients', () => {
+  expect(reportedOf({ verdict: 'back' }, { verdict: 'back', isFinal: true })).toEqual([0]);
+  expect(reportedOf({ verdict: 'back', before: 0, after: 0 })).toEqual([]);
+});
