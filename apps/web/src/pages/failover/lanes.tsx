@@ -14,7 +14,7 @@ import { Absences, Bands, ClientBars, OutageLengths, type Ruler, SCALE_MIN, Tota
 
 const FONT = '600 11px "Instrument Sans Variable", sans-serif';
 /** With more lanes than this, a low screen has room only for their bands. */
-const ROOMY_MAX = 5;
+const ROOMY_MAX = 4;
 const WRITE_ICONS = { writable: PenLine, blocked: Ban, unknown: CircleHelp };
 
 interface LanesProps {
