@@ -208,6 +208,8 @@ const changeGroup = Type.Object(
     mayBeOlder: Type.Boolean(),
     /** Whether the numbers are lower bounds, because some changes were missed or counted without their path. */
     isPartial: Type.Boolean(),
+    /** Set if that also applies to the time over which the rate was measured. */
+    isRatePartial: Type.Optional(Type.Literal(true)),
     /** The newest of the changes whose paths were recorded, newest first. */
     latest: Type.Array(
       Type.Object({ op: orNull(znodeOp), path: znodePath, count: Type.Integer(), atMs: wallMs }, noExtraKeys),

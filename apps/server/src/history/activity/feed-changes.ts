@@ -16,7 +16,7 @@ import type { ChangeLine } from './group-changes.ts';
 import type { ListItem, TimedEntry } from './list-parts.ts';
 import type { PersonAction } from './person-actions.ts';
 import type { Filters } from './row-filter.ts';
-import { NOTICED_MS, type Removal, watchedRemovals } from './session-end-entries.ts';
+import { CAUSE_MS, type Removal, watchedRemovals } from './session-end-entries.ts';
 import { WriteTally } from './write-tally.ts';
 
 export interface FeedRequest extends TimeRange {
@@ -69,7 +69,7 @@ export function watchedChanges(
       ? [line ?? told]
       : [];
   });
-  const around = { fromMs: fromMs - NOTICED_MS, toMs: toMs + NOTICED_MS };
+  const around = { fromMs: fromMs - CAUSE_MS, toMs: toMs + CAUSE_MS };
   const nearby = stored.filter(
     (event) => overlaps(event, around) && (event.kind !== 'znode' || isVisible(event)),
   );

@@ -39,14 +39,17 @@ export function groupEntry(group: LineGroup, context: GroupContext): ZnodeEntry 
   const isSteady = atMs - firstAtMs >= STEADY_MIN_MS && total.all >= RATE_CHANGES;
   const isOngoing = isSteady && context.nowMs !== null && context.nowMs - atMs <= pauseMs;
   const startsMs = [context.fromMs, ...context.gaps.map((gap) => gap.atMs).filter((ms) => ms <= firstAtMs)];
+  const rateFromMs = Math.max(firstAtMs, atMs - Math.max(RATE_MS, RATE_CHANGES * intervalMs));
   entry.group = {
     total,
-    perSecond: isOngoing ? rateOf(group, Math.max(RATE_MS, RATE_CHANGES * intervalMs)) : null,
+    perSecond: isOngoing ? rateOf(group, rateFromMs) : null,
     mayBeOlder: isSteady && startsMs.some((startMs) => firstAtMs - startMs <= pauseMs),
     isPartial: isPartial(group, total, context),
     latest: latestOf(lines),
     rows: rowsOf(lines),
   };
+  if (isOngoing && isPartial({ ...group, firstAtMs: rateFromMs }, total, context))
+    entry.group.isRatePartial = true;
   return entry;
 }
 
@@ -62,8 +65,7 @@ function countsOf(lines: readonly ChangeLine[], shareOf: (line: ChangeLine) => n
   return counts;
 }
 
-function rateOf({ lines, firstAtMs, atMs }: LineGroup, spanMs: number): ChangeCounts {
-  const fromMs = Math.max(firstAtMs, atMs - spanMs);
+function rateOf({ lines, atMs }: LineGroup, fromMs: number): ChangeCounts {
   const seconds = (atMs - fromMs) / 1_000;
   return countsOf(lines, (line) => shareWithin(line, fromMs, atMs) / seconds);
 }

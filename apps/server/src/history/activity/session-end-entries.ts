@@ -14,7 +14,9 @@ export const PATHS_MAX = 20;
 /** The end of a session deletes its znodes in one transaction, so their events arrive within this time, ms. */
 const TOGETHER_MS = 1_000;
 /** Polling can notice that a client has gone this long before or after the removal of its znodes, ms. */
-export const NOTICED_MS = 300_000;
+const NOTICED_MS = 300_000;
+/** The leader's count of expiries is polled less often, so the cause of a known end can follow this late, ms. */
+export const CAUSE_MS = 900_000;
 /** An application's model shows the consequences of one change within this time, ms. */
 const CONSEQUENCE_MS = 2_000;
 /** This many similar removals in a row are churn, and do not get a row each. */
@@ -65,7 +67,8 @@ export function watchedRemovals(events: readonly LoggedEvent[], path: string | u
   for (const event of events) {
     if (event.kind !== 'sessionEnded' && event.kind !== 'sessionCause') continue;
     const removal = last.get(BigInt(event.session));
-    if (removal === undefined || Math.abs(event.atMs - removal.atMs) > NOTICED_MS) continue;
+    if (removal === undefined) continue;
+    if (Math.abs(event.atMs - removal.atMs) > (removal.how === null ? NOTICED_MS : CAUSE_MS)) continue;
     if (event.kind === 'sessionCause' || event.how === 'expired') removal.how = event.how;
     else removal.how ??= 'disconnected';
   }

@@ -184,7 +184,7 @@ describe.each(SOURCES)('the feed from the %s', (source) => {
     log.add(left(null, 'unitsDown'), START_MS + 11_000);
     if (source === 'watch') {
       log.add({ kind: 'sessionEnded', session: '0x52', how: 'closed' }, START_MS + 58_000);
-      log.add({ kind: 'sessionCause', session: '0x52', how: 'expired' }, START_MS + 70_000);
+      log.add({ kind: 'sessionCause', session: '0x52', how: 'expired' }, START_MS + 400_000);
     }
     const row = { kind: 'sessionEnd', atMs: START_MS + 10_000, how: 'expired', removed: 2 };
     const effects = [{ what: 'left' }, { what: 'unitsDown' }];
@@ -230,7 +230,7 @@ it('marks the total as an estimate if the range cuts a line, and as a lower boun
   log.add({ kind: 'watching', pausedMs: START_MS + 10_000 }, START_MS + 12_000);
   expect(await feed()).toMatchObject({
     accuracy: { writes: 'atLeast' },
-    entries: [{ kind: 'gap' }, { group: { isPartial: true } }],
+    entries: [{ kind: 'gap' }, { group: { isPartial: true, isRatePartial: true } }],
   });
 });
 

@@ -28,7 +28,7 @@ export function ClientFacts({
   return (
     <>
       <Fact name={t(isLast ? 'client.last' : 'client')}>
-        {client.role !== null || client.own ? `${clientName(client, texts)} ` : null}
+        {client.role !== null || client.own ? `${clientName(client, texts)} · ` : null}
         <span className={client.address === null ? 'soft' : 'mono'}>{client.address ?? t('noAddress')}</span>
       </Fact>
       {id === null ? null : (

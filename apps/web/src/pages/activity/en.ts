@@ -103,6 +103,7 @@ export const en = {
   'sum.both': ({ created, deleted }) => `${created} created, ${deleted} deleted`,
   'sum.changed': ({ all }) => `${all} in total`,
   net: ({ n }) => `net ${n}`,
+  'net.about': ({ n }) => `net about ${n}`,
   removed: 'Ephemeral znode \0 was removed',
   'removed.several': ({ n }) =>
     `\0 and ${plural(n, 'other ephemeral znode', 'other ephemeral znodes')} were removed`,
@@ -119,7 +120,7 @@ export const en = {
   'title.expired': 'A session expired',
   'title.closed': 'A session was closed',
   'title.disconnected': 'A client disconnected',
-  'title.removed': 'A session lost its znodes',
+  'title.removed': 'Ephemeral znodes removed',
   'title.several': ({ n }) => `${plural(n, 'session', 'sessions')} ended`,
   time: 'Time',
   'time.noticed': 'Noticed at',

@@ -52,7 +52,8 @@ export function feedLine(entry: ActivityEntry, texts: FeedTexts): FeedLine {
   const line = entryLine(entry, texts);
   const who = entry.kind === 'write' ? entry.write.who : entry.kind === 'event' ? entry.who : null;
   if (who !== null) return { ...line, origin: feed('inVivarium', { who: authorName(who, t) }) };
-  if (entry.kind === 'alert') return { ...line, text: feed('alert', { text: line.text }), origin: '' };
+  if (entry.kind === 'alert' && entry.alert.endedMs === null)
+    return { ...line, text: feed('alert', { text: line.text }), origin: '' };
   const isWrite = entry.kind === 'write' && !entry.write.op.endsWith('Session');
   return { ...line, origin: isWrite ? clientName(entry.write.client, texts) : '' };
 }
@@ -106,16 +107,16 @@ function groupLine(entry: ZnodeEntry, group: ChangeGroup, texts: FeedTexts): Fee
   const totals = (shape: Shape): string => feed(`total.${shape}`, countsText(total, isPartial));
   const shapeFor = (counts: ChangeCounts): Shape =>
     path === null ? 'elsewhere' : isBelow ? shapeOf(counts) : 'znode';
-  const growth = isBelow && total.created > 0 && total.deleted > 0 && !isPartial ? netText(total, feed) : '';
+  const growth = isBelow && total.created > 0 && total.deleted > 0 ? netText(total, isPartial, feed) : '';
   const breakdown = shapeFor(total) === 'changed' && total.created + total.deleted > 0;
   if (perSecond !== null) {
-    const [unit, seconds] = unitOf(perSecond.all);
+    const [unit, seconds] = unitOf(shapeFor(perSecond) === 'both' ? perSecond.all / 2 : perSecond.all);
     const rates = {
       all: rateText(perSecond.all * seconds),
       created: rateText(perSecond.created * seconds),
       deleted: rateText(perSecond.deleted * seconds),
     };
-    const bound = feed(isPartial ? 'rate.atLeast' : 'rate.about');
+    const bound = feed(group.isRatePartial ? 'rate.atLeast' : 'rate.about');
     const sum =
       isBelow && total.created + total.deleted > 0 ? (breakdown ? 'both' : shapeOf(total)) : 'changed';
     return {
@@ -151,9 +152,11 @@ function countsText({ all, created, deleted }: ChangeCounts, isPartial: boolean)
   return { all: text(all), created: text(created), deleted: text(deleted) };
 }
 
-function netText({ created, deleted }: ChangeCounts, t: FeedTranslate): string {
+function netText({ created, deleted }: ChangeCounts, isPartial: boolean, t: FeedTranslate): string {
   const net = created - deleted;
-  return t('net', { n: `${net > 0 ? '+' : net < 0 ? '−' : ''}${formatCount(Math.abs(net))}` });
+  return t(isPartial ? 'net.about' : 'net', {
+    n: `${net > 0 ? '+' : net < 0 ? '−' : ''}${formatCount(Math.abs(net))}`,
+  });
 }
 
 function unitOf(perSecond: number): [unit: 'second' | 'minute' | 'hour', seconds: number] {

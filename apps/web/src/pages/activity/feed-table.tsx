@@ -10,6 +10,7 @@ import { formatIsoDate, formatMonthDay, formatTime, formatTimestamp } from '../.
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { jobTitle } from '../../shared/jobs/job-labels.ts';
 import { allowsLetterShortcuts } from '../../shared/ui/letter-keys.ts';
+import { useTableTexts } from '../../shared/ui/table/en.ts';
 import { Table, type TableProps } from '../../shared/ui/table/table.tsx';
 import css from './activity.module.css';
 import { ActionIcon, InlineChange, isDone, RowOutcome, RowUndo } from './audit/action-cells.tsx';
@@ -36,12 +37,15 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }:
   const texts = useFeedLineTexts();
   const { feed, t } = texts;
   const tChanges = useChangesTexts();
+  const tTable = useTableTexts();
   const tJob = useJobTexts();
   const actions = props.rows?.filter(({ entry }) => entry === undefined) ?? [];
   const edits = actions.filter(
     ({ record }) => record?.op === 'setData' && record.outcome === 'ok' && !record.job,
   );
   const withValues = new Set(edits.slice(0, INLINE_CHANGES_MAX));
+  // Open details take a part of the width, and have the rest of the row.
+  const isNarrow = props.current != null;
   const keyBefore = useRef('');
   const onKey = (event: KeyboardEvent, row: ChangeRow): void => {
     const key = event.ctrlKey || event.metaKey ? '' : event.key.toLowerCase();
@@ -63,8 +67,12 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }:
             {line && <EntryText line={line} />}
             {job ? jobTitle(job, tJob) : record && <Sentence record={record} />}
           </Link>
-          {line?.detail ? <span className="soft"> · {line.detail}</span> : null}
+          {line?.detail && !isNarrow ? <span className="soft"> · {line.detail}</span> : null}
           {record && withValues.has(row) ? <InlineChange record={record} /> : null}
+        </span>
+        <span className={css.origin}>
+          {isNarrow ? null : <RowUndo row={row} onUndo={onUndo} />}
+          {origin(row)}
         </span>
       </div>
     );
@@ -88,6 +96,7 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }:
       {...props}
       label={feed('list')}
       testId="activity-list"
+      className={css.feed}
       isHeadUnseen
       rowKey={({ key }) => key}
       rowData={({ record, job, entry }) => ({
@@ -104,16 +113,9 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }:
           title: ({ atMs }) => formatTimestamp(atMs),
           cell: ({ entry, atMs }) => (isOngoing(entry) ? feed('ongoing') : shortTime(atMs)),
         },
-        { head: tChanges('change'), fit: 'wrap', className: css.what, cell: sentence },
+        { head: tTable('event'), fit: 'wrap', className: css.what, cell: sentence },
         showsOperations && { head: tChanges('op'), variant: 'mono', cell: ({ record }) => record?.op },
         !actions.every(isDone) && { head: tChanges('outcome'), cell: (row) => <RowOutcome row={row} /> },
-        actions.length > 0 && {
-          head: tChanges('undo'),
-          hideBelow: 720,
-          className: css.undo,
-          cell: (row) => <RowUndo row={row} onUndo={onUndo} />,
-        },
-        { head: feed('origin'), className: css.origin, hideBelow: 620, cell: origin },
       ]}
     />
   );

@@ -253,10 +253,7 @@ export function eventLine({ facts, job, writes }: EventEntry, texts: EntryTexts)
       return memberLine(at('event.memberRemoved'), facts.name, '');
     case 'clientsCounted': {
       const { recovery } = facts;
-      return plainLine(
-        clientVerdictText(recovery, t, 'past'),
-        clientVerdictDetail(recovery, t),
-      );
+      return plainLine(clientVerdictText(recovery, t, 'past'), clientVerdictDetail(recovery, t));
     }
     case 'suspended': {
       const text = t('cause.suspended', { took: formatElapsed(facts.forMs, t) });

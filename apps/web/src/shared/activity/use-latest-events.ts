@@ -6,12 +6,12 @@ import { useSummaryView } from '../stores/summary-view.ts';
 const INTERVAL_MS = 5_000;
 
 /** Reads the newest entries of the record of events, and keeps them current. */
-export function useLatestEvents(query: LatestQuery, enabled = true) {
-  const latest = useQuery({ ...latestQuery(query), enabled });
+export function useLatestEvents(query: LatestQuery) {
+  const latest = useQuery(latestQuery(query));
   // Few writes are important.
   const isUrgent = (change: Change): boolean =>
     change.kind === 'notices' ||
     (change.kind === 'event' && (query.level !== 'important' || change.event.path === null));
-  useSummaryView(latestQuery(query), enabled ? { intervalMs: INTERVAL_MS, isUrgent } : null);
+  useSummaryView(latestQuery(query), { intervalMs: INTERVAL_MS, isUrgent });
   return latest;
 }

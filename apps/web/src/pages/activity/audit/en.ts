@@ -49,7 +49,6 @@ export const en = {
   masked: 'masked, like the value',
   oldHash: 'SHA-256 before',
   newHash: 'SHA-256 after',
-  change: 'Change',
   selected: 'Selected change',
   attempt: ({ op }) => `Attempt: ${op} \0`,
   wasUndone: 'This change has been undone.',

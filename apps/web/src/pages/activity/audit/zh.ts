@@ -46,7 +46,6 @@ export const zh: Record<keyof typeof en, Message> = {
   masked: '与值一样已隐藏',
   oldHash: '修改前的 SHA-256',
   newHash: '修改后的 SHA-256',
-  change: '变更内容',
   selected: '选中的变更',
   attempt: ({ op }) => `尝试执行 ${op} \0`,
   wasUndone: '此变更已撤销。',
