@@ -52,7 +52,7 @@ test('a write is found, compared and undone in the list of changes @ci', async (
     .toBe('first');
   await expect(table.getByRole('gridcell', { name: 'undone', exact: true })).toBeVisible();
 
-  await page.getByRole('searchbox').fill('/elsewhere');
+  await page.getByRole('searchbox').fill('/never-written');
   await page.keyboard.press('Enter');
   await expect(page.getByText('No recorded entry in this time range matches the filters.')).toBeVisible();
   await page.getByRole('searchbox').clear();

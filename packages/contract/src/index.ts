@@ -138,6 +138,7 @@ export {
   jobView,
   resumeBody,
 } from './job.ts';
+export type * from './latest-events.ts';
 export type * from './load.ts';
 export type * from './local-text.ts';
 export type * from './matches.ts';

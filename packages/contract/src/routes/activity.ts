@@ -6,10 +6,9 @@ import {
   aliasResult,
   foldGroups,
   foldQuery,
-  latestEvents,
-  latestQuery,
   writesQuery,
 } from '../activity.ts';
+import { latestEvents, latestQuery } from '../latest-events.ts';
 import type { RouteTable } from './route.ts';
 
 /** Routes of the activity list. */

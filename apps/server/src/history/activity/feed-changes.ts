@@ -86,7 +86,7 @@ export function watchedChanges(
   return { ...changes, count, accuracy: isEstimate ? 'about' : 'exact' };
 }
 
-interface TappedChanges extends FeedChanges {
+export interface TappedChanges extends FeedChanges {
   /** The transactions that have an entry of their own, and the gaps in the recording. */
   readonly items: readonly ListItem[];
   /** Number of sessions that were opened or closed. */

@@ -1,0 +1,113 @@
+import type { ActivityKind } from '@vivarium/contract';
+import { isWithin } from '@vivarium/jute';
+import { type ActivitySources, isWatchedIn, NO_MASKS, zxidMarksOf } from './activity-sources.ts';
+import { applicationEntries } from './application-entries.ts';
+import { countFolds } from './count-folds.ts';
+import { type FeedRequest, tappedChanges, watchedChanges } from './feed-changes.ts';
+import { searchableOf } from './feed-search.ts';
+import { loggedFrom } from './gaps.ts';
+import type { ListItem, TimedEntry } from './list-parts.ts';
+import { listedEvents } from './listed-events.ts';
+import { effectsOf, type Removal, removalRows } from './session-end-entries.ts';
+
+export type FeedContent = Awaited<ReturnType<typeof readFeedContent>>;
+
+/** Collects everything in the time range that matches the filters. The rows and the totals both follow from it. */
+export async function readFeedContent(sources: ActivitySources, request: FeedRequest) {
+  const { index, log, replica } = sources;
+  const { fromMs, toMs, query, filters, search } = request;
+  const isTapped = replica() !== null;
+  const isWatched = isWatchedIn(sources, fromMs, toMs);
+  // The tap has the same changes as the watch, with their authors.
+  const untappedMs = isTapped ? Math.min(toMs, (index.fromMs ?? 0) - 1) : toMs;
+  const watched = watchedChanges(sources, { ...request, toMs: untappedMs });
+  const { events, applications, everyApplication } = loggedEntries(sources, request, isTapped);
+  const isJob = ({ told }: TimedEntry): boolean => isTapped && told.kind === 'event' && told.job !== null;
+  const tapped = isTapped ? await tappedChanges(sources, request, events.filter(isJob)) : null;
+  const notices = watched.notices.filter(
+    ({ told }) => told.kind === 'gap' || search.isOfClient(searchableOf(told)),
+  );
+  const isPlain = Object.values(filters).every((filter) => filter === undefined) && query.text === undefined;
+  const isCounted = !isTapped && !isWatched && isPlain;
+  const starts = [untappedMs < fromMs ? null : loggedFrom(log.events, true), isTapped ? index.fromMs : null];
+  const known = starts.filter((startMs) => startMs !== null);
+  const removals = [...watched.removals, ...(tapped?.removals ?? [])];
+  return {
+    isWatched,
+    isPlain,
+    isCounted,
+    untappedMs,
+    watched,
+    tapped,
+    keptFromMs: known.length === 0 ? null : Math.min(...known),
+    timed: [...events.filter((each) => !isJob(each)), ...applications, ...notices],
+    estimates: isCounted ? countFolds(zxidMarksOf(sources), [], fromMs, toMs) : [],
+    ends: sessionEnds(sources, request, removals, [...everyApplication, ...watched.notices]),
+  };
+}
+
+/** Joins removals with their effects, and tells which other entries their rows replace. */
+function sessionEnds(
+  { aliases }: ActivitySources,
+  { fromMs, toMs, search }: FeedRequest,
+  removals: readonly Removal[],
+  changes: readonly TimedEntry[],
+) {
+  const effects = effectsOf(removals, changes, (id) => aliases.of(id));
+  const searchable = (removal: Removal) => ({
+    session: removal.session,
+    texts: [
+      ...removal.paths,
+      ...(effects.get(removal) ?? []).flatMap(({ told }) => searchableOf(told).texts),
+    ],
+  });
+  const matching = removals.filter(
+    (each) => each.isMatch && each.atMs >= fromMs && each.atMs <= toMs && search.isOfClient(searchable(each)),
+  );
+  const rows = removalRows(matching.filter((removal) => search.hasText(searchable(removal)))).map((row) => ({
+    removals: row,
+    effects: (row.length === 1 && effects.get(row[0] as Removal)) || [],
+  }));
+  const ended = new Set(removals.flatMap(({ session, how }) => (how === null ? [] : session)));
+  return {
+    rows,
+    matching,
+    effects: matching.flatMap((removal) => effects.get(removal) ?? []),
+    /** The lines of the watch and the effects that `rows` show. */
+    parts: new Set<unknown>(
+      rows.flatMap((row) => [...row.effects, ...row.removals.flatMap(({ lines }) => lines)]),
+    ),
+    replaces: (item: ListItem): boolean =>
+      item.kind === 'write' && item.op === 'closeSession' && ended.has(item.session),
+  };
+}
+
+/** Returns the matching entries of the event log and the audit log, and the changes of applications before any filter. */
+function loggedEntries(sources: ActivitySources, request: FeedRequest, isTapped: boolean) {
+  const { log, aliases, clients, masks = NO_MASKS } = sources;
+  const { fromMs, toMs, filters, search } = request;
+  const names = { aliasOf: (id: bigint) => aliases.of(id), addressOf: (id: bigint) => clients.addressOf(id) };
+  const inRange = log.events.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
+  const isOfClient = ({ told }: TimedEntry): boolean => search.isOfClient(searchableOf(told));
+  const everyApplication = applicationEntries(inRange, { filters: {}, masks, ...names });
+  const roots = new Map(
+    inRange.flatMap((event) => (event.kind === 'application' ? [[event.application, event.root]] : [])),
+  );
+  const isInPath = ({ told }: TimedEntry): boolean =>
+    told.kind === 'application' && isWithin(roots.get(told.application) ?? '/', filters.path ?? '/');
+  const { path, who } = filters;
+  return {
+    events: listedEvents({ ...sources, ...request, ...names, isTapped, filters: { path, who } }).filter(
+      isOfClient,
+    ),
+    applications:
+      who === undefined ? everyApplication.filter((each) => isInPath(each) && isOfClient(each)) : [],
+    everyApplication,
+  };
+}
+
+/** Returns null for an action that concerns neither znodes nor members, such as a backup or a sign-in. */
+export function kindOf({ about, action }: TimedEntry): ActivityKind | null {
+  if (action === undefined || action.kind === 'write' || action.kind === 'job') return about;
+  return action.members.length > 0 ? 'members' : null;
+}
