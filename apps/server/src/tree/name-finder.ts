@@ -39,7 +39,7 @@ export class NameFinder {
 
   constructor(index: TreeIndex, replica: ReplicaSource) {
     this.#replica = replica;
-    this.#listing = index.view(readNames, { keptMs: RETENTION_MS });
+    this.#listing = index.view(readNames, { idleTtlMs: RETENTION_MS });
   }
 
   /** Returns the best matches first; among equally good matches, shorter paths come first. Ignores letter case. */

@@ -175,7 +175,7 @@ export class ApplicationRegistry {
     const instances = await this.instances();
     const view = this.#deps.index.view(
       (tree) => meaningsOf(path, instances, new ApplicationOwners(tree, MANY_NAMES, [])),
-      { keptMs: MEANINGS_TTL_MS },
+      { idleTtlMs: MEANINGS_TTL_MS },
     );
     const result = await view.read({ priority: 'user' });
     this.#lastMeanings?.close();

@@ -36,7 +36,7 @@ export class Redrawer<T> {
   constructor(options: RedrawerOptions<T>) {
     const { index, kindOf, draw } = options;
     this.#options = options;
-    this.#drawing = index.view((tree) => draw(new NodeCache(tree, kindOf)), { keptMs: MAX_AGE_MS });
+    this.#drawing = index.view((tree) => draw(new NodeCache(tree, kindOf)), { idleTtlMs: MAX_AGE_MS });
     this.#unfollow = options.hub.follow((changes, isRenewed) => {
       if (isRenewed) this.#isDirty = true;
       for (const change of changes) this.#apply(change);

@@ -89,8 +89,8 @@ export class RecipeSurvey {
       const large = sizes.filter(({ bytes }) => bytes >= largeBytes).sort((a, b) => b.bytes - a.bytes);
       return { ...(await readLines(tree, reader, this.#memories)), large };
     };
-    this.#search = index.view(search, { keptMs: SEARCH_MS });
-    this.#followed = index.view(follow, { keptMs: SEARCH_MS });
+    this.#search = index.view(search, { idleTtlMs: SEARCH_MS });
+    this.#followed = index.view(follow, { idleTtlMs: SEARCH_MS });
   }
 
   /** See `WholeSearch.outdate`. The index follows the znodes of the limited search by itself. */

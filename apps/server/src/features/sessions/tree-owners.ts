@@ -47,7 +47,7 @@ export class TreeOwners {
 
   constructor(deps: TreeOwnersDeps) {
     this.#deps = deps;
-    this.#view = deps.index.view((tree) => searchOwners(tree), { keptMs: RETENTION_MS });
+    this.#view = deps.index.view((tree) => searchOwners(tree), { idleTtlMs: RETENTION_MS });
   }
 
   async read(): Promise<EphemeralOwners> {

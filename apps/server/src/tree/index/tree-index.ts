@@ -31,7 +31,7 @@ export class TreeIndex {
   readonly readsInBackground: boolean;
   readonly #deps: TreeIndexDeps;
   readonly #store: EntryStore;
-  /** The `keptMs` of each view. */
+  /** The `idleTtlMs` of each view. */
   readonly #views = new Map<IndexView<unknown>, number>();
   readonly #spotCheckGroups = new Set<SpotCheckGroup>();
   #tendedAtMs: number;
@@ -53,10 +53,10 @@ export class TreeIndex {
     return this.#store.size;
   }
 
-  /** Creates a view. It releases its znodes when it is closed, or has not been read for `keptMs`. */
+  /** Creates a view. It releases its znodes when it is closed, or has not been read for `idleTtlMs`. */
   view<T>(
     compute: (tree: IndexedTree) => Promise<T>,
-    { keptMs = Number.POSITIVE_INFINITY } = {},
+    { idleTtlMs = Number.POSITIVE_INFINITY } = {},
   ): IndexView<T> {
     const view: IndexView<T> = new IndexView(compute, {
       store: this.#store,
@@ -69,7 +69,7 @@ export class TreeIndex {
     });
     const spotCheckGroups = KINDS.map((kind) => ({ view, kind, checked: 0 }));
     for (const group of spotCheckGroups) this.#spotCheckGroups.add(group);
-    this.#views.set(view, keptMs);
+    this.#views.set(view, idleTtlMs);
     return view;
   }
 
@@ -96,7 +96,7 @@ export class TreeIndex {
     const nowMs = this.#deps.wallMs();
     if (Math.abs(nowMs - this.#tendedAtMs) >= SPOT_CHECK_MS) {
       this.#tendedAtMs = nowMs;
-      for (const [view, keptMs] of this.#views) if (view.idleMs > keptMs) view.reset();
+      for (const [view, idleTtlMs] of this.#views) if (view.idleMs > idleTtlMs) view.reset();
       if (isAdmitted && this.#store.isFollowed && !this.readsFromMemory)
         void this.#spotCheck(nowMs, priority);
     }
