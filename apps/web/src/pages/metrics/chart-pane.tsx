@@ -10,13 +10,13 @@ import { windowOfPage } from '../../shared/charts/time-window.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { GrowthNote } from './growth-note.tsx';
 import css from './metrics.module.css';
-import type { TimeHand } from './use-time-hand.ts';
+import type { TimeCursor } from './use-time-cursor.ts';
 
 export interface ChartPaneProps {
   readonly chart: MetricChartData;
   readonly page: SeriesPage;
   readonly marks: readonly TimeAxisMark[];
-  readonly hand: TimeHand;
+  readonly timeCursor: TimeCursor;
   /** Index of the time step whose values are shown in the legend. */
   readonly step: number;
   readonly leader: number | null;
@@ -24,7 +24,7 @@ export interface ChartPaneProps {
 }
 
 /** Draws one chart, and below it the values at the time cursor. */
-export function ChartPane({ chart, page, marks, hand, step, leader, onZoomOut }: ChartPaneProps) {
+export function ChartPane({ chart, page, marks, timeCursor, step, leader, onZoomOut }: ChartPaneProps) {
   const { members, fromMs, stepMs } = page;
   const { lines, kind } = chart;
   const { title, note } = chartTitle(kind.name, page, useChartTexts());
@@ -39,10 +39,10 @@ export function ChartPane({ chart, page, marks, hand, step, leader, onZoomOut }:
         <TimeChart
           {...{ chart, page, marks, step }}
           label={title}
-          selected={hand.selected}
-          onPoint={hand.point}
-          onPress={hand.press}
-          onRelease={hand.release}
+          selected={timeCursor.selected}
+          onPoint={timeCursor.point}
+          onPress={timeCursor.press}
+          onRelease={timeCursor.release}
           onDoubleClick={onZoomOut}
         />
         <Legend {...{ chart, members, step, leader }} />

@@ -20,7 +20,7 @@ import type { MetricRange, MetricsSearch } from '../../shared/url/metrics-search
 import { ChartPane } from './chart-pane.tsx';
 import { useMetricsTexts } from './en.ts';
 import css from './metrics.module.css';
-import { type MetricsNavigator, useTimeHand, zoomOut } from './use-time-hand.ts';
+import { type MetricsNavigator, useTimeCursor, zoomOut } from './use-time-cursor.ts';
 
 /** Number of charts that fill a laptop's screen. */
 const FIRST_CHARTS = 6;
@@ -98,8 +98,8 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
   const { fromMs, stepMs, count, sinceMs } = page;
   const marks = useMemo(() => marksOf(page, failovers ?? []), [page, failovers]);
   const newest = useMemo(() => newestStep(page), [page]);
-  const hand = useTimeHand(page, newest, search.cursor, go);
-  const chosen = hand.atMs === null ? newest : Math.floor((hand.atMs - fromMs) / stepMs);
+  const timeCursor = useTimeCursor(page, newest, search.cursor, go);
+  const chosen = timeCursor.atMs === null ? newest : Math.floor((timeCursor.atMs - fromMs) / stepMs);
   const step = Math.min(count - 1, Math.max(0, chosen));
   const isYoung = sinceMs !== null && sinceMs >= fromMs;
   const caption = (
@@ -123,7 +123,7 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
               key={chart.kind.name}
               leader={leaderAt(page, step)}
               onZoomOut={() => zoomOut(go)}
-              {...{ chart, page, marks, hand, step }}
+              {...{ chart, page, marks, timeCursor, step }}
             />
           ))}
         </div>

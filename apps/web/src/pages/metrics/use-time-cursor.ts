@@ -20,7 +20,7 @@ export interface Steps {
 }
 
 /** The time cursor that all charts share, and the range being selected by dragging. */
-export interface TimeHand {
+export interface TimeCursor {
   /** Time at the cursor; null shows the newest values. */
   readonly atMs: number | null;
   readonly selected: TimeWindow | null;
@@ -32,12 +32,12 @@ export interface TimeHand {
 
 export type MetricsNavigator = (next: MetricsSearch, replace?: boolean) => void;
 
-export function useTimeHand(
+export function useTimeCursor(
   { fromMs, stepMs, count }: Steps,
   newest: number,
   at: string | undefined,
   go: MetricsNavigator,
-): TimeHand {
+): TimeCursor {
   const [atMs, setAtMs] = useState<number | null>(at === undefined ? null : Number(at));
   const [selected, setSelected] = useState<TimeWindow | null>(null);
   const pressedMs = useRef<number | null>(null);
