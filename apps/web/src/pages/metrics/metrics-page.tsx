@@ -88,24 +88,24 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
   const failovers = useStream((state) => state.ensemble?.failovers);
   const fsyncLimitMs = useStream(({ health }) => health?.limits['slow-disk']);
   const isBlocked = useBlockedCommands().byAny('mntr');
-  const isJoined = search.by === 'ensemble';
+  const isAggregated = search.by === 'ensemble';
   const charts = useMemo(
-    () => chartsOf(page, isJoined, { 'slow-disk': fsyncLimitMs }),
-    [page, isJoined, fsyncLimitMs],
+    () => chartsOf(page, isAggregated, { 'slow-disk': fsyncLimitMs }),
+    [page, isAggregated, fsyncLimitMs],
   );
   // Paint the charts at the top before the rest of the page is rendered.
-  const isWhole = useDeferredValue(true, false);
+  const rendersAllCharts = useDeferredValue(true, false);
   const { fromMs, stepMs, count, sinceMs } = page;
   const marks = useMemo(() => marksOf(page, failovers ?? []), [page, failovers]);
   const newest = useMemo(() => newestStep(page), [page]);
   const timeCursor = useTimeCursor(page, newest, search.cursor, go);
   const chosen = timeCursor.atMs === null ? newest : Math.floor((timeCursor.atMs - fromMs) / stepMs);
   const step = Math.min(count - 1, Math.max(0, chosen));
-  const isYoung = sinceMs !== null && sinceMs >= fromMs;
+  const startsInRange = sinceMs !== null && sinceMs >= fromMs;
   const caption = (
     <>
       {isBlocked ? <VisibilityLink /> : null}
-      {isYoung ? (
+      {startsInRange ? (
         <span className="soft">{tMetrics('since', { time: momentText(sinceMs, windowOfPage(page)) })}</span>
       ) : null}
       {toolbar}
@@ -118,7 +118,7 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
       <section className={css.page} tabIndex={0} aria-label={tMetrics('title')}>
         <ErrorNote error={error} />
         <div className={css.charts}>
-          {(isWhole ? charts : charts.slice(0, FIRST_CHARTS)).map((chart) => (
+          {(rendersAllCharts ? charts : charts.slice(0, FIRST_CHARTS)).map((chart) => (
             <ChartPane
               key={chart.kind.name}
               leader={leaderAt(page, step)}

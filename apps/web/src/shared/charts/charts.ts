@@ -22,7 +22,7 @@ export interface MetricChartData {
 /** Returns the charts that have data. `thresholds` has the limit of each health rule. */
 export function chartsOf(
   page: SeriesPage,
-  isJoined: boolean,
+  isAggregated: boolean,
   thresholds: Readonly<Record<string, number | undefined>> = {},
 ): readonly MetricChartData[] {
   const recorded = CHARTS.filter(({ name }) =>
@@ -30,7 +30,7 @@ export function chartsOf(
   );
   return recorded.map((kind) => ({
     kind,
-    lines: linesOf(page, kind, isJoined),
+    lines: linesOf(page, kind, isAggregated),
     limit: kind.rule === undefined ? limitOf(page, kind) : (thresholds[kind.rule] ?? null),
   }));
 }
@@ -41,9 +41,9 @@ export function chartOf(page: SeriesPage, name: ChartName): MetricChartData {
   return { kind, lines: linesOf(page, kind, true), limit: limitOf(page, kind) };
 }
 
-function linesOf({ members }: SeriesPage, kind: ChartKind, isJoined: boolean): readonly ChartLine[] {
+function linesOf({ members }: SeriesPage, kind: ChartKind, isAggregated: boolean): readonly ChartLine[] {
   const { name, isShared } = kind;
-  if (isShared !== true && !isJoined)
+  if (isShared !== true && !isAggregated)
     return members.map((member) => ({
       id: member.id,
       name: shortNameIn(members, member.id),
