@@ -5,8 +5,8 @@ import { useStream } from '../stores/stream-store.ts';
 import { Button } from '../ui/button.tsx';
 import { LazyBoundary } from '../ui/lazy-boundary.tsx';
 import { lazyComponent } from '../ui/lazy-component.tsx';
-import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
+import { formatCountdown } from './format-countdown.ts';
 import css from './guard.module.css';
 import { OwnLock } from './own-lock.tsx';
 
@@ -36,7 +36,7 @@ export function GuardButton() {
       </>
     );
   const Icon = unlockedUntilMs === null ? ICONS[mode] : LockOpen;
-  const left = unlockedUntilMs === null ? null : clockOf(unlockedUntilMs - nowMs);
+  const left = unlockedUntilMs === null ? null : formatCountdown(unlockedUntilMs - nowMs);
   return (
     <>
       <Button

@@ -10,8 +10,8 @@ import { Dialog, DialogActions } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Field } from '../ui/field.tsx';
 import { Form } from '../ui/form.tsx';
-import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
+import { formatCountdown } from './format-countdown.ts';
 import css from './guard.module.css';
 import { unlockStep } from './unlock-step.ts';
 import { useGuardChange } from './use-guard-change.ts';
@@ -78,7 +78,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
       ) : null}
       {unlockedUntilMs === null ? null : (
         <div className={css.row}>
-          <span>{t('unlocked', { left: clockOf(unlockedUntilMs - nowMs) })}</span>
+          <span>{t('unlocked', { left: formatCountdown(unlockedUntilMs - nowMs) })}</span>
           <Button onClick={() => void ask({ action: 'lock' })}>{t('lock')}</Button>
         </div>
       )}

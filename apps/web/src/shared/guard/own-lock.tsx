@@ -7,8 +7,8 @@ import { Button } from '../ui/button.tsx';
 import { LazyBoundary } from '../ui/lazy-boundary.tsx';
 import { lazyComponent } from '../ui/lazy-component.tsx';
 import { showToast } from '../ui/toast.ts';
-import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
+import { formatCountdown } from './format-countdown.ts';
 import css from './guard.module.css';
 import { unlockStep } from './unlock-step.ts';
 import { useGuardChange } from './use-guard-change.ts';
@@ -45,7 +45,7 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
         <Button className={css.state} onClick={onSettings} data-testid="guard" title={t('title')}>
           {leftMs === null ? <Lock size={14} /> : <LockOpen size={14} />}
           <span className={css.long}>{t(leftMs === null ? 'own.locked' : 'own.open')}</span>
-          {leftMs === null ? null : <span className="mono">{clockOf(leftMs)}</span>}
+          {leftMs === null ? null : <span className="mono">{formatCountdown(leftMs)}</span>}
         </Button>
         {leftMs === null ? (
           <Button
