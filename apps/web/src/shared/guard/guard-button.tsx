@@ -8,7 +8,7 @@ import { lazyComponent } from '../ui/lazy-component.tsx';
 import { useGuardTexts } from './en.ts';
 import { formatCountdown } from './format-countdown.ts';
 import css from './guard.module.css';
-import { OwnLock } from './own-lock.tsx';
+import { PerUserLock } from './per-user-lock.tsx';
 
 const GuardDialog = lazyComponent(async () => (await import('./guard-dialog.tsx')).GuardDialog);
 const ICONS = { open: LockOpen, review: Eye, locked: Lock } as const;
@@ -31,7 +31,7 @@ export function GuardButton() {
   if (guard.unlock !== undefined && mode === 'locked')
     return (
       <>
-        <OwnLock guard={guard} nowMs={nowMs} onSettings={() => setOpen(true)} />
+        <PerUserLock guard={guard} nowMs={nowMs} onSettings={() => setOpen(true)} />
         {dialog}
       </>
     );

@@ -17,7 +17,7 @@ const UnlockDialog = lazyComponent(async () => (await import('./unlock-dialog.ts
 /** Offer a 15-minute extension when writes will be locked again in less than this time, ms. */
 const SOON_MS = 120_000;
 
-export interface OwnLockProps {
+export interface PerUserLockProps {
   readonly guard: GuardView;
   readonly nowMs: number;
   readonly onSettings: () => void;
@@ -27,16 +27,17 @@ export interface OwnLockProps {
  * Control for the write lock of an ensemble that each user unlocks separately. While locked, which is the normal state,
  * the control is muted. While unlocked, it is highlighted and shows a countdown.
  */
-export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
+export function PerUserLock({ guard, nowMs, onSettings }: PerUserLockProps) {
   const t = useGuardTexts();
   const faultText = useFaultText();
   const step = useStore(unlockStep, (state) => state);
-  const lacking = useRightDisabledReason('unlock');
+  const missingRightReason = useRightDisabledReason('unlock');
   const disabledReason = useWriteDisabledReason();
   const { unlockedUntilMs, unlock, connection } = guard;
   const leftMs = unlockedUntilMs === null ? null : unlockedUntilMs - nowMs;
   const { submit } = useGuardChange();
-  const ask = (body: GuardBody) => submit(body, { onError: (fault) => showToast(faultText(fault).meaning) });
+  const submitChange = (body: GuardBody) =>
+    submit(body, { onError: (fault) => showToast(faultText(fault).meaning) });
   const close = (): void => unlockStep.set(null);
   const isEnding = leftMs !== null && leftMs < SOON_MS;
   return (
@@ -50,7 +51,7 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
         {leftMs === null ? (
           <Button
             className={css.turn}
-            disabledReason={lacking === null ? null : (disabledReason ?? lacking)}
+            disabledReason={missingRightReason === null ? null : (disabledReason ?? missingRightReason)}
             onClick={() => unlockStep.set({ next: () => undefined })}
           >
             {t('own.unlock')}
@@ -58,13 +59,13 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
         ) : isEnding ? (
           <Button
             className={css.turn}
-            disabledReason={lacking}
-            onClick={() => void ask({ action: 'unlock', name: connection, ...unlock })}
+            disabledReason={missingRightReason}
+            onClick={() => void submitChange({ action: 'unlock', name: connection, ...unlock })}
           >
             {t('own.longer')}
           </Button>
         ) : (
-          <Button className={css.turn} onClick={() => void ask({ action: 'lock' })}>
+          <Button className={css.turn} onClick={() => void submitChange({ action: 'lock' })}>
             {t('lock')}
           </Button>
         )}
