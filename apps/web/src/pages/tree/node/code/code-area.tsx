@@ -22,7 +22,7 @@ import { useValueTexts } from '../value/en.ts';
 import { editorCommands } from './commands.ts';
 import { hexMargins } from './hex-margins.ts';
 import { jsonFolding, toggleFolds } from './json-folding.ts';
-import { KEY_BINDINGS, passingTab } from './key-bindings.ts';
+import { KEY_BINDINGS, tabThrough } from './key-bindings.ts';
 import { grammarOf, jsonByLine, jsonGrammar } from './languages.ts';
 import { codeTheme } from './theme.ts';
 
@@ -184,7 +184,7 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
         EditorView.lineWrapping,
         placeholder(hint),
         keymap.of(KEY_BINDINGS),
-        passingTab(),
+        tabThrough(),
         indentUnit.of(indentUnitOf(lastText.current)),
         EditorView.contentAttributes.of({ id: 'editor', 'aria-label': label, spellcheck: 'false' }),
         grammar.of(language === 'json' ? jsonColours : NO_GRAMMAR),

@@ -18,25 +18,25 @@ export const KEY_BINDINGS: readonly KeyBinding[] = [
   { key: 'Tab', run: indent, shift: indentLess },
 ];
 
-/** How long Tab moves on after it has moved the focus into the editor, unless another key is pressed, ms. */
-const PASSING_MS = 3_000;
+/** After Tab has moved the focus into the editor, a further Tab within this time leaves it again, ms. */
+const TAB_THROUGH_MS = 3_000;
 
 /** Lets a user who tabs through the page pass the editor without changing its text. */
-export function passingTab(): Extension {
-  let isOwn = false;
+export function tabThrough(): Extension {
+  let wasPressedInEditor = false;
   return EditorView.domEventObservers({
     keydown: ({ key }) => {
-      isOwn ||= key === 'Tab';
+      wasPressedInEditor ||= key === 'Tab';
     },
     blur: (_, view) => {
-      isOwn = false;
+      wasPressedInEditor = false;
       view.setTabFocusMode(false);
     },
     mousedown: (_, view) => view.setTabFocusMode(false),
     keyup: ({ key }, view) => {
       if (key !== 'Tab') return;
-      if (!isOwn) view.setTabFocusMode(PASSING_MS);
-      isOwn = false;
+      if (!wasPressedInEditor) view.setTabFocusMode(TAB_THROUGH_MS);
+      wasPressedInEditor = false;
     },
   });
 }
