@@ -8,7 +8,7 @@ import { type AccessSearch, validateAccessSearch } from '../../shared/url/access
 import css from './access.module.css';
 import { AnswerPane } from './answer-pane.tsx';
 import { useAccessTexts } from './en.ts';
-import { LastActions, Lines, UserIdentity } from './facts.tsx';
+import { AccessRules, LastActions, UserIdentity } from './facts.tsx';
 import { RightsTable } from './rights-table.tsx';
 
 /** Page that explains whether a user may perform an action, and why. The query is stored in the URL. */
@@ -37,7 +37,7 @@ export function AccessPage() {
       </div>
       <div className={css.narrow}>
         <UserIdentity who={data.who} />
-        <Lines lines={data.lines} />
+        <AccessRules lines={data.lines} />
       </div>
     </div>
   );

@@ -40,7 +40,7 @@ const chip = (group: string) => (
   </span>
 );
 
-export function Lines({ lines }: Pick<AccessPage, 'lines'>) {
+export function AccessRules({ lines }: Pick<AccessPage, 'lines'>) {
   const t = useAccessTexts();
   return (
     <Pane title={t('lines')} caption={t('lines.caption')}>
