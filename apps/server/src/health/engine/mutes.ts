@@ -11,14 +11,14 @@ import { isWorse } from './levels.ts';
 import type { IsMuted } from './pending-problems.ts';
 
 /** `level` is that of the finding when it was muted. Earlier releases stored no `units`. */
-const stored = Type.Object({
+const storedMute = Type.Object({
   id: Type.String(),
   level: findingLevel,
   mute: muteView,
   units: Type.Optional(Type.Array(Type.String())),
 });
-const schema = Type.Object({ mutes: Type.Array(stored) });
-type Mute = Omit<Static<typeof stored>, 'units'> & { units: ReadonlySet<string> | undefined };
+const schema = Type.Object({ mutes: Type.Array(storedMute) });
+type Mute = Omit<Static<typeof storedMute>, 'units'> & { units: ReadonlySet<string> | undefined };
 
 export interface MutesDeps {
   /** The ensemble's folder. */
@@ -30,7 +30,7 @@ export interface MutesDeps {
 
 /**
  * The muted findings of an ensemble. A mute holds for everybody, until its period ends or the level rises. It stores
- * the names of its units, so that a known outage does not hide the next one.
+ * the names of the affected units, such as shards, so that a known outage does not hide the next one.
  */
 export class MuteStore {
   readonly #deps: MutesDeps;
@@ -56,11 +56,11 @@ export class MuteStore {
   }
 
   readonly ofUnit = (id: string, unit: string): MuteView | null =>
-    this.#mutes.find((each) => each.id === id && each.units?.has(unit) && this.#runs(each))?.mute ?? null;
+    this.#mutes.find((each) => each.id === id && each.units?.has(unit) && this.#isActive(each))?.mute ?? null;
 
   /** Returns the mute of a finding, if all its units are muted. If their level has risen, ends the mute for good. */
   readonly of: MuteOf = (id, level, units = []) => {
-    const existing = this.#running.find(
+    const existing = this.#active.find(
       (each) => each.id === id && (units[0] === undefined || each.units?.has(units[0]) !== false),
     );
     if (existing === undefined) return null;
@@ -68,14 +68,14 @@ export class MuteStore {
     if (hasRisen || existing.units === undefined) {
       existing.units ??= new Set(units);
       if (hasRisen) this.#mutes = this.#mutes.filter((each) => each !== existing);
-      void this.#queue.run(() => this.#file.save(contentOf(this.#running)));
+      void this.#queue.run(() => this.#file.save(contentOf(this.#active)));
     }
     return !hasRisen && units.every((unit) => this.ofUnit(id, unit)) ? existing.mute : null;
   };
 
   /** Whether a mute would cover a problem if it became a finding. Unlike `of`, it changes nothing. */
   readonly covers: IsMuted = (id, level, units) => {
-    const mutes = this.#running.filter((each) => each.id === id && !isWorse(level, each.level));
+    const mutes = this.#active.filter((each) => each.id === id && !isWorse(level, each.level));
     return mutes.length > 0 && units.every((unit) => mutes.some((each) => each.units?.has(unit) !== false));
   };
 
@@ -100,11 +100,11 @@ export class MuteStore {
     await this.#queue.settled();
   }
 
-  get #running(): Mute[] {
-    return this.#mutes.filter((each) => this.#runs(each));
+  get #active(): Mute[] {
+    return this.#mutes.filter((each) => this.#isActive(each));
   }
 
-  #runs({ mute }: Mute): boolean {
+  #isActive({ mute }: Mute): boolean {
     return mute.untilMs > this.#deps.wallMs();
   }
 
@@ -118,7 +118,7 @@ export class MuteStore {
       const record = await audit.beginControl({ who, from, connection, about: id, members: [], ...what });
       const isReplaced = ({ units = new Set() }: Mute): boolean =>
         next === null || [...units].every((unit) => next.units?.has(unit));
-      const others = this.#running.filter((each) => each.id !== id || !isReplaced(each));
+      const others = this.#active.filter((each) => each.id !== id || !isReplaced(each));
       const mutes = next === null ? others : [next, ...others];
       let outcome = 'failed';
       try {
