@@ -72,19 +72,22 @@ export class ChildListing {
     return entry?.name === name ? entry : undefined;
   }
 
-  /** Returns a later listing, without the children in `dropped`, and with those in `read`, which are sorted by name. */
+  /** Returns a later listing, without the children in `dropped`, and with those in `reloaded`, which are sorted by name. */
   updated(
     dropped: ReadonlySet<string>,
-    read: readonly ListingEntry[],
+    reloaded: readonly ListingEntry[],
     current: Pick<ListingParts, 'parent' | 'readAtMs'>,
   ): ChildListing {
     const retained = this.children.filter(({ name }) => !dropped.has(name));
-    const places = read.map(({ name }) => insertionIndex(retained, name));
-    const runs = read.flatMap((child, index) => [[child], retained.slice(places[index], places[index + 1])]);
+    const positions = reloaded.map(({ name }) => insertionIndex(retained, name));
+    const runs = reloaded.flatMap((child, index) => [
+      [child],
+      retained.slice(positions[index], positions[index + 1]),
+    ]);
     return new ChildListing({
       ...this.#parts,
       ...current,
-      children: retained.slice(0, places[0]).concat(...runs),
+      children: retained.slice(0, positions[0]).concat(...runs),
     });
   }
 
@@ -107,10 +110,10 @@ export class ChildListing {
 
   /** Returns the selected children in the order of an export, which is by UTF-16 code units. */
   async selected({ names, all, except }: Omit<ChildSelection, 'listing'>): Promise<ListingEntry[]> {
-    const [named, left] = [new Set(names), new Set(except)];
+    const [named, excluded] = [new Set(names), new Set(except)];
     const matches = all === undefined ? [] : (await this.#result(all, 'name', false)).found;
     for (const { name, stat } of matches)
-      if (stat !== null && !isSession(stat.ephemeralOwner) && !left.has(name)) named.add(name);
+      if (stat !== null && !isSession(stat.ephemeralOwner) && !excluded.has(name)) named.add(name);
     return this.#parts.children
       .filter(({ name }) => named.has(name))
       .sort((a, b) => (a.name < b.name ? -1 : 1));
