@@ -20,7 +20,7 @@ export class SessionConfirmation {
   private readonly session: ConfirmedSession;
   private readonly listeners = new Set<(isConfirmed: boolean) => void>();
   private syncing: Promise<void> | null = null;
-  private isReported = false;
+  private lastReportedValue = false;
 
   constructor(session: ConfirmedSession, onCallbackError: (error: unknown) => void) {
     this.session = session;
@@ -42,7 +42,7 @@ export class SessionConfirmation {
   /** Calls `listener` on every later change. Returns a function that ends the subscription. */
   subscribe(listener: (isConfirmed: boolean) => void): () => void {
     this.listeners.add(listener);
-    if (this.listeners.size === 1) this.isReported = this.isConfirmed;
+    if (this.listeners.size === 1) this.lastReportedValue = this.isConfirmed;
     return () => this.listeners.delete(listener);
   }
 
@@ -54,9 +54,9 @@ export class SessionConfirmation {
   /** Asks the leader if that is due, and notifies the listeners of a change. The client calls this on each tick. */
   check(): void {
     if (this.dueInMs <= 0) void this.sync();
-    if (this.isConfirmed === this.isReported) return;
-    this.isReported = !this.isReported;
-    callEach(this.listeners, this.isReported, this.onCallbackError);
+    if (this.isConfirmed === this.lastReportedValue) return;
+    this.lastReportedValue = !this.lastReportedValue;
+    callEach(this.listeners, this.lastReportedValue, this.onCallbackError);
   }
 
   private sync(): Promise<void> {

@@ -9,7 +9,7 @@ import { QuorumConfiguration } from './configuration.ts';
 import { DissentTracker } from './election/dissent-tracker.ts';
 import { type Candidate, Election, type ElectionOutcome } from './election/election.ts';
 import type { Notification, PeerState } from './election/notification.ts';
-import { PersistentFaults } from './faults/standing-faults.ts';
+import { PersistentFaults } from './faults/persistent-faults.ts';
 import { HistoryChange } from './history-change.ts';
 import { LeaderDialler } from './leader-dialler.ts';
 import { ElectionLinks } from './links/election-links.ts';

@@ -61,7 +61,7 @@ export const PLACES: Readonly<Record<InvariantId, readonly [CheckLocation, ...Ch
   I21: [sessions, { when: 'each step', file: 'packages/sim/src/client/sim-client.ts' }],
   I22: [
     checker('history', 'witness/watches.ts'),
-    checker('history', 'witness/standing-watches.ts'),
+    checker('history', 'witness/active-watches.ts'),
     unit('packages/engine/test/watch/watch-table.test.ts'),
   ],
   I23: [witness, online, liveness],

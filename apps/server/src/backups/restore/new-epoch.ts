@@ -10,7 +10,7 @@ const STEP = 100;
 
 /**
  * Returns the epoch of a restored folder. A server refuses clients that have seen a later zxid than its own, and the
- * old ensemble may have had elections after `known`. The margin grows by one for each minute of `ageMs`, which counts
+ * old ensemble may have had elections after `highestEpoch`. The margin grows by one for each minute of `ageMs`, which counts
  * from the same time for every moment of a source.
  * @param restored the highest epoch of an earlier restore, if the source remembers it
  * @throws StartError

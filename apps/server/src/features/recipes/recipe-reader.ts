@@ -142,10 +142,10 @@ async function nodesBelow(
 /** Returns the stats of those children that exist and may be read, by name. */
 async function statsOf(tree: TreeReader, path: string, names: readonly string[]): Promise<Map<string, Stat>> {
   const stats = await inParallel(names, READS_IN_FLIGHT, (name) => tree.stat(joinPath(path, name)));
-  const statsByPath = new Map<string, Stat>();
+  const statsByName = new Map<string, Stat>();
   for (const [index, stat] of stats.entries())
-    if (typeof stat !== 'string') statsByPath.set(names[index] as string, stat);
-  return statsByPath;
+    if (typeof stat !== 'string') statsByName.set(names[index] as string, stat);
+  return statsByName;
 }
 
 /**

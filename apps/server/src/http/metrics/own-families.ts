@@ -65,10 +65,7 @@ export function dashboardFamilies({
   ];
 }
 
-function backupFamilies({
-  lastVerifiedAtMs,
-  health: standing,
-}: NonNullable<MetricsDeps['backups']>): Family[] {
+function backupFamilies({ lastVerifiedAtMs, health }: NonNullable<MetricsDeps['backups']>): Family[] {
   const time = (name: string, text: string, ms: number | null | undefined): Family[] =>
     typeof ms === 'number' ? [gauge(`backup_${name}_timestamp_seconds`, text, ms / 1_000)] : [];
   return [
@@ -80,7 +77,7 @@ function backupFamilies({
     ...time(
       'transactions',
       'Time up to which the transactions are in the place of the backups.',
-      standing?.transactions?.copiedAtMs,
+      health?.transactions?.copiedAtMs,
     ),
   ];
 }

@@ -30,7 +30,7 @@ export class FollowedLog {
   #fault: string | null = null;
   #settle: () => void = () => {};
 
-  /** `lookMs` is the interval of polling the file. Default: 1 s. */
+  /** `pollMs` is the interval of polling the file. Default: 1 s. */
   constructor(path: string, pollMs?: number) {
     this.path = path;
     this.caughtUp = new Promise((resolve) => {

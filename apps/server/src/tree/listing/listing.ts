@@ -72,7 +72,7 @@ export class ChildListing {
     return entry?.name === name ? entry : undefined;
   }
 
-  /** Returns a later listing, without the children in `dropped`, and with those in `reloaded`, which are sorted by name. */
+  /** Returns a later listing without the `dropped` children, and with the `reloaded` ones, which are sorted by name. */
   updated(
     dropped: ReadonlySet<string>,
     reloaded: readonly ListingEntry[],

@@ -155,12 +155,12 @@ async function sampleStats(job: Job<'cleanupPlan'>, { tree }: JobContext): Promi
 /** Returns the tops of the selected subtrees with their current stats. */
 async function selectedStats(
   { job, context }: Survey,
-  { stats, isChecked: isTicked }: CurrentSelection,
+  { stats, isChecked }: CurrentSelection,
 ): Promise<(readonly [string, Stat | Refusal])[]> {
   const tops = (await selectedTops(context.listings, job.spec.body)) ?? [job.spec.path];
   await syncWithLeader(job, context);
   const { stat } = retryingReader(job, context.tree);
-  const withTicks = tops.filter((path) => isTicked({ op: 'create', path }));
+  const withTicks = tops.filter((path) => isChecked({ op: 'create', path }));
   return inParallel(
     withTicks,
     IN_FLIGHT,
@@ -209,20 +209,20 @@ async function bySelection(survey: Survey, applicationsToo: boolean): Promise<Cl
 /** Returns a selected child after its descendants, or the name of the count that says why all of them stay. */
 async function subtreeOf(
   survey: Survey,
-  { isChecked: isTicked, hasChanged }: CurrentSelection,
+  { isChecked, hasChanged }: CurrentSelection,
   top: string,
   listed: Stat,
 ): Promise<CleanupCandidate[] | CountName<'cleanupPlan'>> {
   const { job, context, isProtected } = survey;
   if (isProtected(top)) return 'protected';
-  if (listed.numChildren === 0 && isTicked({ op: 'delete', path: top }))
+  if (listed.numChildren === 0 && isChecked({ op: 'delete', path: top }))
     return [{ path: top, stat: listed, made: await context.kindOf(top, listed) }];
   const candidates: CleanupCandidate[] = [];
   let why: CountName<'cleanupPlan'> | null = null;
   try {
     for await (const chunk of readSubtree(job, context, top, STATS_ONLY)) {
       for (const { path, stat, made, fault } of chunk) {
-        if (!isTicked({ op: 'delete', path })) continue;
+        if (!isChecked({ op: 'delete', path })) continue;
         if (fault !== null) why ??= 'hidden';
         else if (made.kind === 'ephemeral' && !job.spec.body.inUseToo) why ??= 'inUse';
         else if (isProtected(path)) why ??= 'protected';

@@ -49,15 +49,11 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   const containers = new LikelyContainers();
   const except = [systemPathOf(sourceEnsemble), ...(isForeign ? [] : [target])];
   const compared = body.selection && !body.selection.asListed ? { path: from } : body;
-  const {
-    skipped,
-    isChecked: isTicked,
-    hasChanged,
-  } = await readSelection(job, context, compared, {
+  const { skipped, isChecked, hasChanged } = await readSelection(job, context, compared, {
     deletes: kind === 'move',
   });
   for (const [why, path] of skipped) draft.leaveOut('kept', path, why);
-  const only = (path: string): boolean => isTicked({ op: 'create', path });
+  const only = (path: string): boolean => isChecked({ op: 'create', path });
   const selected = (await selectedTops(context.listings, body))?.filter(only);
   const tops =
     selected === undefined ? [from].filter(only) : await placeSelection(planning, planner, selected, target);
@@ -77,7 +73,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
       if (!isForeign) checks.see(acl ?? null);
       if (containers.see(node)) report.add('likelyContainers');
       if (fault === null && !made.isKnown) report.add('kindUnknown');
-      if (kind !== 'move' || !isTicked({ op: 'delete', path })) continue;
+      if (kind !== 'move' || !isChecked({ op: 'delete', path })) continue;
       if (made.kind === 'ephemeral') throw apiError('EPHEMERALS_INSIDE');
       source.push({ path, stat, made });
     }

@@ -23,13 +23,14 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
   // Only the preview knows the texts, so a job whose preview has lost its steps cannot plan for itself.
   if (!job.is('replacePlan')) throw apiError('PLAN_NOT_READY');
   draft.report.names('change', 'replacements', 'same', 'masked', 'skipped', 'failed');
-  const {
-    skipped,
-    isChecked: isTicked,
-    hasChanged,
-  } = await readSelection(job, context, { ...job.spec.body, path: job.spec.path }, { deletes: false });
+  const { skipped, isChecked, hasChanged } = await readSelection(
+    job,
+    context,
+    { ...job.spec.body, path: job.spec.path },
+    { deletes: false },
+  );
   for (const [why, path] of skipped) draft.leaveOut('kept', path, why);
-  const paths = job.spec.body.paths.filter((path) => isTicked({ op: 'change', path }));
+  const paths = job.spec.body.paths.filter((path) => isChecked({ op: 'change', path }));
   // The plan could not show the differences of a masked value, and its row would say that the value has the text.
   const { isMasked } = context.ensembleHandles.current.rules();
   const open = paths.filter((path) => !isMasked(path));

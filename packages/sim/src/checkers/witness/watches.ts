@@ -2,8 +2,8 @@ import { ErrorCode, EventType, hex64, NO_ZXID, type Zxid } from '@vivarium/jute'
 import { isRead } from '../../history/call.ts';
 import type { SessionRecord, StreamItem } from '../../history/history.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { ActiveWatches } from './active-watches.ts';
 import type { Effects, TxnEffect } from './effects.ts';
-import { ActiveWatches } from './standing-watches.ts';
 
 interface ArmedWatch {
   readonly kind: 'data' | 'children';
@@ -32,7 +32,7 @@ interface ArmedWatch {
 }
 
 /**
- * Checks the one-shot watches of one session; for persistent and recursive watches see StandingWatches. A one-shot
+ * Checks the one-shot watches of one session; for persistent and recursive watches see ActiveWatches. A one-shot
  * watch must fire once, with the zxid of the first change after it was set. Its event must arrive before any reply that
  * shows a later state. After a reconnect, missed events must arrive before the watches are restored.
  */

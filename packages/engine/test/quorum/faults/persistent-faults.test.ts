@@ -1,7 +1,7 @@
 import { because, type StandingFault } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { faultSentence } from '../../../src/quorum/faults/fault-sentence.ts';
-import { PersistentFaults } from '../../../src/quorum/faults/standing-faults.ts';
+import { PersistentFaults } from '../../../src/quorum/faults/persistent-faults.ts';
 import type { Membership } from '../../../src/quorum/membership.ts';
 
 function membership(voters: number): Membership {

@@ -1,7 +1,7 @@
 import { EventType, type Zxid } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
+import { ActiveWatches } from '../../src/checkers/witness/active-watches.ts';
 import { Effects } from '../../src/checkers/witness/effects.ts';
-import { ActiveWatches } from '../../src/checkers/witness/standing-watches.ts';
 
 const CLIENT = 1;
 const at = (zxid: number): Zxid => zxid as Zxid;
