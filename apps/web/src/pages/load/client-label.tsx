@@ -1,3 +1,4 @@
+import { hostOf } from '@vivarium/contract';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import type { Column } from '../../shared/ui/table/table.tsx';
@@ -26,7 +27,7 @@ export function useClientName(): (client: Client) => string {
     own ? t('own') : (roles.get(alias)?.text ?? address ?? id ?? idOf(alias));
 }
 
-/** Returns the column that names a client. */
+/** Returns the column that names a client, and the host of one that is named by its role. */
 export function useClientColumn(): Column<Client> {
   const t = useLoadTexts();
   const nameOf = useClientName();
@@ -37,8 +38,13 @@ export function useClientColumn(): Column<Client> {
     className: css.text,
     value: nameOf,
     title: ({ id }) => id ?? undefined,
-    cell: (client) => (
-      <span className={client.own || roles.has(client.alias) ? undefined : 'mono'}>{nameOf(client)}</span>
-    ),
+    cell: (client) =>
+      client.own || roles.has(client.alias) ? (
+        <>
+          {nameOf(client)} <span className="mono soft">{hostOf(client.address ?? '')}</span>
+        </>
+      ) : (
+        <span className="mono">{nameOf(client)}</span>
+      ),
   };
 }

@@ -67,12 +67,6 @@ export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps
       onOpen={({ alias }) => onChoose(alias)}
       columns={[
         client,
-        // A client without a role is named by its address.
-        clients.rows.some((row) => nameOfClient(row) !== row.address) && {
-          ...DETAIL,
-          head: t('host'),
-          value: ({ address }: ClientRow) => hostOf(address ?? ''),
-        },
         { ...DETAIL, head: t('member'), value: ({ member }) => nameOf(member) },
         rate.curve(period),
         rate.figure(t('requests')),
