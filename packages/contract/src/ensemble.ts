@@ -3,7 +3,7 @@ import { clientRecovery } from './client-recovery.ts';
 import { connectionProblem } from './connection.ts';
 import { dataSourceName } from './data-sources.ts';
 import { failoverSummary } from './failover.ts';
-import { clientCounts, memberCondition, stateChange } from './member-condition.ts';
+import { clientCounts, memberCondition, removedMember, stateChange } from './member-condition.ts';
 import { reasonData } from './reason.ts';
 import { hex64, noExtraKeys, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 import { verdictView } from './verdict.ts';
@@ -293,14 +293,7 @@ export const standingView = Type.Object(
     /** The clients after the latest outages since Vivarium started, oldest first; absent if there were none. */
     clientRecoveries: Type.Optional(Type.Array(clientRecovery)),
     /** The latest members that have left the ensemble, with their history until then; absent if there are none. */
-    removedMembers: Type.Optional(
-      Type.Array(
-        Type.Object(
-          { name: Type.String(), removedMs: wallMs, changes: Type.Array(stateChange), clientCounts },
-          noExtraKeys,
-        ),
-      ),
-    ),
+    removedMembers: Type.Optional(Type.Array(removedMember)),
     /** Addresses that did not serve before the members behind them were found; absent if there are none. */
     formerAddresses: Type.Optional(
       Type.Array(Type.Object({ address: Type.String(), changes: Type.Array(stateChange) }, noExtraKeys)),

@@ -83,3 +83,9 @@ export type StateChangeView = Static<typeof stateChange>;
 export const clientCounts = Type.Array(
   Type.Object({ sinceMs: wallMs, count: orNull(Type.Integer()) }, noExtraKeys),
 );
+
+/** A member that has left the ensemble, with its history until then. */
+export const removedMember = Type.Object(
+  { name: Type.String(), removedMs: wallMs, changes: Type.Array(stateChange), clientCounts },
+  noExtraKeys,
+);

@@ -234,22 +234,22 @@ async function strandPinned(stage: Stage, victim: Pod, pinned: number): Promise<
 async function runJobAfterFailover(stage: Stage): Promise<void> {
   const { members, visitor } = stage;
   const clients = await strandPinned(stage, members.leader, 12);
-  const story = visitor.page.getByTestId('failover-numbers');
+  const summary = visitor.page.getByTestId('failover-numbers');
   const missing = '12 of 42 clients are missing';
-  await visitor.read('What happened', story, says(`${missing}\\.`));
+  await visitor.read('What happened', summary, says(`${missing}\\.`));
   const job = await connectClients(
     members.set,
     Array.from({ length: 20 }, () => members.set.pods),
   );
   await visitor.read('Clients', visitor.page.getByTestId('client-total'), says(' 50$'));
   for (let second = 0; second < 12; second++) {
-    visitor.grade('What happened', await story.innerText(), says(missing));
+    visitor.grade('What happened', await summary.innerText(), says(missing));
     visitor.grade('Failover', await visitor.heading.innerText(), says(missing));
     await delay(1_000);
   }
   await kill(job);
   await visitor.read('Clients', visitor.page.getByTestId('client-total'), says(' 30$'));
-  await visitor.read('What happened', story, says(`${missing}\\.`));
+  await visitor.read('What happened', summary, says(`${missing}\\.`));
   await kill(clients);
   await mend(stage);
 }
