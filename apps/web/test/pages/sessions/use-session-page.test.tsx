@@ -1,8 +1,7 @@
 // @vitest-environment happy-dom
-import { waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { useSessionPage } from '../../../src/pages/sessions/use-session-page.ts';
-import { PageBench } from '../../page-bench.tsx';
+import { PageBench, settle } from '../../page-bench.tsx';
 
 function Search({ text }: { readonly text: string }) {
   useSessionPage(text, {}, new Map());
@@ -18,7 +17,6 @@ it.each([
 ])('searches the owners of ephemeral znodes for "%s": %s', async (q, withOwners) => {
   const bench = new PageBench();
   await bench.show(<Search text={q} />);
-  await waitFor(() =>
-    expect(bench.posts).toContainEqual(['/sessions/page', expect.objectContaining({ q, withOwners })]),
-  );
+  await settle();
+  expect(bench.posts).toContainEqual(['/sessions/page', expect.objectContaining({ q, withOwners })]);
 });

@@ -1,8 +1,7 @@
 // @vitest-environment happy-dom
-import { waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { useSessionId } from '../../../src/shared/stores/session-ids.ts';
-import { PageBench, textOf } from '../../page-bench.tsx';
+import { PageBench, settle, textOf } from '../../page-bench.tsx';
 
 it('shows ids or distinct placeholders, and an alias at no time', async () => {
   const rendered: string[] = [];
@@ -14,8 +13,7 @@ it('shows ids or distinct placeholders, and an alias at no time', async () => {
   const bench = new PageBench();
   bench.answers['/sessions/ids'] = () => ({ ids: ['0x100001ca5eb0000', null, null] });
   await bench.show(<Sessions />);
-  await waitFor(() =>
-    expect(textOf('ids')).toBe('0x100001ca5eb0000, ID unavailable (#1), ID unavailable (#2)'),
-  );
+  await settle();
+  expect(textOf('ids')).toBe('0x100001ca5eb0000, ID unavailable (#1), ID unavailable (#2)');
   expect(rendered.join()).not.toContain('s-0');
 });
