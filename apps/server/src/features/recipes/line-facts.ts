@@ -54,8 +54,8 @@ export type SessionAliasLookup = (owner: bigint) => string;
 
 interface LineRead {
   readonly path: string;
-  /** Stat of the parent, read with the names. */
-  readonly parent: Stat;
+  /** Stat of the parent, read with the names; null if a participant has been deleted since. */
+  readonly parent: Stat | null;
   readonly line: readonly InLine[];
   /** Znodes of the participants, by name. Includes only the first participants, as many as the page shows. */
   readonly nodes: ReadonlyMap<string, NodeFacts>;

@@ -107,7 +107,8 @@ export class RecipeReader {
     );
     // Skip participants that were deleted after the children were listed, because they no longer block anybody.
     const there = line.filter(({ name }, index) => index >= RECIPE_ROWS_MAX || nodes.has(name));
-    const read = { path, parent: stat, line: there, nodes, nowMs: wallMs(), aliasOf };
+    const parent = there.length === line.length ? stat : null;
+    const read = { path, parent, line: there, nodes, nowMs: wallMs(), aliasOf };
     return kind === 'lock' ? lockFacts(read, memory) : electionFacts(read, memory, endOf);
   }
 }

@@ -4,6 +4,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { inLine, lockFacts } from '../../../src/features/recipes/line-facts.ts';
 import { RecipeMemory } from '../../../src/features/recipes/recipe-memory.ts';
+import { RecipeReader } from '../../../src/features/recipes/recipe-reader.ts';
+import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 
 /** A lock whose stats change as in Apache's DataTree. Each step is one transaction and takes one second. */
 class LockModel {
@@ -26,13 +28,14 @@ class LockModel {
     if (this.line[0]) this.line[0].acquiredMs ??= this.#zxid * 1_000;
   }
 
-  read(nowMs: number) {
+  get parent(): Stat {
     const numChildren = this.line.length;
-    const parent = {
-      numChildren,
-      cversion: 2 * this.#created - numChildren,
-      pzxid: this.#zxid,
-    } as unknown as Stat;
+    const cversion = 2 * this.#created - numChildren;
+    return { numChildren, cversion, pzxid: this.#zxid, ephemeralOwner: 0n } as unknown as Stat;
+  }
+
+  read(nowMs: number) {
+    const { parent } = this;
     const nodes = new Map(
       this.line.map(({ name, stat }) => [name, { name, path: `/l/${name}`, stat, data: null }]),
     );
@@ -75,6 +78,25 @@ it('ends the range of a hold at the creation of the last waiter', () => {
   expect(lock.read(480_000).holders).toMatchObject([
     { heldSinceKind: 'atLeast', sinceMs: 2_000, heldSinceMs: 4_000 },
   ]);
+});
+
+it.each([2, 3, 5])('gives a range if a line of %i moves up while it is being read', async (length) => {
+  const lock = new LockModel();
+  for (let n = 0; n < length; n += 1) lock.join();
+  const listing = { children: lock.line.map(({ name }) => name), stat: lock.parent };
+  lock.leave(0);
+  const statOf = (path: string) =>
+    path === '/l' ? lock.parent : lock.line.find(({ name }) => path === `/l/${name}`)?.stat;
+  const tree = {
+    children: async (path: string) => (path === '/l' ? listing : 'NONODE'),
+    stat: async (path: string) => statOf(path) ?? 'NONODE',
+    data: async (path: string) => (statOf(path) ? { data: null, stat: statOf(path) } : 'NONODE'),
+  } as TreeReader;
+  const reader = new RecipeReader({ aliasOf: String, wallMs: () => 480_000, endOf: () => null });
+  const view = await reader.read(tree, '/l', 'lock', lock.memory);
+  expect(view?.facts).toMatchObject({
+    holders: [{ heldSinceKind: 'atLeast', sinceMs: 2_000, heldSinceMs: 480_000 }],
+  });
 });
 
 it('counts ten times more waiters than are listed', () => {
