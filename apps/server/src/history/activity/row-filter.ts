@@ -57,6 +57,10 @@ export class RowFilter {
     return (this.#paths !== null && this.#top === -1) || this.#sessions?.includes(1) === false;
   }
 
+  get hasPath(): boolean {
+    return this.#paths !== null;
+  }
+
   /** Whether a row matches the filter's path, session and client. */
   fits(row: number): boolean {
     const { paths, sessions, flags } = this.rows;

@@ -37,7 +37,7 @@ async function recording(source: (typeof SOURCES)[number]) {
     ...{ index, log, clients, aliases, wallMs, nameOf: String },
     actions: new PersonActions((await AuditLog.open(join(dir, 'audit.jsonl'), wallMs)).of('here'), wallMs),
     newest: () => null,
-    replica: () => (source === 'tap' ? { maySee: () => true } : null),
+    replica: () => (source === 'tap' ? { maySee: (path) => !path.startsWith('/private/') } : null),
     watchesAll: () => true,
     unlogged: () => seen.open,
     unloggedRevision: () => seen.revision,
@@ -211,6 +211,16 @@ describe.each(SOURCES)('the feed from the %s', (source) => {
     expect([sum(entries), counts.writes]).toEqual([2_000, 2_000]);
     expect(entries.find(({ kind }) => kind === 'sessionEnd')).toHaveProperty('paths.length', 20);
   });
+});
+
+it('lists the expiry of a session whose znodes are hidden, but not under a path filter', async () => {
+  const { aliases, expire, feed } = await recording('tap');
+  expire(1, 5n, ['/private/a', '/private/b']);
+  for (const query of [{}, { kind: 'sessions' }, { session: aliases.of(5n) }] as const)
+    expect((await feed(query)).entries).toMatchObject([
+      { kind: 'sessionEnd', how: 'expired', removed: 2, paths: [] },
+    ]);
+  expect((await feed({ path: '/private' })).entries).toEqual([]);
 });
 
 it('does not count unnamed changes of a parent as matches of a path', async () => {
