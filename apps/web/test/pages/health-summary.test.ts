@@ -1,8 +1,16 @@
-import type { HealthState, HealthVerdict, PendingProblem, UncheckedRule } from '@vivarium/contract';
+import type {
+  HealthState,
+  HealthVerdict,
+  HealthView,
+  PendingProblem,
+  RecognisedApplications,
+  UncheckedRule,
+} from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { summarizeArea } from '../../src/pages/health/area-state.ts';
 import { en } from '../../src/pages/health/en.ts';
 import { headlineOf } from '../../src/pages/health/headline.ts';
+import { applicationsFigure } from '../../src/pages/health/tile-figures.ts';
 import { translate } from '../../src/shared/i18n/message.ts';
 import { finding, passed, unchecked } from './findings.ts';
 
@@ -62,6 +70,20 @@ describe('a tile of Health', () => {
           state: ran > notRun ? 'passed' : 'unchecked',
           count: notRun,
         });
+  });
+
+  it('calls no degraded or retired application healthy', () => {
+    const applications = ['complete', 'degraded', 'retired'].map((id) => ({
+      id,
+      condition: id,
+      worst: null,
+    }));
+    const list = { applications } as RecognisedApplications;
+    const checks = checksOf(5, 0) as HealthView;
+    expect(applicationsFigure(list, checks, [], translate(en))).toEqual({
+      value: '1 of 2',
+      caption: 'healthy',
+    });
   });
 
   it('has no check mark while a problem is open, pending, muted or explained elsewhere', () => {

@@ -98,14 +98,15 @@ function dataFigure(members: Members, dayAgo: number | null, t: HealthTranslate)
   return { value: formatCount(n), caption: percent === 0 ? t('tile.znodes') : caption };
 }
 
-function applicationsFigure(
+export function applicationsFigure(
   list: RecognisedApplications | undefined,
   checks: HealthView | undefined,
   problems: readonly Finding[],
   t: HealthTranslate,
 ): TileFigure {
   if (list === undefined || checks === undefined) return { value: null, caption: t('tile.notRead') };
-  const all = list.applications.length;
+  const applications = list.applications.filter(({ condition }) => condition !== 'retired');
+  const all = applications.length;
   const isUnread = checks.unchecked.some(
     ({ rule, gaps = [] }) => rule.startsWith('application-') && gaps.some(({ code }) => code !== 'suspected'),
   );
@@ -117,8 +118,9 @@ function applicationsFigure(
   const failing = new Set(
     problems.filter(({ level }) => level !== 'advice').map(({ subject }) => subject.application),
   );
-  const healthy = list.applications.filter(
-    ({ id, worst }) => !failing.has(id) && (worst ?? 'advice') === 'advice',
+  const healthy = applications.filter(
+    ({ id, worst, condition }) =>
+      !failing.has(id) && condition !== 'degraded' && (worst ?? 'advice') === 'advice',
   );
   return {
     value: t('tile.of', { n: healthy.length, all }),
