@@ -87,7 +87,7 @@ export function keyOfNotice(facts: NoticeFacts): string {
     case 'treeLost':
       return facts.what;
     case 'clientsCounted':
-      return `${facts.what} ${facts.recovery.sinceMs} ${facts.recovery.verdict} ${facts.recovery.isFinal}`;
+      return `${facts.what} ${facts.recovery.members.join()} ${facts.recovery.verdict} ${facts.recovery.isFinal}`;
     case 'memberDown':
       return `${facts.isUnobserved ? 'memberUnreachable' : facts.what} ${facts.name}`;
     case 'memberBack':

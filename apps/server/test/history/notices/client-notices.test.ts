@@ -1,6 +1,7 @@
 import type { ClientRecovery } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { ClientNotices } from '../../../src/history/notices/client-notices.ts';
+import { NoticeList } from '../../../src/history/notices/notice-list.ts';
 
 const COUNTING: ClientRecovery = {
   sinceMs: 0,
@@ -36,4 +37,14 @@ it('reports a withdrawn all-clear, and clients that were still missing at the en
 it('reports clients that are back once, and nothing for an ensemble without clients', () => {
   expect(reportedOf({ verdict: 'back' }, { verdict: 'back', isFinal: true })).toEqual([0]);
   expect(reportedOf({ verdict: 'back', before: 0, after: 0 })).toEqual([]);
+});
+
+it('does not let the verdicts on a flapping member displace other events', () => {
+  const list = new NoticeList([{ facts: { what: 'quorumLost' }, atMs: 0 }]);
+  for (let sinceMs = 1; sinceMs <= 300; sinceMs += 1)
+    list.add({ what: 'clientsCounted', recovery: { ...COUNTING, verdict: 'back', sinceMs } }, sinceMs);
+  expect(list.all.map(({ facts, count }) => [facts.what, count])).toEqual([
+    ['clientsCounted', 300],
+    ['quorumLost', 1],
+  ]);
 });
