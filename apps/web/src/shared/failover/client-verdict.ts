@@ -23,7 +23,10 @@ export function clientVerdictText(
 
   const n = before - after;
   const clients = t('clients.of', { n, before });
-  if (isFinal) return t('clients.lost', { clients, took: lastedText(recovery.asOfMs - recovery.sinceMs, t) });
+  if (isFinal) {
+    const took = lastedText(recovery.asOfMs - recovery.sinceMs, t);
+    return t(recovery.hasSilentMember ? 'clients.notMoved' : 'clients.lost', { clients, took });
+  }
   const missing = t(tense === 'past' ? 'clients.wereMissing' : 'clients.missing', { clients, n });
   const what = recovery.hasSilentMember ? t('clients.fromAnswering', { what: missing }) : missing;
   return recovery.unconfirmed > 0 ? t('clients.unconfirmed', { what, n: recovery.unconfirmed }) : what;

@@ -259,6 +259,8 @@ export const en = {
   'clients.fromAnswering': ({ what }) => `${what} from the members that answer`,
   'clients.unconfirmed': ({ what, n }) => `${what}, not counting ${formatInteger(n)} that just connected`,
   'clients.lost': ({ clients, took }) => `${clients} had not returned after ${took}`,
+  'clients.notMoved': ({ clients, took }) =>
+    `${clients} had not moved to a member that answered after ${took}`,
   'clients.waiting': 'Waiting for the clients to reconnect',
   'clients.counting': ({ before, after }) =>
     `Waiting for a steady client count: ${plural(before, 'connection', 'connections')} before, ${formatInteger(after)} now`,

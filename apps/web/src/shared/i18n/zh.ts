@@ -249,6 +249,7 @@ export const zh = {
   'clients.fromAnswering': ({ what }) => `${what}到有应答的成员`,
   'clients.unconfirmed': ({ what, n }) => `${what}（刚建立的 ${formatInteger(n)} 个连接暂不计入）`,
   'clients.lost': ({ clients, took }) => `${clients}在 ${took} 后仍未重连`,
+  'clients.notMoved': ({ clients, took }) => `${clients}在 ${took} 后仍未重连到有应答的成员`,
   'clients.waiting': '正在等待客户端重连',
   'clients.counting': ({ before, after }) =>
     `正在等待客户端数量稳定：之前 ${formatInteger(before)} 个连接，现在 ${formatInteger(after)} 个`,

@@ -36,6 +36,10 @@ it.each<[string, Partial<ClientRecoveryView>]>([
   ['10 of 30 clients are missing, not counting 12 that just connected.', { unconfirmed: 12 }],
   ['10 of 30 clients are missing from the members that answer.', { hasSilentMember: true }],
   ['1 of 30 clients had not returned after 45 s.', { after: 29, isFinal: true }],
+  [
+    '10 of 30 clients had not moved to a member that answered after 45 s.',
+    { hasSilentMember: true, isFinal: true },
+  ],
   ['Waiting for a steady client count: 30 connections before, 20 now.', { verdict: 'counting' }],
   ['About as many clients as before: 30 connections before, 31 after.', { verdict: 'back', after: 31 }],
   [
