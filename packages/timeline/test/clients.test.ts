@@ -29,9 +29,11 @@ describe('the clients of a failover', () => {
     expect(whole?.counts[3]?.map(({ count }) => count)).toEqual([17, 0, 10]);
     expect(whole?.laterChanges?.[3]).toMatchObject([{ mode: 'follower' }]);
     expect(clientsOf(counted(watched, 50, 50))).toMatchObject({
+      before: 30,
       after: 30,
       afterTMs: 30_250,
       untilTMs: 30_250,
+      isPartial: false,
     });
   });
 
