@@ -4,6 +4,7 @@ import { connectionProblem } from './connection.ts';
 import { dataSourceName } from './data-sources.ts';
 import { failoverSummary } from './failover.ts';
 import { clientCounts, memberCondition, removedMember, stateChange } from './member-condition.ts';
+import { spareAddress, uncountedServer } from './non-members.ts';
 import { reasonData } from './reason.ts';
 import { hex64, noExtraKeys, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 import { verdictView } from './verdict.ts';
@@ -252,30 +253,6 @@ export const unobservedSpan = Type.Object(
   noExtraKeys,
 );
 
-/**
- * An address of the connect string that is no member, and so counts for nothing.
- * - `wrong`: it has never answered, and every member has another address.
- * - `unknown`: it has never answered, and may belong to a member that is not observed.
- * - `unlisted`: its server is not in the configuration.
- * - `duplicate`: it leads to a member that has another address.
- */
-const spareAddress = Type.Object(
-  {
-    address: Type.String(),
-    kind: Type.Union([
-      Type.Literal('wrong'),
-      Type.Literal('unknown'),
-      Type.Literal('unlisted'),
-      Type.Literal('duplicate'),
-    ]),
-    /** Why it does not answer. */
-    cause: Type.Optional(Type.String()),
-    reason: Type.Optional(reasonData),
-  },
-  noExtraKeys,
-);
-export type SpareAddress = Static<typeof spareAddress>;
-
 /** Status of the ensemble as a whole: health, leader, epoch, cut links and write outage. */
 export const standingView = Type.Object(
   {
@@ -300,6 +277,8 @@ export const standingView = Type.Object(
     ),
     /** Absent if every address of the connect string is a member. */
     spareAddresses: Type.Optional(Type.Array(spareAddress)),
+    /** Absent if the leader counts every server that the server of the dashboard's session lists. */
+    uncountedServers: Type.Optional(Type.Array(uncountedServer)),
     /** The host of members that are not observed because they share it, and their client ports are unknown. */
     portsUnknownAt: Type.Optional(Type.String()),
     /** Present while the servers hold another tree than before, as after a wipe, and nobody has accepted it. */

@@ -142,6 +142,7 @@ export type * from './latest-events.ts';
 export type * from './load.ts';
 export type * from './local-text.ts';
 export type * from './matches.ts';
+export type * from './non-members.ts';
 export type * from './notice.ts';
 export { noticeView } from './notice.ts';
 export type * from './opened-copy.ts';

@@ -1,10 +1,10 @@
 import { formatEndpoint, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
-import type { SpareAddress } from '@vivarium/contract';
+import type { SpareAddress, UncountedServer } from '@vivarium/contract';
 import { type Answer, type Ask, EnsembleObserver, type PolledMember } from '@vivarium/observe';
 import { type EnsembleView, isInSync, type MemberView } from '@vivarium/timeline';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { reporterTo } from './event-reporter.ts';
-import { MembershipTracker, type UncountedServer } from './members/membership.ts';
+import { MembershipTracker } from './members/membership.ts';
 import { ServerIds } from './members/server-ids.ts';
 
 const CONNECT_MS = 5_000;

@@ -69,6 +69,8 @@ export const en = {
   'reason.sidTwiceSilent': ({ sid }) => `Two servers use the id ${sid}. Check the myid files.`,
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
     `The configurations disagree about server ${sid}: ${theirs} on ${by}, but ${ours} on ${seers}.`,
+  'reason.uncounted': ({ names }) =>
+    `The table shows the servers that the leader counts. Another server also lists ${names}.`,
   'reason.noLine': 'no server line',
   'reason.memberRefused': ({ seers, at, why }) =>
     `No connection between ${seers} and the member at ${at}: ${why}.`,

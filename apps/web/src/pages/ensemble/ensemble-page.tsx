@@ -39,7 +39,7 @@ function Members({ ensemble }: { readonly ensemble: EnsembleView }) {
   const lastHour = useLastHour();
   const details = useRef<HTMLDivElement>(null);
   const { members, standing } = ensemble;
-  const { defaultId, pin } = useDefaultMember(standing.leader);
+  const { defaultId, pin } = useDefaultMember(standing.leader, search.word !== undefined);
   const member =
     members.find(({ id }) => id === Number(search.member)) ??
     members.find(({ id }) => id === defaultId) ??
@@ -80,14 +80,17 @@ function Members({ ensemble }: { readonly ensemble: EnsembleView }) {
 
 /**
  * Returns the latest leader. After `pin`, it returns the same member, so that an election does not give the buttons
- * under the pointer another target.
+ * under the pointer another target. A chosen command has the same effect, so that it is not sent to the next leader.
  */
-function useDefaultMember(leader: number | null): {
+function useDefaultMember(
+  leader: number | null,
+  hasCommand: boolean,
+): {
   readonly defaultId: number | null;
   readonly pin: () => void;
 } {
   const [defaultId, setDefaultId] = useState(leader);
   const [isPinned, setIsPinned] = useState(false);
-  if (!isPinned && leader !== null && leader !== defaultId) setDefaultId(leader);
+  if (!isPinned && !hasCommand && leader !== null && leader !== defaultId) setDefaultId(leader);
   return { defaultId, pin: () => setIsPinned(true) };
 }

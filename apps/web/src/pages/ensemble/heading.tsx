@@ -95,7 +95,7 @@ function Margin({ ensemble }: EnsembleProps) {
   const { standing } = ensemble;
   const { verdict } = standing;
   if (verdict.kind !== 'led' && verdict.kind !== 'leaderUnseen') return null;
-  if (doListsDiffer || areVotersDisputed(standing))
+  if (doListsDiffer || standing.uncountedServers !== undefined || areVotersDisputed(standing))
     return `${t('between.sentences')}${tEnsemble('margin.disputed')}`;
   const margin = marginOf(verdict);
   const none = verdict.isWeighted ? 'margin.weighted' : 'margin.none';

@@ -71,7 +71,10 @@ function ofMembers(ensemble: EnsembleView, t: EnsembleTranslate): string[] {
 }
 
 function ofSetUp(ensemble: EnsembleView, t: EnsembleTranslate, explain: Explain): string[] {
-  return ensemble.standing.reasons.map((reason) => ofReason(reason, ensemble, t, explain));
+  const { reasons, uncountedServers = [] } = ensemble.standing;
+  const sentences = reasons.map((reason) => ofReason(reason, ensemble, t, explain));
+  const names = uncountedServers.map(({ sid, host }) => `server.${sid} (${host})`).join(', ');
+  return names === '' ? sentences : [...sentences, t('reason.uncounted', { names })];
 }
 
 function ofReason(

@@ -23,9 +23,9 @@ export const LatestList = memo(function LatestList({
 }: LatestQuery & { readonly label: string }) {
   const { at } = useEntryTexts();
   const t = useTableTexts();
-  const { data: cached, error, isFetching, isFetchedAfterMount } = useLatestEvents(query);
+  const { data: cached, error, isFromEarlierVisit } = useLatestEvents(query);
   // An empty list from an earlier visit would deny the events since then.
-  const data = cached?.entries.length === 0 && isFetching && !isFetchedAfterMount ? undefined : cached;
+  const data = cached?.entries.length === 0 && isFromEarlierVisit ? undefined : cached;
   const isWhole = useStream(({ ensemble }) => ensemble?.treeMeans === 'recursive watch');
   const none = query.level === 'important' ? 'none.important' : isWhole ? 'none.any' : 'none.open';
   return (

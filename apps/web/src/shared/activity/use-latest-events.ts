@@ -7,11 +7,11 @@ const INTERVAL_MS = 5_000;
 
 /** Reads the newest entries of the record of events, and keeps them current. */
 export function useLatestEvents(query: LatestQuery) {
-  const latest = useQuery(latestQuery(query));
+  const { data, error, isFetching, isFetchedAfterMount } = useQuery(latestQuery(query));
   // Few writes are important.
   const isUrgent = (change: Change): boolean =>
     change.kind === 'notices' ||
     (change.kind === 'event' && (query.level !== 'important' || change.event.path === null));
   useSummaryView(latestQuery(query), { intervalMs: INTERVAL_MS, isUrgent });
-  return latest;
+  return { data, error, isFromEarlierVisit: isFetching && !isFetchedAfterMount };
 }

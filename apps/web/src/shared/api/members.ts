@@ -1,5 +1,12 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { ControlBody, MembersBody, MembershipQuery, MemberView, Word } from '@vivarium/contract';
+import {
+  COSTLY_WORDS,
+  type ControlBody,
+  type MembersBody,
+  type MembershipQuery,
+  type MemberView,
+  type Word,
+} from '@vivarium/contract';
 import { get, post } from '../http/call.ts';
 
 const REPLAN_MS = 4_000;
@@ -22,10 +29,13 @@ export const membershipPlanQuery = (change: MembershipQuery) =>
 export const fetchWord = (member: number, word: Word, signal?: AbortSignal) =>
   get('/api/words', { member: String(member), word }, signal);
 
-/** A member's answer to a four-letter command. It is read again when the member's state or mode changes. */
+/**
+ * A member's answer to a four-letter command. It is read again when the member's state or mode changes, unless the
+ * command is costly: such a command can itself stall the member, and would then be sent again and again.
+ */
 export const wordQuery = ({ id, condition, mode }: MemberView, word: Word) =>
   queryOptions({
-    queryKey: ['word', id, word, condition.state, mode],
+    queryKey: ['word', id, word, COSTLY_WORDS.includes(word) ? null : [condition.state, mode]],
     queryFn: ({ signal }) => fetchWord(id, word, signal),
     // Do not cache: opening the panel again must ask again.
     gcTime: 0,

@@ -4,6 +4,7 @@ import type { EnsembleView, MemberView, VerdictView } from '@vivarium/contract';
 import { afterEach, describe, expect, it } from 'vitest';
 import { useLeaderNotice } from '../../../src/app-shell/leader-notice.ts';
 import { EnsemblePage } from '../../../src/pages/ensemble/ensemble-page.tsx';
+import { latestQuery } from '../../../src/shared/api/activity.ts';
 import { askedControls } from '../../../src/shared/control/ask-control.ts';
 import { ControlDialog } from '../../../src/shared/control/control-dialog.tsx';
 import { verdictSentence } from '../../../src/shared/member/verdict.ts';
@@ -205,6 +206,66 @@ describe('the page Ensemble', () => {
     expect(actions('zk-2')).toEqual([expect.stringMatching(/^Hand over/)]);
     report({ ensemble: ensemble({ members: members.toSpliced(2, 1), capabilities: [] }) });
     expect(actions('zk-2')).toEqual([]);
+  });
+
+  it.each([
+    ['srvr', 3],
+    ['wchp', 1],
+  ])('sends %s %i times while its member stalls and recovers', async (word, expected) => {
+    const bench = new PageBench();
+    const sent: (string | null)[] = [];
+    bench.answers['/words'] = (query) => {
+      sent.push(query.get('word'));
+    };
+    await bench.show(<EnsemblePage />, `ensemble?member=1&word=${word}`);
+    for (const next of [withFirst({ state: 'down', thread: null }), ensemble()]) {
+      report({ ensemble: next });
+      await settle();
+    }
+    expect(sent).toEqual(Array(expected).fill(word));
+  });
+
+  it('does not send the chosen command to the next leader', async () => {
+    const bench = new PageBench();
+    const asked = new Set<string | null>();
+    bench.answers['/words'] = (query) => {
+      asked.add(query.get('member'));
+    };
+    await bench.show(<EnsemblePage />, 'ensemble?word=wchp');
+    report({ ensemble: ensemble({ standing: { ...ensemble().standing, leader: 3 } }) });
+    await settle();
+    expect([...asked]).toEqual(['2']);
+  });
+
+  it('lists missing clients among the events of the member that was out', async () => {
+    const bench = new PageBench();
+    const recovery = {
+      ...{ sinceMs: 0, asOfMs: 0, backMs: null, members: ['zk-1'], verdict: 'missing', isFinal: false },
+      ...{ before: 110, after: 90, fluctuation: 2, transient: 0, unconfirmed: 0, hasSilentMember: false },
+    };
+    const facts = { what: 'clientsCounted', recovery };
+    const entry = { kind: 'event', atMs: 0, facts, who: null, failover: null, job: null, writes: null };
+    bench.answers['/activity/latest'] = () => ({ entries: [entry], more: false });
+    await bench.show(<EnsemblePage />, 'ensemble?member=1');
+    expect(textOf('member-details')).toContain('20 of 110 clients were missing');
+    await bench.go('ensemble?member=3');
+    expect(textOf('member-details')).toContain('No events recorded');
+  });
+
+  it('does not deny a member’s events on the basis of an earlier visit', async () => {
+    const bench = new PageBench();
+    const { queryKey } = latestQuery({ level: 'important' });
+    bench.queries.setQueryData(queryKey, { entries: [], more: false, watchedFromMs: 0 });
+    await bench.show(<EnsemblePage />, 'ensemble');
+    expect(textOf('member-details')).not.toContain('No events recorded');
+  });
+
+  it('names the servers that the leader does not count yet, and states no margin', async () => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble');
+    const uncountedServers = [5, 6].map((sid) => ({ sid, host: `zk${sid}` }));
+    report({ ensemble: ensemble({ standing: { ...ensemble().standing, uncountedServers } }) });
+    expect(textOf('reasons')).toContain('server.5 (zk5), server.6 (zk6)');
+    expect(textOf('margin')).toBeUndefined();
   });
 
   it('asks before it kills the selected member', async () => {

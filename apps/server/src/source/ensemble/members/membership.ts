@@ -1,6 +1,6 @@
 import type { LookupAddress } from 'node:dns';
 import { formatEndpoint, type ZooKeeper } from '@vivarium/client';
-import type { StandingView } from '@vivarium/contract';
+import type { StandingView, UncountedServer } from '@vivarium/contract';
 import {
   type Ask,
   configuredMembers,
@@ -35,12 +35,7 @@ const NO_SERVER = -1;
 const [PENDING_MS, PENDING_STEP_MS] = [1_000, 20];
 
 /** Differences between the given addresses and the members that the user can settle. */
-export type ConnectionAdvice = Pick<StandingView, 'spareAddresses' | 'portsUnknownAt'>;
-
-export interface UncountedServer {
-  readonly sid: number;
-  readonly host: string;
-}
+export type ConnectionAdvice = Pick<StandingView, 'spareAddresses' | 'portsUnknownAt' | 'uncountedServers'>;
 
 export interface MembershipOptions {
   /** The polled members, at first those of the connect string. The list is changed in place. */
@@ -280,10 +275,12 @@ export class MembershipTracker {
     const unpolled = [...lines.keys()].filter((sid) => !polled.some((each) => this.sidOf(each) === sid));
     const spareAddresses = this.#addresses.spare(lines, polled, unpolled.length === 0);
     const [portsUnknownAt] = searches ? this.#finder.hostsWithoutPort(unpolled, lines, given) : [];
-    this.#options.onAdvice?.({
-      ...(spareAddresses.length === 0 ? {} : { spareAddresses }),
-      ...(portsUnknownAt === undefined ? {} : { portsUnknownAt }),
-    });
+    const uncountedServers = this.uncountedServers();
+    const advice: ConnectionAdvice = {};
+    if (spareAddresses.length > 0) advice.spareAddresses = spareAddresses;
+    if (portsUnknownAt !== undefined) advice.portsUnknownAt = portsUnknownAt;
+    if (uncountedServers.length > 0) advice.uncountedServers = uncountedServers;
+    this.#options.onAdvice?.(advice);
   }
 
   #list(lines: ServerLines, located: FoundMembers, isDynamic: boolean): PolledMember[] {

@@ -24,14 +24,16 @@ function isAbout(entry: ActivityEntry, name: string): entry is SingleEntry {
   if (entry.kind !== 'event' || 'path' in entry.facts) return false;
   const { facts } = entry;
   if (facts.what === 'controlled') return includes(facts.about);
+  if (facts.what === 'clientsCounted') return facts.recovery.members.includes(name);
   return ('name' in facts && includes(facts.name)) || (facts.what === 'elected' && facts.from === name);
 }
 
 /** Lists a member's latest elections, outages and alerts, newest first. */
 export function MemberEvents({ name }: { readonly name: string }) {
   const t = useEnsembleTexts();
-  const { data, error } = useLatestEvents({ level: 'important' });
-  const entries = data?.entries.filter((entry) => isAbout(entry, name)).slice(0, EVENTS_MAX);
+  const { data, error, isFromEarlierVisit } = useLatestEvents({ level: 'important' });
+  const own = data?.entries.filter((entry) => isAbout(entry, name)).slice(0, EVENTS_MAX);
+  const entries = own?.length === 0 && isFromEarlierVisit ? undefined : own;
   return (
     <>
       <h3>{t('events')}</h3>
