@@ -99,7 +99,7 @@ export const sessionEnds: Collector<ExpirySigns> = {
             nowMs - atMs < ENDS_RETENTION_MS + COUNTED_MS &&
             (id === null || !listedAliases.has(aliases.of(id))),
         ).length;
-        for (const { id } of counted(ends, expired)) record.inferExpiry(id);
+        for (const { id } of counted(ends, expired, current)) record.inferExpiry(id);
         const confirmed = (isListed ? ends : []).filter((end) => {
           const how = record.endOf(end.id);
           const isLikely = end.wasSilent && (!isCounted || expiriesDuring(end, expired) > 0);
@@ -126,14 +126,49 @@ function noteUnheard({ expiriesAtMs: atMs, sessions: all }: SessionsFact, record
   }
 }
 
-/** Returns the ends for which the leader has counted enough expiries at the same time. */
-function counted(ends: readonly SessionEnd[], expired: readonly CountedPeriod[]): SessionEnd[] {
-  const together = grouped(ends, ({ atMs }) => atMs);
-  return ends.filter((end) => expiriesDuring(end, expired) >= (together.get(end.atMs)?.length ?? 1));
+/** Returns the ends for which the leader has counted enough expiries that no other session can account for. */
+function counted(
+  ends: readonly SessionEnd[],
+  expired: readonly CountedPeriod[],
+  latest: SessionsFact | undefined,
+): SessionEnd[] {
+  const batches = [...grouped(ends, ({ atMs }) => atMs).values()].map((all) => ({
+    ...(all[0] as Period),
+    all,
+  }));
+  // A session in the latest dump may have expired since, before the count was read.
+  const dueBy = (atMs: number): number =>
+    latest?.sessions.filter(({ expiresMs }) => expiresMs !== null && expiresMs <= atMs).length ?? 0;
+  const isCounted = (batch: (typeof batches)[number]): boolean => {
+    // Widen the period until the rises and the ends in it overlap no others.
+    let period: Period = batch;
+    for (let size = 0; ; ) {
+      const rises = overlapping(period, expired);
+      if (rises.length === size) return false;
+      size = rises.length;
+      const counting = spanOf(rises);
+      const rivals = overlapping(counting, batches);
+      const candidates = sumOf(rivals, ({ all }) => all.length) + dueBy(counting.atMs);
+      if (sumOf(rises, ({ by }) => by) >= candidates) return true;
+      period = spanOf(rivals);
+    }
+  };
+  return batches.filter(isCounted).flatMap(({ all }) => all);
+}
+
+function spanOf(periods: readonly Period[]): Period {
+  return {
+    fromMs: Math.min(...periods.map(({ fromMs }) => fromMs)),
+    atMs: Math.max(...periods.map(({ atMs }) => atMs)),
+  };
+}
+
+function sumOf<T>(items: readonly T[], amountOf: (item: T) => number): number {
+  return items.reduce((sum, item) => sum + amountOf(item), 0);
 }
 
 function expiriesDuring(end: SessionEnd, expired: readonly CountedPeriod[]): number {
-  return overlapping(end, expired).reduce((sum, { by }) => sum + by, 0);
+  return sumOf(overlapping(end, expired), ({ by }) => by);
 }
 
 /** Returns those of `all` that may have happened at the same time as the first argument. */

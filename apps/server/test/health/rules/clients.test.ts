@@ -30,6 +30,26 @@ describe('a session that ends', () => {
     expect((await watch(ending({ id: OWN }, true))).ids).toEqual([]);
   });
 
+  it.each([1, 2, 5])(
+    'is not blamed on a closed session because %i others expire just after it',
+    async (crashed) => {
+      // Client 66 closes its session at second 20. The others crash then, and `mntr` counts them before `dump` drops them.
+      const moment = (second: number) => ({
+        clients: [
+          ...(second < 20 ? [{ id: 66, timeout: 10, paths: ['/workers/a'] }] : []),
+          ...Array.from({ length: second <= 30 ? crashed : 0 }, (_, index) => ({
+            id: 70 + index,
+            timeout: 10,
+            heard: Math.min(second, 20),
+            paths: [`/workers/b${index}`],
+          })),
+        ],
+        metrics: { stale_sessions_expired: second >= 30 ? crashed : 0 },
+      });
+      expect((await watch(moment, { step: 15, seconds: 60 })).ids.join()).not.toContain('127.0.0.66');
+    },
+  );
+
   it.each([
     // The oldest of three readings of `mntr` is up to 72 s old.
     [['soon session-expired 127.0.0.66'], 36, 36],
