@@ -45,15 +45,19 @@ export function commandCollector<T>(
       const samples = new Samples<T>({ maxSamples, apartMs });
       const { fourLetter } = source.sessions;
       let watchedSinceMs: number | null = null;
+      let refusing: readonly MemberIdentity[] = [];
+      // A start seems to lie in the future after the clock was set back.
+      const hasRestarted = (readMs: number, nowMs: number): boolean =>
+        source.status.viewModel
+          .view()
+          .members.some((member) => hasStartedSince(member, readMs) && !hasStartedSince(member, nowMs));
       return {
         everyMs,
-        // A start seems to lie in the future after the clock was set back.
         isOutdated: (readMs, nowMs) =>
-          options.changesWithRestart === true &&
-          source.status.viewModel
-            .view()
-            .members.some((member) => hasStartedSince(member, readMs) && !hasStartedSince(member, nowMs)),
+          refusing.some(({ id }) => !fourLetter.isBlocked(id, word)) ||
+          (options.changesWithRestart === true && hasRestarted(readMs, nowMs)),
         async read({ pace, nowMs }) {
+          refusing = [];
           watchedSinceMs = pace === 'rest' ? null : (watchedSinceMs ?? nowMs);
           const isAtOnce = pace === 'hurried' || nowMs - (watchedSinceMs ?? -Infinity) < AT_ONCE_MS;
           const { replies, blind, costs } = await options.ask(source, isAtOnce ? 'atOnce' : 'inTurn');
@@ -62,7 +66,7 @@ export function commandCollector<T>(
           const value = replies.flatMap(({ member, list, atMs }) =>
             withId(member).map((each) => withHistory(samples, each, { atMs, value: list })),
           );
-          const refusing = blind.flatMap(({ member, line }) => (line === null ? [] : withId(member)));
+          refusing = blind.flatMap(({ member, line }) => (line === null ? [] : withId(member)));
           const failed = blind.flatMap(({ member, line, reason }) =>
             line === null ? withId(member).map((each) => ({ member: each, reason })) : [],
           );

@@ -183,6 +183,11 @@ export class FourLetterClient {
     return line ?? `4lw.commands.whitelist=${WORDS.filter((word) => this.#whitelist.has(word)).join(', ')}`;
   }
 
+  /** Whether a member refused a command, and has not shown since that its configuration has changed. */
+  isBlocked(id: number, word: Word): boolean {
+    return this.#blocked.get(id)?.has(word) === true;
+  }
+
   /** Returns the commands that are known to be blocked, and the line that allows them. It sends nothing. */
   whitelist(): WhitelistView {
     const blocked = this.members.flatMap(({ id }) =>
@@ -209,7 +214,10 @@ export class FourLetterClient {
       return { answer, line: isRequested ? this.lineFor(member.id) : line, admin };
     }
     // The member has another configuration, so its other refusals are outdated too.
-    if (blocked.has(word) && (answer.outcome === 'text' || admin !== null)) blocked.clear();
+    if (blocked.has(word) && (answer.outcome === 'text' || admin !== null)) {
+      for (const each of blocked) if (each !== word) this.#refusals.delete(refusalKey(member, each));
+      blocked.clear();
+    }
     return { answer, line, admin };
   }
 
@@ -219,7 +227,7 @@ export class FourLetterClient {
     timing: CommandTiming,
     send = this.#askList,
   ): Promise<CommandReply> {
-    const key = `${word} ${member.host} ${member.port}`;
+    const key = refusalKey(member, word);
     const cached = this.#refusals.get(key);
     if (cached !== undefined && performance.now() < cached.untilMs) return cached.heard;
     const instead = this.#unlessAnswering(member) ?? (await this.#unlessKnown(member, word));
@@ -270,6 +278,8 @@ export class FourLetterClient {
     return { answer: meant, line };
   }
 }
+
+const refusalKey = ({ host, port }: PolledMember, word: Word): string => `${word} ${host} ${port}`;
 
 /** Wraps `ask` so that it adds the cost of each answer to `costs`. */
 function measured(ask: Ask, costs: AnswerCost[]): Ask {

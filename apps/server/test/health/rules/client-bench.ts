@@ -132,7 +132,7 @@ export async function watch(
     sessions: {
       connections: blocked ? refused : () => told(answers.cons),
       dumps: () => told(answers.dump),
-      fourLetter: { askAll, probeWhitelist: () => undefined, lineFor: () => 'cons' },
+      fourLetter: { askAll, isBlocked: () => true, probeWhitelist: () => undefined, lineFor: () => 'cons' },
     },
     writer: { clients: { hasOpened: () => false, own: { sessions: { expired } } } },
     transactions: { maxBufferBytes: null, listen },

@@ -40,6 +40,7 @@ class Ensemble {
     const answers = (server: Server): boolean => allowsConf && isUp(server) && server.isReadable;
     const fourLetter = {
       probeWhitelist: () => undefined,
+      isBlocked: () => !allowsConf,
       lineFor: () => '4lw.commands.whitelist=conf',
       askAll: async () => ({
         replies: all()
