@@ -48,6 +48,17 @@ describe("the clients after a follower's outage", () => {
     expect(polled.verdicts).toEqual(['counting', 'missing', 'counting', 'back']);
   });
 
+  it('stay missing while a job runs that reaches the restarted member too', () => {
+    const polled = calm().has([null, 40, 40], 30).has([14, 33, 33], 30).has([21, 40, 39], 30);
+    expect(polled.has([14, 33, 33], 60).verdicts).toEqual(['counting', 'missing']);
+  });
+
+  it('are compared with the level that the previous outage has confirmed', () => {
+    const polled = calm().has([42, 32, 32], 12).has([null, 53, 53], 42).has([10, 48, 48], 12);
+    expect(polled.recovery).toMatchObject({ verdict: 'back', before: 106 });
+    expect(polled.has([null, 53, 53], 6).recovery).toMatchObject({ verdict: 'counting', before: 106 });
+  });
+
   it('are called missing after all if a long job has hidden them', () => {
     const polled = calm().has([null, 50, 50], 42).has([null, 40, 40], 12);
     expect(polled.verdicts).toEqual(['counting', 'back', 'missing']);

@@ -17,8 +17,8 @@ export interface VerdictInput {
   /** When a member last went out or returned. */
   readonly changedMs: number;
   readonly nowMs: number;
-  /** The present clients of the members that went out. */
-  readonly atLostMembers: number;
+  /** The client counts of each member that went out. */
+  readonly ofLostMembers: readonly (readonly ClientCount[])[];
 }
 
 type Comparison = Pick<
@@ -28,7 +28,7 @@ type Comparison = Pick<
 
 /** Compares the steady levels before and after an outage. Returns null if the previous verdict stands. */
 export function compareClients(previous: ClientRecovery, input: VerdictInput): Comparison | null {
-  const { totals, baseline, changedMs, nowMs, atLostMembers } = input;
+  const { totals, baseline, changedMs, nowMs, ofLostMembers } = input;
   const { fluctuation } = baseline;
   const steady = levelBefore(previous, input);
   const settledMs = changedMs + RECONNECT_MS;
@@ -44,7 +44,9 @@ export function compareClients(previous: ClientRecovery, input: VerdictInput): C
     return previous.verdict === 'counting' || haveReturned ? counting : null;
   }
   const rise = latest - (previous.after ?? latest);
-  const isElsewhere = previous.verdict === 'missing' && atLostMembers < rise - fluctuation;
+  const riseFromMs = Math.max(settledMs, nowMs - STEADY_ELSEWHERE_MS);
+  const riseAtLost = ofLostMembers.reduce((sum, counts) => sum + riseOf(counts, riseFromMs, nowMs), 0);
+  const isElsewhere = previous.verdict === 'missing' && riseAtLost < rise - fluctuation;
   // The clients of a silent member move to the others, but only after two thirds of their session timeout.
   const mayBeMoving = previous.hasSilentMember && nowMs - changedMs < STEADY_ELSEWHERE_MS;
   const steadyMs = isElsewhere && !mayBeMoving ? STEADY_ELSEWHERE_MS : STEADY_MS;
@@ -73,4 +75,10 @@ function levelBefore({ sinceMs }: ClientRecovery, { totals, baseline }: VerdictI
   const haveReturned =
     highestCount(totals, sinceMs + STALE_MS, sinceMs + RECONNECT_MS) >= lasting - fluctuation;
   return haveReturned ? steady : lasting;
+}
+
+/** Returns by how much the latest count exceeds the steady level of a period. */
+function riseOf(counts: readonly ClientCount[], fromMs: number, toMs: number): number {
+  const latest = counts.at(-1)?.count ?? 0;
+  return latest - (steadyLevel(counts, fromMs, toMs) ?? latest);
 }

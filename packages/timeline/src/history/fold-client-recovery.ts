@@ -91,7 +91,13 @@ function withOutage(
     mayLackMembers(view) || view.members.some((member) => isUncounted(member) && !isAbsent(member, nowMs));
   const isUnreliable = isPartial || nowMs - sinceMs > BASELINE_MAX_AGE_MS;
   const fresh = measured && { ...measured, isUnreliable };
-  const baseline = observation && (isRecent || joins) ? merged(observation.baseline, fresh, joins) : fresh;
+  // The previous verdict may have proved that connections which were new at its baseline are steady.
+  const proven = last?.verdict === 'back' ? last.before : 0;
+  const earlier = observation && {
+    ...observation.baseline,
+    steady: Math.max(observation.baseline.steady, proven),
+  };
+  const baseline = earlier && (isRecent || joins) ? merged(earlier, fresh, joins) : fresh;
   if (baseline === null) return history;
   const next = { baseline, changedMs: nowMs };
   if (joins) return { ...history, observation: next };
@@ -146,10 +152,10 @@ function withVerdict(history: ClientHistory, members: readonly MemberView[], now
   if (blindMs !== null && blindMs > changedMs) return finish(history, blindMs);
   const totals = completeTotals(history.totals, nowMs);
   const hasSilentMember = mute.some(({ condition }) => stateName(condition) === 'silent');
-  const atLostMembers = members
+  const ofLostMembers = members
     .filter(({ name }) => named.members.includes(name))
-    .reduce((sum, member) => sum + (clientCountOf(member) ?? 0), 0);
-  const comparison = compareClients(last, { totals, baseline, changedMs, nowMs, atLostMembers });
+    .map(({ clientCounts = [] }) => clientCounts);
+  const comparison = compareClients(last, { totals, baseline, changedMs, nowMs, ofLostMembers });
   const compared = comparison === null ? named : withChanges(named, { ...comparison, hasSilentMember });
   const next = withRecovery(history, compared === named ? named : { ...compared, asOfMs: nowMs });
   // New connections get the time to prove that they last.
