@@ -17,6 +17,8 @@ export function grepFilterOf(pipeline: string): LineTest | null {
 }
 
 function compile(pattern: string, flags: string): RegExp | null {
+  // JavaScript would read a POSIX class such as [[:digit:]] as a set of letters.
+  if (/\[:\w+:\]/.test(pattern)) return null;
   // Without -E, these characters are operators only after a backslash.
   const source = flags.includes('E')
     ? pattern

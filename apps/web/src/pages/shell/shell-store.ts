@@ -1,4 +1,12 @@
-import type { BlindSpot, Fault, ShellConsent, ShellLine, ShellResult, WriteGuard } from '@vivarium/contract';
+import type {
+  BlindSpot,
+  Fault,
+  ShellConsent,
+  ShellLine,
+  ShellResult,
+  Word,
+  WriteGuard,
+} from '@vivarium/contract';
 import { runShellLine } from '../../shared/api/shell.ts';
 import { tabStorage } from '../../shared/browser-storage.ts';
 import { ensembleKey } from '../../shared/http/address.ts';
@@ -139,18 +147,7 @@ async function send(
   change(id, given);
   try {
     const word = wordOf(line);
-    if (word !== undefined) {
-      const filter = grepFilterOf(pipelineOf(line));
-      const { lines, blind } = filter === null ? { lines: [], blind: [] } : await askMembers(word, filter);
-      const watches = shell.get().entries.findLast(({ result }) => result !== null)?.result?.watches ?? false;
-      const exitCode = lines.length > 0 ? 0 : 1;
-      change(id, {
-        blind,
-        hasBadPipeline: filter === null,
-        result: { lines, cut: null, exitCode, code: null, terminalOnly: null, watches },
-      });
-      return exitCode === 0;
-    }
+    if (word !== undefined) return await sendWord(id, word, pipelineOf(line));
     const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
     const { session: now, ...result } = await runShellLine({
       session,
@@ -167,6 +164,20 @@ async function send(
   } finally {
     store();
   }
+}
+
+/** Sends a four-letter command to all members. Returns whether any line of their answers passed the pipeline. */
+async function sendWord(id: number, word: Word, pipeline: string): Promise<boolean> {
+  const filter = grepFilterOf(pipeline);
+  const { lines, blind } = filter === null ? { lines: [], blind: [] } : await askMembers(word, filter);
+  const watches = shell.get().entries.findLast(({ result }) => result !== null)?.result?.watches ?? false;
+  const exitCode = lines.length > 0 ? 0 : 1;
+  change(id, {
+    blind,
+    hasBadPipeline: filter === null,
+    result: { lines, cut: null, exitCode, code: null, terminalOnly: null, watches },
+  });
+  return exitCode === 0;
 }
 
 /** Appends watch notifications to the transcript. */

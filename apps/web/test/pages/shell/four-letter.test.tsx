@@ -26,7 +26,7 @@ it.each([
   expect(String(lines[0]?.parts[0]).split('\n').slice(1)).toEqual(shown);
 });
 
-it.each(['| head', '| grep', '| grep a b', '| grep -c a', '| grep -E (', '| grep a |'])(
+it.each(['| head', '| grep', '| grep a b', '| grep -c a', '| grep -E (', '| grep a |', '| grep [[:digit:]]'])(
   'refuses the pipeline "%s"',
   (pipeline) => expect(grepFilterOf(pipeline)).toBeNull(),
 );
