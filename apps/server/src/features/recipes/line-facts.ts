@@ -74,14 +74,14 @@ export function lockFacts(read: LineRead, memory: RecipeMemory): LockFacts {
     holders: everyone.filter(({ watches }) => watches === null),
     waiters: everyone.filter(({ watches }) => watches !== null),
     next: rest.slice(0, holdersOf(rest)).map(({ name }) => name),
-    herds: herdsOf(read),
+    herds: sharedWatchTargets(read),
     total: line.length,
     waiting: rest.length,
   };
 }
 
 /** Returns the writers whose deletion wakes several readers, counted over the whole line. */
-function herdsOf({ path, line }: LineRead): LockFacts['herds'] {
+function sharedWatchTargets({ path, line }: LineRead): LockFacts['herds'] {
   const herds: LockFacts['herds'] = [];
   let current: LockFacts['herds'][number] | undefined;
   for (const { name, access } of line) {

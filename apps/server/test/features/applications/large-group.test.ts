@@ -8,7 +8,9 @@ import { ApplicationBench } from './application-bench.ts';
 it('puts all sessions of an application into its group, at ten times the number that a page receives', async () => {
   const ids = Array.from({ length: 10 * CLIENTS_MAX }, (_, index) => index + 1);
   const workers = ids.map((id) => [`/workers/host-${id}.example.com`, { session: String(id) }]);
-  const bench = new ApplicationBench(new RecordedTree(Object.fromEntries(workers)), { startMs: 1_798_352_000_000 });
+  const bench = new ApplicationBench(new RecordedTree(Object.fromEntries(workers)), {
+    startMs: 1_798_352_000_000,
+  });
   await bench.run(1);
   const clients = bench.registry.latestClients();
   const roles = rolesOf(clients, String);

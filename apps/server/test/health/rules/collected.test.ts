@@ -198,9 +198,14 @@ describe('a lock', () => {
   it('is reported as a possible deadlock if the session of its holder also waits', async () => {
     const holder = { token: 'a', sinceMs: 0, session: 's-1', name: 'lock-1' };
     const recipe = view('/lock', { kind: 'lock', holders: [holder], waiters: [{ session: 's-1' }] });
-    const check = new RuleBench(heldLock, recipeDeps(() => [recipe]));
+    const check = new RuleBench(
+      heldLock,
+      recipeDeps(() => [recipe]),
+    );
     await runFor(check, 6);
-    expect(check.findings).toMatchObject([{ text: { en: 'A session is waiting behind its own lock at /lock' } }]);
+    expect(check.findings).toMatchObject([
+      { text: { en: 'A session is waiting behind its own lock at /lock' } },
+    ]);
   });
 
   it('stays a finding while it cannot be read, and says that the reading is behind', async () => {

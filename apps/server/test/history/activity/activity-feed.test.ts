@@ -271,7 +271,6 @@ it('counts the changes of applications that have no entry of their own', async (
 });
 
 it('counts the writes of a job, and marks the total if there are more than are kept', {
-  tags: ['release'],
   timeout: 120_000,
 }, async () => {
   const { dir, feed } = await recording('watch');
