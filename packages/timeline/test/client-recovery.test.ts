@@ -59,6 +59,11 @@ describe("the clients after a follower's outage", () => {
     expect(polled.has([null, 53, 53], 6).recovery).toMatchObject({ verdict: 'counting', before: 106 });
   });
 
+  it('are missing if the loss exceeds the fluctuation only with those that connected half a minute before', () => {
+    const polled = calm().has([40, 31, 31], 36).has([null, 50, 49], 42);
+    expect(polled.recovery).toMatchObject({ verdict: 'missing', before: 102, after: 99 });
+  });
+
   it('are called missing after all if a long job has hidden them', () => {
     const polled = calm().has([null, 50, 50], 42).has([null, 40, 40], 12);
     expect(polled.verdicts).toEqual(['counting', 'back', 'missing']);

@@ -71,7 +71,7 @@ export function compareClients(previous: ClientRecovery, input: VerdictInput): C
 /** Lasting connections count if they vanished with the outage. If they returned and ended later, they were a job. */
 function levelBefore({ sinceMs }: ClientRecovery, { totals, baseline }: VerdictInput): number {
   const { steady, lasting, fluctuation } = baseline;
-  if (lasting <= steady + fluctuation) return steady;
+  if (lasting <= steady) return steady;
   const haveReturned =
     highestCount(totals, sinceMs + STALE_MS, sinceMs + RECONNECT_MS) >= lasting - fluctuation;
   return haveReturned ? steady : lasting;
