@@ -66,8 +66,10 @@ export interface HeldLock {
   readonly path: string;
   /** `text` is the data of the holder's znode, and `session` an alias. */
   readonly holder: RecipeParticipant;
-  /** When the holder was seen to get the lock, or else when it created its znode. */
+  /** When the holder was seen to get the lock, or else the earliest time at which it can have got it. */
   readonly sinceMs: number;
+  /** The time of this reading, and the tokens of all holders in it. Readers share a lock. */
+  readonly reading: { readonly atMs: number; readonly holders: readonly string[] };
   /** How long the previous holder held it; 0 if unknown. */
   readonly usualMs: number;
   /** How many holders in a row before this one have released it within `HELD_MS`, at least. */
@@ -81,20 +83,31 @@ export interface HeldLock {
   readonly isBehindOwnLock: boolean;
 }
 
+/** Returns when a hold began: not before the holder's ctime, nor before the last reading in which it did not hold the lock. */
+function heldSinceOf(holder: RecipeParticipant, previous: HeldLock['reading'] | undefined): number {
+  const { token, sinceMs, heldSinceMs, heldSinceKind } = holder;
+  if (heldSinceKind === 'seen') return heldSinceMs ?? sinceMs;
+  if (previous === undefined || previous.holders.includes(token)) return sinceMs;
+  return Math.max(sinceMs, Math.min(previous.atMs, heldSinceMs ?? previous.atMs));
+}
+
 function heldLockOf(
   path: string,
   holder: RecipeParticipant,
   facts: LockFacts,
   before: HeldLock | undefined,
+  nowMs: number,
 ): HeldLock {
   const { holders, waiters, waiting = waiters.length } = facts;
   const isBehindOwnLock = waitersBehindOwnLock(facts).length > 0;
-  if (before?.holder.token === holder.token) return { ...before, holder, waiting, isBehindOwnLock };
-  const sinceMs = (holder.heldSinceKind === 'seen' ? holder.heldSinceMs : null) ?? holder.sinceMs;
+  const reading = { atMs: nowMs, holders: holders.map(({ token }) => token) };
+  if (before?.holder.token === holder.token) return { ...before, holder, reading, waiting, isBehindOwnLock };
+  const sinceMs = heldSinceOf(holder, before?.reading);
   const tokens = new Map([...holders, ...waiters].map(({ session, token }) => [session, token]));
   const first = {
     path,
     holder,
+    reading,
     waiting,
     isBehindOwnLock,
     sinceMs,
@@ -140,7 +153,7 @@ export const heldLocks: Collector<readonly HeldLock[]> = {
         const value = all.flatMap(({ path, facts }): HeldLock[] => {
           const holder = facts.kind === 'lock' ? facts.holders[0] : undefined;
           if (facts.kind !== 'lock' || holder === undefined) return [];
-          return [heldLockOf(path, holder, facts, before.get(path))];
+          return [heldLockOf(path, holder, facts, before.get(path), nowMs)];
         });
         // A lock that is free for a moment keeps its history.
         for (const [path, { sinceMs }] of before) if (nowMs - sinceMs > FREE_MS) before.delete(path);

@@ -195,6 +195,23 @@ describe('a lock', () => {
     });
   });
 
+  it.each([
+    ['waited at the last reading', 1, 470_000],
+    ['already shared it at the last reading', 2, 0],
+  ])('dates the hold of a new first holder that %s', async (_, holding, sinceMs) => {
+    const line = [1, 2, 3].map((number) => ({ number, token: `t-${number}`, sinceMs: 0 }));
+    let facts = {};
+    const check = new RuleBench(
+      heldLock,
+      recipeDeps(() => [view('/lock', facts)]),
+    );
+    await runFor(check, 9, (nowMs) => {
+      const [from, to] = nowMs < 480_000 ? [0, holding] : [1, 2];
+      facts = { kind: 'lock', holders: line.slice(from, to), waiters: line.slice(to) };
+    });
+    expect(check.facts.latest(heldLocks).value).toMatchObject([{ holder: { number: 2 }, sinceMs }]);
+  });
+
   it('is reported as a possible deadlock if the session of its holder also waits', async () => {
     const holder = { token: 'a', sinceMs: 0, session: 's-1', name: 'lock-1' };
     const recipe = view('/lock', { kind: 'lock', holders: [holder], waiters: [{ session: 's-1' }] });
