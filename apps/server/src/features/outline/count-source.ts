@@ -78,13 +78,18 @@ export class SubtreeCounts {
   }
 }
 
+/** Raises a cached count that the node's newer stat proves too low. */
+function atLeast(min: number, count: ZnodeCount): ZnodeCount {
+  return count.znodes !== null && count.znodes < min ? { znodes: min, isCountEstimated: true } : count;
+}
+
 function sourceOf(nodeCache: NodeCache, countOf: (path: string) => Promise<ZnodeCount>): TreeSource {
   const size = async (path: string): Promise<PartSize | null> => {
     const node = await nodeCache.read(path);
     if (node === null) return null;
     const { stat, made, names } = node;
     const isEphemeral = made.kind === 'ephemeral';
-    const count = stat.numChildren === 0 ? { znodes: 1 } : await countOf(path);
+    const count = stat.numChildren === 0 ? { znodes: 1 } : atLeast(stat.numChildren + 1, await countOf(path));
     return {
       path,
       ...count,

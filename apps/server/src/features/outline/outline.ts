@@ -83,6 +83,8 @@ export class OutlinePublisher {
   /** Call when a page starts to show the outline. Sends the last outline immediately, then starts an update. */
   refresh(): void {
     if (this.#view !== null) this.#deps.hub.publish({ kind: 'outline', outline: this.#view });
+    // Pages mark an old outline until the next one arrives, so send that one even if nothing has changed.
+    if (this.#view !== null && this.#deps.hub.nowMs - this.#view.readAtMs > IDLE_MS) this.#text = '';
     this.#redrawer.refresh();
   }
 

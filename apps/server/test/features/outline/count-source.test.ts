@@ -17,7 +17,7 @@ function open() {
   const node = { stat: { numChildren: 120 }, made: { kind: 'persistent' }, names: [] };
   const source = counts.source({ read: async () => node } as unknown as NodeCache);
   const write = (change: string, path: string) => counts.apply({ kind: 'znode', change, path } as Change);
-  return { state, counts, write, size: () => source.size('/tenants') };
+  return { state, node, counts, write, size: () => source.size('/tenants') };
 }
 
 it('follows creates and deletes between two counts without further requests, and marks the result', async () => {
@@ -39,5 +39,18 @@ it.each(['a reread', 'one-shot watches'])(
     if (cause === 'a reread') counts.apply({ kind: 'reread' } as Change);
     else state.areWritesReported = false;
     expect(await size()).toMatchObject({ znodes: 121, countedAtMs: 1_000 });
+  },
+);
+
+it.each([true, false])(
+  'never counts fewer znodes than a node and its children (writes reported: %s)',
+  async (areWritesReported) => {
+    const { state, node, size } = open();
+    await size();
+    state.areWritesReported = areWritesReported;
+    node.stat.numChildren = 380;
+    const result = await size();
+    expect(result).toMatchObject({ znodes: 381, isCountEstimated: true });
+    expect(result).not.toHaveProperty('countedAtMs');
   },
 );

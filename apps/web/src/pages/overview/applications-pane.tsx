@@ -1,6 +1,6 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { EnsembleView, OutlineView, RecognisedApplication } from '@vivarium/contract';
-import type { KeyboardEvent } from 'react';
+import { type KeyboardEvent, useState } from 'react';
 import { useDrawnApplications } from '../../shared/applications/use-applications.ts';
 import { KillLeader } from '../../shared/control/kill-leader.tsx';
 import { StartKilled } from '../../shared/control/start-killed.tsx';
@@ -29,6 +29,9 @@ import css from './overview.module.css';
 import type { TreeProblem } from './tree-problem.ts';
 import { isUnreadable, treeStateOf } from './tree-state.ts';
 import { TryDemo } from './try-demo.tsx';
+
+/** An outline is dated if it was read this long before the page was opened, ms. */
+const OUTDATED_MS = 10_000;
 
 const NONE: readonly RecognisedApplication[] = [];
 
@@ -75,9 +78,16 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
     switchTo(isList ? 'drawing' : 'list');
   };
   const isPast = usePastMoment() !== null;
+  // The outline is updated only while a page shows it, so a visit starts with the one from the previous visit.
+  const [openedAtMs] = useState(Date.now);
+  const isOutdated = useStream(
+    ({ skewMs }) => outline !== null && openedAtMs + skewMs - outline.readAtMs > OUTDATED_MS,
+  );
+  const isUpdating = outline !== null && isOutdated && !isPast && state === 'live';
   return (
     <Pane
       title={t('nav.tree')}
+      caption={isUpdating ? tOverview('updating', { time: formatTime(outline.readAtMs) }) : null}
       className={css.applications}
       end={
         canSwitch ? (

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
-import { isAnswering } from '@vivarium/timeline';
+import { isAnswering, servesClients } from '@vivarium/timeline';
 import { chartTitle } from '../../shared/charts/chart-title.ts';
 import { useChartTexts } from '../../shared/charts/en.ts';
 import { Sparkline } from '../../shared/charts/sparkline.tsx';
@@ -18,6 +18,12 @@ export function KeyFigures() {
   const tChart = useChartTexts();
   const page = useLastHour();
   const znodes = useStream(({ ensemble, link }) => (link.state === 'live' ? znodeCountOf(ensemble) : null));
+  // The last samples outlive an outage's start, but rates and times are current only while a member serves.
+  const isServing = useStream(
+    ({ ensemble, link }) =>
+      link.state === 'live' &&
+      ensemble?.members.some((member) => servesClients(member) && isAnswering(member)) === true,
+  );
   const metrics = [
     { name: 'packetsReceivedPerSecond', unit: 'count' },
     { name: latencyMetricOf(page), unit: 'ms' },
@@ -28,8 +34,9 @@ export function KeyFigures() {
       {metrics.map(({ name, unit }) => {
         const { title, note } = chartTitle(name, page, tChart);
         const { values, current } = trendOf(page, name);
+        const sampled = isServing ? current : null;
         // The status poll is more recent than the last sample.
-        const value = name === 'znodes' ? znodes : current;
+        const value = name === 'znodes' ? znodes : sampled;
         return (
           <Link
             key={name}
@@ -37,6 +44,7 @@ export function KeyFigures() {
             params={{ conn: currentEnsemble }}
             className={css.figure}
             title={note}
+            data-stale={!isServing}
           >
             <span className="label">{title}</span>
             <b className="mono">{value === null ? <UnknownValue /> : valueText(value, unit, t)}</b>

@@ -26,6 +26,7 @@ const SHOWN_MAX = 10;
 export function AttentionPane({ problems }: { readonly problems: readonly Finding[] }) {
   const t = useAttentionTexts();
   if (problems.length === 0) return null;
+  const criticalFirst = problems.toSorted((a, b) => Number(b.level === 'now') - Number(a.level === 'now'));
   const all = (
     <Link to="/c/$conn/health" params={{ conn: currentEnsemble }}>
       {t('all', { n: problems.length })}
@@ -34,7 +35,7 @@ export function AttentionPane({ problems }: { readonly problems: readonly Findin
   return (
     <Pane title={t('title')} end={all} className={css.pane}>
       <ul className={`${css.list} ${css.problems}`}>
-        {problems.slice(0, SHOWN_MAX).map((finding) => (
+        {criticalFirst.slice(0, SHOWN_MAX).map((finding) => (
           <Problem key={finding.id} finding={finding} />
         ))}
       </ul>
