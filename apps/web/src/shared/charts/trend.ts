@@ -15,9 +15,16 @@ export interface Trend {
   readonly current: number | null;
 }
 
+const LAST_HOUR = { range: '1h' } as const;
+
+/** Returns the error of the last request for the metrics of the last hour, if it failed. */
+export function useLastHourError(): Error | null {
+  return useSeries(LAST_HOUR).error;
+}
+
 /** Returns the metrics of the last hour; undefined while they are loading, and if they are out of date. */
 export function useLastHour(): SeriesPage | undefined {
-  const page = useSeries({ range: '1h' }).data?.page;
+  const page = useSeries(LAST_HOUR).data?.page;
   const isCurrent = useClockValue(
     (nowMs) => page !== undefined && nowMs - windowOfPage(page).toMs < CURRENT_MS,
   );

@@ -11,7 +11,7 @@ import { verdictSentence } from '../../../src/shared/member/verdict.ts';
 import { isLeaderless, isQuorumLost, streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { titleNotice } from '../../../src/shared/ui/page-title.ts';
 import { english } from '../../english.ts';
-import { button, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
+import { button, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
 import { ensemble, lost, member } from './members.ts';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
@@ -43,6 +43,14 @@ describe('the page Ensemble', () => {
     expect(all('tr[data-leads=true]')).toEqual([screen.getByTestId('member-card-zk-2')]);
     report({ ensemble: lost() });
     expect(all('tr[data-leads=true]')).toEqual([]);
+  });
+
+  it('shows the error if the metrics cannot be fetched', async () => {
+    const bench = new PageBench();
+    bench.answers['/series'] = () => refusal('CONNECTIONLOSS');
+    await bench.show(<EnsemblePage />, 'ensemble');
+    expect(textOf('member-details')).toContain('CONNECTIONLOSS');
+    expect(textOf('member-details')).not.toContain('Waiting for metrics');
   });
 
   it('shows neither the old mode nor the old lag of a member that does not answer', async () => {

@@ -7,9 +7,10 @@ import { marksOf } from '../../../shared/charts/marks.ts';
 import { TimeChart } from '../../../shared/charts/time-chart.tsx';
 import { momentText } from '../../../shared/charts/time-ticks.ts';
 import { windowOfPage } from '../../../shared/charts/time-window.ts';
-import { latencyMetricOf, pageOfMember } from '../../../shared/charts/trend.ts';
+import { latencyMetricOf, pageOfMember, useLastHourError } from '../../../shared/charts/trend.ts';
 import { valueText } from '../../../shared/charts/value-text.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { UnknownValue } from '../../../shared/ui/table/table.tsx';
 import { useEnsembleTexts } from '../en.ts';
 import { currentValue } from '../member-trends.tsx';
@@ -25,7 +26,6 @@ interface MemberChartsProps {
 export function MemberCharts({ ensemble: { failovers }, member, lastHour }: MemberChartsProps) {
   const t = useTranslate();
   const tChart = useChartTexts();
-  const tEnsemble = useEnsembleTexts();
   const [pointerMs, setPointerMs] = useState<number | null>(null);
   const shown = useMemo(() => {
     if (lastHour === undefined) return null;
@@ -38,7 +38,7 @@ export function MemberCharts({ ensemble: { failovers }, member, lastHour }: Memb
     ];
     return { page, marks, charts: names.map((name) => chartOf(page, name)) };
   }, [lastHour, member.id, failovers]);
-  if (shown === null) return <p className={`soft ${css.charts}`}>{tEnsemble('charts.waiting')}</p>;
+  if (shown === null) return <NoCharts />;
   const { page, marks, charts } = shown;
   const step =
     pointerMs === null ? null : Math.min(page.count - 1, Math.floor((pointerMs - page.fromMs) / page.stepMs));
@@ -66,6 +66,18 @@ export function MemberCharts({ ensemble: { failovers }, member, lastHour }: Memb
           </figure>
         );
       })}
+    </div>
+  );
+}
+
+/** Says why there are no metrics to chart. */
+function NoCharts() {
+  const t = useEnsembleTexts();
+  const error = useLastHourError();
+  if (error === null) return <p className={`soft ${css.charts}`}>{t('charts.waiting')}</p>;
+  return (
+    <div>
+      <ErrorNote error={error} />
     </div>
   );
 }
