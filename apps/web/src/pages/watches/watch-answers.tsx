@@ -3,10 +3,10 @@ import { hostOf, type WatchList } from '@vivarium/contract';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
-import { useSessionAddresses } from '../../shared/stores/session-addresses.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { answersCss, RankingList } from '../../shared/ui/ranking-list.tsx';
 import { useWatchTexts } from './en.ts';
+import { useWatcherAddresses } from './use-watcher-addresses.ts';
 
 /** Shows the sessions with the most watches and the most watched paths. */
 export function WatchAnswers({ list }: { readonly list: WatchList }) {
@@ -15,7 +15,7 @@ export function WatchAnswers({ list }: { readonly list: WatchList }) {
   const idOf = useSessionId();
   const navigate = useNavigate();
   const { topSessions = [], topPaths = [] } = list;
-  const addresses = useSessionAddresses();
+  const addresses = useWatcherAddresses(list);
   const bars = (ranking: typeof topSessions, pick: (name: string) => void) =>
     ranking.map(({ name, count }) => {
       const address = addresses.get(name);

@@ -3,12 +3,12 @@ import { TriangleAlert } from 'lucide-react';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { displayPath } from '../../shared/path.ts';
-import { useSessionAddresses } from '../../shared/stores/session-addresses.ts';
 import { PathLink, SessionName } from '../../shared/ui/links.tsx';
 import { LongTable } from '../../shared/ui/table/long-table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { useWatchTexts } from './en.ts';
 import { byCrowd, thunderingHerdsOf } from './thundering-herd.ts';
+import { useWatcherAddresses } from './use-watcher-addresses.ts';
 import css from './watches.module.css';
 
 /** Maximum number of sessions or paths shown in one row. `PHONE_NAMES_MAX` is the limit on phones. */
@@ -27,7 +27,7 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
   const t = useWatchTexts();
   const roles = useSessionRoles();
   const namesMax = useIsPhone() ? PHONE_NAMES_MAX : NAMES_MAX;
-  const addresses = useSessionAddresses();
+  const addresses = useWatcherAddresses(list);
   const isByPath = by === 'path';
   const lines: readonly Line[] = isByPath
     ? byCrowd(list.byPath).map(({ path, sessions }) => ({
@@ -42,7 +42,11 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
       }));
   const wordsOf = (name: string): string => `${name} ${roles.get(name)?.text ?? displayPath(name)}`;
   const link = (name: string, isPath: boolean) =>
-    isPath ? <PathLink key={name} path={name} /> : <Watcher key={name} session={name} />;
+    isPath ? (
+      <PathLink key={name} path={name} />
+    ) : (
+      <Watcher key={name} session={name} address={isByPath ? addresses.get(name) : undefined} />
+    );
   return (
     <>
       {isByPath ? <ThunderingHerds list={list} /> : null}
@@ -105,16 +109,19 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
 }
 
 /**
- * Link to a session that has a watch. If the session has joined a group (the group membership recipe), the link shows
+ * Link to a session that has a watch, and its host. If the session has joined a group (the group membership recipe), the link shows
  * its name in that group. `SessionName` omits this name by default, because other lists show the znode next to the
  * link.
  */
-function Watcher({ session }: { readonly session: string }) {
+function Watcher({ session, address }: { readonly session: string; readonly address: string | undefined }) {
   const sessionRoles = useSessionRoles().get(session);
   return (
-    <SessionName session={session}>
-      {sessionRoles?.role === 'member' ? sessionRoles.text : undefined}
-    </SessionName>
+    <span>
+      <SessionName session={session}>
+        {sessionRoles?.role === 'member' ? sessionRoles.text : undefined}
+      </SessionName>
+      {address === undefined ? null : <span className="mono soft"> {hostOf(address)}</span>}
+    </span>
   );
 }
 
