@@ -112,3 +112,20 @@ it('lists an election once, with its winner if that became known', () => {
   ];
   expect(joinOutages(events)).toEqual(events.slice(1));
 });
+
+it.each([
+  ['back more', 'more'],
+  ['more back', 'back'],
+  ['missing missing', 'missing'],
+  ['back missing back', 'back'],
+  ['back missing missing', 'back missing'],
+])('lists the verdicts "%s" on the clients of one outage as "%s"', (logged, listed) => {
+  const counted = (atMs: number, sinceMs: number, verdict: string) =>
+    event(atMs, { what: 'clientsCounted', recovery: { sinceMs, verdict } });
+  const events = logged.split(' ').map((verdict, n) => counted(10 + n, 5, verdict));
+  const verdicts = joinOutages([counted(1, 0, 'back'), ...events]).map(
+    ({ told }) =>
+      told.kind === 'event' && told.facts.what === 'clientsCounted' && told.facts.recovery.verdict,
+  );
+  expect(verdicts.join(' ')).toBe(`back ${listed}`);
+});
