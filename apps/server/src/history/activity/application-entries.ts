@@ -45,11 +45,22 @@ export function applicationEntries(events: readonly LoggedEvent[], request: Chan
   const changes = (request.failover === undefined ? all : costOf(Number(request.failover), all))
     .filter((change) => isWanted(change, request))
     .sort((a, b) => a.atMs - b.atMs);
-  return (request.failover === undefined ? foldBursts(changes) : changes).map((change) => ({
-    atMs: change.atMs,
-    about: 'applications',
-    told: entryOf(change, request),
-  }));
+  return (request.failover === undefined ? foldBursts(changes) : changes).map((change) =>
+    timedEntryOf(change, request),
+  );
+}
+
+/** Returns an entry for every change of an application among `events`, with its event. Bursts are not folded. */
+export function unfoldedEntries(
+  events: readonly LoggedEvent[],
+  request: ChangesRequest,
+): Map<TimedEntry, LoggedEvent> {
+  const changes = events.filter((event) => event.kind === 'application').sort((a, b) => a.atMs - b.atMs);
+  return new Map(changes.map((change) => [timedEntryOf(change, request), change]));
+}
+
+function timedEntryOf(change: Change, request: ChangesRequest): TimedEntry {
+  return { atMs: change.atMs, about: 'applications', told: entryOf(change, request) };
 }
 
 function isWanted(change: Change, { application, filters, aliasOf, addressOf }: ChangesRequest): boolean {

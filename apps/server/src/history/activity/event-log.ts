@@ -46,6 +46,13 @@ export interface LoggedZnode extends Omit<ZnodeEntry, 'group'> {
   readonly owner?: string;
 }
 
+interface LoggedEnd {
+  readonly session: string;
+  readonly how: 'expired' | 'closed';
+  /** The last time that `cons` or `dump` listed the session. */
+  readonly seenAtMs?: number | undefined;
+}
+
 export type LoggedFacts =
   | LoggedChange
   | LoggedZnode
@@ -80,9 +87,9 @@ export type LoggedFacts =
       readonly own?: true;
     }
   /** The end of a session. Recorded only while the transaction feed (observer tap) is off. */
-  | { readonly kind: 'sessionEnded'; readonly session: string; readonly how: 'expired' | 'closed' }
+  | ({ readonly kind: 'sessionEnded' } & LoggedEnd)
   /** The proven cause of a session's end. `sessionEnded` also says `closed` if the cause is unknown. */
-  | { readonly kind: 'sessionCause'; readonly session: string; readonly how: 'expired' | 'closed' }
+  | ({ readonly kind: 'sessionCause' } & LoggedEnd)
   /** A periodic sample of the newest zxid. Recorded only while the transaction feed (observer tap) is off. */
   | { readonly kind: 'zxid'; readonly zxid: number };
 

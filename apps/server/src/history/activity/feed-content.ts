@@ -1,11 +1,12 @@
 import type { ActivityKind } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { type ActivitySources, isWatchedIn, NO_MASKS, zxidMarksOf } from './activity-sources.ts';
-import { applicationEntries } from './application-entries.ts';
+import { applicationEntries, unfoldedEntries } from './application-entries.ts';
 import { countFolds } from './count-folds.ts';
 import { type FeedRequest, tappedChanges, watchedChanges } from './feed-changes.ts';
 import { searchableOf } from './feed-search.ts';
 import { loggedFrom } from './gaps.ts';
+import type { ChangeLine } from './group-changes.ts';
 import type { ListItem, TimedEntry } from './list-parts.ts';
 import { listedEvents } from './listed-events.ts';
 import { effectsOf, type Removal, removalRows } from './session-end-entries.ts';
@@ -21,7 +22,7 @@ export async function readFeedContent(sources: ActivitySources, request: FeedReq
   // The tap has the same changes as the watch, with their authors.
   const untappedMs = isTapped ? Math.min(toMs, (index.fromMs ?? 0) - 1) : toMs;
   const watched = watchedChanges(sources, { ...request, toMs: untappedMs });
-  const { events, applications, everyApplication } = loggedEntries(sources, request, isTapped);
+  const { events, applications, everyApplication, fold } = loggedEntries(sources, request, isTapped);
   const isJob = ({ told }: TimedEntry): boolean => isTapped && told.kind === 'event' && told.job !== null;
   const tapped = isTapped ? await tappedChanges(sources, request, events.filter(isJob)) : null;
   const notices = watched.notices.filter(
@@ -32,6 +33,10 @@ export async function readFeedContent(sources: ActivitySources, request: FeedReq
   const starts = [untappedMs < fromMs ? null : loggedFrom(log.events, true), isTapped ? index.fromMs : null];
   const known = starts.filter((startMs) => startMs !== null);
   const removals = [...watched.removals, ...(tapped?.removals ?? [])];
+  const lines = [...watched.lines, ...(tapped?.lines ?? [])];
+  const ends = sessionEnds(sources, request, removals, [...everyApplication, ...watched.notices], lines);
+  // Bursts are folded last, because a folded change can no longer join the end of its session.
+  const unjoined = new Set(applications.filter((each) => !ends.parts.has(each)));
   return {
     isWatched,
     isPlain,
@@ -40,9 +45,9 @@ export async function readFeedContent(sources: ActivitySources, request: FeedReq
     watched,
     tapped,
     keptFromMs: known.length === 0 ? null : Math.min(...known),
-    timed: [...events.filter((each) => !isJob(each)), ...applications, ...notices],
+    timed: [...events.filter((each) => !isJob(each)), ...fold([...unjoined]), ...notices],
     estimates: isCounted ? countFolds(zxidMarksOf(sources), [], fromMs, toMs) : [],
-    ends: sessionEnds(sources, request, removals, [...everyApplication, ...watched.notices]),
+    ends: { ...ends, effects: ends.effects.filter((each) => !unjoined.has(each)) },
   };
 }
 
@@ -52,8 +57,9 @@ function sessionEnds(
   { fromMs, toMs, search }: FeedRequest,
   removals: readonly Removal[],
   changes: readonly TimedEntry[],
+  lines: readonly ChangeLine[],
 ) {
-  const effects = effectsOf(removals, changes, (id) => aliases.of(id));
+  const effects = effectsOf(removals, changes, lines, (id) => aliases.of(id));
   const searchable = (removal: Removal) => ({
     session: removal.session,
     texts: [
@@ -89,7 +95,9 @@ function loggedEntries(sources: ActivitySources, request: FeedRequest, isTapped:
   const names = { aliasOf: (id: bigint) => aliases.of(id), addressOf: (id: bigint) => clients.addressOf(id) };
   const inRange = log.events.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
   const isOfClient = ({ told }: TimedEntry): boolean => search.isOfClient(searchableOf(told));
-  const everyApplication = applicationEntries(inRange, { filters: {}, masks, ...names });
+  const unfiltered = { filters: {}, masks, ...names };
+  const eventOf = unfoldedEntries(inRange, unfiltered);
+  const everyApplication = [...eventOf.keys()];
   const roots = new Map(
     inRange.flatMap((event) => (event.kind === 'application' ? [[event.application, event.root]] : [])),
   );
@@ -103,6 +111,11 @@ function loggedEntries(sources: ActivitySources, request: FeedRequest, isTapped:
     applications:
       who === undefined ? everyApplication.filter((each) => isInPath(each) && isOfClient(each)) : [],
     everyApplication,
+    fold: (entries: readonly TimedEntry[]): TimedEntry[] =>
+      applicationEntries(
+        entries.flatMap((entry) => eventOf.get(entry) ?? []),
+        unfiltered,
+      ),
   };
 }
 

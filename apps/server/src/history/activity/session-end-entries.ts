@@ -6,7 +6,7 @@ import type { ActivitySources } from './activity-sources.ts';
 import { chainsOf } from './chains.ts';
 import { isLineWithin } from './count-changes.ts';
 import type { LoggedEvent, LoggedZnode } from './event-log.ts';
-import { STEADY_GAP_MS } from './group-changes.ts';
+import { type ChangeLine, STEADY_GAP_MS } from './group-changes.ts';
 import type { TimedEntry } from './list-parts.ts';
 import { SAME_MS } from './seen-entries.ts';
 
@@ -17,6 +17,10 @@ const TOGETHER_MS = 1_000;
 const NOTICED_MS = 300_000;
 /** The leader's count of expiries is polled less often, so the cause of a known end can follow this late, ms. */
 export const CAUSE_MS = 900_000;
+/** A reply that arrives this long after a removal may still show the state before it, ms. */
+const SLOW_REPLY_MS = 2_000;
+/** Length of the counter at the end of a sequential znode's name. */
+const SEQUENCE_DIGITS = 10;
 /** An application's model shows the consequences of one change within this time, ms. */
 const CONSEQUENCE_MS = 2_000;
 /** This many similar removals in a row are churn, and do not get a row each. */
@@ -37,7 +41,10 @@ export interface Removal {
   readonly lines: readonly LoggedZnode[];
 }
 
-/** Returns the removals that the watch saw. Only the last removal of a session can belong to its end. */
+/**
+ * Returns the removals that the watch saw. Only the last removal of a session can belong to its end, and only if the
+ * session was not seen alive afterward.
+ */
 export function watchedRemovals(events: readonly LoggedEvent[], path: string | undefined): Removal[] {
   const owned = events.flatMap((event) =>
     event.kind === 'znode' && event.owner && event.count === 1 ? event : [],
@@ -67,7 +74,7 @@ export function watchedRemovals(events: readonly LoggedEvent[], path: string | u
   for (const event of events) {
     if (event.kind !== 'sessionEnded' && event.kind !== 'sessionCause') continue;
     const removal = last.get(BigInt(event.session));
-    if (removal === undefined) continue;
+    if (removal === undefined || (event.seenAtMs ?? 0) > removal.atMs + SLOW_REPLY_MS) continue;
     if (Math.abs(event.atMs - removal.atMs) > (removal.how === null ? NOTICED_MS : CAUSE_MS)) continue;
     if (event.kind === 'sessionCause' || event.how === 'expired') removal.how = event.how;
     else removal.how ??= 'disconnected';
@@ -79,6 +86,7 @@ export function watchedRemovals(events: readonly LoggedEvent[], path: string | u
 export function effectsOf(
   removals: readonly Removal[],
   changes: readonly TimedEntry[],
+  lines: readonly ChangeLine[],
   aliasOf: (session: bigint) => string,
 ): Map<Removal, TimedEntry[]> {
   const effects = new Map<Removal, TimedEntry[]>();
@@ -87,15 +95,15 @@ export function effectsOf(
   const bySession = grouped(sorted, ({ session }) => aliasOf(session));
   const owned = sorted.flatMap((removal) => removal.paths.map((path) => ({ removal, path })));
   const byParent = grouped(owned, ({ path }) => parentOrNull(path));
-  const candidatesOf = ({ told }: TimedEntry): readonly Removal[] => {
+  const formerLeaderOf = formerLeaders(owned, lines);
+  const candidatesOf = ({ told, atMs }: TimedEntry): readonly Removal[] => {
     if (told.kind === 'application')
       return told.what === 'joined' || told.more > 0 ? [] : (bySession.get(told.session ?? '') ?? []);
     if (told.kind !== 'event' || (told.facts.what !== 'left' && told.facts.what !== 'roleTaken')) return [];
     const { what, path, name } = told.facts;
+    if (what === 'roleTaken') return formerLeaderOf(path, atMs);
     const inRecipe = byParent.get(path) ?? [];
-    return inRecipe.flatMap((each) =>
-      what === 'roleTaken' || each.path.endsWith(`/${name}`) ? each.removal : [],
-    );
+    return inRecipe.flatMap((each) => (each.path.endsWith(`/${name}`) ? each.removal : []));
   };
   const add = (removal: Removal, change: TimedEntry) =>
     effects.set(removal, [...(effects.get(removal) ?? []), change]);
@@ -119,6 +127,42 @@ export function effectsOf(
     if (only !== undefined && other === undefined) add(only, change);
   }
   return effects;
+}
+
+/**
+ * Returns a lookup of the removal, if any, that made way for an election's new leader. The former leader had the lowest
+ * sequence number among the deleted candidates. A candidate that was gone by then explains no later change.
+ */
+function formerLeaders(
+  owned: readonly { readonly removal: Removal; readonly path: string }[],
+  lines: readonly ChangeLine[],
+): (election: string, atMs: number) => Removal[] {
+  const deletes = [
+    ...owned.map(({ removal, path }) => ({ path, atMs: removal.atMs, removals: [removal] })),
+    ...lines.flatMap(({ op, path, atMs }) =>
+      op === 'delete' && path !== null ? { path, atMs, removals: [] } : [],
+    ),
+  ];
+  const byParent = grouped(deletes, ({ path }) => parentOrNull(path));
+  const unnamed = grouped(
+    lines.filter(({ isBelow, deleted = 0 }) => isBelow && deleted > 0),
+    ({ path }) => path,
+  );
+  const used = new Set<string>();
+  return (election, atMs) => {
+    const candidates = (byParent.get(election) ?? [])
+      .filter(
+        (each) => !used.has(each.path) && each.atMs >= atMs - SAME_MS && each.atMs <= atMs + CONSEQUENCE_MS,
+      )
+      .sort((a, b) => a.path.slice(-SEQUENCE_DIGITS).localeCompare(b.path.slice(-SEQUENCE_DIGITS)));
+    const [former] = candidates;
+    for (const each of candidates) if (each === former || each.atMs <= atMs) used.add(each.path);
+    // A delete whose path was not recorded may have been the leader's.
+    const isAmbiguous = unnamed
+      .get(election)
+      ?.some((line) => line.atMs >= atMs - SAME_MS && line.firstAtMs <= atMs + CONSEQUENCE_MS);
+    return isAmbiguous ? [] : (former?.removals ?? []);
+  };
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { AlertView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
-import type { SessionEnds } from '../../source/sessions/session-ends.ts';
+import { putNewest } from '../../base/put-newest.ts';
+import type { End, SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { SessionSources } from '../../source/sessions/session-sources.ts';
 import type { Status, Transactions } from '../../source/source.ts';
 import type { StreamHub } from '../../stream/hub.ts';
@@ -15,6 +16,8 @@ import { StateLog } from './state-log.ts';
 const MARK_MS = 30_000;
 /** Interval of the timer that checks whether to write the newest zxid to the event log, ms. */
 const CHECK_MS = 1_000;
+/** Number of sessions whose last sighting is kept in memory. */
+const SEEN_MAX = 100_000;
 
 export interface EventSources {
   readonly hub: StreamHub;
@@ -52,6 +55,15 @@ export function watchEvents(
   noteLeader();
   const states = new StateLog(log);
   states.update(viewModel.current);
+  const seenAt = new Map<string, number>();
+  const noteSeen = (session: bigint, atMs: number): void => {
+    const id = hex64(session);
+    if (atMs > (seenAt.get(id) ?? 0)) putNewest(seenAt, id, atMs, SEEN_MAX);
+  };
+  const logEnd = (kind: 'sessionEnded' | 'sessionCause', session: bigint, how: End): void => {
+    const id = hex64(session);
+    log.add({ kind, session: id, how, seenAtMs: seenAt.get(id) });
+  };
   const ends = [
     () => states.close(),
     hub.follow((changes) => {
@@ -65,14 +77,17 @@ export function watchEvents(
       if (event.type === 'sessionOpened') clients.note(BigInt(event.session), event.address);
     }),
     alerts.onAlert((alert) => log.add({ kind: 'alert', alert })),
-    sessions.listen((connections) => {
+    sessions.listen((connections, _isWhole, { replies }) => {
       for (const { session, address } of connections) clients.note(session, address);
+      for (const { list, atMs } of replies) for (const { session } of list) noteSeen(session, atMs);
+    }),
+    sessions.onDump((dumps) => {
+      for (const { list, atMs } of dumps)
+        for (const session of [...list.expiries.keys(), ...list.timeouts.keys()]) noteSeen(session, atMs);
     }),
     // Activity shows `closed` as "disconnected", which is also all that is known of an end without a cause.
-    sessionEnds.listen((session, how) =>
-      log.add({ kind: 'sessionEnded', session: hex64(session), how: how ?? 'closed' }),
-    ),
-    sessionEnds.onCause((session, how) => log.add({ kind: 'sessionCause', session: hex64(session), how })),
+    sessionEnds.listen((session, how) => logEnd('sessionEnded', session, how ?? 'closed')),
+    sessionEnds.onCause((session, how) => logEnd('sessionCause', session, how)),
   ];
   let marked: { readonly zxid: string; readonly atMs: number } | null = null;
   const timer = setInterval(() => {

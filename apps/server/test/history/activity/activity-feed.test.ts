@@ -200,6 +200,28 @@ describe.each(SOURCES)('the feed from the %s', (source) => {
     expect((await feed({ client: '10.2.0.8' })).entries).toEqual([]);
   });
 
+  it.each([3, 4, 6, 9])('joins each of %i departures in a burst with its session', async (length) => {
+    const { log, expire, feed } = await recording(source);
+    for (let n = 1; n <= length; n += 1) {
+      expire(n * 7, BigInt(n), [`/solr/live_nodes/n${n}`]);
+      log.add(left(`0x${n}`));
+    }
+    const row = { kind: 'sessionEnd', effects: [{ what: 'left', more: 0 }] };
+    expect(await feed()).toMatchObject({
+      counts: { applications: length },
+      entries: Array(length).fill(row),
+    });
+  });
+
+  it('counts each departure once when there are too many for a row each', async () => {
+    const { log, expire, feed } = await recording(source);
+    for (let n = 10; n < 40; n += 1) {
+      expire(n, BigInt(`0x${n}`), [`/solr/live_nodes/n${n}`]);
+      log.add(left(`0x${n}`));
+    }
+    expect((await feed()).counts.applications).toBe(30);
+  });
+
   it('counts all znodes of a session that owned ten times as many as are named or recorded', async () => {
     const { expire, feed } = await recording(source);
     expire(
@@ -252,6 +274,34 @@ it.each([
   expire(1, 5n, ['/registry/a']);
   if (logged !== null) log.add({ kind: 'sessionEnded', session: '0x5', how: logged });
   expect((await feed()).entries).toMatchObject([{ kind: 'sessionEnd', how, client: { session: '0x5' } }]);
+});
+
+it.each([
+  [0, 'expired'],
+  [10, 'expired'],
+  [15, null],
+  [200, null],
+] as const)('gives a removal at 10 s of a session last seen at %i s the cause %s', async (seen, how) => {
+  const { expire, feed, log } = await recording('watch');
+  expire(10, 5n, ['/registry/a']);
+  const end = { session: '0x5', how: 'expired', seenAtMs: START_MS + seen * 1_000 } as const;
+  log.add({ kind: 'sessionCause', ...end }, START_MS + 240_000);
+  log.add({ kind: 'sessionEnded', ...end }, START_MS + 250_000);
+  const { entries } = await feed();
+  expect(entries[0]).toMatchObject({ kind: 'sessionEnd', how });
+  expect(entries).toHaveLength(how === null ? 2 : 1);
+});
+
+it.each([true, false])('does not explain a new leader by a standby (owner known: %s)', async (isKnown) => {
+  const { change, expire, feed, log } = await recording('watch');
+  if (isKnown) expire(1, 1n, ['/election/z-0000000001']);
+  else change(1, 'delete', '/election/z-0000000001');
+  expire(5, 3n, ['/election/a-0000000003']);
+  log.add({ kind: 'highlight', facts: { what: 'roleTaken', path: '/election', name: 'b', how: null } });
+  const explaining = (await feed()).entries.flatMap((entry) =>
+    entry.kind === 'sessionEnd' && entry.effects.length > 0 ? entry.client.session : [],
+  );
+  expect(explaining).toEqual(isKnown ? ['0x1'] : []);
 });
 
 it('lists the releases of a busy lock as changes, not as lost sessions', async () => {
