@@ -101,6 +101,8 @@ const pendingProblem = Type.Object(
     ...finding.properties,
     /** Estimated time at which it becomes a finding if it lasts. */
     confirmAtMs: wallMs,
+    /** Set if its rule has more pending problems than are listed. */
+    hasMore: Type.Optional(Type.Literal(true)),
   },
   noExtraKeys,
 );

@@ -11,8 +11,12 @@ import { member, settingOf } from './rule-bench.ts';
 const TEXT = { text: 'T', evidence: 'E', source: 'S', consequence: 'C', fix: 'F' };
 type Options = Partial<Pick<Rule, 'id' | 'level' | 'pendingMs' | 'hasSpikes' | 'isOrdinaryAtFirst'>>;
 
-function failingRule(options: Options): Rule {
-  const findings = [{ ...aboutMember(member(2)), texts: { en: TEXT, zh: TEXT }, copy: 'command' }];
+function failingRule(options: Options, length = 1): Rule {
+  const findings = Array.from({ length }, (_, n) => ({
+    ...aboutMember(member(n + 2)),
+    texts: { en: TEXT, zh: TEXT },
+    copy: 'command',
+  }));
   const declaration = { id: 'rule', level: 'now', title: plain('Title'), when: '', needs: {} } as const;
   return defineRule({ ...declaration, pendingMs: 5_000, ...options, check: () => ({ findings }) });
 }
@@ -48,6 +52,11 @@ describe('a pending problem', () => {
       ]);
     },
   );
+
+  it.each([50, 51, 500])('is marked if not all %i of its rule are listed', (length) => {
+    const listed = healthAt([failingRule({}, length)], [0])[0]?.pendingProblems ?? [];
+    expect(listed.map(({ hasMore }) => hasMore === true)).toEqual(Array(50).fill(length > 50));
+  });
 
   it('is not shown while a mute covers it', () => {
     expect(healthAt([failingRule({})], [0], () => true)).toMatchObject([{ pendingProblems: [] }]);

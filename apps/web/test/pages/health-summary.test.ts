@@ -10,7 +10,7 @@ import { describe, expect, it } from 'vitest';
 import { summarizeArea } from '../../src/pages/health/area-state.ts';
 import { en } from '../../src/pages/health/en.ts';
 import { headlineOf } from '../../src/pages/health/headline.ts';
-import { applicationsFigure } from '../../src/pages/health/tile-figures.ts';
+import { applicationsFigure, withoutOutdated } from '../../src/pages/health/tile-figures.ts';
 import { translate } from '../../src/shared/i18n/message.ts';
 import { finding, passed, unchecked } from './findings.ts';
 
@@ -39,6 +39,11 @@ describe('the heading of Health', () => {
     const problems = [pending('a'), pending('b', { symptomOf: 'a' })];
     expect(heading({ state: 'now', now: 1 }, problems)).toBe('1 critical problem. 1 warning is pending.');
     expect(heading({ state: 'checking', pending: 2 }, problems)).toBe('1 warning is pending.');
+  });
+
+  it('marks the count of pending problems if some are not listed', () => {
+    const problems = [pending('a', { hasMore: true }), pending('b', { level: 'now' })];
+    expect(heading({}, problems)).toBe('1 critical problem is pending. At least 1 warning is pending.');
   });
 
   it('says what was not checked when it has found nothing', () => {
@@ -70,6 +75,30 @@ describe('a tile of Health', () => {
           state: ran > notRun ? 'passed' : 'unchecked',
           count: notRun,
         });
+  });
+
+  it.each([
+    [true, 'led', 'quorum latency data clients applications security'],
+    [true, 'electing', 'quorum security'],
+    [true, 'noQuorum', 'quorum security'],
+    [true, 'unreachable', 'quorum security'],
+    [false, 'led', 'security'],
+  ] as const)('shows only current or dated figures (live: %s, %s)', (isLive, kind, shown) => {
+    const figure = { value: '7', caption: '' };
+    const figures = {
+      quorum: figure,
+      latency: figure,
+      data: figure,
+      clients: figure,
+      applications: figure,
+      security: { ...figure, readAtMs: 1 },
+    };
+    const current = Object.entries(withoutOutdated(figures, isLive, kind, translate(en)));
+    expect(current.flatMap(([area, { value }]) => (value === null ? [] : area)).join(' ')).toBe(shown);
+  });
+
+  it('marks its count of pending problems if some are not listed', () => {
+    expect(summarizeArea('data', checksOf(5, 0), [pending('x', { hasMore: true })]).hasMore).toBe(true);
   });
 
   it('calls no degraded or retired application healthy', () => {

@@ -29,9 +29,10 @@ export function pendingProblemsOf(
   );
   const problems = absorbSymptoms(asIfConfirmed).flatMap((finding): PendingProblem[] => {
     const check = pending.get(finding.id);
-    return check === undefined || finding.mute !== null
-      ? []
-      : [{ ...finding, confirmAtMs: check.confirmAtMs }];
+    if (check === undefined || finding.mute !== null) return [];
+    const problem: PendingProblem = { ...finding, confirmAtMs: check.confirmAtMs };
+    if ((byRule.get(finding.rule)?.length ?? 0) > maxPerRule) problem.hasMore = true;
+    return [problem];
   });
   return worstFirst(problems);
 }

@@ -8,6 +8,8 @@ export interface AreaSummary {
   readonly state: AreaState;
   /** The number of problems behind `state`, or else of the checks without a result. */
   readonly count: number;
+  /** Whether there are more pending problems than `count`. */
+  readonly hasMore?: boolean;
 }
 
 /** Sums up one area. `problems` has the findings and the pending problems of all areas. */
@@ -23,6 +25,8 @@ export function summarizeArea(
   const causes = own.filter(({ symptomOf }) => !own.some(({ id }) => id === symptomOf));
   const countOf = (state: AreaState): number => causes.filter((each) => stateOf(each) === state).length;
   const worst = (['now', 'soon', 'pending', 'muted'] as const).find((state) => countOf(state) > 0);
+  if (worst === 'pending' && causes.some((each) => isPendingProblem(each) && each.hasMore))
+    return { state: worst, count: countOf(worst), hasMore: true };
   if (worst !== undefined) return { state: worst, count: countOf(worst) };
   const unchecked = checks.unchecked.filter(isInArea).length;
   const passed = checks.passed.filter(isInArea).length;

@@ -14,13 +14,16 @@ export function headlineOf(
   const muted = verdict.muted > 0 ? [t('heading.muted', { n: verdict.muted })] : [];
   if (state === 'unknown') return [t('heading.unknown'), ...muted];
   const pending = pendingProblems.filter(({ symptomOf }) => symptomOf === undefined);
-  const counts = [
-    ['now', verdict.now],
-    ['soon', verdict.soon],
-    ['pending.now', pending.filter(({ level }) => level === 'now').length],
-    ['pending.soon', pending.filter(({ level }) => level === 'soon').length],
-  ] as const;
-  const problems = counts.filter(([, n]) => n > 0).map(([key, n]) => t(`heading.${key}`, { n }));
+  const levels = ['now', 'soon'] as const;
+  const problems = [
+    ...levels.flatMap((level) => (verdict[level] > 0 ? t(`heading.${level}`, { n: verdict[level] }) : [])),
+    ...levels.flatMap((level) => {
+      const listed = pending.filter((each) => each.level === level);
+      if (listed.length === 0) return [];
+      const sentence = t(`heading.pending.${level}`, { n: listed.length });
+      return listed.some(({ hasMore }) => hasMore) ? t('heading.atLeast', { sentence }) : sentence;
+    }),
+  ];
   const tree = treeSentence(unchecked, t);
   if (problems.length > 0) return [...problems, ...tree, ...muted];
   if (state === 'unconfirmed') return [t('heading.unconfirmed'), ...tree, ...muted];

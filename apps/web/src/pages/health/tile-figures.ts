@@ -27,20 +27,20 @@ export interface TileFigure {
   readonly readAtMs?: number;
 }
 
+type TileFigures = Readonly<Record<HealthArea, TileFigure>>;
 type Members = EnsembleView['members'];
 
 /** Returns the figure of each tile. */
-export function useTileFigures(
-  checks: HealthView | undefined,
-  problems: readonly Finding[],
-): Readonly<Record<HealthArea, TileFigure>> {
+export function useTileFigures(checks: HealthView | undefined, problems: readonly Finding[]): TileFigures {
   const t = useHealthTexts();
   const ensemble = useStream((state) => state.ensemble);
   const members = ensemble?.members ?? [];
   const page = useLastHour();
   const clients = totalClientsOf(members);
-  return {
-    quorum: quorumFigure(ensemble?.standing.verdict ?? { kind: 'unknown' }, t),
+  const isLive = useStream(({ link }) => link.state === 'live');
+  const verdict: VerdictView = ensemble?.standing.verdict ?? { kind: 'unknown' };
+  const figures: TileFigures = {
+    quorum: quorumFigure(verdict, t),
     latency: useLatencyFigure(page, members),
     data: {
       ...dataFigure(members, checks?.figures?.znodesDayAgo ?? null, t),
@@ -54,6 +54,21 @@ export function useTileFigures(
     applications: applicationsFigure(useApplications(true), checks, problems, t),
     security: securityFigure(checks?.figures?.openZnodes ?? null, t),
   };
+  return withoutOutdated(figures, isLive, verdict.kind, t);
+}
+
+/** Hides the figures that are no longer updated. The security figure stays, because it shows when it was read. */
+export function withoutOutdated(
+  figures: TileFigures,
+  isLive: boolean,
+  verdict: VerdictView['kind'],
+  t: HealthTranslate,
+): TileFigures {
+  const isDown = verdict === 'electing' || verdict === 'noQuorum' || verdict === 'unreachable';
+  if (isLive && !isDown) return figures;
+  const none: TileFigure = { value: null, caption: t('tile.outdated') };
+  const quorum = isLive ? figures.quorum : none;
+  return { quorum, latency: none, data: none, clients: none, applications: none, security: figures.security };
 }
 
 function quorumFigure(verdict: VerdictView, t: HealthTranslate): TileFigure {

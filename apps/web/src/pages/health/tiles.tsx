@@ -4,6 +4,7 @@ import { Sparkline } from '../../shared/charts/sparkline.tsx';
 import { LEVEL_ICONS } from '../../shared/health/finding-parts.tsx';
 import { useFindings, usePendingProblems } from '../../shared/health/findings.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { type AreaState, type AreaSummary, summarizeArea } from './area-state.ts';
 import { type HealthTranslate, useHealthTexts } from './en.ts';
 import { type TileFigure, useTileFigures } from './tile-figures.ts';
@@ -23,10 +24,16 @@ export function Tiles({ checks }: { readonly checks: HealthView | undefined }) {
   const t = useHealthTexts();
   const problems = [...useFindings(), ...usePendingProblems()];
   const figures = useTileFigures(checks, problems);
+  const current = useStream(({ link }) => link.state === 'live') ? checks : undefined;
   return (
     <ul className={css.tiles} aria-label={t('tiles')}>
       {AREAS.map((area) => (
-        <Tile key={area} area={area} summary={summarizeArea(area, checks, problems)} figure={figures[area]} />
+        <Tile
+          key={area}
+          area={area}
+          summary={summarizeArea(area, current, problems)}
+          figure={figures[area]}
+        />
       ))}
     </ul>
   );
@@ -68,8 +75,8 @@ function Tile({ area, summary, figure: { value, caption, trend = [], readAtMs } 
   );
 }
 
-function noteOf({ state, count: n }: AreaSummary, t: HealthTranslate): string {
+function noteOf({ state, count: n, hasMore }: AreaSummary, t: HealthTranslate): string {
   if (state === 'now' || state === 'soon') return t('note.problems', { n });
-  if (state === 'pending' || state === 'muted') return t(`note.${state}`, { n });
+  if (state === 'pending' || state === 'muted') return (hasMore ? '≥ ' : '') + t(`note.${state}`, { n });
   return n === 0 ? '' : t('note.unchecked', { n });
 }
