@@ -25,7 +25,7 @@ export interface ChartPaneProps {
 
 /** Draws one chart, and below it the values at the time cursor. */
 export function ChartPane({ chart, page, marks, timeCursor, step, leader, onZoomOut }: ChartPaneProps) {
-  const { members, fromMs, stepMs } = page;
+  const { fromMs, stepMs } = page;
   const { lines, kind } = chart;
   const { title, note } = chartTitle(kind.name, page, useChartTexts());
   const time = momentText(fromMs + (step + 0.5) * stepMs, windowOfPage(page));
@@ -45,7 +45,7 @@ export function ChartPane({ chart, page, marks, timeCursor, step, leader, onZoom
           onRelease={timeCursor.release}
           onDoubleClick={onZoomOut}
         />
-        <Legend {...{ chart, members, step, leader }} />
+        <Legend {...{ chart, page, step, leader }} />
       </div>
     </Pane>
   );

@@ -4,7 +4,6 @@ import { createTexts, type TranslateArea } from '../i18n/texts.ts';
 export const en = {
   ensemble: 'Ensemble',
   leads: 'leader',
-  noAnswer: 'no answer',
   limit: ({ value }) => `limit ${value}`,
   electionShort: 'election',
   restartShort: 'back',
@@ -27,7 +26,7 @@ export const en = {
   'chart.largestZnodeBytes': 'Largest znode',
   'chart.connections': 'Connections',
   'chart.packetsReceivedPerSecond': 'Requests per second',
-  stall: ({ name, took }) => `${name}: no answer for ${took}`,
+  stall: ({ name, state, took }) => `${name}: ${state} for ${took}`,
   stalled: 'Did not answer for part of this interval',
   'note.packetsReceivedPerSecond': 'Includes pings and Vivarium’s own reads',
   'note.answerMs': 'Measured by Vivarium, including the network',

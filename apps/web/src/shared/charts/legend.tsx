@@ -1,29 +1,33 @@
-import type { MemberSeries } from '@vivarium/contract';
+import type { SeriesPage } from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../i18n/language.ts';
 import { diagramNames } from '../short-names.ts';
 import css from './charts.module.css';
 import type { ChartLine, MetricChartData } from './charts.ts';
 import { useChartTexts } from './en.ts';
+import { stallState } from './marks.ts';
 import { strokeOf } from './plot.tsx';
 import { valueText } from './value-text.ts';
 
 interface LegendProps {
   readonly chart: MetricChartData;
-  readonly members: readonly MemberSeries[];
+  readonly page: SeriesPage;
   readonly step: number;
   readonly leader: number | null;
 }
 
 /** Names the lines of a chart, each with its value at the time cursor. */
-export function Legend({ chart: { lines, kind }, members, step, leader }: LegendProps) {
+export function Legend({ chart: { lines, kind }, page, step, leader }: LegendProps) {
   const tChart = useChartTexts();
   const t = useTranslate();
   const names = diagramNames(lines.map(({ name }) => name));
-  const isSilent = (line: ChartLine): boolean =>
-    members
-      .filter(({ id }) => line.id === null || id === line.id)
-      .every(({ silent }) => silent.includes(step));
+  const membersOf = (line: ChartLine) => page.members.filter(({ id }) => line.id === null || id === line.id);
+  const isSilent = (line: ChartLine): boolean => membersOf(line).every(({ silent }) => silent.includes(step));
+  const stateText = (line: ChartLine): string => {
+    const fromMs = page.fromMs + step * page.stepMs;
+    const spans = membersOf(line).flatMap(({ states = [] }) => states);
+    return t(`glyph.${stallState(spans, fromMs, fromMs + page.stepMs)}`).toLowerCase();
+  };
   return (
     <dl className={css.values}>
       {lines.map((line, index) => {
@@ -39,7 +43,7 @@ export function Legend({ chart: { lines, kind }, members, step, leader }: Legend
               {leads ? <span className="unseen">{tChart('leads')}</span> : null}
             </dt>
             {value === null ? (
-              <dd className="faint">{isSilent(line) ? tChart('noAnswer') : '–'}</dd>
+              <dd className="faint">{isSilent(line) ? stateText(line) : '–'}</dd>
             ) : (
               <dd className={`mono ${isSilent(line) ? css.stalled : css.value}`}>
                 {valueText(value, kind.unit, t)}

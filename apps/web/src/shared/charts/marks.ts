@@ -6,11 +6,17 @@ import type { Values } from './charts.ts';
 /** A drop in uptime counts as a restart only if it exceeds this tolerance. Between polls, uptime is an estimate. */
 const POLL_SKEW_MS = 1_000;
 
+interface Stall {
+  readonly atMs: number;
+  readonly forMs: number;
+  readonly state: StateSpan['state'];
+}
+
 /** An election, a restart or a stall on the time axis. */
 export type TimeAxisMark =
   | { readonly kind: 'election'; readonly atMs: number; readonly failover: number | null }
   | { readonly kind: 'restart'; readonly atMs: number; readonly member: string }
-  | { readonly kind: 'stall'; readonly atMs: number; readonly member: string; readonly forMs: number };
+  | ({ readonly kind: 'stall'; readonly member: string } & Stall);
 
 /**
  * Returns the elections, restarts and stalls to mark on the time axis. Elections come from the failover recordings and
@@ -53,14 +59,25 @@ export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[])
 }
 
 /** Returns the times in which a member did not answer. It may pass through several states in one of them. */
-function stallsIn(states: readonly StateSpan[]): { atMs: number; forMs: number }[] {
-  const stalls: { atMs: number; forMs: number }[] = [];
+function stallsIn(states: readonly StateSpan[]): Stall[] {
+  const runs: { fromMs: number; toMs: number }[] = [];
   for (const { fromMs, toMs } of states.filter(({ state }) => isMute(state))) {
-    const last = stalls.at(-1);
-    if (last !== undefined && last.atMs + last.forMs === fromMs) last.forMs = toMs - last.atMs;
-    else stalls.push({ atMs: fromMs, forMs: toMs - fromMs });
+    const last = runs.at(-1);
+    if (last?.toMs === fromMs) last.toMs = toMs;
+    else runs.push({ fromMs, toMs });
   }
-  return stalls;
+  return runs.map(({ fromMs, toMs }) => ({
+    atMs: fromMs,
+    forMs: toMs - fromMs,
+    state: stallState(states, fromMs, toMs),
+  }));
+}
+
+/** Returns the state that names a stall: the longest one without an answer in a period, or `silent` if none is recorded. */
+export function stallState(states: readonly StateSpan[], fromMs: number, toMs: number): StateSpan['state'] {
+  const overlapMs = (span: StateSpan): number => Math.min(span.toMs, toMs) - Math.max(span.fromMs, fromMs);
+  const spans = states.filter((span) => isMute(span.state) && overlapMs(span) > 0);
+  return spans.sort((a, b) => overlapMs(b) - overlapMs(a))[0]?.state ?? 'silent';
 }
 
 /** Returns the id of the member that was leader for more than half of a time step; null if there is no such member. */

@@ -63,7 +63,8 @@ export function TimeAxis({ window, marks }: TimeAxisProps) {
     for (const mark of newest) {
       if (mark.kind !== 'stall') continue;
       const took = formatElapsed(mark.forMs, tCommon);
-      const text = isShort ? t('noAnswer') : t('stall', { name: mark.member, took });
+      const state = tCommon(`glyph.${mark.state}`).toLowerCase();
+      const text = isShort ? state : t('stall', { name: mark.member, state, took });
       placeLabel(`s${mark.atMs}`, text, mark.atMs, 0, stall);
     }
     for (const mark of newest) {

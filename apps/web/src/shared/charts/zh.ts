@@ -4,7 +4,6 @@ import type { en } from './en.ts';
 export const zh: Record<keyof typeof en, Message> = {
   ensemble: '整个集群',
   leads: 'leader',
-  noAnswer: '无响应',
   limit: ({ value }) => `上限 ${value}`,
   electionShort: '选举',
   restartShort: '恢复',
@@ -27,8 +26,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'chart.largestZnodeBytes': '最大 znode 大小',
   'chart.connections': '连接数',
   'chart.packetsReceivedPerSecond': '每秒请求数',
-  stall: ({ name, took }) => `${name} 无响应 ${took}`,
-  stalled: '该时段内曾无响应',
+  stall: ({ name, state, took }) => `${name} ${state} ${took}`,
+  stalled: '该时段内曾无应答',
   'note.packetsReceivedPerSecond': '含心跳和 Vivarium 自身的读请求',
   'note.answerMs': '由 Vivarium 测得，含网络耗时',
   'note.cumulative': '自服务器启动或统计重置以来的平均值',

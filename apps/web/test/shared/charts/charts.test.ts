@@ -111,8 +111,20 @@ describe('marks', () => {
       { fromMs: 7_000, toMs: 9_600, state: 'down', reason: 'refused' },
     ];
     expect(marksOf(page({ ...member(1, {}), states }), [])).toEqual([
-      { kind: 'stall', atMs: 5_000, member: 'zk-1', forMs: 4_600 },
+      { kind: 'stall', atMs: 5_000, member: 'zk-1', forMs: 4_600, state: 'down' },
     ]);
+  });
+
+  it.each([
+    ['down', 'refused'],
+    ['silent', 'late'],
+  ] as const)('name a stall by the state that lasted longest: %s', (state, reason) => {
+    const states: MemberSeries['states'] = [
+      { fromMs: 0, toMs: 1_000, state: 'silent', reason: 'late' },
+      { fromMs: 1_000, toMs: 30_000, state, reason },
+      { fromMs: 30_000, toMs: 31_000, state: 'down', reason: 'refused' },
+    ];
+    expect(marksOf(page({ ...member(1, {}), states }), [])).toMatchObject([{ kind: 'stall', state }]);
   });
 
   it('show no restart of a member whose uptime was reset by an election', () => {
