@@ -33,6 +33,8 @@ export const clientRecovery = Type.Object(
     asOfMs: wallMs,
     /** Whether the observation has ended. Until then, any verdict can change. */
     isFinal: Type.Boolean(),
+    /** Set if the observation ended early because Vivarium stopped. The verdict is then that of `asOfMs`. */
+    isInterrupted: Type.Optional(Type.Boolean()),
   },
   noExtraKeys,
 );

@@ -33,6 +33,15 @@ async function run(...records: readonly FailoverRecord[]): Promise<readonly Fail
   return log.earlier;
 }
 
+it('reports a verdict on clients as interrupted only if an earlier run was still observing it', () => {
+  const recoveryOf = (isKept: boolean, isFinal: boolean) =>
+    failoverSummaryOf({ ...ended(1), isKept, clients: { recovery: { isFinal } } } as FailoverRecord)
+      .clientRecovery;
+  expect(recoveryOf(true, false)).toEqual({ isFinal: true, isInterrupted: true });
+  expect(recoveryOf(true, true)).toEqual({ isFinal: true });
+  expect(recoveryOf(false, false)).toEqual({ isFinal: false });
+});
+
 it('keeps the records of elections that have ended over restarts, each once', async () => {
   expect(await run(ended(1), ended(2))).toEqual([]);
   expect((await run(ended(3), ended(4, 'running'))).map(({ id }) => id)).toEqual([1, 2]);

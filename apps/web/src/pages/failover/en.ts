@@ -42,6 +42,7 @@ export const en = {
   'figures.unavailableMs': 'Not serving',
   legend: 'Legend',
   loading: 'Loading the record…',
+  earlier: ({ time }) => `This describes an earlier failover, not the outage at ${time}.`,
   replay: 'Replay',
   toLive: 'Back to live',
   'shows.live': 'Live',

@@ -1,10 +1,11 @@
-import type { FailoverSummary } from '@vivarium/contract';
+import type { ClientRecoveryView, FailoverSummary } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { boundsText, outageText } from '../../shared/failover/outage-text.ts';
 import { startText } from '../../shared/failover/start-text.ts';
-import { formatTimestamp } from '../../shared/i18n/format.ts';
+import { formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { useFailoverTexts } from './en.ts';
 import type { ElectionStep } from './explanation.ts';
 import css from './failover.module.css';
 import lanesCss from './lanes.module.css';
@@ -14,12 +15,22 @@ interface ExplanationPaneProps {
   readonly steps: readonly ElectionStep[];
   /** Position of the replay. Later steps are dimmed. */
   readonly tMs: number | null;
+  /** An outage since the failover, which the lanes show beside these sentences. */
+  readonly laterOutage: ClientRecoveryView | undefined;
   readonly toolbar: ReactNode;
   readonly children: ReactNode;
 }
 
 /** Lists the sentences about an election. Their numbers also stand above the lanes. */
-export function ExplanationPane({ summary, steps, tMs, toolbar, children }: ExplanationPaneProps) {
+export function ExplanationPane({
+  summary,
+  steps,
+  tMs,
+  laterOutage,
+  toolbar,
+  children,
+}: ExplanationPaneProps) {
+  const tFailover = useFailoverTexts();
   const t = useTranslate();
   const { id, state, electionMs, gapMs } = summary;
   return (
@@ -29,6 +40,9 @@ export function ExplanationPane({ summary, steps, tMs, toolbar, children }: Expl
       className={css.explanation}
       end={toolbar}
     >
+      {laterOutage === undefined ? null : (
+        <p className="note">{tFailover('earlier', { time: formatTime(laterOutage.sinceMs) })}</p>
+      )}
       <ol className={css.steps} data-testid="failover-numbers" data-id={id} data-state={state}>
         {steps.map((step, index) => (
           <li

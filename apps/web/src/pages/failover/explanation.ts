@@ -180,7 +180,7 @@ function clients({ summary }: FailoverView, context: Context): ElectionStep | nu
   // Without an election, the clients may have kept their connections.
   const isTimed =
     backMs !== null && backMs > startedAtMs && startBoundsOf(summary) === null && isElection(summary);
-  const tMs = isTimed && before > 0 ? backMs - startedAtMs : undefined;
+  const tMs = isTimed && before > 0 && recovery.transient === 0 ? backMs - startedAtMs : undefined;
   const notes = [
     tMs === undefined
       ? []

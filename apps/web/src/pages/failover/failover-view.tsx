@@ -23,6 +23,7 @@ import { explain } from './explanation.ts';
 import { ExplanationPane } from './explanation-pane.tsx';
 import css from './failover.module.css';
 import { Heading } from './heading.tsx';
+import { outageAfter } from './later-outage.ts';
 import { phaseStep } from './phase-step.ts';
 import { recordingName, recordingText } from './recording-file.ts';
 import { ReplayBar } from './replay-bar.tsx';
@@ -144,7 +145,11 @@ export function FailoverView(props: FailoverViewProps) {
             onChoose={seek}
           />
         ) : (
-          <ExplanationPane summary={view.summary} {...{ steps, tMs, toolbar }}>
+          <ExplanationPane
+            summary={view.summary}
+            laterOutage={isLive ? outageAfter(view.summary, ensemble.standing.clientRecoveries) : undefined}
+            {...{ steps, tMs, toolbar }}
+          >
             <ErrorNote error={error} />
             {fileName === undefined && view.summary.cause.kind !== 'started' ? (
               <ElectionCost view={view} />

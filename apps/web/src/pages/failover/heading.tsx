@@ -20,6 +20,7 @@ import { useClockValue } from '../../shared/stores/clock.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { type FailoverTranslate, useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
+import { outageAfter } from './later-outage.ts';
 
 /** How long an election heads the live page after its end. */
 const NEWS_MS = 10 * MINUTE_MS;
@@ -53,10 +54,10 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
   const hasLaterElection = useStream(
     ({ ensemble }) => view !== undefined && isSuperseded(view.summary, ensemble?.standing.epoch ?? null),
   );
-  const hasLaterOutage = useStream(({ ensemble }) => {
-    const sinceMs = ensemble?.standing.clientRecoveries?.at(-1)?.sinceMs ?? 0;
-    return sinceMs > (view?.summary.endedAtMs ?? sinceMs);
-  });
+  const hasLaterOutage = useStream(
+    ({ ensemble }) =>
+      view !== undefined && outageAfter(view.summary, ensemble?.standing.clientRecoveries) !== undefined,
+  );
   const missingNow = useMissingClientsSentence();
   const isOutdated = isOld || !isWell || hasLaterElection || hasLaterOutage || missingNow !== null;
   const reported =

@@ -40,6 +40,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'figures.unavailableMs': '停止服务',
   legend: '图例',
   loading: '正在加载记录…',
+  earlier: ({ time }) => `以下是较早的一次故障切换，并非 ${time} 的故障。`,
   replay: '回放',
   toLive: '回到实时',
   'shows.live': '实时',

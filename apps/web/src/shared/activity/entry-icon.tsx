@@ -14,6 +14,7 @@ import {
   Trash2,
   Unplug,
 } from 'lucide-react';
+import { isAllClear } from '../failover/client-verdict.ts';
 import { Glyph } from '../ui/glyph.tsx';
 import css from './entry.module.css';
 import { isLoss, type SingleEntry } from './entry-line.ts';
@@ -56,7 +57,7 @@ function signOf(entry: SingleEntry): [LucideIcon, string | undefined] {
       return [CircleAlert, css.warn];
     case 'clientsCounted':
       if (facts.recovery.verdict === 'missing') return [Unplug, css.bad];
-      return [Plug, facts.recovery.verdict === 'back' ? css.good : undefined];
+      return [Plug, isAllClear(facts.recovery) ? css.good : undefined];
     case 'memberRemoved':
       return [Unplug, undefined];
     case 'memberBack':

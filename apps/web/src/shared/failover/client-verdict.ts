@@ -12,6 +12,18 @@ export function clientVerdictText(
   t: Translate,
   tense: 'present' | 'past' = 'present',
 ): string {
+  const what = comparisonText(recovery, t, tense);
+  return recovery.isInterrupted
+    ? t('clients.interrupted', { what, time: formatTime(recovery.asOfMs) })
+    : what;
+}
+
+/** Returns whether the clients are back with no doubt left: no recent connection is gone, and the observation was not cut short. */
+export function isAllClear({ verdict, transient, isInterrupted }: ClientRecoveryView): boolean {
+  return verdict === 'back' && transient === 0 && !isInterrupted;
+}
+
+function comparisonText(recovery: ClientRecoveryView, t: Translate, tense: 'present' | 'past'): string {
   const { verdict, before, after, transient, isFinal } = recovery;
   if (verdict === 'counting' && isFinal) return t('clients.unsettled');
   if (after === null) return t(verdict === 'counting' ? 'clients.waiting' : 'clients.unknown');
@@ -19,6 +31,10 @@ export function clientVerdictText(
   if (verdict === 'unknown') return t('clients.partial', { counts });
   if (before + transient === 0) return t('clients.none');
   if (verdict === 'counting') return t('clients.counting', { before, after });
+  if (verdict === 'back' && transient > 0) {
+    const gone = t('clients.gone', { n: transient });
+    return before === 0 ? gone : t('clients.othersBack', { gone, counts });
+  }
   if (verdict !== 'missing') return t(`clients.${verdict}`, { counts });
 
   const n = before - after;
@@ -32,9 +48,9 @@ export function clientVerdictText(
   return recovery.unconfirmed > 0 ? t('clients.unconfirmed', { what, n: recovery.unconfirmed }) : what;
 }
 
-/** Returns the sentence about connections that the verdict leaves out; null if there are none. */
-export function transientText({ transient }: ClientRecoveryView, t: Translate): string | null {
-  return transient === 0 ? null : t('clients.transient', { n: transient });
+/** Returns the sentence about connections that the verdict leaves out; null if there are none or it names them itself. */
+export function transientText({ verdict, transient }: ClientRecoveryView, t: Translate): string | null {
+  return transient === 0 || verdict === 'back' ? null : t('clients.transient', { n: transient });
 }
 
 /** Names the outage that a verdict belongs to, and adds the connections that it leaves out. */

@@ -266,6 +266,11 @@ export const en = {
     `Waiting for a steady client count: ${plural(before, 'connection', 'connections')} before, ${formatInteger(after)} now`,
   'clients.unsettled': 'The client count had not settled when the observation ended',
   'clients.back': ({ counts }) => `About as many clients as before: ${counts}`,
+  'clients.gone': ({ n }) =>
+    `${plural(n, 'connection', 'connections')} that opened shortly before the outage ${Number(n) === 1 ? 'is' : 'are'} gone, and may have been a job or ${Number(n) === 1 ? 'a new client' : 'new clients'}`,
+  'clients.othersBack': ({ gone, counts }) => `${gone}. The others are about as many as before: ${counts}`,
+  'clients.interrupted': ({ what, time }) =>
+    `${what} (as of ${time}; Vivarium stopped before the observation ended)`,
   'clients.more': ({ counts }) => `More clients than before, so new ones may hide missing ones: ${counts}`,
   'clients.unknown': 'Vivarium cannot tell whether all clients are back',
   'clients.partial': ({ counts }) =>

@@ -255,6 +255,10 @@ export const zh = {
     `正在等待客户端数量稳定：之前 ${formatInteger(before)} 个连接，现在 ${formatInteger(after)} 个`,
   'clients.unsettled': '观测结束时，客户端数量尚未稳定',
   'clients.back': ({ counts }) => `客户端数量与之前基本持平：${counts}`,
+  'clients.gone': ({ n }) =>
+    `故障前不久建立的 ${formatInteger(n)} 个连接已断开，可能是短时任务，也可能是新接入的客户端`,
+  'clients.othersBack': ({ gone, counts }) => `${gone}。其余客户端数量与之前基本持平：${counts}`,
+  'clients.interrupted': ({ what, time }) => `${what}（截至 ${time}；Vivarium 在观测结束前已停止运行）`,
   'clients.more': ({ counts }) => `客户端比之前多，新增的连接可能掩盖了未重连的客户端：${counts}`,
   'clients.unknown': '无法判断客户端是否已全部重连',
   'clients.partial': ({ counts }) => `无法判断客户端是否已全部重连，已统计到${counts}`,

@@ -4,6 +4,8 @@ import { totalCounts } from '../../../src/pages/failover/client-total.ts';
 import { en, type FailoverTranslate } from '../../../src/pages/failover/en.ts';
 import { explain } from '../../../src/pages/failover/explanation.ts';
 import { fittingText, spreadLabels } from '../../../src/pages/failover/fit-labels.ts';
+import { outageAfter } from '../../../src/pages/failover/later-outage.ts';
+import { formatTime } from '../../../src/shared/i18n/format.ts';
 import { english } from '../../english.ts';
 import { summary, whole } from './failovers.ts';
 
@@ -50,6 +52,14 @@ it.each<[string, Partial<ClientRecoveryView>]>([
     'Vivarium cannot tell whether all clients are back, but counted 30 connections before, 20 after.',
     { verdict: 'unknown' },
   ],
+  [
+    '7 connections that opened shortly before the outage are gone, and may have been a job or new clients. The others are about as many as before: 30 connections before, 31 after.',
+    { verdict: 'back', after: 31, transient: 7 },
+  ],
+  [
+    '2 connections that opened shortly before the outage are gone, and may have been a job or new clients.',
+    { verdict: 'back', before: 0, after: 0, transient: 2 },
+  ],
   ['No clients were connected.', { verdict: 'back', before: 0, after: 0 }],
 ])('ends the story of a failover with "%s"', (sentence, facts) => {
   expect(sentenceOf({ clientRecovery: { ...RECOVERY, ...facts } }).at(-1)).toBe(sentence);
@@ -61,6 +71,26 @@ it.each([
 ])('ends a record of an earlier release with "%s"', (sentence, isPartial) => {
   const clients = { before: 30, after: 31, afterTMs: 2_100, untilTMs: 2_100, isPartial };
   expect(sentenceOf({ clients }).at(-1)).toBe(sentence);
+});
+
+it.each(['back', 'more', 'missing', 'unknown'] as const)(
+  'says until when the verdict "%s" is known if its observation was interrupted',
+  (verdict) => {
+    const clientRecovery = { ...RECOVERY, verdict, isFinal: true, isInterrupted: true };
+    expect(sentenceOf({ clientRecovery }).at(-1)).toContain(
+      `(as of ${formatTime(RECOVERY.asOfMs)}; Vivarium stopped before the observation ended)`,
+    );
+  },
+);
+
+it('tells an outage that began after a failover from the one that the failover belongs to', () => {
+  const { sinceMs } = RECOVERY;
+  const ends = [sinceMs - 1, sinceMs + 1, null];
+  expect(ends.map((endedAtMs) => outageAfter({ endedAtMs }, [RECOVERY]))).toEqual([
+    RECOVERY,
+    undefined,
+    undefined,
+  ]);
 });
 
 it('adds up the clients of members that join at different times, and not while one is unknown', () => {

@@ -55,7 +55,8 @@ function clientTotalsOf({
   // An earlier run may have ended while it awaited clients.
   if (isKept) totals.untilTMs ??= totals.afterTMs;
   if (recovery === undefined) return { clients: totals };
-  return { clients: totals, clientRecovery: isKept ? { ...recovery, isFinal: true } : recovery };
+  if (!isKept || recovery.isFinal) return { clients: totals, clientRecovery: recovery };
+  return { clients: totals, clientRecovery: { ...recovery, isFinal: true, isInterrupted: true } };
 }
 
 /** Returns the last summary of a withdrawn record. To a program that ignores the flag, the same leader went on. */
