@@ -66,8 +66,10 @@ export const en = {
   'tile.answering': ({ n, all }) => `${n} of ${all} voters answering`,
   'tile.znodes.up': ({ percent }) => `znodes, up ${percent} % in a day`,
   'tile.znodes.down': ({ percent }) => `znodes, down ${percent} % in a day`,
-  'tile.connections': ({ n }) => (n === 1 ? 'connection' : 'connections'),
-  'tile.open': ({ n }) => `${n === 1 ? 'znode' : 'znodes'} anyone can change`,
+  'tile.oneConnection': 'connection',
+  'tile.connections': 'connections',
+  'tile.oneOpen': 'znode anyone can change',
+  'tile.open': 'znodes anyone can change',
 
   findings: 'Findings',
   show: 'Findings to show',

@@ -48,7 +48,8 @@ export function useTileFigures(checks: HealthView | undefined, problems: readonl
     },
     clients: {
       value: clients === null ? null : formatCount(clients),
-      caption: clients === null ? t('tile.unknown') : t('tile.connections', { n: clients }),
+      caption:
+        clients === null ? t('tile.unknown') : t(clients === 1 ? 'tile.oneConnection' : 'tile.connections'),
       trend: trendOf(page, 'connections').values,
     },
     applications: applicationsFigure(useApplications(true), checks, problems, t),
@@ -146,5 +147,5 @@ export function applicationsFigure(
 function securityFigure(open: HealthFigures['openZnodes'], t: HealthTranslate): TileFigure {
   if (open === null) return { value: null, caption: t('tile.notRead') };
   const value = `${open.isLowerBound ? '≥ ' : ''}${formatCount(open.count)}`;
-  return { value, caption: t('tile.open', { n: open.count }), readAtMs: open.readAtMs };
+  return { value, caption: t(open.count === 1 ? 'tile.oneOpen' : 'tile.open'), readAtMs: open.readAtMs };
 }

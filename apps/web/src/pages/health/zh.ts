@@ -66,7 +66,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'tile.answering': ({ n, all }) => `${all} 个投票成员中 ${n} 个有应答`,
   'tile.znodes.up': ({ percent }) => `个 znode，一天内增加 ${percent}%`,
   'tile.znodes.down': ({ percent }) => `个 znode，一天内减少 ${percent}%`,
+  'tile.oneConnection': '个连接',
   'tile.connections': '个连接',
+  'tile.oneOpen': '个 znode 任何人都可修改',
   'tile.open': '个 znode 任何人都可修改',
 
   findings: '发现的问题',

@@ -38,12 +38,12 @@ function comparisonText(recovery: ClientRecoveryView, t: Translate, tense: 'pres
   if (verdict !== 'missing') return t(`clients.${verdict}`, { counts });
 
   const n = before - after;
-  const clients = t('clients.of', { n, before });
   if (isFinal) {
+    const clients = t('clients.of', { n, before });
     const took = lastedText(recovery.asOfMs - recovery.sinceMs, t);
     return t(recovery.hasSilentMember ? 'clients.notMoved' : 'clients.lost', { clients, took });
   }
-  const missing = t(tense === 'past' ? 'clients.wereMissing' : 'clients.missing', { clients, n });
+  const missing = t(tense === 'past' ? 'clients.wereMissing' : 'clients.missing', { n, before });
   const what = recovery.hasSilentMember ? t('clients.fromAnswering', { what: missing }) : missing;
   return recovery.unconfirmed > 0 ? t('clients.unconfirmed', { what, n: recovery.unconfirmed }) : what;
 }

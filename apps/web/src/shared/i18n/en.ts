@@ -254,8 +254,10 @@ export const en = {
   'clients.of': ({ n, before }) => `${formatInteger(n)} of ${plural(before, 'client', 'clients')}`,
   'clients.counts': ({ before, after }) =>
     `${plural(before, 'connection', 'connections')} before, ${formatInteger(after)} after`,
-  'clients.missing': ({ clients, n }) => `${clients} ${Number(n) === 1 ? 'is' : 'are'} missing`,
-  'clients.wereMissing': ({ clients, n }) => `${clients} ${Number(n) === 1 ? 'was' : 'were'} missing`,
+  'clients.missing': ({ n, before }) =>
+    `${formatInteger(n)} of ${plural(before, 'client', 'clients')} ${Number(n) === 1 ? 'is' : 'are'} missing`,
+  'clients.wereMissing': ({ n, before }) =>
+    `${formatInteger(n)} of ${plural(before, 'client', 'clients')} ${Number(n) === 1 ? 'was' : 'were'} missing`,
   'clients.fromAnswering': ({ what }) => `${what} from the members that answer`,
   'clients.unconfirmed': ({ what, n }) => `${what}, not counting ${formatInteger(n)} that just connected`,
   'clients.lost': ({ clients, took }) => `${clients} had not returned after ${took}`,

@@ -244,8 +244,10 @@ export const zh = {
   'clients.of': ({ n, before }) => `${formatInteger(before)} 个客户端中有 ${formatInteger(n)} 个`,
   'clients.counts': ({ before, after }) =>
     `之前 ${formatInteger(before)} 个连接，之后 ${formatInteger(after)} 个`,
-  'clients.missing': ({ clients }) => `${clients}尚未重连`,
-  'clients.wereMissing': ({ clients }) => `${clients}未重连`,
+  'clients.missing': ({ n, before }) =>
+    `${formatInteger(before)} 个客户端中有 ${formatInteger(n)} 个尚未重连`,
+  'clients.wereMissing': ({ n, before }) =>
+    `${formatInteger(before)} 个客户端中有 ${formatInteger(n)} 个未重连`,
   'clients.fromAnswering': ({ what }) => `${what}到有应答的成员`,
   'clients.unconfirmed': ({ what, n }) => `${what}（刚建立的 ${formatInteger(n)} 个连接暂不计入）`,
   'clients.lost': ({ clients, took }) => `${clients}在 ${took} 后仍未重连`,
