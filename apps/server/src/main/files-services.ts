@@ -21,6 +21,7 @@ import { TreeIndex } from '../tree/index/tree-index.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
 import { ListingCache } from '../tree/listing/listings.ts';
 import { NameFinder } from '../tree/name-finder.ts';
+import { NameListing } from '../tree/name-listing.ts';
 import { replicaTree } from '../tree/replica-tree.ts';
 import { readHandlers } from '../writes/handlers/all-handlers.ts';
 import { fixedJobContext } from '../writes/jobs/job-moment.ts';
@@ -128,7 +129,7 @@ function openTreeServices(
   );
   const past = openPastReader({ trees, transactions: copy, masks, aliases });
   const listings = stack.use(new ListingCache({ tree, replica, isMasked, wallMs }));
-  const names = new NameFinder(new TreeIndex({ tree, wallMs }), replica);
+  const names = new NameFinder(new NameListing(new TreeIndex({ tree, wallMs })), replica);
   const largest = new LargestNodesList({
     replica,
     counts: () => copy.last.value?.tree.counts ?? null,

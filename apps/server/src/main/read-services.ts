@@ -19,9 +19,11 @@ import { AttentionPublisher } from '../released/attention.ts';
 import { RecentZnodesPublisher } from '../released/plant.ts';
 import { TxnHistoryReader } from '../source/ensemble/txns/txn-history.ts';
 import { SessionEnds } from '../source/sessions/session-ends.ts';
+import type { TreeIndex } from '../tree/index/tree-index.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
 import { ListingCache } from '../tree/listing/listings.ts';
 import { NameFinder } from '../tree/name-finder.ts';
+import { NameListing } from '../tree/name-listing.ts';
 import { unlessMissing } from '../tree/tree-reader.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import type { EnsembleContext } from './context.ts';
@@ -80,9 +82,20 @@ export function openReaders(context: EnsembleContext) {
     applications,
     recipes,
     plant: stack.use(new RecentZnodesPublisher(hub, index, znodes.kindOf)),
-    names: new NameFinder(index, replica),
+    names: new NameFinder(openNameListing(context, index), replica),
     largest: new LargestNodesList({ replica, counts: () => transactions.counts, wallMs }),
   };
+}
+
+function openNameListing({ stack, hub }: EnsembleContext, index: TreeIndex): NameListing {
+  const listing = new NameListing(index);
+  stack.defer(
+    hub.followEach((change) => {
+      if (change.kind === 'znode' && (change.change === 'created' || change.change === 'deleted'))
+        listing.note(change.path, change.change === 'created');
+    }),
+  );
+  return listing;
 }
 
 /** Creates the listings behind the tables of children, and tells the pages when theirs are outdated. */

@@ -1,45 +1,20 @@
 import { type FindNodesBody, FOUND_NODES_MAX, type FoundNodes } from '@vivarium/contract';
-import {
-  decodedName,
-  isWithin,
-  joinPath,
-  nameMatcher,
-  nameOf,
-  pathMatcher,
-  pathWordsOf,
-} from '@vivarium/jute';
-import { IndexFullError } from './index/entry-store.ts';
-import { failureOf, isRead } from './index/index-result.ts';
-import type { TreeIndex } from './index/tree-index.ts';
-import type { IndexView } from './index/view.ts';
+import { decodedName, isWithin, nameMatcher, nameOf, pathMatcher, pathWordsOf } from '@vivarium/jute';
+import type { NameListing, PathList } from './name-listing.ts';
 import type { Replica, ReplicaSource } from './replica.ts';
-import { namesOf, orNull, type TreeReader } from './tree-reader.ts';
-import { collectFromTree } from './walk.ts';
 
 /** Maximum number of matches to collect from the replica. */
 const HITS_MAX = 100_000;
-/** Maximum number of child lists to read in the breadth-first search that is used without a replica. */
-const READS_MAX = 50_000;
-const READS_IN_FLIGHT = 256;
-/** The index keeps the names for this long after the last search, ms. */
-const RETENTION_MS = 120_000;
-/** A search reads only the lists that have changed. Where changes are not reported, it accepts lists of this age. */
-const DEMAND = { priority: 'user', pollMs: 30_000 } as const;
-
-interface Listing {
-  readonly paths: readonly string[];
-  readonly isComplete: boolean;
-}
 
 /** Search-as-you-type for znode names. Results may be incomplete; the search job covers the whole tree. */
 export class NameFinder {
   readonly #replica: ReplicaSource;
   /** Used while there is no replica. */
-  readonly #listing: IndexView<Listing>;
+  readonly #listing: NameListing;
 
-  constructor(index: TreeIndex, replica: ReplicaSource) {
+  constructor(listing: NameListing, replica: ReplicaSource) {
     this.#replica = replica;
-    this.#listing = index.view(readNames, { idleTtlMs: RETENTION_MS });
+    this.#listing = listing;
   }
 
   /** Returns the best matches first; among equally good matches, shorter paths come first. Ignores letter case. */
@@ -59,16 +34,13 @@ export class NameFinder {
     };
   }
 
-  async #inListing(text: string, under: string): Promise<Listing> {
-    const result = await this.#listing.read(DEMAND);
-    if ('error' in result && result.error instanceof IndexFullError) return { paths: [], isComplete: false };
-    if (!isRead(result)) throw failureOf(result);
-    const { paths, isComplete } = result.value;
-    return { paths: paths.filter((path) => isWithin(path, under)).filter(pathMatcher(text)), isComplete };
+  #inListing(text: string, under: string): Promise<PathList> {
+    const matches = pathMatcher(text);
+    return this.#listing.find((path) => isWithin(path, under) && matches(path));
   }
 }
 
-async function inReplica(replica: Replica, text: string, under: string): Promise<Listing> {
+async function inReplica(replica: Replica, text: string, under: string): Promise<PathList> {
   const paths: string[] = [];
   const names = nameMatcher(text);
   const wanted = {
@@ -81,17 +53,6 @@ async function inReplica(replica: Replica, text: string, under: string): Promise
   } as const;
   const { isCutShort } = await replica.search(wanted, ({ path }) => paths.push(path));
   return { paths, isComplete: !isCutShort };
-}
-
-async function readNames(tree: TreeReader): Promise<Listing> {
-  const visit = async (path: string) => {
-    const next = orNull(await namesOf(tree, path))?.map((name) => joinPath(path, name)) ?? [];
-    return { found: next, next };
-  };
-  const { found, isPartial } = await collectFromTree(visit, READS_IN_FLIGHT, (level, { visits }) =>
-    level.slice(0, READS_MAX - visits),
-  );
-  return { paths: found.flat(), isComplete: !isPartial };
 }
 
 /** Ranks a match: 0 if `text` is the whole name, 1 if it begins the name, 2 if it begins a word in it, else 3. */

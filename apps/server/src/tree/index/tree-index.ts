@@ -48,6 +48,11 @@ export class TreeIndex {
     return this.#deps.readsFromMemory?.() ?? true;
   }
 
+  /** Stays the same object while every change is reported without a gap; null while changes are not reported. */
+  get feed(): object | null {
+    return this.#deps.feed?.() ?? null;
+  }
+
   /** The number of znodes held, and an estimate of their memory. */
   get size(): EntryStore['size'] {
     return this.#store.size;
