@@ -2,10 +2,12 @@ import {
   FAULT_TEXTS,
   type Fault,
   type FaultCode,
+  isOwnDeadline,
   LIMIT_TEXTS,
   type Limit,
   limitText,
   type NodeView,
+  OWN_DEADLINE_TEXT,
   uploadMeaning,
 } from '@vivarium/contract';
 
@@ -28,7 +30,8 @@ export interface FaultFacts {
 }
 
 export function faultOf(code: FaultCode, facts: FaultFacts = {}): Fault {
-  const { meaning, next } = limitText(LIMIT_TEXTS, { code, ...facts }) ?? FAULT_TEXTS[code];
+  const general = isOwnDeadline({ code, ...facts }) ? OWN_DEADLINE_TEXT : FAULT_TEXTS[code];
+  const { meaning, next } = limitText(LIMIT_TEXTS, { code, ...facts }) ?? general;
   const cause = uploadMeaning({ code, ...facts });
   return { code, meaning: cause ?? meaning.replace('{about}', () => facts.about ?? ''), next, ...facts };
 }

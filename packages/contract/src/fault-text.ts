@@ -423,3 +423,14 @@ export const FAULT_TEXTS = {
 } as const satisfies Record<string, FaultText>;
 
 export type FaultCode = keyof typeof FAULT_TEXTS;
+
+/** The `about` of an OPERATIONTIMEOUT that Vivarium's own time limit caused. No member is known to be slow then. */
+export const OWN_DEADLINE = 'vivarium';
+export const OWN_DEADLINE_TEXT: FaultText = {
+  meaning: 'Vivarium did not finish this request within its own time limit.',
+  next: 'Try again. Reading a large tree, a slow network or a busy Vivarium server can cause this.',
+};
+
+export function isOwnDeadline({ code, about }: { readonly code: string; readonly about?: string }): boolean {
+  return code === 'OPERATIONTIMEOUT' && about === OWN_DEADLINE;
+}

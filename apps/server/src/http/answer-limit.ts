@@ -1,3 +1,4 @@
+import { OWN_DEADLINE } from '@vivarium/contract';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { apiError } from '../base/faults.ts';
 import { isWrite } from '../base/principal.ts';
@@ -26,7 +27,9 @@ export function limitAnswers(app: FastifyInstance, otherwiseMs: number): void {
       // If the request body is still arriving, close the connection instead of waiting for the rest.
       if (!request.raw.complete) reply.header('connection', 'close');
       // The handler keeps running after the timeout, so its writes may still take effect.
-      reply.send(apiError(isWrite(right) ? 'UNKNOWN_OUTCOME' : 'OPERATIONTIMEOUT'));
+      reply.send(
+        isWrite(right) ? apiError('UNKNOWN_OUTCOME') : apiError('OPERATIONTIMEOUT', { about: OWN_DEADLINE }),
+      );
     };
     timers.set(request, setTimeout(late, answerLimitMs).unref());
   });

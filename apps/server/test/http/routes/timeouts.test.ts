@@ -63,13 +63,17 @@ afterAll(async () => {
 });
 
 /** Sends a request over a real connection, because a request from Fastify's `inject` never arrives in pieces. */
-async function ask(method: 'GET' | 'POST', url: string, body?: object) {
+async function request(method: 'GET' | 'POST', url: string, body?: object) {
   const host = `127.0.0.1:${PORT}`;
   const { secrets } = services;
   const cookie = `${cookieName(PORT)}=${secrets.redeem(secrets.newToken())?.secret}`;
   const headers = { host, origin: `http://${host}`, cookie };
   const { port } = app.server.address() as AddressInfo;
-  const sent = await send(`http://127.0.0.1:${port}${url}`, { method, headers, body });
+  return send(`http://127.0.0.1:${port}${url}`, { method, headers, body });
+}
+
+async function ask(method: 'GET' | 'POST', url: string, body?: object) {
+  const sent = await request(method, url, body);
   return [sent.status, sent.json<Fault>().code];
 }
 
@@ -80,6 +84,11 @@ describe('request time limit', () => {
       503,
       'UNKNOWN_OUTCOME',
     ]);
+  });
+
+  it('is not blamed on a member', async () => {
+    const { meaning } = (await request('GET', '/api/words?member=1&word=ruok')).json<Fault>();
+    expect(meaning).toBe('Vivarium did not finish this request within its own time limit.');
   });
 
   it('is never longer than the time limit of the connection', () => {

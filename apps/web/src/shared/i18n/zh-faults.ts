@@ -1,4 +1,11 @@
-import { type Fault, type FaultCode, type FaultText, type Limit, limitText } from '@vivarium/contract';
+import {
+  type Fault,
+  type FaultCode,
+  type FaultText,
+  isOwnDeadline,
+  type Limit,
+  limitText,
+} from '@vivarium/contract';
 
 /** Chinese texts for every API error code. The English texts are part of the error itself. */
 export const zhFaults: Record<FaultCode, FaultText> = {
@@ -356,9 +363,15 @@ export const zhLimits: Record<Limit, FaultText> = {
   TIME: { meaning: '读取一个文件最多用时 10 分钟。', next: '请按子树分几次导入。' },
 };
 
+const zhOwnDeadline: FaultText = {
+  meaning: 'Vivarium 未能在自身的时限内完成此请求。',
+  next: '请重试。znode 树过大、网络缓慢或 Vivarium 服务器繁忙都可能导致超时。',
+};
+
 /** Translates an API error. An unknown code keeps the server's English text. */
 export function zhFaultText(fault: Fault): FaultText {
   if (!Object.hasOwn(zhFaults, fault.code)) return fault;
+  if (isOwnDeadline(fault)) return zhOwnDeadline;
   const { meaning, next } = limitText(zhLimits, fault) ?? zhFaults[fault.code as FaultCode];
   return { meaning: meaning.replace('{about}', () => fault.about ?? ''), next };
 }
