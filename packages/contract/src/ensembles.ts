@@ -30,6 +30,10 @@ export const ensembleCard = Type.Object(
       Type.Literal('soon'),
       Type.Literal('well'),
     ]),
+    /** Present until the monitoring of a declared ensemble runs. Its state is then `unknown`, and its figures are not known. */
+    startup: Type.Optional(Type.Union([Type.Literal('starting'), Type.Literal('failed')])),
+    /** The distinct versions that the members last reported, such as "3.9.6". */
+    versions: Type.Optional(Type.Array(Type.String())),
     /** When the ensemble entered this state; null if unknown. */
     sinceMs: orNull(wallMs),
     verdict: verdictView,
@@ -78,7 +82,7 @@ export type EnsembleState = EnsembleCard['state'];
 export const ensembleList = Type.Object(
   {
     nowMs: wallMs,
-    /** The ensembles that the user may see, in the order in which the dashboard started monitoring them. */
+    /** The ensembles that the user may see, the running ones first. */
     ensembles: Type.Array(ensembleCard),
     /** The product's name of each kind of application in `uses`. */
     kinds: Type.Record(Type.String(), localText),

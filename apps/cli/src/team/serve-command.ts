@@ -11,7 +11,13 @@ const STOP_MS = 10_000;
 /** Runs `vivarium serve`: serves the dashboards of all ensembles in a file or in variables, until SIGTERM or SIGINT. */
 export async function serveCommand(args: readonly string[]): Promise<number> {
   const file = configIn(args);
-  const stopRequested = new Promise<void>(onStopSignal);
+  const stopping = new AbortController();
+  let code = 1;
+  const stopRequested = new Promise<void>(onStopSignal).then(() => {
+    stopping.abort();
+    // Exit even if something still keeps the process alive. The next start recovers the data as after a crash.
+    setTimeout(() => process.exit(code), STOP_MS).unref();
+  });
   // Ignore write errors, so that the server survives a closed pipe, as in `vivarium serve | head -2`.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   // Install the SIGHUP handler before awaiting startup; otherwise an early SIGHUP would end the process.
@@ -19,13 +25,11 @@ export async function serveCommand(args: readonly string[]): Promise<number> {
     file,
     write: (line) => void process.stdout.write(line),
     print: (line) => void process.stderr.write(`${line}\n`),
+    signal: stopping.signal,
   });
   process.on('SIGHUP', () => void starting.then((server) => server.reload()).catch(() => undefined));
   const server = await starting;
   await stopRequested;
-  // Exit even if something still keeps the process alive. The next start recovers the data as after a crash.
-  let code = 1;
-  setTimeout(() => process.exit(code), STOP_MS).unref();
   await server.close();
   code = 0;
   return code;

@@ -9,6 +9,7 @@ import {
 } from '@vivarium/contract';
 import { isAnswering, isInDoubt, isOut, isPartlySeen, isSilent, isUnreachable } from '@vivarium/timeline';
 import { LEVELS } from './engine/levels.ts';
+import { versionLabel } from './facts/releases.ts';
 import { isUnseen, txnsPerSecond } from './facts/status.ts';
 
 /** An unreachable ensemble is shown as `attention` at first, and as `unknown` after this long without an answer. */
@@ -34,6 +35,22 @@ export type CardState = Omit<
   'name' | 'title' | 'embeddedSize' | 'tag' | 'uses' | 'openBy' | 'isAdded' | 'alerts'
 > & { readonly alerts: AlertView[] };
 
+/** A declared ensemble whose monitoring is starting, or has failed to start. */
+export type NotRunningEnsemble = Required<Pick<EnsembleCard, 'name' | 'title' | 'tag' | 'startup'>>;
+
+export function notRunningCard(ensemble: NotRunningEnsemble): EnsembleCard {
+  const unknown = { sinceMs: null, leader: null, lag: null, writesPerSecond: null };
+  const empty = { members: [], connections: 0, alerts: [], uses: [], openBy: [] };
+  return {
+    ...ensemble,
+    ...unknown,
+    ...empty,
+    state: 'unknown',
+    verdict: { kind: 'unknown' },
+    isAdded: false,
+  };
+}
+
 export function cardState({ nowMs, ensemble, txnBuckets, health, alerts }: CardFacts): CardState {
   const { members, standing } = ensemble;
   const { verdict } = standing;
@@ -53,6 +70,9 @@ export function cardState({ nowMs, ensemble, txnBuckets, health, alerts }: CardF
     health: health.verdict,
     findings: open.filter(({ symptomOf }) => symptomOf === undefined).slice(0, FINDINGS_MAX),
     verdict,
+    versions: [
+      ...new Set(members.flatMap(({ version }) => (version === null ? [] : versionLabel(version)))),
+    ].sort(),
     members: members.map((member) => ({
       name: member.name,
       mode: isAnswering(member) ? member.mode : null,

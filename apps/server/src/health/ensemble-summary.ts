@@ -26,6 +26,7 @@ export interface SummaryDeps {
   readonly series: Series;
   readonly alerts: Alerts;
   readonly health: Pick<HealthEngine, 'state'>;
+  readonly isServerStarting: () => boolean;
   readonly wallMs: () => number;
 }
 
@@ -78,9 +79,9 @@ export class EnsembleSummary {
 
   /** Starts a background search for the applications that use the ensemble, unless the last search is recent. */
   #search(): void {
-    const { applications, wallMs } = this.#deps;
+    const { applications, isServerStarting, wallMs } = this.#deps;
     const nowMs = wallMs();
-    if (nowMs < this.#searchMs) return;
+    if (nowMs < this.#searchMs || isServerStarting()) return;
     this.#searchMs = nowMs + RETRY_MS;
     applications.list().then(
       (list) => {

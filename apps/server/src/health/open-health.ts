@@ -4,6 +4,7 @@ import type { EnsembleStorage } from '../storage/state/ensemble-state.ts';
 import type { StreamHub } from '../stream/hub.ts';
 import { AlertService, type Alerts } from './alerts/alert-service.ts';
 import { AlertsFile } from './alerts/stored-alerts.ts';
+import type { RuleSetting } from './engine/checks.ts';
 import type { CollectorDeps } from './engine/collector.ts';
 import { HealthEngine } from './engine/engine.ts';
 import { MuteStore } from './engine/mutes.ts';
@@ -30,18 +31,28 @@ export interface HealthDeps extends Omit<CollectorDeps, 'znodeCounts'> {
   readonly pageUrl: () => string;
 }
 
+interface HealthServices {
+  readonly health: HealthEngine;
+  readonly alerts: Alerts;
+  /** Replaces the alert rules and destinations. Findings and firing alerts keep their state. */
+  readonly applyAlertSettings: (declared: DeclaredAlerts | null) => void;
+}
+
 /** Starts the engine of one ensemble, and the alerts that its findings feed. */
 export async function openHealth(
   deps: HealthDeps,
   { name, alerts: declared, tag, checkUpMs }: HealthOptions,
-): Promise<{ health: HealthEngine; alerts: Alerts }> {
+): Promise<HealthServices> {
   const { stack, hub, state, audit, connection, wallMs, pageUrl } = deps;
   const file = new AlertsFile(state.dir);
   const stored = await file.read();
   const znodeCounts = { hourly: stored.znodes };
   const names = [name ?? state.name, ...(tag === undefined ? [] : [`tag:${tag}`])] as const;
-  const all = settingsFor(declared ?? null, names);
-  const settings = all.filter(({ rule }) => checkUpMs === undefined || rule.isAboutDashboard !== true);
+  const settingsOf = (alerts: DeclaredAlerts | null): RuleSetting[] =>
+    settingsFor(alerts, names).filter(
+      ({ rule }) => checkUpMs === undefined || rule.isAboutDashboard !== true,
+    );
+  const settings = settingsOf(declared ?? null);
   const mutes = stack.use(await MuteStore.open({ dir: state.dir, audit, connection, wallMs }));
   const health = stack.use(
     new HealthEngine({ settings, deps: { ...deps, znodeCounts }, hub, mutes, wallMs, checkUpMs }),
@@ -53,5 +64,10 @@ export async function openHealth(
       stored,
     ),
   );
-  return { health, alerts };
+  const applyAlertSettings = (next: DeclaredAlerts | null): void => {
+    const nextSettings = settingsOf(next);
+    alerts.reconfigure(next, nextSettings);
+    health.reconfigure(nextSettings);
+  };
+  return { health, alerts, applyAlertSettings };
 }

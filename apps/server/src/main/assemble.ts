@@ -86,14 +86,15 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
   const pageUrl = () => addressOf(shared);
   const masksSecrets = () => declared() && declared()?.maskSecrets === true;
   const backups = await openBackups(context, options, shared);
-  const { health, alerts } = await openHealth(
-    { ...context, ...readers, demo, backups, pageUrl, masksSecrets },
-    options,
+  const { isServerStarting } = shared;
+  const { health, alerts, applyAlertSettings } = await openHealth(
+    { ...context, ...readers, demo, backups, pageUrl, masksSecrets, isServerStarting },
+    shared.team === null ? options : { ...options, alerts: shared.team.current().alerts ?? undefined },
   );
   const overview = await openOverview(context, readers, { health, notices, eventLog });
   const history = await openHistory(context, options, readers, { sessions, eventLog, alerts }, backups.store);
   const jobs = await openJobs(writing, { ...guard, moves }, history, shared.comparable, readers);
-  const card = { name, title, tag: rules().tag, viewModel, health, wallMs };
+  const card = { name, title, tag: rules().tag, viewModel, health, wallMs, isServerStarting };
   const summary = stack.use(new EnsembleSummary({ ...readers, ...history, ...card }));
   const { clients } = writer;
   const fileProblems = followFileProblems(context, shared);
@@ -132,6 +133,7 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
     backups,
     summary,
     health,
+    applyAlertSettings,
     pageState,
     ...overview,
     shells: stack.use(

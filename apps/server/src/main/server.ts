@@ -10,6 +10,7 @@ import { STRICT } from '../base/matches-schema.ts';
 import type { Principal } from '../base/principal.ts';
 import { SerialQueue } from '../base/serial-queue.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
+import type { NotRunningEnsemble } from '../health/ensemble-card.ts';
 import { dashboard, home } from '../http/app.ts';
 import { type Directory, Dispatcher, type UnavailableReason } from '../http/dispatcher/dispatcher.ts';
 import { compileAhead, lazyCompilers } from '../http/lazy-compilers.ts';
@@ -35,7 +36,7 @@ interface RunningEnsemble extends ServedEnsemble {
   close(): Promise<void>;
 }
 
-export interface DashboardServerOptions extends Omit<SharedOptions, 'port'> {
+export interface DashboardServerOptions extends Omit<SharedOptions, 'port' | 'isServerStarting'> {
   /** Whether users may add ensembles on the page. Default: false. */
   readonly canAdd?: boolean;
   /** Alerts of the ensembles that users add. */
@@ -62,7 +63,9 @@ export class DashboardServer {
   #port = 0;
   /** Ensembles start and stop one at a time. */
   readonly #queue = new SerialQueue();
-  #isClosed = false;
+  /** Number of ensembles in `#queue` that have not started yet. */
+  #queuedStarts = 0;
+  #isStopping = false;
 
   private constructor(
     options: DashboardServerOptions,
@@ -77,10 +80,11 @@ export class DashboardServer {
     this.#guardFlags = options.guardFlags ?? {};
     stack.defer(() => this.#removeAll());
     this.added = canAdd ? stack.use(new AddedEnsembles(this, { alerts, dataDir, print, log })) : null;
-    // When the configuration changes, apply its masks and the write guard's state to open pages immediately.
-    shared.team?.onChange(() => {
+    // When the configuration changes, apply its masks, its alerts and the write guard's state immediately.
+    shared.team?.onChange((team) => {
       for (const { deps } of this.ensembles) {
         deps.masks.update();
+        deps.applyAlertSettings(team.alerts);
         deps.hub.publish({ kind: 'guard', guard: deps.writes.safeMode.view });
         // Somebody who has just got a role may be asked to approve a job that their page has not received.
         for (const job of deps.jobs.list())
@@ -92,11 +96,15 @@ export class DashboardServer {
   static open(options: DashboardServerOptions): Promise<DashboardServer> {
     return CloseStack.open(async (stack) => {
       await mkdir(options.dataDir, { recursive: true });
-      const shared = await openShared({ ...options, port: () => server.port }, stack);
+      const shared = await openShared(
+        { ...options, port: () => server.port, isServerStarting: () => server.#queuedStarts > 0 },
+        stack,
+      );
       const routes = home({
         ...shared,
         may: (principal, right) => shared.may(principal, right, null),
         ensembles: () => server.ensembles,
+        notRunning: () => server.notRunning,
         added: () => server.added,
         visibleNames: (principal) => server.#names.filter((name) => shared.may(principal, 'view', name)),
         browserScopeOf: (name, principal) => server.#browserScopeOf(name, principal),
@@ -130,6 +138,20 @@ export class DashboardServer {
     return this.#names.flatMap((name) => this.#running.get(name) ?? []);
   }
 
+  /** The ensembles of a team's configuration that are starting or have failed to start. */
+  get notRunning(): NotRunningEnsemble[] {
+    const declared = this.shared.team?.current().ensembles ?? [];
+    return declared.flatMap(({ name, title, tag }) =>
+      this.#running.has(name)
+        ? []
+        : { name, title: title ?? name, tag, startup: this.#failed.has(name) ? 'failed' : 'starting' },
+    );
+  }
+
+  get isStopping(): boolean {
+    return this.#isStopping;
+  }
+
   /** The names of all ensembles in the order of their configuration, which does not depend on which of them run. */
   get #names(): string[] {
     const configured = this.added?.order ?? this.#teamNames;
@@ -154,9 +176,21 @@ export class DashboardServer {
     this.#stack.defer(notePagePort(this.#port));
   }
 
-  /** Starts serving the dashboard of an ensemble. Its members need not be running yet. */
+  /** Starts serving the dashboard of an ensemble. Its members need not be running yet. Rejects once the server is stopping. */
   add(options: EnsembleOptions): Promise<ServedEnsemble> {
-    return this.#queue.run(() => this.#add(options));
+    this.#queuedStarts += 1;
+    const started = this.#queue.run(async () => {
+      if (this.#isStopping) throw new Error('the server is closed');
+      return this.#add(options);
+    });
+    return started.finally(() => {
+      this.#queuedStarts -= 1;
+    });
+  }
+
+  /** Rejects the starts that are still waiting, so that a shutdown need not wait for them. */
+  cancelStarts(): void {
+    this.#isStopping = true;
   }
 
   /** Notes whether the last start of an ensemble of the configuration has failed. */
@@ -182,7 +216,7 @@ export class DashboardServer {
   /** Replaces the served ensemble `name` with the one in `options`. Rejects once the server is closed. */
   replace(name: string, options: EnsembleOptions): Promise<ServedEnsemble> {
     return this.#queue.run(async () => {
-      if (this.#isClosed) throw new Error('the server is closed');
+      if (this.#isStopping) throw new Error('the server is closed');
       this.#dispatcher.remove(name);
       await this.#running.get(name)?.close();
       return this.#add(options).catch((error: unknown) => {
@@ -198,7 +232,7 @@ export class DashboardServer {
   }
 
   close(): Promise<void> {
-    this.#isClosed = true;
+    this.cancelStarts();
     this.#dispatcher.stopListening();
     return this.#stack.close();
   }

@@ -10,6 +10,7 @@ import { SignInSecrets } from '../auth/secrets.ts';
 import type { EventLogger } from '../base/log-event.ts';
 import { type Authorizer, authorizerForSession } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
+import { EventLoopDelay } from '../http/metrics/event-loop-delay.ts';
 import { AuditLog } from '../storage/audit/audit-log.ts';
 import { FileNotices } from '../storage/files/file-notices.ts';
 import { SessionAliases } from '../storage/session-aliases.ts';
@@ -33,6 +34,9 @@ export interface SharedServices extends AddressSettings {
   /** The served ensembles by name, for comparisons between them. */
   readonly comparable: Map<string, EnsembleHandle>;
   readonly locks: SharedLocks;
+  /** Whether ensembles are waiting to start. The running ones postpone their first scans meanwhile. */
+  readonly isServerStarting: () => boolean;
+  readonly eventLoopDelay: EventLoopDelay;
   /** Prints a new sign-in URL for the operator, after somebody tried an already used one. */
   readonly printNewUrl: () => void;
   /** The proxies whose forwarded client addresses are accepted, as configured at the start. */
@@ -49,6 +53,7 @@ export interface SharedOptions {
   readonly dataDir: string;
   readonly port: () => number;
   readonly log: (text: string) => void;
+  readonly isServerStarting?: () => boolean;
   readonly team?: TeamSettings;
   readonly logEvent?: EventLogger;
   /** Prints lines for the person who runs the server. */
@@ -56,7 +61,7 @@ export interface SharedOptions {
 }
 
 export async function openShared(
-  { dataDir, port, log, print, team, logEvent }: SharedOptions,
+  { dataDir, port, log, print, team, logEvent, isServerStarting = () => false }: SharedOptions,
   stack: CloseStack,
 ): Promise<SharedServices> {
   const wallMs = Date.now;
@@ -78,6 +83,8 @@ export async function openShared(
     fileNotices,
     comparable: new Map(),
     locks: new SharedLocks(),
+    isServerStarting,
+    eventLoopDelay: stack.use(new EventLoopDelay()),
     audit: stack.use(await AuditLog.open(join(dataDir, 'audit.jsonl'), wallMs)),
     aliases: await SessionAliases.open(join(dataDir, 'alias.key')),
     printNewUrl: newUrlPrinter(

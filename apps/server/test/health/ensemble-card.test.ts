@@ -12,6 +12,7 @@ const member = (name: string, part: Partial<MemberView> = {}): MemberView =>
     mode: 'follower',
     role: 'voter',
     lagTxns: 0,
+    version: '3.9.6-a355171, built on 2026-09-03 19:29 UTC',
     connections: 10,
     polledAtMs: NOW - 1_000,
     uptimeMs: 60 * MIN,
@@ -62,6 +63,7 @@ describe('the state of an ensemble in the list of all', () => {
       sinceMs: NOW - 1_000 - 5 * MIN,
       leader: 'a',
       connections: 30,
+      versions: ['3.9.6'],
     });
   });
 

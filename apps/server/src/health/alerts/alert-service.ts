@@ -1,4 +1,4 @@
-import type { DeclaredAlerts } from '@vivarium/config';
+import type { DeclaredAlerts, DeclaredDestination } from '@vivarium/config';
 import type {
   AlertDelivery,
   AlertMessage,
@@ -9,6 +9,7 @@ import type {
 } from '@vivarium/contract';
 import { UNITS_NAMED_MAX } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
+import { runDetached } from '../../base/detach.ts';
 import { type RuleSetting, sendsAlerts } from '../engine/checks.ts';
 import type { CollectorDeps } from '../engine/collector.ts';
 import type { HealthEngine } from '../engine/engine.ts';
@@ -16,6 +17,7 @@ import { alertOf, listsNoApproval, NO_APPROVAL } from '../rule-settings.ts';
 import { AlertChannel } from './channel.ts';
 import { deliveryOutcome } from './delivery-outcome.ts';
 import { localize } from './localize.ts';
+import { isSameDestination, matchDestinations } from './match-destinations.ts';
 import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
 import { type AlertChange, Notifier } from './notifier.ts';
 import type { AlertsFile, StoredAlerts } from './stored-alerts.ts';
@@ -56,11 +58,11 @@ export interface AlertsDeps extends Pick<CollectorDeps, 'znodeCounts'> {
 }
 
 export class AlertService implements Alerts {
-  readonly #deps: AlertsDeps;
+  #deps: AlertsDeps;
   readonly #file: AlertsFile;
   readonly #endSteps: () => void;
   readonly #notifier: Notifier;
-  readonly #channels: readonly AlertChannel[];
+  #channels: readonly AlertChannel[];
   readonly #listeners = new Set<(alert: AlertView) => void>();
   readonly #timers: readonly ReturnType<typeof setInterval>[];
   /** Newest first. */
@@ -72,9 +74,7 @@ export class AlertService implements Alerts {
     this.#file = file;
     this.#notifier = new Notifier(stored.firing);
     this.#endSteps = health.onStep((results, view) => this.#announce(this.#notifier.step(results, view)));
-    this.#channels = (declared?.to ?? []).map((destination) => new AlertChannel(destination));
-    for (const [to, channel] of this.#channels.entries())
-      channel.onDropped = (subjects) => this.#sumUp(subjects, to);
+    this.#channels = (declared?.to ?? []).map((destination) => this.#openChannel(destination));
     this.#messages = stored.messages;
     for (const message of stored.messages.toReversed()) this.#send(message);
     this.#timers = [setInterval(() => this.#renew(), RENEW_MS), setInterval(() => this.#save(), SAVE_MS)];
@@ -121,6 +121,38 @@ export class AlertService implements Alerts {
     return () => this.#listeners.delete(listener);
   }
 
+  /** Applies a reloaded configuration. Unchanged destinations keep their queues, and edited ones inherit them. */
+  reconfigure(declared: DeclaredAlerts | null, settings: readonly RuleSetting[]): void {
+    this.#deps = { ...this.#deps, declared, settings };
+    const before = this.#channels;
+    const destinations = declared?.to ?? [];
+    const moves = matchDestinations(
+      before.map(({ destination }) => destination),
+      destinations,
+    );
+    this.#channels = destinations.map((destination, to) => {
+      const channel = before[moves.indexOf(to)];
+      if (channel === undefined || !isSameDestination(channel.destination, destination))
+        return this.#openChannel(destination);
+      channel.adopt(destination);
+      return channel;
+    });
+    const closed = before.filter((channel) => !this.#channels.includes(channel));
+    for (const channel of closed) runDetached(channel.close());
+    if (closed.length === 0 && moves.every((to, from) => to === from)) return;
+    // Deliveries to a removed destination get an index that no destination has.
+    const movedTo = (from: number): number => moves[from] ?? destinations.length + from;
+    this.#messages = this.#messages.map((message) => ({
+      ...message,
+      deliveries: message.deliveries.map((delivery) => ({ ...delivery, to: movedTo(delivery.to) })),
+    }));
+    const isUnqueued = ({ to }: AlertDelivery): boolean =>
+      !before.some((each) => each === this.#channels[to]);
+    for (const message of this.#messages.toReversed())
+      this.#send({ ...message, deliveries: message.deliveries.filter(isUnqueued) });
+    this.#save();
+  }
+
   async close(): Promise<void> {
     for (const timer of this.#timers) clearInterval(timer);
     this.#endSteps();
@@ -132,6 +164,12 @@ export class AlertService implements Alerts {
   get #sender(): Sender {
     const { names, connection, pageUrl } = this.#deps;
     return { ensemble: names[0], title: connection, pageUrl: pageUrl() };
+  }
+
+  #openChannel(destination: DeclaredDestination): AlertChannel {
+    const channel = new AlertChannel(destination);
+    channel.onDropped = (subjects) => this.#sumUp(subjects, this.#channels.indexOf(channel));
+    return channel;
   }
 
   #announce(changes: readonly AlertChange[]): void {
@@ -170,7 +208,7 @@ export class AlertService implements Alerts {
       else
         channel.post(
           () => this.#messageFor(channel, alert),
-          (result) => this.#note(id, { to, ...result }),
+          (result) => this.#note(id, { to: this.#channels.indexOf(channel), ...result }),
           `${alert.rule} ${alert.about ?? ''}`.trim(),
         );
     }

@@ -42,8 +42,7 @@ interface Message {
  * arrives before its start. A message that waits for its next attempt does not hold back other subjects.
  */
 export class AlertChannel {
-  readonly destination: DeclaredDestination;
-  readonly #rate: SendRate;
+  #destination: DeclaredDestination;
   readonly #attemptsAfterMs: readonly number[];
   readonly #stop = new AbortController();
   readonly #queue: Message[] = [];
@@ -56,9 +55,17 @@ export class AlertChannel {
   #fault: DeliveryReason | null = null;
 
   constructor(destination: DeclaredDestination, attemptsAfterMs: readonly number[] = ATTEMPTS_AFTER_MS) {
-    this.destination = destination;
-    this.#rate = sendRateOf(destination);
+    this.#destination = destination;
     this.#attemptsAfterMs = attemptsAfterMs;
+  }
+
+  get destination(): DeclaredDestination {
+    return this.#destination;
+  }
+
+  /** Continues with the same destination as a reloaded file declares it, where it may have another position. */
+  adopt(destination: DeclaredDestination): void {
+    this.#destination = destination;
   }
 
   /**
@@ -117,6 +124,10 @@ export class AlertChannel {
     this.#stop.abort();
     this.#wake.abort();
     await this.#sending;
+  }
+
+  get #rate(): SendRate {
+    return sendRateOf(this.#destination);
   }
 
   /** Ends the wait of the chosen messages that have failed before. */

@@ -75,7 +75,7 @@ type MuteOfUnit = (id: string, unit: string) => MuteView | null;
 
 /** The memory of one rule. */
 interface Track {
-  readonly setting: RuleSetting;
+  setting: RuleSetting;
   readonly cycle: LifeCycle<UnitCheck>;
   readonly ended: Map<string, HealthCheck>;
   checks: readonly HealthCheck[];
@@ -132,6 +132,12 @@ export class CheckRunner {
         return { ...track.setting, checks, ended: [...track.ended.values()], gaps };
       }
     });
+  }
+
+  /** Replaces the settings of the rules. Their open checks continue. */
+  reconfigure(settings: readonly RuleSetting[]): void {
+    for (const track of this.#tracks)
+      track.setting = settings.find(({ rule }) => rule === track.setting.rule) ?? track.setting;
   }
 
   /** From now on, a rate or a slow answer that has not come leaves its rule unchecked, and withholds no verdict. */

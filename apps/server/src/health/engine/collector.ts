@@ -80,6 +80,8 @@ export interface CollectorDeps {
   readonly backups?: Pick<BackupService, 'health'>;
   /** Returns the setting `maskSecrets`; undefined if the dashboard has a single user. */
   readonly masksSecrets?: () => boolean | undefined;
+  /** Whether other ensembles of this server are waiting to start. */
+  readonly isServerStarting?: () => boolean;
   readonly aliases: SessionAliases;
   readonly audit: AuditLog;
   /** Folder of the audit log. */

@@ -136,6 +136,12 @@ export class HealthEngine {
     return this.evaluate();
   }
 
+  /** Applies other limits and alert delays to the same rules. */
+  reconfigure(settings: readonly RuleSetting[]): void {
+    this.#checks.reconfigure(settings);
+    this.evaluate();
+  }
+
   /** Drops what was read under the earlier masks, and looks again. */
   forgetValues(): void {
     this.#facts.forgetValues();

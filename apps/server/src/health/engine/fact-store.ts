@@ -115,13 +115,19 @@ export class FactStore {
     const { collector, reader, current, startedAtMs, failures, reading, readAtMs } = each;
     // At rest a command can wait a minute for its turn, which is too long for somebody who has opened a page.
     if (current !== null) return collector.cost === 'commands' && current.pace === 'rest' && pace !== 'rest';
-    if (pace === 'rest' && collector.cost !== 'none' && nowMs - this.#openedMs < QUIET_START_MS) return false;
+    if (pace === 'rest' && collector.cost !== 'none' && this.#isQuiet(each, nowMs)) return false;
     if (readAtMs !== null && Math.abs(nowMs - readAtMs) < (reading.pauseMs ?? 0)) return false;
     const everyMs = intervalOf(reader, pace);
     const waitMs = failures === 0 ? everyMs : Math.min(everyMs, RETRY_MS * 2 ** (failures - 1));
     return (
       nowMs - startedAtMs >= waitMs || nowMs < startedAtMs || reader.isOutdated?.(startedAtMs, nowMs) === true
     );
+  }
+
+  /** Whether a costly read must wait, because this ensemble has just started or others have yet to start. */
+  #isQuiet({ readAtMs }: CollectorState, nowMs: number): boolean {
+    if (nowMs - this.#openedMs < QUIET_START_MS) return true;
+    return readAtMs === null && this.#deps.isServerStarting?.() === true;
   }
 
   async #read(each: CollectorState, round: CollectionRound): Promise<void> {

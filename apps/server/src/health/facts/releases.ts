@@ -1,3 +1,7 @@
+import { keeperReleaseOf } from '@vivarium/contract';
+
+const LABEL_CHARS_MAX = 40;
+
 /** Returns a release such as "3.9.6" as one number that sorts correctly. */
 export function releaseOrdinal(release: string): number {
   const [major = 0, minor = 0, patch = 0] = release.split('.').map(Number);
@@ -12,6 +16,14 @@ export function isOurs(version: string | null | undefined): boolean {
 /** Returns the release of Apache's server, such as "3.9.6"; null for other servers. */
 export function apacheRelease(version: string | null | undefined): string | null {
   return isOurs(version) ? null : (/^\d+\.\d+\.\d+/.exec(version ?? '')?.[0] ?? null);
+}
+
+/** Returns a reported version without its build details: "3.9.6", "Keeper 25.8.10.7" or "Vivarium 0.6.0". */
+export function versionLabel(version: string): string {
+  const keeper = keeperReleaseOf([{ version }]);
+  if (keeper !== null) return `Keeper ${keeper}`.trim();
+  if (isOurs(version)) return `Vivarium ${/-vivarium-?([\d.]*)/.exec(version)?.[1] ?? ''}`.trim();
+  return apacheRelease(version) ?? version.slice(0, LABEL_CHARS_MAX);
 }
 
 /** Whether a release is in one of the ranges. A range includes its first release, but not its second. */

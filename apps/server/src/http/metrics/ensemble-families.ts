@@ -1,5 +1,6 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { hasQuorum, isAnswering, isInDoubt, isSilent } from '@vivarium/timeline';
+import { versionLabel } from '../../health/facts/releases.ts';
 import { givenName } from '../../source/ensemble/members/pod-names.ts';
 import type { Family } from './prometheus.ts';
 
@@ -81,6 +82,17 @@ export function ensembleFamilies({ members, standing, client }: EnsembleView, el
       'Longest latency that the member reports.',
       fresh(({ latencyMs }) => latencyMs?.max ?? null),
     ),
+    {
+      name: 'vivarium_member_version_info',
+      type: 'gauge',
+      text: 'The version that the member reports, in the label version.',
+      samples: members.flatMap((member) => {
+        const version = fresh(({ version }) => version)(member);
+        return version === null
+          ? []
+          : { labels: { ...labelsOf(member), version: versionLabel(version) }, value: 1 };
+      }),
+    },
     single(
       'quorum',
       'Whether the ensemble has a leader that serves requests.',

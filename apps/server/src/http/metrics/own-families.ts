@@ -6,23 +6,42 @@ import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.t
 import type { StreamHub } from '../../stream/hub.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { ensembleFamilies } from './ensemble-families.ts';
+import type { EventLoopDelay } from './event-loop-delay.ts';
 import { healthFamilies } from './health-families.ts';
 import type { Family } from './prometheus.ts';
 import type { RequestMeter } from './request-meter.ts';
 
 /** Returns metrics of this process. */
-export function processFamilies(): Family[] {
+export function processFamilies(eventLoopDelay: EventLoopDelay): Family[] {
   const { rss, heapUsed } = process.memoryUsage();
   return [
     gauge('uptime_seconds', 'Time since the process started.', process.uptime()),
     gauge('resident_memory_bytes', 'Resident memory of the process.', rss),
     gauge('heap_used_bytes', 'JavaScript heap in use.', heapUsed),
+    gauge(
+      'event_loop_delay_seconds',
+      'Longest delay of the event loop in the last 30 to 60 seconds.',
+      Math.round(eventLoopDelay.maxMs) / 1_000,
+    ),
   ];
+}
+
+const STARTUP_STATES = ['starting', 'running', 'failed'] as const;
+
+/** Returns the only metric that an ensemble has before it runs. */
+export function startupFamily(current: (typeof STARTUP_STATES)[number]): Family {
+  return {
+    name: 'vivarium_ensemble_startup',
+    type: 'gauge',
+    text: 'Whether the monitoring of the ensemble is in this state.',
+    samples: STARTUP_STATES.map((state) => ({ labels: { state }, value: Number(state === current) })),
+  };
 }
 
 export interface MetricsDeps {
   readonly health: Pick<HealthEngine, 'view'>;
   readonly backups?: Pick<BackupService, 'lastVerifiedAtMs' | 'health'>;
+  readonly eventLoopDelay: EventLoopDelay;
   readonly hub: StreamHub;
   readonly jobs: JobRunner;
   readonly requests: RequestMeter;
@@ -44,6 +63,7 @@ export function dashboardFamilies({
   const byState = new Map<string, number>();
   for (const { state } of jobs.list()) byState.set(state, (byState.get(state) ?? 0) + 1);
   return [
+    startupFamily('running'),
     gauge('pages', 'Browser pages connected to the event stream.', hub.size),
     gauge('stream_changes', 'Changes published on the event stream.', hub.seq),
     {

@@ -18,12 +18,13 @@ export function prometheusText(families: readonly Family[]): string {
 
 /** Joins the metrics of several ensembles. Each sample gets a label with the name of its ensemble. */
 export function mergeEnsembleMetrics(lists: ReadonlyMap<string, readonly Family[]>): Family[] {
-  const byName = new Map<string, Family>();
+  const byName = new Map<string, Omit<Family, 'samples'> & { readonly samples: Sample[] }>();
   for (const [ensemble, families] of lists) {
     for (const family of families) {
       const samples = family.samples.map(({ labels, value }) => ({ labels: { ensemble, ...labels }, value }));
-      const existing = byName.get(family.name)?.samples ?? [];
-      byName.set(family.name, { ...family, samples: [...existing, ...samples] });
+      const merged = byName.get(family.name) ?? { ...family, samples: [] };
+      merged.samples.push(...samples);
+      byName.set(family.name, merged);
     }
   }
   return [...byName.values()];

@@ -21,5 +21,5 @@ export const aboutRoutes = (deps: MetricsDeps): Routes =>
       reply
         .header('cache-control', 'no-store')
         .type('text/plain; version=0.0.4; charset=utf-8')
-        .send(prometheusText([...processFamilies(), ...dashboardFamilies(deps)])),
+        .send(prometheusText([...processFamilies(deps.eventLoopDelay), ...dashboardFamilies(deps)])),
   });

@@ -3,6 +3,7 @@ import type {
   AddEnsembleResult,
   ControlOp,
   EditEnsembleBody,
+  EnsembleCard,
   KubeChoices,
   KubeChoicesBody,
   KubeLogin,
@@ -17,6 +18,7 @@ import { apiError } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import { KIND_NAMES } from '../../features/applications/views/list.ts';
+import { type NotRunningEnsemble, notRunningCard } from '../../health/ensemble-card.ts';
 import type { EnsembleSummary } from '../../health/ensemble-summary.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { StreamHub } from '../../stream/hub.ts';
@@ -46,6 +48,7 @@ interface EnsemblesRouteDeps {
   readonly visibleNames: (principal: Principal) => readonly string[];
   /** Returns the served ensembles, in the order in which they were started. */
   readonly ensembles: () => readonly { readonly name: string; readonly deps: ListedEnsemble }[];
+  readonly notRunning: () => readonly NotRunningEnsemble[];
   /** The ensembles that were added on the page; null if all come from a configuration file. */
   readonly added: () => AddedEnsembles | null;
   readonly team: TeamSettings | null;
@@ -66,21 +69,27 @@ export function onlyEnsemble(deps: EnsemblesRouteDeps, principal: Principal): st
   return deps.visibleNames(principal).some((name) => name !== first.name) ? null : first.name;
 }
 
+function cardsFor(deps: EnsemblesRouteDeps, principal: Principal): EnsembleCard[] {
+  const running = visibleTo(deps, principal).map(({ deps: { summary, hub, may } }) => {
+    const card = summary.card();
+    // Only operators see who else has the dashboard open, and only for an unhealthy ensemble.
+    const isShown = card.state !== 'well' && may(principal, 'operate');
+    return {
+      ...card,
+      openBy: isShown ? hub.people.filter((name) => name !== principal.person?.name) : [],
+      isAdded: deps.added()?.names.includes(summary.name) === true,
+    };
+  });
+  const visible = new Set(deps.visibleNames(principal));
+  const others = deps.notRunning().filter(({ name }) => visible.has(name));
+  return [...running, ...others.map(notRunningCard)];
+}
+
 export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
   implementRoutes('ensembles', {
     'GET /api/server/ensembles': ({ principal }) => ({
       nowMs: deps.wallMs(),
-      ensembles: visibleTo(deps, principal).map((each) => {
-        const { summary, hub, may } = each.deps;
-        const card = summary.card();
-        // Only operators see who else has the dashboard open, and only for an unhealthy ensemble.
-        const isShown = card.state !== 'well' && may(principal, 'operate');
-        return {
-          ...card,
-          openBy: isShown ? hub.people.filter((name) => name !== principal.person?.name) : [],
-          isAdded: deps.added()?.names.includes(summary.name) === true,
-        };
-      }),
+      ensembles: cardsFor(deps, principal),
       kinds: KIND_NAMES,
       canAdd: deps.added() !== null && deps.may(principal, 'connections'),
       configFault: deps.may(principal, 'admin') ? (deps.team?.fault ?? null) : null,

@@ -1,11 +1,15 @@
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { DeclaredServer } from '@vivarium/config';
-import { dashboardFamilies, gauge, processFamilies } from '../../http/metrics/own-families.ts';
+import type { NotRunningEnsemble } from '../../health/ensemble-card.ts';
+import type { EventLoopDelay } from '../../http/metrics/event-loop-delay.ts';
+import { dashboardFamilies, gauge, processFamilies, startupFamily } from '../../http/metrics/own-families.ts';
 import { type Family, mergeEnsembleMetrics, prometheusText } from '../../http/metrics/prometheus.ts';
 import type { ServedEnsemble } from '../server.ts';
 
 export interface MonitorPortOptions {
   readonly ensembles: () => readonly ServedEnsemble[];
+  readonly notRunning: () => readonly NotRunningEnsemble[];
+  readonly eventLoopDelay: EventLoopDelay;
   readonly isConfigOk: () => boolean;
   /** Resolves with the reason why the server cannot do its work; null if it can. */
   readonly unready: () => Promise<string | null>;
@@ -49,16 +53,20 @@ export class MonitorPort {
   }
 
   #families(): Family[] {
-    const { ensembles, isConfigOk } = this.#options;
+    const { ensembles, notRunning, eventLoopDelay, isConfigOk } = this.#options;
     const each = ensembles().map(({ name, deps }): [string, Family[]] => [name, dashboardFamilies(deps)]);
+    const others = notRunning().map(({ name, startup }): [string, Family[]] => [
+      name,
+      [startupFamily(startup)],
+    ]);
     return [
-      ...processFamilies(),
+      ...processFamilies(eventLoopDelay),
       gauge(
         'config_ok',
         'Whether the configuration file was valid when it was last read.',
         Number(isConfigOk()),
       ),
-      ...mergeEnsembleMetrics(new Map(each)),
+      ...mergeEnsembleMetrics(new Map([...each, ...others])),
     ];
   }
 }

@@ -42,19 +42,28 @@ export class RunningTeam {
         ? null
         : new MonitorPort({
             ensembles: () => server.ensembles,
+            notRunning: () => server.notRunning,
+            eventLoopDelay: server.shared.eventLoopDelay,
             isConfigOk: () => settings.fault === null,
             unready: () => this.#unready(),
           });
   }
 
-  /** Resolves once the server listens and serves every ensemble, whether or not their members answer. */
-  static async start(settings: TeamFile, output: Output, stack: CloseStack): Promise<RunningTeam> {
+  /** Resolves once the server listens and serves every ensemble, whether or not their members answer, or after `signal`. */
+  static async start(
+    settings: TeamFile,
+    output: Output,
+    stack: CloseStack,
+    signal?: AbortSignal,
+  ): Promise<RunningTeam> {
     const { dataDir } = settings.current().server;
     const log = stack.use(openServerLog(dataDir));
     const server = stack.use(
       await DashboardServer.open({ ...output, dataDir, log: log.add, team: settings }),
     );
     const team = stack.use(new RunningTeam(settings, server, log, output));
+    if (signal?.aborted) server.cancelStarts();
+    signal?.addEventListener('abort', () => server.cancelStarts(), { once: true });
     await team.#start();
     return team;
   }
@@ -81,6 +90,7 @@ export class RunningTeam {
     this.#isStarted = false;
     this.#logEvent('stopping', {});
     this.#settings.close();
+    this.#server.cancelStarts();
     await this.#queue;
     // Stop the server first, so that /readyz reports the shutdown while it lasts.
     await this.#server.close();
@@ -96,6 +106,7 @@ export class RunningTeam {
     this.#logEvent('listening', { host: listen.host, port: this.#server.port, publicUrl: publicUrl.href });
     if (!hasSignIn(this.#server.shared)) this.#print(`Vivarium is at ${this.#server.newUrl()}`);
     await this.#ensembles.follow(team);
+    if (this.#server.isStopping) return;
     this.#isStarted = true;
     this.#settings.watch(() => void this.reload());
   }

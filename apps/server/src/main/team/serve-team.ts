@@ -13,6 +13,8 @@ export interface TeamOptions {
   readonly write: (line: string) => void;
   /** Prints lines for the person who runs the server, such as a sign-in URL if no sign-in method is set up. */
   readonly print: (line: string) => void;
+  /** Ends the startup early. The ensembles that have not started are then left out, and the caller closes the server. */
+  readonly signal?: AbortSignal;
 }
 
 /** A running server that hosts the dashboards of all ensembles in a configuration file. */
@@ -28,7 +30,7 @@ export interface TeamServer {
  *
  * @throws ConfigError, StartError and other errors with a message for the operator
  */
-export async function serveTeam({ file, write, print }: TeamOptions): Promise<TeamServer> {
+export async function serveTeam({ file, write, print, signal }: TeamOptions): Promise<TeamServer> {
   const logEvent = jsonLines(write);
   const settings = await TeamFile.open(file, (text) => logEvent('config-warning', { text }));
   const { dataDir } = settings.current().server;
@@ -36,7 +38,7 @@ export async function serveTeam({ file, write, print }: TeamOptions): Promise<Te
   return CloseStack.open(async (stack) => {
     const lock = await openDataFolder(dataDir, stack, print);
     if (account !== null) await storeFirstAccount(dataDir, account);
-    const team = await RunningTeam.start(settings, { logEvent, print }, stack);
+    const team = await RunningTeam.start(settings, { logEvent, print }, stack, signal);
     await lock.serves(settings.current().server.publicUrl.href);
     return { port: team.port, reload: () => team.reload(), close: () => stack.close() };
   }).catch(explainFullDisk(dataDir));

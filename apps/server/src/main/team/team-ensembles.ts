@@ -28,7 +28,7 @@ export class TeamEnsembles {
 
   /** Starts added ensembles, stops removed ones, and restarts those whose startup settings (`startOf`) changed. */
   async follow(team: DeclaredTeam): Promise<void> {
-    const wanted = new Map(team.ensembles.map((each) => [each.name, startOf(each, team)]));
+    const wanted = new Map(team.ensembles.map((each) => [each.name, startOf(each)]));
     const gone = [...this.#started].filter(([name, start]) => wanted.get(name) !== start);
     // A changed file is the only way in which a team's server repeats a refused login.
     for (const { deps } of this.#options.server.ensembles) deps.clients.tunnel?.reset();
@@ -43,21 +43,21 @@ export class TeamEnsembles {
     const { name } = ensemble;
     const print = (line: string): void => logEvent('notice', { ensemble: name, text: line });
     const warn = (text: string): void => logEvent('config-warning', { ensemble: name, text });
-    const { alerts } = team;
     server.setFailed(name, false);
     try {
       const limits = { ownPorts: [server.port], networks: team.server.reach };
       const external = withoutMode(await declaredEnsemble({ ...ensemble, ...limits }));
+      if (server.isStopping) return;
       await openConnected(server, external, {
         dataDir,
         log,
         print,
         warn,
-        alerts: alerts ?? undefined,
       });
-      this.#started.set(name, startOf(ensemble, team));
+      this.#started.set(name, startOf(ensemble));
       logEvent('ensemble-started', { ensemble: name });
     } catch (error) {
+      if (server.isStopping) return;
       server.setFailed(name, true);
       logEvent('ensemble-failed', { ensemble: name, fault: (error as Error).message });
       log(`${name} cannot start: ${(error as Error).stack}`);
@@ -80,9 +80,6 @@ function withoutMode({ safeMode: _safeMode, ...external }: ConnectedEnsemble): C
  * Serializes the settings that take effect only when the ensemble's dashboard restarts. All other settings are read
  * each time they are used.
  */
-function startOf(
-  { mask: _mask, maskSecrets: _secrets, writes, ...rest }: DeclaredEnsemble,
-  { alerts }: DeclaredTeam,
-): string {
-  return JSON.stringify([rest, writes.protect, alerts]);
+function startOf({ mask: _mask, maskSecrets: _secrets, writes, ...rest }: DeclaredEnsemble): string {
+  return JSON.stringify([rest, writes.protect]);
 }

@@ -30,6 +30,17 @@ it('metrics have no samples for an ensemble that has not answered yet', () => {
   expect(text).not.toContain('vivarium_writes_blocked');
 });
 
+it.each([
+  ['3.9.6-a355171b081b5b60749db8f19cca1528b0df936f, built on 2026-09-03 19:29 UTC', '3.9.6'],
+  ['3.4.14-4c25d480e66aadd371de8bd2fd8da255ac140bcf, built on 03/06/2019 16:18 GMT', '3.4.14'],
+  ['3.10.0-vivarium-0.6.0, built on 2026-01-01 00:00 UTC', 'Vivarium 0.6.0'],
+])('metrics export the version %s without its build details', (version, label) => {
+  const polled = foldEvent(EMPTY_VIEW, { ...stamp(1), type: 'statusPolled', status: { ...STATUS, version } });
+  expect(metricsOf(polled)).toContain(
+    `vivarium_member_version_info{member="1",name="member 1",version="${label}"} 1\n`,
+  );
+});
+
 it('metrics omit the last values of a member that no longer answers', () => {
   const polled = foldEvent(EMPTY_VIEW, { ...stamp(1), type: 'statusPolled', status: STATUS });
   expect(metricsOf(polled)).toContain('vivarium_member_connections{member="1",name="member 1"} 4\n');

@@ -1,7 +1,7 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import type { Fault, GuardView } from '@vivarium/contract';
+import { dirname, join } from 'node:path';
+import type { EnsembleList, Fault, GuardView } from '@vivarium/contract';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serveTeam, type TeamServer } from '../../../src/main/team/serve-team.ts';
@@ -105,6 +105,49 @@ describe('a server for a team', () => {
     await declare(['red', 'green']);
     await team.reload();
     expect(await metrics()).toMatch(/^vivarium_config_ok 1$/m);
+  });
+
+  it('lists and exports an ensemble that fails to start, without values that it does not know', async () => {
+    await writeFile(join(folder, '.vivarium', 'ensembles', 'broken'), 'not a folder');
+    await declare(['red', 'green', 'broken']);
+    await team.reload();
+    const list = (await send(`${base}/api/server/ensembles`, { headers: { cookie } })).json<EnsembleList>();
+    expect(list.ensembles.map(({ name, startup }) => [name, startup])).toEqual([
+      ['red', undefined],
+      ['green', undefined],
+      ['broken', 'failed'],
+    ]);
+    const lines = (await metrics()).split('\n');
+    expect(lines.filter((line) => line.includes('ensemble="broken"'))).toEqual([
+      'vivarium_ensemble_startup{ensemble="broken",state="starting"} 0',
+      'vivarium_ensemble_startup{ensemble="broken",state="running"} 0',
+      'vivarium_ensemble_startup{ensemble="broken",state="failed"} 1',
+    ]);
+    expect(lines).toContain('vivarium_ensemble_startup{ensemble="red",state="running"} 1');
+    expect(lines.filter((line) => /^vivarium_event_loop_delay_seconds [\d.]+$/.test(line))).toHaveLength(1);
+  });
+
+  it('starts no further ensemble after a signal to stop', async () => {
+    const other = join(folder, 'other', 'vivarium.yaml');
+    const entries = ['a', 'b', 'c', 'd'].map(
+      (name) => `  - { name: ${name}, connect: "127.0.0.1:${member.clientPort}" }`,
+    );
+    await mkdir(dirname(other));
+    await writeFile(
+      other,
+      `version: 1\nserver: { listen: "127.0.0.1:0" }\nensembles:\n${entries.join('\n')}\n`,
+    );
+    const stop = new AbortController();
+    const logged: string[] = [];
+    const write = (line: string) => {
+      const { event } = JSON.parse(line) as Event;
+      logged.push(event);
+      if (event === 'ensemble-started') stop.abort();
+    };
+    await (await serveTeam({ file: other, write, print: () => undefined, signal: stop.signal })).close();
+    // The second ensemble may have begun before the first one was logged.
+    expect(logged.filter((event) => event === 'ensemble-started').length).toBeLessThanOrEqual(2);
+    expect(logged).not.toContain('ensemble-failed');
   });
 
   it('refuses other hosts, and answers at every port of a tunnel', async () => {

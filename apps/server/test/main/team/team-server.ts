@@ -12,6 +12,7 @@ export interface ServedFile {
   readonly dataDir: string;
   /** The events of the server's log. */
   readonly events: Record<string, string>[];
+  readonly member: { stop(): Promise<void>; start(): Promise<void> };
   /** Returns a client with the API token of this name. */
   as(token: string): Asker;
   /** Replaces `ensembles:` and `access:`, and resolves when the server has applied them. */
@@ -33,10 +34,15 @@ export async function serveFile(
 ): Promise<ServedFile> {
   const folder = await mkdtemp(join(tmpdir(), 'vivarium-file-'));
   const [file, dataDir] = [join(folder, 'vivarium.yaml'), join(folder, '.vivarium')];
-  const settings = { dataDir: join(folder, 'member'), clientPortAddress: '127.0.0.1', clientPort: '0' };
-  const member = await startServer(zooConfigFrom({ ...settings, '4lw.commands.whitelist': '*' }), {
-    logger: lineLogger(() => undefined),
-  });
+  const settings = { dataDir: join(folder, 'member'), clientPortAddress: '127.0.0.1' };
+  const startMember = (clientPort = 0) =>
+    startServer(
+      zooConfigFrom({ ...settings, clientPort: String(clientPort), '4lw.commands.whitelist': '*' }),
+      {
+        logger: lineLogger(() => undefined),
+      },
+    );
+  let member = await startMember();
   const head = 'version: 1\nserver: { listen: "127.0.0.1:0" }\nlogin: { local: true }\n';
   const write = (text: string) =>
     writeFile(file, head + text.replaceAll('MEMBER', `127.0.0.1:${member.clientPort}`));
@@ -54,6 +60,12 @@ export async function serveFile(
     file,
     dataDir,
     events,
+    member: {
+      stop: () => member.stop(),
+      async start() {
+        member = await startMember(member.clientPort ?? 0);
+      },
+    },
     as: (token) =>
       Asker.of(`http://127.0.0.1:${server.port}`, { authorization: `Bearer ${tokens.get(token)}` }),
     async reload(text) {

@@ -19,8 +19,8 @@ export interface FilterBarProps {
 }
 
 /**
- * Filters the ensembles by tag, by the product that uses them (such as Kafka) and by search text. All three filters are
- * stored in the URL.
+ * Filters the ensembles by tag, by the product that uses them (such as Kafka), by version and by search text. The
+ * filters are stored in the URL.
  */
 export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
   const t = useListTexts();
@@ -31,6 +31,12 @@ export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
   const uses = [...new Set(cards.flatMap((card) => card.uses))].sort((a, b) =>
     nameOf(a).localeCompare(nameOf(b)),
   );
+  const versions = [
+    ...new Set([
+      ...cards.flatMap((card) => card.versions ?? []),
+      ...(search.version === undefined ? [] : [search.version]),
+    ]),
+  ].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   return (
     <div className={css.tools}>
       {tags.length < 2 ? null : (
@@ -68,6 +74,18 @@ export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
             <option key={use} value={use}>
               {nameOf(use)}
             </option>
+          ))}
+        </select>
+      )}
+      {versions.length < 2 && search.version === undefined ? null : (
+        <select
+          aria-label={t('byVersion')}
+          value={search.version ?? ''}
+          onChange={(event) => show({ version: event.target.value || undefined })}
+        >
+          <option value="">{t('anyVersion')}</option>
+          {versions.map((version) => (
+            <option key={version}>{version}</option>
           ))}
         </select>
       )}

@@ -37,8 +37,13 @@ export function ListHeading({
         : healthy < cards.length
           ? t('head.unconfirmed')
           : t('head.well', { n: cards.length });
-  const what =
-    worst === undefined || worst.state === 'well' ? calm : t(`head.${worst.state}`, { name: worst.title });
+  const starting = cards.filter(({ startup }) => startup === 'starting').length;
+  const headline = (): string => {
+    if (worst?.startup === 'failed') return t('head.failed', { name: worst.title });
+    if (worst !== undefined && worst.state !== 'well') return t(`head.${worst.state}`, { name: worst.title });
+    return starting > 0 ? t('head.starting', { n: starting, all: cards.length }) : calm;
+  };
+  const what = headline();
   usePageTitle(what);
   return (
     <div className={`heading ${css.verdict}`}>

@@ -53,7 +53,8 @@ export function stateText(card: EnsembleCard, t: EnsemblesTranslate, local: Loca
 }
 
 function statusText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize): string {
-  const { state, verdict, members } = card;
+  const { state, startup, verdict, members } = card;
+  if (startup !== undefined) return t(`state.${startup}`);
   if (state === 'unknown') return t('state.unknown');
   switch (verdict.kind) {
     case 'unknown':
@@ -87,6 +88,7 @@ function statusText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize):
 /** Returns why an ensemble needs attention, and what that means for its clients. */
 export function whyText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize): string {
   const { state, verdict } = card;
+  if (card.startup !== undefined) return t(`why.${card.startup}`);
   if (state === 'unknown' || verdict.kind === 'unreachable') return t('why.unknown');
   const parts: string[] = [];
   const silent = silentIn(card);
@@ -122,6 +124,7 @@ const joined = (parts: readonly string[], t: EnsemblesTranslate): string =>
 export function shortText(card: EnsembleCard, nowMs: number, t: EnsemblesTranslate): string {
   const { state, verdict, sinceMs } = card;
   const time = formatRoughDuration(nowMs - (sinceMs ?? nowMs), t);
+  if (card.startup !== undefined) return t(`short.${card.startup}`);
   if (state === 'unknown') return t('short.unknown', { time });
   if (state === 'noQuorum') return t('short.noQuorum', { time });
   if (verdict.kind === 'split') return t('short.split');

@@ -29,6 +29,12 @@ export const en = {
   'for.h': ({ h }) => `${h} h`,
   'for.d': ({ d }) => `${d} d`,
 
+  'state.starting': 'Monitoring is starting',
+  'state.failed': 'Monitoring failed to start',
+  'why.starting': 'Vivarium has not checked this ensemble yet.',
+  'why.failed': 'Look for ensemble-failed in Vivarium’s log, fix the cause, and reload the configuration.',
+  'short.starting': 'starting',
+  'short.failed': 'failed to start',
   'state.connecting': 'Connecting to its members',
   'state.unknown': 'Not observed: no member answers',
   'state.noQuorum': ({ n, all }) => `No quorum: ${voters(n, all)} ${answer(n)}`,

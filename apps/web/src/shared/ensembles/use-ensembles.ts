@@ -37,7 +37,9 @@ export function tagOrder(tag: string | null): number {
  * name, so that their order is stable.
  */
 export function worstFirst(cards: readonly EnsembleCard[]): EnsembleCard[] {
-  const rank = ({ state }: EnsembleCard) => ENSEMBLE_STATES.indexOf(state);
+  // An ensemble that is starting comes after the problems, and before the healthy ones.
+  const rank = ({ state, startup }: EnsembleCard) =>
+    startup === 'starting' ? ENSEMBLE_STATES.indexOf('well') - 0.5 : ENSEMBLE_STATES.indexOf(state);
   return cards.toSorted(
     (a, b) =>
       rank(a) - rank(b) ||
@@ -48,4 +50,5 @@ export function worstFirst(cards: readonly EnsembleCard[]): EnsembleCard[] {
   );
 }
 
-export const needsAttention = ({ state }: EnsembleCard): boolean => state !== 'well';
+export const needsAttention = ({ state, startup }: EnsembleCard): boolean =>
+  state !== 'well' && startup !== 'starting';

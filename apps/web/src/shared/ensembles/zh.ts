@@ -26,6 +26,12 @@ export const zh: Record<keyof typeof en, Message> = {
   'for.h': ({ h }) => `${h} 小时`,
   'for.d': ({ d }) => `${d} 天`,
 
+  'state.starting': '监控正在启动',
+  'state.failed': '监控启动失败',
+  'why.starting': 'Vivarium 尚未检查该集群。',
+  'why.failed': '请在 Vivarium 的日志中查找 ensemble-failed，排除原因后重新加载配置。',
+  'short.starting': '正在启动',
+  'short.failed': '启动失败',
   'state.connecting': '正在连接成员',
   'state.unknown': '未观测：没有成员应答',
   'state.noQuorum': ({ n, all }) => `失去多数派：${all} 个投票成员中 ${n} 个应答`,

@@ -13,6 +13,8 @@ export const validateEnsemblesSearch = searchValidator({
   tag: text,
   /** Shows only ensembles that this kind of application uses. */
   use: text,
+  /** Shows only ensembles in which a member runs this version. */
+  version: text,
   q: text,
 });
 export type EnsemblesSearch = ReturnType<typeof validateEnsemblesSearch>;

@@ -28,6 +28,21 @@ describe('the list of all ensembles', () => {
     expect(names(worstFirst(all))).toBe('early late soon prod dev bare');
   });
 
+  it('puts an ensemble that is starting after the problems, and a failed one among them', () => {
+    const starting = { ...card('starting', 'unknown', 1), startup: 'starting' } as const;
+    const failed = { ...card('failed', 'unknown', 1), startup: 'failed' } as const;
+    expect(names(worstFirst([starting, failed, ...all]))).toBe(
+      'early late failed soon starting prod dev bare',
+    );
+  });
+
+  it('filters by the version of any member', () => {
+    const versions = [['3.8.4'], ['3.8.4', '3.9.6'], ['3.9.6'], []];
+    const cards = versions.map((each, index) => ({ ...card(`e${index}`, 'well', 1), versions: each }));
+    expect(names(filtered(cards, { version: '3.8.4' }, String))).toBe('e0 e1');
+    expect(names(filtered(cards, { q: '3.9' }, String))).toBe('e1 e2');
+  });
+
   it('filters by tag, use and each word of the text', () => {
     const found = (search: Parameters<typeof filtered>[1]) =>
       names(filtered(all, search, () => 'Apache Kafka'));
