@@ -56,8 +56,11 @@ test('a write is found, compared and undone in the list of changes @ci', async (
   await page.keyboard.press('Enter');
   await expect(page.getByText('No recorded entry in this time range matches the filters.')).toBeVisible();
   await page.getByRole('searchbox').clear();
-  // Count only this test's rows.
+  await expect(table.getByRole('gridcell', { name: 'undone', exact: true })).toBeVisible();
+  // Without a filter, the create can share a row with the changes of other tests.
+  await page.getByRole('searchbox').fill('/audited');
   await expect(table.getByRole('row').filter({ hasText: '/audited' })).toHaveCount(3);
+  await page.getByRole('searchbox').clear();
 
   await page.getByRole('button', { name: /^Audit log/ }).click();
   await page.getByRole('button', { name: 'Verify log integrity' }).click();

@@ -12,7 +12,7 @@ test('the overview shows znodes created by other clients and links to the tree @
   await other.create('/garden');
   await vivarium.open(page, '/c/local');
   // Members of a connected ensemble are named by their addresses.
-  const members = page.getByRole('table').filter({ hasText: 'Sessions' });
+  const members = page.getByRole('table').filter({ hasText: 'Clients' });
   await expect(members.getByRole('link').first()).toBeVisible();
   const overhang = await members.evaluate((table) => {
     const name = table.querySelector('a .mono') as HTMLElement;
