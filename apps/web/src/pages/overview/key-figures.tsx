@@ -1,23 +1,28 @@
 import { Link } from '@tanstack/react-router';
-import type { EnsembleView } from '@vivarium/contract';
+import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { isAnswering, servesClients } from '@vivarium/timeline';
 import { chartTitle } from '../../shared/charts/chart-title.ts';
 import { useChartTexts } from '../../shared/charts/en.ts';
 import { Sparkline } from '../../shared/charts/sparkline.tsx';
-import { latencyMetricOf, trendOf, useLastHour } from '../../shared/charts/trend.ts';
+import { latencyMetricOf, sampledAtMs, trendOf, useLastHour } from '../../shared/charts/trend.ts';
 import { valueText } from '../../shared/charts/value-text.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
+import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { UnknownValue } from '../../shared/ui/table/table.tsx';
+import { useOverviewTexts } from './en.ts';
 import css from './key-figures.module.css';
 
 /** Shows the ensemble's request rate, latency and znode count, each with its trend in the last hour. */
 export function KeyFigures() {
   const t = useTranslate();
   const tChart = useChartTexts();
+  const tOverview = useOverviewTexts();
   const page = useLastHour();
-  const znodes = useStream(({ ensemble, link }) => (link.state === 'live' ? znodeCountOf(ensemble) : null));
+  const counter = useStream(({ ensemble, link }) =>
+    link.state === 'live' ? countingMember(ensemble) : undefined,
+  );
   // The last samples outlive an outage's start, but rates and times are current only while a member serves.
   const isServing = useStream(
     ({ ensemble, link }) =>
@@ -36,7 +41,8 @@ export function KeyFigures() {
         const { values, current } = trendOf(page, name);
         const sampled = isServing ? current : null;
         // The status poll is more recent than the last sample.
-        const value = name === 'znodes' ? znodes : sampled;
+        const value = name === 'znodes' ? (counter?.nodeCount ?? null) : sampled;
+        const atMs = name === 'znodes' ? counter?.polledAtMs : page && sampledAtMs(page, values);
         return (
           <Link
             key={name}
@@ -47,7 +53,12 @@ export function KeyFigures() {
             data-stale={!isServing}
           >
             <span className="label">{title}</span>
-            <b className="mono">{value === null ? <UnknownValue /> : valueText(value, unit, t)}</b>
+            <span className={css.value}>
+              <b className="mono">{value === null ? <UnknownValue /> : valueText(value, unit, t)}</b>
+              {value !== null && typeof atMs === 'number' ? (
+                <small>{tOverview('asOf', { time: formatTime(atMs) })}</small>
+              ) : null}
+            </span>
             <Sparkline values={values} className={css.trend} />
           </Link>
         );
@@ -56,10 +67,10 @@ export function KeyFigures() {
   );
 }
 
-/** Returns the leader's count, or else the highest of a member that answers. */
-function znodeCountOf(ensemble: EnsembleView | null): number | null {
-  const answering = ensemble?.members.filter(isAnswering) ?? [];
-  const counts = answering.flatMap(({ nodeCount }) => nodeCount ?? []);
-  const ofLeader = answering.find(({ id }) => id === ensemble?.standing.leader)?.nodeCount;
-  return ofLeader ?? (counts.length === 0 ? null : Math.max(...counts));
+/** Returns the member whose znode count is shown: the leader, or else the answering member with the most znodes. */
+function countingMember(ensemble: EnsembleView | null): MemberView | undefined {
+  const counted =
+    ensemble?.members.filter((member) => isAnswering(member) && member.nodeCount !== null) ?? [];
+  const [largest] = counted.toSorted((a, b) => (b.nodeCount ?? 0) - (a.nodeCount ?? 0));
+  return counted.find(({ id }) => id === ensemble?.standing.leader) ?? largest;
 }

@@ -9,6 +9,7 @@ import {
   useOutageSentence,
 } from '../../../shared/member/outage-sentence.ts';
 import { useServingSentence } from '../../../shared/member/use-serving-sentence.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import css from './attention.module.css';
 import { useAttentionTexts } from './en.ts';
 
@@ -21,11 +22,16 @@ export function OverviewVerdict({ problems }: { readonly problems: readonly (Fin
   const tAttention = useAttentionTexts();
   const servingSentence = useServingSentence();
   const serving = servingSentence ?? t('nav.overview');
-  const urgent = problems.find((each) => each.level === 'now' && !isPendingProblem(each));
+  const isUnobserved = useStream(({ ensemble }) => ensemble?.standing.verdict.kind === 'unreachable');
+  // While no member answers, an application's problem is only its last known state.
+  const current = isUnobserved
+    ? problems.filter(({ subject }) => subject.application === undefined)
+    : problems;
+  const urgent = current.find((each) => each.level === 'now' && !isPendingProblem(each));
   const outage = useOutageSentence();
   const absence = useAbsenceSentence();
   const members = absence === null ? serving : absence + t('between.sentences') + serving;
-  const ofApplication = problems.find(({ subject }) => subject.application !== undefined);
+  const ofApplication = current.find(({ subject }) => subject.application !== undefined);
   const worst = urgent ?? (absence === null ? ofApplication : undefined);
   // Such a finding names only one of the members.
   const isOfMembers = worst === undefined || (absence !== null && MEMBER_RULES.includes(worst.rule));
