@@ -109,7 +109,7 @@ export const en = {
     `\0 and ${plural(n, 'other ephemeral znode', 'other ephemeral znodes')} were removed`,
   'end.expired': ({ text }) => `${text}; its session expired`,
   'end.closed': ({ text }) => `${text}; its client closed the session`,
-  'end.disconnected': ({ text }) => `${text}; its client disconnected`,
+  'end.disconnected': ({ text }) => `${text}; its client is gone, cause unknown`,
   'ends.expired': ({ n }) => `${plural(n, 'session', 'sessions')} expired`,
   'ends.closed': ({ n }) => `${plural(n, 'session was', 'sessions were')} closed`,
   'ends.disconnected': ({ n }) => `${plural(n, 'client', 'clients')} disconnected`,

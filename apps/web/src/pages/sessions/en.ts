@@ -26,7 +26,7 @@ export const en = {
       : `${plural(n, 'session owns', 'sessions own')} ephemeral znodes.`,
   'heading.ownersAtLeast': ({ n }) =>
     `At least ${plural(n, 'session owns', 'sessions own')} ephemeral znodes.`,
-  'heading.fine': ' None is close to expiry.',
+  'heading.fine': ' None was close to expiry when last read.',
   'heading.hosts': ({ n, hosts }) =>
     `${plural(n, 'session', 'sessions')} from ${plural(hosts, 'host', 'hosts')}`,
   'heading.own': ({ n }) => `, including ${n} of Vivarium’s own`,

@@ -17,7 +17,7 @@ export const zh: Record<keyof typeof en, Message> = {
     Number(n) === 0 ? '未列出客户端会话，但列表可能不完整。' : `至少 ${n} 个客户端持有会话。`,
   'heading.owners': ({ n }) => (Number(n) === 0 ? '没有会话持有临时节点。' : `${n} 个会话持有临时节点。`),
   'heading.ownersAtLeast': ({ n }) => `至少 ${n} 个会话持有临时节点。`,
-  'heading.fine': '没有即将过期的会话。',
+  'heading.fine': '上次读取时没有即将过期的会话。',
   'heading.hosts': ({ n, hosts }) => `${n} 个会话，来自 ${hosts} 台主机`,
   'heading.own': ({ n }) => `（含 Vivarium 的 ${n} 个会话）`,
   filter: '搜索会话',

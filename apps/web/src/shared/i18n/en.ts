@@ -316,7 +316,7 @@ export const en = {
   'unobserved.election': 'during a time that was not observed',
   'failover.between': ({ from, to }) => `between ${from} and ${to}`,
   'unobserved.calm': 'nobody was elected',
-  'unobserved.written': 'nobody was elected, and writes were committed',
+  'unobserved.written': 'nobody was elected; the zxid advanced, but writes may have paused',
   'cause.then': ({ began, leader }) => `${began}, ${leader} became leader`,
   'mark.looking': ({ member, round }) => `${member} starts an election, round ${round}`,
   'mark.voteSent': ({ member, to, vote, round }) =>

@@ -302,7 +302,7 @@ export const zh = {
   'unobserved.election': '发生在未观测期间',
   'failover.between': ({ from, to }) => `${from} 到 ${to} 之间`,
   'unobserved.calm': '其间没有选举',
-  'unobserved.written': '其间没有选举，且有写入提交',
+  'unobserved.written': '其间没有选举；zxid 有增长，但写入可能中断过',
   'cause.then': ({ began, leader }) => `${began}，${leader} 当选 leader`,
   'mark.looking': ({ member, round }) => `${member} 开始选举，第 ${round} 轮`,
   'mark.voteSent': ({ member, to, vote, round }) => `${member} 向 ${to} 发送投票 ${vote}，第 ${round} 轮`,

@@ -18,7 +18,7 @@ function headingOf(clients: number, blind: readonly object[]): string | null {
 
 it.each([
   [0, 'No client has a session.'],
-  [2, '2 clients have a session. None is close to expiry.'],
+  [2, '2 clients have a session. None was close to expiry when last read.'],
 ])('counts %i clients if all members have listed their sessions', (clients, heading) => {
   expect(headingOf(clients, [])).toBe(heading);
 });

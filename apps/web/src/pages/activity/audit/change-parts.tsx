@@ -1,6 +1,7 @@
 import { type AuditRecord, isReadOnlyJob } from '@vivarium/contract';
 import { actionSentence } from '../../../shared/actions/action-sentence.ts';
 import { useActionTexts } from '../../../shared/actions/en.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { useMemberName } from '../../../shared/stores/member-names.ts';
 import { ZnodeName } from '../../../shared/ui/name.tsx';
@@ -22,14 +23,13 @@ export function Sentence({ record }: { readonly record: AuditRecord }) {
       : isReadOnlyJob(op)
         ? `${op} \0`
         : actionSentence({ what: 'controlled', ...action }, actionTexts, kind === 'job');
+  const isFinding = op === 'mute' || op === 'unmute';
   const [before, after] = text.split('\0');
   return (
     <>
       {before}
       {after === undefined ? null : (
-        <span className="mono">
-          <ZnodeName of={about} />
-        </span>
+        <span className="mono">{isFinding ? escapeInvisible(about) : <ZnodeName of={about} />}</span>
       )}
       {after}
     </>
