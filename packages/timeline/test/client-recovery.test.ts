@@ -3,7 +3,7 @@ import type { ClientRecovery } from '../src/index.ts';
 import { THREE, Watched, zxidIn } from './watched.ts';
 
 /** The clients of zk1, zk2 and the leader zk3. Null is a member that refuses connections. */
-type Counts = readonly [number | null, number, number];
+type Counts = readonly [number | null, number | null, number | null];
 
 /** An ensemble that is polled every six seconds. */
 class Polled {
@@ -62,6 +62,20 @@ describe("the clients after a follower's outage", () => {
   it('are missing if the loss exceeds the fluctuation only with those that connected half a minute before', () => {
     const polled = calm().has([40, 31, 31], 36).has([null, 50, 49], 42);
     expect(polled.recovery).toMatchObject({ verdict: 'missing', before: 102, after: 99 });
+  });
+
+  it('are compared with the present level if the previous outage ended a while ago', () => {
+    const polled = calm().has([null, 50, 49], 42).has([9, 45, 45], 72);
+    expect(polled.has([null, 45, 45], 30).recovery).toMatchObject({
+      verdict: 'missing',
+      before: 99,
+      after: 90,
+    });
+  });
+
+  it('are counted as none while all members are down', () => {
+    const polled = calm().has([null, 48, 48], 42).has([null, null, null], 18);
+    expect(polled.recovery).toMatchObject({ verdict: 'counting', before: 100, after: 0 });
   });
 
   it('are called missing after all if a long job has hidden them', () => {

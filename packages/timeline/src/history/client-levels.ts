@@ -6,7 +6,7 @@ import { MINUTE_MS } from '../model/time-units.ts';
 // Short-lived connections only ever add to the total, so its lowest value in a period is the steady level.
 
 /** Connections are part of the steady level before an outage if they had lasted this long, ms. */
-const BASELINE_MS = 45_000;
+export const BASELINE_MS = 45_000;
 /** Connections that had lasted this long are unlikely to end by chance just when a member fails, ms. */
 const LASTING_MS = 25_000;
 /** The usual fluctuation is measured between the levels of consecutive periods of this length, ms. */
@@ -106,8 +106,8 @@ function usualFluctuation(totals: readonly ClientCount[], atMs: number, clients:
   const median = steps.length < 4 ? 0 : (steps[Math.floor((steps.length - 1) / 2)] ?? 0);
   const counts = countsBetween(totals, atMs - PERIODS * PERIOD_MS, atMs).map(({ count }) => count);
   const isNoisy = stepsOf(counts).some((step) => step > 0 && step <= 2 * NOISE);
-  // A few polls can miss the noise, so one connection among many is never reported.
-  const noise = isNoisy ? NOISE : Number(clients >= 20);
+  // A few polls can miss the noise, so a short observation assumes it, and one connection among many never counts.
+  const noise = isNoisy || levels.length < 3 ? NOISE : Number(clients >= 20);
   // Among a few clients, such as three Kafka brokers, each one matters.
   return Math.min(noise + 2 * median, Math.floor((clients + 6) / 10));
 }

@@ -6,7 +6,7 @@ import type { TimedEvent } from '../model/event-times.ts';
 import { MINUTE_MS } from '../model/time-units.ts';
 import { LATE_MS, READ_MS } from '../model/waiting-times.ts';
 import { hasNoClients, mayLackMembers } from './client-counts.ts';
-import { baselineAt, completeTotals, withTotal } from './client-levels.ts';
+import { BASELINE_MS, baselineAt, completeTotals, withTotal } from './client-levels.ts';
 import { compareClients } from './client-verdict.ts';
 
 /** Clients are observed for this long after a member's last change: three of the longest default session timeouts, ms. */
@@ -97,7 +97,8 @@ function withOutage(
     ...observation.baseline,
     steady: Math.max(observation.baseline.steady, proven),
   };
-  const baseline = earlier && (isRecent || joins) ? merged(earlier, fresh, joins) : fresh;
+  const isLowered = isRecent && sinceMs - EARLY_MS - (last?.backMs ?? sinceMs) < BASELINE_MS;
+  const baseline = earlier && (isLowered || joins) ? merged(earlier, fresh, joins) : fresh;
   if (baseline === null) return history;
   const next = { baseline, changedMs: nowMs };
   if (joins) return { ...history, observation: next };
@@ -145,6 +146,8 @@ function withVerdict(history: ClientHistory, members: readonly MemberView[], now
   const added = lost.map(({ name }) => name).filter((name) => !last.members.includes(name));
   const named = added.length === 0 ? last : { ...last, members: [...last.members, ...added] };
   // Clients cannot return before a member serves, however long that takes.
+  if (members.every(hasNoClients) && named.verdict !== 'unknown')
+    return withRecovery(history, withChanges(named, { verdict: 'counting', after: 0, unconfirmed: 0 }));
   if (!members.some(isServing)) return withRecovery(history, named);
 
   const endMs = changedMs + OBSERVED_MS;

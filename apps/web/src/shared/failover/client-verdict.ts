@@ -3,6 +3,9 @@ import { formatTime } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 import { lastedText } from './outage-text.ts';
 
+/** Clients that reconnect do so within this time. Connections that open later may belong to other clients, ms. */
+const LATE_MS = 60_000;
+
 /**
  * Returns the verdict on the clients after an outage, without a final period.
  * @param tense `past` for a log entry, which is still read when the verdict has changed
@@ -12,15 +15,21 @@ export function clientVerdictText(
   t: Translate,
   tense: 'present' | 'past' = 'present',
 ): string {
-  const what = comparisonText(recovery, t, tense);
+  const comparison = comparisonText(recovery, t, tense);
+  const what = isBackLate(recovery) ? t('clients.late', { what: comparison }) : comparison;
   return recovery.isInterrupted
     ? t('clients.interrupted', { what, time: formatTime(recovery.asOfMs) })
     : what;
 }
 
 /** Returns whether the clients are back with no doubt left: no recent connection is gone, and the observation was not cut short. */
-export function isAllClear({ verdict, transient, isInterrupted }: ClientRecoveryView): boolean {
-  return verdict === 'back' && transient === 0 && !isInterrupted;
+export function isAllClear(recovery: ClientRecoveryView): boolean {
+  const { verdict, transient, isInterrupted } = recovery;
+  return verdict === 'back' && transient === 0 && !isInterrupted && !isBackLate(recovery);
+}
+
+function isBackLate({ verdict, before, sinceMs, backMs }: ClientRecoveryView): boolean {
+  return verdict === 'back' && before > 0 && (backMs ?? sinceMs) - sinceMs > LATE_MS;
 }
 
 function comparisonText(recovery: ClientRecoveryView, t: Translate, tense: 'present' | 'past'): string {

@@ -258,6 +258,7 @@ export const en = {
     `${formatInteger(n)} of ${plural(before, 'client', 'clients')} ${Number(n) === 1 ? 'is' : 'are'} missing`,
   'clients.wereMissing': ({ n, before }) =>
     `${formatInteger(n)} of ${plural(before, 'client', 'clients')} ${Number(n) === 1 ? 'was' : 'were'} missing`,
+  'clients.late': ({ what }) => `${what}. The count recovered late, so new clients may hide missing ones`,
   'clients.fromAnswering': ({ what }) => `${what} from the members that answer`,
   'clients.unconfirmed': ({ what, n }) => `${what}, not counting ${formatInteger(n)} that just connected`,
   'clients.lost': ({ clients, took }) => `${clients} had not returned after ${took}`,

@@ -248,6 +248,7 @@ export const zh = {
     `${formatInteger(before)} 个客户端中有 ${formatInteger(n)} 个尚未重连`,
   'clients.wereMissing': ({ n, before }) =>
     `${formatInteger(before)} 个客户端中有 ${formatInteger(n)} 个未重连`,
+  'clients.late': ({ what }) => `${what}。连接数恢复得较晚，新客户端可能掩盖了未重连的客户端`,
   'clients.fromAnswering': ({ what }) => `${what}到有应答的成员`,
   'clients.unconfirmed': ({ what, n }) => `${what}（刚建立的 ${formatInteger(n)} 个连接暂不计入）`,
   'clients.lost': ({ clients, took }) => `${clients}在 ${took} 后仍未重连`,

@@ -60,6 +60,10 @@ it.each<[string, Partial<ClientRecoveryView>]>([
     '2 connections that opened shortly before the outage are gone, and may have been a job or new clients.',
     { verdict: 'back', before: 0, after: 0, transient: 2 },
   ],
+  [
+    'About as many clients as before: 30 connections before, 29 after. The count recovered late, so new clients may hide missing ones.',
+    { verdict: 'back', after: 29, backMs: RECOVERY.sinceMs + 80_000 },
+  ],
   ['No clients were connected.', { verdict: 'back', before: 0, after: 0 }],
 ])('ends the story of a failover with "%s"', (sentence, facts) => {
   expect(sentenceOf({ clientRecovery: { ...RECOVERY, ...facts } }).at(-1)).toBe(sentence);
