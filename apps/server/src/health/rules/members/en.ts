@@ -162,7 +162,7 @@ export const en = {
           : v.losable === 0
             ? 'If one more voter fails, nothing can be written.'
             : `Writes still work, but they stop if ${v.losable + 1} more voters fail.`,
-      fix: 'Start this member, or check the network to it. If it has stopped, its log says why. If another member has lost its data, read Fixes in the manual before you start this one.',
+      fix: 'Check whether this member is running, and the network to it. If it has stopped, its log says why. Do not start it on its old files if another member has lost its data since then.',
     }),
     unreachable: (isCounted: boolean) => ({
       consequence: isCounted
