@@ -52,7 +52,7 @@ export type Services = Awaited<ReturnType<typeof assembleServices>>;
 
 /** Creates all services of one ensemble's dashboard, and adds those that must be closed to `stack`. */
 export async function assembleServices(options: AssembleOptions, shared: SharedServices, stack: CloseStack) {
-  const { port, wallMs, aliases } = shared;
+  const { port, wallMs, aliases, isServerStarting } = shared;
   const { dataDir, state, watched, log, name = state.name, title = watched.label, tag = null } = options;
   const connection = watched.label;
   // A team's rights refer to the name in its file, also after other servers got separate state under a generated name.
@@ -67,8 +67,9 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
   masks.onChange(() => hub.renew());
   const unmasked = stack.use(await openLiveSource(watched, { hub, wallMs, port, isMasked: masks.isMasked }));
   const source = maskedSource(unmasked, masks.isMasked);
-  const { status, writer } = source;
+  const { status } = source;
   const { viewModel } = status;
+  const { clients } = source.writer;
   const identity = { dataDir, state, connection, declaredApplications: applicationsIn(options) };
   const context = { ...identity, stack, hub, source, masks, audit, aliases, may, rules, wallMs, log };
   // Writes need the real values, for example to undo them.
@@ -86,17 +87,15 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
   const pageUrl = () => addressOf(shared);
   const masksSecrets = () => declared() && declared()?.maskSecrets === true;
   const backups = await openBackups(context, options, shared);
-  const { isServerStarting } = shared;
-  const { health, alerts, applyAlertSettings } = await openHealth(
+  const { alerts, ...checks } = await openHealth(
     { ...context, ...readers, demo, backups, pageUrl, masksSecrets, isServerStarting },
     shared.team === null ? options : { ...options, alerts: shared.team.current().alerts ?? undefined },
   );
-  const overview = await openOverview(context, readers, { health, notices, eventLog });
+  const overview = await openOverview(context, readers, { health: checks.health, notices, eventLog });
   const history = await openHistory(context, options, readers, { sessions, eventLog, alerts }, backups.store);
   const jobs = await openJobs(writing, { ...guard, moves }, history, shared.comparable, readers);
-  const card = { name, title, tag: rules().tag, viewModel, health, wallMs, isServerStarting };
+  const card = { name, title, tag: rules().tag, viewModel, health: checks.health, wallMs, isServerStarting };
   const summary = stack.use(new EnsembleSummary({ ...readers, ...history, ...card }));
-  const { clients } = writer;
   const fileProblems = followFileProblems(context, shared);
   const pageState = (): PageState => ({
     ensemble: { ...viewModel.view(), capabilities: capabilitiesOf(source) },
@@ -105,7 +104,7 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
     guard: writes.safeMode.view,
     means: status.dataSources(),
     fileProblems: fileProblems(),
-    health: health.state,
+    health: checks.health.state,
   });
   return {
     ...shared,
@@ -132,8 +131,7 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
     demo,
     backups,
     summary,
-    health,
-    applyAlertSettings,
+    ...checks,
     pageState,
     ...overview,
     shells: stack.use(

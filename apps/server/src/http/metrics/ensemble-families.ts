@@ -82,17 +82,7 @@ export function ensembleFamilies({ members, standing, client }: EnsembleView, el
       'Longest latency that the member reports.',
       fresh(({ latencyMs }) => latencyMs?.max ?? null),
     ),
-    {
-      name: 'vivarium_member_version_info',
-      type: 'gauge',
-      text: 'The version that the member reports, in the label version.',
-      samples: members.flatMap((member) => {
-        const version = fresh(({ version }) => version)(member);
-        return version === null
-          ? []
-          : { labels: { ...labelsOf(member), version: versionLabel(version) }, value: 1 };
-      }),
-    },
+    versionFamily(members),
     single(
       'quorum',
       'Whether the ensemble has a leader that serves requests.',
@@ -118,4 +108,19 @@ export function ensembleFamilies({ members, standing, client }: EnsembleView, el
       samples: [{ value: elections }],
     },
   ];
+}
+
+function versionFamily(members: readonly MemberView[]): Family {
+  const versionOf = fresh(({ version }) => version);
+  return {
+    name: 'vivarium_member_version_info',
+    type: 'gauge',
+    text: 'The version that the member reports, in the label version.',
+    samples: members.flatMap((member) => {
+      const version = versionOf(member);
+      return version === null
+        ? []
+        : { labels: { ...labelsOf(member), version: versionLabel(version) }, value: 1 };
+    }),
+  };
 }

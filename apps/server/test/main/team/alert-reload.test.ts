@@ -1,4 +1,4 @@
-// @module-tag may-repeat: waits for the timers of alerts
+// @module-tag ci
 import type { AlertsView } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Receiver } from '../../health/alerts/receiver.ts';

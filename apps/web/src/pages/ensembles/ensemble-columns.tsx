@@ -91,7 +91,7 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
     },
     { head: t('members'), isHeadUnseen: isPhone, cell: (card) => <MemberMarks card={card} lt={t} /> },
     { head: t('leader'), cell: leader, variant: 'mono', className: css.leads },
-    { head: t('version'), value: ({ versions }) => versions?.join(', ') || null, variant: 'mono' },
+    { head: t('version'), value: ({ versions }) => versions?.join(', ') || null, className: css.version },
     { head: t('lag'), value: lagOf, cell: lag, variant: 'number', className: css.lag, hideBelow: 700 },
     { head: t('writes'), value: rateOf, cell: (card) => figure(rateOf(card)), variant: 'number' },
     { head: t('hour'), cell: chart, hideBelow: 1100 },

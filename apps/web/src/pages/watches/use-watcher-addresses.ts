@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import type { WatchList } from '@vivarium/contract';
 import { useEffect } from 'react';
-import { sessionHostsQuery } from '../../shared/api/sessions.ts';
+import { refreshSessionHosts } from '../../shared/api/sessions.ts';
 import { useSessionAddresses } from '../../shared/stores/session-addresses.ts';
 
 /**
@@ -19,7 +19,7 @@ export function useWatcherAddresses(list: WatchList): ReadonlyMap<string, string
   const incompleteAtMs = isMissing ? list.readAtMs : null;
   useEffect(() => {
     if (incompleteAtMs === null) return;
-    void queries.invalidateQueries({ queryKey: sessionHostsQuery.queryKey }, { cancelRefetch: false });
+    refreshSessionHosts(queries);
   }, [incompleteAtMs, queries]);
   return addresses;
 }

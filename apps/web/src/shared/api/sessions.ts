@@ -1,4 +1,4 @@
-import { mutationOptions, queryOptions } from '@tanstack/react-query';
+import { mutationOptions, type QueryClient, queryOptions } from '@tanstack/react-query';
 import { type CloseSessionBody, MANY_SESSIONS, type SessionPageBody } from '@vivarium/contract';
 import { get, post } from '../http/call.ts';
 
@@ -61,6 +61,10 @@ export const sessionHostsQuery = queryOptions({
     return new Map(sessions.flatMap(({ alias, address }) => (address === null ? [] : [[alias, address]])));
   },
 });
+
+export function refreshSessionHosts(queries: QueryClient): void {
+  void queries.invalidateQueries({ queryKey: sessionHostsQuery.queryKey }, { cancelRefetch: false });
+}
 
 /**
  * The predicted effects of closing a session. They are fetched once and refreshed only on request, because the server
