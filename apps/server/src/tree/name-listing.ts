@@ -27,7 +27,7 @@ export interface PathList {
   readonly isComplete: boolean;
 }
 
-/** What the recursive watch has reported since a read of the names began. */
+/** The changes that the recursive watch has reported since a read of the names began. */
 interface ChangeLog {
   readonly startedMs: number;
   /** See `TreeIndex.feed`. */

@@ -6,7 +6,7 @@ import type { Truth } from './truth.ts';
 /** The counts have settled once no member and no long-lived client has changed for this long, ms. */
 const SETTLED_MS = 35_000;
 
-/** What the pages say about the clients after the latest outage. */
+/** The verdict that the pages show on the clients after the latest outage. */
 interface Claim {
   readonly verdict: string;
   readonly missing: number;
