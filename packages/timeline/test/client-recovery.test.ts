@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientRecovery } from '../src/index.ts';
+import { type ClientRecovery, clientCountOf } from '../src/index.ts';
 import { THREE, Watched, zxidIn } from './watched.ts';
 
 /** The clients of zk1, zk2 and the leader zk3. Null is a member that refuses connections. */
@@ -27,6 +27,12 @@ class Polled {
     return this;
   }
 }
+
+it('has no count for a frozen member, even after the others have left it out', () => {
+  const clientCounts = [{ sinceMs: 0, count: 0 }];
+  expect(clientCountOf({ condition: { reason: 'leftOut' }, clientCounts })).toBeNull();
+  expect(clientCountOf({ condition: { reason: 'refused' }, clientCounts })).toBe(0);
+});
 
 const calm = (): Polled => new Polled().has([40, 30, 30], 90);
 

@@ -101,7 +101,7 @@ describe('the summary of vivarium status', () => {
     ['partial', 'The leader is zk3.', () => new Watched(THREE, [3, 9]).says(3, 'leader')],
     [
       'partial',
-      'The leader is zk3. zk1 runs standalone.',
+      'The leader is zk3. zk1 is running standalone.',
       () => led().says(1, 'standalone').says(2, 'follower'),
     ],
     [

@@ -4,17 +4,14 @@ import { isMute, servesClients, stateName } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
 import type { TimedEvent } from '../model/event-times.ts';
 import { MINUTE_MS } from '../model/time-units.ts';
-import { LATE_MS, READ_MS } from '../model/waiting-times.ts';
+import { LATE_MS } from '../model/waiting-times.ts';
 import { hasNoClients, mayLackMembers } from './client-counts.ts';
-import { BASELINE_MS, baselineAt, completeTotals, withTotal } from './client-levels.ts';
+import { completeTotals, withTotal } from './client-levels.ts';
 import { compareClients } from './client-verdict.ts';
+import { baselineFor, type Outage } from './outage-baseline.ts';
 
 /** Clients are observed for this long after a member's last change: three of the longest default session timeouts, ms. */
 export const OBSERVED_MS = 2 * MINUTE_MS;
-/** A baseline from longer ago is not used for a further outage, and does not prove that clients are missing, ms. */
-const BASELINE_MAX_AGE_MS = 5 * MINUTE_MS;
-/** Clients can begin to move this long before the time to which an outage is dated, ms. */
-const EARLY_MS = 3 * READ_MS;
 const RECOVERIES_KEPT = 10;
 
 const EMPTY: ClientHistory = { totals: [], serving: [], recoveries: [] };
@@ -53,8 +50,17 @@ export function foldClientRecovery(
   const startsMs = lost.map(({ condition }) => condition.sinceMs ?? nowMs);
   if (record !== undefined && record.cause.kind !== 'started')
     startsMs.push(record.startBoundsMs?.min ?? record.startedMs);
-  if (startsMs.length > 0)
-    history = withOutage(history, { ...view, members }, lost, Math.min(...startsMs), nowMs);
+  if (startsMs.length > 0) {
+    const isPartlyCounted =
+      mayLackMembers({ ...view, members }) ||
+      members.some((member) => isUncounted(member) && !absent.includes(member));
+    history = withOutage(history, {
+      sinceMs: Math.min(...startsMs),
+      noticedMs: nowMs,
+      lost,
+      isPartlyCounted,
+    });
+  }
   history = withVerdict(history, members, nowMs);
   return history === known ? view : { ...view, clients: history };
 }
@@ -73,66 +79,38 @@ function isUncounted({ clientCounts }: MemberView): boolean {
   return clientCounts === undefined;
 }
 
-/** Begins a recovery. If the clients of the previous outage are not back yet, the outage joins that one instead. */
-function withOutage(
-  history: ClientHistory,
-  view: EnsembleView,
-  lost: readonly MemberView[],
+/** Begins a recovery. If the clients of the previous outage are not back yet, the outage extends that one instead. */
+function withOutage(history: ClientHistory, outage: Outage): ClientHistory {
+  const { baseline, extendsPrevious } = baselineFor(history, outage);
+  if (baseline === null) return history;
+  const observation = { baseline, changedMs: outage.noticedMs };
+  if (extendsPrevious) return { ...history, observation };
+
+  const { recoveries } = history.observation === undefined ? history : finish(history, outage.sinceMs);
+  // The start identifies a recovery, so it must differ from the previous one.
+  const sinceMs = Math.max(outage.sinceMs, (recoveries.at(-1)?.sinceMs ?? 0) + 1);
+  const begun = newRecovery(baseline, sinceMs, outage.noticedMs);
+  return { ...history, recoveries: [...recoveries, begun].slice(-RECOVERIES_KEPT), observation };
+}
+
+function newRecovery(
+  { steady, fluctuation }: ClientBaseline,
   sinceMs: number,
   nowMs: number,
-): ClientHistory {
-  const { recoveries, observation, totals } = history;
-  const last = recoveries.at(-1);
-  const isRecent = observation !== undefined && sinceMs - observation.baseline.atMs < BASELINE_MAX_AGE_MS;
-  const isReconnecting = observation !== undefined && last?.verdict === 'counting';
-  const joins = last !== undefined && (isReconnecting || (isRecent && last.verdict === 'missing'));
-  const measured = baselineAt(totals, sinceMs - EARLY_MS, lost);
-  const isPartial =
-    mayLackMembers(view) || view.members.some((member) => isUncounted(member) && !isAbsent(member, nowMs));
-  const isUnreliable = isPartial || nowMs - sinceMs > BASELINE_MAX_AGE_MS;
-  const fresh = measured && { ...measured, isUnreliable };
-  // The previous verdict may have proved that connections which were new at its baseline are steady.
-  const proven = last?.verdict === 'back' ? last.before : 0;
-  const earlier = observation && {
-    ...observation.baseline,
-    steady: Math.max(observation.baseline.steady, proven),
-  };
-  const isLowered = isRecent && sinceMs - EARLY_MS - (last?.backMs ?? sinceMs) < BASELINE_MS;
-  const baseline = earlier && (isLowered || joins) ? merged(earlier, fresh, joins) : fresh;
-  if (baseline === null) return history;
-  const next = { baseline, changedMs: nowMs };
-  if (joins) return { ...history, observation: next };
-  const begun: ClientRecovery = {
-    sinceMs: Math.max(sinceMs, (last?.sinceMs ?? 0) + 1),
+): ClientRecovery {
+  return {
+    sinceMs,
     members: [],
     verdict: 'counting',
-    before: baseline.steady,
+    before: steady,
     after: null,
-    fluctuation: baseline.fluctuation,
+    fluctuation,
     transient: 0,
     unconfirmed: 0,
     hasSilentMember: false,
     backMs: null,
     asOfMs: nowMs,
     isFinal: false,
-  };
-  const ended = observation === undefined ? recoveries : finish(history, sinceMs).recoveries;
-  return { ...history, recoveries: [...ended.slice(1 - RECOVERIES_KEPT), begun], observation: next };
-}
-
-/** Combines the baselines of two outages in a row. The first one lowers the second, but clients may have been added. */
-function merged(earlier: ClientBaseline, later: ClientBaseline | null, joins: boolean): ClientBaseline {
-  if (later === null) return earlier;
-  const { atMs, lasting, latest, fluctuation, isUnreliable } = joins ? earlier : later;
-  const hasGrown = later.steady > earlier.steady + earlier.fluctuation;
-  const steady = hasGrown ? later.steady : earlier.steady;
-  return {
-    atMs,
-    steady,
-    lasting,
-    latest: Math.max(steady, latest, later.latest),
-    fluctuation: hasGrown ? fluctuation : earlier.fluctuation,
-    isUnreliable,
   };
 }
 

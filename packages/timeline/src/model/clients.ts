@@ -1,4 +1,5 @@
 import type { ClientRecovery } from './client-recovery.ts';
+import type { StateReason } from './condition.ts';
 import type { StateChange } from './state-change.ts';
 
 /** Most clients have found another member this long after theirs has stopped serving, ms. */
@@ -15,11 +16,14 @@ export interface ClientCount {
 /** A member with its client counts, as this package and the API both have it. */
 export interface CountedMember {
   readonly server?: number | null;
+  readonly condition?: { readonly reason: StateReason };
   readonly clientCounts?: readonly ClientCount[];
 }
 
 /** Returns a member's client connections without Vivarium's own: 0 if it is down or not serving, null if unknown. */
-export function clientCountOf({ clientCounts }: CountedMember): number | null {
+export function clientCountOf({ condition, clientCounts }: CountedMember): number | null {
+  // A frozen leader may still hold connections after the others have replaced it, like a frozen follower.
+  if (condition?.reason === 'leftOut') return null;
   return clientCounts?.at(-1)?.count ?? null;
 }
 

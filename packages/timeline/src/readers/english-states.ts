@@ -1,7 +1,12 @@
 import type { StateWords } from './state-words.ts';
 
 export const enStates: StateWords = {
-  serving: { label: 'Serving', are: ['serves', 'serve'], were: ['served'], became: ['served again'] },
+  serving: {
+    label: 'Serving',
+    are: ['is serving', 'are serving'],
+    were: ['was serving', 'were serving'],
+    became: ['resumed serving'],
+  },
   behind: {
     label: 'Behind',
     are: ['is behind the leader', 'are behind the leader'],
@@ -16,15 +21,15 @@ export const enStates: StateWords = {
   },
   standalone: {
     label: 'Standalone',
-    are: ['runs standalone', 'run standalone'],
-    were: ['ran standalone'],
-    became: ['came back standalone'],
+    are: ['is running standalone', 'are running standalone'],
+    were: ['was running standalone', 'were running standalone'],
+    became: ['came back in standalone mode'],
   },
   silent: {
     label: 'No answer',
-    are: ['does not answer', 'do not answer'],
-    were: ['did not answer'],
-    became: ['stopped answering'],
+    are: ['is not responding', 'are not responding'],
+    were: ['did not respond'],
+    became: ['stopped responding'],
   },
   paused: {
     label: 'Paused',
@@ -45,9 +50,9 @@ export const enStates: StateWords = {
     became: ['could not be reached from here'],
   },
   unknown: {
-    label: 'Not observed',
-    are: ['is not observed', 'are not observed'],
-    were: ['was not observed', 'were not observed'],
-    became: ['went out of sight'],
+    label: 'Status unknown',
+    are: ['has an unknown status', 'have an unknown status'],
+    were: ['had an unknown status'],
+    became: ['could no longer be monitored'],
   },
 };

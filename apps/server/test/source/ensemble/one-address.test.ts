@@ -75,7 +75,7 @@ it('names the server of another ensemble in a connect string', async () => {
   const { state, summary } = await runStatus({ connect: connectString });
   expect([state, summary]).toEqual([
     'partial',
-    expect.stringContaining(`${addressOf(other, 1)} runs standalone.`),
+    expect.stringContaining(`${addressOf(other, 1)} is running standalone.`),
   ]);
 });
 

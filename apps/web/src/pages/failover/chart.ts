@@ -6,6 +6,7 @@ import type {
   StandingView,
 } from '@vivarium/contract';
 import {
+  clientCountOf,
   type DrawnLanes,
   type DrawnState,
   drawnState,
@@ -76,6 +77,8 @@ export interface TotalLane {
   readonly count: number | null;
   /** The level before the outage; null in the live lanes unless clients are being observed after one. */
   readonly before: number | null;
+  /** In the live lanes: the steady level that the verdict compares with `before`. */
+  readonly after?: number | undefined;
   readonly areMissing: boolean;
 }
 
@@ -129,7 +132,10 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
       bands: placed(changes),
       absences: [],
       clients: placed(counts),
-      clientCount: counts.findLast((each) => each.tMs <= tMs)?.state ?? null,
+      clientCount:
+        stateAt(changes, tMs) === 'silent'
+          ? null
+          : (counts.findLast((each) => each.tMs <= tMs)?.state ?? null),
     };
   });
   const totals = totalCounts(counted);
@@ -183,7 +189,7 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
       bands: placed(changes),
       absences: absencesOf(changes, live),
       clients: placed(counts),
-      clientCount: counts.at(-1)?.state ?? null,
+      clientCount: lostAtMs === null ? clientCountOf(member) : null,
     };
   });
   for (const { id, name, changes, counts, isRemoved } of former)
@@ -212,6 +218,7 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
     counts: placed(totals),
     count: totals.at(-1)?.state ?? null,
     before: recovery?.before ?? null,
+    after: recovery?.verdict === 'counting' ? undefined : (recovery?.after ?? undefined),
     areMissing: recovery?.verdict === 'missing',
   };
   return { lanes, total, writes, writeState: stateAt(drawn.writes, Number.POSITIVE_INFINITY), live };

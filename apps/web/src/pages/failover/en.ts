@@ -97,6 +97,7 @@ export const en = {
     `The members that could be counted had ${connections(before)} before, and up to ${formatInteger(after)} after.`,
   clients: 'Clients',
   'clients.hint': 'Connections, without those of Vivarium',
+  'clients.now': ({ n }) => `${n} now`,
   'clients.total': 'Total',
   removed: 'Removed',
   absence: ({ took }) => `back after ${took}`,

@@ -1,11 +1,11 @@
 import type { EnsembleView, FailoverView } from '@vivarium/contract';
 import { hasQuorum, isInSync, MINUTE_MS, startBoundsOf } from '@vivarium/timeline';
 import { causeSentence, isSuperseded } from '../../shared/failover/cause-sentence.ts';
-import { clientVerdictText } from '../../shared/failover/client-verdict.ts';
+import { clientNotice } from '../../shared/failover/client-verdict.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { boundTimes } from '../../shared/failover/start-text.ts';
-import { useMissingClientsSentence } from '../../shared/failover/use-missing-clients.ts';
+import { useClientNotice } from '../../shared/failover/use-client-notice.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
@@ -58,8 +58,9 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
     ({ ensemble }) =>
       view !== undefined && outageAfter(view.summary, ensemble?.standing.clientRecoveries) !== undefined,
   );
-  const missingNow = useMissingClientsSentence();
-  const isOutdated = isOld || !isWell || hasLaterElection || hasLaterOutage || missingNow !== null;
+  const liveNotice = useClientNotice();
+  const isOutdated =
+    isOld || !isWell || hasLaterElection || hasLaterOutage || liveNotice?.areMissing === true;
   const reported =
     outage !== null || (isLive && (isOutdated || view?.summary.cause.kind === 'started')) ? undefined : view;
   const what = reported
@@ -67,17 +68,18 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
     : (outage ?? serving);
   const took = reported === undefined ? null : (outageText(reported.summary, t) ?? soFar);
   const recovery = reported?.summary.clientRecovery;
-  const recorded =
-    recovery?.verdict === 'missing' ? t('failover.heading', { what: clientVerdictText(recovery, t) }) : null;
-  const missing = recorded ?? (isLive && outage === null ? missingNow : null);
+  const recorded = recovery === undefined ? null : clientNotice(recovery, t);
+  const notice = recorded ?? (isLive && outage === null ? liveNotice : null);
   return (
     <div className={`heading ${css.heading}`}>
       <h1>
         {reported && isLive ? whenText(reported, tFailover) : null}
         <strong>{what}</strong>
         {took === null ? null : tFailover('heading.outage', { took })}
-        {missing === null ? null : (
-          <strong className={css.missing}>{t('between.sentences') + missing}</strong>
+        {notice === null ? null : (
+          <strong className={notice.areMissing ? css.missing : undefined}>
+            {t('between.sentences') + notice.text}
+          </strong>
         )}
       </h1>
     </div>

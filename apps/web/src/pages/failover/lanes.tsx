@@ -110,7 +110,15 @@ export function Lanes({ chart, label, beside, children }: LanesProps) {
           </div>
           <p className={css.clients} data-testid="client-total">
             <span className="unseen">{tFailover('clients')} </span>
-            <ClientFigure before={isLive ? (total.before ?? undefined) : total.before} count={total.count} />
+            <ClientFigure
+              before={isLive ? (total.before ?? undefined) : total.before}
+              count={total.after ?? total.count}
+            />
+            {total.after === undefined || total.count === null || total.count === total.after ? null : (
+              <small className={css.current}>
+                {tFailover('clients.now', { n: formatCount(total.count) })}
+              </small>
+            )}
           </p>
         </div>
       ) : null}

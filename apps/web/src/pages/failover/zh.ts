@@ -94,6 +94,7 @@ export const zh: Record<keyof typeof en, Message> = {
     `在能统计的成员上，客户端连接之前有 ${formatInteger(before)} 个，之后最多有 ${formatInteger(after)} 个。`,
   clients: '客户端',
   'clients.hint': '连接数，不含 Vivarium 自己的连接',
+  'clients.now': ({ n }) => `当前 ${n}`,
   'clients.total': '合计',
   removed: '已移除',
   absence: ({ took }) => `缺席 ${took}`,

@@ -28,6 +28,23 @@ export function isAllClear(recovery: ClientRecoveryView): boolean {
   return verdict === 'back' && transient === 0 && !isInterrupted && !isBackLate(recovery);
 }
 
+export interface ClientNotice {
+  /** A whole sentence. */
+  readonly text: string;
+  /** False if clients only may be missing. */
+  readonly areMissing: boolean;
+}
+
+/** Returns the sentence that a heading adds if clients are missing, or if their return is in doubt; otherwise null. */
+export function clientNotice(recovery: ClientRecoveryView, t: Translate): ClientNotice | null {
+  const { verdict, transient } = recovery;
+  if (verdict === 'missing')
+    return { text: t('failover.heading', { what: clientVerdictText(recovery, t) }), areMissing: true };
+  if (verdict === 'back' && transient > 0)
+    return { text: t('clients.doubt.recent', { n: transient }), areMissing: false };
+  return isBackLate(recovery) ? { text: t('clients.doubt.late'), areMissing: false } : null;
+}
+
 function isBackLate({ verdict, before, sinceMs, backMs }: ClientRecoveryView): boolean {
   return verdict === 'back' && before > 0 && (backMs ?? sinceMs) - sinceMs > LATE_MS;
 }

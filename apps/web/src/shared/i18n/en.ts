@@ -271,6 +271,9 @@ export const en = {
   'clients.back': ({ counts }) => `About as many clients as before: ${counts}`,
   'clients.gone': ({ n }) =>
     `${plural(n, 'connection', 'connections')} that opened shortly before the outage ${Number(n) === 1 ? 'is' : 'are'} gone, and may have been a job or ${Number(n) === 1 ? 'a new client' : 'new clients'}`,
+  'clients.doubt.recent': ({ n }) =>
+    `${plural(n, 'recent connection', 'recent connections')} did not return: either a job ended or clients are stranded.`,
+  'clients.doubt.late': 'The client count recovered late, so some clients may still be missing.',
   'clients.othersBack': ({ gone, counts }) => `${gone}. The others are about as many as before: ${counts}`,
   'clients.interrupted': ({ what, time }) =>
     `${what} (as of ${time}; Vivarium stopped before the observation ended)`,

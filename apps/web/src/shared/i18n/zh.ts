@@ -260,6 +260,9 @@ export const zh = {
   'clients.back': ({ counts }) => `客户端数量与之前基本持平：${counts}`,
   'clients.gone': ({ n }) =>
     `故障前不久建立的 ${formatInteger(n)} 个连接已断开，可能是短时任务，也可能是新接入的客户端`,
+  'clients.doubt.recent': ({ n }) =>
+    `${formatInteger(n)} 个新近建立的连接未恢复：可能是任务已结束，也可能是客户端无法重连。`,
+  'clients.doubt.late': '连接数恢复得较晚，可能仍有客户端未重连。',
   'clients.othersBack': ({ gone, counts }) => `${gone}。其余客户端数量与之前基本持平：${counts}`,
   'clients.interrupted': ({ what, time }) => `${what}（截至 ${time}；Vivarium 在观测结束前已停止运行）`,
   'clients.more': ({ counts }) => `客户端比之前多，新增的连接可能掩盖了未重连的客户端：${counts}`,

@@ -168,11 +168,11 @@ describe('the sentences about an election', () => {
   });
 
   it.each<[Partial<FailoverSummary>, string, string]>([
-    [{}, '1 stopped answering, but nobody was elected', 'Nobody was elected'],
-    [{ fromEpoch: null }, '1 stopped answering', 'zk-1 was the leader afterwards too.'],
-    [{ state: 'running' }, '1 stopped answering', 'zk-1 was the leader afterwards too.'],
-    [{ toEpoch: 7 }, '1 stopped answering, and was elected again', 'zk-1 won'],
-    [{ toEpoch: 7, fromLeader: 2 }, '1 stopped answering, 1 became leader', 'zk-1 won'],
+    [{}, '1 stopped responding, but nobody was elected', 'Nobody was elected'],
+    [{ fromEpoch: null }, '1 stopped responding', 'zk-1 was the leader afterwards too.'],
+    [{ state: 'running' }, '1 stopped responding', 'zk-1 was the leader afterwards too.'],
+    [{ toEpoch: 7 }, '1 stopped responding, and was elected again', 'zk-1 won'],
+    [{ toEpoch: 7, fromLeader: 2 }, '1 stopped responding, 1 became leader', 'zk-1 won'],
   ])('say only what epochs prove if the lost member leads in the end: %j', (facts, heading, winner) => {
     const shown = changed({
       cause: {

@@ -5,6 +5,7 @@ import { en, type FailoverTranslate } from '../../../src/pages/failover/en.ts';
 import { explain } from '../../../src/pages/failover/explanation.ts';
 import { fittingText, spreadLabels } from '../../../src/pages/failover/fit-labels.ts';
 import { outageAfter } from '../../../src/pages/failover/later-outage.ts';
+import { clientNotice, isAllClear } from '../../../src/shared/failover/client-verdict.ts';
 import { formatTime } from '../../../src/shared/i18n/format.ts';
 import { english } from '../../english.ts';
 import { summary, whole } from './failovers.ts';
@@ -86,6 +87,22 @@ it.each(['back', 'more', 'missing', 'unknown'] as const)(
     );
   },
 );
+
+it('adds a notice to the headings unless the return of the clients is beyond doubt', () => {
+  for (const transient of [0, 1, 8])
+    for (const backAfterMs of [5_000, 80_000]) {
+      const backMs = RECOVERY.sinceMs + backAfterMs;
+      const recovery: ClientRecoveryView = { ...RECOVERY, verdict: 'back', after: 30, transient, backMs };
+      expect(clientNotice(recovery, english)?.areMissing).toBe(isAllClear(recovery) ? undefined : false);
+    }
+  expect(clientNotice({ ...RECOVERY, verdict: 'back', transient: 8 }, english)?.text).toBe(
+    '8 recent connections did not return: either a job ended or clients are stranded.',
+  );
+  expect(clientNotice(RECOVERY, english)).toEqual({
+    text: '10 of 30 clients are missing.',
+    areMissing: true,
+  });
+});
 
 it('tells an outage that began after a failover from the one that the failover belongs to', () => {
   const { sinceMs } = RECOVERY;

@@ -215,7 +215,7 @@ describe('the page Failover', () => {
 
   it.each([
     ['down', 'refused', 'zk-1 is down.'],
-    ['down', 'leftOut', 'zk-1 does not answer.'],
+    ['down', 'leftOut', 'zk-1 is not responding.'],
     ['notServing', 'saysSo', 'zk-1 is not serving.'],
     ['unreachable', 'noWitness', 'zk-1 is not reachable from here.'],
     ['serving', 'stalled', 'zk-1 is behind the leader.'],

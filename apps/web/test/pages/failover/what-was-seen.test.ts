@@ -14,8 +14,8 @@ const out = (member: number, state: 'down' | 'silent' | 'notServing', tMs: numbe
 });
 
 it.each<[string, Partial<FailoverSummary>]>([
-  ['zk-1 stopped answering, and was elected again', { toLeader: 1 }],
-  ['zk-1 stopped answering, but nobody was elected', { toLeader: 1, toEpoch: null }],
+  ['zk-1 stopped responding, and was elected again', { toLeader: 1 }],
+  ['zk-1 stopped responding, but nobody was elected', { toLeader: 1, toEpoch: null }],
   ['zk-1 and zk-2 went down, and the quorum was lost', { cause: QUORUM_LOST, toLeader: null }],
   [
     'zk-1 and zk-2 went down, and the quorum was lost until zk-3 became leader',
@@ -31,7 +31,7 @@ it.each<[string, Partial<FailoverSummary>]>([
     { cause: { ...summary.cause, members: [1, 3], absent: [out(1, 'down', 0), out(3, 'down', 150)] } },
   ],
   [
-    'zk-1 went down while zk-3 did not answer, zk-2 became leader',
+    'zk-1 went down while zk-3 did not respond, zk-2 became leader',
     {
       cause: { ...summary.cause, kind: 'leaderLost', absent: [out(3, 'silent', -9_000), out(1, 'down', 0)] },
     },
@@ -55,7 +55,7 @@ it.each<[string, Partial<FailoverSummary>]>([
     { cause: { ...QUORUM_LOST, kind: 'beforeStart', absent: [out(1, 'down', 0), out(3, 'down', 20_000)] } },
   ],
   [
-    'zk-1 did not answer while zk-3 was down, and nothing was committed',
+    'zk-1 did not respond while zk-3 was down, and nothing was committed',
     { cause: { ...summary.cause, kind: 'silent', absent: [out(3, 'down', -60_000), out(1, 'silent', 0)] } },
   ],
   ['zk-2 was elected while the ensemble was not observed', { isUnobserved: true }],

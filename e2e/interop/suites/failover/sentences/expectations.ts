@@ -52,7 +52,7 @@ export async function readPresent(told: Case, truth: Truth): Promise<void> {
   const leader = truth.members.find(leads);
   const heading = says(
     ...victims.map(
-      (sid) => `${nameOf(sid)}${AND_OTHERS} ${endsProcess(how) ? '(is|are) down' : 'does not answer'}`,
+      (sid) => `${nameOf(sid)}${AND_OTHERS} ${endsProcess(how) ? '(is|are) down' : '(is|are) not responding'}`,
     ),
     leader === undefined ? 'Clients cannot read or write' : `${nameOf(leader.sid)}\\S* leads`,
   );
@@ -87,7 +87,7 @@ function adviceOn(member: MemberTruth, truth: Truth): string {
 export async function readRecord(told: Case, outage: Outage): Promise<void> {
   const { visitor, how, victims, nameOf } = told;
   const { winner } = outage;
-  const verb = endsProcess(how) ? '(went|was) down' : '(stopped answering|did not answer)';
+  const verb = endsProcess(how) ? '(went|was) down' : '(stopped responding|did not (respond|answer))';
   const causes = looksLikeTunnel(told) ? [] : victims.map((sid) => `${nameOf(sid)}${AND_OTHERS} ${verb}`);
   const result =
     winner === null ? 'nothing was committed' : `${nameOf(winner)}(\\S* became leader|.* was elected)`;
@@ -133,15 +133,15 @@ function fits({ minMs, maxMs }: Outage, mayBeVague: boolean): Check {
 /** Reads that each victim has an event in the pages' words with an end, and that no finding guesses a cause. */
 export async function readAftermath(told: Case, isEndHidden: boolean): Promise<void> {
   const { visitor, how, victims, nameOf, sinceMs } = told;
-  const ended = isEndHidden ? '(went down|stopped answering)' : 'went down';
+  const ended = isEndHidden ? '(went down|stopped responding)' : 'went down';
   const verb = looksLikeTunnel(told)
     ? '(went down|could not be reached)'
     : endsProcess(how)
       ? ended
-      : 'stopped answering';
+      : 'stopped responding';
   const events = victims
     .map((sid) => `${nameOf(sid)}${AND_OTHERS}`)
-    .flatMap((name) => [`${name} ${verb}`, `${name} (served again|.*back after)`]);
+    .flatMap((name) => [`${name} ${verb}`, `${name} (resumed serving|.*back after)`]);
   await visitor.open(`/activity?kind=members&from=${sinceMs - ERROR_MS}&to=${Date.now() + SLOW_LAG_MS}`);
   await visitor.read('Activity', visitor.page.getByRole('main').getByRole('row'), says(...events));
   await visitor.open('/health');
@@ -149,7 +149,7 @@ export async function readAftermath(told: Case, isEndHidden: boolean): Promise<v
   const findings = visitor.page
     .locator('main [data-rule]')
     .filter({ hasText: /elections in 10 minutes|is down/ });
-  const cause = says(`^$|The (leader (went down|stopped answering)|quorum was lost) `);
+  const cause = says(`^$|The (leader (went down|stopped responding)|quorum was lost) `);
   await visitor.read('Health', findings, (text) =>
     /disk|packets|is down/.test(text) ? ['is not what was seen'] : cause(text),
   );

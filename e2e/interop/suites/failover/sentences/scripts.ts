@@ -118,12 +118,12 @@ async function freezeLeader(stage: Stage): Promise<void> {
   const { leader } = members;
   const vivarium = await stage.startDashboard(WHOLE);
   // Until it is replaced, the heading must say that the silent member leads.
-  visitor.never.push('^zk\\d does not answer\\. 2 of 3 members serve\\.$');
+  visitor.never.push('^zk\\d is not responding\\. 2 of 3 members serve\\.$');
   await members.freeze(leader);
   const thaw = delay(15_000);
   for (const heading of [
     `^The leader zk${leader.sid} does not answer\\. 2 of 3 members serve\\.$`,
-    `^zk${leader.sid} does not answer\\. 2 of 3 members serve, zk[^${leader.sid}] leads\\.$`,
+    `^zk${leader.sid} is not responding\\. 2 of 3 members serve, zk[^${leader.sid}] leads\\.$`,
   ])
     await visitor.read('Failover', visitor.heading, says(heading));
   await thaw;

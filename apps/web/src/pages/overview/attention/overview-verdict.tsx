@@ -1,5 +1,5 @@
 import type { Finding, PendingProblem } from '@vivarium/contract';
-import { useMissingClientsSentence } from '../../../shared/failover/use-missing-clients.ts';
+import { useClientNotice } from '../../../shared/failover/use-client-notice.ts';
 import { useShortText } from '../../../shared/health/finding-parts.tsx';
 import { isPendingProblem } from '../../../shared/health/findings.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
@@ -36,13 +36,15 @@ export function OverviewVerdict({ problems }: { readonly problems: readonly (Fin
   // Such a finding names only one of the members.
   const isOfMembers = worst === undefined || (absence !== null && MEMBER_RULES.includes(worst.rule));
   useHeadingShowsQuorum(outage !== null || (isOfMembers && servingSentence !== null));
-  const missing = useMissingClientsSentence();
+  const clients = useClientNotice();
   const problemText = (problem: Finding): string =>
     isPendingProblem(problem) ? tAttention('pending', { text: local(problem.text) }) : local(problem.text);
   const present = isOfMembers ? members : problemText(worst);
-  // Missing clients come first, because the heading is cut after one line.
-  const text = outage ?? (missing === null ? present : missing + t('between.sentences') + present);
-  const isUrgent = outage !== null || urgent !== undefined || missing !== null;
+  // The heading is cut after one line, so clients come first unless a mere doubt would displace an urgent problem.
+  const isProblemFirst = clients?.areMissing === false && !isOfMembers && urgent !== undefined;
+  const sentences = isProblemFirst ? [present, clients.text] : [clients?.text ?? [], present].flat();
+  const text = outage ?? sentences.join(isProblemFirst ? ' · ' : t('between.sentences'));
+  const isUrgent = outage !== null || urgent !== undefined || clients?.areMissing === true;
   return (
     <div className="heading">
       <h1 className={css.verdict} data-urgent={isUrgent} title={text}>
