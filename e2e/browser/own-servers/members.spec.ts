@@ -50,7 +50,7 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     await expect(page.getByText('zkServer.sh restart')).toBeVisible();
     await expect(async () => {
       if (await planAgain.isVisible()) await planAgain.click();
-      await expect(page.getByText('This has to wait')).toBeVisible({ timeout: 1_000 });
+      await expect(page.getByText('This change must wait')).toBeVisible({ timeout: 1_000 });
     }).toPass();
   } finally {
     await vivarium.discard();

@@ -37,7 +37,7 @@ test('the finding about a stopped member is read, downloaded, muted and unmuted 
   await expect(page).toHaveTitle(/^1 problem · Health · /);
   await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', /problem/);
   await expect(row).toContainText(/zk-\d is down.*Source: srvr.*Vivarium runs these members/);
-  await expect(page.getByRole('region', { name: 'checks passed' })).toContainText('A leader serves');
+  await expect(page.getByRole('region', { name: 'checks passed' })).toContainText('A leader is active');
   await expect(page.getByTestId('tile-quorum')).toHaveAttribute('data-state', 'now');
   await expect(page.getByTestId('tile-quorum')).toContainText('2 of 3');
   await page.getByRole('link', { name: 'See what each check needs' }).click();

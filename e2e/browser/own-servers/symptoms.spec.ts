@@ -9,7 +9,7 @@ test('Health compares the embedded members, and shows a lost quorum as one probl
   try {
     await vivarium.open(page, '/c/local/health');
     await expect(page.getByRole('region', { name: 'checks passed' })).toContainText(
-      'Members hold the same data',
+      'Members have the same data',
     );
     const headers = { origin: vivarium.origin };
     for (const member of [1, 2])

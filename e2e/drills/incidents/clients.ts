@@ -111,7 +111,7 @@ export const clientDrills: readonly Drill[] = [
     cause: 'One host never closes its clients; it has reached maxClientCnxns, and further ones are refused.',
     rule: 'host-connections',
     says: ['maxClientCnxns'],
-    consequences: [{ rule: 'log-warnings', says: 'connections above the limit' }],
+    consequences: [{ rule: 'log-warnings', says: 'too many connections' }],
     async stage(scene) {
       await startWithShop(scene);
       for (let at = 0; at < 62; at += 1) {
@@ -148,7 +148,7 @@ export const clientDrills: readonly Drill[] = [
     name: 'read-storm',
     cause: 'One client among 20 quiet ones reads a znode about 1,000 times a second.',
     rule: 'read-storm',
-    says: ['storm of reads'],
+    says: ['flood of reads'],
     stage: (scene) => storm(scene, (client) => client.get('/flags/all', 110)),
   },
   {

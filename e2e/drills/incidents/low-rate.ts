@@ -15,7 +15,7 @@ export const lowRateDrills: readonly Drill[] = [
     name: 'session-churn',
     cause: 'One host opens and closes a session for each read, 20 times a second or more.',
     rule: 'session-churn',
-    consequences: [{ rule: 'failed-writes', says: 'change no znode' }],
+    consequences: [{ rule: 'failed-writes', says: 'not changing any znode' }],
     says: ['sessions'],
     members: 3,
     async stage(scene) {
@@ -80,7 +80,7 @@ export const lowRateDrills: readonly Drill[] = [
     name: 'hard-quota',
     cause: 'A hard quota allows 5 znodes below /billing; its client tries to create one more every second.',
     rule: 'quota',
-    says: ['quota refuses writes'],
+    says: ['rejected by a quota'],
     consequences: ['failing-client', 'repeated-warning'],
     async stage(scene) {
       scene.configure({ enforceQuota: 'true' });
@@ -144,7 +144,7 @@ export const lowRateDrills: readonly Drill[] = [
     cause:
       'A load balancer checks the client port with HTTP; the server takes "GET " for a length of 1.2 GB.',
     rule: 'log-warnings',
-    says: ['another protocol', 'HTTP'],
+    says: ['wrong protocol', 'HTTP'],
     advises: ['HTTP'],
     needsLog: true,
     async stage(scene) {

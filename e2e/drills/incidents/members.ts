@@ -59,7 +59,7 @@ export const memberDrills: readonly Drill[] = [
     name: 'slow-member',
     cause: 'One follower freezes for 3 s in every 8, as in long garbage collections.',
     rule: 'member-pauses',
-    says: ['pauses'],
+    says: ['was paused', 'is pausing'],
     consequences: ['member-silent', 'lag', 'outstanding', 'slow-requests'],
     members: 3,
     async stage(scene) {

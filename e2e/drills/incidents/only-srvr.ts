@@ -35,7 +35,7 @@ const DRILLS: readonly Drill[] = [
     name: 'late-client',
     cause: 'A client keeps pausing beyond its timeout, and then tries to resume its session.',
     rule: 'session-expired',
-    says: ['while it was running', 'with another session'],
+    says: ['while the client was running', 'by a new session'],
     members: 3,
     needsLog: true,
     secondsMin: 90,
@@ -51,7 +51,7 @@ const DRILLS: readonly Drill[] = [
     name: 'changing-owner',
     cause: 'A registered client keeps losing its session, and opens another without asking for the old one.',
     rule: 'session-expired',
-    says: ['with another session'],
+    says: ['by a new session'],
     secondsMin: 90,
     problemsIn: oneAlarm,
     async stage(scene) {
@@ -83,7 +83,7 @@ const DRILLS: readonly Drill[] = [
     cause: 'A program on the host of Vivarium holds all 60 connections that this host may have.',
     rule: 'host-connections',
     alsoNamedBy: ['no-leader'],
-    says: ['limit of connections'],
+    says: ['connection limit'],
     consequences: ['member-silent', 'log-warnings'],
     members: 1,
     problemsIn: (report) => [
@@ -129,7 +129,7 @@ const DRILLS: readonly Drill[] = [
     name: 'unchanged-tree',
     cause: 'A client repeats a write that fails, so the zxid rises while no znode changes.',
     rule: 'failed-writes',
-    says: ['change no znode'],
+    says: ['not changing any znode'],
     problemsIn: oneAlarm,
     async stage(scene) {
       await startWithShop(scene, 2);

@@ -137,7 +137,7 @@ export const quorumDrills: readonly Drill[] = [
     name: 'flapping-leader',
     cause: 'Whoever leads freezes for 7 s, longer than syncLimit (4 s), so there is an election every 17 s.',
     rule: 'member-pauses',
-    says: ['pauses', 'syncLimit'],
+    says: ['was paused', 'is pausing', 'syncLimit'],
     alsoNamedBy: ['leader-changes', 'repeated-elections'],
     consequences: [
       ...OF_OUTAGE,

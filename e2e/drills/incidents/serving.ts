@@ -76,7 +76,7 @@ export const servingDrills: readonly Drill[] = [
     cause: 'A client without TLS keeps connecting to the TLS port.',
     rule: 'server-refusals',
     consequences: [{ rule: 'log-warnings', says: 'failed TLS handshake' }],
-    says: ['TLS handshakes fail'],
+    says: ['TLS handshakes are failing'],
     members: 1,
     async stage(scene) {
       const port = await startWithTls(scene, ['keyStore']);
@@ -90,7 +90,7 @@ export const servingDrills: readonly Drill[] = [
     name: 'client-too-new',
     cause: 'A client creates container znodes on 3.4.14, which answers Unimplemented and disconnects it.',
     rule: 'repeated-warning',
-    says: ['too new'],
+    says: ['version does not support'],
     consequences: ['reconnect-loop'],
     needsLog: true,
     members: 1,

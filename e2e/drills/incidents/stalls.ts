@@ -43,7 +43,7 @@ export const stallDrills: readonly Drill[] = [
     name: 'one-pause',
     cause: 'Member 1 stood still for 8 s, once, before anybody looks.',
     rule: 'member-pauses',
-    says: ['a pause of'],
+    says: ['a pause on'],
     consequences: OF_STALL,
     problemsIn: unlessAlarmed,
     async stage(scene) {

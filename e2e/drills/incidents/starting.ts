@@ -45,7 +45,7 @@ export const startingDrills: readonly Drill[] = [
     name: 'no-client-port',
     cause: 'The members form a quorum, but zoo.cfg names no port for clients.',
     rule: 'last-error',
-    says: ['no port for clients'],
+    says: ['not opened a client port'],
     consequences: OF_OUTAGE,
     needsLog: true,
     members: 3,

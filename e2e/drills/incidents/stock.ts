@@ -35,11 +35,11 @@ export const stockDrills: readonly Drill[] = [
     name: 'slow-admin',
     cause: 'The server was wiped and refuses its clients. Its AdminServer takes 6 s for each answer.',
     rule: 'refused-clients',
-    says: ['refused', 'later zxid'],
+    says: ['rejected', 'newer zxid'],
     alsoNamedBy: ['later-zxid'],
     consequences: ['reconnect-loop'],
     setsNoTime: true,
-    problemsIn: uncheckedBy(/(?<!hash) (?:is|are) blocked|only srvr|needs more answers/),
+    problemsIn: uncheckedBy(/(?<!hash) (?:is|are) blocked|only srvr|More samples are needed/),
     async stage(scene) {
       const slow = await Relay.before(await useDefaults(scene));
       slow.latencyMs = 6_000;
@@ -101,7 +101,7 @@ export const stockDrills: readonly Drill[] = [
     members: 1,
     problemsIn: ({ findings }) =>
       findings.flatMap(({ consequence = '' }) =>
-        consequence.includes('one member fewer') ? consequence : [],
+        consequence.includes('one fewer failure') ? consequence : [],
       ),
     async stage(scene) {
       await startWithShop(scene);

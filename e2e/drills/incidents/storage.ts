@@ -35,7 +35,7 @@ export const storageDrills: readonly Drill[] = [
     name: 'no-purge',
     cause: 'Autopurge is off and snapCount is small, so snapshots and logs pile up.',
     rule: 'no-purge',
-    says: ['pile up'],
+    says: ['piling up'],
     async stage(scene) {
       scene.configure({ 'autopurge.purgeInterval': '0', snapCount: '200', preAllocSize: '512' });
       const blobs = numbered(100, (at) => [`/blobs/${at}`, { data: 'x'.repeat(5_000) }]);
@@ -51,7 +51,7 @@ export const storageDrills: readonly Drill[] = [
     name: 'torn-log',
     cause: 'A member cannot start: its newest transaction log ends inside the header.',
     rule: 'cannot-load',
-    says: ['ends too early'],
+    says: ['is truncated'],
     consequences: ['member-silent', 'peer-unreachable'],
     needsLog: true,
     members: 3,
@@ -97,7 +97,7 @@ export const storageDrills: readonly Drill[] = [
     name: 'later-zxid',
     cause: 'The server was wiped earlier, and refuses all clients because they have seen a later zxid.',
     rule: 'later-zxid',
-    says: ['later zxid'],
+    says: ['newer zxid'],
     consequences: ['data-lost', 'refused-clients'],
     needsLog: true,
     async stage(scene) {

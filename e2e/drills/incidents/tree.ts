@@ -104,7 +104,7 @@ export const treeDrills: readonly Drill[] = [
       'One follower has another value in a znode than the other members, at the same zxid and znode count.',
     rule: 'data-differs',
     says: ['differ'],
-    consequences: [{ rule: 'log-warnings', says: 'data that differ' }],
+    consequences: [{ rule: 'log-warnings', says: 'digest mismatch' }],
     needsHash: true,
     members: 3,
     async stage(scene) {

@@ -53,7 +53,7 @@ test('doctor checks the ensemble, and no command is blocked @release', async () 
   const isEarly = brief.stdout.includes('no member answers.') || !MANY_PASSED.test(brief.stdout);
   const { code, stdout } = isEarly ? await doctor('40s') : brief;
   // Findings are possible and true: the last dashboard was killed with its sessions, and other suites use the disk.
-  expect(stdout.includes('checks are not complete') ? [3] : [0, 1, 2], stdout).toContain(code);
+  expect(stdout.includes('checks are still running') ? [3] : [0, 1, 2], stdout).toContain(code);
   expect(stdout).toMatch(MANY_PASSED);
   expect(stdout).not.toContain(WHITELIST_KEY);
 });

@@ -18,7 +18,7 @@ cd "$FOLDER"
 vivarium() {
   if [ "$1" != doctor ]; then "$NODE" "$LAUNCHER" "$@"; return; fi
   local printed
-  printed=$("$NODE" "$LAUNCHER" "$@" --for 1s) || [ $? -lt 3 ] || [[ "$printed" = *'checks are not complete'* ]]
+  printed=$("$NODE" "$LAUNCHER" "$@" --for 1s) || [ $? -lt 3 ] || [[ "$printed" = *'checks are still running'* ]]
   [ -n "$printed" ] && echo "$printed"
 }
 `;

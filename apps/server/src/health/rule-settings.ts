@@ -47,7 +47,7 @@ export function unusedRules(declared: DeclaredAlerts | null, name: string, tag: 
     isOn(rule, names)
       ? []
       : [
-          `alerts.rules[${index}].on: ${rule.when} is off here, because it is for ${rule.on.join(', ')}: add ${name}`,
+          `alerts.rules[${index}].on: ${rule.when} is disabled here because it applies only to ${rule.on.join(', ')}: add ${name}`,
         ],
   );
 }

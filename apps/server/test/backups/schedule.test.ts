@@ -69,7 +69,7 @@ describe('the health rule about backups', () => {
     expect(found({ lastVerifiedAtMs: NOW, ...more }).sort()).toEqual([
       'now: The last backup does not hold the earlier tree',
       'soon: 1 stored backup is damaged',
-      'soon: The transactions in the place of the backups are late',
+      'soon: Copying transactions to backup storage has fallen behind',
     ]);
   });
 });

@@ -47,7 +47,7 @@ describe('a cause', () => {
       {
         symptomOf: 'member-fault zk-1',
         copy: null,
-        fix: { en: 'Fix the cause first: member-fault on zk-1.' },
+        fix: { en: 'Fix the root cause first: member-fault on zk-1.' },
       },
     ]);
     expect(findings[1]).not.toHaveProperty('procedure');
@@ -205,8 +205,8 @@ describe('a report', () => {
       printReport(reportOf(Scene.of('a', 'b', 'c').at(0, { gaps }).view, 'prod', 'en'), 'text');
     expect(print({ a: gap('x=1') })).toContain('\nHealthy. 2 checks passed, 1 could not be checked.\n');
     const text = print({ a: gap('x=1'), b: gap('--server-log FILE') });
-    expect(text).toContain('\nNothing found in 1 of 3 checks. 2 could not be checked.\n');
-    expect(text).toMatch(/after a restart.*\n +x=1\n.*options of Vivarium.*\n +--server-log FILE\n/);
+    expect(text).toContain('\nNo problems found in 1 of 3 checks. 2 could not be checked.\n');
+    expect(text).toMatch(/after a restart.*\n +x=1\n.*Vivarium options.*\n +--server-log FILE\n/);
   });
 });
 
@@ -248,7 +248,7 @@ describe('a run of doctor', () => {
 
   it('does not call a problem ended when its rule has lost sight of it', () => {
     const gaps = {
-      'slow-disk': [{ code: 'staged', reason: plain('No answer to mntr.'), members: ['zk-1'] }],
+      'slow-disk': [{ code: 'staged', reason: plain('No response to mntr.'), members: ['zk-1'] }],
     };
     const findings = [staged('slow-disk', 1)];
     expect(exitCodeOf(reportAfter({ findings }, { gaps }))).toBe(2);

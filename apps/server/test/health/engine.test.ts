@@ -120,7 +120,7 @@ describe('a collector', () => {
     const pass = open(async () => (++reads === 1 ? { value: 1 } : Promise.reject(new Error('no luck'))));
     expect(await pass(30, 'watched')).toEqual({ value: 1 });
     expect(await pass(20, 'watched')).toMatchObject({
-      gaps: [{ reason: { en: 'Reading fact failed: no luck.' } }],
+      gaps: [{ reason: { en: 'Failed to read data (fact): no luck.' } }],
     });
   });
 
@@ -185,8 +185,8 @@ it('prints names from the tree as text, in a terminal and in Markdown', () => {
   );
   const report = reportOf({ ...health!, checkedAtMs: 0, coverage: [] }, 'prod', 'en');
   expect([exitCodeOf(report), report.findings[0]?.fix]).toEqual([1, 'F\na=1']);
-  expect(printReport(report, 'text')).toContain('\nSOON: /<b>\\u001b[2J is bad (rule)\n');
-  expect(printReport(report, 'markdown')).toContain('## SOON: /\\<b\\>\\\\u001b\\[2J is bad (rule)');
+  expect(printReport(report, 'text')).toContain('\nWARNING: /<b>\\u001b[2J is bad (rule)\n');
+  expect(printReport(report, 'markdown')).toContain('## WARNING: /\\<b\\>\\\\u001b\\[2J is bad (rule)');
 });
 
 it('applies the rules every five seconds while nothing happens, and every second after a change or a new verdict', () => {

@@ -50,7 +50,7 @@ it('reports findings to the stream, the report and Prometheus, and mutes them fo
     '4lw.commands.whitelist=srvr, mntr, conf, envi, ruok, isro, cons, dump, wchs, dirs, hash',
   );
   const report = await page.get('/api/health/report?format=markdown&language=zh');
-  expect(report.text).toContain('## 尽早: znode /config 的数据达到 879 KiB (large-znode)');
+  expect(report.text).toContain('## 警告: znode /config 的数据达到 879 KiB (large-znode)');
   expect((await page.get('/metrics')).text).toMatch(/^vivarium_findings\{.*level="soon".*\} 1$/m);
 
   const mute = (id: string, reason: string) =>

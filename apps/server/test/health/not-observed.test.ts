@@ -29,7 +29,7 @@ describe('an ensemble of which no member is reachable', () => {
 
   it('is an urgent finding that claims no outage', () => {
     expect(judge(noLeader, { status }).findings).toMatchObject([
-      { level: 'now', text: { en: 'The ensemble is not observed: no member is reachable from here' } },
+      { level: 'now', text: { en: 'Ensemble status unknown: no member is reachable from Vivarium' } },
     ]);
   });
 
@@ -39,7 +39,7 @@ describe('an ensemble of which no member is reachable', () => {
       ...standing({ kind: 'unreachable', isUncertain: true }),
       client: { state: 'connecting', problem },
     });
-    expect(judge(noLeader, { status: unresolved }).findings[0]?.fix.en).toContain('DNS server');
+    expect(judge(noLeader, { status: unresolved }).findings[0]?.fix.en).toContain('DNS and VPN');
     expect(judge(noSession, { status: unresolved }).findings).toEqual([]);
   });
 
@@ -101,8 +101,8 @@ describe('a member that is not reachable from here', () => {
   it('gets advice about DNS if its name does not resolve', () => {
     const status = statusOf([member(1), member(2), { ...unreachable(3, NO_ADDRESS), address: 'zk:2181' }]);
     const [finding] = judge(memberSilent, { status }).findings;
-    expect(finding?.evidence.en).toBe('DNS returns no address for zk.');
-    expect(finding?.fix.en).toContain('DNS server');
+    expect(finding?.evidence.en).toBe('DNS returned no address for zk.');
+    expect(finding?.fix.en).toContain('DNS and VPN');
   });
 });
 
@@ -116,12 +116,18 @@ it('reports members that are not polled only if the leader misses one of them', 
 });
 
 it.each([
-  ['refuses', { state: 'down' }, false, 'Clients with this connect string cannot read or write.', '无法读写'],
+  [
+    'refuses',
+    { state: 'down' },
+    false,
+    'Clients using this connect string cannot read or write.',
+    '无法读写',
+  ],
   [
     'times out',
     { unreachableSinceMs: 0 },
     true,
-    'It is not known whether clients can read and write.',
+    'Vivarium cannot tell whether clients can read and write.',
     '无法得知',
   ],
 ] as const)('says what is known about clients if every member %s', (_, fields, isUncertain, en, zh) => {

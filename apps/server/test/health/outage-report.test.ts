@@ -47,8 +47,8 @@ it.each([
   expect(
     lines.reduce((rows, { length }) => rows + Math.max(1, Math.ceil(length / 100)), 0),
   ).toBeLessThanOrEqual(24);
-  expect(lines.flatMap((line) => /NOW|Fix:|Not checked/.exec(line) ?? [])).toEqual([
-    'NOW',
+  expect(lines.flatMap((line) => /CRITICAL|Fix:|Not checked/.exec(line) ?? [])).toEqual([
+    'CRITICAL',
     'Fix:',
     'Not checked',
   ]);

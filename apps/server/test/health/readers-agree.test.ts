@@ -103,8 +103,13 @@ it('lanes and the past view show a follower as behind from when its zxid stood s
 });
 
 it.each([
-  ['refused', 'soon', 'The leader went down 3 times.', /^A leader that went down was stopped or has crashed/],
-  ['leftOut', 'now', 'The leader stopped responding 3 times.', /^Where a leader stopped answering/],
+  [
+    'refused',
+    'soon',
+    'The leader went down 3 times.',
+    /^A leader that went down either crashed or was stopped/,
+  ],
+  ['leftOut', 'now', 'The leader stopped responding 3 times.', /^If a leader stopped responding/],
 ])('the finding about many elections says only the recorded cause (%s)', (reason, level, evidence, fix) => {
   const cause = { kind: 'leaderLost', member: 1, absent: [{ member: 1, state: 'down', reason }] };
   const failovers = [2, 3, 4].map((toEpoch) => ({ cause, toEpoch, startedAtMs: 0 }));

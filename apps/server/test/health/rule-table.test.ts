@@ -1,6 +1,7 @@
 import { span } from '@vivarium/base';
 import { expect, it } from 'vitest';
 import { AREAS } from '../../src/health/engine/areas.ts';
+import { en } from '../../src/health/engine/en.ts';
 import { alertOf } from '../../src/health/rule-settings.ts';
 import { RULES } from '../../src/health/rules/all-rules.ts';
 
@@ -17,7 +18,7 @@ it('lists the rules in docs/reference/health-rules.md; renew it with --update', 
     const alert = rule.level === 'advice' ? 'if listed' : after(forMs);
     return [
       `\`${rule.id}\``,
-      rule.level,
+      en.report.levels[rule.level],
       rule.when,
       rule.limit ?? '',
       after(rule.pendingMs),
@@ -27,8 +28,8 @@ it('lists the rules in docs/reference/health-rules.md; renew it with --update', 
   const head = ['Rule', 'Level', 'Reports when', 'Limit', 'Finding after', 'Alert after'];
   const table = [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
   const intro =
-    'This table is generated from the rules. A finding can have another level than its rule, as when a limit is reached.\n' +
-    '[Health](../guide/health.md) explains the levels. If a rule lacks a data source, the page names it in Settings.';
+    'This table is generated from the rules. A finding can have a different level than its rule, for example when a limit is reached.\n' +
+    '[Health](../guide/health.md) explains the levels. If a rule lacks a data source, the dashboard names it in Settings.';
   await expect(`# Health rules\n\n${intro}\n\n${table}`).toMatchFileSnapshot(
     '../../../../docs/reference/health-rules.md',
   );

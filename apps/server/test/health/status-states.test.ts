@@ -6,7 +6,7 @@ import { statusReportOf } from '../../src/health/report/status-report.ts';
 const three = (): Watched => new Watched(THREE, [1, 2, 3]);
 /** zk3 leads, zk2 follows, and zk1 has not answered. */
 const led = (): Watched => three().says(3, 'leader').says(2, 'follower');
-const UNLISTED = 'The list of members could not be read, so there may be others.';
+const UNLISTED = 'The member list could not be read, so there may be other members.';
 
 describe('a row of vivarium status', () => {
   it.each([
@@ -79,17 +79,17 @@ describe('the summary of vivarium status', () => {
   const alone = (): Watched => new Watched(null, [1]);
 
   it.each([
-    ['serving', 'One standalone server serves.', () => alone().says(1, 'standalone')],
+    ['serving', 'One standalone server is serving requests.', () => alone().says(1, 'standalone')],
     ['serving', 'The leader is zk3.', () => led().says(1, 'follower')],
     [
       'partial',
-      'The leader is zk3. It counts 1 of 2 followers.',
+      'The leader is zk3. It reports 1 of 2 followers in sync.',
       () => led().says(3, 'leader', zxidIn(1), { figures }),
     ],
     ['partial', `The leader is zk1. ${UNLISTED}`, () => alone().says(1, 'leader', zxidIn(1), { figures })],
     [
       'partial',
-      'A member serves, so there is a leader, but it is not seen from here.',
+      'A member is serving requests, so there is a leader, but it is not visible from here.',
       () => three().says(1, 'follower').says(2, 'follower').says(3, 'follower'),
     ],
     [
@@ -97,7 +97,11 @@ describe('the summary of vivarium status', () => {
       'The ensemble has no leader with a quorum.',
       () => led().fails(1, 'refused').fails(2, 'refused'),
     ],
-    ['unknown', `No member that answers serves. ${UNLISTED}`, () => alone().says(1, 'read-only')],
+    [
+      'unknown',
+      `None of the responding members is serving requests. ${UNLISTED}`,
+      () => alone().says(1, 'read-only'),
+    ],
     ['partial', 'The leader is zk3.', () => new Watched(THREE, [3, 9]).says(3, 'leader')],
     [
       'partial',
@@ -106,10 +110,14 @@ describe('the summary of vivarium status', () => {
     ],
     [
       'broken',
-      'These servers are not one ensemble.',
+      'These servers do not form one ensemble.',
       () => three().says(1, 'standalone').says(2, 'standalone'),
     ],
-    ['unknown', 'Whether the ensemble serves cannot be seen from here.', () => three().fails(1, 'timeout')],
+    [
+      'unknown',
+      'Cannot determine from here whether the ensemble is serving requests.',
+      () => three().fails(1, 'timeout'),
+    ],
   ])('is %s: %s', (state, summary, watched) => {
     expect(statusReportOf(watched().view)).toMatchObject({ state, summary });
   });

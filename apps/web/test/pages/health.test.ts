@@ -88,14 +88,14 @@ describe('advice about several members', () => {
   const names = ['zk-1', 'zk-2', 'zk-10'];
 
   it('is one row if it says the same, and names each member only if it is true of all', () => {
-    const rows = joinAlike(names.map((name) => about(name, `${name} keeps its data in /tmp`)));
+    const rows = joinAlike(names.map((name) => about(name, `${name} stores its data in /tmp`)));
     expect(rows.map((row) => [row.length, isAboutAll(row, 3), isAboutAll(row, 5)])).toEqual([
       [3, true, false],
     ]);
   });
 
   it('does not give the figure of one member for all', () => {
-    const rows = joinAlike(names.map((name, index) => about(name, `${40 + index} % of the heap of ${name}`)));
+    const rows = joinAlike(names.map((name, index) => about(name, `${40 + index}% of the heap on ${name}`)));
     expect(rows.map((row) => [row.length, isAboutAll(row, 3)])).toEqual([[3, false]]);
   });
 

@@ -12,21 +12,21 @@ function englishText(reason: DeliveryReason): string {
     case 'redirected':
       return `HTTP ${reason.status}: redirects are not followed`;
     case 'refused':
-      return `refused: ${reason.answer}`;
+      return `rejected: ${reason.answer}`;
     case 'busy':
       return `the service is busy: ${reason.answer}`;
     case 'strangeAnswer':
-      return 'the answer is not that of a chat bot';
+      return 'the response is not from a chat bot';
     case 'throttled':
       return `the bot's rate limit allows the next message in ${reason.seconds} s`;
     case 'timedOut':
-      return `no answer within ${reason.seconds} s`;
+      return `no response within ${reason.seconds} s`;
     case 'stopped':
       return 'Vivarium was stopped';
     case 'noConnection':
-      return 'no connection';
+      return 'could not connect';
     case 'queueFull':
-      return 'too many messages are waiting';
+      return 'too many messages are queued';
     case 'destinationRemoved':
       return 'the destination was removed';
     case 'badAddress':

@@ -53,7 +53,7 @@ export const zh: typeof en = {
   surveyed: '最多搜索 10,000 个 znode（页面列出配方时为 50,000 个）、12 层，每个 znode 最多 200 个子节点',
   report: {
     title: (ensemble) => `${ensemble} 的健康状况`,
-    levels: { now: '立即', soon: '尽早', advice: '建议' },
+    levels: { now: '严重', soon: '警告', advice: '建议' },
     now: (n) => `${count(n)} 个问题需要立即处理。`,
     soon: (n) => `${count(n)} 个问题需要尽早处理。`,
     healthy: '健康。',

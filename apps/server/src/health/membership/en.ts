@@ -1,53 +1,57 @@
 export const en = {
-  stop: (names: string) => `Stop ${names}, and any automatic restart.`,
+  stop: (names: string) => `Stop ${names} and disable any automatic restart.`,
   start: (name: string) => `Start ${name}.`,
   startInTurn: (names: string) =>
-    `Start ${names}, in this order. Once a majority runs, wait until it serves before you start the next.`,
+    `Start ${names}, in this order. Once a majority is running, wait until it is serving requests before you start the next member.`,
   restart: (name: string) => `Restart ${name}.`,
   restartInTurn: (names: string) =>
-    `Restart ${names}, in this order. Wait until each serves again before you restart the next.`,
-  wait: (names: string) => `Go on only when this command prints a mode on ${names}.`,
+    `Restart ${names}, in this order. Wait until each member is serving requests again before you restart the next.`,
+  wait: (names: string) => `Continue only when this command prints a mode on ${names}.`,
   serves: '"zkServer.sh status" prints a mode.',
   started:
-    '"zkServer.sh status" prints a mode. If not, run "vivarium doctor" with --server-log, keep any backup, and do the remaining steps once it serves.',
+    '"zkServer.sh status" prints a mode. If it does not, run "vivarium doctor" with --server-log, keep any backup, and complete the remaining steps once the member is serving requests.',
   stopClients:
-    'Stop every application that writes, so that the backup has all writes. Restart no server yet.',
+    'Stop every application that writes to ZooKeeper so that the backup includes all writes. Do not restart any server yet.',
   startClients: 'Start the applications again.',
-  before: 'Run "vivarium doctor". If it warns against restarting a member that stays, deal with that first.',
+  before:
+    'Run "vivarium doctor". If it warns against restarting a member that you are keeping, resolve that first.',
   configure: (names: string, lines: number, removed: string) =>
     `In zoo.cfg on ${names}, ${[
       removed && `remove any line for ${removed}`,
       lines > 0 && `set ${lines === 1 ? 'this line' : 'these lines'}`,
     ]
       .filter(Boolean)
-      .join(', and ')}.`,
+      .join(' and ')}.`,
   exportTree: (name: string) =>
-    `Save the tree of ${name}. Work in a new, empty folder, and add the options for your login and TLS to each command with --connect.`,
-  exported: 'The backup is verified. If it is incomplete, repeat it with a login that may read everything.',
+    `Back up the tree from ${name}. Work in a new, empty directory, and add your authentication and TLS options to each command that uses --connect.`,
+  exported:
+    'The backup is verified. If it is incomplete, repeat it with credentials that can read every znode.',
   unknownLines:
-    'Vivarium cannot tell which line of zoo.cfg belongs to which member. Connect to each member by the host name in its line, or allow the command "conf".',
-  lastVoter: 'No voter would stay to pass on the tree. Add another member first.',
+    'Vivarium cannot match the server lines in zoo.cfg to members. Connect to each member using the hostname in its server line, or allow the "conf" command.',
+  lastVoter: 'No voter would be left to replicate the tree. Add another member first.',
   gone: (name: string) =>
-    `Run this on ${name}. If its machine and its disk are lost, skip all steps on that member.`,
+    `Run this on ${name}. If its machine and disk are lost, skip all steps for that member.`,
   prepare: (id: number) =>
-    `Copy the edited zoo.cfg to the new server. Set its clientPort, adapt any listen address, and create a new dataDir with ${id} in the file myid.`,
-  retire: (name: string) => `Stop ${name} permanently, and keep its files.`,
+    `Copy the edited zoo.cfg to the new server. Set its clientPort, update any listen address, and create a new dataDir with a myid file containing ${id}.`,
+  retire: (name: string) => `Stop ${name} permanently and keep its files.`,
   noMode:
-    'It prints no mode, and the member does not run with its logs deleted. Otherwise stop nothing, and run "vivarium doctor" where it reaches that member.',
+    'The command prints no mode, and the member is not running with its transaction logs deleted. Otherwise, do not stop anything, and run "vivarium doctor" from a machine that can reach that member.',
   compareSaved: (names: string, serving: string) =>
-    `Compare the tree that was saved from ${names} with the one that ${serving} serves.`,
+    `Compare the tree backed up from ${names} with the live tree on ${serving}.`,
   compareFiles: (names: string) =>
-    `Check whether the files of ${names} hold writes that the ensemble lacks. Run this with that member's folders, or with a copy of them.`,
-  isEqual: 'Nothing is missing. Otherwise stop here, and keep the backup.',
+    `Check whether the files on ${names} contain writes that the ensemble is missing. Run this on that member's data directories or a copy of them.`,
+  isEqual: 'Nothing is missing. If anything is, stop here and keep the backup.',
   isExplained:
-    'Nothing is listed, or only znodes that your clients have "changed" since. Otherwise stop here, and keep the backup and the files.',
+    'The output lists nothing, or only znodes that your clients have "changed" since. If it lists anything else, stop here and keep the backup and the files.',
   again: 'Run "vivarium doctor" again.',
   postponed: {
-    split: 'This has to wait until the servers are one ensemble. Restart none of them for it.',
+    split:
+      'This change must wait until the servers form one ensemble. Do not restart any of them to apply it.',
     missing: (names: string) =>
-      `This has to wait until all members serve. Bring back ${names} first, and stop no other member. If no finding names the cause, add the logs:`,
-    unsafe: (names: string) => `This has to wait: the data of ${names} come first. Restart no member for it.`,
+      `This change must wait until all members are serving requests. Recover ${names} first, and do not stop any other member. If no finding explains the cause, add the server logs:`,
+    unsafe: (names: string) =>
+      `This change must wait until the data on ${names} is safe. Do not restart any member to apply it.`,
     unseen:
-      'Vivarium does not see all members, so it cannot tell whether one may stop. Run it where it reaches them all:',
+      'Vivarium cannot see all members, so it cannot tell whether one is safe to stop. Run it from a machine that can reach them all:',
   },
 };

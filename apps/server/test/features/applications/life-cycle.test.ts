@@ -479,7 +479,7 @@ it('reports the roots of one kind that were never seen alive as one finding', as
   for (const path of (await sessionsOf(tree)).flat()) tree.delete(path);
   await bench.run(60, 30);
   expect(bench.alerts.map(({ text }) => text?.en)).toEqual([
-    'Patroni: no process is running at 22 roots',
+    'Patroni: no processes are running under 22 root paths',
     'HBase: no server is running',
   ]);
 });

@@ -131,7 +131,7 @@ describe('a session that ends', () => {
       { step: 15, nodes: { 66: '10.0.0.6:8983' } },
     );
     expect(findings).toMatchObject([
-      { level: 'advice', text: { en: '1 session of Solr node 10.0.0.6:8983 at 127.0.0.66 expired' } },
+      { level: 'advice', text: { en: '1 session from Solr node 10.0.0.6:8983 at 127.0.0.66 expired' } },
     ]);
     expect(findings[0]?.evidence.en).not.toContain('paused');
   });
@@ -148,8 +148,8 @@ describe('a session that ends', () => {
       clients: second < 32 ? workers(second) : [],
       metrics: { stale_sessions_expired: second < 32 ? 0 : 6 },
     }));
-    expect(silent).toEqual(['advice 6 clients have gone silent']);
-    expect(findings).toMatchObject([{ level: 'advice', text: { en: '6 sessions of 6 hosts expired' } }]);
+    expect(silent).toEqual(['advice 6 clients have stopped sending heartbeats']);
+    expect(findings).toMatchObject([{ level: 'advice', text: { en: '6 sessions from 6 hosts expired' } }]);
   });
 
   it('says that a longer timeout would not be granted, if the members cap it', async () => {
@@ -158,7 +158,7 @@ describe('a session that ends', () => {
       findings.find(({ rule }) => rule === id),
     );
     expect(expired?.symptomOf).toBe(capped?.id);
-    expect(capped?.fix.en).toContain('no setting of the client helps');
+    expect(capped?.fix.en).toContain('changing the client will not help');
     expect(capped).toMatchObject({ level: 'soon', text: { en: expect.stringContaining('to 18 s') } });
   });
 });
@@ -172,7 +172,7 @@ it('reports a session with 1 MB of paths, with the date at which its end would b
     { step: 15 },
   );
   expect(findings).toMatchObject([{ id: 'heavy-session 127.0.0.66 s-66', level: 'now', value: 98 }]);
-  expect(findings[0]?.evidence.en).toContain('2,045 ephemeral znodes below /registry.');
+  expect(findings[0]?.evidence.en).toContain('2,045 ephemeral znodes under /registry.');
   expect(findings[0]?.dueMs).toBeCloseTo(START_MS + 45_000 + 2 * (2 ** 21 - 1_022_500), -1);
 });
 
@@ -211,7 +211,9 @@ describe('a storm', () => {
       },
     }));
     expect(ids).toEqual(['soon read-storm 127.0.0.66', 'soon read-storm 127.0.0.67']);
-    expect(findings[0]?.text.en).toBe('The client at 127.0.0.66 sends a storm of reads, probably to /flags');
+    expect(findings[0]?.text.en).toBe(
+      'The client at 127.0.0.66 is sending a flood of reads, probably to /flags',
+    );
   });
 
   it.each([
@@ -238,7 +240,7 @@ describe('connection attempts', () => {
         { step },
       );
       expect(ids).toEqual(['now reconnect-loop']);
-      expect(findings[0]?.evidence.en).toContain('a reply of 1.14 MiB');
+      expect(findings[0]?.evidence.en).toContain('a response of 1.14 MiB');
       expect((await watch((s) => ({ metrics: resumed(s > 20 ? 500 : 0) }), { step })).ids).toEqual([]);
     },
   );

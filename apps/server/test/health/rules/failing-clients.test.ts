@@ -54,8 +54,12 @@ const alarmsOf = (rule: Rule, texts: readonly string[], laterMs = 0): string[] =
 describe('the logs of serving members', () => {
   it.each([
     ['proxy-cuts', reconnectLoop, /127\.0\.0\.66 keep losing their connections.*proxy/],
-    ['tls-on-plain-port', logWarnings, /TLS on the plain port from 127\.0\.0\.1.*secureClientPort/],
-    ['sasl-password', repeatedWarning, /login of a client fails.*password/],
+    [
+      'tls-on-plain-port',
+      logWarnings,
+      /TLS connections to the plaintext port from 127\.0\.0\.1.*secureClientPort/,
+    ],
+    ['sasl-password', repeatedWarning, /a client is failing to authenticate.*password/],
   ])('name the failing clients in %s, until it has stopped', (name, rule, expected) => {
     expect(alarmsOf(rule, recorded(name))).toEqual([expect.stringMatching(expected)]);
     expect(alarmsOf(rule, recorded(name), HOUR_MS / 4)).toEqual([]);
@@ -69,7 +73,7 @@ describe('the logs of serving members', () => {
     'WARN SaslServer will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled.',
   ])('explain "%s", but blame no outage on it', (text) => {
     const log = repeated(9, 5_000, () => [text]);
-    expect(alarmsOf(repeatedWarning, [log])).toEqual([expect.not.stringContaining('does not know')]);
+    expect(alarmsOf(repeatedWarning, [log])).toEqual([expect.not.stringContaining('does not recognize')]);
     expect(check(lastError, [log], 0, { mode: 'looking' }).findings).toEqual([]);
   });
 
@@ -175,8 +179,10 @@ describe('a member that is out', () => {
       check(lastError, [log], 0, state).findings.map(
         ({ text, consequence }) => `${text.en} ${consequence.en}`,
       );
-    expect(said({ state: 'down' })).toEqual([expect.stringMatching(/does not answer.*may still/)]);
-    expect(said(ELECTING)).toEqual([expect.stringMatching(/does not serve.*serves no clients/)]);
+    expect(said({ state: 'down' })).toEqual([expect.stringMatching(/is not responding.*may still/)]);
+    expect(said(ELECTING)).toEqual([
+      expect.stringMatching(/is not serving requests.*is not serving clients/),
+    ]);
   });
 });
 

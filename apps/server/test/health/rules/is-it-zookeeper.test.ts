@@ -30,5 +30,5 @@ it('says in a finding what ZooKeeper did before an outage, but only if its start
   expect(evidenceWith({ fromMs: 0 })).toEqual([
     expect.stringContaining('ZooKeeper had no election or loss of quorum'),
   ]);
-  expect(evidenceWith({ fromMs: 130_000 })).toEqual([expect.not.stringContaining('When it began')]);
+  expect(evidenceWith({ fromMs: 130_000 })).toEqual([expect.not.stringContaining('When this started')]);
 });

@@ -55,7 +55,7 @@ it.each(
       epochFiles,
       DOWN,
       'The current epoch, 0, is older than the last zxid, 4294967331',
-      'says 0, but its data are of epoch 1',
+      'contains 0, but its data is from epoch 1',
     ],
     [
       peerUnreachable,
@@ -122,7 +122,7 @@ it('advises to delete nothing while no member serves', () => {
     status: statusOf([DOWN]),
     serverLogs: [logOf(DOWN, 'java.io.IOException: CRC check failed')],
   };
-  expect(judge(cannotLoad, facts).findings[0]?.fix.en).toContain('delete nothing');
+  expect(judge(cannotLoad, facts).findings[0]?.fix.en).toContain('Do not delete any files');
 });
 
 it.each([
@@ -173,7 +173,7 @@ it.each([
     'zoo3 cannot connect',
   ],
   ['java.io.IOException: Len error 1200034', 'oversized-request', '1.14 MiB'],
-  [REFUSAL, 'later-zxid', '10.1.1.1 is refused'],
+  [REFUSAL, 'later-zxid', '10.1.1.1 is being rejected'],
   ['fsync-ing the write ahead log in SyncThread:0 took 1503ms', 'log-warnings', 'a slow fsync'],
 ])('explains the pasted line "%s"', (line, rule, text) => {
   expect(explainLines(`\ufeff\r\n${line}\r\n`)).toMatchObject({
@@ -204,7 +204,7 @@ it('assigns each file to its member, and says which is unreadable or undated', a
   const { value, gaps } = await readOnce(reader, { nowMs: AT_MS, pace: 'rest' });
   expect(value?.map((each) => each.member?.id)).toEqual([2, 1]);
   expect(gaps).toMatchObject([
-    { reason: { en: expect.stringContaining('absent.log cannot be read') } },
+    { reason: { en: expect.stringMatching(/^Cannot read .*absent\.log/) } },
     { reason: { en: expect.stringContaining('undated') } },
   ]);
 });
@@ -257,5 +257,5 @@ it('says that clients are cut off if the only server cannot start', () => {
     status: statusOf([DOWN]),
     serverLogs: [logOf(DOWN, 'java.io.IOException: CRC check failed')],
   };
-  expect(judge(cannotLoad, facts).findings[0]?.consequence.en).toContain('clients are cut off');
+  expect(judge(cannotLoad, facts).findings[0]?.consequence.en).toContain('clients cannot use them');
 });

@@ -42,7 +42,7 @@ describe('a client whose writes fail', () => {
 
   it('is judged by its error if the tap shows it', async () => {
     expect((await watch(failing(1), { error: ErrorCode.noAuth })).findings).toMatchObject([
-      { level: 'soon', text: { en: 'The client at 127.0.0.66 keeps failing to write, with NoAuth' } },
+      { level: 'soon', text: { en: 'The client at 127.0.0.66 keeps failing to write with NoAuth' } },
     ]);
     expect((await watch(failing(4), { error: ErrorCode.nodeExists })).findings).toMatchObject([
       { level: 'advice' },

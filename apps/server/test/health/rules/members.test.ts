@@ -44,7 +44,7 @@ it('does not call an ensemble unobserved whose members went down before their ad
   const standing = { verdict: { kind: 'unreachable', silent: [], isUncertain: true } };
   expect(judge(noLeader, { status: statusOf(members, { standing }) }).findings).toMatchObject([
     {
-      text: { en: 'No member can be reached' },
+      text: { en: 'No member is reachable' },
       consequence: { en: expect.stringMatching(/^Clients cannot read or write, unless/) },
     },
   ]);
@@ -78,7 +78,7 @@ it('blames the pause of a member for reconnecting clients, and not jute.maxbuffe
   const traffic = [{ alias: 'a', host: '10.0.0.9', member: member(1), connections: 4 }];
   const fixWith = (waits: readonly number[]) =>
     judge(reconnectLoop, { status: statusOf(), traffic, polls: pollsOf(waits) }).findings[0]?.fix.en;
-  expect(fixWith([2, 3_000, 2])).toMatch(/^Clients leave a member that pauses/);
+  expect(fixWith([2, 3_000, 2])).toMatch(/^Clients disconnect from a member that pauses/);
   expect(fixWith([2, 2, 2])).toContain('jute.maxbuffer');
 });
 
@@ -137,11 +137,15 @@ it('names the member whose settings or heap differ, even if it leads', () => {
     envi: [envi(1, '989MB'), envi(2, '1024MB'), envi(3, '247MB')],
   });
   expect(findings).toMatchObject([
-    { level: 'soon', subject: { member: 1 }, evidence: { en: 'tickTime is 3000, but 2000 on zk-2, zk-3.' } },
+    {
+      level: 'soon',
+      subject: { member: 1 },
+      evidence: { en: 'tickTime is 3000 on this member but 2000 on zk-2, zk-3.' },
+    },
     {
       level: 'soon',
       subject: { member: 3 },
-      evidence: { en: expect.stringMatching(/^heap is 247.*, but 989/) },
+      evidence: { en: expect.stringMatching(/^heap is 247.* but 989/) },
     },
   ]);
 });
@@ -157,10 +161,10 @@ it('judges the releases of Apache, and no other servers', () => {
     expect(running(release).findings).toMatchObject([
       {
         evidence: { en: expect.stringMatching(/by CVE-2026-115448, .*100235\./) },
-        fix: { en: expect.stringMatching(/list of 2026-12 is 3.10.0, or 3.9.7/) },
+        fix: { en: expect.stringMatching(/As of 2026-12, .* is 3.10.0 \(3.9.7/) },
       },
     ]);
-  expect(running('3.8.8').passed).toMatchObject([{ summary: { en: '3.8.8, by the list of 2026-12' } }]);
+  expect(running('3.8.8').passed).toMatchObject([{ summary: { en: '3.8.8 (known issues as of 2026-12)' } }]);
   expect(running('3.9.5-vivarium-0.1.0', '3.9.7-a355').passed).toHaveLength(1);
   expect(running('ClickHouse Keeper v25.8.1').unchecked).toHaveLength(1);
 });

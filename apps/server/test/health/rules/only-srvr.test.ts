@@ -46,7 +46,7 @@ describe('a client that comes back with an expired session', () => {
   };
 
   it.each([
-    ['again and again', [0, 18, 36], 6_000, 40, ['soon 10.1.1.1 3']],
+    ['repeatedly', [0, 18, 36], 6_000, 40, ['soon 10.1.1.1 3']],
     ['after one pause', [0, 1], 6_000, 40, ['advice 10.1.1.1 2']],
     ['long ago', [0, 18, 36], 6_000, 700, []],
     ['as Vivarium', [0, 18, 36], 15_073, 40, []],
@@ -150,8 +150,8 @@ it.each([
     const closing = member(1, { state: 'unknown', unreachableSinceMs: 0, reason, polledAtMs });
     const status = statusOf([closing], { standing: { verdict: { kind: 'unreachable' } } });
     const [found] = judge(noLeader, { status }).findings;
-    expect(/forwarded port.*limit of connections/.test(found?.text.en ?? '')).toBe(isGuessed);
-    expect(found?.fix.en).toContain('whether the servers run');
+    expect(/forwarded port.*connection limit/.test(found?.text.en ?? '')).toBe(isGuessed);
+    expect(found?.fix.en).toContain('that the servers are running');
   },
 );
 
@@ -164,5 +164,5 @@ it.each([
   const closing = member(1, { state: 'unknown', unreachableSinceMs: 0, reason, polledAtMs: null });
   const more = { standing: { verdict: { kind: 'unreachable' } }, client: { problem: { kind } } };
   const [found] = judge(noLeader, { status: statusOf([closing], more) }).findings;
-  expect(found?.text.en.includes('limit of connections')).toBe(isGuessed);
+  expect(found?.text.en.includes('connection limit')).toBe(isGuessed);
 });

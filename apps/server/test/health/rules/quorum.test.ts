@@ -68,7 +68,9 @@ describe('last-error', () => {
       logOf(each, entry(1, 'ERROR', 'Failed to verify host address: 10.0.0.1')),
     );
     const health = judge(lastError, { status: statusOf(out), serverLogs });
-    expect(textsOf(health)).toEqual(['zk-2, zk-3 do not serve; on each, TLS between the members fails']);
+    expect(textsOf(health)).toEqual([
+      'zk-2, zk-3 are not serving requests; on each, TLS between members is failing',
+    ]);
     expect(health.findings[0]?.units).toEqual(['zk-2', 'zk-3']);
   });
 
@@ -206,13 +208,13 @@ describe('join-loop', () => {
       const facts = { status: having(OUT), conf, serverLogs: [logOf(OUT, ...timeouts)] };
       const [finding] = judge(joinLoop, facts, NOW_MS).findings;
       expect(finding?.fix.en).toMatch(/firewall/);
-      expect(`${finding?.text.en} ${finding?.fix.en}`).not.toMatch(/TLS|connection ends/);
+      expect(`${finding?.text.en} ${finding?.fix.en}`).not.toMatch(/TLS|connection closes/);
     },
   );
 
   it('names the step at which two attempts in a row have failed', () => {
     expect(check(...copies(10, 0, 20))).toEqual([expect.stringContaining('initLimit')]);
-    expect(check(...copies(1, 0, 20))).toEqual([expect.stringContaining('breaks off')]);
+    expect(check(...copies(1, 0, 20))).toEqual([expect.stringContaining('sync is interrupted')]);
     expect(check(loss(1, 'connectToLeader'), loss(9, 'connectToLeader'))).toEqual([
       expect.stringContaining('quorum port'),
     ]);
@@ -228,13 +230,13 @@ describe('join-loop', () => {
       const mntr = [answersOf(1, { 0: metricsOf({ leader_uptime: ms }) })];
       return textsOf(judge(joinLoop, { status: statusOf(), mntr, serverLogs }, NOW_MS));
     };
-    expect(ledFor(3_600_000)).toEqual([expect.stringContaining('keeps losing the leader')]);
+    expect(ledFor(3_600_000)).toEqual([expect.stringContaining('keeps disconnecting from the leader')]);
     expect(ledFor(15_000)).toEqual([]);
   });
 
   it.each([
     ['a snapshot every 10 s', [7, 8, 9], [0, 0, 0], ['initLimit']],
-    ['many short attempts', [7, 30, 60], [0, 0, 0], ['fails each time']],
+    ['many short attempts', [7, 30, 60], [0, 0, 0], ['keeps failing to join the leader']],
     ['one long copy', [7, 8, 8], [0, 0, 0], []],
     ['one copy and the tap', [7, 8, 9], [0, 0, 1], []],
   ])("judges %s from the leader's counters", async (_, snapshots, observers, words) => {
@@ -282,13 +284,13 @@ describe('next-election', () => {
   it("believes the members' logs from behind a firewall", () => {
     const silent = ['silent', 'silent', 'silent'];
     const own = logOf(REMOTE[2]!, entry(1, 'INFO', 'My election bind port: zk3/127.0.1.1:3888'));
-    expect(textsOf(check(REMOTE, silent, own))).toEqual([expect.stringContaining('zk-3 is open only')]);
+    expect(textsOf(check(REMOTE, silent, own))).toEqual([expect.stringContaining('zk-3 accepts only local')]);
     const peer = logOf(
       REMOTE[0]!,
       entry(1, 'WARN', 'Cannot open channel to 3 at election address /10.0.0.3:3888'),
     );
     expect(textsOf(check(REMOTE, silent, peer))).toEqual([
-      'zk-1 cannot connect to the election port of zk-3',
+      'zk-1 cannot connect to the election port on zk-3',
     ]);
     const restarted = REMOTE.map((each) => ({ ...each, uptimeMs: 50_000 }));
     expect(check(restarted, silent, peer).findings).toEqual([]);
@@ -298,7 +300,7 @@ describe('next-election', () => {
     const failed = entry(1, 'ERROR', "Couldn't bind to /10.0.0.9:2888");
     const textsAfter = (...entries: string[]) =>
       textsOf(check(REMOTE, ['open', 'open', 'open'], logOf(REMOTE[2]!, ...entries)));
-    expect(textsAfter(failed)).toEqual([expect.stringContaining('zk-3 cannot lead')]);
+    expect(textsAfter(failed)).toEqual([expect.stringContaining('zk-3 cannot become leader')]);
     expect(textsAfter(failed, entry(2, 'INFO', 'Reading configuration from: zoo.cfg'))).toEqual([]);
   });
 
@@ -347,18 +349,18 @@ describe('member-identity', () => {
 
   it('reports server lines that lead to the wrong machine', () => {
     expect(check(1, '0.0.0.0', '10.0.0.2', '10.0.0.3')).toEqual([]);
-    expect(check(1, '10.0.0.1', '0.0.0.0', '10.0.0.3')).toEqual(['zk-1 takes itself for server 2']);
+    expect(check(1, '10.0.0.1', '0.0.0.0', '10.0.0.3')).toEqual(['zk-1 mistakes itself for server 2']);
     expect(check(1, '10.0.0.1', '10.0.0.3', '10.0.0.3')).toEqual([
       expect.stringContaining('2 and 3 at the same'),
     ]);
-    expect(check(2, '10.0.0.1', '10.0.0.2', '10.0.0.3')).toEqual(['zk-1 has the myid of another member']);
+    expect(check(2, '10.0.0.1', '10.0.0.2', '10.0.0.3')).toEqual(['zk-1 has another member’s myid']);
   });
 
   it('reports a member that is out with the myid of another', () => {
     const conf = [answersOf(2, { 0: pairs({ serverId: 2 }) })];
     const serverLogs = [logOf(OUT, entry(1, 'INFO', '[myid:2] starting'))];
     expect(textsOf(judge(memberIdentity, { status: having(OUT), conf, serverLogs }))).toEqual([
-      'Several members have the myid 2',
+      'Multiple members have myid 2',
     ]);
   });
 });
@@ -395,7 +397,7 @@ describe('heap-use', () => {
 
   it('reports a tree that fills the heap', () => {
     expect(check([0], { znodes: 300_000 })).toMatchObject([
-      { text: { en: 'The tree fills the heap of zk-1' } },
+      { text: { en: 'The tree is filling the heap on zk-1' } },
     ]);
   });
 });

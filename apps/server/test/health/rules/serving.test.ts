@@ -56,7 +56,10 @@ describe('the log of a serving member', () => {
   it.each([
     ['killed-again-1', /^restarts: .*started 5 times in/],
     ['empty-trust-store-1', /^repeated-warning: .*trust store\. Logged 26 times in .*trustAnchors/],
-    ['client-too-new-1', /^repeated-warning: .*too new.*Logged 30 times in .*unknown type 19/],
+    [
+      'client-too-new-1',
+      /^repeated-warning: .*version does not support.*Logged 30 times in .*unknown type 19/,
+    ],
   ])('names the incident in %s, until it has stopped', (name, expected) => {
     expect(alarmsIn(recorded(name))).toEqual([expect.stringMatching(expected)]);
     expect(alarmsIn(recorded(name), HOUR_MS / 4)).toEqual([]);

@@ -38,7 +38,7 @@ async function findingsOf(name: string, uptime: number, steps: readonly Totals[]
 
 it.each([
   ['fsynctime', 'An fsync on zk-1 took 12,003 ms'],
-  ['jvm_pause_time_ms', 'A pause of zk-1 took 12,003 ms'],
+  ['jvm_pause_time_ms', 'A pause on zk-1 took 12,003 ms'],
   ['latency', 'A request to zk-1 took 12,003 ms'],
 ])('reports one long stall in %s with its length, for 10 minutes', async (name, text) => {
   const calm: Totals = [1_000_000, 2_000_000, 80];
@@ -46,7 +46,7 @@ it.each([
   expect(await findingsOf(name, MONTH, [calm, calm])).toEqual([]);
   expect(await findingsOf(name, MONTH, [calm, stalled, stalled])).toEqual([`soon: ${text}`]);
   expect(await findingsOf(name, 5 * MINUTE, [stalled])).toEqual([`soon: ${text}`]);
-  expect(await findingsOf(name, MONTH, [stalled])).toEqual([`advice: ${text}, at an unknown time`]);
+  expect(await findingsOf(name, MONTH, [stalled])).toEqual([`advice: ${text} at an unknown time`]);
   expect(await findingsOf(name, MONTH, [calm, ...Array<Totals>(27).fill(stalled)])).toEqual([]);
 });
 

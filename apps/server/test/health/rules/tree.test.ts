@@ -108,7 +108,7 @@ describe('counters', () => {
     const nodes = { '/t/replicas': {}, '/t/block_numbers/all': { cversion: -9_996 } };
     const { bench, after } = await benchOf(counterOverflow, nodes);
     expect(await after(0)).toEqual(['now counter-overflow /t/block_numbers/all sequence']);
-    expect(bench.findings[0]?.fix.en).toMatch(/belongs to ClickHouse.* Do not reset it by hand/);
+    expect(bench.findings[0]?.fix.en).toMatch(/belongs to ClickHouse.* Do not reset it manually/);
   });
 
   it('are found deep in a tree whose wide parts exceed the budget', async () => {
@@ -168,7 +168,7 @@ describe('many children', () => {
     const { bench, after } = await benchOf(leakedZnodes, nodes);
     expect(await after(0)).toEqual([]);
     const { unchecked } = judge(leakedZnodes, { treeTrends: bench.facts.latest(treeTrends).value });
-    expect(JSON.stringify(unchecked)).toContain('does not record when the locks below /locks were released');
+    expect(JSON.stringify(unchecked)).toContain('does not record when the locks under /locks were released');
   });
 
   it('get no advice to clean up if they may belong to an application', async () => {
@@ -200,7 +200,7 @@ describe('many children', () => {
   it('are called over the limit when their names exceed it', () => {
     const large = [{ path: '/jobs/done', what: 'children', bytes: 1_200_000 }];
     const [finding] = judge(largeZnode, { largeZnodes: { large, limitBytes: null } }).findings;
-    expect(finding?.text.en).toBe('The child names of /jobs/done total 1.14 MiB, over the limit');
+    expect(finding?.text.en).toBe('The child names under /jobs/done total 1.14 MiB, over the limit');
   });
 });
 

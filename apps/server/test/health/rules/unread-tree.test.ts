@@ -11,6 +11,6 @@ it.each([
   expect(health.unchecked[0]?.gaps?.[0]?.code).toBe(isPartial ? 'private' : 'secret');
   expect(health).toMatchObject({
     verdict: { state: 'healthy' },
-    unchecked: [{ reason: { en: expect.stringContaining(`may not read ${path}.`) } }],
+    unchecked: [{ reason: { en: expect.stringContaining(`does not have permission to read ${path}.`) } }],
   });
 });

@@ -113,7 +113,7 @@ it('warns about a mistyped --protect and an alert rule for another ensemble', as
     expect(guard.json<GuardView>().prefixes).toContain('/x');
     expect(printed.filter((line) => line.startsWith('Warning'))).toEqual([
       'Warning: --protect: "/x/*" is not a pattern, and a path includes all below it: write /x. Until then, all of that is protected',
-      'Warning: alerts.rules[0].on: no-leader is off here, because it is for plain: add mine',
+      'Warning: alerts.rules[0].on: no-leader is disabled here because it applies only to plain: add mine',
     ]);
   } finally {
     await dashboard.close();

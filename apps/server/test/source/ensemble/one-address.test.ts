@@ -87,6 +87,6 @@ it('reports a member that was down before the search, and then the lost quorum',
   await ours.kill(3);
   await expect.poll(status, PATIENT).toMatchObject({
     members: [{ state: 'not serving' }],
-    summary: expect.stringContaining('there may be others'),
+    summary: expect.stringContaining('there may be other members'),
   });
 });

@@ -167,7 +167,7 @@ async function startWithoutQuorum(stage: Stage): Promise<void> {
   await stage.startDashboard(/./);
   const note = visitor.page.getByTestId('other-members');
   await visitor.read('banner', note, says('^Give the addresses of the other members'));
-  await gradeCommand(stage, ['status'], says('^exit 3', 'Give the other members'));
+  await gradeCommand(stage, ['status'], says('^exit 3', 'Include the other members'));
   await gradeCommand(stage, ['doctor', '--for', '10s'], says('Add the other members'));
   await note.getByLabel('Other members').fill(members.set.pods.map(({ name }) => name).join(', '));
   await note.getByRole('button').click();

@@ -12,7 +12,7 @@ export const growingQueue = defineRule({
   id: 'growing-queue',
   level: 'soon',
   title: localize((t) => t.growingQueue.title),
-  when: 'a queue with at least as many items as the limit keeps growing',
+  when: 'a queue has reached the limit and keeps growing',
   limit: 50,
   pendingMs: GROWS_FOR_MS,
   isOrdinaryAtFirst: true,

@@ -13,7 +13,7 @@ export const heldLock = defineRule({
   id: 'held-lock',
   level: 'now',
   title: localize((t) => t.heldLock.title),
-  when: 'clients wait for a lock that is held ten times longer than before; advice unless it was seen to change hands regularly',
+  when: 'clients are waiting for a lock that has been held ten times longer than usual; Advice unless the lock was seen changing owners regularly',
   pendingMs: HELD_MS,
   isOrdinaryAtFirst: true,
   needs: { heldLocks },

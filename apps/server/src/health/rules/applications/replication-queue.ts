@@ -12,7 +12,7 @@ export const replicationQueue = defineRule({
   id: ID,
   level: 'now',
   title: localize((t) => t.replicationQueue),
-  when: 'a ClickHouse replica is as many entries behind as the limit, or 100 that do not shrink for 5 min, or its queue is stuck',
+  when: 'a ClickHouse replica’s lag in entries reaches the limit, or stays at 100 or more for 5 min without shrinking, or its queue is stuck',
   limit: 1_000,
   needs: { applicationStates },
   check({ applicationStates: all }, context) {

@@ -39,7 +39,7 @@ function withEnsemble(
   return {
     ...finding,
     texts: {
-      en: { ...texts.en, evidence: `${texts.en.evidence} When it began: ${en}` },
+      en: { ...texts.en, evidence: `${texts.en.evidence} When this started: ${en}` },
       zh: { ...texts.zh, evidence: `${texts.zh.evidence}问题开始时：${zh}` },
     },
   };
@@ -66,25 +66,29 @@ function sharedRule(kind: CheckKind, level: FindingLevel, when: string): Rule {
 
 /** The rules over the model that every application shares. Most urgent first. */
 export const SHARED_RULES: readonly Rule[] = [
-  sharedRule('gone', 'now', 'no process of an application is live for 30 s; after 7 days it is advice'),
-  sharedRule('noLeader', 'now', 'an application has no leader, such as a master or a primary, for 30 s'),
+  sharedRule('gone', 'now', 'an application has had no live processes for 30 s; Advice after 7 days'),
+  sharedRule('noLeader', 'now', 'an application has had no leader, such as a master or primary, for 30 s'),
   sharedRule(
     'unitsDown',
     'now',
-    'a shard, partition, table, service or job has no leader or no working copy for 30 s',
+    'a shard, partition, table, service or job has had no leader or no working replica for 30 s',
   ),
-  sharedRule('noProvider', 'now', 'a service has consumers but no matching provider for 30 s'),
+  sharedRule('noProvider', 'now', 'a service has had consumers but no matching provider for 30 s'),
   sharedRule(
     'leaderChanges',
     'now',
-    "an application's leader changes again and again among the same processes within 10 min",
+    "an application's leader changes repeatedly among the same processes within 10 min",
   ),
-  sharedRule('own', 'soon', 'an application shows a fault that only it can have'),
-  sharedRule('copiesMissing', 'soon', 'the same copy of a shard, partition or table does not work for 5 min'),
+  sharedRule('own', 'soon', 'an application has a problem specific to that application'),
+  sharedRule(
+    'copiesMissing',
+    'soon',
+    'the same replica of a shard, partition or table has been unavailable for 5 min',
+  ),
   sharedRule(
     'backlog',
     'soon',
-    "an application's queue or lag is stopped, old, above its limit for 2 min, or grows for 5 min",
+    "an application's queue or lag is stalled, is old, exceeds its limit for 2 min, or grows for 5 min",
   ),
-  sharedRule('failoverOff', 'soon', "an application's automatic failover or recovery is switched off"),
+  sharedRule('failoverOff', 'soon', "an application's automatic failover or recovery is disabled"),
 ];

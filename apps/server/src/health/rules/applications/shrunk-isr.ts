@@ -14,7 +14,7 @@ export const shrunkIsr = defineRule({
   id: ID,
   level: 'now',
   title: localize((t) => t.shrunkIsr),
-  when: 'replicas of Kafka partitions are out of sync for 5 min',
+  when: 'Kafka partition replicas have been out of sync for 5 min',
   needs: { applicationStates },
   check({ applicationStates: all }, context) {
     const pendingMsOf = (check: FailedCheck, { lives }: ApplicationState): number => {

@@ -16,7 +16,7 @@ export const unmaskedSecrets = defineRule({
   id: 'unmasked-secrets',
   level: 'advice',
   title: localize((t) => t.unmaskedSecrets.title),
-  when: 'under `serve`, an application that can store keys or passwords is found and `maskSecrets` is not set',
+  when: '`serve` detects an application that may store keys or passwords, and `maskSecrets` is not set',
   isAboutDashboard: true,
   needs: { secretsMasked },
   uses: { applicationStates },

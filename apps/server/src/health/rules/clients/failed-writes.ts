@@ -19,7 +19,7 @@ export const failedWrites = defineRule({
   id: 'failed-writes',
   level: 'soon',
   title: localize((t) => t.failedWrites.title),
-  when: 'more writes fail in a second than the limit, and they are most writes of a client or of the ensemble, and not spread over sessions of a moderate pace; without `cons` and `mntr`, as many transactions change no znode',
+  when: 'failed writes per second exceed the limit, make up most of a client’s or the ensemble’s writes, and are not spread across moderately active sessions; without `cons` and `mntr`, transactions that change no znode are counted instead',
   limit: 10,
   hasSpikes: true,
   pendingMs: STORM_MS,

@@ -24,7 +24,7 @@ export const failingClient = defineRule({
   id: 'failing-client',
   level: 'soon',
   title: localize((t) => t.failingClient.title),
-  when: 'the last request of a client is a failed write nearly every time; advice below the limit, in requests a second, or for errors that recipes expect; nothing for three or more sessions that fail alike at a moderate pace, unless the tap shows another error than NodeExists',
+  when: 'a client’s most recent request is nearly always a failed write; Advice if its requests per second are below the limit or recipes expect the error; not reported when three or more sessions fail the same way at a moderate rate, unless the tap shows an error other than NodeExists',
   limit: 2,
   command: 'echo cons | nc HOST PORT',
   needs: { traffic, status },

@@ -21,7 +21,7 @@ export const heavySession = defineRule({
   id: 'heavy-session',
   level: 'soon',
   title: localize((t) => t.heavySession.title),
-  when: 'the ephemeral paths of one session total this percentage of `jute.maxbuffer`',
+  when: 'one session’s ephemeral paths add up to this percentage of `jute.maxbuffer`',
   limit: 50,
   needs: { owners, status },
   uses: { processNames },

@@ -21,7 +21,7 @@ export const hostConnections = defineRule({
   id: 'host-connections',
   level: 'soon',
   title: localize((t) => t.hostConnections.title),
-  when: 'a host has at least this percentage of the connections that `maxClientCnxns` allows at one member, or a member keeps refusing connections',
+  when: 'a host uses at least this percentage of `maxClientCnxns` on one member, or a member keeps rejecting connections',
   limit: 80,
   needs: { status },
   uses: { cons, conf, mntr, serverLogs },

@@ -6,89 +6,90 @@ export type LimitText = Pick<FindingText, 'text' | 'consequence' | 'fix'>;
 
 const MEANINGS: Record<RefusalCounterName, LimitText> = {
   ensemble_auth_fail: {
-    text: 'Clients that expect another ensemble are refused',
-    consequence: 'Those clients cannot work.',
+    text: 'Clients that expect a different ensemble are being rejected',
+    consequence: 'Those clients cannot use ZooKeeper.',
     fix: 'Compare their connect string and ensemble name with zookeeper.ensembleAuthName.',
   },
   unsuccessful_handshake: {
-    text: 'TLS handshakes fail',
-    consequence: 'Those clients cannot work, unless they are only checks of the port.',
-    fix: 'Check the certificates and trust stores of both sides, and whether a client without TLS uses the TLS port.',
+    text: 'TLS handshakes are failing',
+    consequence: 'Those clients cannot connect. This is harmless if they are only port checks.',
+    fix: 'Check the certificates and trust stores on both sides, and whether a non-TLS client is using the TLS port.',
   },
   tls_handshake_exceeded: {
-    text: 'Connections are refused during a flood of TLS handshakes',
+    text: 'A flood of TLS handshakes is causing rejected connections',
     consequence: 'Clients need several attempts to connect.',
     fix: 'Look for clients that reconnect in a loop, and check zookeeper.netty.server.outstandingHandshake.limit.',
   },
   large_requests_rejected: {
-    text: 'Large requests are refused',
-    consequence: 'Their clients lose their connections.',
+    text: 'Large requests are being rejected',
+    consequence: 'The clients that send them are disconnected.',
     fix: 'Find the clients that write large values, and check zookeeper.largeRequestThreshold and zookeeper.largeRequestMaxBytes.',
   },
   throttled_ops: {
-    text: 'Requests are refused because they waited too long',
-    consequence: 'Their clients get ThrottledOp.',
-    fix: 'Find the busiest clients on the page Load, and check zookeeper.throttled_op_wait_time.',
+    text: 'Requests are being rejected after waiting too long',
+    consequence: 'The clients that sent them get ThrottledOp.',
+    fix: 'Find the busiest clients on the Load page, and check zookeeper.throttled_op_wait_time.',
   },
   stale_requests_dropped: {
-    text: 'Requests are dropped because their clients have given up',
-    consequence: 'Those requests were not carried out.',
+    text: 'Stale requests from disconnected clients are being dropped',
+    consequence: 'Those requests were not executed.',
     fix: 'Check whether the member is overloaded or its disk is slow.',
   },
   request_throttle_wait_count: {
-    text: 'Requests wait at the request throttle',
-    consequence: 'All clients of the member are delayed.',
-    fix: 'Find the busiest clients on the page Load, and check zookeeper.request_throttle_max_requests.',
+    text: 'Requests are being throttled',
+    consequence: 'All of the member’s clients are delayed.',
+    fix: 'Find the busiest clients on the Load page, and check zookeeper.request_throttle_max_requests.',
   },
   sessionless_connections_expired: {
-    text: 'Connections stay open without asking for a session',
+    text: 'Connections are staying open without requesting a session',
     consequence: 'They count toward maxClientCnxns until the member closes them.',
-    fix: 'Look for a port scanner, or for a probe that does not close its connection.',
+    fix: 'Look for a port scanner or a health check that does not close its connection.',
   },
   snapshot_rate_limited_count: {
-    text: 'Requests for a snapshot are refused as too frequent',
+    text: 'AdminServer snapshot requests are being rate limited',
     consequence: 'Those backups were not taken.',
-    fix: 'Compare the schedules of your backups with zookeeper.admin.rateLimiterIntervalInMS.',
+    fix: 'Compare your backup schedules with zookeeper.admin.rateLimiterIntervalInMS.',
   },
   restore_rate_limited_count: {
-    text: 'Requests for a restore are refused as too frequent',
-    consequence: 'Those restores were not carried out.',
-    fix: 'Find out who calls the command restore of the AdminServer.',
+    text: 'AdminServer restore requests are being rate limited',
+    consequence: 'Those restores were not performed.',
+    fix: 'Find out what is calling the AdminServer restore command.',
   },
   snapshot_error_count: {
-    text: 'A snapshot through the AdminServer has failed',
+    text: 'An AdminServer snapshot failed',
     consequence: 'That backup is missing or incomplete.',
-    fix: "Read the cause in the member's log, and check its free disk space.",
+    fix: "Check the member's log for the cause, and check its free disk space.",
   },
   restore_error_count: {
-    text: 'A restore through the AdminServer has failed',
-    consequence: 'The member may not hold the tree that was meant.',
-    fix: "Read the cause in the member's log.",
+    text: 'An AdminServer restore failed',
+    consequence: 'The member may not have the intended data.',
+    fix: "Check the member's log for the cause.",
   },
   unrecoverable_error_count: {
-    text: 'A critical thread has failed',
-    consequence: 'The member stops serving, or has started again.',
-    fix: 'Look for "Severe unrecoverable error" in the member\'s log.',
+    text: 'A critical thread failed',
+    consequence: 'The member has stopped serving requests or has restarted.',
+    fix: 'Search the member\'s log for "Severe unrecoverable error".',
   },
   quit_leading_due_to_disloyal_voter: {
-    text: 'A leader has resigned because its voters chose another',
-    consequence: 'Writes stopped for another election.',
+    text: 'A leader stepped down after its voters chose another leader',
+    consequence: 'Writes were interrupted by a new election.',
     fix: 'Check the network between the members.',
   },
 };
 
 const UNKNOWN: LimitText = {
-  text: 'Refusals or errors are counted',
-  consequence: 'Vivarium does not know this counter. Some requests or clients may fail.',
-  fix: "Read the warnings of that time in the member's log.",
+  text: 'A rejection or error counter is increasing',
+  consequence: 'Vivarium does not recognize this counter. Some requests or clients may be failing.',
+  fix: "Check the member's log for warnings from that time.",
 };
 
-const QUOTA_FIX = 'Find the client that fills the subtree, and check whether the quota still fits its use.';
+const QUOTA_FIX =
+  'Find the client that is filling the subtree, and check whether the quota is still appropriate.';
 
 /** The texts of the rules about limits and refusals of the members. */
 export const limitsEn = {
   serverRefusals: {
-    title: 'Counters of refusals and errors',
+    title: 'Rejection and error counters',
     found(v: {
       name: string;
       known: RefusalCounterName | null;
@@ -99,8 +100,8 @@ export const limitsEn = {
       const meaning = v.known === null ? UNKNOWN : MEANINGS[v.known];
       return {
         ...meaning,
-        text: `${meaning.text} at ${v.members}`,
-        evidence: `${v.name} rose by ${count(v.by)} in ${span(v.spanMs, 'en')}.`,
+        text: `${meaning.text} on ${v.members}`,
+        evidence: `${v.name} increased by ${count(v.by)} in ${span(v.spanMs, 'en')}.`,
         source: `mntr: ${v.name}`,
       };
     },
@@ -112,8 +113,8 @@ export const limitsEn = {
       hosts: readonly string[];
     }): FindingText => ({
       ...MEANINGS[v.known],
-      text: `${MEANINGS[v.known].text} at ${v.name}${v.hosts.length === 0 ? '' : `, for ${truncatedNames(v.hosts, 'en')}`}`,
-      evidence: `The log keeps saying: ${v.line}`,
+      text: `${MEANINGS[v.known].text} on ${v.name}${v.hosts.length === 0 ? '' : ` for ${truncatedNames(v.hosts, 'en')}`}`,
+      evidence: `The log repeatedly shows: ${v.line}`,
       source: v.path,
     }),
   },
@@ -129,13 +130,13 @@ export const limitsEn = {
       return {
         text:
           v.refused > 0
-            ? `A quota refuses writes below ${v.path}`
-            : `The quota below ${v.path} is ${usage !== null && usage.used >= usage.limit ? '' : 'nearly '}used up`,
+            ? `Writes under ${v.path} are being rejected by a quota`
+            : `The quota under ${v.path} is ${usage !== null && usage.used >= usage.limit ? '' : 'nearly '}exhausted`,
         evidence: [
-          v.refused > 0 ? `The leader has just refused ${plural(v.refused, 'write')}.` : [],
+          v.refused > 0 ? `The leader recently rejected ${plural(v.refused, 'write')}.` : [],
           usage === null
             ? []
-            : `The quotas there allow ${amount(usage.limit)} in all, and the usage is ${amount(usage.used)}.`,
+            : `The quotas on this subtree allow ${amount(usage.limit)} in total; current usage is ${amount(usage.used)}.`,
         ]
           .flat()
           .join(' '),
@@ -143,22 +144,22 @@ export const limitsEn = {
         consequence:
           v.refused > 0
             ? 'Those writes fail with QuotaExceeded.'
-            : 'With enforceQuota=true, writes over a hard quota fail, and those over a soft quota are logged.',
-        fix: `${QUOTA_FIX} /zookeeper/quota lists the paths that have one.`,
+            : 'With enforceQuota=true, writes that exceed a hard quota fail, and writes that exceed a soft quota are logged.',
+        fix: `${QUOTA_FIX} Paths with quotas are listed under /zookeeper/quota.`,
       };
     },
   },
   timeoutCapped: {
-    title: 'Clients get the session timeout that they ask for',
+    title: 'Clients get the session timeout they request',
     granted(v: { setting: string; limitMs: number; names: string }): Omit<FindingText, 'fix'> {
       const isMax = v.setting === 'maxSessionTimeout';
       return {
-        text: `${v.setting} allows no session timeout ${isMax ? 'above' : 'below'} ${span(v.limitMs, 'en')}`,
-        evidence: `Vivarium asked ${v.names} for ${isMax ? 'more' : 'less'}, and was granted this. What other clients ask for is not known.`,
-        source: 'the granted session timeout',
+        text: `${v.setting} does not allow session timeouts ${isMax ? 'above' : 'below'} ${span(v.limitMs, 'en')}`,
+        evidence: `Vivarium asked ${v.names} for a ${isMax ? 'longer' : 'shorter'} timeout and was granted this value. The timeouts that other clients request are unknown.`,
+        source: 'negotiated session timeout',
         consequence: isMax
-          ? 'A client that asks for more loses its session after a shorter pause than it expects.'
-          : 'A client that asks for less keeps its locks and roles for longer after a crash.',
+          ? 'A client that requests a longer timeout will lose its session after a shorter pause than it expects.'
+          : 'A client that requests a shorter timeout will keep its locks and roles longer than it expects after a crash.',
       };
     },
     found(v: {
@@ -169,21 +170,21 @@ export const limitsEn = {
     }): FindingText {
       const isMax = v.setting === 'maxSessionTimeout';
       return {
-        text: `${v.setting} probably ${isMax ? 'shortens' : 'lengthens'} the timeouts of clients to ${span(v.limitMs, 'en')}`,
+        text: `${v.setting} is probably ${isMax ? 'reducing' : 'raising'} client session timeouts to ${span(v.limitMs, 'en')}`,
         evidence: [
           v.hosts.length === 0
             ? []
-            : `${plural(v.hosts.length, 'session has', 'sessions have')} exactly this timeout, at ${truncatedNames(v.hosts, 'en')}.`,
+            : `${plural(v.hosts.length, 'session has', 'sessions have')} exactly this timeout (on ${truncatedNames(v.hosts, 'en')}).`,
           v.expired === 0 ? [] : `${plural(v.expired, 'session')} with this timeout expired while connected.`,
-          `Members grant no ${isMax ? 'more' : 'less'}, and do not report what a client asked for.`,
+          `Members never grant ${isMax ? 'more' : 'less'} and do not report what a client requested.`,
         ]
           .flat()
           .join(' '),
         source: 'cons and conf',
         consequence: isMax
-          ? 'Sessions expire after shorter pauses than the settings of their clients suggest.'
-          : 'Locks and roles of a crashed client stay taken for longer than its settings suggest.',
-        fix: `In the log of a client, compare the timeout that it asks for with the negotiated one. If they differ, no setting of the client helps: the limit is ${v.setting} on every member, by default ${isMax ? 20 : 2} times tickTime.${v.expired === 0 ? '' : ' Also check the expired clients for long garbage collections or a starved CPU.'}`,
+          ? 'Sessions expire after shorter pauses than the client settings suggest.'
+          : 'A crashed client keeps its locks and roles longer than its settings suggest.',
+        fix: `In a client’s log, compare the requested timeout with the negotiated one. If they differ, changing the client will not help: the limit is set by ${v.setting} on each member (default: ${isMax ? 20 : 2} times tickTime).${v.expired === 0 ? '' : ' Also check the clients whose sessions expired for long garbage collection pauses or CPU starvation.'}`,
       };
     },
   },

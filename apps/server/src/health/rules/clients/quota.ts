@@ -15,7 +15,7 @@ export const quota = defineRule({
   id: 'quota',
   level: 'now',
   title: localize((t) => t.quota.title),
-  when: 'a hard quota has refused a write in the last 2 minutes; advice if a subtree uses this percentage of its quota',
+  when: 'a hard quota rejected a write in the last 2 minutes; Advice if a subtree uses this percentage of its quota',
   limit: 90,
   needs: { mntr },
   check({ mntr: answers }, { limit: percent }) {

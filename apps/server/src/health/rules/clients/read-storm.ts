@@ -26,7 +26,7 @@ export const readStorm = defineRule({
   id: 'read-storm',
   level: 'soon',
   title: localize((t) => t.readStorm.title),
-  when: 'a host sends more reads a second than the limit, and ten times as many as the median client',
+  when: 'a host’s reads per second exceed the limit and are ten times the median client’s',
   limit: 200,
   hasSpikes: true,
   pendingMs: STORM_MS,

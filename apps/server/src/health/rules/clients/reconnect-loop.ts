@@ -24,7 +24,7 @@ export const reconnectLoop = defineRule({
   id: 'reconnect-loop',
   level: 'now',
   title: localize((t) => t.reconnectLoop.title),
-  when: 'sessions keep reconnecting, more often in a minute than the limit; soon if a third as many reconnect together twice in 200 s, or if the logs show a session losing its connection three times in 15 minutes',
+  when: 'session reconnects per minute stay above the limit; Warning if a third as many sessions reconnect together twice in 200 s, or if the logs show a session losing its connection three times in 15 minutes',
   limit: 10,
   needs: { status },
   uses: { connects, pastConnects, mntr, polls, traffic, serverLogs },

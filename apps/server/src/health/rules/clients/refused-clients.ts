@@ -16,7 +16,7 @@ export const refusedClients = defineRule({
   id: 'refused-clients',
   level: 'now',
   title: localize((t) => t.refusedClients.title),
-  when: 'most requests for a session keep being refused, more in a minute than the limit',
+  when: 'most session requests keep being rejected, and rejections per minute exceed the limit',
   limit: 10,
   needs: { connects, mntr, status },
   uses: { serverLogs },

@@ -37,7 +37,7 @@ export const serverRefusals = defineRule({
   id: 'server-refusals',
   level: 'soon',
   title: localize((t) => t.serverRefusals.title),
-  when: 'a counter of refusals or errors in `mntr` that no other rule covers has risen in the last minute, or a log keeps showing failed TLS handshakes',
+  when: 'an `mntr` rejection or error counter that no other rule covers increased in the last minute, or a log keeps showing failed TLS handshakes',
   needs: { status },
   uses: { mntr, serverLogs },
   check({ status, mntr: answers = [], serverLogs = null }, { nowMs, gapsOf }) {

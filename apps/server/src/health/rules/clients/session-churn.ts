@@ -16,7 +16,7 @@ export const sessionChurn = defineRule({
   id: 'session-churn',
   level: 'soon',
   title: localize((t) => t.sessionChurn.title),
-  when: 'more sessions are opened and closed in a minute than three times the limit; advice above the limit',
+  when: 'sessions opened and closed per minute exceed three times the limit; Advice if they exceed the limit',
   limit: 120,
   needs: { shortSessions, status },
   uses: { mntr },

@@ -41,7 +41,7 @@ export const sessionExpired = defineRule({
   id: 'session-expired',
   level: 'soon',
   title: localize((t) => t.sessionExpired.title),
-  when: 'the session of a client that stayed connected while it was silent expired in the last 10 minutes, or those of one host keep expiring, or sessions keep expiring whose clients did not close their connections, or the logs show that a host came back too late twice, or an ephemeral znode came back with another session 4 times; advice for other expiries; sessions without a connection and without ephemeral znodes are advice only if 15 expire in 80 s',
+  when: 'any of the following: a session expired in the last 10 minutes while its client was connected but silent; one host’s sessions keep expiring; sessions keep expiring although their clients did not disconnect; the logs show a host reconnecting too late twice; or an ephemeral znode was recreated by a new session 4 times. Other expirations are Advice; sessions with no connection and no ephemeral znodes are reported only if 15 expire in 80 s',
   alert: { forMs: 0, resolveAfterMs: 60_000 },
   needs: { sessionEnds, status },
   uses: { sessions, mntr, processNames, serverLogs, ownerChanges },

@@ -10,7 +10,7 @@ export const silentSession = defineRule({
   id: 'silent-session',
   level: 'now',
   title: localize((t) => t.silentSession.title),
-  when: 'a session with a timeout of at least 15 s was not heard for two thirds of it; advice if its connection has closed and it owns ephemeral znodes',
+  when: 'a session with a timeout of at least 15 s has sent no heartbeat for two-thirds of that time; Advice if its connection has closed and it owns ephemeral znodes',
   // The session is gone within seconds, so an alert cannot wait.
   alert: { forMs: 0, resolveAfterMs: 60_000 },
   command: 'echo cons | nc HOST PORT',

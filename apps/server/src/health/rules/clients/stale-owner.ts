@@ -17,7 +17,7 @@ export const staleOwner = defineRule({
   id: 'stale-owner',
   level: 'now',
   title: localize((t) => t.staleOwner.title),
-  when: 'the owner of an ephemeral znode has no connection and is not heard for 8 s, and has at least 45 s left',
+  when: 'an ephemeral znode’s owner has no connection, has sent no heartbeat for 8 s, and has at least 45 s left before its session expires',
   needs: { owners, cons },
   uses: { processNames },
   check({ owners: { owners, hasExpiries }, processNames: nameOf = () => null }, { nowMs }) {

@@ -20,7 +20,7 @@ export const timeoutCapped = defineRule({
   id: 'timeout-capped',
   level: 'soon',
   title: localize((t) => t.timeoutCapped.title),
-  when: 'sessions have exactly the timeout `maxSessionTimeout`, and one of them expired while it was connected; advice for a `maxSessionTimeout` below 40 s, or a `minSessionTimeout` above 10 s',
+  when: 'sessions have a timeout of exactly `maxSessionTimeout`, and one of them expired while connected; Advice if `maxSessionTimeout` is below 40 s or `minSessionTimeout` is above 10 s',
   needs: { status },
   uses: { traffic, conf, sessionEnds, servedSettings },
   check(

@@ -11,7 +11,7 @@ export const dashboardDisk = defineRule({
   id: 'dashboard-disk',
   level: 'soon',
   title: localize((t) => t.title),
-  when: 'the disk of the dashboard’s data folder has fewer MiB free than the limit; urgent below 2 MiB',
+  when: 'free space for the dashboard’s data directory is below the limit, in MiB; Critical below 2 MiB',
   limit: 100,
   isAboutDashboard: true,
   needs: { freeSpace },

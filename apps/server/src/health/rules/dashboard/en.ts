@@ -1,13 +1,13 @@
 import { bytes, type FindingText } from '@vivarium/base';
 
 export const en = {
-  title: 'Free space for Vivarium’s data',
+  title: 'Free disk space for Vivarium’s data',
   found: (freeBytes: number, isFull: boolean): FindingText => ({
-    text: `The disk of Vivarium’s data folder is ${isFull ? 'full' : 'almost full'}`,
+    text: `The disk that holds Vivarium’s data directory is ${isFull ? 'full' : 'almost full'}`,
     evidence: `It has ${bytes(freeBytes)} free.`,
-    source: 'Vivarium’s data folder',
+    source: 'Vivarium’s data directory',
     consequence:
-      'Vivarium refuses a write, and stops a job, as soon as its audit record or its undo record does not fit.',
-    fix: 'Free some space on that disk, or enlarge it. No restart is needed. Keep the folders named undo: they may hold the only copy of deleted data.',
+      'Vivarium rejects writes and stops jobs when there is no room for their audit or undo records.',
+    fix: 'Free up space on that disk or expand it. No restart is needed. Do not delete the undo directories: they may hold the only copy of deleted data.',
   }),
 };

@@ -1,23 +1,24 @@
 import { bytes, type FindingText } from '@vivarium/base';
 
 export const en = {
-  title: 'Data folders are not empty',
+  title: 'Data directories are not empty',
   sizes: (name: string, dataBytes: number, logBytes: number) =>
     `${name} reports datadir_size ${bytes(dataBytes)} and logdir_size ${bytes(logBytes)}.`,
   found: (names: string, sizes: readonly string[]): FindingText => ({
-    text: `Do not restart ${names}: the tree is there only in memory`,
-    evidence: `${sizes.join(' ')} That is too little for a snapshot and a transaction log, so files were deleted.`,
+    text: `Do not restart ${names}: the tree exists only in memory`,
+    evidence: `${sizes.join(' ')} That is too small for a snapshot and a transaction log, so files have been deleted.`,
     source: 'dirs, mntr',
-    consequence: 'A restart or a crash loses every write that no other member has.',
-    fix: 'Make a backup with "vivarium backup" now, and find out what deleted the files.',
+    consequence: 'A restart or crash would lose every write that no other member has.',
+    fix: 'Take a backup now with "vivarium backup", then find out what deleted the files.',
   }),
   undecided: (name: string) =>
-    `${name} has either a low preAllocSize or no transaction log. Do not restart it unless "ls version-2/log.*" in its dataDir lists a file; otherwise make a backup now.`,
+    `${name} has either a small preAllocSize or no transaction log. Run "ls version-2/log.*" in its dataDir. If no files are listed, do not restart the member, and take a backup now.`,
   doubt: (name: string, size: number): FindingText => ({
-    text: `Do not restart ${name} yet: its transaction logs may be deleted`,
-    evidence: `Its data folder holds ${bytes(size)}. That is less than its tree, or what remains after whole logs of 64 MiB have disappeared.`,
+    text: `Do not restart ${name} yet: its transaction logs may have been deleted`,
+    evidence: `Its data directory holds ${bytes(size)}. That is either smaller than its tree or the size that would remain if entire 64 MiB logs were deleted.`,
     source: 'dirs, mntr',
-    consequence: 'Without logs, a restart loses the writes since the last snapshot that no other member has.',
-    fix: 'Run this in dataDir. If it lists no file, make a backup with "vivarium backup" now. If it lists one, mute this finding.',
+    consequence:
+      'Without the logs, a restart would lose any writes since the last snapshot that no other member has.',
+    fix: 'Run this command in dataDir. If no files are listed, take a backup now with "vivarium backup". If a file is listed, mute this finding.',
   }),
 };

@@ -55,7 +55,7 @@ export const filesMissing = defineRule({
   id: 'files-missing',
   level: 'now',
   title: localize((t) => t.title),
-  when: 'a member of Apache ZooKeeper serves, but its data folders are too small to hold its tree',
+  when: 'an Apache ZooKeeper member is serving requests, but its data directories are too small to contain its tree',
   command: 'ls -l DATA_DIR/version-2 DATA_LOG_DIR/version-2',
   needs: { status },
   uses: { storedFiles },

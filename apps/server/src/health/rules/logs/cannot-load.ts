@@ -11,7 +11,7 @@ export const cannotLoad = defineRule({
   id: 'cannot-load',
   level: 'now',
   title: localize((t) => t.cannotLoad.title),
-  when: 'a member does not serve, and its log says that it cannot load a transaction log or snapshot',
+  when: 'a member is not serving requests, and its log shows that it cannot load a transaction log or snapshot',
   command: OPEN_FILES,
   needs: { status, serverLogs },
   check(facts) {

@@ -9,7 +9,7 @@ export const epochFiles = defineRule({
   id: 'epoch-files',
   level: 'now',
   title: localize((t) => t.epochFiles.title),
-  when: 'a member does not serve, and its log says that currentEpoch or acceptedEpoch does not fit',
+  when: 'a member is not serving requests, and its log shows an invalid currentEpoch or acceptedEpoch',
   command: OPEN_FILES,
   procedure: 'replace',
   needs: { status, serverLogs },

@@ -13,7 +13,7 @@ export const laterZxid = defineRule({
   id: 'later-zxid',
   level: 'now',
   title: localize((t) => t.laterZxid.title),
-  when: "a member's log says that it keeps refusing a client that has seen a later zxid than the member has",
+  when: "a member's log shows that it keeps rejecting a client that has seen a newer zxid than the member has",
   pendingMs: 10_000,
   command: inServerLog('Refusing session'),
   needs: { status, serverLogs },

@@ -49,7 +49,7 @@ export const logWarnings = defineRule({
   id: 'log-warnings',
   level: 'advice',
   title: localize((t) => t.logWarnings.title),
-  when: "a member's log has a known warning in the last 10 minutes, such as a slow fsync, a pause, a failed TLS handshake or TLS on the plain port; it needs action if it keeps coming, for a digest mismatch, and for a stall of at least 4 s",
+  when: "a member's log has a known warning in the last 10 minutes, such as a slow fsync, a pause, a failed TLS handshake or TLS on the plaintext port; action is needed for a recurring warning, a digest mismatch, or a stall of at least 4 s",
   command: LAST_ERRORS,
   needs: { status, serverLogs },
   check(facts, { nowMs }) {

@@ -20,7 +20,7 @@ export const memberFault = defineRule({
   id: 'member-fault',
   level: 'now',
   title: localize((t) => t.memberFault.title),
-  when: "a member's log reports a full disk, a full heap or a port that it cannot open, in the last 5 minutes, again and again, or since it last served",
+  when: "a member's log reports a full disk, a full heap or a port that it cannot open, either in the last 5 minutes, repeatedly, or since it last served requests",
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
     const repeats = recurringWarnings(facts, nowMs);

@@ -12,7 +12,7 @@ export const oversizedRequest = defineRule({
   id: 'oversized-request',
   level: 'now',
   title: localize((t) => t.oversizedRequest.title),
-  when: "a member's log says that it dropped a client for a request above jute.maxbuffer, in the last 5 minutes or again and again",
+  when: "a member's log shows that it disconnected a client for a request larger than jute.maxbuffer, either in the last 5 minutes or repeatedly",
   command: inServerLog('Len error'),
   needs: { status, serverLogs },
   check(facts, { nowMs }) {

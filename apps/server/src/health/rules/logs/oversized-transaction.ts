@@ -12,7 +12,7 @@ export const oversizedTransaction = defineRule({
   id: 'oversized-transaction',
   level: 'now',
   title: localize((t) => t.oversizedTransaction.title),
-  when: "a member's log says that a transaction exceeds jute.maxbuffer, in the last minute or since it last served",
+  when: "a member's log shows a transaction larger than jute.maxbuffer, either in the last minute or since it last served requests",
   command: OPEN_FILES,
   needs: { status, serverLogs },
   check(facts, { nowMs }) {

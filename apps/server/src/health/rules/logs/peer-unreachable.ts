@@ -59,7 +59,7 @@ export const peerUnreachable = defineRule({
   id: 'peer-unreachable',
   level: 'now',
   title: localize((t) => t.peerUnreachable.title),
-  when: 'a member runs without serving for 10 s, and its log says that it cannot connect to other members, or theirs that they cannot connect to it',
+  when: 'a member has been running without serving requests for 10 s, and the logs show that it cannot connect to other members or that they cannot connect to it',
   // Members that start together log this until the last one listens.
   pendingMs: 10_000,
   command: 'nc -z -v HOST PORT',

@@ -14,7 +14,7 @@ export const repeatedElections = defineRule({
   id: 'repeated-elections',
   level: 'soon',
   title: localize((t) => t.repeatedElections.title),
-  when: 'the logs of most members show at least as many elections within an hour as the limit, and they have not stopped',
+  when: 'elections per hour reach the limit in most members’ logs and are still occurring',
   // A rolling restart of five members takes a process through four elections at most.
   limit: 5,
   command: LAST_ERRORS,

@@ -15,7 +15,7 @@ export const restarts = defineRule({
   id: 'restarts',
   level: 'soon',
   title: localize((t) => t.restarts.title),
-  when: "a member's log shows at least as many starts within an hour as the limit, or it was seen to go down as often, and they have not stopped",
+  when: "a member's logged starts or observed outages per hour reach the limit and are still occurring",
   limit: 4,
   command: LAST_ERRORS,
   needs: { status, serverLogs },

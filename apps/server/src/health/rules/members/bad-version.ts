@@ -12,7 +12,7 @@ export const badVersion = defineRule({
   id: 'bad-version',
   level: 'soon',
   title: localize((t) => t.badVersion.title),
-  when: `a member runs ${LOSES_DATA}, or an older release line than another; as advice, its release is unsupported, vulnerable or behind (list of ${LISTED_IN})`,
+  when: `a member runs ${LOSES_DATA} or an older release line than another member; Advice if its release is unsupported, vulnerable or outdated (as of ${LISTED_IN})`,
   alert: { forMs: HOUR_MS, resolveAfterMs: 60_000 },
   command: 'https://zookeeper.apache.org/releases.html',
   procedure: 'restart',

@@ -10,7 +10,7 @@ export const certificate = defineRule({
   id: 'certificate',
   level: 'soon',
   title: localize((t) => t.certificate.title),
-  when: 'the TLS certificate of a server, or the dashboard’s own, has fewer days left than the limit',
+  when: 'a server’s or the dashboard’s TLS certificate expires in fewer days than the limit',
   limit: 14,
   alert: { forMs: 0, resolveAfterMs: 0 },
   command: 'keytool -list -v -keystore FILE',

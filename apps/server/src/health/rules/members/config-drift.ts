@@ -38,7 +38,7 @@ export const configDrift = defineRule({
   id: 'config-drift',
   level: 'soon',
   title: localize((t) => t.configDrift.title),
-  when: 'a member’s timeouts, connection limit or heap differ from those of the others',
+  when: 'a member’s timeouts, connection limit or heap size differ from the other members’',
   command: "grep -E '^(tick|init|sync|min|max|election)' zoo.cfg",
   procedure: 'restart',
   needs: { status },

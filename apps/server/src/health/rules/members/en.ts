@@ -4,15 +4,15 @@ import type { Stall } from '../../facts/stalls.ts';
 import { LATEST, LATEST_OF_3_9, LISTED_IN } from './known-faults.ts';
 import { proxyEn } from './proxy-en.ts';
 
-const STATUS = 'srvr of each member';
+const STATUS = 'srvr on each member';
 const CHECK_DNS =
-  'Check the spelling of the host name, and the DNS server and VPN of this machine. In Kubernetes, the name of a pod resolves only inside the cluster, and only while the pod exists.';
+  'Check the hostname for typos, and check this machine’s DNS and VPN settings. In Kubernetes, a pod name resolves only inside the cluster and only while the pod exists.';
 const KEEP_DOWN =
-  'If any member has lost its files, do not start any before you have compared their folders.';
+  'If any member has lost its files, do not start any member until you have compared their data directories.';
 const SPLIT =
-  'All members should have the same server lines, unless the connect string mixes two ensembles. Do not restart or join them yet: only one tree can stay.';
+  'Check that all members have the same server lines and that the connect string does not mix two ensembles. Do not restart or merge them yet: only one tree can be kept.';
 const noAnswer = ({ silent, why }: SilenceDetails): string =>
-  `No answer from ${silent}${why.length === 0 ? '' : ` (${why.join('; ')})`}.`;
+  `No response from ${silent}${why.length === 0 ? '' : ` (${why.join('; ')})`}.`;
 
 export interface SilenceDetails {
   readonly silent: string;
@@ -20,16 +20,16 @@ export interface SilenceDetails {
 }
 
 const CHECK_DISK =
-  'Check whether dataLogDir shares its disk with snapshots or other programs; it is fastest on a disk of its own. To see how busy the disk is, run this on that host:';
+  'Check whether dataLogDir shares a disk with snapshots or other programs; it performs best on a dedicated disk. To see how busy the disk is, run this on that host:';
 const CHECK_DISKS =
-  'The usual cause is a slow disk, here or on most voters; others are overload and a leader that pauses. Run this on each host:';
+  'The usual cause is a slow disk on this member or on most voters. Other causes are overload and leader pauses. Run this on each host:';
 const PAUSED = {
-  consequence: 'Its clients wait and can lose their sessions. A leader that pauses stops all writes.',
-  fix: 'Look for long garbage collections, swapping and a CPU limit. For a JVM, run this on that host:',
+  consequence: 'Its clients are delayed and may lose their sessions. When a leader pauses, all writes stall.',
+  fix: 'Check for long garbage collection pauses, swapping, or CPU throttling. For a JVM, run this on that host:',
 };
 const STALLS = {
   fsync: ['An fsync on', 'mntr (fsynctime)', CHECK_DISK],
-  pause: ['A pause of', 'mntr (jvm_pause_time_ms)', PAUSED.fix],
+  pause: ['A pause on', 'mntr (jvm_pause_time_ms)', PAUSED.fix],
   request: ['A request to', 'srvr (latency)', CHECK_DISKS],
 } as const;
 
@@ -40,52 +40,52 @@ export type CauseTexts = Record<CountedCause, { readonly seen: string; readonly 
 const ELECTION_CAUSES: CauseTexts = {
   ended: {
     seen: stateClause(enStates, 'down', 'became', 'The leader'),
-    fix: 'A leader that went down was stopped or has crashed. If that was not planned, its log says why.',
+    fix: 'A leader that went down either crashed or was stopped. If this was not planned, check its log for the cause.',
   },
   silent: {
     seen: stateClause(enStates, 'silent', 'became', 'The leader'),
-    fix: 'Where a leader stopped answering, look for a pause of its process, or a failure of its host or network.',
+    fix: 'If a leader stopped responding, look for a process pause or a host or network failure.',
   },
   deposed: {
     seen: 'The leader lost its followers',
-    fix: 'Where a leader kept running, the logs of its followers say why they left it.',
+    fix: 'If a leader kept running, check its followers’ logs to see why they disconnected.',
   },
   quorumLost: {
-    seen: 'The quorum was lost',
-    fix: 'The page Failover names the voters that were out when the quorum was lost.',
+    seen: 'Quorum was lost',
+    fix: 'See the Failover page for the voters that were unavailable when quorum was lost.',
   },
-  handedOver: { seen: 'The leader handed over', fix: 'A hand-over needs no action.' },
+  handedOver: { seen: 'Leadership was handed over', fix: 'A leadership handover requires no action.' },
   unseen: {
-    seen: 'The cause was not seen',
-    fix: 'The logs of the members have the causes that were not seen from here.',
+    seen: 'The cause was not observed',
+    fix: 'Check the members’ logs for causes that Vivarium did not observe.',
   },
 };
 
 export const en = {
   embedded:
-    'Every member should run, with no link cut. Vivarium runs these members, and the Ensemble page has their controls.',
+    'Check that every member is running and that no links are cut. Vivarium runs these members, and you can control them on the Ensemble page.',
   noLeader: {
-    title: 'A leader serves',
-    giveOthers: 'Add the other members to the connect string, because they may still serve. ',
+    title: 'A leader is active',
+    giveOthers: 'Add the other members to the connect string, because they may still be serving requests. ',
     found: (
       v: SilenceDetails & { electing: string; isEnough: boolean; isUncertain: boolean },
     ): FindingText => ({
-      text: v.isUncertain ? 'The observed members have no leader' : 'The ensemble has no leader',
+      text: v.isUncertain ? 'The reachable members have no leader' : 'The ensemble has no leader',
       evidence: [v.electing && `Running but not serving: ${v.electing}.`, v.silent && noAnswer(v)]
         .filter(Boolean)
         .join(' '),
       source: STATUS,
-      consequence: `Clients${v.isUncertain ? ' of these members' : ''} cannot write, and usually cannot read.`,
+      consequence: `Clients${v.isUncertain ? ' of these members' : ''} cannot write and usually cannot read.`,
       fix: v.isEnough
-        ? 'Enough members run, and should elect a leader within seconds of loading their data. If they do not, search their logs for "Cannot open channel", "Unreasonable length" and "Unable to load database".'
-        : `A quorum of the members should run and be reachable. The log of a stopped one says why. ${KEEP_DOWN}`,
+        ? 'Enough members are running to elect a leader, which normally happens within seconds after they load their data. If it does not, search their logs for "Cannot open channel", "Unreasonable length" and "Unable to load database".'
+        : `Check that a quorum of members is running and reachable. If a member has stopped, check its log for the cause. ${KEEP_DOWN}`,
     }),
     alone: (name: string): FindingText => ({
-      text: `${name} runs, but does not serve`,
-      evidence: 'It answers that it is not serving requests.',
+      text: `${name} is running but not serving requests`,
+      evidence: 'It reports that it is not serving requests.',
       source: 'srvr',
-      consequence: 'Its clients can neither read nor write.',
-      fix: 'Read the end of its log. A server answers like this while it loads its data, and while its ensemble has no leader ("Cannot open channel").',
+      consequence: 'Its clients cannot read or write.',
+      fix: 'Check the end of its log. A server responds this way while it is loading its data or while its ensemble has no leader ("Cannot open channel").',
     }),
     unreachable: (
       v: SilenceDetails & {
@@ -97,56 +97,56 @@ export const en = {
     ): FindingText => ({
       text:
         v.isUncertain && !v.hasGoneDown
-          ? 'The ensemble is not observed: no member is reachable from here'
+          ? 'Ensemble status unknown: no member is reachable from Vivarium'
           : v.isSingle
-            ? `The server ${v.silent} does not answer`
-            : 'No member can be reached',
+            ? `The server ${v.silent} is not responding`
+            : 'No member is reachable',
       evidence: noAnswer(v),
       source: STATUS,
       consequence: v.hasGoneDown
-        ? 'Clients cannot read or write, unless servers have started again out of sight.'
+        ? 'Clients cannot read or write, unless servers have come back up where Vivarium cannot reach them.'
         : v.isUncertain
-          ? 'It is not known whether clients can read and write.'
-          : 'Clients with this connect string cannot read or write.',
+          ? 'Vivarium cannot tell whether clients can read and write.'
+          : 'Clients using this connect string cannot read or write.',
       fix:
         v.isUnresolved && !v.hasGoneDown
           ? CHECK_DNS
-          : `Check the addresses, whether the servers run, and whether this machine can connect to them.${v.isSingle ? '' : ` ${KEEP_DOWN}`}`,
+          : `Check that the addresses are correct and that the servers are running and reachable from this machine.${v.isSingle ? '' : ` ${KEEP_DOWN}`}`,
     }),
   },
   maybeAtLimit: {
-    text: 'The ensemble is not observed: a forwarded port may lead nowhere, or this host may be at its limit of connections',
-    fix: 'Count the connections from this host; by default maxClientCnxns allows 60. "Too many connections" in the server’s log confirms that limit. If a tunnel, a proxy or Docker forwards the port, the server behind it may have stopped instead.',
+    text: 'Ensemble status unknown: a forwarded port may have no server behind it, or this host may have reached its connection limit',
+    fix: 'Count the connections from this host; maxClientCnxns allows 60 by default. "Too many connections" in the server’s log confirms that the limit was reached. If a tunnel, proxy, or Docker forwards the port, the server behind it may have stopped instead.',
   },
   twoLeaders: {
     title: 'Only one leader',
     found: (names: string) => ({
-      text: 'Several members claim to be the leader',
-      evidence: `${names} report the mode leader.`,
+      text: 'Multiple members claim to be the leader',
+      evidence: `${names} report that they are in leader mode.`,
       source: STATUS,
-      consequence: 'Clients may read and write different data.',
+      consequence: 'Clients may be reading and writing different data.',
       fix: SPLIT,
     }),
   },
   notOneEnsemble: {
     title: 'The servers form one ensemble',
     shared: (name: string) => ({
-      evidence: `Several servers answer at ${name}, and their mode is standalone.`,
+      evidence: `Multiple servers are responding at ${name} in standalone mode.`,
     }),
     stray: (name: string) => ({
-      text: `${name} runs standalone, outside the ensemble`,
-      consequence: 'Its clients read other data, and their writes never reach the ensemble.',
+      text: `${name} is running in standalone mode, outside the ensemble`,
+      consequence: 'Its clients see different data, and their writes never reach the ensemble.',
     }),
     found: (names: string) => ({
       text: 'These servers do not form one ensemble',
-      evidence: `The mode is standalone on ${names}.`,
+      evidence: `Running in standalone mode: ${names}.`,
       source: STATUS,
-      consequence: 'Each standalone server accepts writes, and has its own data.',
+      consequence: 'Each standalone server accepts writes and has its own data.',
       fix: SPLIT,
     }),
   },
   memberSilent: {
-    title: 'All members answer',
+    title: 'All members are responding',
     found: (v: {
       name: string;
       state: StateName;
@@ -160,48 +160,48 @@ export const en = {
         v.losable === null
           ? 'Clients cannot use it.'
           : v.losable === 0
-            ? 'If one more voter fails, nothing can be written.'
-            : `Writes still work, but they stop if ${v.losable + 1} more voters fail.`,
-      fix: 'Check whether this member is running, and the network to it. If it has stopped, its log says why. Do not start it on its old files if another member has lost its data since then.',
+            ? 'If one more voter fails, writes will stop.'
+            : `Writes still work but will stop if ${v.losable + 1} more voters fail.`,
+      fix: 'Check that this member is running and reachable. If it has stopped, check its log for the cause. Do not start it with its old files if another member has lost its data since it stopped.',
     }),
     unreachable: (isCounted: boolean) => ({
       consequence: isCounted
-        ? 'At the last check the other members had not lost it, so the fault is probably between this machine and the member.'
-        : 'It is not known whether it serves its clients and counts towards the quorum.',
+        ? 'At the last check, the other members were still connected to it, so the problem is probably between this machine and the member.'
+        : 'Vivarium cannot tell whether it is serving clients or counts toward the quorum.',
     }),
-    unresolved: (host: string) => ({ evidence: `DNS returns no address for ${host}.`, fix: CHECK_DNS }),
+    unresolved: (host: string) => ({ evidence: `DNS returned no address for ${host}.`, fix: CHECK_DNS }),
     missing: (n: number, names: string): FindingText => ({
       text: `${plural(n, 'follower is', 'followers are')} not in sync with the leader`,
-      evidence: `The leader does not say which. Not observed from here: ${names}.`,
+      evidence: `The leader does not report which. Members with unknown status: ${names}.`,
       source: 'zk_synced_followers in mntr',
-      consequence: 'Fewer voters may fail before writes stop.',
-      fix: 'Check whether these members run, from a machine that can reach them.',
+      consequence: 'The ensemble can tolerate fewer voter failures before writes stop.',
+      fix: 'From a machine that can reach these members, check that they are running.',
     }),
   },
   notServing: {
-    title: 'Running members serve',
+    title: 'Running members are serving requests',
     found: (name: string, hasLog: boolean): FindingText => ({
-      text: `${name} runs, but has not joined the leader`,
-      evidence: 'It does not serve writes, although the others have a leader.',
+      text: `${name} is running but has not joined the leader`,
+      evidence: 'It is not accepting writes, even though the other members have a leader.',
       source: 'srvr',
-      consequence: 'Its clients must use other members, and it does not count for the quorum.',
-      fix: `Read the end of its log and that of the leader${hasLog ? '' : ', or pass them with --server-log'}. They show whether it cannot connect, cannot read a transaction, or is receiving a snapshot.`,
+      consequence: 'Its clients must use other members, and it does not count toward the quorum.',
+      fix: `Check the end of its log and the leader’s log${hasLog ? '' : ', or pass them with --server-log'}. They show whether it cannot connect, cannot read a transaction, or is receiving a snapshot.`,
     }),
   },
   noSession: {
     title: 'Vivarium has a session',
     found: (v: { step: string; server: string; kind: string; about: string | null } | null): FindingText => ({
-      text: 'Vivarium cannot use a session on this ensemble',
+      text: 'Vivarium has no working session with this ensemble',
       evidence:
         v === null
-          ? 'Members serve, but no session is established.'
-          : `The step "${v.step}" fails at ${v.server}: ${v.kind}${v.about === null ? '' : ` (${v.about})`}.`,
+          ? 'Members are serving requests, but no session has been established.'
+          : `The "${v.step}" step failed on ${v.server}: ${v.kind}${v.about === null ? '' : ` (${v.about})`}.`,
       source: 'Vivarium’s own connection',
-      consequence: 'The tree cannot be read or checked. Other clients may be refused too.',
+      consequence: 'The tree cannot be read or checked. Other clients may also be rejected.',
       fix:
         v?.step === 'resolve'
           ? CHECK_DNS
-          : 'Check the address, the TLS settings and the login of this connection, and maxClientCnxns for this host.',
+          : 'Check this connection’s address, TLS settings, and credentials, and whether this host has reached maxClientCnxns.',
     }),
   },
   leaderChanges: {
@@ -211,52 +211,54 @@ export const en = {
       text: `${plural(n, 'election')} in 10 minutes`,
       evidence: `${causes.map(([cause, times]) => `${ELECTION_CAUSES[cause].seen} ${times === 1 ? 'once' : `${times} times`}.`).join(' ')} The limit is ${limit}.`,
       source: 'recorded elections',
-      consequence: 'Each election interrupts all writes, and clients reconnect.',
+      consequence: 'Each election interrupts all writes and forces clients to reconnect.',
       fix: causes.map(([cause]) => ELECTION_CAUSES[cause].fix).join(' '),
     }),
   },
   lag: {
-    title: 'Followers keep up',
+    title: 'Followers are keeping up',
     found: (name: string, txns: number, tolerated: number): FindingText => ({
       text: `${name} is ${plural(txns, 'transaction')} behind the leader`,
-      evidence: `At the current write rate, up to ${count(tolerated)} would be normal.`,
+      evidence: `At the current write rate, a lag of up to ${count(tolerated)} is normal.`,
       source: 'zxid of each member',
-      consequence: 'Its clients read stale data.',
-      fix: 'Check its disk, and its network to the leader.',
+      consequence: 'Its clients are reading stale data.',
+      fix: 'Check its disk and its network connection to the leader.',
     }),
   },
   stall(v: Stall & { name: string }): FindingText {
     const [what, source, fix] = STALLS[v.kind];
     return {
-      text: `${what} ${v.name} ${v.isEstimate ? 'may have taken about' : 'took'} ${count(v.ms)} ms${v.withinMs === null ? ', at an unknown time' : ''}`,
+      text: `${what} ${v.name} ${v.isEstimate ? 'may have taken about' : 'took'} ${count(v.ms)} ms${v.withinMs === null ? ' at an unknown time' : ''}`,
       evidence: [
         v.withinMs === null
-          ? 'It is the longest that the member has measured, and may be long ago. Its log or a longer watch shows whether it recurs.'
+          ? 'This is the longest that the member has recorded, and it may have happened long ago. Check its log or keep monitoring to see whether it recurs.'
           : `It happened within the last ${span(v.withinMs, 'en')}.`,
-        ...(v.isEstimate ? ['The estimate comes from a sum of times, so it may be many shorter waits.'] : []),
+        ...(v.isEstimate
+          ? ['The estimate is based on a cumulative total, so it may represent many shorter delays.']
+          : []),
       ].join(' '),
       source,
-      consequence: 'Clients that wait this long can lose their connections and their sessions.',
+      consequence: 'Clients that wait this long may lose their connections and sessions.',
       fix,
     };
   },
   slowDisk: {
     title: 'Disk sync time',
     tooFew: (name: string, ms: number) =>
-      `${name} averages ${count(ms)} ms, but has too few recent writes to judge.`,
+      `${name} averages ${count(ms)} ms but has too few recent writes for a reliable result.`,
     found: (v: { name: string; ms: number; n: number; spanMs: number; limit: number }): FindingText => ({
-      text: `The disk of ${v.name} is slow: an fsync takes ${count(v.ms)} ms`,
-      evidence: `That is the average of ${plural(v.n, 'sync')} in ${span(v.spanMs, 'en')}; the limit is ${count(v.limit)} ms.`,
+      text: `The disk on ${v.name} is slow: fsync is taking ${count(v.ms)} ms`,
+      evidence: `This is the average of ${plural(v.n, 'sync')} over ${span(v.spanMs, 'en')}; the limit is ${count(v.limit)} ms.`,
       source: 'mntr (fsynctime)',
-      consequence: 'Writes wait whenever the quorum needs this member, and sessions may expire.',
+      consequence: 'Writes are delayed whenever the quorum depends on this member, and sessions may expire.',
       fix: CHECK_DISK,
     }),
   },
   memberPauses: {
     title: 'Pauses',
-    measuring: (name: string) => `The pauses of ${name} are known after its next answer to mntr.`,
-    off: (name: string) => `The pause monitor is off on ${name}.`,
-    lateOnce: (name: string) => `${name} has answered late once.`,
+    measuring: (name: string) => `Pause data for ${name} will be available after its next mntr response.`,
+    off: (name: string) => `The pause monitor is disabled on ${name}.`,
+    lateOnce: (name: string) => `${name} has responded slowly once.`,
     monitored: (v: {
       name: string;
       percent: number;
@@ -264,55 +266,55 @@ export const en = {
       spanMs: number;
       longestMs: number | null;
     }): FindingText => ({
-      text: `${v.name} pauses: it stood still for ${count(v.percent)} % of the time`,
-      evidence: `It was paused for ${count(v.pausedMs)} ms in ${span(v.spanMs, 'en')}.${
-        v.longestMs === null ? '' : ` Its longest pause since its start took ${count(v.longestMs)} ms.`
-      }`,
+      text: `${v.name} was paused ${count(v.percent)}% of the time`,
+      evidence: `It was paused for ${count(v.pausedMs)} ms over ${span(v.spanMs, 'en')}.${v.longestMs === null ? '' : ` Its longest pause since startup was ${count(v.longestMs)} ms.`}`,
       source: 'mntr (jvm_pause_time_ms)',
       ...PAUSED,
     }),
     late: (name: string, n: number, longestMs: number): FindingText => ({
-      text: `${name} pauses, or the network to it stalls`,
-      evidence: `It answered late ${plural(n, 'time')} within 2 min, after up to ${count(longestMs)} ms or more, and promptly otherwise.`,
-      source: 'time to answer srvr',
+      text: `${name} is pausing, or the network to it is stalling`,
+      evidence: `It responded slowly ${plural(n, 'time')} within 2 min and normally otherwise. The longest delay was at least ${count(longestMs)} ms.`,
+      source: 'srvr response time',
       ...PAUSED,
     }),
     allLate: (ms: number): FindingText => ({
-      text: 'All members answered late: they paused, or the network from Vivarium to them stalled',
-      evidence: `Within the last 2 min, each answered at least ${count(ms)} ms later than usual.`,
-      source: 'time to answer srvr',
-      consequence: 'If the members paused, their clients waited too, and may have lost their sessions.',
-      fix: 'Set jvm.pause.monitor=true, which tells a pause from a slow network. Check what the members share, such as a host or a storage system.',
+      text: 'All members responded slowly: either they paused or Vivarium’s network connection to them stalled',
+      evidence: `Within the last 2 min, each member took at least ${count(ms)} ms longer than usual to respond.`,
+      source: 'srvr response time',
+      consequence: 'If the members paused, their clients were also delayed and may have lost their sessions.',
+      fix: 'Set jvm.pause.monitor=true to distinguish pauses from a slow network. Check what the members share, such as a host or storage system.',
     }),
   },
   slowRequests: {
     title: 'Request latency',
     found: (name: string, ms: number, limit: number): FindingText => ({
-      text: `Requests at ${name} are slow: an estimated ${count(ms)} ms each`,
-      evidence: `Requests were waiting in most polls; the limit is ${count(limit)} ms. Its fsync time is not known.`,
+      text: `Requests to ${name} are slow: an estimated ${count(ms)} ms each`,
+      evidence: `Requests were queued in most polls; the latency limit is ${count(limit)} ms. The member’s fsync time is unknown.`,
       source: 'srvr (latency, outstanding)',
-      consequence: 'Its clients wait, and their sessions may expire.',
+      consequence: 'Its clients are delayed, and their sessions may expire.',
       fix: CHECK_DISKS,
     }),
   },
   configDrift: {
-    title: 'Same settings',
+    title: 'Settings are consistent',
     found: (
       name: string,
       drifts: readonly { name: string; own: string; usual: string; others: string }[],
     ): FindingText => ({
-      text: `The configuration of ${name} differs: ${drifts.map((each) => each.name).join(', ')}`,
-      evidence: drifts.map((v) => `${v.name} is ${v.own}, but ${v.usual} on ${v.others}.`).join(' '),
+      text: `${name} is configured differently: ${drifts.map((each) => each.name).join(', ')}`,
+      evidence: drifts
+        .map((v) => `${v.name} is ${v.own} on this member but ${v.usual} on ${v.others}.`)
+        .join(' '),
       source: drifts.some((each) => each.name === 'heap') ? 'conf, envi' : 'conf',
       consequence:
-        'Timeouts and limits change when a client moves to this member, or when it becomes the leader.',
-      fix: `All members should have the same value. Find out which one is intended. If ${name} has the higher limit, its clients may rely on it.`,
+        'Timeouts and limits change when a client moves to this member or when it becomes the leader.',
+      fix: `Find out which value is intended and use it on all members. If ${name} has the higher limit, its clients may depend on it.`,
     }),
   },
   badVersion: {
     title: 'Server version',
-    passed: (release: string) => `${release}, by the list of ${LISTED_IN}`,
-    unlisted: (names: string) => `The list of known faults covers only Apache ZooKeeper, not ${names}.`,
+    passed: (release: string) => `${release} (known issues as of ${LISTED_IN})`,
+    unlisted: (names: string) => `The list of known issues covers only Apache ZooKeeper, not ${names}.`,
     found: (v: {
       names: string;
       release: string;
@@ -327,70 +329,70 @@ export const en = {
           : v.newer !== null
             ? `is older than ${v.newer} on other members`
             : v.isUnsupported
-              ? 'has reached its end of life'
+              ? 'has reached end of life'
               : 'may be vulnerable'
       }`,
       evidence: [
-        v.losesData && 'It has the bug ZOOKEEPER-4925.',
-        v.newer !== null && `The versions are mixed; the newest is ${v.newer}.`,
+        v.losesData && 'It is affected by ZOOKEEPER-4925.',
+        v.newer !== null && `Members are running different versions; the newest is ${v.newer}.`,
         v.isUnsupported && 'Apache no longer supports this release line.',
         v.cves.length > 0 && `It may be affected by ${v.cves.join(', ')}.`,
-        'Vendors backport fixes, and most faults need a certain feature.',
+        'Vendors may backport fixes, and most issues apply only when a specific feature is in use.',
       ]
         .filter(Boolean)
         .join(' '),
-      source: `srvr; list of known faults of ${LISTED_IN}`,
+      source: `srvr; known issues as of ${LISTED_IN}`,
       consequence: v.losesData
-        ? 'A member may miss transactions, and serve other data than the rest.'
+        ? 'A member may miss transactions and serve different data than the others.'
         : v.newer !== null
-          ? 'Features and fixes depend on which member serves a client, and on which one leads.'
-          : 'Known faults stay open until you upgrade.',
-      fix: `The newest release on Vivarium’s list of ${LISTED_IN} is ${LATEST}, or ${LATEST_OF_3_9} without Java 17; there may be a later one. Read its release notes, and Apache’s Upgrade FAQ: from 3.4 and 3.5, an upgrade can need further steps.`,
+          ? 'Available features and fixes depend on which member a client connects to and which member is the leader.'
+          : 'Known issues remain unfixed until you upgrade.',
+      fix: `As of ${LISTED_IN}, the newest release known to Vivarium is ${LATEST} (${LATEST_OF_3_9} if you do not have Java 17); a later one may be available. Read its release notes and Apache’s Upgrade FAQ, because upgrading from 3.4 or 3.5 may require extra steps.`,
     }),
   },
   ...proxyEn,
   sharedAddress: {
-    title: 'One address for each member',
+    title: 'Each member has its own address',
     found: (address: string): FindingText => ({
-      text: `Several servers answer at ${address}`,
-      evidence: 'Its answers come from different servers, as behind a load balancer or a DNS name.',
+      text: `Multiple servers are responding at ${address}`,
+      evidence: 'Responses come from different servers, which suggests a load balancer or a shared DNS name.',
       source: 'srvr',
-      consequence: 'Vivarium cannot tell these servers apart, so the fault of one can go unnoticed.',
-      fix: 'List the address of each member in the connect string. In Kubernetes, use the pods’ names in the headless service.',
+      consequence: 'Vivarium cannot tell these servers apart, so a failure on one of them may go unnoticed.',
+      fix: 'List each member’s address in the connect string. In Kubernetes, use the pod names from the headless service.',
     }),
   },
   outstanding: {
-    title: 'Waiting requests',
+    title: 'Outstanding requests',
     found: (name: string, n: number, limit: number): FindingText => ({
       text: `${name} has ${plural(n, 'outstanding request')}`,
-      evidence: `The queue stays above the limit of ${count(limit)}.`,
+      evidence: `The queue has stayed above the limit of ${count(limit)}.`,
       source: 'srvr',
-      consequence: 'Its clients wait longer than usual.',
-      fix: 'Look for a client that sends too much, and check the disk and the CPU of the member.',
+      consequence: 'Its clients are waiting longer than usual.',
+      fix: 'Look for a client that is sending too many requests, and check the member’s disk and CPU.',
     }),
   },
   openFiles: {
     title: 'Open files',
     found: (v: { name: string; open: number; most: number; percent: number }): FindingText => ({
-      text: `${v.name} uses ${count(v.percent)} % of its file descriptors`,
+      text: `${v.name} is using ${count(v.percent)}% of its file descriptors`,
       evidence: `${count(v.open)} of ${count(v.most)} are open.`,
       source: 'mntr',
-      consequence: 'When they run out, it accepts no clients and cannot start a new log.',
-      fix: `Look for leaked connections on the Sessions page. If there are none, the limit of open files (ulimit -n, or LimitNOFILE of systemd) should be at least ${2 * v.most}.`,
+      consequence: 'If it runs out, it cannot accept clients or create a new transaction log.',
+      fix: `Look for leaked connections on the Sessions page. If there are none, raise the open file limit (ulimit -n, or LimitNOFILE in systemd) to at least ${2 * v.most}.`,
     }),
   },
   certificate: {
     title: 'Certificates',
     found: (name: string, days: number, end: string): FindingText => ({
-      text: `The certificate of ${name} ${days < 0 ? 'has expired' : `expires in ${plural(days, 'day')}`}`,
-      evidence: `Its validity ends at ${end}.`,
+      text: `The certificate for ${name} ${days < 0 ? 'has expired' : `expires in ${plural(days, 'day')}`}`,
+      evidence: `Expiration date: ${end}.`,
       source: 'TLS certificate',
-      consequence: 'Clients and members refuse TLS connections with an expired certificate.',
-      fix: 'Check whether its issuer has a newer one. If the key store already has it, check whether the process has read the store since.',
+      consequence: 'Clients and members reject TLS connections that use an expired certificate.',
+      fix: 'Check whether a renewed certificate has been issued. If it is already in the key store, check that the process has reloaded the store.',
     }),
   },
   memberSetUp: {
-    title: 'Same server list',
+    title: 'Server lists match',
     lists: (v: {
       name: string;
       seers: string;
@@ -402,42 +404,43 @@ export const en = {
       text: `The configurations disagree about server ${v.sid}`,
       evidence: `${v.name} has ${v.theirs ?? 'no such line'}, but ${v.seers} ${v.seers.includes(', ') ? 'have' : 'has'} ${v.ours ?? 'no such line'}.${v.sizes === null ? '' : ` ${v.name} lists ${v.sizes.theirs} servers, not ${v.sizes.ours}.`}`,
       source: 'server list of each member',
-      consequence: 'The members may count the quorum differently, so an election can fail or split them.',
-      fix: 'Compare the server lines of all members, and find out which list is intended. If a member has served in another quorum, it has writes that are lost when it joins this one.',
+      consequence:
+        'Members may calculate the quorum differently, so an election could fail or split the ensemble.',
+      fix: 'Compare the server lines on all members and find out which list is intended. If a member has served in a different quorum, it has writes that will be lost when it joins this one.',
     }),
     sidTwice: (sid: number, seers: string): FindingText => ({
-      text: `Two servers use the id ${sid}`,
-      evidence: `Seen by ${seers}.`,
+      text: `Two servers are using ID ${sid}`,
+      evidence: `Reported by ${seers}.`,
       source: 'configuration of each member',
-      consequence: 'They displace each other, and count as one voter.',
-      fix: 'Compare the file myid of each server with its own server.N line. A copied disk or image brings the id of its source.',
+      consequence: 'They keep displacing each other and count as only one voter.',
+      fix: 'Compare each server’s myid file with its own server.N line. A cloned disk or image keeps the ID of the original.',
     }),
     refused: (at: string, seers: string, why: string): FindingText => ({
-      text: `The member at ${at} and the others refuse each other`,
+      text: `The member at ${at} and the other members are rejecting each other`,
       evidence: `${seers}: ${why}.`,
       source: 'the members’ own reports',
-      consequence: 'That member cannot take part in the quorum.',
-      fix: 'Compare the certificates, trust stores and logins that the members use on the quorum ports.',
+      consequence: 'That member cannot participate in the quorum.',
+      fix: 'Compare the certificates, trust stores, and credentials that the members use on the quorum ports.',
     }),
   },
   evenVoters: {
     title: 'Odd number of voters',
     found: (voters: number): FindingText => ({
       text: `The ensemble has an even number of voters: ${voters}`,
-      evidence: `It survives the loss of ${voters - neededOf(voters)}, as it would with ${voters - 1}.`,
+      evidence: `It can tolerate the loss of ${voters - neededOf(voters)}, the same as with ${voters - 1}.`,
       source: 'server list',
-      consequence: 'The extra voter adds no safety, and each write waits for one more member.',
-      fix: 'Check the server lines: a voter may be missing, or one may have been meant as an observer. Three or five voters are usual.',
+      consequence: 'The extra voter adds no fault tolerance, and each write has to wait for one more member.',
+      fix: 'Check the server lines: a voter may be missing, or one may have been intended as an observer. Most ensembles have three or five voters.',
     }),
   },
   audit: {
     title: 'Audit log',
     found: {
       text: 'The audit log cannot be written',
-      evidence: 'Vivarium’s data folder is full, missing or read-only.',
-      source: 'Vivarium’s data folder',
-      consequence: 'Vivarium refuses all writes. Other clients are not affected.',
-      fix: 'Check the free space and the permissions of that folder. Vivarium accepts writes again as soon as it can write there.',
+      evidence: 'Vivarium’s data directory is full, missing, or read-only.',
+      source: 'Vivarium’s data directory',
+      consequence: 'Vivarium is rejecting all writes. Other clients are not affected.',
+      fix: 'Check the directory’s free space and permissions. Vivarium will accept writes again as soon as the directory is writable.',
     },
   },
 };

@@ -12,7 +12,7 @@ export const lag = defineRule({
   id: 'lag',
   level: 'now',
   title: localize((t) => t.lag.title),
-  when: 'a member lacks more transactions than the limit, and more than 10 s of writes',
+  when: 'a member is behind by more transactions than the limit and by more than 10 s of writes',
   limit: 500,
   hasSpikes: true,
   pendingMs: 30_000,

@@ -14,7 +14,7 @@ export const leaderChanges = defineRule({
   id: 'leader-changes',
   level: 'now',
   title: localize((t) => t.leaderChanges.title),
-  when: 'more leader changes in 10 min than the limit, apart from those caused through Vivarium; only soon if members that were stopped explain them',
+  when: 'leader changes in 10 min exceed the limit, excluding those triggered through Vivarium; Warning if stopped members explain them',
   limit: 2,
   alert: { forMs: 0, resolveAfterMs: 60_000 },
   command: LAST_ERRORS,

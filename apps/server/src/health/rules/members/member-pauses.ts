@@ -25,7 +25,7 @@ export const memberPauses = defineRule({
   id: 'member-pauses',
   level: 'now',
   title: localize((t) => t.memberPauses.title),
-  when: 'a member is paused for a higher percentage of the time than the limit, or once for 4 s; without its pause monitor, it answers 1 s late twice in 2 min, or 4 s late once, which is advice if all members do',
+  when: 'the percentage of time that a member is paused exceeds the limit, or one pause lasts 4 s; without the pause monitor, it responds 1 s late twice in 2 min or 4 s late once (Advice if all members do)',
   limit: 8,
   needs: { polls },
   uses: { mntr, stalls },

@@ -15,7 +15,7 @@ export const memberSetUp = defineRule({
   id: 'member-set-up',
   level: 'soon',
   title: localize((t) => t.memberSetUp.title),
-  when: 'members have different server lists, use one id twice, or refuse each other',
+  when: 'members have different server lists, share an ID, or reject each other',
   pendingMs: 5_000,
   command: SERVER_LINES,
   procedure: 'restart',

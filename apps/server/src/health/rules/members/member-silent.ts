@@ -33,7 +33,7 @@ export const memberSilent = defineRule({
   id: 'member-silent',
   level: 'now',
   title: localize((t) => t.memberSilent.title),
-  when: 'a member is down or not reachable from here; 15 s if it accepts connections and the others have not left it out',
+  when: 'a member is down or unreachable from Vivarium; the delay is 15 s if it accepts connections and the other members have not dropped it',
   // Enough for a member to restart or join.
   pendingMs: 5_000,
   alert: { forMs: 60_000, resolveAfterMs: 10_000 },

@@ -20,7 +20,7 @@ export const noLeader = defineRule({
   id: 'no-leader',
   level: 'now',
   title: localize((t) => t.noLeader.title),
-  when: 'there is no leader, or the ensemble is not observed',
+  when: 'there is no leader, or the ensemble’s status is unknown',
   pendingMs: 5_000,
   alert: { forMs: 10_000, resolveAfterMs: 5_000 },
   isOutage: true,

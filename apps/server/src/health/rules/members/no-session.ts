@@ -9,7 +9,7 @@ export const noSession = defineRule({
   id: 'no-session',
   level: 'now',
   title: localize((t) => t.noSession.title),
-  when: 'Vivarium cannot open a session, or read through it',
+  when: 'Vivarium cannot open a session or read through it',
   pendingMs: 15_000,
   isOutage: true,
   command: LAST_ERRORS,

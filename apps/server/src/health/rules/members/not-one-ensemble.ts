@@ -9,7 +9,7 @@ export const notOneEnsemble = defineRule({
   id: 'not-one-ensemble',
   level: 'now',
   title: localize((t) => t.notOneEnsemble.title),
-  when: 'one of several servers runs standalone',
+  when: 'one of several servers is running in standalone mode',
   command: SERVER_LINES,
   procedure: 'restore',
   needs: { status },

@@ -12,7 +12,7 @@ export const notServing = defineRule({
   id: 'not-serving',
   level: 'now',
   title: localize((t) => t.notServing.title),
-  when: 'a member answers but does not serve, although there is a leader',
+  when: 'a member responds but is not serving requests, even though there is a leader',
   pendingMs: 15_000,
   isOutage: true,
   command: LAST_ERRORS,

@@ -12,7 +12,7 @@ export const openFiles = defineRule({
   id: 'open-files',
   level: 'soon',
   title: localize((t) => t.openFiles.title),
-  when: 'a member uses a higher percentage of its file descriptors than the limit',
+  when: 'the percentage of file descriptors that a member uses exceeds the limit',
   limit: 85,
   alert: { forMs: 60_000, resolveAfterMs: 300_000 },
   command: "grep 'open files' /proc/$(pgrep -f QuorumPeerMain)/limits",

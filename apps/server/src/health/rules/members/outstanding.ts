@@ -8,7 +8,7 @@ export const outstanding = defineRule({
   id: 'outstanding',
   level: 'now',
   title: localize((t) => t.outstanding.title),
-  when: 'more requests wait at a member than the limit',
+  when: 'a member’s outstanding requests exceed the limit',
   limit: 10,
   hasSpikes: true,
   pendingMs: 30_000,

@@ -7,7 +7,7 @@ export const proxyDown = defineRule({
   id: 'proxy-down',
   level: 'now',
   title: localize((t) => t.proxyDown.title),
-  when: 'the SOCKS proxy, the jump host or the Kubernetes cluster does not answer, or refuses Vivarium',
+  when: 'the SOCKS proxy, jump host or Kubernetes cluster is not responding or rejects Vivarium',
   pendingMs: 3_000,
   isOutage: true,
   needs: { proxy },

@@ -7,7 +7,7 @@ export const sharedAddress = defineRule({
   id: 'shared-address',
   level: 'advice',
   title: localize((t) => t.sharedAddress.title),
-  when: 'several servers answer at one address, as behind a load balancer',
+  when: 'multiple servers respond at one address, for example behind a load balancer',
   command: 'getent ahosts HOST',
   needs: { status },
   check: ({ status: { members } }) => ({

@@ -19,7 +19,7 @@ export const slowDisk = defineRule({
   id: 'slow-disk',
   level: 'now',
   title: localize((t) => t.slowDisk.title),
-  when: 'the average fsync of the last minute takes more ms than the limit, or one fsync took at least 4 s',
+  when: 'the average fsync time over the last minute exceeds the limit in ms, or one fsync took at least 4 s',
   limit: 90,
   alert: { name: 'fsync', forMs: 300_000, resolveAfterMs: 300_000 },
   needs: { mntr },

@@ -14,7 +14,7 @@ export const slowRequests = defineRule({
   id: 'slow-requests',
   level: 'now',
   title: localize((t) => t.slowRequests.title),
-  when: 'recent requests took more ms than the limit, at a member that does not report its fsync time; or one request took at least 4 s, at any member',
+  when: 'recent request latency exceeds the limit in ms on a member that does not report its fsync time, or one request took at least 4 s on any member',
   limit: 300,
   hasSpikes: true,
   pendingMs: 5_000,

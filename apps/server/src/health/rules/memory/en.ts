@@ -15,23 +15,23 @@ export interface HeapUse {
 }
 
 export const en = {
-  title: 'Tree and watches fit the heap',
+  title: 'Tree and watches fit in the heap',
   found: (v: HeapUse): FindingText => ({
     text: v.isOfWatches
-      ? `Watches fill the heap of ${v.name}${v.perSecond === null ? '' : ', and their number keeps growing'}`
-      : `The tree fills the heap of ${v.name}`,
+      ? `Watches are filling the heap on ${v.name}${v.perSecond === null ? '' : ', and their number keeps growing'}`
+      : `The tree is filling the heap on ${v.name}`,
     evidence: [
-      `By estimate, ${plural(v.watches, 'watch', 'watches')} take ${bytes(v.watchBytes)} and ${plural(v.znodes, 'znode')} take ${bytes(v.treeBytes)}: ${count(v.percent)} % of ${bytes(v.heap)}.`,
+      `Estimated usage is ${bytes(v.watchBytes)} for ${plural(v.watches, 'watch', 'watches')} and ${bytes(v.treeBytes)} for ${plural(v.znodes, 'znode')}, or ${count(v.percent)}% of ${bytes(v.heap)}.`,
       v.perSecond !== null &&
-        `About ${v.perSecond.toFixed(1)} watches are added each second${v.host === null ? '' : `, probably by the client at ${v.host}`}.`,
+        `About ${v.perSecond.toFixed(1)} watches are being added per second${v.host === null ? '' : `, probably by the client at ${v.host}`}.`,
     ]
       .filter(Boolean)
       .join(' '),
     source: 'mntr, envi',
     consequence:
-      'A full heap first causes long pauses, then the member runs out of memory. Its clients move on to the next member.',
+      'A full heap causes long pauses and eventually an out-of-memory error. The member’s clients then move to the next member.',
     fix: v.isOfWatches
-      ? 'Look for a client that watches paths that never change or never appear: such watches stay until its connection ends. The command wchc lists them by session, but is costly with this many.'
-      : 'Look for the largest subtrees, and for znodes that nobody needs. Compare the heap with the memory of the machine.',
+      ? 'Look for a client that watches paths that never change or never exist, because those watches remain until it disconnects. The wchc command lists watches by session but is expensive with this many.'
+      : 'Look for the largest subtrees and for znodes that are no longer needed. Compare the heap size with the machine’s memory.',
   }),
 };

@@ -26,7 +26,7 @@ export const heapUse = defineRule({
   id: 'heap-use',
   level: 'soon',
   title: localize((t) => t.title),
-  when: 'by estimate, tree and watches take 80 % of a member’s heap; or watches take 20 %, and they grow or the sum is above the limit',
+  when: 'the tree and watches use an estimated 80% of a member’s heap; or watches use 20%, and either they are growing or the total exceeds the limit',
   limit: 50,
   command: HEAP_FLAGS,
   needs: { envi, mntr },

@@ -26,7 +26,7 @@ export const joinLoop = defineRule({
   id: 'join-loop',
   level: 'now',
   title: localize((t) => t.joinLoop.title),
-  when: 'a member has failed twice in a row to join the leader, or has lost the same leader 3 times in 10 minutes',
+  when: 'a member has failed to join the leader twice in a row, or has disconnected from the same leader 3 times in 10 minutes',
   // During one election, a member can fail to join two candidates.
   pendingMs: 5_000,
   command: LAST_ERRORS,

@@ -14,7 +14,7 @@ export const memberIdentity = defineRule({
   id: 'member-identity',
   level: 'soon',
   title: localize((t) => t.memberIdentity.title),
-  when: 'two members have the same myid, or a server line leads to another machine than the member with that id',
+  when: 'two members have the same myid, or a server line points to a machine other than the member with that ID',
   pendingMs: 5_000,
   needs: { status },
   uses: { conf, serverLogs },

@@ -19,7 +19,7 @@ export const nextElection = defineRule({
   id: 'next-election',
   level: 'soon',
   title: localize((t) => t.nextElection.title),
-  when: 'a voter serves, but its peers cannot connect to its election port, or it could not open its quorum port',
+  when: 'a voter is serving requests, but its peers cannot connect to its election port, or it could not open its quorum port',
   pendingMs: 5_000,
   needs: { status, electionPorts },
   uses: { serverLogs },

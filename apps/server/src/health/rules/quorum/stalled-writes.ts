@@ -14,7 +14,7 @@ export const stalledWrites = defineRule({
   id: 'stalled-writes',
   level: 'now',
   title: localize((t) => t.stalledWrites.title),
-  when: 'the members serve, but nothing is committed while requests pile up',
+  when: 'the members are serving requests, but nothing is being committed and requests are piling up',
   pendingMs: STALL_MS,
   isOrdinaryAtFirst: true,
   command: 'iostat -x 1 5',

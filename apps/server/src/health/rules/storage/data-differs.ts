@@ -16,7 +16,7 @@ export const dataDiffers = defineRule({
   id: 'data-differs',
   level: 'now',
   title: localize((t) => t.dataDiffers.title),
-  when: 'members have different digests or znode counts at one zxid, or different znodes after a sync',
+  when: 'members have different digests or znode counts at the same zxid, or different znodes after a sync',
   command: OPEN_FILES,
   procedure: 'replace',
   needs: { status, differences },

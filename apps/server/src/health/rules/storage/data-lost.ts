@@ -10,7 +10,7 @@ export const dataLost = defineRule({
   id: 'data-lost',
   level: 'now',
   title: localize((t) => t.dataLost.title),
-  when: 'the servers hold another tree than the one that Vivarium saw before',
+  when: 'the servers have a different tree than the one Vivarium saw before',
   alert: { forMs: 0, resolveAfterMs: 0 },
   procedure: 'restore',
   needs: { status },

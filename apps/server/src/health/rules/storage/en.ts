@@ -15,16 +15,16 @@ type Differing = {
 const WHAT = { existence: 'exists only on some members', data: 'different data', stat: 'different Stat' };
 
 function signText(sign: DivergenceSign): string {
-  if (sign.kind === 'hash') return `The digests of the trees differ at zxid 0x${sign.zxid}.`;
+  if (sign.kind === 'hash') return `The tree digests differ at zxid 0x${sign.zxid}.`;
   if (sign.kind === 'counts') return `The znode counts differ at zxid ${sign.zxid}: ${sign.counts}.`;
   return `${plural(sign.n, 'recent transaction')} did not match the leader’s digest.`;
 }
 
 export const en = {
   backup: {
-    title: 'A recent backup is verified',
+    title: 'A recent verified backup exists',
     summary: (ms: number) => `${span(ms, 'en')} old`,
-    first: 'The first backup is not finished yet.',
+    first: 'The first backup has not finished yet.',
     found: (
       kind: 'missing' | 'old' | 'failed',
       last: string | null,
@@ -37,89 +37,87 @@ export const en = {
         failed: 'The last backup failed',
       }[kind],
       evidence:
-        [cause ?? [], last === null ? [] : `The last verified one is from ${last}.`].flat().join(' ') ||
-        'None has finished.',
+        [cause ?? [], last === null ? [] : `The last verified backup is from ${last}.`].flat().join(' ') ||
+        'No backup has completed.',
       source: `backups in ${store}`,
-      consequence:
-        'If the data is lost, whatever was written since the last verified backup cannot be restored.',
-      fix: 'Remove the cause, then choose Back up now on the Backups page. The schedule also tries again by itself.',
+      consequence: 'If the data is lost, anything written since the last verified backup cannot be restored.',
+      fix: 'Fix the underlying problem, then click Back up now on the Backups page. Scheduled backups also retry automatically.',
     }),
     changed: (evidence: string, store: string): FindingText => ({
-      text: 'The last backup does not hold the earlier tree',
+      text: 'The latest backup does not contain the previous tree',
       evidence,
       source: `backups in ${store}`,
       consequence:
-        'If this is a loss of data, the new backups cannot repair it. The retention keeps the earlier ones.',
-      fix: 'Open the last good backup on the Backups page, and compare it with the tree. If the change is intended, accept the new tree there.',
+        'If data was lost, the new backups cannot restore it. The retention policy is keeping the earlier backups.',
+      fix: 'Open the last good backup on the Backups page and compare it with the live tree. If the change was intended, accept the new tree on that page.',
     }),
     damaged: (ids: readonly string[], store: string): FindingText => ({
       text: ids.length === 1 ? '1 stored backup is damaged' : `${ids.length} stored backups are damaged`,
-      evidence: `Damaged since they were verified: ${ids.slice(0, 5).join(', ')}${ids.length > 5 ? ', …' : ''}.`,
+      evidence: `Damaged after verification: ${ids.slice(0, 5).join(', ')}${ids.length > 5 ? ', …' : ''}.`,
       source: `backups in ${store}`,
       consequence:
-        'They or their transactions cannot be restored, and whatever changed them may change other backups too.',
-      fix: 'Check the storage. vivarium backup --verify reads all backups again, and the Backups page marks the damaged ones.',
+        'These backups or their transactions cannot be restored, and whatever damaged them may also affect other backups.',
+      fix: 'Check the backup storage. Run vivarium backup --verify to recheck all backups. Damaged ones are marked on the Backups page.',
     }),
     manifests: (ids: readonly string[], store: string): FindingText => ({
       text: `The backup storage has ${ids.length === 1 ? '1 damaged manifest' : `${ids.length} damaged manifests`}`,
-      evidence: `Backups with a damaged manifest: ${ids.slice(0, 5).join(', ')}${ids.length > 5 ? ', …' : ''}. If ensembles share this storage, they may belong to another one.`,
+      evidence: `Backups with a damaged manifest: ${ids.slice(0, 5).join(', ')}${ids.length > 5 ? ', …' : ''}. If multiple ensembles share this storage, these backups may belong to another ensemble.`,
       source: `backups in ${store}`,
-      consequence: 'These backups are not listed, and whatever changed them may change other backups too.',
-      fix: 'Check the storage, and put manifest.json back from a copy. Otherwise delete such a backup there once its ensemble has a newer one.',
+      consequence: 'These backups are not listed, and whatever damaged them may also affect other backups.',
+      fix: 'Check the backup storage, and replace manifest.json with an intact copy. If you have no copy, delete the affected backup from storage once its ensemble has a newer one.',
     }),
     late: (last: string | null, cause: string | null, store: string): FindingText => ({
-      text: 'The transactions in the place of the backups are late',
+      text: 'Copying transactions to backup storage has fallen behind',
       evidence:
-        `${last === null ? 'None was copied since Vivarium started.' : `They were last complete at ${last}.`} ${cause ?? ''}`.trim(),
+        `${last === null ? 'No transactions have been copied since Vivarium started.' : `The copy was last up to date at ${last}.`} ${cause ?? ''}`.trim(),
       source: `backups in ${store}`,
-      consequence: 'If this machine is lost together with the ensemble, later moments cannot be restored.',
-      fix: 'Remove the cause. Vivarium then copies what the history of the tap still holds.',
+      consequence:
+        'If both this machine and the ensemble are lost, you cannot restore to a later point in time.',
+      fix: 'Fix the underlying problem. Vivarium will then copy the transactions that are still in the tap’s history.',
     }),
   },
   dataLost: {
-    title: 'The tree is the same as before',
-    summary: (ms: number) => `watched for ${span(ms, 'en')}`,
+    title: 'The tree has not been replaced',
+    summary: (ms: number) => `monitored for ${span(ms, 'en')}`,
     found: (expected: string, found: string): FindingText => ({
-      text: 'The data is lost or replaced: the servers hold another tree than before',
-      evidence: `Vivarium had seen zxid ${expected}; this tree was found at zxid ${found}.`,
-      source: 'zxid and znodes, compared on reconnecting',
+      text: 'Data was lost or replaced: the servers have a different tree than before',
+      evidence: `Vivarium previously saw zxid ${expected}, but found this tree at zxid ${found}.`,
+      source: 'zxid and znodes, compared on reconnect',
       consequence:
-        'Earlier znodes may be gone. Clients that saw a later zxid are refused until they restart.',
-      fix: 'Check whether the servers started without their volume, or on another folder: the earlier tree may still be there, or in a backup. Whatever is written from now on is not in that tree. If the change was intended, accept the new tree in the banner. This shows which folders a server uses:',
+        'Earlier znodes may be gone. Clients that saw a newer zxid will be rejected until they restart.',
+      fix: 'Check whether the servers started without their volume or with a different data directory. The previous tree may still be on the original volume or in a backup, but it will not include anything written from now on. If the change was intended, accept the new tree in the banner. To see which directories a server uses, run:',
     }),
   },
   dataDiffers: {
-    title: 'Members hold the same data',
-    comparing: 'The znodes are being compared.',
+    title: 'Members have the same data',
+    comparing: 'Znodes are being compared.',
     undecided: (names: string, znodes: number | undefined) =>
-      `No digest at a shared zxid is known for ${names}. ${
+      `No digest at a common zxid is available for ${names}. ${
         znodes === undefined
-          ? '"Check now" and vivarium doctor compare znodes instead.'
-          : `${plural(znodes, 'znode')} were equal, but not all could be read at every member.`
+          ? 'Click "Check now" or run vivarium doctor to compare znodes instead.'
+          : `${plural(znodes, 'znode')} matched, but not all znodes could be read on every member.`
       }`,
     found: ({ name, sign, named, n, comparison, isSure }: Differing): FindingText => ({
-      text: `The data of ${name ?? 'the members'} ${isSure ? 'differs' : 'may differ'}${name === null ? '' : ' from the other members'}${
-        named[0] === undefined ? '' : `: ${named[0].path}${n > 1 ? ` and ${count(n - 1)} more` : ''}`
-      }`,
+      text: `Data on ${name ?? 'the members'} ${isSure ? 'differs' : 'may differ'}${name === null ? '' : ' from the other members'}${named[0] === undefined ? '' : `: ${named[0].path}${n > 1 ? ` and ${count(n - 1)} more` : ''}`}`,
       evidence: [
         sign && signText(sign),
         n > 0 &&
-          `Read three times, with syncs between: ${named.map(({ path, what }) => `${path} (${WHAT[what]})`).join(', ')}.`,
+          `Confirmed by three reads with a sync between each: ${named.map(({ path, what }) => `${path} (${WHAT[what]})`).join(', ')}.`,
         comparison &&
-          `${comparison.isWhole ? 'All' : 'A part of the tree,'} ${plural(comparison.znodes, 'znode')}${comparison.isWhole ? '' : ','} compared${n > 0 ? '' : ' without a difference'}.`,
+          `Compared ${comparison.isWhole ? 'all' : 'part of the tree,'} ${plural(comparison.znodes, 'znode')}${comparison.isWhole ? '' : ','}${n > 0 ? '' : ' and found no differences'}.`,
       ]
         .filter(Boolean)
         .join(' '),
       source: [
         sign && { hash: 'hash', counts: 'srvr', mismatches: 'mntr (digest_mismatches_count)' }[sign.kind],
-        comparison && 'reads at each member',
+        comparison && 'reads from each member',
       ]
         .filter(Boolean)
         .join(', '),
       consequence: isSure
-        ? 'What a client reads depends on its member, and an election can make the wrong data the truth.'
-        : 'If znodes differ, what a client reads depends on its member.',
-      fix: 'Export the tree from each member, and compare the exports. Find out which member is right before you restart any: an election can spread the wrong data.',
+        ? 'Clients see different data depending on which member they use, and an election could make the incorrect data authoritative.'
+        : 'If znodes differ, clients see different data depending on which member they use.',
+      fix: 'Export the tree from each member and compare the exports. Find out which member is correct before you restart any of them, because an election can spread the incorrect data.',
     }),
   },
   zxidRollover: {
@@ -132,20 +130,21 @@ export const en = {
       leftMs: number;
     }): FindingText => ({
       text: Number.isFinite(v.leftMs)
-        ? `The zxid counter runs out in an estimated ${span(v.leftMs, 'en')}`
-        : 'The zxid counter is nearly used up',
-      evidence: `At zxid ${v.zxid}, ${plural(v.left, 'transaction')} of this epoch are left.${
+        ? `The zxid counter will run out in an estimated ${span(v.leftMs, 'en')}`
+        : 'The zxid counter is nearly exhausted',
+      evidence: `At zxid ${v.zxid}, this epoch has ${plural(v.left, 'transaction')} left.${
         v.perSecond > 0
-          ? ` The rate over ${span(v.spanMs, 'en')} was ${v.perSecond.toFixed(1)} a second.`
+          ? ` The rate over ${span(v.spanMs, 'en')} was ${v.perSecond.toFixed(1)} per second.`
           : ''
       }`,
       source: 'srvr (low 32 bits of the zxid)',
-      consequence: 'At the rollover the leader forces an election: writes stop, and all clients reconnect.',
-      fix: 'The counter begins at 0 after each election. An election at a quiet time, while all members serve, costs less than the forced one.',
+      consequence:
+        'At rollover, the leader forces an election, which interrupts writes and makes all clients reconnect.',
+      fix: 'The counter resets to 0 after each election. Consider planning an election for a quiet period when all members are serving requests, which is less disruptive than a forced one.',
     }),
   },
   noPurge: {
-    title: 'Old files have not piled up',
+    title: 'Old files are not piling up',
     found: (v: {
       name: string;
       total: number;
@@ -154,28 +153,26 @@ export const en = {
       treeBytes: number;
       perDay: number;
     }): FindingText => ({
-      text: `Snapshots and logs pile up on ${v.name}: ${bytes(v.total)} for a tree of ${bytes(v.treeBytes)}`,
-      evidence: `That amounts to an estimated ${plural(v.kept, 'snapshot')}, and no purge was seen.${
-        v.written > 0 ? ` It has written ${count(v.written)} since its start.` : ''
-      }${v.perDay > 0 ? ` At the current rate the files grow by ${bytes(v.perDay)} a day.` : ''}`,
+      text: `Snapshots and logs are piling up on ${v.name}: ${bytes(v.total)} for a tree of ${bytes(v.treeBytes)}`,
+      evidence: `That is equivalent to an estimated ${plural(v.kept, 'snapshot')}, and Vivarium has not seen a purge.${v.written > 0 ? ` The member has written ${count(v.written)} since startup.` : ''}${v.perDay > 0 ? ` At the current rate, the files are growing by ${bytes(v.perDay)} per day.` : ''}`,
       source: 'dirs, mntr',
       consequence:
-        'Without purging the disk fills up, and the member stops. It does not report its free space.',
-      fix: 'Unless another job deletes old files, zoo.cfg should have autopurge.purgeInterval=1. Never delete logs by hand. Before 3.6, a purge can delete the last snapshot that loads, so check the files with "vivarium open" first.',
+        'Without purging, the disk will fill up and the member will stop. The member does not report its free disk space.',
+      fix: 'Unless another job deletes old files, set autopurge.purgeInterval=1 in zoo.cfg. Never delete transaction logs manually. Before 3.6, a purge can delete the last valid snapshot, so check the files with "vivarium open" first.',
     }),
   },
   temporaryFolder: {
-    title: 'Data in a permanent folder',
+    title: 'Data is in a persistent directory',
     found: (name: string, lines: string): FindingText => ({
-      text: `${name} keeps its data in a temporary folder`,
+      text: `${name} stores its data in a temporary directory`,
       evidence: `${lines}.`,
       source: 'conf',
-      consequence: 'A reboot or a clean-up job can delete it.',
-      fix: 'The data should be in a folder that survives a reboot. A server that is pointed at another folder starts without its data, unless the files were copied there while it was stopped.',
+      consequence: 'A reboot or cleanup job could delete the data.',
+      fix: 'Use a directory that persists across reboots. If you point a server at a new directory, it starts without its data unless you copy the files there while it is stopped.',
     }),
   },
   smallHeap: {
-    title: 'The tree fits the heap',
+    title: 'The tree fits in the heap',
     found: (v: {
       name: string;
       percent: number;
@@ -183,11 +180,11 @@ export const en = {
       data: number;
       heap: number;
     }): FindingText => ({
-      text: `The tree needs an estimated ${count(v.percent)} % of the heap of ${v.name}`,
+      text: `The tree needs an estimated ${count(v.percent)}% of the heap on ${v.name}`,
       evidence: `${plural(v.znodes, 'znode')} hold ${bytes(v.data)}; the heap is limited to ${bytes(v.heap)}.`,
       source: 'mntr, envi',
-      consequence: 'Garbage collections get longer, and the member can run out of memory.',
-      fix: 'The heap (-Xmx) should hold the tree three times. If a subtree keeps growing, a larger heap only buys time.',
+      consequence: 'Garbage collection takes longer, and the member may run out of memory.',
+      fix: 'Set the heap (-Xmx) to at least three times the size of the tree. If a subtree keeps growing, a larger heap only buys time.',
     }),
   },
 };

@@ -36,7 +36,7 @@ export const noPurge = defineRule({
   id: 'no-purge',
   level: 'soon',
   title: localize((t) => t.noPurge.title),
-  when: 'a member’s files amount to more snapshots than the limit, and nothing shows that any are deleted',
+  when: 'a member’s files add up to more snapshots than the limit, with no sign of purging',
   limit: 20,
   command: "grep '^autopurge' zoo.cfg",
   procedure: 'restart',

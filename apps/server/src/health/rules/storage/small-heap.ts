@@ -11,7 +11,7 @@ export const smallHeap = defineRule({
   id: 'small-heap',
   level: 'advice',
   title: localize((t) => t.smallHeap.title),
-  when: 'the tree needs a higher percentage of a member’s Java heap than the limit, by estimate',
+  when: 'the estimated percentage of a member’s Java heap that the tree needs exceeds the limit',
   limit: 50,
   command: HEAP_FLAGS,
   procedure: 'restart',

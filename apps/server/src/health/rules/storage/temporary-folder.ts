@@ -13,7 +13,7 @@ export const temporaryFolder = defineRule({
   id: 'temporary-folder',
   level: 'advice',
   title: localize((t) => t.temporaryFolder.title),
-  when: 'a member keeps snapshots or logs in `/tmp` or a similar folder',
+  when: 'a member stores snapshots or logs in `/tmp` or a similar directory',
   command: "grep '^data' zoo.cfg",
   procedure: 'restart',
   needs: { status, conf },

@@ -20,7 +20,7 @@ export const zxidRollover = defineRule({
   id: 'zxid-rollover',
   level: 'soon',
   title: localize((t) => t.zxidRollover.title),
-  when: 'a higher percentage of the zxid’s 32-bit counter is used than the limit, or it ends within 30 days',
+  when: 'the percentage of the 32-bit zxid counter in use exceeds the limit, or the counter will run out within 30 days',
   limit: 90,
   command: 'vivarium status --connect HOST:PORT',
   procedure: 'restart',

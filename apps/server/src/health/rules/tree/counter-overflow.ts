@@ -15,7 +15,7 @@ export const counterOverflow = defineRule({
   id: 'counter-overflow',
   level: 'soon',
   title: localize((t) => t.counterOverflow.title),
-  when: 'a version or the sequence number of a znode has reached this percentage of 2^31, or will reach 2^31 within 30 days',
+  when: 'a znode’s version or sequence number has reached this percentage of 2^31, or will reach 2^31 within 30 days',
   limit: 90,
   needs: { treeTrends },
   check({ treeTrends: { followed, walked, atMs } }, { limit }) {

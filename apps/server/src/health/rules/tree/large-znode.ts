@@ -23,7 +23,7 @@ export const largeZnode = defineRule({
   id: 'large-znode',
   level: 'soon',
   title: localize((t) => t.largeZnode.title),
-  when: 'a znode or the names of its children reach 75 % of `jute.maxbuffer`',
+  when: 'a znode’s value or the names of its children reach 75% of `jute.maxbuffer`',
   needs: { largeZnodes },
   uses: { treeWalk },
   check({ largeZnodes, treeWalk: walk }) {

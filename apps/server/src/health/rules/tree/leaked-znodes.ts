@@ -25,7 +25,7 @@ export const leakedZnodes = defineRule({
   id: 'leaked-znodes',
   level: 'soon',
   title: localize((t) => t.leakedZnodes.title),
-  when: 'outside known applications, a znode has more parents of locks than the limit that were not used for 7 days, or five times as many children that keep growing',
+  when: 'outside known applications, a znode has more lock parents unused for 7 days than the limit, or has five times that many children and is still growing',
   limit: 1_000,
   needs: { treeTrends },
   check({ treeTrends: trends }, { limit }) {

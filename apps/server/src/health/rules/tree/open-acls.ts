@@ -13,7 +13,7 @@ export const openAcls = defineRule({
   id: 'open-acls',
   level: 'advice',
   title: localize((t) => t.openAcls.title),
-  when: '`world:anyone` has more than the right to read, unless the demo runs; one finding for each of the five largest such subtrees',
+  when: '`world:anyone` has more than read permission, except in the demo; one finding for each of the five largest affected subtrees',
   needs: { treeWalk, isDemoOn },
   check({ treeWalk: walk, isDemoOn }) {
     // The demo's clients do not log in, so following the advice would stop them.

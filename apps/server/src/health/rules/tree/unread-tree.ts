@@ -13,7 +13,7 @@ export const unreadTree = defineRule({
   id: 'unread-tree',
   level: 'advice',
   title: localize((t) => t.unreadTree.title),
-  when: 'never; it names the subtrees that ACLs hide',
+  when: 'never; it only lists the subtrees that ACLs hide',
   needs: {},
   uses: { treeWalk, applicationStates },
   check({ treeWalk: walk, applicationStates: states }, { gapsOf }) {

@@ -13,7 +13,7 @@ export const znodes = defineRule({
   id: 'znodes',
   level: 'soon',
   title: localize((t) => t.znodes.title),
-  when: 'the number of znodes grows by a higher percentage in a day than the limit, from 50,000 znodes on',
+  when: 'daily growth in the number of znodes exceeds the limit, as a percentage, in a tree of at least 50,000 znodes',
   limit: 20,
   alert: { forMs: 0, resolveAfterMs: HOUR_MS },
   command: 'getAllChildrenNumber /',

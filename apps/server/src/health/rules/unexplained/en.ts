@@ -13,204 +13,204 @@ type QuotedLine = LogLocation & {
 const MEANINGS: Meanings = {
   'read-only': [
     'its disk is read-only',
-    'Check how the data folders are mounted. Linux also remounts a disk read-only after errors; dmesg shows them.',
+    'Check how the data directories are mounted. Linux also remounts a disk as read-only after errors, so check dmesg.',
   ],
   permission: [
-    'it has no permission for a file or folder',
-    'Compare the owner of the path in the entry with the user that runs ZooKeeper. A start as root leaves files that others cannot use. In Kubernetes, check fsGroup.',
+    'it does not have permission to access a file or directory',
+    'Compare the owner of the path in the log entry with the user that runs ZooKeeper. Running it as root leaves files that other users cannot access. In Kubernetes, check fsGroup.',
   ],
   'disk-error': [
-    'its disk reports errors',
+    'its disk is reporting errors',
     'Check the device with dmesg before the member writes to it again.',
   ],
   'open-files': [
     'it has run out of file descriptors',
-    'Compare its connections with the limit in /proc/PID/limits, and look for a client that leaks connections.',
+    'Compare its connection count with the limit in /proc/PID/limits, and look for a client that is leaking connections.',
   ],
   threads: [
-    'it cannot start another thread',
-    'Check the limits on processes: ulimit -u, TasksMax of systemd, and pids.max of the container. A larger heap does not help.',
+    'it cannot create new threads',
+    'Check the process limits: ulimit -u, TasksMax in systemd, and the container’s pids.max. A larger heap will not help.',
   ],
   'folder-missing': [
-    'a data folder is missing',
-    'Check whether its volume is mounted, and whether dataDir and dataLogDir are right. With a new, empty folder the member would start without its data.',
+    'a data directory is missing',
+    'Check that its volume is mounted and that dataDir and dataLogDir are correct. With a new, empty directory, the member would start without its data.',
   ],
   'folders-mixed': [
-    'snapshots and transaction logs are in each other’s folders',
-    'Check whether dataDir and dataLogDir were swapped, or one of them was added. The files snapshot.* belong in dataDir/version-2, and log.* in dataLogDir/version-2. Delete none of them.',
+    'snapshots and transaction logs are in the wrong directories',
+    'Check whether dataDir and dataLogDir were swapped or one of them was recently added. The snapshot.* files belong in dataDir/version-2, and the log.* files in dataLogDir/version-2. Do not delete any of them.',
   ],
   myid: [
-    'its file myid is missing or holds no number',
-    'Check the file myid in dataDir: it must hold only the N of this member’s server.N line. If it has vanished, check whether the volume is mounted.',
+    'its myid file is missing or does not contain a number',
+    'Check the myid file in dataDir. It must contain only the N from this member’s server.N line. If the file has disappeared, check that the volume is mounted.',
   ],
   'not-listed': [
-    'no server.N line has the id in its file myid',
+    'no server.N line matches the ID in its myid file',
     'Compare myid with the server.N lines in zoo.cfg and in the dynamic configuration file. A reconfig may have removed this member.',
   ],
   'config-missing': [
     'its configuration file is missing',
-    'Check the path in the entry, and dynamicConfigFile in zoo.cfg.',
+    'Check the path in the log entry and dynamicConfigFile in zoo.cfg.',
   ],
   'setting-missing': [
-    'zoo.cfg lacks a required setting',
-    'The entry names the setting. Compare zoo.cfg with that of a member that runs.',
+    'zoo.cfg is missing a required setting',
+    'See the log entry for the setting name. Compare zoo.cfg with the one on a working member.',
   ],
   'no-client-port': [
-    'it runs, but has opened no port for clients',
-    'zoo.cfg should have a clientPort, or the member’s own server.N line should end with ;PORT.',
+    'it is running but has not opened a client port',
+    'Set clientPort in zoo.cfg, or end the member’s own server.N line with ;PORT.',
   ],
   'server-line': [
-    'a server.N line is not valid',
-    'Check the line in the entry, also for a space or a comment at its end. The form is host:quorumPort:electionPort, and from 3.5 on ;clientPort may follow.',
+    'a server.N line is invalid',
+    'Check the line quoted in the log entry, including for a trailing space or comment. The format is host:quorumPort:electionPort, optionally followed by ;clientPort in 3.5 and later.',
   ],
   'dynamic-file': [
-    'zoo.cfg and the dynamic configuration file do not fit together',
-    'If zoo.cfg names a dynamicConfigFile, the server, group and weight lines must be in that file only, and nothing else may be.',
+    'zoo.cfg conflicts with the dynamic configuration file',
+    'If zoo.cfg sets dynamicConfigFile, the server, group, and weight lines must appear only in that file, and it must contain nothing else.',
   ],
   'own-name': [
-    'it cannot resolve its own host name',
-    'Check that the host in its own server.N line resolves on its machine. In Kubernetes, check publishNotReadyAddresses of the headless service.',
+    'it cannot resolve its own hostname',
+    'Check that the hostname in its own server.N line resolves on its machine. In Kubernetes, check publishNotReadyAddresses on the headless service.',
   ],
   'java-version': [
-    'its Java or a library does not fit this release',
-    'Compare java -version with what the release needs, and look for two versions of one jar in the class path.',
+    'its Java version or a library is incompatible with this release',
+    'Compare java -version with the version that this release requires, and look for two versions of the same JAR on the classpath.',
   ],
   'class-missing': [
-    'a class or a library is missing',
-    'Look for the name in the entry in zoo.cfg and in the class path. Only the download whose name ends in -bin has the jars.',
+    'a class or library is missing',
+    'Search zoo.cfg and the classpath for the name in the log entry. Only the download whose name ends in -bin includes the JARs.',
   ],
-  'jvm-crash': ['its JVM has crashed', 'Read the file hs_err_pid*.log in its working folder.'],
+  'jvm-crash': ['its JVM crashed', 'Check the hs_err_pid*.log file in its working directory.'],
   jmx: [
     'JMX or a Java agent cannot start',
-    'Check whether another process has the port of JMXPORT or of the agent, and whether their files can be read.',
+    'Check whether another process is using JMXPORT or the agent’s port, and whether the JMX and agent files are readable.',
   ],
   'jvm-start': [
     'its JVM cannot start',
-    'Check JVMFLAGS and SERVER_JVMFLAGS for flags that this Java lacks, and compare the heap with the machine’s memory.',
+    'Check JVMFLAGS and SERVER_JVMFLAGS for flags that this Java version does not support, and compare the heap size with the machine’s memory.',
   ],
   'needs-netty': [
-    'secureClientPort needs Netty',
-    'Check serverCnxnFactory in zoo.cfg: TLS for clients works only with NettyServerCnxnFactory.',
+    'secureClientPort requires Netty',
+    'Check serverCnxnFactory in zoo.cfg. Client TLS works only with NettyServerCnxnFactory.',
   ],
   'key-store': [
     'it cannot use its key store or trust store',
-    'Check the location, type and password of each store in the ssl.* settings, and that the trust store holds a trusted certificate.',
+    'Check the location, type, and password of each store in the ssl.* settings, and make sure that the trust store contains a trusted certificate.',
   ],
   'quorum-login': [
-    'the login between the members fails',
-    'Compare the quorum.auth.* settings, and the sections QuorumServer and QuorumLearner of the JAAS file, on all members.',
+    'authentication between members is failing',
+    'On all members, compare the quorum.auth.* settings and the QuorumServer and QuorumLearner sections of the JAAS file.',
   ],
   jaas: [
-    'its SASL login cannot be set up',
-    'Check the JAAS file of java.security.auth.login.config. For Kerberos, also check the keytab, the KDC and the clock.',
+    'it cannot initialize SASL authentication',
+    'Check the JAAS file set in java.security.auth.login.config. For Kerberos, also check the keytab, the KDC, and the system clock.',
   ],
   'quorum-tls': [
-    'TLS between the members fails',
-    'Compare sslQuorum on all members. Check that each certificate is valid, is trusted by the others, and names its member’s host.',
+    'TLS between members is failing',
+    'Compare sslQuorum on all members. Check that each certificate is valid, is trusted by the other members, and matches its member’s hostname.',
   ],
   metrics: [
     'its metrics provider cannot start',
-    'Check the metricsProvider.* settings, and whether another process has the provider’s port (7000 by default).',
+    'Check the metricsProvider.* settings and whether another process is using the provider’s port (7000 by default).',
   ],
   'admin-server': [
     'its AdminServer cannot start',
-    'Check the admin.* settings, and whether another process has its port (8080 by default).',
+    'Check the admin.* settings and whether another process is using the AdminServer port (8080 by default).',
   ],
   'not-a-number': [
     'a value in zoo.cfg is not a number',
-    'Look for the value in the entry. A comment or a unit after a number becomes part of it.',
+    'Find the value quoted in the log entry. A comment or unit after a number is parsed as part of the value.',
   ],
   config: [
-    'its configuration is not valid',
-    'The entry names the fault. Compare zoo.cfg with that of a member that runs.',
+    'its configuration is invalid',
+    'See the log entry for the error. Compare zoo.cfg with the one on a working member.',
   ],
   'own-id': [
-    'another server uses its id, or it dials itself',
-    'Compare the files myid of all members, and check that only a member’s own server.N line has its address or 0.0.0.0.',
+    'another server is using its ID, or it is connecting to itself',
+    'Compare the myid files on all members, and check that a member’s address or 0.0.0.0 appears only in its own server.N line.',
   ],
   'unknown-id': [
-    'it hears from a server that its server list lacks',
-    'Compare the server.N lines and the files myid of all members.',
+    'it is being contacted by a server that is not in its server list',
+    'Compare the server.N lines and myid files on all members.',
   ],
   'listener-gone': [
-    'it has given up its election port',
-    'Read the entries before this one, and check that the address in its own server.N line belongs to its machine.',
+    'it has stopped listening on its election port',
+    'Check the preceding log entries, and make sure that the address in its own server.N line belongs to its machine.',
   ],
   'follower-ahead': [
     'a follower has newer data than the elected leader',
-    'Check whether a member was emptied or restored. Compare the members’ last zxids with vivarium open before you touch any data folder.',
+    'Check whether a member was wiped or restored. Compare the members’ last zxids with vivarium open before you change any data directory.',
   ],
   'no-followers': [
     'it was elected, but its followers did not join within initLimit',
-    'Check that the others can connect to its quorum port, and read in their logs how long they take to copy the data.',
+    'Check that the other members can connect to its quorum port, and check their logs to see how long syncing takes.',
   ],
   'out-of-order': [
-    'its transactions do not fit the leader’s',
-    'Compare its last transactions with the leader’s, using vivarium open, and check whether all members run the same release.',
+    'its transactions are inconsistent with the leader’s',
+    'Use vivarium open to compare its latest transactions with the leader’s, and check that all members are running the same version.',
   ],
   'unknown-request': [
-    'a client sends requests that are too new for its release',
-    'The client gets Unimplemented and loses its connection. Compare the release of its library with that of the server; Curator 5 needs ZooKeeper 3.5 or later.',
+    'a client is sending requests that this server version does not support',
+    'The client gets Unimplemented and is disconnected. Compare its library version with the server version; Curator 5 requires ZooKeeper 3.5 or later.',
   ],
   'login-failed': [
-    'the login of a client fails',
-    'Compare the client’s scheme, user and password with those of the members, which for SASL are in the section Server of their JAAS file. For Kerberos, check the keytab and the clock.',
+    'a client is failing to authenticate',
+    'Compare the client’s scheme, username, and password with those configured on the members (for SASL, in the Server section of their JAAS file). For Kerberos, check the keytab and the system clock.',
   ],
   fips: [
-    'FIPS mode forbids logins with DIGEST-MD5',
-    'Clients with a SASL password cannot log in. They need Kerberos or TLS, unless you may set zookeeper.fips-mode=false on members and clients.',
+    'FIPS mode does not allow DIGEST-MD5 authentication',
+    'Clients cannot authenticate with a SASL password. Use Kerberos or TLS instead, or set zookeeper.fips-mode=false on members and clients if your policy allows it.',
   ],
   throttled: [
-    'a throttled request has reached the quorum, which is a bug in ZooKeeper',
-    'Check whether zookeeper.throttled_op_wait_time is set, and read the notes of later releases.',
+    'a throttled request reached the quorum, which is a ZooKeeper bug',
+    'Check whether zookeeper.throttled_op_wait_time is set, and read the release notes for later versions.',
   ],
   'snapshot-failed': [
     'it cannot write a snapshot',
-    'Check the free space, the inodes and the owner of dataDir.',
+    'Check the free space, free inodes, and ownership of dataDir.',
   ],
   'thread-died': [
-    'one of its vital threads has died',
-    'The exception in the entry is the cause. For SyncThread, check the disk of dataLogDir.',
+    'one of its critical threads has died',
+    'See the exception in the log entry for the cause. For SyncThread, check the dataLogDir disk.',
   ],
 };
-const OUT = 'The member serves no clients, and does not count for the quorum.';
+const OUT = 'The member is not serving clients and does not count toward the quorum.';
 const SILENT =
-  'New clients probably cannot connect. It may still serve those that are connected, and count for the quorum.';
-const UNKNOWN = 'Vivarium does not know this message. Read the entries around it in the log.';
+  'New clients probably cannot connect. The member may still be serving connected clients and count toward the quorum.';
+const UNKNOWN = 'Vivarium does not recognize this message. Check the surrounding log entries.';
 
 const causeOf = (meaning: LogLineKind, isSeveral: boolean): string =>
   `${isSeveral ? '; on each,' : ':'} ${MEANINGS[meaning][0]}`;
 
 export const en = {
-  title: 'Errors of members that do not serve',
-  noLog: (name: string): string => `Needs the log of ${name}. Read its last ERROR.`,
+  title: 'Errors on members that are not serving requests',
+  noLog: (name: string): string => `Requires the server log from ${name}. Check its last ERROR entry.`,
   killed: (name: string): string =>
-    `The log of ${name} shows no cause. Its process was stopped or killed, as by a memory limit (see dmesg or kubectl describe pod), or it hangs or cannot be reached.`,
-  quiet: (name: string): string => `The log of ${name} shows no cause so far.`,
+    `The log from ${name} does not show a cause. The process may be hung or unreachable, or it was stopped or killed, for example by a memory limit (check dmesg or kubectl describe pod).`,
+  quiet: (name: string): string => `The log from ${name} does not show a cause yet.`,
   oldError: (name: string, line: string): string =>
     `${name} may have restarted since its log ended with this error: ${line}`,
-  repeatedTitle: 'No warning repeats in the logs',
+  repeatedTitle: 'No recurring warnings in the logs',
   repeated: (v: LogLocation, meaning: LogLineKind | null, rate: RecurrenceRate): FindingText => ({
-    text: `A warning keeps coming on ${v.name}${meaning === null ? '' : causeOf(meaning, false)}`,
+    text: `${v.name} keeps logging a warning${meaning === null ? '' : causeOf(meaning, false)}`,
     ...quoted(v, rate),
-    consequence: 'The member serves, but some clients or some of its own work may be failing.',
+    consequence: 'The member is serving requests, but some clients or internal tasks may be failing.',
     fix: meaning === null ? UNKNOWN : MEANINGS[meaning][1],
   }),
   writerOf: (path: string) => `The server that wrote ${path}`,
   fatal: (v: QuotedLine & { exitCode: number | null; isRestarted: boolean }): FindingText => ({
     text: `${v.name} ${v.isSeveral ? 'have' : 'has'} stopped${v.meaning === null ? ' with an error' : causeOf(v.meaning, v.isSeveral)}`,
-    evidence: `${v.line}${v.exitCode === null ? '' : ` (exit code ${v.exitCode})`}${v.isRestarted ? ' A later start has not got further yet.' : ''}`,
+    evidence: `${v.line}${v.exitCode === null ? '' : ` (exit code ${v.exitCode})`}${v.isRestarted ? ' A later startup attempt has not gotten any further yet.' : ''}`,
     source: v.path,
     consequence: OUT,
     fix: v.meaning === null ? UNKNOWN : MEANINGS[v.meaning][1],
   }),
   warning: (v: QuotedLine & { times: number; isSilent: boolean }): FindingText => ({
-    text: `${v.name} ${v.isSeveral ? 'do' : 'does'} not ${v.isSilent ? 'answer' : 'serve'}${v.meaning === null ? ', and keeps logging the same warning' : causeOf(v.meaning, v.isSeveral)}`,
+    text: `${v.name} ${v.isSeveral ? 'are' : 'is'} not ${v.isSilent ? 'responding' : 'serving requests'}${v.meaning === null ? ', and the same warning keeps being logged' : causeOf(v.meaning, v.isSeveral)}`,
     evidence: `Logged ${plural(v.times, 'time')}: ${v.line}`,
     source: v.path,
     consequence:
       v.meaning === 'no-client-port'
-        ? 'No client can connect to it, although it may vote.'
+        ? 'Clients cannot connect to it, although it may still vote.'
         : v.isSilent
           ? SILENT
           : OUT,

@@ -29,7 +29,7 @@ export const lastError = defineRule({
   id: 'last-error',
   level: 'now',
   title: localize((t) => t.title),
-  when: 'a member does not serve, and its log has a fatal error or a repeated warning that no other rule knows; for a member that is not polled, only a fatal error counts',
+  when: 'a member is not serving requests, and its log has a fatal error or a repeated warning that no other rule recognizes; for a member that is not polled, only a fatal error counts',
   command: LAST_ERRORS,
   needs: { status, serverLogs },
   check(facts, { nowMs }) {

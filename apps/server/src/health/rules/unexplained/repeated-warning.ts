@@ -9,7 +9,7 @@ export const repeatedWarning = defineRule({
   id: 'repeated-warning',
   level: 'soon',
   title: localize((t) => t.repeatedTitle),
-  when: 'a serving member keeps logging a warning that no other rule quotes, and that is not known to be harmless',
+  when: 'a serving member keeps logging a warning that no other rule reports and that is not known to be harmless',
   command: LAST_ERRORS,
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
