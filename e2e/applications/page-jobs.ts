@@ -79,7 +79,7 @@ export const solrConfigsetSuite = onThePage('solr configset', 'solr', async (rep
     await upload(user, null, async () => {
       const [chooser] = await Promise.all([
         user.page.waitForEvent('filechooser'),
-        user.press('Choose a folder…', user.dialog),
+        user.press('Choose a directory…', user.dialog),
       ]);
       await chooser.setFiles(folder);
     });
@@ -176,7 +176,7 @@ async function upload(user: User, name: string | null, pick: () => Promise<void>
   await expect(user.dialog.getByLabel('Target path')).toBeVisible();
   await pick();
   if (name !== null) await user.dialog.getByLabel('Target path').fill(name);
-  else await user.press(/^Into the child/, user.dialog);
+  else await user.press(/^Into child/, user.dialog);
   await user.press(/^Import \(/, user.dialog);
   await expect(user.dialog).toHaveCount(0);
 }

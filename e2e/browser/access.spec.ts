@@ -36,7 +36,7 @@ test('a node that may not be read shows its ACL, and opens after authenticating 
   await dialog.getByRole('button', { name: 'Authenticate' }).click();
   await expect(dialog).toHaveCount(0);
   await expect(page.getByTestId('toast')).toContainText('digest:gardener');
-  await expect(page.getByLabel('Data of the node, editable')).toHaveText('what is inside');
+  await expect(page.getByLabel('Znode data, editable')).toHaveText('what is inside');
   await expect(row(page, '/denied/kept')).not.toContainText('no permission to read');
 });
 
@@ -62,7 +62,7 @@ test('a write refused by the ACL keeps its text and offers to authenticate @ci',
 }) => {
   await other.create('/look-only', 'as it was', { acl: [{ scheme: 'world', id: 'anyone', perms: READ }] });
   await vivarium.open(page, treeUrl('/look-only'));
-  const editor = page.getByLabel('Data of the node, editable');
+  const editor = page.getByLabel('Znode data, editable');
   await editor.fill('as I would have it');
   await editor.press('Control+s');
   await page.getByRole('button', { name: 'Save', exact: true }).click();
@@ -112,7 +112,7 @@ test('an ACL that would lock out the dashboard needs a second confirmation @ci',
   await page.getByRole('button', { name: 'Edit ACL' }).click();
   const editor = page.getByTestId('acl-editor');
   await editor.getByLabel('Scheme').selectOption('digest');
-  await editor.getByLabel('Id').fill('admin:secret');
+  await editor.getByLabel('ID').fill('admin:secret');
   await expect(editor).toContainText('The password is hashed');
   await expect(editor).toContainText('digest:admin:…:cdrwa');
   const send = editor.getByRole('button', { name: 'Save' });

@@ -33,7 +33,7 @@ test('opens a moment of the timeline, and lists only what matches a filter @rele
   // On a phone, a tap on the timeline opens Activity at that time.
   await page.setViewportSize(PHONE);
   await vivarium.open(page);
-  await expect(page.getByTestId('verdict')).toContainText(/leads|leader/);
+  await expect(page.getByTestId('verdict')).toContainText(/leader/);
   await page.getByRole('slider').click();
   await expect(page).toHaveURL(/\/activity\?from=\d+&to=\d+/);
 });

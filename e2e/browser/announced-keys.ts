@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 
 const SOURCE = new URL('../../apps/web/src/', import.meta.url);
 /** An English text that names keys. "Enter" alone is no sign of one, because it is also a verb. */
-const HINT = /\b(Ctrl|Esc|Shift|Arrow keys|Space:|Enter runs|[Pp]ress (Enter|[←→↑↓]))/;
+const HINT = /\b(Ctrl|Esc|Shift|Arrow keys|Space:|[Pp]ress (Enter|[←→↑↓]))/;
 /** A key in the markup or a style sheet: of a menu item, a command, a button or a field. */
 const MARKED =
   /keys: '([^']+)'|<kbd[^>]*>([^<{]+)<|title="(Ctrl[^"]*)"|aria-keyshortcuts="(.)"|content: "(Ctrl[^"]*)"/;
@@ -20,7 +20,7 @@ const PRESSED: Readonly<Record<string, string>> = {
   '−': '-',
 };
 
-/** Converts a key as the page writes it, such as `Ctrl S`, to Playwright's name, `Control+s`. */
+/** Converts a key as the page writes it, such as `Ctrl+S`, to Playwright's name, `Control+s`. */
 export function pressName(key: string): string {
   const parts = key.length === 1 ? [key] : key.split(/[ +]/);
   const isShifted = parts.includes('Shift');
@@ -41,7 +41,7 @@ export function keysInHints(): string[] {
       .filter((line) => !/^\s*(\/?\*|\/\/)/.test(line))
       .flatMap(/(^|[/-])en\.ts$/.test(file) ? inText : inMarkup);
     // The palette opens everywhere, so any text may mention it.
-    return keys.map((key) => `${key === 'Ctrl K' ? 'app-shell/palette' : folder}: ${pressName(key)}`);
+    return keys.map((key) => `${key === 'Ctrl+K' ? 'app-shell/palette' : folder}: ${pressName(key)}`);
   });
 }
 

@@ -20,7 +20,7 @@ test('an outage of an application appears, is found in the past, and ends @ci', 
   await vivarium.open(page, pageOf('/outage'));
   await recording(vivarium);
   const verdict = page.getByTestId('application-verdict');
-  await expect(verdict).toContainText('All is well.');
+  await expect(verdict).toContainText('No problems found.');
 
   await other.delete('/outage/brokers/ids/2');
   const at = `0x${other.lastZxid.toString(16)}`;
@@ -82,7 +82,7 @@ test('the address of Kafka leads to its application, and eight applications are 
   other,
 }) => {
   await vivarium.open(page, '/c/local/kafka?root=/old-3');
-  await expect(page.getByRole('heading', { name: 'No Kafka was found at /old-3.' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'No Kafka cluster found at /old-3.' })).toBeVisible();
   await expect(page.getByText('Kafka 4 and later do not use ZooKeeper.')).toBeVisible();
   await Promise.all(Array.from({ length: 8 }, (_, nth) => createKafka(other, `/old-${nth}`)));
   for (const topic of ['clicks', 'orders']) await createTopic(other, '/old-3', topic, [[1]]);
@@ -149,7 +149,7 @@ test('the tabs and the list of applications show long paths whole @release', asy
   };
   for (const root of roots.slice(0, 2)) await createKafka(other, root);
   await vivarium.open(page, pageOf(roots[0]!));
-  const tabs = page.getByRole('navigation', { name: 'Tabs of Applications' }).getByText(/^\/kafka-of/);
+  const tabs = page.getByRole('navigation', { name: 'Applications tabs' }).getByText(/^\/kafka-of/);
   await expect(tabs).toHaveText(roots.slice(0, 2));
   await expectWhole(tabs);
 

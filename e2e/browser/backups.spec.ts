@@ -36,7 +36,7 @@ test('a backup is made, pinned and downloaded, restores a deleted subtree, and i
   await expect(dialog.getByRole('status')).toHaveCount(0);
   await expect(dialog.getByRole('alert')).toHaveCount(0);
   await press('A subtree');
-  await dialog.getByLabel('Path of the subtree').fill('/saved/');
+  await dialog.getByLabel('Subtree path').fill('/saved/');
   expect(await accessibilityProblems(page)).toEqual([]);
   await page.keyboard.press('Enter');
   await press('Restore 2 znodes');

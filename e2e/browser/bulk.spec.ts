@@ -109,7 +109,7 @@ test('a cancelled delete reports the remaining nodes, also after a reload @relea
     await dialog.getByRole('button', { name: 'Delete 2,001 znodes' }).click();
     const job = dialog.getByTestId('job');
     await expect(
-      job.getByText(/^[1-9][\d,]* of 2,001 deleted. If you cancel, the rest is not deleted/),
+      job.getByText(/^[1-9][\d,]* of 2,001 deleted. If you cancel, the rest will not be deleted/),
     ).toBeVisible();
     await job.getByRole('button', { name: 'Cancel' }).click();
     await expect(job).toHaveAttribute('data-state', 'cancelled');
@@ -119,7 +119,7 @@ test('a cancelled delete reports the remaining nodes, also after a reload @relea
     expect(left).toBeLessThan(NODES);
     await dialog.getByRole('button', { name: 'Close' }).click();
     await openPage(page, 'Jobs');
-    await page.getByRole('link', { name: 'Delete /long and all below it' }).click();
+    await page.getByRole('link', { name: 'Delete /long and its descendants' }).click();
     await expect(page.getByTestId('job')).toHaveAttribute('data-state', 'cancelled');
     await page.reload();
     await expect(page.getByTestId('job')).toHaveAttribute('data-state', 'cancelled');
@@ -157,7 +157,7 @@ test('a node is renamed and copied with its subtree @release', async ({ page, vi
 
   await page.getByRole('button', { name: 'All actions' }).click();
   await page.getByRole('menuitem', { name: 'Copy to…' }).click();
-  await dialog.getByLabel('Path of the copy').fill('twin');
+  await dialog.getByLabel('Destination path').fill('twin');
   await expect(dialog.getByRole('link', { name: /another ensemble/ })).toHaveAttribute('href', '/add');
   await dialog.getByRole('button', { name: 'Copy' }).click();
   await expect(row(page, '/twin')).toHaveAttribute('aria-selected', 'true');
@@ -208,14 +208,14 @@ test('an ACL is set on a whole subtree @release', async ({ page, vivarium, other
 
   await other.setACL('/wide/a', [{ scheme: 'world', id: 'anyone', perms: 17 }]);
   await openPage(page, 'Jobs');
-  await page.getByRole('link', { name: 'Set the ACL of /wide and all below it' }).click();
+  await page.getByRole('link', { name: 'Set the ACL of /wide and its descendants' }).click();
   await page.getByRole('button', { name: 'Undo 3 writes' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog.locator('[data-warning=wider]')).toContainText('Access widens');
+  await expect(dialog.locator('[data-warning=wider]')).toContainText('This widens access');
   await dialog.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect(dialog.getByTestId('job-line')).toContainText('partly done');
   await expect(dialog.getByTestId('job-items').locator('[data-what]')).toHaveText(
-    /^left alone\/wide\/achanged meanwhile$/,
+    /^left unchanged\/wide\/achanged in the meantime$/,
   );
   await other.sync('/');
   expect((await other.getACL('/wide/a/b')).acl[0]?.perms).toBe(31);

@@ -75,7 +75,7 @@ test('with the tap, the tree’s filter and Search find a decoded name in a clos
   await expectClean(page);
   await page.getByLabel('Search names, values or a path').press('Enter');
   await expect(page.getByTestId('matches')).toHaveText('1 match in names and values');
-  await page.getByRole('button', { name: 'Actions on the results' }).click();
+  await page.getByRole('button', { name: 'Result actions' }).click();
   await page.getByRole('menuitem', { name: 'Advanced search' }).click();
   await expect(page.getByTestId('job')).toBeVisible();
   await expect(page.getByTestId('hits')).toContainText(PROVIDER);
@@ -88,7 +88,7 @@ test('on a phone, the offer to create the first node lies below the last row @re
   try {
     await page.setViewportSize(PHONE);
     await dashboard.open(page, treeUrl('/'));
-    const hint = await page.getByText('The tree holds nothing but').boundingBox();
+    const hint = await page.getByText('The tree contains only').boundingBox();
     const last = await row(page, '/zookeeper').boundingBox();
     expect(hint?.y).toBeGreaterThanOrEqual(last!.y + last!.height);
   } finally {

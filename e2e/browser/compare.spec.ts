@@ -16,7 +16,7 @@ test('two subtrees are compared, and only the chosen difference is applied @ci',
   };
   for (const [path, data] of Object.entries(nodes)) await other.create(path, data);
   await vivarium.open(page, '/c/local/compare?path=/production');
-  await page.getByLabel('There: path').fill(' staging/');
+  await page.getByLabel('Path (there)').fill(' staging/');
   await page.keyboard.press('Enter');
   const rows = page.getByRole('grid', { name: 'Differences' }).locator('[data-path]');
   await expect(rows).toHaveText([/^db.*different.*data/, /^flags.*only there/, /^old.*only here/]);
@@ -26,7 +26,7 @@ test('two subtrees are compared, and only the chosen difference is applied @ci',
   await page.getByLabel('Select /production/db').check();
   await page.getByRole('button', { name: 'Apply 1 here…' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByLabel('Copy ACLs too')).not.toBeChecked();
+  await expect(dialog.getByLabel('Also copy ACLs')).not.toBeChecked();
   await expect(dialog.getByTestId('plan-rows').getByRole('link')).toHaveText(['/production/db']);
   await dialog.getByRole('button', { name: 'Apply', exact: true }).click();
   await expect
@@ -48,7 +48,7 @@ test('Apply leaves a znode that changed after the preview, and offers to compare
   const nodes = { '/staging': '', '/staging/db': 'db2', '/production': '', '/production/db': 'db1' };
   for (const [path, data] of Object.entries(nodes)) await other.create(path, data);
   await vivarium.open(page, '/c/local/compare?path=/production');
-  await page.getByLabel('There: path').fill('/staging');
+  await page.getByLabel('Path (there)').fill('/staging');
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog');
   const expectPreviewOf = async (old: RegExp): Promise<void> => {

@@ -14,7 +14,7 @@ test('all data sources of the embedded ensemble are on, and a server is tested s
   }
   await expect(page.getByTestId('safe-mode')).toHaveText('Direct');
   await expect(page.getByTestId('storage-members')).toHaveText(/^[\d.]+ [KMG]iB$/);
-  await page.getByLabel('Hosts, as host:port').fill(`${vivarium.members[0]},127.0.0.1:1`);
+  await page.getByLabel('Hosts (comma-separated host:port').fill(`${vivarium.members[0]},127.0.0.1:1`);
   await page.getByRole('button', { name: 'Test', exact: true }).click();
   const [reached, refused] = [page.getByTestId('reach-host').nth(0), page.getByTestId('reach-host').nth(1)];
   await expect(reached.locator('li[data-step=srvr]')).toHaveAttribute('data-ok', 'true');
@@ -50,7 +50,7 @@ test('an ensemble that runs elsewhere hides what its data sources cannot provide
     await expect(page.getByTestId('word-raw')).toContainText('Zookeeper version');
 
     await page.getByTitle('Failover (G F)').click();
-    await expect(page.getByText('No election seen since Vivarium connected.')).toBeVisible();
+    await expect(page.getByText('No elections observed since Vivarium connected.')).toBeVisible();
     await expect(page.getByRole('button', { name: 'Kill the leader' })).toHaveCount(0);
     await expect(page.getByRole('button', { name: 'Simulate a network partition' })).toHaveCount(0);
     await expect(page.getByRole('button', { name: 'Pause animation' })).toHaveCount(0);
@@ -60,7 +60,7 @@ test('an ensemble that runs elsewhere hides what its data sources cannot provide
     await page.getByText(`0x${stat.ephemeralOwner.toString(16)}`).click();
     await expect(page.getByTestId('vanishing')).toContainText('/worker');
     await expect(page.getByRole('main')).not.toContainText(/whitelist=|Blocked|expired/);
-    await expect(page.getByRole('navigation', { name: 'Tabs of Clients' })).toHaveCount(0, {
+    await expect(page.getByRole('navigation', { name: 'Clients tabs' })).toHaveCount(0, {
       timeout: 15_000,
     });
     await page.getByRole('link', { name: 'How to see more' }).click();

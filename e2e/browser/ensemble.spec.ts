@@ -46,12 +46,12 @@ test('killing the leader from the page shows the new modes, the failover times, 
   await card(page, nameOf(leader)).getByRole('rowheader').click();
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
   await expect(page.getByTestId('control-effect')).toContainText(
-    `${nameOf(leader)} stops. 2 of 3 voters remain and elect a new leader`,
+    `${nameOf(leader)} will stop. 2 of 3 voters will remain and elect a new leader`,
   );
   await confirm(page);
   await expect(card(page, nameOf(leader)).getByTestId('mode')).toHaveText('down');
   const note = page.getByTestId('gap-note');
-  await expect(note).toContainText('Writes work again after');
+  await expect(note).toContainText('Writes resumed after');
   await openPage(page, 'Failover');
   await expect(page.getByTestId('failover-numbers')).toHaveAttribute('data-state', 'ended');
   await expectLed(page);
@@ -123,7 +123,7 @@ test('isolating members loses the quorum, and reconnecting them restores it @rel
   await card(page, 'zk-2').getByRole('rowheader').click();
   await expect(page.getByTestId('actions-zk-2').getByRole('button', { name: 'Isolate' })).toBeVisible();
   await page.getByTestId('actions-zk-2').getByRole('button', { name: 'Isolate' }).hover();
-  await expect(page.getByTestId('consequence')).toContainText('all writes stop');
+  await expect(page.getByTestId('consequence')).toContainText('all writes will stop');
   await act('zk-2', 'Isolate');
   await confirm(page, true);
   await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'noQuorum');
@@ -137,7 +137,7 @@ test('isolating members loses the quorum, and reconnecting them restores it @rel
   await expect(page.getByTestId('verdict')).toContainText('No quorum');
   const create = page.getByRole('button', { name: 'Create child' });
   await expect(create).toBeDisabled();
-  await expect(create).toHaveAttribute('title', /Writing is off/);
+  await expect(create).toHaveAttribute('title', /Writes are disabled/);
 
   await openPage(page, 'Ensemble');
   await act('zk-1', 'Rejoin');
@@ -206,7 +206,7 @@ test('a link is cut and restored with the keyboard @release', async ({ page, viv
   const cut = page.getByRole('button', { name: `Cut link ${a} – ${b}` });
   await cut.hover();
   await expect(page.locator('#link-consequence')).toContainText(
-    `These members can no longer reach each other: ${a} – ${b}.`,
+    `These members will no longer be able to reach each other: ${a} – ${b}.`,
   );
   await cut.press('Enter');
   await confirm(page);

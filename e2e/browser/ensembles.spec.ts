@@ -13,7 +13,7 @@ test('an ensemble can be added, found, switched to, changed and removed @release
 
   await page.getByRole('button', { name: /^local/ }).click();
   await page.getByRole('option', { name: 'Add an ensemble…' }).click();
-  const servers = page.getByLabel('Connection string, or the text of a configuration file');
+  const servers = page.getByLabel('Connection string or configuration file contents');
   await page.setViewportSize(LAPTOP);
   await servers.fill(new URL(vivarium.origin).host);
   await page.getByRole('button', { name: 'Test and add' }).click();
@@ -26,7 +26,7 @@ test('an ensemble can be added, found, switched to, changed and removed @release
   );
   await page.getByLabel('Display name (optional)').fill('Payments');
   await page.getByRole('button', { name: 'STAGING' }).click();
-  await page.getByText('Tap, probe, logs and AdminServer').click();
+  await page.getByText('Tap, probe, logs, and AdminServer').click();
   await page.getByLabel('AdminServer port').fill('0');
   await expectClean(page);
   await page.getByRole('button', { name: 'Test and add' }).click();

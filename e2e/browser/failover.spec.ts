@@ -11,7 +11,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await expect(verdict).toContainText('Quorum held by 3 of 3 voters.');
   const numbers = page.getByTestId('failover-numbers');
   const recorded = await numbers.getAttribute('data-id');
-  const killed = await found(verdict, /zk-\d(?= leads)/);
+  const killed = await found(verdict, /zk-\d(?= is the leader)/);
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await confirm(page);
   await expect(numbers).not.toHaveAttribute('data-id', recorded ?? '');

@@ -29,9 +29,9 @@ test('a tab marks its menu entry, and keeps its selection while another tab is o
   vivarium,
 }) => {
   await vivarium.open(page, treeUrl('/zookeeper/quota'));
-  const tabs = page.getByRole('navigation', { name: 'Tabs of Tree' });
+  const tabs = page.getByRole('navigation', { name: 'Tree tabs' });
   const current = page.getByRole('navigation').locator('[aria-current=page]');
-  await page.getByRole('button', { name: 'View of the tree' }).click();
+  await page.getByRole('button', { name: 'Tree view options' }).click();
   await page.getByRole('menuitem', { name: 'Largest' }).click();
   for (const name of ['Largest', 'Compare', 'Largest', 'Browse']) {
     await tabs.getByRole('link', { name }).click();
@@ -90,7 +90,7 @@ test('a phone has the main entries in a bar, all other pages and settings behind
 
   await choose('Access');
   await expect(page).toHaveURL(/\/access$/);
-  await expect(page.getByText('Everything is allowed here')).toBeVisible();
+  await expect(page.getByText('You have full access')).toBeVisible();
   await context.close();
 });
 
@@ -129,10 +129,10 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
   await expect(page.getByTestId('timeline-words')).toHaveCount(0);
 
   const verdict = page.getByTestId('verdict');
-  const leader = Number(await found(verdict, /(?<=zk-)\d(?= leads)/));
+  const leader = Number(await found(verdict, /(?<=zk-)\d(?= is the leader)/));
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await confirm(page);
-  const fault = page.getByRole('link', { name: /^Failover \d+: open its record$/ });
+  const fault = page.getByRole('link', { name: /^Open failover \d+$/ });
   await expect(fault.last()).toBeVisible();
   await fault.last().click();
   await expect(page).toHaveURL(/\/c\/local\/failover\/\d+$/);
@@ -144,7 +144,7 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
     });
   await expect.poll(async () => (await restart()).status()).toBe(200);
   await expect(verdict).toContainText('by 3 of 3 voters');
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(/became leader|elected again/);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(/became leader|re-elected/);
 });
 
 test('a page in Chinese stays visible until the next one is ready @release', async ({

@@ -1,7 +1,7 @@
 import { chooseDelete } from './node-menu.ts';
 import { confirm, expect, found, row, runCommand, test, treeUrl } from './vivarium.ts';
 
-const PALETTE = { name: 'Znode, session, page or command' };
+const PALETTE = { name: 'Znode, session, page, or command' };
 
 test('killing the leader needs a confirmation, and another one if it would stop all writes @ci', async ({
   page,
@@ -10,13 +10,15 @@ test('killing the leader needs a confirmation, and another one if it would stop 
   await vivarium.open(page, '/c/local');
   const verdict = page.getByTestId('verdict');
   await expect(verdict).toContainText('by 3 of 3 voters');
-  const first = await found(verdict, /zk-\d(?= leads)/);
+  const first = await found(verdict, /zk-\d(?= is the leader)/);
   const kill = page.getByRole('button', { name: 'Kill the leader' });
   const dialog = page.getByRole('dialog', { name: `Kill ${first}?` });
 
   // The second click of a double click must not confirm the dialog.
   await kill.dblclick();
-  await expect(dialog.getByTestId('control-effect')).toContainText(`${first} stops. 2 of 3 voters remain`);
+  await expect(dialog.getByTestId('control-effect')).toContainText(
+    `${first} will stop. 2 of 3 voters will remain`,
+  );
   await expect(dialog.getByRole('checkbox')).toHaveCount(0);
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await expect(dialog).toHaveCount(0);
@@ -25,7 +27,7 @@ test('killing the leader needs a confirmation, and another one if it would stop 
   await kill.click();
   await confirm(page);
   await expect(verdict).toContainText('by 2 of 3 voters');
-  const second = await found(verdict, new RegExp(`zk-\\d(?<!${first})(?= leads)`));
+  const second = await found(verdict, new RegExp(`zk-\\d(?<!${first})(?= is the leader)`));
   await kill.click();
   const grave = page.getByRole('dialog', { name: `Kill ${second}?` });
   await expect(grave.getByTestId('control-effect')).toContainText('Only 1 of 3 voters is left, 2 needed');
@@ -46,7 +48,7 @@ test('Enter in the palette does not pause a member before it is confirmed @relea
   await expect(page.getByTestId('verdict')).toContainText('by 3 of 3 voters');
   await runCommand(page, 'Pause zk-1');
   const dialog = page.getByRole('dialog', { name: 'Pause zk-1 for 15 s?' });
-  await expect(dialog).toContainText('zk-1 will not answer for 15 s.');
+  await expect(dialog).toContainText('zk-1 will not respond for 15 s.');
   await expect(page.getByTestId('member-card-zk-1')).not.toHaveAttribute('data-kind', 'paused');
   await page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);

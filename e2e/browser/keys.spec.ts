@@ -7,11 +7,11 @@ import { editor, expect, keepMessages, pressAtOnce, row, test, treeUrl } from '.
 const HEADINGS: Readonly<Record<string, string>> = {
   Everywhere: 'app-shell/palette',
   'In the tree': 'pages/tree',
-  'In a table of znodes': 'pages/tree/sheet',
+  'In a znode table': 'pages/tree/sheet',
   'In the editor': 'pages/tree',
-  'In the list of sessions': 'pages/sessions',
+  'In the session list': 'pages/sessions',
   'On the Failover page': 'pages/failover',
-  'In the Overview’s drawing': 'pages/overview',
+  'In the Overview diagram': 'pages/overview',
 };
 
 /** Keys that need a scene, such as a failover or a second ensemble, are checked by the test that sets it up. */
@@ -107,7 +107,7 @@ async function checkTree(page: Page, check: Check): Promise<void> {
   for (const [key, name] of [
     ['Insert', 'Create a znode'],
     ['Delete', /^Delete \/keys\/host$/],
-    ['F2', 'Rename'],
+    ['F2', 'rename'],
   ] as const) {
     await check(key, () => expect(page.getByRole('dialog', { name })).toBeVisible());
     await check('Escape', () => expect(page.getByRole('dialog')).toHaveCount(0));
@@ -117,7 +117,7 @@ async function checkTree(page: Page, check: Check): Promise<void> {
   await page.keyboard.press('Escape');
   await expect(tree).toBeFocused();
   await check('Control+c', () =>
-    expect(page.getByText(/^(Path copied|The browser refused to copy)/)).toBeVisible(),
+    expect(page.getByText(/^(Path copied|The browser blocked access to the clipboard)/)).toBeVisible(),
   );
   await check('Enter', () => expect(editor(page)).toBeFocused());
   await tree.focus();
@@ -130,7 +130,7 @@ async function checkTree(page: Page, check: Check): Promise<void> {
   await check('Escape', () => expect(page.getByTestId('selection')).toHaveCount(0));
   await check('z', selects('/zookeeper'));
   await check('F6', () =>
-    expect(page.getByRole('region', { name: 'Node' }).locator(':focus')).toHaveCount(1),
+    expect(page.getByRole('region', { name: 'Znode', exact: true }).locator(':focus')).toHaveCount(1),
   );
   await check('F6', () => expect(page.getByRole('button', { name: 'Events' })).toBeFocused());
   await check('F6', () => expect(page.getByRole('button', { name: 'Go to path' })).toBeFocused());
@@ -161,7 +161,7 @@ async function checkTable(page: Page, check: Check): Promise<void> {
   await check('Escape', () => expect(page.locator('[data-value]')).toHaveText(['db1 → db2', 'empty']));
   await page.keyboard.type('2\n');
   await check('Control+c', () =>
-    expect(page.getByText(/^(Value copied|The browser refused to copy)/)).toBeVisible(),
+    expect(page.getByText(/^(Value copied|The browser blocked access to the clipboard)/)).toBeVisible(),
   );
   await check('Control+z', () => expect(page.locator('[data-value]')).toHaveText(['db1 → db2', 'empty']));
   await check('ArrowLeft', () => expect(page.locator('[data-sheet]')).toHaveAttribute('data-column', 'name'));
@@ -171,7 +171,7 @@ async function checkTable(page: Page, check: Check): Promise<void> {
 /** Checks the path bar and the transaction timeline. */
 async function checkBars(page: Page, check: Check): Promise<void> {
   await page.getByRole('button', { name: 'Go to path' }).press('Enter');
-  await page.getByRole('textbox', { name: 'Path of the znode' }).fill('/keys');
+  await page.getByRole('textbox', { name: 'Znode path' }).fill('/keys');
   await check('Enter', () => expect(page).toHaveURL(/path=\/keys(&|$)/));
   const slider = page.getByRole('slider', { name: /^Transaction history/ });
   await expect.poll(async () => Number(await slider.getAttribute('aria-valuemax'))).toBeGreaterThan(3);

@@ -103,14 +103,14 @@ test('children can be sorted newest first with the observer tap, and the address
       .locator('[role=treeitem][aria-level="3"]')
       .evaluateAll((rows) => rows.map((row) => row.dataset.path));
   await expect.poll(names).toEqual(['/sorted/a', '/sorted/b', '/sorted/c']);
-  await page.getByRole('button', { name: 'View of the tree' }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'Newest created first' }).click();
+  await page.getByRole('button', { name: 'Tree view options' }).click();
+  await page.getByRole('menuitemcheckbox', { name: 'Newest first' }).click();
   await expect.poll(names).toEqual(['/sorted/c', '/sorted/a', '/sorted/b']);
   await other.create('/sorted/aa');
   await expect.poll(names).toEqual(['/sorted/aa', '/sorted/c', '/sorted/a', '/sorted/b']);
   await page.reload();
   await expect.poll(names).toEqual(['/sorted/aa', '/sorted/c', '/sorted/a', '/sorted/b']);
-  await page.getByRole('button', { name: 'View of the tree' }).click();
+  await page.getByRole('button', { name: 'Tree view options' }).click();
   await page.getByRole('menuitemcheckbox', { name: 'Sort by name' }).click();
   await expect.poll(names).toEqual(['/sorted/a', '/sorted/aa', '/sorted/b', '/sorted/c']);
 });

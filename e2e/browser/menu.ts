@@ -20,15 +20,15 @@ export async function openPage(page: Page, name: string): Promise<void> {
   const link = (navigation: string, text: string) =>
     page.getByRole('navigation', { name: navigation }).getByRole('link', { name: new RegExp(`^${text}`) });
   if (RECIPES.includes(name)) {
-    const tab = link('Tabs of Recipes', name);
+    const tab = link('Recipes tabs', name);
     if (!page.url().includes('/recipes/')) {
       await link('Pages', 'Applications').click();
-      await link('Tabs of Applications', 'Recipes').click();
+      await link('Applications tabs', 'Recipes').click();
     }
     await tab.click();
     return;
   }
   const entry = ENTRY_OF[name];
   await link('Pages', entry ?? name).click();
-  if (entry !== undefined) await link(`Tabs of ${entry}`, name).click();
+  if (entry !== undefined) await link(`${entry} tabs`, name).click();
 }

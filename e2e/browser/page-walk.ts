@@ -16,7 +16,7 @@ export async function addresses(page: Page, znode: string): Promise<string[]> {
       // The kinds of recipes are listed only on their own pages.
       await expect(page.getByTestId('applications-verdict')).toBeVisible();
       await page.getByRole('link', { name: /^Recipes/ }).click();
-      await expect(page.getByRole('navigation', { name: 'Tabs of Recipes' })).toBeVisible();
+      await expect(page.getByRole('navigation', { name: 'Recipes tabs' })).toBeVisible();
     }
     for (const href of await links.evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? '')))
       pages.add(href.replace(/\?(?!view=).*/, ''));

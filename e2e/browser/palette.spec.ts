@@ -9,7 +9,7 @@ test('the palette opens pages, completes paths, and explains what a command will
   await other.create('/palette-target', 'x');
   await vivarium.open(page, '/c/local');
   await expect(page.getByTestId('verdict')).toContainText('Quorum held');
-  const input = page.getByRole('combobox', { name: 'Znode, session, page or command' });
+  const input = page.getByRole('combobox', { name: 'Znode, session, page, or command' });
   await runCommand(page, 'Go to Fail');
   await expect(page).toHaveURL(/\/c\/local\/failover/);
 
@@ -26,7 +26,7 @@ test('the palette opens pages, completes paths, and explains what a command will
   await input.fill('kill zk');
   await expect(page.getByRole('option', { name: /^Kill zk-1 .*voters/ })).toBeVisible();
   await input.fill('>nothing like it');
-  await expect(page.getByText('No results. Paths begin with /.')).toBeVisible();
+  await expect(page.getByText('No results. Paths start with /.')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(input).toHaveCount(0);
 });
@@ -41,7 +41,7 @@ test('the palette finds znodes by a part of their name, members, and sessions wh
   await vivarium.open(page, '/c/local');
   await expect(page.getByTestId('verdict')).toContainText('Quorum held');
   await page.keyboard.press('Control+k');
-  const input = page.getByRole('combobox', { name: 'Znode, session, page or command' });
+  const input = page.getByRole('combobox', { name: 'Znode, session, page, or command' });
   await input.fill('some-ord');
   await expect(page.getByRole('option', { name: '/palette-deep/under/Some-Orders' })).toBeVisible();
   await expect(page.getByRole('option').first()).toHaveText('/palette-deep/under/Some-Orders');

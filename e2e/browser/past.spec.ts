@@ -63,7 +63,7 @@ test('a backup is searched, and a subtree is restored from it after a warning @r
 
   await page.goto(`${vivarium.origin}${treeUrl('/', `&at=${at}`).replace('/tree', '/search')}&q=only%20in`);
   const band = page.getByTestId('past-band');
-  await expect(band).toContainText('Backup of');
+  await expect(band).toContainText('Backup from');
   await page.getByRole('link', { name: '/saved/config' }).click();
   await expect(row(page, '/saved/config')).toContainText('removed');
   await page.getByRole('button', { name: 'Restore this version…' }).click();

@@ -33,7 +33,7 @@ test('writing is off with the reason without a quorum, and on again when the quo
     await page.keyboard.press('Escape');
     await expect(page.getByRole('button', { name: 'Create child', exact: true })).toHaveAttribute(
       'title',
-      /Writing is off/,
+      /Writes are disabled/,
     );
     // Data that was read and text that was typed stay on the screen.
     await expect(row(page, '/lost')).toBeVisible();
@@ -92,10 +92,10 @@ test('a new leader is named in the title of the tab, and in a notification if th
   await vivarium.open(page, '/c/local/ensemble');
   await expect(verdict(page)).toContainText('Quorum held by 3 of 3 voters.');
   await page.getByTestId('preferences').click();
-  const notify = page.getByRole('checkbox', { name: 'Notify me about new leaders and a lost quorum' });
+  const notify = page.getByRole('checkbox', { name: 'Notify me about leader changes and quorum loss' });
   await notify.click();
   await expect(notify).toBeChecked();
-  const leader = Number(await found(verdict(page), /(?<=zk-)\d(?= leads)/));
+  const leader = Number(await found(verdict(page), /(?<=zk-)\d(?= is the leader)/));
   try {
     await control(page, vivarium, { action: 'kill', member: leader });
     await expect(page).toHaveTitle(/^New leader zk-\d · Ensemble/);

@@ -28,19 +28,19 @@ test('a session is found from its znode, shows what will be deleted with it, and
   await expect(page).toHaveURL(new RegExp(`[?&]id=${alias}`));
 
   const radius = page.getByTestId('blast');
-  await expect(radius.getByTestId('vanishing')).toContainText('1 ephemeral node is deleted');
+  await expect(radius.getByTestId('vanishing')).toContainText('1 ephemeral znode would be deleted');
   await expect(radius.getByTestId('vanishing')).toContainText('/blast/leaf');
-  await expect(radius.getByTestId('told')).toContainText(/sessions? gets? a watch notification/);
+  await expect(radius.getByTestId('told')).toContainText(/sessions? would get a watch notification/);
   await expect(page.getByTestId(`session-${alias}`)).toContainText(/\d+ s/);
 
   await radius.getByRole('button', { name: 'Close session' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText(`closeSession ${id} on member zk-`);
-  await expect(dialog.getByTestId('close-follows')).toContainText('1 ephemeral node is deleted');
+  await expect(dialog.getByTestId('close-follows')).toContainText('1 ephemeral znode will be deleted');
   await dialog.getByText('Add a reason or ticket').click();
   await dialog.getByLabel('Ticket').fill('OPS-12');
   await dialog.getByRole('button', { name: 'Close session' }).click();
-  await expect(page.getByRole('status').filter({ hasText: `${id} is closed` })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: `Closed ${id}` })).toBeVisible();
   await expect.poll(async () => (await watcher.exists('/blast/leaf')) === null).toBe(true);
   await expect(page.getByTestId(`session-${alias}`)).toHaveCount(0);
 
@@ -140,7 +140,7 @@ test('a client that went away is listed with what it had held @release', async (
     .getByRole('row')
     .filter({ hasText: id });
   await expect(row).toContainText('/left/node');
-  await expect(row).toContainText('closed · held 1 ephemeral node');
+  await expect(row).toContainText('closed · owned 1 ephemeral znode');
 });
 
 test('the session search is kept in the address and after a reload @release', async ({ page, vivarium }) => {
@@ -148,10 +148,10 @@ test('the session search is kept in the address and after a reload @release', as
   const table = page.getByTestId('sessions');
   await expect(table).toContainText('Vivarium’s own');
   await page.getByLabel('Search sessions').fill('no such session');
-  await expect(page.getByText('No session matches the search.')).toBeVisible();
+  await expect(page.getByText('No matching sessions.')).toBeVisible();
   await expect(page).toHaveURL(/q=no/);
   await page.reload();
-  await expect(page.getByText('No session matches the search.')).toBeVisible();
+  await expect(page.getByText('No matching sessions.')).toBeVisible();
   await page.getByLabel('Search sessions').fill('');
   await expect(table.getByRole('rowheader').first()).toBeVisible();
 });
@@ -196,7 +196,7 @@ test('sessions are found by id, log line and znode, and the summary is shown unt
   await expect(expiry).toBeInViewport({ ratio: 1 });
   await row.getByText(id).click();
   const details = page.getByTestId('blast');
-  for (const text of ['Address', 'Member', 'Timeout', '1 ephemeral node is deleted'])
+  for (const text of ['Address', 'Member', 'Timeout', '1 ephemeral znode would be deleted'])
     await expect(details.getByText(text, { exact: true })).toBeInViewport({ ratio: 1 });
   await expect(row).toBeHidden();
   await page.getByRole('button', { name: 'Close the details (Esc)' }).click();

@@ -129,11 +129,11 @@ test('a local account is invited by a link, signs in, and loses its page when it
   await isLive(page);
   expect(await account('remove', 'bob')).toBe('bob is removed\n');
   await expect(
-    page.getByText('Your sign-in has ended. Your unsaved edits are kept in this tab.'),
+    page.getByText('You have been signed out. Your unsaved edits are still in this tab.'),
   ).toBeVisible();
   await page.getByRole('button', { name: 'Sign in' }).click();
   await expect(page.getByRole('status')).toHaveText(
-    'Your sign-in has ended. Your unsaved edits are kept in this tab.',
+    'You have been signed out. Your unsaved edits are still in this tab.',
   );
 });
 

@@ -43,7 +43,7 @@ test('if another ensemble answers at the known address, the page stops writing a
     server = await standalone(join(folder, 'theirs'), port);
     await write(port, '/theirs', 100);
     const doubt = page.getByTestId('doubt');
-    await expect(doubt).toContainText('This is not the ensemble you were connected to. Writing is off.');
+    await expect(doubt).toContainText('This is not the ensemble you were connected to. Writes are disabled.');
     await expect(doubt.locator('dd').nth(0)).toContainText(/\/app created .* by transaction 0x/);
     await expect(doubt.locator('dd').nth(1)).toContainText('/app does not exist');
     await doubt.getByRole('button', { name: 'Accept as a new ensemble' }).click();

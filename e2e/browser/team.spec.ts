@@ -86,26 +86,28 @@ async function screenshots(page: Page, name: string): Promise<void> {
 test('actions that a role lacks are disabled and say why @ci', async ({ page }) => {
   await keepMessages(page);
   await openAs(page, 'vic', '/c/pay/tree?path=/pay/key');
-  await expectBlocked(button(page, 'Reveal'), /needs the role admin/);
-  await expectBlocked(button(page, 'Create child'), /role editor/);
-  await expectBlocked(await deleteItem(page), /role editor/);
+  await expectBlocked(button(page, 'Reveal'), /requires the admin role/);
+  await expectBlocked(button(page, 'Create child'), /editor role/);
+  await expectBlocked(await deleteItem(page), /editor role/);
   await page.keyboard.press('Escape');
   await row(page, '/pay/config').click();
   await expect(page.getByTestId('node-path')).toHaveText('/pay/config');
   await page.keyboard.press('Delete');
-  await expect(page.getByTestId('toast')).toContainText('needs the role editor');
+  await expect(page.getByTestId('toast')).toContainText('requires the editor role');
   await page.locator('#node-acts').click();
   await page.getByRole('menuitem', { name: 'More' }).click();
   for (const name of [/^Rename/, /^Copy to/, /^Move/, /^Export/, /^Import/])
-    await expectBlocked(page.getByRole('menuitem', { name }), /role editor/);
+    await expectBlocked(page.getByRole('menuitem', { name }), /editor role/);
   await expectClean(page);
   await screenshots(page, 'viewer');
   await page.getByRole('link', { name: 'Backups' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('You may not use backups.');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    'You do not have permission to use backups.',
+  );
   await expect(button(page, 'Back up now')).toHaveCount(0);
 
   await openAs(page, 'eve', '/c/pay/tree?path=/pay');
-  await expectBlocked(await deleteItem(page), /only at and below \/pay\/config/);
+  await expectBlocked(await deleteItem(page), /only write at or below \/pay\/config/);
   await page.keyboard.press('Escape');
 
   await openAs(page, 'eve', '/c/prod/tree?path=/pay/config/a');
@@ -127,11 +129,11 @@ test('the second person sees the plan before approving, and the author cannot ap
   await dialog.getByLabel('Reason').fill('The service is retired');
   await dialog.getByLabel('Ticket number').fill('OPS-7');
   await dialog.getByRole('button', { name: /^Delete 3/ }).click();
-  await expectBlocked(button(dialog, 'Approve…'), /somebody else has to approve/);
+  await expectBlocked(button(dialog, 'Approve…'), /someone else must approve/);
 
   await openAs(page, 'ada', '/c/pay/jobs');
   await expect(page.getByText('1 job waits for approval.')).toBeVisible();
-  await page.getByRole('link', { name: 'Delete /pay/config and all below it' }).click();
+  await page.getByRole('link', { name: 'Delete /pay/config and its descendants' }).click();
   await expect(page.getByTestId('job-plan')).toContainText('The service is retired');
   await screenshots(page, 'plan');
   await button(page, 'Approve…').click();
@@ -146,8 +148,8 @@ test('the second person sees the plan before approving, and the author cannot ap
 
   await page.goto(`${origin}/c/pay/tree?path=/pay/key`);
   await button(page, 'Reveal').click();
-  await expect(page.getByLabel('Data of the node, editable')).toHaveText('sesame');
-  await button(page, 'Actions on the value').click();
+  await expect(page.getByLabel('Znode data, editable')).toHaveText('sesame');
+  await button(page, 'Value actions').click();
   await expect(page.getByRole('menu')).not.toContainText('Download');
 });
 
@@ -162,19 +164,19 @@ test('the second person sees the values of a copy, and that it widens access @re
   await page.locator('#node-acts').click();
   await page.getByRole('menuitem', { name: 'Copy to…' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('Path of the copy').fill('/pay/config/closed/a');
+  await dialog.getByLabel('Destination path').fill('/pay/config/closed/a');
   await dialog.getByText('Add a reason or ticket').click();
   await dialog.getByLabel('Reason').fill('A second instance');
   await dialog.getByLabel('Ticket number').fill('OPS-8');
   await button(dialog, 'Copy').click();
-  await expectBlocked(button(dialog, 'Approve…'), /somebody else has to approve/);
+  await expectBlocked(button(dialog, 'Approve…'), /someone else must approve/);
 
   await openAs(page, 'ada', '/c/pay/jobs');
   await page.getByRole('link', { name: 'Copy /pay/config/a to /pay/config/closed/a' }).click();
   await expect(page.locator('[data-warning=widerThanParent]')).toBeVisible();
   await screenshots(page, 'wider-plan');
   await button(page, 'Approve…').click();
-  for (const text of ['Access widens', 'db.example', 'world:anyone:cdrwa'])
+  for (const text of ['This widens access', 'db.example', 'world:anyone:cdrwa'])
     await expect(dialog.getByTestId('plan')).toContainText(text);
   await screenshots(page, 'wider-approve');
   await button(dialog, 'Approve').click();
@@ -188,7 +190,7 @@ test('an admin is warned about a mask that matches no znode, and can dismiss the
 }) => {
   await openAs(page, 'ada', '/c/prod/tree');
   const warnings = page.getByTestId('guard-warnings');
-  await expect(warnings).toContainText('The mask “/kyes” matches no znode');
+  await expect(warnings).toContainText('The mask “/kyes” does not match any znode');
   await button(warnings, 'Dismiss').click();
   await expect(warnings).toBeHidden();
 });

@@ -35,7 +35,7 @@ test('an export is imported unchanged, with unusual node names @release', async 
   expect(await other.exists('/back')).toBeNull();
   await dialog.getByRole('button', { name: 'Import (9 writes)' }).click();
   await expect(dialog).toHaveCount(0);
-  await expect(page.getByTestId('toast')).toContainText('Imported, 9 znodes written');
+  await expect(page.getByTestId('toast')).toContainText('Import complete: 9 znodes written');
   for (const name of NAMES) {
     const { data } = await other.getData(`/back/${name}`);
     expect(Buffer.from(data ?? []).toString()).toBe(`data of ${name}`);
@@ -53,7 +53,7 @@ test('an export is imported unchanged, with unusual node names @release', async 
   await expect(dialog.locator('[data-count=same]')).toContainText('7');
   await dialog.getByRole('button', { name: 'Import (1 write)', exact: true }).click();
   await expect(dialog).toHaveCount(0);
-  await expect(page.getByTestId('toast')).toContainText('Imported, 1 znode written');
+  await expect(page.getByTestId('toast')).toContainText('Import complete: 1 znode written');
   expect(Buffer.from((await other.getData('/back/a b')).data ?? []).toString()).toBe('changed since');
   await openPage(page, 'Jobs');
   await page.getByRole('link', { name: 'Import a file into /back' }).first().click();
@@ -110,7 +110,7 @@ test("lines that fit both zkui's form and path=value wait for a choice @release"
 }) => {
   const buffer = Buffer.from('/ldap/opts=-Dmode=fast\n/ldap/dn=cn=admin\n');
   const dialog = await uploadAt(page, vivarium, '/', 'path-value.txt', buffer);
-  await expect(dialog).toContainText('fit two formats');
+  await expect(dialog).toContainText('matches two formats');
   await expect(dialog.getByTestId('plan')).toHaveCount(0);
   await dialog.getByLabel('Read as').selectOption('paths');
   await dialog.getByRole('button', { name: 'Import (3 writes)' }).click();
@@ -154,7 +154,7 @@ async function previewStaging(page: Page, vivarium: Vivarium, other: ZooKeeper):
   const buffer = Buffer.from(STAGING.map((line) => `${JSON.stringify(line)}\n`).join(''));
   const dialog = await uploadAt(page, vivarium, '/pay', 'pay.jsonl', buffer);
   await expect(dialog.getByRole('button', { name: 'Import (0 writes)' })).toBeDisabled();
-  await dialog.getByLabel('Overwrite existing nodes').check();
+  await dialog.getByLabel('Overwrite existing znodes').check();
   return dialog;
 }
 
@@ -170,10 +170,12 @@ test('an import keeps ACLs, and lists a znode that changed after the preview @ci
   await dialog.getByRole('button', { name: 'Import (2 writes)' }).click();
   await expect(dialog.getByTestId('job-line')).toContainText('partly done');
   await expect(dialog.locator('[data-count=changedSince]')).toHaveText(
-    '1 changed since the preview, left alone',
+    '1 skipped (changed since the preview)',
   );
   await expect(dialog.locator('[data-count=failed]')).toHaveCount(0);
-  await expect(dialog.getByTestId('job-items')).toHaveText(/left alone.*\/pay\/db.*changed meanwhile/);
+  await expect(dialog.getByTestId('job-items')).toHaveText(
+    /left unchanged.*\/pay\/db.*changed in the meantime/,
+  );
   await expect(page.getByTestId('toast')).toBeEmpty();
   await other.sync('/');
   expect(Buffer.from((await other.getData('/pay/db')).data ?? []).toString()).toBe('hotfix');
@@ -184,8 +186,8 @@ test('an import keeps ACLs, and lists a znode that changed after the preview @ci
 
 test('an import that replaces ACLs warns that access widens @release', async ({ page, vivarium, other }) => {
   const dialog = await previewStaging(page, vivarium, other);
-  await dialog.getByLabel('Replace their ACLs too').check();
-  await expect(dialog.locator('[data-warning=wider]')).toContainText('Access widens: 3 znodes');
+  await dialog.getByLabel('Also replace their ACLs').check();
+  await expect(dialog.locator('[data-warning=wider]')).toContainText('This widens access: 3 znodes');
   await dialog.getByRole('button', { name: 'Show only these' }).click();
   await expect(dialog.locator('[data-op=change]')).toHaveText(['/pay', '/pay/db', '/pay/mode']);
   await expect(dialog.locator('[data-path="/pay"][data-line=acl]')).toHaveText([
@@ -216,14 +218,14 @@ test('the Undo of a message says first that it would widen ACLs @release', async
   const lines = [STAGING[0], node, { end: true, nodes: 1, missed: [] }];
   const buffer = Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
   await dialog.getByLabel('File').setInputFiles({ name: 'pay.jsonl', mimeType: 'text/plain', buffer });
-  await dialog.getByLabel('Overwrite existing nodes').check();
-  await dialog.getByLabel('Replace their ACLs too').check();
+  await dialog.getByLabel('Overwrite existing znodes').check();
+  await dialog.getByLabel('Also replace their ACLs').check();
   await expect(dialog.locator('[data-line=acl]')).toHaveCount(2);
   await dialog.getByRole('button', { name: /^Import \(/ }).click();
   await expect(dialog).toHaveCount(0);
   const toast = page.getByTestId('toast');
   await toast.getByRole('button', { name: 'Undo' }).click();
-  await expect(toast).toContainText('it would give 1 znode a wider ACL again');
+  await expect(toast).toContainText('this would restore a more permissive ACL on 1 znode');
   await other.sync('/');
   expect((await other.getACL('/pay')).acl).toEqual(RESTRICTED);
   await toast.getByRole('button', { name: 'Undo anyway' }).click();

@@ -18,7 +18,7 @@ test('two browsers that edit one node get a conflict, merge, and lose no text @c
   await theirs.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(theirs.getByTestId('node-version')).toHaveText('version 1');
   const conflict = mine.getByTestId('conflict');
-  await expect(conflict).toContainText('it is at version 1, you started from version 0.');
+  await expect(conflict).toContainText('you started from version 0, and it is now at version 1.');
   await expect(editor(mine)).toContainText('my line');
 
   await conflict.getByRole('button', { name: 'Keep my text and replace version 1' }).click();

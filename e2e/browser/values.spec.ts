@@ -54,7 +54,7 @@ test('Latin-1 is edited only after a question, and never gets a character that i
   await button(page, 'Latin-1: Müller').click();
   await expect(page.locator('#editor')).toBeFocused();
   await append(page, 'town=Zürich€');
-  await expect(page.getByTestId('problem')).toContainText('Latin-1 has no character “€” (U+20AC, line 3)');
+  await expect(page.getByTestId('problem')).toContainText('Latin-1 cannot encode “€” (U+20AC, line 3)');
   await page.keyboard.press('Control+s');
   await expect(page.getByTestId('review').getByTestId('problem')).toBeVisible();
   await expect(button(page, 'Save')).toBeDisabled();
@@ -76,7 +76,7 @@ test('a counter shows as a number, and its bytes are edited, reviewed and undone
   await expect(page.getByTestId('integer')).toContainText('1234567 as a signed 64-bit integer, big-endian');
   await editor(page).fill('0x7FFF ffff\nff ff ff fg');
   await expect(page.getByTestId('problem')).toContainText('“g” in line 2, column 11 is not a hex digit.');
-  await button(page, 'Go there').click();
+  await button(page, 'Go to error').click();
   await page.keyboard.press('Delete');
   await page.keyboard.type('f');
   await page.keyboard.press('Control+s');
@@ -112,11 +112,11 @@ test('a value is loaded from a file and saved as one, byte for byte @release', a
   await expect(editor(page)).toHaveText('<a/>');
   await load(page, 'large.xml', Buffer.alloc(33_554_432));
   await expect(page.getByRole('alert')).toHaveText(
-    'large.xml was not loaded: it has 33,554,432 bytes, and Vivarium writes at most 33,554,401.',
+    'Could not load large.xml: the file is 33,554,432 bytes, and Vivarium can write at most 33,554,401.',
   );
   await load(page, 'b.xml', text);
   await save(page, 1);
-  await button(page, 'Actions on the value').click();
+  await button(page, 'Value actions').click();
   expect(await download(page, 'menuitem')).toEqual(['config.xml', text]);
   await load(page, 'c.gz', packed);
   await expect(page.getByTestId('diff')).toContainText('+ <c/>');
@@ -243,7 +243,7 @@ test('Compare marks the changed word of JSON, and recognises equal packed conten
     await other.create(`${side}/packed`, gzipSync('{"a":1}').fill(time, 4, 5));
   }
   await vivarium.open(page, '/c/local/compare?path=/left');
-  await page.getByLabel('There: path').fill('/right');
+  await page.getByLabel('Path (there)').fill('/right');
   await page.keyboard.press('Enter');
   const detail = page.getByTestId('difference');
   await page.locator('[data-path="/left/state"]').click();
@@ -251,5 +251,5 @@ test('Compare marks the changed word of JSON, and recognises equal packed conten
   await expect(detail).toContainText('"shard61"');
   await expect(detail).not.toContainText('"shard7"');
   await page.locator('[data-path="/left/packed"]').click();
-  await expect(detail).toContainText('The unpacked content is equal.');
+  await expect(detail).toContainText('The decoded content is identical.');
 });

@@ -156,7 +156,7 @@ export async function confirm(page: Page, stopsWrites = false): Promise<void> {
 
 /** Locates the data editor of a znode. The locator matches only after the editor's JavaScript has loaded. */
 export function editor(page: Page) {
-  return page.locator('.cm-content[aria-label="Data of the node, editable"]');
+  return page.locator('.cm-content[aria-label="Znode data, editable"]');
 }
 
 /**

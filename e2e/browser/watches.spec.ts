@@ -28,7 +28,7 @@ test('watches are listed by path and session, very many only on request, and a t
       .poll(async () => Number(await totals.locator('[data-figure=watches]').textContent()))
       .toBeGreaterThan(WATCHERS);
     const answers = page.getByTestId('watch-answers');
-    await expect(answers.getByRole('region', { name: 'Paths with most watchers' })).toContainText('/crowd');
+    await expect(answers.getByRole('region', { name: 'Most watched paths' })).toContainText('/crowd');
 
     // Pretend that there are 5,000 watches. Listing so many puts load on the members, so the page must wait until the
     // user asks for the list.
@@ -44,7 +44,7 @@ test('watches are listed by path and session, very many only on request, and a t
     expect(lists).toEqual([]);
     await page.getByRole('button', { name: 'By path' }).click();
     await expect(page.getByTestId('thundering-herds')).toContainText(
-      `one change of /crowd wakes ${WATCHERS} sessions`,
+      `a single change to /crowd wakes ${WATCHERS} sessions`,
     );
     const rows = page.getByTestId('watch-rows');
     await expect(rows.locator('tr[data-key="/crowd"]')).toContainText(`${WATCHERS}`);

@@ -18,7 +18,7 @@ test('the editor gets half of a laptop’s window; divider and Events remember a
   await page.setViewportSize({ width: 1280, height: 720 });
   await vivarium.open(page, treeUrl('/wide'));
   await expect.poll(() => widthOf(editor(page))).toBeGreaterThanOrEqual(640);
-  const node = () => widthOf(page.getByRole('region', { name: 'Node', exact: true }));
+  const node = () => widthOf(page.getByRole('region', { name: 'Znode', exact: true }));
   const events = page.getByRole('button', { name: 'Events', exact: true });
   await expect(events).toHaveAttribute('aria-expanded', 'false');
   await events.click();
@@ -57,16 +57,16 @@ test('a small value on a laptop has at least 20 lines and at most 45 controls @r
     await expect.poll(lines).toBeGreaterThanOrEqual(20);
     const controls = page.locator('a[href], button, input, select, [contenteditable], [tabindex="0"]');
     await expect.poll(() => controls.filter({ visible: true }).count()).toBeLessThanOrEqual(45);
-    await page.getByRole('button', { name: 'Maximise' }).click();
+    await page.getByRole('button', { name: 'Maximize' }).click();
     await expect.poll(lines).toBeGreaterThanOrEqual(24);
     expect(await widthOf(editor(page))).toBeGreaterThan(1_000);
-    await page.getByRole('button', { name: 'Actions on the value' }).click();
+    await page.getByRole('button', { name: 'Value actions' }).click();
     await page.getByRole('menuitem', { name: 'Find' }).click();
     await expect(page.getByRole('textbox', { name: 'Find' })).toBeFocused();
     await page.keyboard.press('Escape');
     await editor(page).press('Escape');
     await expect(page.getByRole('tree')).toBeFocused();
-    await page.getByRole('button', { name: 'View of the tree' }).click();
+    await page.getByRole('button', { name: 'Tree view options' }).click();
     await page.getByRole('menuitem', { name: 'Collapse all' }).click();
     await expect(row(page, '/config')).toHaveAttribute('aria-selected', 'true');
     await expect(row(page, '/config/app.json')).toHaveCount(0);
@@ -156,7 +156,7 @@ test('a bookmark survives a reload, opens its znode, and says when that is gone 
   await other.delete('/brief');
   await bookmarks.click();
   await expect(item('/brief (does not exist)')).toBeVisible();
-  await item('Remove 1 bookmark without a znode').click();
+  await item('Remove 1 bookmark to missing znodes').click();
   await bookmarks.click();
   await expect(page.getByRole('menuitem')).toHaveText(['/apps/pay', 'Bookmark this znode']);
   await item('/apps/pay').click();
@@ -194,7 +194,7 @@ test('a subtree is copied to another ensemble, whose page has the job and the un
     await dashboard.open(page, '/add');
     await page.getByLabel(/^Connection string/).fill(vivarium.members.join(','));
     await page.getByLabel('Display name (optional)').fill('Payments');
-    await page.getByText('Tap, probe, logs and AdminServer').click();
+    await page.getByText('Tap, probe, logs, and AdminServer').click();
     await page.getByLabel('AdminServer port').fill('0');
     await page.getByRole('button', { name: 'Test and add' }).click();
     await expect(page).toHaveURL(/\/c\/payments$/);
@@ -202,8 +202,8 @@ test('a subtree is copied to another ensemble, whose page has the job and the un
     await row(page, '/shop').click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Copy to…' }).click();
     const dialog = page.getByRole('dialog');
-    await dialog.getByLabel('Ensemble of the copy').selectOption({ label: 'Payments' });
-    await expect(dialog.getByLabel('Path of the copy')).toHaveValue('/shop');
+    await dialog.getByLabel('Destination ensemble').selectOption({ label: 'Payments' });
+    await expect(dialog.getByLabel('Destination path')).toHaveValue('/shop');
     await dialog.getByRole('button', { name: 'Continue…' }).click();
     await expect(dialog.getByTestId('plan-rows')).toContainText('host=a');
     expect(await other.exists('/shop')).toBeNull();

@@ -41,7 +41,7 @@ test('a conflict keeps the text that was typed', async ({ page, vivarium, other 
   await editor(page).fill('mine');
   await other.setData('/conflict', 'theirs');
   const conflict = page.getByTestId('conflict');
-  await expect(conflict).toContainText('it is at version 1, you started from version 0.');
+  await expect(conflict).toContainText('you started from version 0, and it is now at version 1.');
   await expect(editor(page)).toHaveText('mine');
   await conflict.getByRole('button', { name: 'Keep my text and replace version 1' }).click();
   await page.getByRole('button', { name: 'Save all' }).click();
@@ -65,7 +65,7 @@ test('a reload before the answer to a save shows no conflict @ci', async ({ page
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
   await page.reload();
-  await expect(page.getByText('Version 1 already has your changes')).toBeVisible();
+  await expect(page.getByText('Version 1 already contains your changes')).toBeVisible();
   await expect(editor(page)).toHaveText('mine');
   await expect(page.getByTestId('conflict')).toHaveCount(0);
   await expect(row(page, '/unanswered')).not.toContainText('unsaved changes');
@@ -182,7 +182,7 @@ test('compressed data are shown decompressed, and steps chosen by hand stay with
   await other.create('/packed', gzipSync('hello from inside'));
   await vivarium.open(page, treeUrl('/packed'));
   await expect(editor(page)).toHaveText('hello from inside');
-  await page.getByRole('button', { name: 'Actions on the value' }).click();
+  await page.getByRole('button', { name: 'Value actions' }).click();
   await page.getByRole('menuitem', { name: 'Show as hex' }).click();
   await expect(page.getByTestId('hex')).toContainText('1f 8b');
   await page.getByLabel('Decoding step 1').selectOption('zlib');
@@ -218,7 +218,7 @@ test('the ACL editor explains what an ACL means @release', async ({ page, vivari
   await editor.getByRole('button', { name: 'Add an entry' }).click();
   await editor.getByLabel('Scheme').last().selectOption('ip');
   await expect(editor).toContainText('spoofed');
-  await editor.getByLabel('Id').last().fill('10.0.0.0/8');
+  await editor.getByLabel('ID').last().fill('10.0.0.0/8');
   await editor.getByLabel('admin').last().uncheck();
   await expect(editor).toContainText(
     'setAcl /acl world:anyone:cdrwa,ip:10.0.0.0/8:cdrw, expects ACL version 0',
@@ -246,7 +246,7 @@ test('a quota is set after confirming its protected prefix, and bars show its us
   expect(await other.exists('/zookeeper/quota/limited/zookeeper_limits')).not.toBeNull();
   await quota.getByTestId('protected').getByRole('textbox').fill('/zookeeper');
   await quota.getByRole('button', { name: 'Remove quota' }).click();
-  await expect(quota).toContainText('No quota on this node or its ancestors.');
+  await expect(quota).toContainText('No quota is set on this znode or its ancestors.');
 });
 
 test('writing in locked mode is off until the connection’s name is typed @ci', async ({

@@ -51,7 +51,7 @@ async function storm(client: ZooKeeper, signal: AbortSignal): Promise<void> {
 async function takeEdit(page: Page, origin: string): Promise<void> {
   await page.goto(`${origin}/c/local/tree?path=/demo/config/app.json`);
   const settings = { workers: 8, timeoutMs: 1_500, logLevel: 'debug' };
-  await page.getByLabel('Data of the node, editable').fill(`${JSON.stringify(settings, null, 2)}\n`);
+  await page.getByLabel('Znode data, editable').fill(`${JSON.stringify(settings, null, 2)}\n`);
   await page.getByRole('button', { name: 'Save all' }).click();
   await page.getByTestId('review').waitFor();
   await capture(page, 'tree');

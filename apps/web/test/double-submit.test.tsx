@@ -136,7 +136,7 @@ it('says what a copy loses before it can be sent, and sends one request for a do
   expect(document.body.textContent).toContain(
     '1 parent of ephemeral or sequential znodes may be a container',
   );
-  expect(document.body.textContent).toContain('The sequence counter of 1 parent will not be restored');
+  expect(document.body.textContent).toContain('Sequence numbering will not be restored for 1 parent');
   await doubleClick('Copy');
   expect(sentTo('/bulk/copy')).toHaveLength(1);
 });
@@ -158,7 +158,7 @@ it.each([
   [{ create: 1, widerThanParent: 1 }, 0],
 ])('after an Enter that came before the plan %j, sends %i requests to copy', async (counts, expected) => {
   show(copyDialog);
-  await act(async () => fireEvent.keyDown(screen.getByLabelText('Path of the copy'), { key: 'Enter' }));
+  await act(async () => fireEvent.keyDown(screen.getByLabelText('Destination path'), { key: 'Enter' }));
   answerCopyPlan(Object.entries(counts));
   await act(() => expect.poll(() => streamStore.get().jobs).toHaveLength(1));
   await screen.findByTestId('plan');

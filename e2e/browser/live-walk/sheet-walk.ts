@@ -6,7 +6,7 @@ import type { WalkSite } from './walk.ts';
 
 const SEARCH = 'Search names, values or a path';
 const FILTER = 'Find children';
-const EDITOR = 'Data of the node, editable';
+const EDITOR = 'Znode data, editable';
 /** A notification can expire during a press, so its Undo is pressed only right after a save. */
 const CONTROLS =
   ':is(a[href], button, input, [role=treeitem], [role=slider]):not(:disabled, [data-testid=toast] *)';

@@ -213,8 +213,8 @@ export class Walk {
     await this.#go('/tree', { path: `${this.#root}/many` });
     for (let clicks = 0; clicks < 3; clicks += 1) {
       await this.#expectStored();
-      await page.getByRole('button', { name: 'View of the tree' }).click();
-      await page.getByRole('menuitem', { name: 'Expand all below' }).click();
+      await page.getByRole('button', { name: 'Tree view options' }).click();
+      await page.getByRole('menuitem', { name: 'Expand subtree' }).click();
     }
     await this.#expectStored();
     await this.#go('/tree', { path: `${this.#root}/b/k0/k0` });

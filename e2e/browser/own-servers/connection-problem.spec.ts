@@ -11,7 +11,7 @@ test('a wrong chroot is explained on every page in both languages, and step by s
     await vivarium.open(page, '/c/local/ensemble');
     const problem = page.getByTestId('connection-problem');
     await expect(problem).toContainText('The chroot /missing does not exist in this ensemble.');
-    await expect(problem).toContainText('Correct the chroot, or create this node.');
+    await expect(problem).toContainText('Correct the chroot or create the znode.');
     await problem.getByRole('link', { name: 'Test the connection' }).click();
     await page.getByRole('button', { name: 'Test', exact: true }).click();
     const reached = page.getByTestId('reach-host');

@@ -46,7 +46,7 @@ test('the demo’s locks, leaders and waiting clients are shown @release', async
 test('a scenario runs and lists its events as they happen @release', async ({ page }) => {
   await withDemo.open(page, '/c/local/recipes/elections');
   await page.getByRole('button', { name: 'Run', exact: true }).click();
-  const facts = page.getByRole('table', { name: 'Events of the example' });
+  const facts = page.getByRole('table', { name: 'Example events' });
   await expect(facts).toContainText('A leads as master-0000');
   // The page automatically opens the election znode that the scenario created.
   await expect(page).toHaveURL(/path=\/demo\/scenarios\/masterElection-/);
@@ -117,7 +117,7 @@ test('names in the overview never cover each other, with the demo at any width @
 
 test('the demo’s Kafka data are shown and labelled as simulated @release', async ({ page }) => {
   await withDemo.open(page, '/c/local/kafka?root=/demo/kafka&topic=orders');
-  await expect(page.getByText('Simulated by the demo: no Kafka runs here.')).toBeVisible();
+  await expect(page.getByText('Simulated by the demo: Kafka is not actually running.')).toBeVisible();
   await expect(page.getByTestId('application-verdict')).toContainText(/\d is the controller/);
   const partitions = page.getByRole('region', { name: 'Partitions' });
   await expect(partitions.getByRole('row')).toHaveCount(4);

@@ -38,12 +38,12 @@ test('a damaged folder is shown read-only up to its last good transaction, with 
     await expect(menu).toHaveText(['Files', 'Tree', 'Applications', 'Activity']);
 
     await menu.nth(1).click();
-    await expect(page.getByTestId('files-band')).toContainText('zk-1 at its last good transaction');
-    await expect(page.getByTestId('files-note')).toContainText('log.1 cannot be read from byte');
+    await expect(page.getByTestId('files-band')).toContainText('zk-1 at its last valid transaction');
+    await expect(page.getByTestId('files-note')).toContainText('log.1 is unreadable from byte');
     await row(page, '/app').dblclick();
     await row(page, '/app/release').click();
     await expect(page.getByRole('main')).toContainText('forty-two');
-    await expect(page.getByRole('button', { name: /Create|Delete|Save|Restore/ })).toHaveCount(0);
+    await expect(page.getByRole('button', { name: /Create|Recreate|Delete|Save|Restore/ })).toHaveCount(0);
     await expect(page.locator('body')).not.toContainText(/\b(live|leader|connect\w*)\b/i);
     await expectClean(page);
 
@@ -82,10 +82,10 @@ test('the Files page names a wrong checksum, lists what a repair loses, and writ
       /setData.*\/app\/release/,
     );
     await expectClean(page);
-    await dialog.getByLabel('New folder').fill(join(dir, 'zk-1', 'inside'));
+    await dialog.getByLabel('New directory').fill(join(dir, 'zk-1', 'inside'));
     await press('Write the copy');
     await expect(dialog.getByRole('alert')).toContainText('Nothing was written.');
-    await dialog.getByLabel('New folder').fill(join(dir, 'copy'));
+    await dialog.getByLabel('New directory').fill(join(dir, 'copy'));
     await press('Write the copy');
     await expect(page.getByTestId('repaired')).toContainText('Restore the ensemble');
     expect(readdirSync(join(dir, 'copy', 'version-2')).join()).toContain('snapshot.');

@@ -18,12 +18,12 @@ test('the review names a recursive watch on a parent @release', async ({ page })
     await client.watchWith('/shop', 'persistentRecursive', () => undefined);
     await review('/shop/host');
     await expect(page.getByTestId('told')).toHaveText(
-      '1 session watches a parent, and will be notified if that watch is recursive.',
+      '1 session is watching an ancestor and will be notified if the watch is recursive.',
     );
     await page.keyboard.press('Escape');
     await showWatches(page);
     await expect(page.getByTestId('possible-watchers').getByRole('link')).toHaveCount(1);
-    await expect(page.getByTestId('watches')).toContainText('No watch is listed for this node itself.');
+    await expect(page.getByTestId('watches')).toContainText('No watches are listed for this znode itself.');
   } finally {
     await client.close();
     await vivarium.discard();

@@ -18,7 +18,7 @@ test('says so when it falls behind on a slow link, keeps the open znode current,
     await expect(editor(page)).toHaveText('first');
     await expect(page.getByTestId('narrowed-note')).toBeHidden();
     await Promise.all(Array.from({ length: 2_000 }, () => client.setData(busy, '')));
-    await expect(page.getByTestId('narrowed-note')).toContainText('Only open znodes are watched');
+    await expect(page.getByTestId('narrowed-note')).toContainText('Only open znodes are being watched');
     for (const value of ['second', 'third']) {
       await client.setData('/config', value);
       await expect(editor(page)).toHaveText(value);

@@ -105,14 +105,14 @@ async function cleanUp(page: Page, address: string, client: ZooKeeper): Promise<
   await expect(dialog.getByTestId('will-delete')).toContainText(
     `${(PARENTS - WITH_DATA.length).toLocaleString('en')} znodes`,
   );
-  await expect(plan).toContainText(`${WITH_DATA.length} znodes that do not look like leftovers of locks`);
+  await expect(plan).toContainText(`${WITH_DATA.length} znodes that do not look like leftover locks`);
   await dialog.getByLabel('Include all znodes without children').check();
-  await expect(dialog).toContainText('Old and childless does not mean unused.');
+  await expect(dialog).toContainText('An old znode without children may still be in use.');
   await dialog.getByLabel('Only znodes without data').uncheck();
   await dialog.getByRole('button', { name: 'Preview' }).click();
   await expect(dialog.getByTestId('will-delete')).toContainText(`${PARENTS.toLocaleString('en')} znodes`);
   await expect(dialog.getByTestId('cleanup-samples')).toContainText('Needle');
-  await expect(plan).toContainText('loses its sequence counter');
+  await expect(plan).toContainText('resets its sequence counter');
   const spread = Array.from({ length: TAKEN }, (_, nth) => (nth * PARENTS) / TAKEN);
   const held = await Promise.all(spread.map((at) => lock(client, at)));
   for (const at of spread) await client.delete(await lock(client, at + 1));

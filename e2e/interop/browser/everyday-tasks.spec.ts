@@ -30,7 +30,7 @@ test.beforeAll('connect with one address, and name it', async ({ reusedPage }) =
   await page.getByLabel(/^Connection string/).fill(ensemble.members[0]!.server.address);
   await page.getByLabel('Display name (optional)').fill('Mall');
   // An unrelated server may listen at the AdminServer's default port.
-  await page.getByText('Tap, probe, logs and AdminServer').click();
+  await page.getByText('Tap, probe, logs, and AdminServer').click();
   await page.getByLabel('AdminServer port').fill('0');
   await page.getByLabel(/^Connection string/).press('Enter');
   await expect(page).toHaveURL(/\/c\/mall$/);

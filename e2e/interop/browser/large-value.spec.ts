@@ -71,7 +71,7 @@ test('a value of 5 MB is opened, edited, deleted, undone and restored, byte for 
   await page.goto(`${vivarium.origin}/c/local/backups`);
   await press('Restore…');
   await press('A subtree');
-  await page.getByLabel('Path of the subtree').fill('/configs');
+  await page.getByLabel('Subtree path').fill('/configs');
   await page.keyboard.press('Enter');
   await press('Restore 1 znode');
   await expect.poll(stored).toBe(hashOf(TEXT));

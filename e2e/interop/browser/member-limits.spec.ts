@@ -138,7 +138,7 @@ test('a member that is down is named for an import, saves, an undo and a copy @r
   await expect(user.dialog).toHaveCount(0);
 
   await user.choose('/app/large', 'Copy to…');
-  await user.dialog.getByLabel('Path of the copy').fill('/copy');
+  await user.dialog.getByLabel('Destination path').fill('/copy');
   await expect(user.dialog.locator('[data-warning=limitUnknown]')).toContainText(server.address);
   await cancelThenConfirm('/copy', () => user.press('Copy', user.dialog));
   await close();

@@ -66,7 +66,7 @@ async function add(page: Page, address: string, title: string, user?: string): P
   await page.getByLabel(/^Connection string/).fill(address);
   await page.getByLabel(/^Display name/).fill(title);
   if (user !== undefined) {
-    await page.locator('summary', { hasText: 'Login' }).click();
+    await page.locator('summary', { hasText: 'Credentials' }).click();
     await page.getByLabel(/^User/).fill(user);
     await page.getByLabel('Password', { exact: true }).fill('secret');
   }

@@ -207,7 +207,7 @@ async function useOtherParts({ report, copy, dev, page }: Setup): Promise<void> 
     await create(dev, '/config/inner');
     await page.goto(`${dev.origin}/add`);
     await page.getByLabel(/^Connection string/).fill(`${dev.members[0]}/config`);
-    await page.getByText('Tap, probe, logs and AdminServer').click();
+    await page.getByText('Tap, probe, logs, and AdminServer').click();
     await page.getByLabel('AdminServer port').fill('0');
     await page.getByRole('button', { name: 'Test and add' }).click();
     await page.waitForURL(/\/c\/[\w-]+-\d+$/);

@@ -33,7 +33,7 @@ it('says since when the page is outdated while the server is unreachable, and re
   expect(screen.queryByRole('alert')).toBeNull();
   report({ link: { state: 'lost', retryAtMs: 0 }, heardAtMs: 5_000 });
   expect(screen.getByRole('alert').textContent).toContain(
-    `unreachable, retrying nowEverything below is as of ${formatTime(5_000)}`,
+    `unreachable, retrying nowEverything below was last updated at ${formatTime(5_000)}`,
   );
   await press('Retry now');
   expect(retryNow).toHaveBeenCalledOnce();

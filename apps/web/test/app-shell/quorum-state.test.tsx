@@ -27,11 +27,11 @@ const lost = { kind: 'noQuorum', answering: 1, voters: 3, needed: 2 };
 const differ = { kind: 'listsDiffer', sid: 4, theirs: null, ours: 'zk4:2888:3888' };
 
 it.each([
-  ['Quorum held by 3 of 3 voters. zk-1 leads.', undefined, led, [], 'live'],
-  ['Quorum held by 2 of 3 voters. zk-1 leads.', 'warn', { ...led, inStep: 2 }, [], 'live'],
-  ['Quorum held. zk-1 leads. The member lists differ.', 'warn', led, [differ], 'live'],
+  ['Quorum held by 3 of 3 voters. zk-1 is the leader.', undefined, led, [], 'live'],
+  ['Quorum held by 2 of 3 voters. zk-1 is the leader.', 'warn', { ...led, inStep: 2 }, [], 'live'],
+  ['Quorum held. zk-1 is the leader. The member lists differ.', 'warn', led, [differ], 'live'],
   ['No quorum: zk-2 and zk-3 are down. Clients cannot read or write.', 'down', lost, [], 'live'],
-  ['Last known: Quorum held by 3 of 3 voters. zk-1 leads.', undefined, led, [], 'connecting'],
+  ['Last known: Quorum held by 3 of 3 voters. zk-1 is the leader.', undefined, led, [], 'connecting'],
 ])('the top bar says "%s" with the tone %s', (text, tone, verdict, reasons, state) => {
   const members = [member(1), ...[2, 3].map((id) => member(id, { thread: 'killed', state: 'down' }))];
   const ensemble = { members, failovers: [], standing: { verdict, reasons, gapSinceMs: null } };

@@ -76,7 +76,7 @@ export const READING: Tasks = {
     await user.open(providerOf(SERVICE), 'Stat');
     await expect(user.page.locator('[data-stat=ephemeralOwner]')).toHaveText(id);
     await showWatches(user.page);
-    await expect(user.page.getByText('This node belongs to session')).toContainText(id);
+    await expect(user.page.getByText('This znode belongs to session')).toContainText(id);
     await user.open(`/dubbo/${SERVICE}/providers`, 'Children');
     await expect(user.page.getByRole('link', { name: id })).not.toHaveAttribute('href', new RegExp(id));
   },

@@ -33,7 +33,7 @@ export const SLIPS: Tasks = {
     await user.given({ '/retired/db': 'db1', '/attic': '' });
     await user.choose('/retired', 'Move to…');
     await user.dialog.getByLabel('New path').fill('/attic');
-    for (const name of ['Put it below that znode', 'Move']) await user.press(name, user.dialog);
+    for (const name of ['Place it under that znode', 'Move']) await user.press(name, user.dialog);
     await user.stored('/attic/retired/db', 'db1');
     await user.isAt('/attic/retired');
   },
@@ -51,6 +51,6 @@ export const SLIPS: Tasks = {
     const matches = user.page.getByTestId('matches');
     await expect(matches).toContainText('1 name matches');
     await user.other.delete('/short-lived');
-    await expect(matches).toContainText('No name matches');
+    await expect(matches).toContainText('No matching names');
   },
 };

@@ -36,7 +36,7 @@ export const WRITING: Tasks = {
     await expect(changes).toHaveCount(2);
     await changes.last().getByRole('button').click();
     await expect(user.page.getByTestId('history')).toContainText('db1');
-    for (const name of ['Restore the value before…', 'Save']) await user.press(name);
+    for (const name of ['Restore previous value…', 'Save']) await user.press(name);
     await user.stored('/database', 'db1');
   },
   async 'change a host and its port together'(user) {
@@ -104,7 +104,7 @@ export const WRITING: Tasks = {
   async 'duplicate a subtree'(user) {
     await user.given({ '/blue/db': 'db1' });
     await user.choose('/blue', 'Copy to…');
-    await expect(user.dialog.getByLabel('Path of the copy')).toBeFocused();
+    await expect(user.dialog.getByLabel('Destination path')).toBeFocused();
     await user.page.keyboard.type('green');
     await user.press('Copy', user.dialog);
     await user.stored('/green/db', 'db1');
@@ -130,7 +130,7 @@ export const WRITING: Tasks = {
     await user.open('/secret', 'ACL');
     await user.press('Edit ACL');
     await page.getByLabel('Scheme').selectOption('digest');
-    await page.getByLabel('Id', { exact: true }).fill('ann:password');
+    await page.getByLabel('ID', { exact: true }).fill('ann:password');
     await user.press('Save');
     await page.getByLabel('Set this ACL anyway').check();
     await user.press('Save');

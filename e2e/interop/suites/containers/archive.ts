@@ -82,7 +82,7 @@ export async function checkArchive(report: SuiteReport, engine: Engine, browser:
       expect(await engine.shell('docker wait local; docker logs local 2>&1')).toContain(
         'Unable to start AdminServer',
       );
-      await expect(blocking.locator('body')).toContainText(/Vivarium holds port 8080.*--port 8180/);
+      await expect(blocking.locator('body')).toContainText(/Vivarium is using port 8080.*--port 8180/);
       await blocking.close();
       await start(`${toLocal} --port 8180`);
       const moved = await signIn(engine, browser, LOGS);

@@ -178,13 +178,13 @@ async function addOnPage({ laptop }: Cluster, data: string): Promise<string> {
     await vivarium.open(page, '/add');
     await page.getByRole('button', { name: 'Kubernetes' }).click();
     await page.getByTestId('kube-found').getByRole('button', { name: 'zookeeper' }).click();
-    assert.deepEqual(await page.getByLabel('Context of kubectl').locator('option').allTextContents(), [
+    assert.deepEqual(await page.getByLabel('kubectl context').locator('option').allTextContents(), [
       'admin',
       'developer',
       'expired',
       'reader',
     ]);
-    await page.getByText('Login', { exact: true }).click();
+    await page.getByText('Credentials', { exact: true }).click();
     await page.getByLabel('User (optional)').fill('ada');
     await page.getByLabel('Password', { exact: true }).fill('secret');
     await page.getByRole('button', { name: 'Test and add' }).click();

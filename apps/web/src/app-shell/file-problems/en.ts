@@ -7,9 +7,9 @@ import { storeTexts } from './store-texts.ts';
 const { damaged, cut, missing, newer, unreadable } = FILE_PROBLEM_TEXTS;
 
 export const en = {
-  title: ({ n }) => `Vivarium could not fully read ${plural(n, 'file', 'files')} in its data folder`,
+  title: ({ n }) => `Vivarium could not fully read ${plural(n, 'file', 'files')} in its data directory`,
   dismiss: 'Dismiss',
-  found: ({ is, time }) => `${is} (found ${time}).`,
+  found: ({ is, time }) => `${is} (detected ${time}).`,
   advice: ({ lost, fix }) => `${lost} ${fix}`,
   'is.damaged': damaged.is,
   'is.cut': cut.is,

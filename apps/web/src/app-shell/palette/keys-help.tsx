@@ -19,7 +19,7 @@ export function KeysHelp({ onClose }: { readonly onClose: () => void }) {
     [
       tPalette('keys.everywhere'),
       [
-        ['Ctrl K', tPalette('keys.palette')],
+        ['Ctrl+K', tPalette('keys.palette')],
         ['?', tPalette('keys.help')],
         ['.', tPalette('keys.motion')],
         ['Esc', tPalette('keys.close')],
@@ -35,7 +35,7 @@ export function KeysHelp({ onClose }: { readonly onClose: () => void }) {
         ['Insert', tPalette('keys.create')],
         ['Del', tPalette('keys.delete')],
         ['F2', tPalette('keys.rename')],
-        ['Shift F10', tPalette('keys.menu')],
+        ['Shift+F10', tPalette('keys.menu')],
         ['/', tPalette('keys.filter')],
         ['F6', tPalette('keys.pane')],
         ['A–Z', tPalette('keys.type')],
@@ -47,17 +47,17 @@ export function KeysHelp({ onClose }: { readonly onClose: () => void }) {
         ['← →', tPalette('keys.cell')],
         ['Enter', tPalette('keys.keep')],
         ['Esc', tPalette('keys.discard')],
-        ['Ctrl C', tPalette('keys.copy')],
-        ['Ctrl Z', tPalette('keys.revert')],
-        ['Ctrl S', tPalette('keys.save')],
+        ['Ctrl+C', tPalette('keys.copy')],
+        ['Ctrl+Z', tPalette('keys.revert')],
+        ['Ctrl+S', tPalette('keys.save')],
       ],
     ],
     [
       tPalette('keys.editor'),
       [
         ['Tab', tPalette('keys.indent')],
-        ['Ctrl S', tPalette('keys.review')],
-        ['Ctrl Enter', tPalette('keys.send')],
+        ['Ctrl+S', tPalette('keys.review')],
+        ['Ctrl+Enter', tPalette('keys.send')],
       ],
     ],
     [

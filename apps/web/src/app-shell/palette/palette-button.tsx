@@ -51,7 +51,7 @@ export function PaletteButton() {
     <>
       <Button
         className={css.button}
-        aria-label={`${t('palette.open')} Ctrl K`}
+        aria-label={`${t('palette.open')} Ctrl+K`}
         aria-keyshortcuts="Control+K Meta+K"
         onClick={() => setShown('palette')}
       >

@@ -4,7 +4,7 @@ import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
 export const en = {
   'head.noQuorum': ({ name }) => `${name} has no quorum`,
-  'head.unknown': ({ name }) => `${name} does not answer`,
+  'head.unknown': ({ name }) => `${name} is not responding`,
   'head.attention': ({ name }) => `${name} needs attention`,
   'head.soon': ({ name }) => `${name} needs attention soon`,
   'head.failed': ({ name }) => `Monitoring of ${name} failed to start`,
@@ -17,8 +17,8 @@ export const en = {
     Number(n) === 1 ? 'The ensemble is healthy.' : `All ${formatInteger(n)} ensembles are healthy.`,
   'head.unconfirmed': 'No problems found so far.',
   unchecked: ({ n }) => `; ${plural(n, 'check', 'checks')} could not run`,
-  'head.none': 'No ensemble to show',
-  'head.reading': 'Reading the ensembles…',
+  'head.none': 'No ensembles to show',
+  'head.reading': 'Loading ensembles…',
   well: ({ n, all, members }) =>
     `${formatInteger(n)} of ${plural(all, 'ensemble', 'ensembles')} ${Number(n) === 1 ? 'is' : 'are'} healthy, ${plural(members, 'member', 'members')} in total`,
 
@@ -29,8 +29,8 @@ export const en = {
   anyUse: 'Any application',
   byVersion: 'Filter by version',
   anyVersion: 'Any version',
-  find: 'Filter by name, host or app',
-  none: 'No ensemble matches.',
+  find: 'Filter by name, host, or app',
+  none: 'No matching ensembles.',
   clear: 'Clear the filter',
   newAbove: ({ n }) => plural(n, 'new problem above', 'new problems above'),
 
@@ -51,18 +51,18 @@ export const en = {
   noLeader: 'none',
   standalone: 'standalone',
   unseen: 'not seen',
-  'is.unobserved': ({ name }) => `${name}: not observed`,
+  'is.unobserved': ({ name }) => `${name}: status unknown`,
   alertCount: ({ n }) => plural(n, 'alert', 'alerts'),
   openBy: ({ name }) => `${name} is viewing this ensemble`,
-  'is.silent': ({ name }) => `${name}: no answer`,
+  'is.silent': ({ name }) => `${name}: not responding`,
   'is.unknown': ({ name }) => `${name}: state unknown`,
   'is.behind': ({ name, mode }) => `${name}: ${mode}, lagging`,
   'is.mode': ({ name, mode }) => `${name}: ${mode}`,
 
   emptyTeam:
-    'You are signed in, but have no access to any ensemble yet. Ask the people who run this Vivarium server.',
-  emptyOwn: 'The address of one ZooKeeper server is enough.',
-  badConfig: 'The configuration file has an error; the last valid version still applies.',
+    'You are signed in but do not have access to any ensembles yet. Ask your Vivarium administrator for access.',
+  emptyOwn: 'You only need the address of one ZooKeeper server.',
+  badConfig: 'The configuration file contains an error. The last valid version is still in use.',
   lost: ({ time }) => `Vivarium server unreachable. Last response: ${time}.`,
   retry: ({ s }) => `Retrying in ${s} s.`,
 } satisfies Catalogue;

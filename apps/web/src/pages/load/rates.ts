@@ -48,7 +48,7 @@ export function formatRate(perSecond: number): string {
 }
 
 export function formatShare(part: number, total: number): string {
-  return total === 0 ? '—' : `${Math.round((100 * part) / total)}\u202f%`;
+  return total === 0 ? '—' : `${Math.round((100 * part) / total)}%`;
 }
 
 /** Returns the unbroken runs of a curve, as pairs of an index and a rate. */

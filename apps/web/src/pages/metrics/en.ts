@@ -16,15 +16,15 @@ export const en = {
   'by.member': 'Each member',
   'by.ensemble': 'Ensemble',
   zoomOut: 'Zoom out',
-  reading: 'Reading the recorded metrics…',
-  none: 'Recording has just begun. The first values appear within 20 seconds.',
+  reading: 'Loading metrics…',
+  none: 'Recording has just started. The first values will appear within 20 seconds.',
   since: ({ time }) => `Recording since ${time}.`,
   step: ({ span }) =>
-    `Each point covers ${span}: the average for rates, durations and sizes, and the maximum for outstanding requests and connections.`,
+    `Each point covers ${span} and shows the average for rates, durations, and sizes, or the maximum for outstanding requests and connections.`,
   keys: 'Press ← or → to move the cursor. To zoom in, drag or press +. To zoom out, double-click or press −.',
-  silent: 'A red bar below a chart marks a time at which a member did not answer.',
+  silent: 'A red bar below a chart marks a period when a member was not responding.',
 
-  'growth.subtree': ({ n }) => `grows by ${plural(n, 'znode', 'znodes')} a day`,
+  'growth.subtree': ({ n }) => `growing by ${plural(n, 'znode', 'znodes')} per day`,
   'growth.grew': ({ n, span }) => `${formatInteger(n)} more in ${span}`,
   'growth.shrank': ({ n, span }) => `${formatInteger(n)} fewer in ${span}`,
 } satisfies Catalogue;

@@ -54,7 +54,7 @@ export function ShellPage() {
           caption={t('caption')}
           className={css.pane}
           end={
-            <Button variant="quiet" onClick={clear} title="Ctrl L">
+            <Button variant="quiet" onClick={clear} title="Ctrl+L">
               <Eraser size={14} />
               {t('clear')}
             </Button>

@@ -41,7 +41,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'tree.unsorted': '子节点很多的目录仍按名称排序，可在它的“子节点”标签页中按时间排序。',
   'tree.above': ({ n }) => `上方新增 ${formatInteger(n)} 个节点`,
   'tree.keys':
-    '方向键移动，空格键选中，Enter 编辑，Insert 新建，F2 重命名，Del 删除，Ctrl Z 撤销，Shift F10 菜单，/ 搜索',
+    '方向键移动，空格键选中，Enter 编辑，Insert 新建，F2 重命名，Del 删除，Ctrl+Z 撤销，Shift+F10 菜单，/ 搜索',
   'tree.noUndo': '这里没有可撤销的操作。更早的写入可以在“活动”页撤销。',
   'tree.search': '搜索名称、值或路径',
   'tree.searchIn': ({ path }) => `在 ${path} 中搜索`,

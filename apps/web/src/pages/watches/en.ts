@@ -6,21 +6,21 @@ export const en = {
   title: 'Watches',
   heading: ({ n, watches }) =>
     n === 0
-      ? 'The members report no watches on data.'
+      ? 'The members report no data watches.'
       : `${plural(n, 'session has', 'sessions have')} ${plural(watches, 'watch', 'watches')}.`,
-  reading: 'Asking the members…',
+  reading: 'Querying members…',
   readAt: ({ age }) => `read ${age}`,
   again: 'Refresh',
   'total.watches': 'Watches',
   'total.paths': 'Paths watched',
   'total.sessions': 'Sessions with watches',
-  fromWchs: 'from the wchs command, in which ZooKeeper omits one-time watches on children',
-  noTotals: 'No member reports its number of watches.',
-  unlisted: 'The members do not list who watches what.',
+  fromWchs: 'from the wchs command, which omits one-time child watches',
+  noTotals: 'None of the members report a watch count.',
+  unlisted: 'The members do not report which sessions are watching which paths.',
   none: 'No watches are listed.',
   unasked: 'Watches are listed only on request. Choose how to list them:',
   costly:
-    'Listing asks every member for all its watches (wchc). A member with very many watches can stall briefly.',
+    'Listing watches queries every member for all of its watches (wchc). This can briefly stall a member that has a large number of them.',
   list: 'List watches',
   'by.path': 'By path',
   'by.session': 'By session',
@@ -30,21 +30,22 @@ export const en = {
   sessions: 'Sessions',
   session: 'Session',
   count: 'Watches',
-  'most.sessions': 'Sessions with most watches',
+  'most.sessions': 'Sessions with the most watches',
   'most.sessions.caption': 'watches are removed when the session ends',
-  'most.paths': 'Paths with most watchers',
+  'most.paths': 'Most watched paths',
   'most.paths.caption': 'by number of watching sessions',
-  empty: 'No watch is listed here. Watches on children and recursive watches on a parent may still exist.',
+  empty: 'No watches are listed here. Child watches, or recursive watches on an ancestor, may still exist.',
   'more.path': ({ shown, n }) =>
-    `Showing the ${formatInteger(shown)} most watched of ${formatInteger(n)} paths.`,
+    `Showing the top ${formatInteger(shown)} of ${formatInteger(n)} paths by number of watchers.`,
   'more.session': ({ shown, n }) =>
-    `Showing the ${formatInteger(shown)} sessions with the most watches, of ${formatInteger(n)}.`,
+    `Showing the top ${formatInteger(shown)} of ${formatInteger(n)} sessions by number of watches.`,
   host: 'Host',
   filter: 'Filter listed watches',
   and: ({ n }) => `and ${n} more`,
   thunderingHerd: ({ n, path }) =>
-    `Thundering herd: one change of ${path} wakes ${plural(n, 'session', 'sessions')} at once.`,
-  thunderingHerdAdvice: 'In a lock or election, have each client watch only the node just before its own.',
+    `Thundering herd: a single change to ${path} wakes ${plural(n, 'session', 'sessions')} at once.`,
+  thunderingHerdAdvice:
+    'In a lock or election, have each client watch only the znode immediately before its own.',
 } satisfies Catalogue;
 
 export const useWatchTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -3,37 +3,38 @@ import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   'cost.tap':
-    'The tap connects to the leader’s quorum port. It costs the leader one copy of its tree, at most every 10 minutes, and Vivarium keeps that tree in memory.',
+    'The tap connects to the leader’s quorum port. The leader sends it a full copy of the tree, at most once every 10 minutes, and Vivarium keeps that copy in memory.',
   'cost.probe':
-    'The probe asks each election port for its vote every 500 ms, and every 20 ms during an election. It changes no vote.',
+    'The probe queries each election port for its vote every 500 ms, or every 20 ms during an election. It does not affect the vote.',
   'cost.trustFoundMembers':
-    'The tree then works while the servers that you entered are down. Anybody who can add a member to the ensemble could capture the login.',
-  withheld: ({ addresses }) => `Other members serve, but are not allowed to get your login: ${addresses}.`,
+    'This keeps the tree available when the servers you entered are down. However, anyone who can add a member to the ensemble could capture the credentials.',
+  withheld: ({ addresses }) =>
+    `Other members are serving requests, but Vivarium is not allowed to send them your credentials: ${addresses}.`,
   'withheld.byFlag':
-    'To allow that, set watch.trustFoundMembers in the configuration, or add --trust-found-members to vivarium up.',
+    'To allow this, set watch.trustFoundMembers in the configuration or add --trust-found-members to vivarium up.',
   'withheld.use': 'Use these members…',
-  'withheld.title': 'Send the saved login?',
+  'withheld.title': 'Send the saved credentials?',
   'withheld.note': ({ addresses }) =>
-    `It would be sent to ${addresses}, and to members that Vivarium finds later.`,
+    `They will be sent to ${addresses} and to any members that Vivarium discovers later.`,
   'withheld.send': 'Send and save',
   'on.tap': 'Turn on the tap',
   'off.tap': 'Turn off the tap',
   'on.probe': 'Turn on the probe',
   'off.probe': 'Turn off the probe',
   byFlag: ({ source }) =>
-    `The page cannot change this connection. Set watch.${source} in its configuration, or add --${source} to vivarium up.`,
-  noTapInChroot: 'The tap sees the whole tree, so it needs a connection without a chroot.',
-  reconnects: 'A change reconnects, which stops running jobs.',
+    `This connection cannot be changed from the dashboard. Set watch.${source} in its configuration or add --${source} to vivarium up.`,
+  noTapInChroot: 'The tap sees the whole tree, so it requires a connection without a chroot.',
+  reconnects: 'Changing this will reconnect and stop any running jobs.',
   connect: 'Connect',
   disconnect: 'Disconnect',
   open: 'Open',
-  moved: 'This connection now leads to another ensemble, which has its own page address.',
+  moved: 'This connection now points to a different ensemble, which has its own URL.',
   'status.connected': 'Connected.',
   'status.connecting': 'Connecting…',
-  'status.disconnected': 'Disconnected. Vivarium does not contact these servers.',
-  'status.replaced': 'In this run, the command line sets how this ensemble is reached.',
-  'status.failed': ({ fault }) => `Cannot be opened: ${fault}. Vivarium tries again every 30 s.`,
-  'status.unknown': 'State unknown: the Vivarium server does not answer.',
+  'status.disconnected': 'Disconnected. Vivarium is not contacting these servers.',
+  'status.replaced': 'Command-line options override this connection’s settings for this run.',
+  'status.failed': ({ fault }) => `Could not open the connection: ${fault}. Vivarium will retry every 30 s.`,
+  'status.unknown': 'Status unknown: the Vivarium server is not responding.',
 } satisfies Catalogue;
 
 export const useSavedTexts = createTexts(en, async () => (await import('./saved-zh.ts')).zh);

@@ -3,7 +3,8 @@ import { plural } from '../i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../i18n/texts.ts';
 
 /** Returns a text such as "2 of 3 voters remain". */
-const left = ({ after, voters }: Fill): string => `${after} of ${plural(voters, 'voter', 'voters')} remain`;
+const left = ({ after, voters }: Fill): string =>
+  `${after} of ${plural(voters, 'voter', 'voters')} will remain`;
 const spare = ({ after, needed }: Fill): string => {
   const n = Number(after) - Number(needed);
   return n === 0 ? 'one more failure would stop all writes' : `${n} more can fail without stopping writes`;
@@ -30,38 +31,38 @@ export const en = {
   'short.handOver': 'Hand over leadership',
   'short.isolate': 'Isolate',
   'short.rejoin': 'Rejoin',
-  'does.kill': ({ name }) => `${name} stops.`,
-  'does.pause': ({ name, s }) => `${name} will not answer for ${s} s.`,
-  'does.resume': ({ name }) => `${name} continues to run and answers requests again.`,
-  'does.restart': ({ name }) => `${name} restarts and keeps its data.`,
-  'does.start': ({ name }) => `${name} starts with the data it had when it stopped.`,
-  'does.isolate': ({ name }) => `The network links between ${name} and all other members are cut.`,
-  'does.rejoin': ({ name }) => `The network links between ${name} and the other members are restored.`,
+  'does.kill': ({ name }) => `${name} will stop.`,
+  'does.pause': ({ name, s }) => `${name} will not respond for ${s} s.`,
+  'does.resume': ({ name }) => `${name} will resume and respond to requests again.`,
+  'does.restart': ({ name }) => `${name} will restart and keep its data.`,
+  'does.start': ({ name }) => `${name} will start with the data it had when it stopped.`,
+  'does.isolate': ({ name }) => `The network links between ${name} and all other members will be cut.`,
+  'does.rejoin': ({ name }) => `The network links between ${name} and the other members will be restored.`,
   'does.handOver': ({ name }) =>
-    `Another voter that is in sync takes over as leader from ${name}. Clients stay connected; their writes wait for a moment.`,
-  'does.cut': ({ pairs }) => `These members can no longer reach each other: ${pairs}.`,
-  'does.heal': ({ pairs }) => `These members can reach each other again: ${pairs}.`,
-  'outcome.nothing': () => 'Nothing else changes.',
+    `Another in-sync voter will take over as leader from ${name}. Clients will stay connected, but their writes will pause briefly.`,
+  'does.cut': ({ pairs }) => `These members will no longer be able to reach each other: ${pairs}.`,
+  'does.heal': ({ pairs }) => `These members will be able to reach each other again: ${pairs}.`,
+  'outcome.nothing': () => 'Nothing else will change.',
   'outcome.quorumKept': (fill) => `${left(fill)}; ${spare(fill)}.`,
   'outcome.newElection': (fill) =>
-    `${left(fill)} and elect a new leader; writes wait until then. After that, ${spare(fill)}.`,
+    `${left(fill)} and elect a new leader; writes will pause until then. After that, ${spare(fill)}.`,
   'outcome.quorumLost': ({ after, voters, needed }) =>
-    `Only ${after} of ${plural(voters, 'voter', 'voters')} ${Number(after) === 1 ? 'is' : 'are'} left, ${needed} needed: all writes stop.`,
+    `Only ${after} of ${plural(voters, 'voter', 'voters')} will remain (${needed} required), so all writes will stop.`,
   'outcome.notInSync': ({ after, voters, needed }) =>
-    `Only ${after} of ${plural(voters, 'voter', 'voters')} ${Number(after) === 1 ? 'is' : 'are'} left in sync, ${needed} needed: all writes stop until another voter has caught up.`,
+    `Only ${after} of ${plural(voters, 'voter', 'voters')} will remain in sync (${needed} required), so all writes will stop until another voter catches up.`,
   'outcome.stillNoQuorum': ({ after, voters, needed }) =>
-    `Writes are still not possible: a quorum needs ${needed} of ${plural(voters, 'voter', 'voters')}, and only ${after} ${Number(after) === 1 ? 'is' : 'are'} available.`,
+    `Writes will still be unavailable: a quorum requires ${needed} of ${plural(voters, 'voter', 'voters')}, and only ${after} will be available.`,
   'outcome.quorumRegained': ({ after, voters }) =>
-    `${after} of ${plural(voters, 'voter', 'voters')} are connected again: writes resume.`,
+    `${after} of ${plural(voters, 'voter', 'voters')} will be connected, so writes will resume.`,
   cutOff: ({ names }) => `Cut off from the leader: ${names}.`,
   clientsMove: ({ n }) => `${plural(n, 'connection', 'connections')} will be closed.`,
-  'did.kill': ({ name }) => `${name} is stopped`,
+  'did.kill': ({ name }) => `${name} was stopped`,
   'did.pause': ({ name, s }) => `${name} is paused for ${s} s`,
   'did.resume': ({ name }) => `${name} was resumed`,
   'did.restart': ({ name }) => `${name} was restarted`,
   'did.start': ({ name }) => `${name} was started`,
   'did.isolate': ({ name }) => `${name} is isolated`,
-  'did.rejoin': ({ name }) => `${name} is connected to the other members again`,
+  'did.rejoin': ({ name }) => `${name} has reconnected to the other members`,
   'did.handOver': ({ name, ms }) =>
     Number(ms) === 0
       ? `${name} has handed over leadership`
@@ -71,7 +72,7 @@ export const en = {
   /** Separates two sentences. */
   gap: ' ',
   question: ({ act }) => `${act}?`,
-  stopWrites: 'Yes, stop all writes of this ensemble',
+  stopWrites: 'Yes, stop all writes to this ensemble',
 } satisfies Catalogue;
 
 export const useControlTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -19,7 +19,7 @@ export const en = {
   paused: 'paused: no writes, sessions stay open',
   idle: 'all demo clients are off',
   about:
-    'Vivarium runs these sample clients against its embedded ensemble. Their znodes are below the paths listed here.',
+    'Vivarium runs these sample clients against its embedded ensemble. Their znodes are under the paths listed here.',
   switchAll: ({ actor }) => `Run ${actor}`,
   switchOne: ({ client }) => `Run ${client}`,
   clients: 'Clients',
@@ -42,24 +42,24 @@ export const en = {
   try: 'Try it',
   'try.stop': ({ client }) => `Stop ${client}`,
   'try.start': ({ client }) => `Start ${client}`,
-  'try.returns': ({ n }) => `A stopped node starts again by itself after ${n} minutes.`,
+  'try.returns': ({ n }) => `A stopped node restarts automatically after ${n} minutes.`,
   'try.paused': 'Resume the demo to stop or start a node.',
   'try.stopOne': 'Stop a Solr node',
   'try.startOne': 'Start the Solr node',
-  'try.will': ({ client }) => `Stops the simulated node ${client}, and shows what that does to its shards.`,
+  'try.will': ({ client }) => `Stops the simulated node ${client} and shows the effect on its shards.`,
 
   remove: 'Remove demo data',
   'remove.title': 'Remove the demo and its data?',
   'remove.what':
-    'Ends the sessions of all demo clients and deletes /demo and these paths, with everything below them:',
+    'This will end all demo client sessions and delete /demo and these paths, including all their descendants:',
   'remove.other':
-    'Znodes that other clients created there are deleted too, and there is no undo. Paths outside of /demo are deleted only if the demo created them.',
-  'remove.again': 'The demo can be started again from “Search and commands” (Ctrl K).',
+    'Znodes that other clients created there will also be deleted. This cannot be undone. Paths outside /demo will be deleted only if the demo created them.',
+  'remove.again': 'You can restart the demo from “Search and commands” (Ctrl+K).',
   'remove.submit': 'Remove',
   'remove.begun': 'Removing the demo data',
 
   textbook: 'Try an example',
-  'textbook.caption': 'uses znodes below /demo',
+  'textbook.caption': 'uses znodes under /demo',
   runScenario: 'Run',
   scenarioRunning: 'Running…',
   'state.running': 'running',
@@ -68,26 +68,26 @@ export const en = {
   failure: 'The example did not finish. Check that the ensemble has a quorum, then run it again.',
   'failure.details': 'Error message',
   show: 'Show diagram',
-  facts: 'Events of the example',
+  facts: 'Example events',
   'scenario.masterElection': 'Master election',
   'scenario.competingLock': 'Three clients, one lock',
   'scenario.configurationBroadcast': 'Configuration broadcast',
   'scenario.groupMembership': 'Group membership',
   'scenario.workQueue': 'A work queue',
   'description.masterElection':
-    'Client A creates master-0000000000 and leads. Client B creates master-0000000001 and waits. A crashes; when its session expires, its znode is deleted and B takes over. A restarts, creates master-0000000002 and waits.',
+    'Client A creates master-0000000000 and becomes the master. Client B creates master-0000000001 and waits. A crashes; when its session expires, its znode is deleted and B takes over. A restarts, creates master-0000000002, and waits.',
   'description.competingLock':
-    'Three processes ask for one lock. Each creates an ephemeral sequential node and watches the one ahead of it, so that a release wakes one client and not all.',
+    'Three processes compete for one lock. Each creates an ephemeral sequential znode and watches the one ahead of it, so releasing the lock wakes only one client.',
   'description.configurationBroadcast':
     'A publisher updates one znode. Every subscriber watches that znode and reads the new data after each change.',
   'description.groupMembership':
-    'Clients join a group by creating ephemeral nodes and see each other. One leaves, one crashes, and the others are notified of both.',
+    'Clients join a group by creating ephemeral znodes and can see each other. One leaves, another crashes, and the rest are notified of both.',
   'description.workQueue':
-    'A producer adds items, consumers claim them one by one. A consumer crashes while processing an item; another one finishes it, and none is lost.',
+    'A producer adds items, and consumers claim them one at a time. When a consumer crashes while processing an item, another finishes it, so no items are lost.',
 
   'fact.connected': ({ client }) => `${client} connects`,
   'fact.died': ({ client }) => `${client} crashes`,
-  'fact.sessionLost': ({ client }) => `${client} lost its session`,
+  'fact.sessionLost': ({ client }) => `${client} loses its session`,
   'fact.registered': ({ client, node }) => `${client} registers${after('as', node)}`,
   'fact.waits': ({ client, node, about }) =>
     `${client}${aside(node)} waits for the lock${after('and watches', about)}`,

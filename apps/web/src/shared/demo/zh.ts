@@ -47,7 +47,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'remove.what': '结束所有演示客户端的会话，并删除 /demo 和以下路径，连同其下的所有节点：',
   'remove.other':
     '其他客户端在这些路径下创建的节点也会被删除，且无法撤销。/demo 之外的路径只有由演示创建时才会删除。',
-  'remove.again': '可在“搜索和命令”（Ctrl K）中重新启动演示。',
+  'remove.again': '可在“搜索和命令”（Ctrl+K）中重新启动演示。',
   'remove.submit': '删除',
   'remove.begun': '正在删除演示数据',
 

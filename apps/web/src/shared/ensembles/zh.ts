@@ -18,7 +18,7 @@ export const zh: Record<keyof typeof en, Message> = {
   here: '当前集群',
   noneFound: '没有匹配的集群。',
   samePage: ({ page }) => `打开所选集群的“${page}”页面`,
-  keys: 'Enter 打开，Ctrl Enter 在新标签页打开',
+  keys: 'Enter 打开，Ctrl+Enter 在新标签页打开',
 
   'for.s': ({ s }) => `${s} 秒`,
   'for.minS': ({ min, s }) => `${min} 分 ${s} 秒`,

@@ -10,19 +10,19 @@ export const en = {
   name: 'Name',
   value: 'Value',
   again: 'Refresh',
-  copy: 'Copy the output',
+  copy: 'Copy output',
   copied: 'Output copied',
   asking: 'Reading…',
   readAt: ({ age }) => `read ${age}`,
-  notParsed: 'This answer is plain text.',
+  notParsed: 'This response is plain text.',
   filter: 'Filter names',
   refused: ({ member, word }) => `Blocked on ${member}: ${word}.`,
   byAdminServer: ({ word, url }) =>
-    `${word} is not allowed as a four-letter command. This answer is from the AdminServer at ${url}`,
-  silent: ({ member, word, cause }) => `${member} did not answer ${word}: ${cause}`,
-  unasked: ({ member, word, cause }) => `${member} was not asked for ${word}: ${cause}`,
+    `The ${word} four-letter command is not allowed. This response is from the AdminServer at ${url}`,
+  silent: ({ member, word, cause }) => `${member} did not respond to ${word}: ${cause}`,
+  unasked: ({ member, word, cause }) => `Vivarium did not send ${word} to ${member}: ${cause}`,
   possibleWatchers: ({ n }) =>
-    `${plural(n, 'session watches a parent, and is', 'sessions watch a parent, and are')} notified too if that watch is recursive:`,
+    `${plural(n, 'session is watching', 'sessions are watching')} a parent and will also be notified if the watch is recursive:`,
   blind: 'Blocked or unanswered four-letter commands',
 } satisfies Catalogue;
 

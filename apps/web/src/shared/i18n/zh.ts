@@ -138,7 +138,6 @@ export const zh = {
   'kind.ttl': '带 TTL 的持久节点',
   'kind.ttl-sequential': '带 TTL 的持久顺序节点',
 
-  'member.unobserved': '未观测',
   'member.noMode': 'Mode: 未知',
   'member.age': ({ s }) => `${s} 秒前应答`,
   'member.ageNow': '刚刚应答',

@@ -4,14 +4,14 @@ import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   open: ({ name }) => `Open ${name}`,
-  pending: 'Checking whether an application uses it…',
-  failed: 'Vivarium could not find out whether an application uses this.',
-  'failed.why': 'It counts as in use.',
+  pending: 'Checking whether an application uses this…',
+  failed: 'Vivarium could not determine whether an application uses this.',
+  'failed.why': 'It will be treated as in use.',
   below: ({ name, root }) => `This includes ${name} at ${root}.`,
   more: ({ n, names }) =>
-    `It has ${plural(n, 'more effect', 'more effects')} on applications${names ? `: ${names}` : ''}.`,
+    `This has ${plural(n, 'more effect', 'more effects')} on applications${names ? `: ${names}` : ''}.`,
   safe: 'This change is safe.',
-  command: ({ name }) => `Instead, use the command of ${name}:`,
+  command: ({ name }) => `Use this ${name} command instead:`,
   type: ({ name }) => `Type ${name} to confirm`,
 } satisfies Catalogue;
 

@@ -6,96 +6,97 @@ import { createTexts } from '../i18n/texts.ts';
 export const en = {
   'export.title': ({ path }) => `Export ${path}`,
   'export.selected': ({ path }) => `Export the selected znodes under ${path}`,
-  'export.note':
-    'Each znode and each of its descendants becomes a line of JSON, with its data, ACL and stat.',
+  'export.note': 'Each znode and descendant is exported as one line of JSON with its data, ACL, and stat.',
   'export.files':
-    'Writes a folder, as Solr’s zk downconfig does. Files cannot hold ACLs, ephemeral znodes, or the types container and TTL. The result lists what is left out.',
+    'Exports a directory tree, like Solr’s zk downconfig. Files cannot store ACLs, ephemeral znodes, or the container and TTL types. The result lists anything that was omitted.',
   'export.done': ({ n }) => `Exported ${plural(n, 'znode', 'znodes')}`,
   'export.format': 'Format',
   'export.jsonl': 'JSON lines, with ACLs',
-  'export.zip': 'ZIP archive, a file for each znode',
+  'export.zip': 'ZIP archive, one file per znode',
   'export.start': 'Export',
   'import.title': ({ path }) => `Import into ${path}`,
-  'import.stay': 'Znodes for which the upload has no file are not deleted.',
+  'import.stay': 'Znodes with no matching file in the upload will not be deleted.',
   'import.note':
-    'A folder or ZIP archive becomes a subtree with a znode for each file. A single file or pasted text can be an export of Vivarium, zkui, ZooNavigator, zk-shell or zoocreeper, a tree in JSON or YAML, a properties file, or lines of /path=value. Nothing is written until you confirm the planned changes.',
+    'A directory or ZIP archive is imported as a subtree with one znode per file. A single file or pasted text can be an export from Vivarium, zkui, ZooNavigator, zk-shell, or zoocreeper; a JSON or YAML tree; a properties file; or /path=value lines. Nothing will be written until you confirm the planned changes.',
   'import.text': 'Or paste text',
   'import.preview': 'Preview',
-  'import.overwriteText': 'Overwrite existing nodes that differ from the text',
+  'import.overwriteText': 'Overwrite existing znodes that differ from the text',
   'import.file': 'File',
   'import.choose': 'Choose a file…',
-  'import.chooseFolder': 'Choose a folder…',
+  'import.chooseFolder': 'Choose a directory…',
   'import.noFile': 'or drop one here',
   'import.folder': ({ name, n, size }) => `${name}/ · ${plural(n, 'file', 'files')} · ${size}`,
-  'import.noEmptyFolders': 'The browser leaves out empty subfolders. To include them, drop the folder here.',
+  'import.noEmptyFolders':
+    'The browser omits empty subdirectories. To include them, drag the directory here.',
   'import.unreadable':
-    'The browser cannot read all of the files. Check their permissions, and choose them again.',
+    'The browser could not read some of the files. Check their permissions and select them again.',
   'import.holdsFiles': ({ n }) => `${plural(n, 'file', 'files')} to import.`,
   'target.askFiles': 'Where should the files go? Add a name to the target path, or choose:',
-  'target.ask': 'The file comes from another place. Where should its znodes go?',
+  'target.ask': 'The file was exported from a different path. Where should its znodes go?',
   'target.into': ({ path }) => `Into ${path}`,
-  'target.below': ({ path }) => `Into the child ${path}`,
-  'target.source': ({ path }) => `Back to ${path}, as in the file`,
+  'target.below': ({ path }) => `Into child ${path}`,
+  'target.source': ({ path }) => `Back to the original path, ${path}`,
   'import.target': 'Target path',
-  'import.sending': ({ percent }) => `Uploading, ${percent} %`,
-  'import.cut': 'The file is truncated. The nodes it does contain can still be imported.',
+  'import.sending': ({ percent }) => `Uploading: ${percent}%`,
+  'import.cut': 'The file is truncated. You can still import the znodes that it contains.',
   'import.holds': ({ n, root, format }) =>
     `${format} file with ${plural(n, 'znode', 'znodes')} at and below ${root}.`,
   'import.holdsNames': ({ n, root, format }) =>
-    `${format} file with ${plural(n, 'znode', 'znodes')}, to be imported below ${root}.`,
+    `${format} file with ${plural(n, 'znode', 'znodes')} to import under ${root}.`,
   'read.format': 'Read as',
   'read.choose': 'Choose a format…',
   'read.twoForms':
-    'The lines of this file fit two formats. Choose the one that it was written in; for example, /app/dn=cn=admin means:',
-  'read.zkui': 'zkui: the znode /app/dn/cn holds admin',
-  'read.other': ({ format }) => `${format}: the znode /app/dn holds cn=admin`,
+    'This file matches two formats. Choose the one it was written in. For example, /app/dn=cn=admin means:',
+  'read.zkui': 'zkui: znode /app/dn/cn has the value admin',
+  'read.other': ({ format }) => `${format}: znode /app/dn has the value cn=admin`,
   'read.names': ({ encoding }) =>
-    `The names in the archive are not UTF-8, and were read as ${encoding}. If this one looks wrong, choose the other encoding:`,
+    `The file names in the archive are not UTF-8 and were read as ${encoding}. If this name looks wrong, choose the other encoding:`,
   'read.encoding': 'Encoding',
   'read.sample': ({ encoding }) =>
-    `The file is not UTF-8, and was read as ${encoding}. If this text from it looks wrong, choose the other encoding:`,
+    `The file is not UTF-8 and was read as ${encoding}. If this sample looks wrong, choose the other encoding:`,
   ...UPLOAD_TEXTS,
   'finding.NOT_JSON':
-    'This is not valid JSON, so it was read as YAML. Words such as None and True stay text. JSON needs double quotes around keys and texts, and has no comments.',
+    'This is not valid JSON, so it was read as YAML. Words such as None and True are treated as text. JSON requires double quotes around keys and strings and does not allow comments.',
   'finding.MERGED_KEYS': ({ line, about, times }) =>
-    `Line ${line}: “${about}” does not become a key of its own${Number(times) > 1 ? ` (${times} such places)` : ''}. A key needs a normal colon and a space, as in “${about}: value”.`,
+    `Line ${line}: “${about}” is not parsed as a separate key${Number(times) > 1 ? ` (${times} occurrences)` : ''}. A key must be followed by an ASCII colon and a space, as in “${about}: value”.`,
   'finding.OVERRIDDEN': ({ line, about, times }) =>
-    `Line ${line} repeats the key “${about}”${Number(times) > 1 ? ` (${times} repetitions in total)` : ''}. As in Java, the last value counts.`,
+    `Line ${line} repeats the key “${about}”${Number(times) > 1 ? ` (${times} duplicates in total)` : ''}. As in Java, the last value is used.`,
   'finding.NO_SEPARATOR': ({ line, about, times }) =>
-    `Line ${line} has no “=” or “:”${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, its first word, “${about}”, becomes a key. If the line is a title, begin it with #.`,
+    `Line ${line} has no “=” or “:”${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, its first word, “${about}”, becomes a key. If the line is a heading, start it with #.`,
   'finding.BLANK_IN_KEY': ({ line, about, times }) =>
     `Line ${line} has several words before “=”${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, only “${about}” becomes the key.`,
   'finding.BACKSLASH': ({ line, times }) =>
-    `Line ${line} has a single backslash${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, it begins an escape and is not stored. To keep it, write \\\\.`,
+    `Line ${line} contains a single backslash${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, it starts an escape sequence and is not stored. To keep it, use \\\\.`,
   'finding.GUANO':
-    'Files named _znode become children. If they hold the values of their folders, as in a dump of guano, rename them to zknode.data.',
+    'Files named _znode will be imported as children. If they contain their directory’s value, as in a guano dump, rename them to zknode.data.',
   'finding.REMARK': ({ line, times }) =>
-    `Line ${line}: the “#” and the text after it become part of the data${Number(times) > 1 ? ` (${times} such values)` : ''}. Put a remark on a line of its own.`,
+    `Line ${line}: the “#” and the text after it will become part of the data${Number(times) > 1 ? ` (${times} such values)` : ''}. Put comments on their own line.`,
   'finding.AS_WRITTEN': ({ line, times }) =>
-    `Line ${line}: the value is in quotes or ends in a blank${Number(times) > 1 ? ` (${times} such values)` : ''}. These characters become part of the data.`,
+    `Line ${line}: the value is quoted or ends with whitespace${Number(times) > 1 ? ` (${times} such values)` : ''}. These characters will become part of the data.`,
   'finding.HIDDEN_FILES': ({ about, times }) =>
-    `Names that begin with a dot are left out: ${about}${Number(times) > 1 ? ` and ${Number(times) - 1} more` : ''}.`,
+    `Names that start with a dot will be skipped: ${about}${Number(times) > 1 ? ` and ${Number(times) - 1} more` : ''}.`,
   'finding.SOLR_CONF':
-    'This is a Solr configset. As with zk upconfig, only the content of its folder conf is imported.',
-  'item.DATA_BYTES': 'The value is too large for jute.maxbuffer, or above 32 MiB',
-  'item.PATH_BYTES': 'The new path would have more than 8,192 bytes',
-  'item.PATH_DEPTH': 'The new path would have more than 512 levels',
+    'This is a Solr configset. As with zk upconfig, only the contents of its conf directory will be imported.',
+  'item.DATA_BYTES': 'The value exceeds jute.maxbuffer or 32 MiB',
+  'item.PATH_BYTES': 'The new path would be longer than 8,192 bytes',
+  'item.PATH_DEPTH': 'The new path would be more than 512 levels deep',
   'finding.UNKNOWN_FIELD': ({ line, about }) =>
-    `Unknown field “${about}” is ignored (first at line ${line}).`,
+    `Unknown field “${about}” will be ignored (first seen on line ${line}).`,
   'finding.LIST': ({ line, about, times }) =>
     `Line ${line}: the list at ${about} will be imported as JSON text${Number(times) > 1 ? ` (${times} lists in total)` : ''}.`,
-  'finding.DELETES': ({ line }) => `Lines that delete nodes are ignored (first at line ${line}).`,
-  'item.KEEPER_DROPS_ACL': 'ClickHouse Keeper would drop entries of its ACL. Use digest entries in the file.',
-  'item.KEEPER_SYSTEM_TREE': 'system node of ClickHouse Keeper',
+  'finding.DELETES': ({ line }) => `Lines that delete znodes will be ignored (first seen on line ${line}).`,
+  'item.KEEPER_DROPS_ACL':
+    'ClickHouse Keeper would drop some of its ACL entries. Use digest entries in the file.',
+  'item.KEEPER_SYSTEM_TREE': 'ClickHouse Keeper system znode',
   'finding.SYSTEM_NODES': ({ times }) =>
-    `${plural(times, 'system node', 'system nodes')} below /zookeeper will not be imported.`,
+    `${plural(times, 'system znode', 'system znodes')} under /zookeeper will not be imported.`,
   'finding.NOT_EXPORTED': ({ times }) =>
-    `The file lacks ${plural(times, 'node', 'nodes')} that the export could not read.`,
-  'import.overwrite': 'Overwrite existing nodes that differ from the file',
-  'import.acls': 'Replace their ACLs too. Otherwise existing znodes keep their ACL.',
+    `The file is missing ${plural(times, 'znode', 'znodes')} that could not be read during the export.`,
+  'import.overwrite': 'Overwrite existing znodes that differ from the file',
+  'import.acls': 'Also replace their ACLs. Otherwise, existing znodes keep their ACL.',
   'import.start': ({ n }) => `Import (${plural(n, 'write', 'writes')})`,
-  'import.nothing': 'Nothing to write: everything exists already.',
-  'import.done': ({ n }) => `Imported, ${plural(n, 'znode', 'znodes')} written`,
+  'import.nothing': 'Nothing to write: everything already exists.',
+  'import.done': ({ n }) => `Import complete: ${plural(n, 'znode', 'znodes')} written`,
 } satisfies Catalogue;
 
 export const useTransferTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

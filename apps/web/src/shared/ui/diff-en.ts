@@ -4,7 +4,7 @@ import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   folded: ({ n }) => `Show ${plural(n, 'unchanged line', 'unchanged lines')}`,
-  lineEnds: ({ from, to }) => `All line ends change from ${from} to ${to}.`,
+  lineEnds: ({ from, to }) => `All line endings change from ${from} to ${to}.`,
 } satisfies Catalogue;
 
 export const useDiffTexts = createTexts(en, async () => (await import('./diff-zh.ts')).zh);

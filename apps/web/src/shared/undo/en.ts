@@ -5,50 +5,52 @@ import { createTexts } from '../i18n/texts.ts';
 export const en = {
   title: 'Undo this change?',
   writes: ({ n }) =>
-    `The undo makes ${plural(n, 'write', 'writes')}. It skips znodes that have changed since.`,
+    `Undoing this requires ${plural(n, 'write', 'writes')}. Znodes that have changed since will be skipped.`,
   transaction: ({ n }) =>
-    `The undo makes ${plural(n, 'write', 'writes')} in one transaction. If any of these znodes has changed since, nothing is undone.`,
+    `Undoing this requires ${plural(n, 'write', 'writes')} in one transaction. If any of these znodes has changed since, nothing will be undone.`,
   more: ({ n }) => `Only the first ${formatInteger(n)} are listed.`,
-  steps: 'Writes of the undo',
+  steps: 'Undo steps',
   op: 'Write',
   path: 'Path',
-  expects: 'Expects version',
+  expects: 'Expected version',
   wider: ({ n }) =>
-    `Access widens: ${plural(n, 'znode gets', 'znodes get')} back an ACL that permits more than the current one.`,
+    `This widens access: ${plural(n, 'znode will revert', 'znodes will revert')} to a more permissive ACL.`,
   'step.wider': '(wider ACL)',
-  final: 'This undo is too large to be undone in turn.',
-  missingParents: 'Some znodes cannot be brought back until you create their missing parents:',
+  final: 'This undo is too large to be reversed.',
+  missingParents: 'Some znodes cannot be restored until you create their missing parents:',
   restoredParents: 'The undo will also restore these parents, which no longer exist:',
-  lostParents: 'The undo also creates these missing parents, without data. Check their ACLs afterwards:',
+  lostParents: 'The undo will also create these missing parents without data. Check their ACLs afterward:',
   'loss.containers': ({ n }) =>
     `${plural(n, 'parent', 'parents')} of ephemeral or sequential znodes may be ${Number(n) === 1 ? 'a container' : 'containers'}.`,
   'loss.kinds':
-    'The copies are persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), containers and TTL nodes keep their kind.',
+    'The copies are persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), container and TTL znodes keep their type.',
   'loss.kinds.undo':
-    'An undo creates persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), containers and TTL nodes keep their kind.',
+    'Undo creates persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), container and TTL znodes keep their type.',
   'loss.counters.plan': ({ n, max }) =>
-    `The sequence counter of ${plural(n, 'parent', 'parents')} will not be restored, because it would have to rise by more than ${formatInteger(max)}.`,
+    `Sequence numbering will not be restored for ${plural(n, 'parent', 'parents')} because the counter would have to increase by more than ${formatInteger(max)}.`,
   'loss.counters.undo': ({ n, max }) =>
-    `An undo will not restore the sequence counter of ${plural(n, 'parent', 'parents')}, because it would have to rise by more than ${formatInteger(max)}.`,
+    `Undo will not restore sequence numbering for ${plural(n, 'parent', 'parents')} because the counter would have to increase by more than ${formatInteger(max)}.`,
   'loss.counters.result': ({ n, max }) =>
-    `The sequence counter of ${plural(n, 'parent', 'parents')} was not restored, because it would have to rise by more than ${formatInteger(max)}.`,
+    `Sequence numbering was not restored for ${plural(n, 'parent', 'parents')} because the counter would have had to increase by more than ${formatInteger(max)}.`,
   'loss.counters.effect':
-    'New sequential znodes there repeat old numbers: they sort first, or fail with NodeExists. Check that the application tolerates this before it writes there.',
-  'values.reading': 'Reading the values…',
+    'New sequential znodes there will reuse old numbers, so they will sort first or fail with NodeExists. Check that the application can tolerate this before it writes there.',
+  'values.reading': 'Loading values…',
   'values.before': 'Before',
   'values.after': 'After',
-  'values.written': 'As the change left it',
+  'values.written': 'After the change',
   'values.undone': 'After the undo',
-  'values.notKept': 'This change has no undo record, so its values are not kept.',
-  'values.noAfter': 'What this change wrote is not kept.',
+  'values.notKept': 'This change has no undo record, so its values were not stored.',
+  'values.noAfter': 'The value written by this change was not stored.',
   'values.null': 'This version has no data (null).',
   'values.empty': 'This version has empty data (0 bytes).',
   'values.deletedEmpty': 'The deleted znode had no value.',
-  'values.acl': 'Vivarium’s login may not read this value, by today’s ACL or by the ACL of that time.',
-  'values.masked': 'Vivarium’s configuration masks this value. Each reveal is audited.',
+  'values.acl':
+    'Vivarium does not have permission to read this value, because of the current ACL or the ACL at that time.',
+  'values.masked':
+    'This value is masked by Vivarium’s configuration. Revealing it will be recorded in the audit log.',
   'values.reveal': 'Reveal',
   overtaken: ({ code }) =>
-    `${code}: the znode has changed since, so nothing was undone. Undo the later changes first, or restore the value from its history.`,
+    `${code}: the znode was modified after this change, so nothing was undone. Undo the later changes first, or restore the value from the znode’s history.`,
   openHistory: 'Open History',
   undone: 'Undone',
   undo: 'Undo',

@@ -20,8 +20,8 @@ export const en = {
   'name.utf16le': 'UTF-16 LE',
   'name.utf16be': 'UTF-16 BE',
   'diff.steps': ({ label, steps }) => `${label} (${steps})`,
-  'diff.same.content': 'The unpacked content is equal. Only the stored bytes differ:',
-  'diff.same.json': 'The JSON is equal. Only its spacing differs:',
+  'diff.same.content': 'The decoded content is identical. Only the stored bytes differ:',
+  'diff.same.json': 'The JSON is identical except for whitespace:',
   'diff.number': ({ from, to }) => `As a big-endian integer: ${from} → ${to}`,
 } satisfies Catalogue;
 

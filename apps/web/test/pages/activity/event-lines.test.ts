@@ -46,7 +46,7 @@ it.each([
 });
 
 it.each([
-  ['goAlone', '/$&', 'Job on /$& started without a second person'],
+  ['goAlone', '/$&', 'Job on /$& started without approval'],
   ['approve', '/', 'Job on / approved'],
   ['unlock', '', 'Writes unlocked'],
   ['protect', '', 'List of protected paths cleared'],

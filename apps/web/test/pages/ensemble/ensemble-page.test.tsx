@@ -291,7 +291,7 @@ it('kills a member that the quorum needs only after a second confirmation', asyn
   const weakened = withFirst({ state: 'down', thread: 'killed' });
   await bench.show(<ControlDialog ensemble={weakened} controls={[kill]} onClose={() => {}} />);
   expect(button('Kill zk-3').disabled).toBe(true);
-  fireEvent.click(screen.getByLabelText('Yes, stop all writes of this ensemble'));
+  fireEvent.click(screen.getByLabelText('Yes, stop all writes to this ensemble'));
   await press('Kill zk-3');
   expect(bench.posts).toEqual([['/ensemble/control', kill]]);
 });
@@ -306,17 +306,23 @@ const ledBy = (leader: number): VerdictView => ({
 });
 
 it.each<[string, VerdictView]>([
-  ['Quorum held by 4 of 5 voters. zk-2 leads.', ledBy(2)],
+  ['Quorum held by 4 of 5 voters. zk-2 is the leader.', ledBy(2)],
   [
-    'Quorum held. Leader not seen. 4 of 5 voters not observed.',
+    'Quorum held. Leader not seen. Status unknown for 4 of 5 voters.',
     { kind: 'leaderUnseen', inStep: 1, unobserved: 4, ...FIVE },
   ],
-  ['No leader: 4 of 5 voters are electing one.', { kind: 'electing', answering: 4, ...FIVE }],
-  ['No quorum: 2 of 5 voters can be reached, 3 are needed.', { kind: 'noQuorum', answering: 2, ...FIVE }],
-  ['No observed member has a leader.', { kind: 'electing', answering: 1, isUncertain: true, ...FIVE }],
-  ['No observed member has a leader.', { kind: 'electing', answering: 1, isPartial: true, ...FIVE }],
-  ['Quorum held. zk-2 leads.', { ...ledBy(2), inStep: 1, voters: 1, needed: 1, margin: null } as VerdictView],
-  ['Not observed: no member is reachable from here.', { kind: 'unreachable', silent: [], isUncertain: true }],
+  ['No leader: 4 of 5 voters are holding an election.', { kind: 'electing', answering: 4, ...FIVE }],
+  ['No quorum: 2 of 5 voters reachable, 3 required.', { kind: 'noQuorum', answering: 2, ...FIVE }],
+  ['No reachable member has a leader.', { kind: 'electing', answering: 1, isUncertain: true, ...FIVE }],
+  ['No reachable member has a leader.', { kind: 'electing', answering: 1, isPartial: true, ...FIVE }],
+  [
+    'Quorum held. zk-2 is the leader.',
+    { ...ledBy(2), inStep: 1, voters: 1, needed: 1, margin: null } as VerdictView,
+  ],
+  [
+    'Status unknown: Vivarium cannot reach any member.',
+    { kind: 'unreachable', silent: [], isUncertain: true },
+  ],
 ])('states the quorum as "%s"', (sentence, verdict) => {
   expect(verdictSentence(verdict, english)).toBe(sentence);
 });
@@ -342,17 +348,17 @@ it('announces a new leader in the title of the tab, but not the first one', () =
 });
 
 it.each<[string, VerdictView]>([
-  ['The leader zk-2 does not answer.', { ...ledBy(2), doubt: 'leaderSilent' } as VerdictView],
+  ['The leader, zk-2, is not responding.', { ...ledBy(2), doubt: 'leaderSilent' } as VerdictView],
   [
-    'zk-2 reports as leader, but only 2 of 5 voters confirmed in sync.',
+    'zk-2 reports that it is the leader, but only 2 of 5 voters are confirmed to be in sync.',
     { ...ledBy(2), inStep: 2 } as VerdictView,
   ],
   [
-    'zk-2 reports as leader, but only 4 of 5 voters confirmed in sync.',
+    'zk-2 reports that it is the leader, but only 4 of 5 voters are confirmed to be in sync.',
     { ...ledBy(2), doubt: 'followersSilent' } as VerdictView,
   ],
   [
-    'The leader is not observed. It is not known yet whether writes work.',
+    'The leader’s status is unknown. It is not yet known whether writes are succeeding.',
     { kind: 'leaderUnseen', inStep: 1, unobserved: 4, isUncertain: true, ...FIVE },
   ],
 ])('does not claim a quorum that is in doubt: %s', (sentence, verdict) => {

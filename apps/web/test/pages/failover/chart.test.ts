@@ -149,7 +149,7 @@ describe('the sentences about an election', () => {
   it('do not blame the member that outlives a quorum', () => {
     const cause: FailoverSummary['cause'] = { kind: 'quorumLost', member: null, members: [1, 3], text: '' };
     expect(told(changed({ cause, state: 'running', toLeader: null, gapMs: null }), true)).toEqual([
-      'zk-1 (the leader) and zk-3 went down, and the quorum was lost.',
+      'zk-1 (the leader) and zk-3 went down, and quorum was lost.',
       'zk-2 kept running, but could not serve without a quorum.',
       expect.stringContaining('do not work yet'),
     ]);
@@ -168,11 +168,11 @@ describe('the sentences about an election', () => {
   });
 
   it.each<[Partial<FailoverSummary>, string, string]>([
-    [{}, '1 stopped responding, but nobody was elected', 'Nobody was elected'],
+    [{}, '1 stopped responding, but no new leader was elected', 'Nobody was elected'],
     [{ fromEpoch: null }, '1 stopped responding', 'zk-1 was the leader afterwards too.'],
     [{ state: 'running' }, '1 stopped responding', 'zk-1 was the leader afterwards too.'],
-    [{ toEpoch: 7 }, '1 stopped responding, and was elected again', 'zk-1 won'],
-    [{ toEpoch: 7, fromLeader: 2 }, '1 stopped responding, 1 became leader', 'zk-1 won'],
+    [{ toEpoch: 7 }, '1 stopped responding and was re-elected', 'zk-1 won'],
+    [{ toEpoch: 7, fromLeader: 2 }, '1 stopped responding; 1 became leader', 'zk-1 won'],
   ])('say only what epochs prove if the lost member leads in the end: %j', (facts, heading, winner) => {
     const shown = changed({
       cause: {

@@ -37,32 +37,32 @@ const RECOVERY: ClientRecoveryView = {
 it.each<[string, Partial<ClientRecoveryView>]>([
   ['10 of 30 clients are missing.', {}],
   ['10 of 30 clients are missing, not counting 12 that just connected.', { unconfirmed: 12 }],
-  ['10 of 30 clients are missing from the members that answer.', { hasSilentMember: true }],
+  ['10 of 30 clients are missing from the members that are responding.', { hasSilentMember: true }],
   ['1 of 30 clients had not returned after 45 s.', { after: 29, isFinal: true }],
   [
-    '10 of 30 clients had not moved to a member that answered after 45 s.',
+    '10 of 30 clients had not moved to a responding member after 45 s.',
     { hasSilentMember: true, isFinal: true },
   ],
-  ['Waiting for a steady client count: 30 connections before, 20 now.', { verdict: 'counting' }],
+  ['Waiting for the client count to stabilize: 30 connections before, 20 now.', { verdict: 'counting' }],
   ['About as many clients as before: 30 connections before, 31 after.', { verdict: 'back', after: 31 }],
   [
-    'More clients than before, so new ones may hide missing ones: 30 connections before, 40 after.',
+    'More clients than before, so new clients may be masking missing ones: 30 connections before, 40 after.',
     { verdict: 'more', after: 40 },
   ],
   [
-    'Vivarium cannot tell whether all clients are back, but counted 30 connections before, 20 after.',
+    'Vivarium cannot determine whether all clients have reconnected, but counted 30 connections before, 20 after.',
     { verdict: 'unknown' },
   ],
   [
-    '7 connections that opened shortly before the outage are gone, and may have been a job or new clients. The others are about as many as before: 30 connections before, 31 after.',
+    '7 connections opened shortly before the outage are gone and may have been a short-lived job or new clients. The number of other clients is about the same as before: 30 connections before, 31 after.',
     { verdict: 'back', after: 31, transient: 7 },
   ],
   [
-    '2 connections that opened shortly before the outage are gone, and may have been a job or new clients.',
+    '2 connections opened shortly before the outage are gone and may have been a short-lived job or new clients.',
     { verdict: 'back', before: 0, after: 0, transient: 2 },
   ],
   [
-    'About as many clients as before: 30 connections before, 29 after. The count recovered late, so new clients may hide missing ones.',
+    'About as many clients as before: 30 connections before, 29 after. The count recovered late, so new clients may be masking missing ones.',
     { verdict: 'back', after: 29, backMs: RECOVERY.sinceMs + 80_000 },
   ],
   ['No clients were connected.', { verdict: 'back', before: 0, after: 0 }],

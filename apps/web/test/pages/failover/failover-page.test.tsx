@@ -34,7 +34,7 @@ const afterFailovers = (count: number, epoch: number): EnsembleView => ({
   ...ensemble({ failovers: FAILOVERS.slice(0, count) }),
   standing: { ...ensemble().standing, epoch },
 });
-const sentenceOf = (id: number): string => `zk-${id} was killed, zk-${id + 1} became leader`;
+const sentenceOf = (id: number): string => `zk-${id} was killed; zk-${id + 1} became leader`;
 const links = () =>
   [...document.querySelectorAll('a[href*="/failover/"]')].map((a) => a.getAttribute('href'));
 const rowsOf = (label: string) =>
@@ -67,7 +67,9 @@ describe.each([2, 3])('the last of %i failovers', (id) => {
 
   it('is not called the last one in a later epoch', async () => {
     await new PageBench().show(<EnsemblePane ensemble={afterFailovers(id, id + 2)} />);
-    expect(textOf('latest-election')).toMatch(/^Last recorded failover.*A later election was not observed/);
+    expect(textOf('latest-election')).toMatch(
+      /^Last recorded failover.*A later election occurred, but Vivarium did not observe it/,
+    );
   });
 
   it('is not the heading in a later epoch', async () => {
@@ -98,7 +100,7 @@ describe.each([2, 3])('the last of %i failovers', (id) => {
     expect(textOf('gap-note')).toBeUndefined();
     const gapSinceMs = Date.now() + 300_000;
     report({ ensemble: ensemble({ failovers: shown.failovers.map((each) => ({ ...each, gapSinceMs })) }) });
-    expect(textOf('gap-note')).toContain(`Writes work again after ${id}50 ms.`);
+    expect(textOf('gap-note')).toContain(`Writes resumed after ${id}50 ms.`);
   });
 });
 
@@ -275,7 +277,7 @@ describe('the page Failover', () => {
       ['forward', '+15 ms'],
       ['back', '+12 ms'],
     ]) {
-      fireEvent.click(screen.getByLabelText(`One event ${way}`));
+      fireEvent.click(screen.getByLabelText(way === 'back' ? 'Previous event' : 'Next event'));
       await settle();
       expect(textOf('playhead')).toBe(time);
     }

@@ -14,30 +14,30 @@ const out = (member: number, state: 'down' | 'silent' | 'notServing', tMs: numbe
 });
 
 it.each<[string, Partial<FailoverSummary>]>([
-  ['zk-1 stopped responding, and was elected again', { toLeader: 1 }],
-  ['zk-1 stopped responding, but nobody was elected', { toLeader: 1, toEpoch: null }],
-  ['zk-1 and zk-2 went down, and the quorum was lost', { cause: QUORUM_LOST, toLeader: null }],
+  ['zk-1 stopped responding and was re-elected', { toLeader: 1 }],
+  ['zk-1 stopped responding, but no new leader was elected', { toLeader: 1, toEpoch: null }],
+  ['zk-1 and zk-2 went down, and quorum was lost', { cause: QUORUM_LOST, toLeader: null }],
   [
-    'zk-1 and zk-2 went down, and the quorum was lost until zk-3 became leader',
+    'zk-1 and zk-2 went down, and quorum was lost until zk-3 became leader',
     { cause: QUORUM_LOST, toLeader: 3 },
   ],
-  ['zk-1 lost its followers, zk-2 became leader', { cause: { kind: 'leaderDeposed', member: 1, text: '' } }],
+  ['zk-1 lost its followers; zk-2 became leader', { cause: { kind: 'leaderDeposed', member: 1, text: '' } }],
   [
-    'zk-2 went down while zk-1 was not serving, and the quorum was lost until zk-3 became leader',
+    'zk-2 went down while zk-1 was not serving, and quorum was lost until zk-3 became leader',
     { cause: { ...QUORUM_LOST, absent: [out(1, 'notServing', -25_000), out(2, 'down', 0)] }, toLeader: 3 },
   ],
   [
-    'zk-1 was killed, zk-3 went down, and the quorum was lost until zk-2 became leader',
+    'zk-1 was killed, zk-3 went down, and quorum was lost until zk-2 became leader',
     { cause: { ...summary.cause, members: [1, 3], absent: [out(1, 'down', 0), out(3, 'down', 150)] } },
   ],
   [
-    'zk-1 went down while zk-3 did not respond, zk-2 became leader',
+    'zk-1 went down while zk-3 did not respond; zk-2 became leader',
     {
       cause: { ...summary.cause, kind: 'leaderLost', absent: [out(3, 'silent', -9_000), out(1, 'down', 0)] },
     },
   ],
   [
-    'zk-1 did not answer for about 8 s, and nothing was committed',
+    'zk-1 did not respond for about 8 s, and nothing was committed',
     {
       cause: { ...summary.cause, kind: 'silent' },
       toLeader: 1,
@@ -47,18 +47,18 @@ it.each<[string, Partial<FailoverSummary>]>([
     },
   ],
   [
-    'zk-1 and zk-3 were down when Vivarium started, zk-2 became leader',
+    'zk-1 and zk-3 were down when Vivarium started; zk-2 became leader',
     { cause: { ...QUORUM_LOST, kind: 'beforeStart', absent: [out(1, 'down', 0), out(3, 'down', 0)] } },
   ],
   [
-    'zk-1 was down when Vivarium started, then zk-3 went down, zk-2 became leader',
+    'zk-1 was down when Vivarium started, then zk-3 went down; zk-2 became leader',
     { cause: { ...QUORUM_LOST, kind: 'beforeStart', absent: [out(1, 'down', 0), out(3, 'down', 20_000)] } },
   ],
   [
     'zk-1 did not respond while zk-3 was down, and nothing was committed',
     { cause: { ...summary.cause, kind: 'silent', absent: [out(3, 'down', -60_000), out(1, 'silent', 0)] } },
   ],
-  ['zk-2 was elected while the ensemble was not observed', { isUnobserved: true }],
+  ['zk-2 was elected during a monitoring gap', { isUnobserved: true }],
 ])('describes a record as "%s"', (sentence, facts) => {
   const cause = { kind: 'leaderLost', member: 1, text: '' } as const;
   expect(causeSentence({ ...summary, cause, ...facts }, (id) => `zk-${id}`, english)).toBe(sentence);

@@ -80,8 +80,8 @@ it('lists a znode once, and shows the value of one that was found by its name', 
 describe('the form', () => {
   it.each<[string, () => unknown, object]>([
     ['names and data in the whole tree', () => {}, {}],
-    ['only names', () => click('Node data'), { in: ['name'] }],
-    ['only data', () => click('Node names'), { in: ['data'] }],
+    ['only names', () => click('Znode data'), { in: ['name'] }],
+    ['only data', () => click('Znode names'), { in: ['data'] }],
     ['with case', () => click('Match case'), { matchCase: true }],
     ['with wildcards', () => fireEvent.click(screen.getByText('Wildcards')), { as: 'glob' }],
     ['whole names and values', () => fireEvent.click(screen.getByText('Exact')), { as: 'exact' }],
@@ -114,8 +114,8 @@ describe('the form', () => {
       return !button('Search').disabled;
     };
     expect([0, 1_001, 1_000].map((length) => isReadyWith('x'.repeat(length)))).toEqual([true, false, true]);
-    click('Node names');
-    click('Node data');
+    click('Znode names');
+    click('Znode data');
     expect(button('Search').disabled).toBe(true);
     screen.getByText(/^Choose where to search/);
   });
@@ -220,7 +220,7 @@ describe('Replace', () => {
     ['path', () => fill('Under path', '/config/test')],
     ['text', () => fill('Text to find', 'older')],
     ['case', () => click('Match case')],
-    ['place', () => click('Node data')],
+    ['place', () => click('Znode data')],
   ])('is withdrawn when the %s in the form is not that of the results', async (_, edit) => {
     await open('?q=old&job=first', { jobs: [finished('first')] });
     button('Replace…');

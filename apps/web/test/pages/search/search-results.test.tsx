@@ -77,7 +77,7 @@ it('takes several words for a path only if names are searched', async () => {
   const bench = await open('q=old');
   fill('Text to find', 'orders db');
   await press('Search');
-  fireEvent.click(screen.getByLabelText('Node names'));
+  fireEvent.click(screen.getByLabelText('Znode names'));
   await press('Search');
   expect(searchesOf(bench).map(([, body]) => Object.hasOwn(body as object, 'byWords'))).toEqual([
     true,
@@ -89,19 +89,19 @@ it('keeps the case of a link in the form, and does not warn of other cases befor
   await open('q=old&case="1"');
   expect(screen.getByLabelText<HTMLInputElement>('Match case').checked).toBe(true);
   await press('Replace…');
-  expect(document.body.textContent).not.toMatch(/any letter case|Only the listed/);
+  expect(document.body.textContent).not.toMatch(/regardless of case|Only the listed/);
 });
 
 it('warns that a replacement ignores case, and leaves the results that are not listed', async () => {
   await open('q=old', { job: { itemsFound: 9 } });
   await press('Replace…');
-  expect(document.body.textContent).toMatch(/any letter case.*Only the listed/);
+  expect(document.body.textContent).toMatch(/regardless of case.*Only the listed/);
 });
 
 it('lists each of the largest znodes under its own heading', async () => {
   const items = [item('children', '/c'), item('node', '/n'), item('subtree', '/s')];
   await open('view=sizes', { items, job: { kind: 'sizes' } });
-  const headings = ['Nodes with most data', 'Largest subtrees', 'Nodes with most children'];
+  const headings = ['Znodes with the most data', 'Largest subtrees', 'Znodes with the most children'];
   const paths = headings.map((heading) =>
     screen.getByText(heading).parentElement?.textContent?.match(/\/\w/g),
   );

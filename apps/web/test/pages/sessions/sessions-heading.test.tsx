@@ -17,14 +17,14 @@ function headingOf(clients: number, blind: readonly object[]): string | null {
 }
 
 it.each([
-  [0, 'No client has a session.'],
-  [2, '2 clients have a session. None was close to expiry when last read.'],
+  [0, 'No clients have a session.'],
+  [2, '2 clients have a session. None were close to expiry at the last check.'],
 ])('counts %i clients if all members have listed their sessions', (clients, heading) => {
   expect(headingOf(clients, [])).toBe(heading);
 });
 
 it.each([
-  [0, 'No client session is listed, but the list may be incomplete.'],
+  [0, 'No client sessions are listed, but the list may be incomplete.'],
   [2, 'At least 2 clients have a session.'],
 ])('does not take %i listed clients for all if a member has refused to list its own', (clients, heading) => {
   expect(headingOf(clients, [{ member: 2, word: 'cons' }])).toBe(heading);

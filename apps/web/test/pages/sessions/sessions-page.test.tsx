@@ -54,7 +54,7 @@ it.each<[string, Partial<SessionPage>]>([
 
 it('shows the connections and one link instead of refusals if only srvr is allowed', async () => {
   const text = await show(ofTree('current', false));
-  expect(text).toContain('No session owns an ephemeral znode.');
+  expect(text).toContain('No sessions own ephemeral znodes.');
   expect(text).toContain('Clients by member');
   expect(text).not.toContain('cons');
   expect(screen.getAllByText('How to see more')).toHaveLength(1);
@@ -63,12 +63,12 @@ it('shows the connections and one link instead of refusals if only srvr is allow
 it.each([
   ['unread', true, 'has not been searched'],
   ['stale', false, 'last known state'],
-  ['current', true, 'Only a part of the tree'],
+  ['current', true, 'Only part of the tree'],
 ] as const)(
   'does not say that nobody owns a znode if the tree is %s (partial: %s)',
   async (state, isPartial, note) => {
     const text = await show(ofTree(state, isPartial));
     expect(text).toContain(note);
-    expect(text).not.toContain('No session owns');
+    expect(text).not.toContain('No sessions own');
   },
 );

@@ -58,14 +58,14 @@ it('holds a shell command that harms an application, and those after it, until i
   expect(sent).toEqual([]);
   expect(screen.getByTestId('meaning-note').textContent).toContain('The topic is lost.');
   expect(screen.getByTestId('not-run').textContent).toContain('ls /');
-  fireEvent.click(screen.getByText('Run it anyway'));
+  fireEvent.click(screen.getByText('Run anyway'));
   await settled();
   expect(sent).toEqual(['delete /brokers/topics/t']);
 });
 
 it('holds a shell command if the meaning of its znode is unknown', async () => {
   expect(await type(null, 'delete /a')).toEqual([]);
-  expect(screen.getByTestId('meaning-note').textContent).toContain('It counts as in use.');
+  expect(screen.getByTestId('meaning-note').textContent).toContain('It will be treated as in use.');
 });
 
 it('runs a shell command at once if the application creates the znode again, and shows its meaning', async () => {
@@ -77,8 +77,8 @@ it('holds a shell command that would drop words of its value, until it is confir
   const line = 'set /app/db {"port": 5432}';
   const sent = await type('rebuilt', line);
   expect(sent).toEqual([]);
-  expect(screen.getByTestId('confirmation').textContent).toContain('Only “{"port":” would be taken');
-  fireEvent.click(screen.getByText('Run it anyway'));
+  expect(screen.getByTestId('confirmation').textContent).toContain('Only “{"port":” would be used');
+  fireEvent.click(screen.getByText('Run anyway'));
   await settled();
   expect(sent).toEqual([line]);
 });

@@ -217,7 +217,7 @@ it('a value that another client changes under an open cell is not saved until th
   await save();
   expect([bench.posts, row('b')?.textContent]).toEqual([
     [],
-    expect.stringContaining('theirs → mineChanged from one meanwhile.'),
+    expect.stringContaining('theirs → mineChanged from one while you were editing.'),
   ]);
   fireEvent.click(within(row('b') as HTMLElement).getByText('Use mine'));
   await settle();
@@ -262,7 +262,7 @@ it.each<[string, () => void, string]>([
         isMasked: true,
       });
     },
-    'cannot share one transaction',
+    'cannot be saved in one transaction',
   ],
   [
     'two protected paths are changed',
@@ -270,7 +270,7 @@ it.each<[string, () => void, string]>([
       drafts.set('/a/d', OFF_SCREEN);
       report({ guard: { ...OPEN, prefixes: ['/a/b', '/a/d'] } });
     },
-    'cannot share one transaction',
+    'cannot be saved in one transaction',
   ],
 ])('a direct save shows the review if %s', async (_, arrange, text) => {
   await showTable();
@@ -399,7 +399,7 @@ it('an edit outlasts its znode, and a discard can be taken back', async () => {
   await press('Discard all');
   expect(textOf('edits')).toBeUndefined();
   act(() => toast.get()?.action?.run());
-  expect(row('b')?.textContent).toContain('one → mineDeleted meanwhile');
+  expect(row('b')?.textContent).toContain('one → mineDeleted while you were editing');
 });
 
 it('a clean-up deletes by the rule that was previewed, at the chosen rate', async () => {

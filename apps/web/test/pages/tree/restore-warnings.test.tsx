@@ -23,12 +23,12 @@ function renderWith(fetch: () => Promise<Response>): HTMLElement {
 
 it('warns before a restore if the applications could not be checked', async () => {
   renderWith(() => Promise.reject(new TypeError('Failed to fetch')));
-  await screen.findByText('Vivarium could not find out whether an application uses this.');
+  await screen.findByText('Vivarium could not determine whether an application uses this.');
   expect(screen.queryByText(/^Checking/)).toBeNull();
 });
 
 it('says before a restore that it checks the applications, until it finds none', async () => {
   const container = renderWith(async () => Response.json({ warnings: [] }));
-  expect(container.textContent).toBe('Checking whether an application uses it…');
+  expect(container.textContent).toBe('Checking whether an application uses this…');
   await waitFor(() => expect(container.textContent).toBe(''));
 });

@@ -17,7 +17,7 @@ it.each<[string, Partial<ZnodeSessions>, string]>([
   [
     'watches on the node and on a parent',
     { ...LISTED, toldOfData: ['s-1'], possiblyWatchedBy: ['s-2', 's-3'] },
-    '1 session watches this node and will be notified. 2 sessions watch a parent, and will be notified if that watch is recursive.',
+    '1 session is watching this znode and will be notified. 2 sessions are watching an ancestor and will be notified if the watch is recursive.',
   ],
   ['no answer', { blind: [spot(1, 'memberStopped')] }, ''],
 ])('the review before a save names only known watchers, given %s', (_, answer, text) => {

@@ -18,7 +18,7 @@ const weakened = (facts: Parameters<typeof member>[1]): EnsembleView => {
 describe('predicted effect of an action on the ensemble', () => {
   it('of killing the leader is an election and no spare voter', () => {
     const { text, stopsWrites } = effect(ensemble(), { action: 'kill', member: 2 });
-    expect(text).toMatch(/^zk-2 stops\. 2 of 3 voters remain and elect a new leader/);
+    expect(text).toMatch(/^zk-2 will stop\. 2 of 3 voters will remain and elect a new leader/);
     expect(text).toContain('one more failure would stop all writes');
     expect(stopsWrites).toBe(false);
   });
@@ -33,7 +33,7 @@ describe('predicted effect of an action on the ensemble', () => {
     ];
     for (const control of controls) {
       const { text, stopsWrites } = effect(whole, control);
-      expect(text).toContain('Only 1 of 3 voters is left, 2 needed: all writes stop.');
+      expect(text).toContain('Only 1 of 3 voters will remain (2 required), so all writes will stop.');
       expect(stopsWrites).toBe(true);
     }
   });
@@ -41,7 +41,7 @@ describe('predicted effect of an action on the ensemble', () => {
   it('does not count a running voter that has not caught up', () => {
     const whole = weakened({ phase: 'synchronization' });
     const { text, stopsWrites } = effect(whole, { action: 'kill', member: 3 });
-    expect(text).toContain('Only 1 of 3 voters is left in sync');
+    expect(text).toContain('Only 1 of 3 voters will remain in sync');
     expect(stopsWrites).toBe(true);
   });
 

@@ -27,7 +27,7 @@ it.each<[string, object]>([
   ['link zk-2 – zk-3 cut', { kind: 'link', to: 3, state: 'cut' }],
   ['zk-2 refuses connections', { kind: 'roleEnded', reason: { code: 'nothingListens' } }],
   ['writes stop', { kind: 'gapOpened' }],
-  ['writes work again', { kind: 'gapClosed' }],
+  ['writes resume', { kind: 'gapClosed' }],
 ])('describes a failover event as "%s"', (sentence, facts) => {
   const mark = { n: 0, tMs: 0, member: 2, ...facts } as FailoverMark;
   expect(markSentence(mark, namesOf(view), english, () => '')).toBe(sentence);

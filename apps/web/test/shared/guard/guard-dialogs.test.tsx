@@ -55,7 +55,7 @@ it('unlocks writes only with a reason and the name of the connection', async () 
     ['a rollback', 'loca', true],
     ['a rollback', 'local', false],
   ] as const) {
-    fill('Reason, kept in the audit log; at least 10 characters', reason);
+    fill('Reason (at least 10 characters, recorded in the audit log)', reason);
     fill('Type local to confirm', name);
     expect(button('Unlock for 15 minutes').disabled).toBe(isDisabled);
   }
@@ -73,7 +73,7 @@ it('keeps a lock that the stream reports before the answer to the unlock arrives
     return { ...LOCKED, unlockedUntilMs: 9 };
   };
   await bench.show(<UnlockDialog guard={LOCKED} onUnlocked={ignore} onClose={ignore} />);
-  fill('Reason, kept in the audit log; at least 10 characters', 'a rollback');
+  fill('Reason (at least 10 characters, recorded in the audit log)', 'a rollback');
   fill('Type local to confirm', 'local');
   await press('Unlock for 15 minutes');
   expect([bench.posts.length, streamStore.get().guard]).toEqual([1, LOCKED]);
@@ -161,7 +161,7 @@ describe('the lock in the frame', () => {
     await act(() => vi.dynamicImportSettled());
     await settle();
     expect(onWrite).not.toHaveBeenCalled();
-    fill('Reason, kept in the audit log; at least 10 characters', 'a rollback');
+    fill('Reason (at least 10 characters, recorded in the audit log)', 'a rollback');
     fill('Type local to confirm', 'local');
     await press('Unlock for 15 minutes');
     expect([onWrite.mock.calls.length, unlockStep.get()]).toEqual([1, null]);

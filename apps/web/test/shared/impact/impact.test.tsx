@@ -85,7 +85,7 @@ it.each([
     /Effect of an ACL/,
     false,
   ],
-  ['a znode whose meaning cannot be read', null, 'delete', /could not find out/, false],
+  ['a znode whose meaning cannot be read', null, 'delete', /could not determine/, false],
 ] satisfies [string, ZnodeMeanings | null, ProposedChange, RegExp, boolean][])(
   'says what changing %s does, and asks for the name only if that may do harm',
   async (_, answer, change, said, isFree) => {

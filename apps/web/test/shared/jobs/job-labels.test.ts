@@ -10,16 +10,16 @@ const heading = (...jobs: JobView[]): string => jobsHeading(jobs, translate(en))
 
 it('counts waiting jobs above the list of changes', () => {
   const held = job('waiting', 'APPROVAL_NEEDED');
-  expect(heading(job('done'))).toBe('No job is running.');
-  expect(heading(held, held)).toBe('2 jobs wait for approval.');
+  expect(heading(job('done'))).toBe('No jobs are running.');
+  expect(heading(held, held)).toBe('2 jobs are waiting for approval.');
   expect(heading(held, job('waiting', 'CONNECTIONLOSS'), job('running'))).toBe(
-    '1 job waits for approval. 1 job waits for the ensemble. 1 job is running.',
+    '1 job is waiting for approval. 1 job is waiting for the ensemble. 1 job is running.',
   );
 });
 
 it.each([
   ['cleanup', null, 'selection', 'Delete the selected znodes under /a/b'],
-  ['cleanup', null, null, 'Clean up below /a/b'],
+  ['cleanup', null, null, 'Clean up under /a/b'],
   ['import', '/a/b', 'comparison:test: /c', 'Apply differences from test: /c to /a/b'],
   ['import', '/a/b', null, 'Import a file into /a/b'],
   ['move', '/a/c', null, 'Rename /a/b to c'],

@@ -6,9 +6,9 @@ import { en as transfer } from '../../../src/shared/transfer/en.ts';
 
 it.each([
   ['failed', 'INVALIDACL', 'the server does not accept the ACL (INVALIDACL)'],
-  ['failed', 'TOO_LARGE DATA_BYTES', 'The value is too large for jute.maxbuffer, or above 32 MiB'],
+  ['failed', 'TOO_LARGE DATA_BYTES', 'The value exceeds jute.maxbuffer or 32 MiB'],
   ['failed', 'BAD_UPLOAD 7 PATH', 'Line 7: not a valid path'],
-  ['conflict', null, 'the existing znode is ephemeral or of another kind'],
+  ['conflict', null, 'the existing znode is ephemeral or of a different type'],
   ['skipped', 's-1', 'ephemeral; belongs to session s-1'],
   ['failed', 'UNHEARD_OF', null],
   ['data', 'NOAUTH', null],

@@ -60,8 +60,8 @@ describe('the dialog of an undo', () => {
 
   it('warns of wider ACLs and of a final undo, and waits for a protected path to be typed', async () => {
     await open(benchOf({ wider: 2, isFinal: true }));
-    screen.getByText(/^Access widens: 2 znodes/);
-    screen.getByText(/too large to be undone in turn/);
+    screen.getByText(/^This widens access: 2 znodes/);
+    screen.getByText(/too large to be reversed/);
     report({ guard: { ...OPEN, prefixes: ['/app'] } });
     expect(button('Undo').disabled).toBe(true);
   });
@@ -72,7 +72,7 @@ describe('the dialog of an undo', () => {
     report({ guard: { ...OPEN, prefixes: ['/app'] } });
     await open(bench);
     expect(document.body.textContent).toMatch(
-      /lacks at least 3 steps.*\/gone.*makes 9 writes.*first 1 are listed.*sequence counter.*\/queue/,
+      /is missing at least 3 steps.*\/gone.*requires 9 writes.*first 1 are listed.*sequence numbering.*\/queue/,
     );
     fill('Type /app to confirm', '/app');
     await press('Undo');
@@ -81,7 +81,7 @@ describe('the dialog of an undo', () => {
 
   it('says that the undo of a save is all or nothing', async () => {
     await open(benchOf({ writes: 2, isAtomic: true }));
-    expect(document.body.textContent).toMatch(/2 writes in one transaction.*nothing is undone/);
+    expect(document.body.textContent).toMatch(/2 writes in one transaction.*nothing will be undone/);
   });
 
   it('shows the way back to the old ACL', async () => {
@@ -161,8 +161,8 @@ describe('Undo in the message after a write', () => {
 
   it.each<[string, JobView]>([
     ['Undone', DONE],
-    ['Not everything was undone', { ...DONE, state: 'cancelled' }],
-    ['Not everything was undone', { ...PARTIAL, fault: heldJob.fault }],
+    ['Some changes were not undone', { ...DONE, state: 'cancelled' }],
+    ['Some changes were not undone', { ...PARTIAL, fault: heldJob.fault }],
   ])('says "%s" only when its job has ended', async (text, job) => {
     benchOf({}, { job: job.id });
     report({ jobs: [RUNNING] });

@@ -88,14 +88,14 @@ it('speaks of no voters while a single server loads its data', () => {
   const verdict = { kind: 'electing' as const, answering: 1, voters: 1, needed: 1, silent: [] };
   const alone = ensemble({ members, standing: { ...standing, verdict, leader: null } });
   expect(outageSentence(alone, null, english)).toMatch(/^No service: \S+ is not serving\./);
-  expect(verdictSentence(verdict, english)).toBe('The only server is not serving.');
+  expect(verdictSentence(verdict, english)).toBe('The only server is not serving requests.');
   expect(quorumSentence(alone, translate(en))).toBeNull();
 });
 
 it.each([
   ['refused', 'is down'],
   ['closed', 'is down'],
-  ['leftOut', 'does not answer'],
+  ['leftOut', 'is not responding'],
 ] as const)('says of a member that is out as %s that it %s', (reason, words) => {
   const members = [member(1, { condition: { state: 'down', reason, sinceMs: 5_000 } }), member(2)];
   expect(outageSentence({ ...lost(), members }, null, english)).toContain(`zk-1 ${words}.`);

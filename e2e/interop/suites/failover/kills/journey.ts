@@ -51,7 +51,7 @@ export async function watchJourney(browser: Browser): Promise<void> {
     first.server.launch();
     await expectState(first, 'follower');
     await expect(heading).toContainText(
-      `${first.server.address} went down, ${second.server.address} became leader.`,
+      `${first.server.address} went down; ${second.server.address} became leader.`,
     );
     await expectAllInView(page);
   } finally {

@@ -8,7 +8,7 @@ import { Vivarium } from '../../../../harness/vivarium-up.ts';
 import type { Truth } from './truth.ts';
 import type { Moment, OpenWatcher, Stage, Watcher } from './watcher.ts';
 
-const EDITOR = '.cm-content[aria-label="Data of the node, editable"]';
+const EDITOR = '.cm-content[aria-label="Znode data, editable"]';
 
 /** The roles at the start. */
 interface Roles {
@@ -143,7 +143,7 @@ class Viewer implements Watcher {
       const shown = view.withoutAdvice?.includes(stage) === true ? 'unknown' : outcome;
       await expect(card.getByTestId('stop')).toHaveAttribute('data-outcome', shown);
     }
-    await expect(page.getByTestId('mode').filter({ hasText: 'not observed' })).toHaveCount(unobserved);
+    await expect(page.getByTestId('mode').filter({ hasText: 'status unknown' })).toHaveCount(unobserved);
     await expect(page.getByTestId(/^(unobserved|client-ports)$/)).toHaveCount(Math.min(1, unobserved));
   }
 

@@ -48,11 +48,12 @@ const looksLikeTunnel = ({ link, victims }: Case): boolean => link.forwarded?.le
 export async function readPresent(told: Case, truth: Truth): Promise<void> {
   const { visitor, link, how, victims, nameOf } = told;
   if (looksLikeTunnel(told))
-    return visitor.read('Failover', visitor.heading, says('^(Not observed|No quorum)'));
+    return visitor.read('Failover', visitor.heading, says('^(Status unknown|No quorum)'));
   const leader = truth.members.find(leads);
   const heading = says(
     ...victims.map(
-      (sid) => `${nameOf(sid)}${AND_OTHERS} ${endsProcess(how) ? '(is|are) down' : '(is|are) not responding'}`,
+      (sid) =>
+        `${nameOf(sid)}${AND_OTHERS} ${endsProcess(how) ? '(is|are) down' : '(is|are) not responding'}`,
     ),
     leader === undefined ? 'Clients cannot read or write' : `${nameOf(leader.sid)}\\S* leads`,
   );
@@ -91,7 +92,7 @@ export async function readRecord(told: Case, outage: Outage): Promise<void> {
   const causes = looksLikeTunnel(told) ? [] : victims.map((sid) => `${nameOf(sid)}${AND_OTHERS} ${verb}`);
   const result =
     winner === null ? 'nothing was committed' : `${nameOf(winner)}(\\S* became leader|.* was elected)`;
-  const isUnobserved = (text: string): boolean => looksLikeTunnel(told) && text.includes('was not observed');
+  const isUnobserved = (text: string): boolean => looksLikeTunnel(told) && text.includes('monitoring gap');
   const containsElection = await spans(visitor, told.sinceMs + outage.maxMs - POLL_MS);
   // An election that was not observed has two times instead of a length.
   const length: Check = (text) =>
@@ -103,9 +104,7 @@ export async function readRecord(told: Case, outage: Outage): Promise<void> {
   const wait = winner === null || endsProcess(how) ? [] : ['syncLimit'];
   await visitor.read('What happened', visitor.page.getByTestId('failover-numbers'), (text) => [
     ...says(...causes, ...wait)(text),
-    ...(victims.length === 1 && text.includes('quorum was lost')
-      ? ['blames a member that had no fault']
-      : []),
+    ...(victims.length === 1 && /quorum was lost/i.test(text) ? ['blames a member that had no fault'] : []),
     ...length(text),
   ]);
 }

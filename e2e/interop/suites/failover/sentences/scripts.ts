@@ -109,7 +109,7 @@ async function electInSleep(stage: Stage): Promise<void> {
   await visitor.read('Activity', page.getByRole('main').getByRole('row'), (text) => [
     ...(text.startsWith('Time Event') ? [] : ['is still the previous page']),
     ...isBetween(text),
-    ...(text.includes('A leader that') ? ['lacks the winner'] : []),
+    ...(text.includes('An unidentified leader') ? ['lacks the winner'] : []),
   ]);
 }
 
@@ -122,7 +122,7 @@ async function freezeLeader(stage: Stage): Promise<void> {
   await members.freeze(leader);
   const thaw = delay(15_000);
   for (const heading of [
-    `^The leader zk${leader.sid} does not answer\\. 2 of 3 members serve\\.$`,
+    `^The leader, zk${leader.sid}, is not responding\\. 2 of 3 members serve\\.$`,
     `^zk${leader.sid} is not responding\\. 2 of 3 members serve, zk[^${leader.sid}] leads\\.$`,
   ])
     await visitor.read('Failover', visitor.heading, says(heading));
@@ -166,7 +166,7 @@ async function startWithoutQuorum(stage: Stage): Promise<void> {
   await members.untilSettled();
   await stage.startDashboard(/./);
   const note = visitor.page.getByTestId('other-members');
-  await visitor.read('banner', note, says('^Give the addresses of the other members'));
+  await visitor.read('banner', note, says('^Enter the addresses of the other members'));
   await gradeCommand(stage, ['status'], says('^exit 3', 'Include the other members'));
   await gradeCommand(stage, ['doctor', '--for', '10s'], says('Add the other members'));
   await note.getByLabel('Other members').fill(members.set.pods.map(({ name }) => name).join(', '));
@@ -274,7 +274,7 @@ async function findSeparateTrees(stage: Stage): Promise<void> {
   const { visitor } = stage;
   const { page } = visitor;
   await stage.startDashboard(/./);
-  await visitor.read('banner', page.getByRole('alert'), says('each has a tree of its own'));
+  await visitor.read('banner', page.getByRole('alert'), says('each has its own tree'));
   await visitor.open('/ensemble');
   await visitor.read('Ensemble', page.getByTestId(/^member-card-/), says('no other server has its tree'));
   await visitor.open('/health');

@@ -91,7 +91,7 @@ function MenuOfSeveral({ selection, ...menu }: PartProps & { readonly selection:
       paths.length > 0 && {
         id: 'path',
         text: t('more.copyPaths'),
-        keys: 'Ctrl C',
+        keys: 'Ctrl+C',
         run: () => copyPaths(paths),
       },
     ],
@@ -129,7 +129,7 @@ function MenuOfOne({
       ? [isMovable && itemFor('rename'), itemFor('copy'), isMovable && itemFor('move'), itemFor('export')]
       : [],
     other: [
-      { id: 'path', text: t('more.copyPath'), keys: 'Ctrl C', run: () => copyPaths([path]) },
+      { id: 'path', text: t('more.copyPath'), keys: 'Ctrl+C', run: () => copyPaths([path]) },
       isKey && copyValue,
       { id: 'more', text: t('more.more'), items: rare },
     ],

@@ -7,22 +7,22 @@ export const en = {
   include: ({ path }) => `Include ${path}`,
   save: ({ n }) => `Save ${plural(n, 'change', 'changes')}`,
   retry: 'Retry',
-  atomic: 'The checked changes will be saved in one transaction. Unchecked ones will stay unsaved.',
+  atomic: 'The selected changes will be saved in one transaction. The rest will remain unsaved.',
   flagged: ({ n, names }) => `${plural(n, 'change needs', 'changes need')} attention: ${names}`,
-  'split.size': 'These changes are too large for one transaction. Uncheck some and save the rest first.',
+  'split.size': 'These changes are too large for one transaction. Deselect some and save the rest first.',
   'split.masked':
-    'These changes cannot share one transaction. Uncheck the masked values and save the rest first.',
+    'These changes cannot be saved in one transaction. Deselect the masked values and save the rest first.',
   'split.protected':
-    'Changes under different protected paths cannot share one transaction. Uncheck some and save one path at a time.',
+    'Changes under different protected paths cannot be saved in one transaction. Deselect some and save one path at a time.',
   masked: 'A masked value must be saved on its own.',
   denied:
     'The ACL does not give Vivarium permission to write this znode. If ZooKeeper rejects it, nothing will be saved.',
   needsEditor:
     'This change was made in an earlier version of Vivarium. Open its znode once, then save again.',
-  rejected: 'Nothing was changed. Your edits are kept.',
+  rejected: 'Nothing was changed. Your edits have been kept.',
   unknown:
-    'The save was not confirmed and may have been applied. Your edits are kept; check the values before you retry.',
-  culprit: ({ path }) => `The change to ${path} was rejected. Fix or uncheck it, then save again.`,
+    'The save was not confirmed but may have been applied. Your edits have been kept; check the values before you retry.',
+  culprit: ({ path }) => `The change to ${path} was rejected. Fix or deselect it, then save again.`,
   reason: ({ reason }) => `Rejected: ${reason}`,
   unconfirmed: ({ reason }) => `Not confirmed: ${reason}`,
   'waiting.approval':

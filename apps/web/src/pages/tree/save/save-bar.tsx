@@ -108,7 +108,7 @@ function Bar({ all }: { readonly all: DraftMap }) {
         >
           {isSaving ? tNode('editor.saving') : t('edit.save')}{' '}
           <kbd aria-hidden className="unseen-on-phone">
-            Ctrl S
+            Ctrl+S
           </kbd>
         </WriteButton>
       </div>

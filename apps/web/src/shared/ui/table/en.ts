@@ -4,7 +4,7 @@ import { createTexts } from '../../i18n/texts.ts';
 
 export const en = {
   loading: 'Loading…',
-  empty: 'There is nothing to list.',
+  empty: 'Nothing to show.',
   noMatch: 'Nothing matches the filter.',
   name: 'Name',
   value: 'Value',

@@ -82,7 +82,7 @@ async function expectSaved(data: string | null): Promise<void> {
 it('shows who changed a value and how, who wrote since, and how long values are kept', async () => {
   await open();
   expect(textOf('history')).toMatch(
-    /wrote the data 2 times: another client, or Vivarium.*ada.*db1.*db2.*exceed \d+/s,
+    /Another client wrote the data 2 times, or Vivarium.*ada.*db1.*db2.*exceed \d+/s,
   );
 });
 
@@ -97,7 +97,7 @@ it.each([base64('配置\r\n'), 'AP8A', null])(
   async (before) => {
     bench.answers['/undo/values'] = () => values(before);
     await open();
-    await press('Restore the value before…');
+    await press('Restore previous value…');
     await expectSaved(before);
   },
 );
@@ -124,7 +124,7 @@ it('offers a masked value only after it is revealed, and compares it with the re
   await open();
   expect(textOf('history')).not.toMatch(/Restore/);
   await press('Reveal');
-  await press('Restore the value before…');
+  await press('Restore previous value…');
   expect(drafts.get('/a')).toMatchObject({ text: 'db1', baseText: 'db3' });
 });
 

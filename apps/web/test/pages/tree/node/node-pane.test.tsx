@@ -63,7 +63,7 @@ afterEach(async () => {
   await act(() => vi.dynamicImportSettled());
 });
 
-const area = () => screen.getByLabelText('Data of the node, editable');
+const area = () => screen.getByLabelText('Znode data, editable');
 const editor = () => EditorView.findFromDOM(area()) as EditorView;
 const shown = () => editor().state.sliceDoc();
 
@@ -230,7 +230,7 @@ describe('the editor of a znode', () => {
       true,
     ]);
     await press('Cancel');
-    expect(textOf('conflict')).toContain('it is at version 4, you started from version 3');
+    expect(textOf('conflict')).toContain('you started from version 3, and it is now at version 4');
     for (const side of ['mine', 'theirs']) expect(textOf(side)).toContain(side);
     await press(choice);
     expect([shown(), textOf('conflict')]).toEqual([text, undefined]);
@@ -327,7 +327,7 @@ it('offers to create a deleted znode again, with its ACL and the unsaved text', 
   bench.answers['/tree/node'] = () => refusal('NONODE');
   void invalidateNode(bench.queries, '/a');
   await settle();
-  await press('Create it again…');
+  await press('Recreate…');
   expect(onCreate).toHaveBeenCalledWith('/', 'a', { data: 'mine', acl: nodeOf('old').acl });
 });
 
@@ -366,7 +366,7 @@ it('sets an ACL at the ACL version at which editing began, and offers an undo', 
   await open('old', 'acl');
   await press('Edit ACL');
   await press('Add an entry');
-  fireEvent.change(screen.getAllByLabelText('Id')[1] as HTMLElement, { target: { value: 'ann:pw' } });
+  fireEvent.change(screen.getAllByLabelText('ID')[1] as HTMLElement, { target: { value: 'ann:pw' } });
   fireEvent.click(screen.getAllByLabelText('write')[1] as HTMLElement);
   await receive(nodeOf('old', 3, { aversion: 8 }));
   await press('Save');
@@ -477,10 +477,10 @@ describe('the dialog that creates a znode', () => {
       await bench.show(
         <CreateDialog parent="/a" name="b" onClose={ignore} onMade={onMade} onAdded={ignore} />,
       );
-      fill('Node type', kind);
+      fill('Znode type', kind);
       fill('Data (UTF-8)', ' 配置\n');
       const ttl = kind.startsWith('ttl') ? { ttlMs: 900 } : null;
-      if (ttl !== null) fill('TTL, ms', '900');
+      if (ttl !== null) fill('TTL (ms)', '900');
       await press('Create');
       expect(bench.posts).toEqual([
         ['/tree/create', { path: '/a/b', data: base64(' 配置\n'), kind, ...ttl, guard }],
@@ -534,13 +534,13 @@ describe('the dialog that creates a znode', () => {
   it('waits for a valid TTL and for a protected path, and shows the operation', async () => {
     report({ guard: { ...OPEN, prefixes: ['/a/b'] } });
     await bench.show(<CreateDialog parent="/a" name="b" onClose={ignore} onMade={ignore} onAdded={ignore} />);
-    fill('Node type', 'ttl-sequential');
+    fill('Znode type', 'ttl-sequential');
     for (const [ttl, path, isDisabled] of [
       ['0', '/a/b', true],
       ['1', '', true],
       ['1', '/a/b', false],
     ] as const) {
-      fill('TTL, ms', ttl);
+      fill('TTL (ms)', ttl);
       fill('Type /a/b to confirm', path);
       expect(button('Create').disabled).toBe(isDisabled);
     }
@@ -556,7 +556,7 @@ describe('the dialog that creates a znode', () => {
     fill('Name', 'b/c/');
     fireEvent.click(screen.getByText(/^Restrict access/));
     fill('Scheme', 'digest');
-    fill('Id', 'ann:secret');
+    fill('ID', 'ann:secret');
     await press('Create');
     const acl = [{ scheme: 'digest', id: 'ann:secret', perms: 31 }];
     expect(bench.posts).toMatchObject([['/tree/create', { path: '/b/c', parents: true, acl }]]);
@@ -604,7 +604,7 @@ describe.each([
 describe('the dialog that deletes one znode', () => {
   it('warns of an ephemeral znode, and of an ACL that an undo cannot restore', async () => {
     await openDelete({ ...nodeOf('', 3, { ephemeralOwner: '0x17' }), aclFault: 'NOAUTH' });
-    expect(document.body.textContent).toMatch(/This node is ephemeral.*This cannot be undone/);
+    expect(document.body.textContent).toMatch(/This znode is ephemeral.*This cannot be undone/);
   });
 
   it('previews the subtree if the znode has gained a child', async () => {
@@ -643,7 +643,7 @@ it('sends no ACL with an empty id, and shows the ACL that was set', async () => 
   await press('Edit ACL');
   fill('Scheme', 'ip');
   expect(button('Save').disabled).toBe(true);
-  fill('Id', '::1');
+  fill('ID', '::1');
   bench.answers['/tree/acl'] = () => ({ undo });
   bench.answers['/tree/node'] = () => ({ ...nodeOf('old'), acl: [{ scheme: 'ip', id: '::1', perms: 3 }] });
   await press('Save');
@@ -658,7 +658,7 @@ it('warns of data over the default limit, and leaves the decision to the servers
   drafts.set('/a', { ...draft, text: '配'.repeat(350_000) });
   await bench.go('tree?path=/a');
   expect(button('Save all').disabled).toBe(false);
-  screen.getByText(/^From 1 MiB on, members and clients need a raised jute.maxbuffer/);
+  screen.getByText(/^Values of 1 MiB or more require a higher jute.maxbuffer/);
 });
 
 it('creates no child of an ephemeral znode, and edits no ACL of a deleted one', async () => {
@@ -701,7 +701,7 @@ describe('a value that is not plain UTF-8', () => {
   it('is edited only after its character set was chosen, and only with characters of that set', async () => {
     onTestFinished(() => rememberView('/a', undefined));
     await openBytes('name=caf\xe9 noir');
-    expect(screen.queryByLabelText('Data of the node, editable')).toBeNull();
+    expect(screen.queryByLabelText('Znode data, editable')).toBeNull();
     fireEvent.click(screen.getByText(/: café$/));
     await settle();
     type('name=配置');
@@ -734,7 +734,7 @@ it('creates a znode again with its data and its ACL, and never with an empty ACL
   await bench.show(
     <CreateDialog parent="/a" name="q/" like={like} onClose={ignore} onMade={ignore} onAdded={ignore} />,
   );
-  fill('Node type', 'ephemeral-sequential');
+  fill('Znode type', 'ephemeral-sequential');
   screen.getByText('create -s -e /a/q/ ip:::1:rw');
   await press('Create');
   expect(bench.posts).toMatchObject([

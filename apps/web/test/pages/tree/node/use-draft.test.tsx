@@ -135,7 +135,7 @@ describe('a draft', () => {
     receive(nodeOf('mine', 4));
     await settle();
     expect(shown()).toEqual(['clean', 'mine']);
-    expect(toast.get()?.text).toBe('Version 4 already has your changes');
+    expect(toast.get()?.text).toBe('Version 4 already contains your changes');
   });
 
   it('waits for the answer to its save, even if the change is reported first', async () => {

@@ -107,7 +107,7 @@ export function CodeArea(props: CodeAreaProps) {
     const find = {
       id: 'find',
       text: findText,
-      keys: 'Ctrl F',
+      keys: 'Ctrl+F',
       run: () => view.current && openSearchPanel(view.current),
     };
     const fold = { id: 'fold', text: foldText, run: () => view.current && toggleFolds(view.current) };
@@ -134,7 +134,7 @@ export function prepareEditor(): void {
 
 const EDITING = [drawSelection(), bracketMatching(), highlightSelectionMatches(), search({ top: true })];
 
-/** Takes Ctrl F outside the editor too while a part of the text is not rendered, which the browser's search would miss. */
+/** Takes Ctrl+F outside the editor too while a part of the text is not rendered, which the browser's search would miss. */
 function useFindKey(view: RefObject<EditorView | null>): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {

@@ -5,22 +5,22 @@ import { createTexts } from '../../../../shared/i18n/texts.ts';
 export const en = {
   none: 'Vivarium has no undo record for this znode.',
   kept: ({ max, used }) =>
-    `Values that Vivarium replaced are kept until the undo records of this ensemble exceed ${max}. They take ${used} so far.`,
-  noTap: 'Writes of other clients are listed one by one only with the tap.',
-  'noTap@files': 'These files have no transaction log, so earlier versions are unknown.',
-  from: ({ zxid }) => `Writes of all clients are recorded from zxid ${zxid}.`,
+    `Values replaced by Vivarium are kept until this ensemble’s undo records exceed ${max}. They currently use ${used}.`,
+  noTap: 'Listing individual writes by other clients requires the tap.',
+  'noTap@files': 'These files do not include a transaction log, so earlier versions are unknown.',
+  from: ({ zxid }) => `Writes by all clients are recorded starting at zxid ${zxid}.`,
   others: ({ what }) =>
-    `Somebody ${what}: another client, or Vivarium without an undo record, as in a very large job.`,
+    `Another client ${what}, or Vivarium did so without an undo record (for example, in a very large job).`,
   'others.created': 'created the znode',
   'others.deleted': 'deleted the znode',
   'others.recreated': 'deleted and recreated the znode',
   'others.data': ({ n }) => `wrote the data ${Number(n) === 1 ? 'once' : plural(n, 'time', 'times')}`,
   'others.acl': ({ n }) => `wrote the ACL ${Number(n) === 1 ? 'once' : plural(n, 'time', 'times')}`,
   and: ', and ',
-  isUndo: 'by an undo',
+  isUndo: 'written by an undo',
   isUndone: 'undone',
   isUnconfirmed: 'not confirmed',
-  restoreBefore: 'Restore the value before…',
+  restoreBefore: 'Restore previous value…',
   current: 'The znode already has this value.',
 } satisfies Catalogue;
 
