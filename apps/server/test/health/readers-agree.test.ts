@@ -57,7 +57,10 @@ it('lanes, events, findings, status and the past view tell a silent member alike
           [state, state, state],
         );
         expect(findings.map(({ text }) => text.en)).toContain(clause);
-        expect(clause).toContain(modeCell(statusReportOf(view).members[id - 1]!));
+        const mode = modeCell(statusReportOf(view).members[id - 1]!);
+        // The mode column keeps its released words.
+        if (state === 'silent') expect(mode).toBe('does not answer');
+        else expect(clause).toContain(mode);
       }
     }
   });
