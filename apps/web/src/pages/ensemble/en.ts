@@ -70,7 +70,8 @@ export const en = {
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
     `The configurations disagree about server ${sid}: ${theirs} on ${by}, but ${ours} on ${seers}.`,
   'reason.uncounted': ({ names }) =>
-    `The table shows the servers that the leader counts. Another server also lists ${names}.`,
+    `Another member’s configuration lists ${names}, but the leader’s does not. Vivarium polls only the servers that the leader lists.`,
+  uncounted: 'not listed by leader',
   'reason.noLine': 'no server line',
   'reason.memberRefused': ({ seers, at, why }) =>
     `No connection between ${seers} and the member at ${at}: ${why}.`,

@@ -25,6 +25,7 @@ import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { useTrendColumns } from './member-trends.tsx';
 import { Reasons } from './reasons.tsx';
+import { isMember, type MemberColumn, type ServerRow, serverColumn } from './uncounted-rows.tsx';
 
 const STOP_ICONS = {
   safe: Check,
@@ -77,43 +78,54 @@ export function MembersPane({ ensemble, lastHour, selected, onSelect }: MembersP
       )}
     </>
   );
+  const columns: MemberColumn[] = [
+    {
+      head: tEnsemble('column.member'),
+      cell: (member) => <Name member={member} />,
+      uncountedCell: ({ sid, host }) => <b>{`server.${sid} (${host})`}</b>,
+    },
+    {
+      head: tEnsemble('column.mode'),
+      cell: mode,
+      uncountedCell: () => tEnsemble('uncounted'),
+      variant: 'mono',
+    },
+    modes,
+    { head: 'zxid', cell: (member) => <Zxid member={member} />, variant: 'mono' },
+    { head: tEnsemble('column.lag'), cell: (member) => <Lag member={member} /> },
+    clients,
+    requests,
+    latency,
+    {
+      head: tEnsemble('column.version'),
+      cell: (member) => <Version member={member} />,
+      variant: 'mono',
+    },
+    { head: tEnsemble('column.stop'), cell: advice, fit: 'wrap', className: css.advice },
+  ];
+  const rows: ServerRow[] = [...members, ...(standing.uncountedServers ?? [])];
+  const dataOf = (member: MemberView) => ({
+    'data-testid': `member-card-${member.name}`,
+    'data-kind': glyphOf(member, standing),
+    'data-leads': isLeadingMember(member, standing),
+    'data-server': member.server ?? undefined,
+  });
   return (
     <Pane title={t('members.title')} head={null}>
       <Table
         label={t('members.title')}
         className={css.members}
-        rows={members}
-        rowKey={({ id }) => id}
-        rowData={(member) => ({
-          'data-testid': `member-card-${member.name}`,
-          'data-kind': glyphOf(member, standing),
-          'data-dense': members.length > ROOMY_MAX,
-          'data-leads': isLeadingMember(member, standing),
-          'data-server': member.server ?? undefined,
+        rows={rows}
+        rowKey={(row) => (isMember(row) ? row.id : `server.${row.sid}`)}
+        rowData={(row) => ({
+          ...(isMember(row) ? dataOf(row) : { 'data-testid': `uncounted-${row.sid}` }),
+          'data-dense': rows.length > ROOMY_MAX,
         })}
         isStacked
         isUrgent
         current={selected}
-        onOpen={({ id }) => onSelect(id)}
-        columns={[
-          {
-            head: tEnsemble('column.member'),
-            cell: (member) => <Name member={member} />,
-          },
-          { head: tEnsemble('column.mode'), cell: mode, variant: 'mono' },
-          modes,
-          { head: 'zxid', cell: (member) => <Zxid member={member} />, variant: 'mono' },
-          { head: tEnsemble('column.lag'), cell: (member) => <Lag member={member} /> },
-          clients,
-          requests,
-          latency,
-          {
-            head: tEnsemble('column.version'),
-            cell: (member) => <Version member={member} />,
-            variant: 'mono',
-          },
-          { head: tEnsemble('column.stop'), cell: advice, fit: 'wrap', className: css.advice },
-        ]}
+        onOpen={(row) => isMember(row) && onSelect(row.id)}
+        columns={columns.map(serverColumn)}
       />
       <Reasons ensemble={ensemble} />
       {standing.portsUnknownAt === undefined ? (

@@ -62,7 +62,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'reason.sidTwiceSilent': ({ sid }) => `有两台服务器使用 id ${sid}。请检查 myid 文件。`,
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
     `关于 server ${sid} 的配置不一致：${by} 上为 ${theirs}，${seers} 上为 ${ours}。`,
-  'reason.uncounted': ({ names }) => `表中只列出 leader 计入的服务器。另有服务器的配置中还包含 ${names}。`,
+  'reason.uncounted': ({ names }) =>
+    `另一成员的配置中包含 ${names}，但 leader 的配置中没有。Vivarium 只轮询 leader 配置中的服务器。`,
+  uncounted: '不在 leader 配置中',
   'reason.noLine': '空（没有 server 行）',
   'reason.memberRefused': ({ seers, at, why }) => `${seers} 与 ${at} 处的成员之间无法建立连接：${why}。`,
   'spare.wrong': ({ address }) => `${address} 没有应答，而且每个成员都另有地址。请更正连接串。`,

@@ -273,6 +273,8 @@ describe('the page Ensemble', () => {
     const uncountedServers = [5, 6].map((sid) => ({ sid, host: `zk${sid}` }));
     report({ ensemble: ensemble({ standing: { ...ensemble().standing, uncountedServers } }) });
     expect(textOf('reasons')).toContain('server.5 (zk5), server.6 (zk6)');
+    for (const sid of [5, 6])
+      expect(textOf(`uncounted-${sid}`)).toContain(`server.${sid} (zk${sid})not listed by leader`);
     expect(textOf('margin')).toBeUndefined();
   });
 
