@@ -16,9 +16,6 @@ import { isLevel, type ListRow, listRowsOf, needsAttention, type RowState } from
 import { useIsOutdated } from './use-is-outdated.ts';
 import type { ApplicationListItem } from './use-sorted-applications.ts';
 
-/** Interval between two searches for recipes, ms. The list shows only their numbers. */
-const RECIPES_MS = 60_000;
-
 const ICONS: Partial<Record<RowState, LucideIcon>> = {
   pending: Hourglass,
   degraded: TriangleAlert,
@@ -42,7 +39,8 @@ export function ApplicationList({ applications, error, isPartial }: ApplicationL
   const navigate = useNavigate();
   const isPast = usePastMoment() !== null;
   const findings = useFindings();
-  const { list, fault } = useDetectedRecipes(RECIPES_MS);
+  // One search per visit is enough, because the states come from the findings.
+  const { list, fault } = useDetectedRecipes({ isPolled: false });
   const isStale = (useIsOutdated() && !isPast) || error !== null;
   const rows = listRowsOf({
     applications,

@@ -25,7 +25,7 @@ import { WatchRows } from './watch-rows.tsx';
 import css from './watches.module.css';
 
 /** If there are at most this many watches, the page lists them without being asked, because that is cheap. */
-const LISTED_AT_ONCE = 20_000;
+const LISTED_AT_ONCE = 2_000;
 
 /** Shows which sessions are notified when a node changes. */
 export function WatchesPage() {
