@@ -19,7 +19,12 @@ export function recipeStateOf(views: readonly RecipeView[]): RecipeState | null 
 function stateOf({ path, facts }: RecipeView): RecipeState | null {
   switch (facts.kind) {
     case 'lock':
-      return { kind: 'lock', path, holder: nameOf(facts.holders[0]), waiting: facts.waiters.length };
+      return {
+        kind: 'lock',
+        path,
+        holder: nameOf(facts.holders[0]),
+        waiting: facts.waiting ?? facts.waiters.length,
+      };
     case 'election':
       return { kind: 'election', path, leader: nameOf(facts.leader), next: nameOf(facts.candidates[0]) };
     case 'queue': {

@@ -15,13 +15,15 @@ import { Symptoms } from './symptoms.tsx';
 import { useHealthSearch } from './use-health-search.ts';
 import { useRowText } from './use-row-text.ts';
 
-/** Lists the problems, then the pending ones, then advice; or the muted findings. Each has its symptoms below it. */
+/** Lists the problems by level, with pending ones last in theirs, then advice; or the muted findings. Each has its symptoms below it. */
 export function FindingsPane() {
   const t = useHealthTexts();
   const [{ show = 'open' }, go] = useHealthSearch();
   const all: readonly Finding[] = [...useFindings(), ...usePendingProblems()];
   const causes = all.filter(({ symptomOf }) => symptomOf === undefined);
-  const problems = causes.filter(needsAction);
+  const problems = ['now', 'soon'].flatMap((level) =>
+    causes.filter((each) => each.level === level && needsAction(each)),
+  );
   const advice = joinAlike(causes.filter(({ level, mute }) => level === 'advice' && mute === null));
   const alone = (finding: Finding): FindingGroup => [finding];
   const rows = {

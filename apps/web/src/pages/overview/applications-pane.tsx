@@ -21,7 +21,7 @@ import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import type { OverviewSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { ApplicationsList } from './applications-list.tsx';
-import { describe, type Subtree } from './describe.ts';
+import { type Description, describe, type Subtree } from './describe.ts';
 import { cardsOf } from './drawing/cards.ts';
 import { TreeDrawing } from './drawing/tree-drawing.tsx';
 import { useOverviewTexts } from './en.ts';
@@ -62,8 +62,6 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
       ensemble?.standing.unobserved?.find(({ untilMs }) => untilMs === null)?.sinceMs ?? Infinity,
   );
   const isFrozen = state === 'frozen' || state === 'stale';
-  const describeSubtree = (subtree: Subtree, among = recognised) =>
-    describe(subtree, among, simulated.includes(subtree.path), tOverview, local, t);
   const switchTo = (as: 'drawing' | 'list') => {
     const { as: _, ...rest } = search;
     go(as === 'list' ? { ...rest, as } : rest);
@@ -84,6 +82,13 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
     ({ skewMs }) => outline !== null && openedAtMs + skewMs - outline.readAtMs > OUTDATED_MS,
   );
   const isUpdating = outline !== null && isOutdated && !isPast && state === 'live';
+  const describeSubtree = (subtree: Subtree, among = recognised): Description => {
+    const description = describe(subtree, among, simulated.includes(subtree.path), tOverview, local, t);
+    if (!isUpdating || subtree.recipe === null || description.ids !== undefined) return description;
+    // The counts in the diagram next to this sentence may already be current.
+    const time = formatTime(outline.readAtMs);
+    return { ...description, sentence: tOverview('dated', { time, sentence: description.sentence }) };
+  };
   return (
     <Pane
       title={t('nav.tree')}

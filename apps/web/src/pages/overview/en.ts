@@ -13,6 +13,7 @@ export const en = {
   failed: 'Could not be read. Retry',
   waiting: ({ n }) => `${formatInteger(n)} new, drawn when the pointer leaves`,
   asOf: ({ time }) => `as of ${time}`,
+  dated: ({ time, sentence }) => `At ${time}: ${sentence}`,
   updating: ({ time }) => `as of ${time}, updating…`,
   reading: 'Reading the tree…',
   unreadable: 'The tree cannot be read, because Vivarium has no session on this ensemble.',

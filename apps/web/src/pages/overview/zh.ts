@@ -13,6 +13,7 @@ export const zh: Record<keyof typeof en, Message> = {
   failed: '读取失败，点击重试',
   waiting: ({ n }) => `新增 ${formatInteger(n)} 个，移开鼠标后显示`,
   asOf: ({ time }) => `截至 ${time}`,
+  dated: ({ time, sentence }) => `${time} 时：${sentence}`,
   updating: ({ time }) => `截至 ${time}，正在更新…`,
   reading: '正在读取节点树…',
   unreadable: 'Vivarium 在此集群上没有会话，无法读取节点树。',
