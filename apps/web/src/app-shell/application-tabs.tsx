@@ -39,7 +39,10 @@ export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) 
   const { app } = useSearch({ strict: false });
   const group = `${buttonCss.group} ${tabsCss.tabs}`;
   return (
-    <nav aria-label={t('nav.tabs', { name: t('nav.applications') })} className={tabsCss.groups}>
+    <nav
+      aria-label={t('nav.tabs', { name: t('nav.applications') })}
+      className={`${tabsCss.groups} ${css.row}`}
+    >
       <div className={group}>
         <Link
           to="/c/$conn/applications"
