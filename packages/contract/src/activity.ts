@@ -273,6 +273,8 @@ const sessionEndEntry = Type.Object(
      * session has ended, so that a client may have deleted the znodes.
      */
     how: orNull(Type.Union([Type.Literal('expired'), Type.Literal('closed'), Type.Literal('disconnected')])),
+    /** Set if the expiry was noticed so late that the client may have deleted the znode shortly before it. */
+    mayPrecedeEnd: Type.Optional(Type.Literal(true)),
     /** Number of removed znodes. Without the tap, it includes only those whose owner had been read. */
     removed: Type.Integer(),
     /** The first of those znodes. */

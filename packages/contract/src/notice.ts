@@ -118,6 +118,11 @@ export const noticeFacts = Type.Union([
     },
     noExtraKeys,
   ),
+  /** A lock passed to a waiter, and the session that held it through the znode `formerPath` has expired. */
+  Type.Object(
+    { what: Type.Literal('lockTaken'), path: znodePath, name, isMasked, formerPath: znodePath },
+    noExtraKeys,
+  ),
   /** A client, such as a Kafka broker, joined or left a group. */
   Type.Object({ what: Type.Literal('joined'), path: znodePath, name }, noExtraKeys),
   Type.Object(

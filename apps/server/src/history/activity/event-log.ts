@@ -51,6 +51,7 @@ interface LoggedEnd {
   readonly how: 'expired' | 'closed';
   /** The last time that `cons` or `dump` listed the session. */
   readonly seenAtMs?: number | undefined;
+  readonly timeoutMs?: number | undefined;
 }
 
 export type LoggedFacts =

@@ -95,6 +95,18 @@ export interface TappedChanges extends FeedChanges {
   readonly droppedUntilMs: number | null;
 }
 
+/** Returns the handovers of locks. Transactions do not show these, so the tap's removals need them as effects. */
+export function lockHandovers(
+  sources: ActivitySources,
+  { fromMs, toMs, filters }: FeedRequest,
+): TimedEntry[] {
+  const events = sources.log.events.filter(
+    (event) => event.kind === 'highlight' && event.facts?.what === 'lockTaken',
+  );
+  const entries = watchedEntries(sources, events, [], { fromMs, toMs, path: filters.path });
+  return entries.filter(({ told }) => told.kind === 'event');
+}
+
 /** Reads what the tap recorded. `jobs` are listed among the items, with the number of their writes. */
 export async function tappedChanges(
   sources: ActivitySources,

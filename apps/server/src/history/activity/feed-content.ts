@@ -3,7 +3,7 @@ import { isWithin } from '@vivarium/jute';
 import { type ActivitySources, isWatchedIn, NO_MASKS, zxidMarksOf } from './activity-sources.ts';
 import { applicationEntries, unfoldedEntries } from './application-entries.ts';
 import { countFolds } from './count-folds.ts';
-import { type FeedRequest, tappedChanges, watchedChanges } from './feed-changes.ts';
+import { type FeedRequest, lockHandovers, tappedChanges, watchedChanges } from './feed-changes.ts';
 import { searchableOf } from './feed-search.ts';
 import { loggedFrom } from './gaps.ts';
 import type { ChangeLine } from './group-changes.ts';
@@ -34,7 +34,11 @@ export async function readFeedContent(sources: ActivitySources, request: FeedReq
   const known = starts.filter((startMs) => startMs !== null);
   const removals = [...watched.removals, ...(tapped?.removals ?? [])];
   const lines = [...watched.lines, ...(tapped?.lines ?? [])];
-  const ends = sessionEnds(sources, request, removals, [...everyApplication, ...watched.notices], lines);
+  const handovers = isTapped
+    ? lockHandovers(sources, { ...request, fromMs: Math.max(fromMs, untappedMs + 1) })
+    : [];
+  const changes = [...everyApplication, ...watched.notices, ...handovers];
+  const ends = sessionEnds(sources, request, removals, changes, lines);
   // Bursts are folded last, because a folded change can no longer join the end of its session.
   const unjoined = new Set(applications.filter((each) => !ends.parts.has(each)));
   return {

@@ -1,5 +1,6 @@
 import type { NoticeFacts } from '@vivarium/contract';
 import { isWithin, parentOrNull } from '@vivarium/jute';
+import { isNamedByData } from '../notices/notice-list.ts';
 import { isLineWithin, mayInclude } from './count-changes.ts';
 import type { LoggedEvent } from './event-log.ts';
 import type { TimedEntry } from './list-parts.ts';
@@ -8,7 +9,14 @@ import { WINDOW_MS } from './seen-changes.ts';
 
 /** Two lines about one path tell the same change if they are this close, ms. Recipes are read with a delay. */
 export const SAME_MS = WINDOW_MS + 15_000;
-const OF_OTHERS: readonly unknown[] = ['configured', 'subtreeDeleted', 'roleTaken', 'joined', 'left'];
+const OF_OTHERS: readonly unknown[] = [
+  'configured',
+  'subtreeDeleted',
+  'roleTaken',
+  'lockTaken',
+  'joined',
+  'left',
+];
 
 export interface SeenRequest {
   /** The events of the time range. */
@@ -83,8 +91,8 @@ function highlightOf(
   { facts: stored, atMs, count = 1, firstAtMs = atMs }: Highlight,
   masksBelow: SeenRequest['masksBelow'],
 ): TimedEntry {
-  // The name of an election's winner is a znode's data, and may have been stored before the mask was set.
-  const isHidden = stored.what === 'roleTaken' && masksBelow(stored.path);
+  // The name may have been stored before the mask was set.
+  const isHidden = isNamedByData(stored) && masksBelow(stored.path);
   const facts = isHidden ? { ...stored, name: '', isMasked: true as const } : stored;
   const isCalm = facts.what === 'joined' || (facts.what === 'left' && facts.how === 'closed');
   const about = facts.what === 'configured' || facts.what === 'subtreeDeleted' ? 'writes' : 'applications';

@@ -19,6 +19,8 @@ const NOTICED_MS = 300_000;
 export const CAUSE_MS = 900_000;
 /** A reply that arrives this long after a removal may still show the state before it, ms. */
 const SLOW_REPLY_MS = 2_000;
+/** The shortest session timeout that servers grant by default, ms. */
+const TIMEOUT_MIN_MS = 4_000;
 /** Length of the counter at the end of a sequential znode's name. */
 const SEQUENCE_DIGITS = 10;
 /** An application's model shows the consequences of one change within this time, ms. */
@@ -33,6 +35,8 @@ export interface Removal {
   readonly atMs: number;
   readonly zxid: number | null;
   how: SessionEndEntry['how'];
+  /** Set once it is certain that the removal was part of the session's end, and not a delete shortly before it. */
+  isPartOfEnd: boolean;
   count: number;
   /** Some of the znodes, beginning with one that matches the filters. */
   readonly paths: string[];
@@ -64,6 +68,7 @@ export function watchedRemovals(events: readonly LoggedEvent[], path: string | u
       atMs,
       zxid: null,
       how: null,
+      isPartOfEnd: lines.length > 1,
       count: lines.length,
       paths,
       isMatch,
@@ -78,6 +83,9 @@ export function watchedRemovals(events: readonly LoggedEvent[], path: string | u
     if (Math.abs(event.atMs - removal.atMs) > (removal.how === null ? NOTICED_MS : CAUSE_MS)) continue;
     if (event.kind === 'sessionCause' || event.how === 'expired') removal.how = event.how;
     else removal.how ??= 'disconnected';
+    // A delete renews the session, so it cannot come after a disconnect, or less than a timeout before the expiry.
+    const quietMs = event.how === 'expired' ? (event.timeoutMs ?? TIMEOUT_MIN_MS) : 0;
+    removal.isPartOfEnd ||= event.atMs < removal.atMs + quietMs;
   }
   return removals;
 }
@@ -99,6 +107,10 @@ export function effectsOf(
   const candidatesOf = ({ told, atMs }: TimedEntry): readonly Removal[] => {
     if (told.kind === 'application')
       return told.what === 'joined' || told.more > 0 ? [] : (bySession.get(told.session ?? '') ?? []);
+    if (told.kind === 'event' && told.facts.what === 'lockTaken') {
+      const { path, formerPath } = told.facts;
+      return (byParent.get(path) ?? []).flatMap((each) => (each.path === formerPath ? each.removal : []));
+    }
     if (told.kind !== 'event' || (told.facts.what !== 'left' && told.facts.what !== 'roleTaken')) return [];
     const { what, path, name } = told.facts;
     if (what === 'roleTaken') return formerLeaderOf(path, atMs);
@@ -204,5 +216,6 @@ export function sessionEndEntry(
     effects,
     zookeeper: effects.find((effect) => effect.kind === 'application')?.zookeeper ?? observed,
   };
+  if (how === 'expired' && !row.every(({ isPartOfEnd }) => isPartOfEnd)) entry.mayPrecedeEnd = true;
   return row.length === 1 ? entry : { ...entry, count: row.length, firstAtMs: (row[0] as Removal).atMs };
 }

@@ -62,7 +62,8 @@ export function watchEvents(
   };
   const logEnd = (kind: 'sessionEnded' | 'sessionCause', session: bigint, how: End): void => {
     const id = hex64(session);
-    log.add({ kind, session: id, how, seenAtMs: seenAt.get(id) });
+    const timeoutMs = sessionEnds.timeoutOf(session) ?? undefined;
+    log.add({ kind, session: id, how, seenAtMs: seenAt.get(id), timeoutMs });
   };
   const ends = [
     () => states.close(),

@@ -105,6 +105,7 @@ export class WriteTally {
         atMs,
         zxid,
         how: this.#how,
+        isPartOfEnd: true,
         count: 0,
         paths: [],
         isMatch: false,

@@ -74,6 +74,13 @@ function isPartOf(part: NoticeFacts, whole: NoticeFacts): boolean {
   return part.what === 'subtreeDeleted' && whole.what === 'subtreeDeleted' && isWithin(part.path, whole.path);
 }
 
+/** Whether the name in an event is a znode's data, which a mask may hide. */
+export function isNamedByData(
+  facts: NoticeFacts,
+): facts is Extract<NoticeFacts, { what: 'roleTaken' | 'lockTaken' }> {
+  return facts.what === 'roleTaken' || facts.what === 'lockTaken';
+}
+
 /** Returns a key for merging events: all repeats of the same event have the same key. */
 export function keyOfNotice(facts: NoticeFacts): string {
   switch (facts.what) {
@@ -99,6 +106,7 @@ export function keyOfNotice(facts: NoticeFacts): string {
     case 'left':
       return `${facts.what} ${facts.path} ${facts.name}`;
     case 'roleTaken':
+    case 'lockTaken':
     case 'configured':
     case 'subtreeDeleted':
       return `${facts.what} ${facts.path}`;

@@ -12,8 +12,9 @@ import type { DepartureOf } from '../../features/recipes/reign-end.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { StreamHub } from '../../stream/hub.ts';
 import type { EventLog } from '../activity/event-log.ts';
+import { LockNotices } from './lock-notices.ts';
 import type { MemberNotices } from './member-notices.ts';
-import { NoticeList } from './notice-list.ts';
+import { isNamedByData, NoticeList } from './notice-list.ts';
 import { RecipeNotices } from './recipe-notices.ts';
 import { SubtreeNotices } from './subtree-notices.ts';
 
@@ -41,6 +42,7 @@ export class NoticeRecorder {
   readonly #deps: NoticesDeps;
   readonly #list: NoticeList;
   readonly #recipes = new RecipeNotices();
+  readonly #locks = new LockNotices();
   readonly #subtrees = new SubtreeNotices();
   readonly #watchedFromMs: number;
   readonly #unfollow: readonly (() => void)[];
@@ -64,7 +66,10 @@ export class NoticeRecorder {
       }),
     ];
     this.#checking = setInterval(() => {
-      for (const facts of this.#recipes.update(deps.recipes(), deps.departureOf)) this.add(facts);
+      const recipes = deps.recipes();
+      for (const facts of this.#recipes.update(recipes, deps.departureOf)) this.add(facts);
+      for (const { facts, atMs } of this.#locks.update(recipes, deps.hub.nowMs, deps.departureOf))
+        this.add(facts, atMs);
       for (const { facts, atMs } of this.#subtrees.take(deps.hub.nowMs)) this.add(facts, atMs);
     }, CHECK_MS);
   }
@@ -103,10 +108,10 @@ export class NoticeRecorder {
     clearInterval(this.#checking);
   }
 
-  /** Masks the name of an election's winner. It is a znode's data, and may have been stored before the mask was set. */
+  /** Masks the name of a new leader or lock holder. It is a znode's data, and may have been stored before the mask was set. */
   #masked(notice: NoticeView): NoticeView {
     const { facts } = notice;
-    if (facts.what !== 'roleTaken' || !this.#deps.masksBelow(facts.path)) return notice;
+    if (!isNamedByData(facts) || !this.#deps.masksBelow(facts.path)) return notice;
     return { ...notice, facts: { ...facts, name: '', isMasked: true } };
   }
 

@@ -2,7 +2,7 @@ import { candidateName } from '@vivarium/applications';
 import type { NoticeFacts, RecipeView } from '@vivarium/contract';
 import type { DepartureOf } from '../../features/recipes/reign-end.ts';
 
-const NAME_MAX = 200;
+export const NAME_MAX = 200;
 
 interface RecipeSnapshot {
   /**

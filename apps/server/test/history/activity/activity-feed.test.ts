@@ -304,6 +304,44 @@ it.each([true, false])('does not explain a new leader by a standby (owner known:
   expect(explaining).toEqual(isKnown ? ['0x1'] : []);
 });
 
+it.each([
+  [['/a'], 'sessionCause', 'expired', 9, undefined],
+  [['/a'], 'sessionCause', 'expired', 11, true],
+  [['/a'], 'sessionEnded', 'closed', -1, undefined],
+  [['/a'], 'sessionEnded', 'closed', 1, true],
+  [['/a', '/b'], 'sessionCause', 'expired', 30, undefined],
+] as const)(
+  'doubts that an expiry removed %j only if a delete could have come first: %s %s after %i s',
+  async (paths, kind, how, seconds, mayPrecedeEnd) => {
+    const { expire, feed, log } = await recording('watch');
+    const end = { session: '0x5', timeoutMs: 10_000 };
+    log.add({ kind, how, ...end }, START_MS + (10 + seconds) * 1_000);
+    expire(10, 5n, paths);
+    log.add({ kind: 'sessionCause', how: 'expired', ...end }, START_MS + 60_000);
+    const entry = (await feed()).entries.find((each) => each.kind === 'sessionEnd');
+    expect([entry?.how, entry?.mayPrecedeEnd]).toEqual(['expired', mayPrecedeEnd]);
+  },
+);
+
+it.each(SOURCES)('joins the handover of a lock with the expiry of its holder (%s)', async (source) => {
+  const { expire, feed, log } = await recording(source);
+  const formerPath = '/locks/a/lock-0000000001';
+  expire(1, 1n, [formerPath]);
+  expire(2, 3n, ['/locks/a/lock-0000000003']);
+  const facts = { what: 'lockTaken', path: '/locks/a', name: 'w82', formerPath } as const;
+  log.add({ kind: 'highlight', facts });
+  const rows = (await feed()).entries.filter((entry) => entry.kind === 'sessionEnd');
+  expect(rows).toMatchObject([{ effects: [{ facts }] }, { effects: [] }]);
+});
+
+it('counts every write of the tap when ten times as many lines as it keeps are in range', async () => {
+  const { change, feed } = await recording('tap');
+  const writes = 500_000;
+  // Each znode is written at most nine times in a window, so every write has its own line.
+  for (let n = 0; n < writes; n += 1) change(n / 20, 'setData', `/app/n${n % 150}`);
+  expect(await feed()).toMatchObject({ counts: { writes }, more: true });
+});
+
 it('lists the releases of a busy lock as changes, not as lost sessions', async () => {
   const { expire, feed } = await recording('watch');
   for (let n = 1; n <= 100; n += 1)

@@ -108,6 +108,7 @@ export const en = {
   'removed.several': ({ n }) =>
     `\0 and ${plural(n, 'other ephemeral znode', 'other ephemeral znodes')} were removed`,
   'end.expired': ({ text }) => `${text}; its session expired`,
+  'end.expiredLater': ({ text }) => `${text}; its session expired then or soon after`,
   'end.closed': ({ text }) => `${text}; its client closed the session`,
   'end.disconnected': ({ text }) => `${text}; its client is gone, cause unknown`,
   'ends.expired': ({ n }) => `${plural(n, 'session', 'sessions')} expired`,
@@ -144,6 +145,8 @@ export const en = {
     'Either the session ended, or a client deleted the znode. The members have not reported which. If it expired, the leader’s log has “Expiring session” with this ID.',
   'cause.disconnected':
     'The members no longer list this client. They have not reported whether its session expired or was closed.',
+  'cause.expiredLater':
+    'The session expired between two polls. Either the expiry removed the znode, or a client deleted it shortly before.',
   effect: 'Effect',
   zookeeper: 'ZooKeeper at the time',
   'author.unknown':

@@ -76,20 +76,26 @@ function sessionEndLine(entry: SessionEndEntry, texts: FeedTexts): FeedLine {
       detail: texts.at('within', { span }),
     };
   }
-  const withCause = (text: string): string => (how === null ? text : feed(`end.${how}`, { text }));
+  const cause = entry.mayPrecedeEnd ? 'expiredLater' : how;
+  const withCause = (text: string): string => (cause === null ? text : feed(`end.${cause}`, { text }));
   const [first, ...others] = effects.filter((effect) => effect.kind === 'application');
+  const successors = effects
+    .filter((effect) => effect.kind === 'event' && SUCCESSIONS.includes(effect.facts.what))
+    .map((effect) => sentenceOf(entryLine(effect, texts)));
   if (first === undefined) {
     const text = withCause(removed > 1 ? feed('removed.several', { n: removed - 1 }) : feed('removed'));
-    const successor = effects.find((effect) => effect.kind === 'event' && effect.facts.what === 'roleTaken');
-    return { ...line, text, detail: successor === undefined ? '' : sentenceOf(entryLine(successor, texts)) };
+    return { ...line, text, detail: successors.join(' · ') };
   }
   const { text } = entryLine(first, texts);
   const details = [
     ...others.map((effect) => effect.text[texts.language]),
+    ...successors,
     texts.at('removed', { n: removed }),
   ];
   return { ...line, text: first.how === null ? withCause(text) : text, detail: details.join(' · ') };
 }
+
+const SUCCESSIONS: readonly string[] = ['roleTaken', 'lockTaken'];
 
 const sentenceOf = ({ text, name }: EntryLine): string => text.replace('\0', () => name);
 

@@ -14,11 +14,22 @@ export function sessionEndTitle({ how, count }: SessionEndEntry, t: FeedTranslat
   return count === undefined ? t(`title.${how ?? 'removed'}`) : t('title.several', { n: count });
 }
 
+/** Returns why the cause of the removal is not known; null if it is. */
+function doubtOf({
+  how,
+  mayPrecedeEnd,
+}: SessionEndEntry): 'unknown' | 'disconnected' | 'expiredLater' | null {
+  if (how === null) return 'unknown';
+  if (how === 'disconnected') return how;
+  return mayPrecedeEnd ? 'expiredLater' : null;
+}
+
 /** The owner of removed ephemeral znodes, the cause as far as it is known, and the effects. */
 export function SessionEndDetails({ entry }: { readonly entry: SessionEndEntry }) {
   const texts = useFeedLineTexts();
   const t = texts.feed;
   const { atMs, zxid, client, how, removed, paths, effects, zookeeper, count } = entry;
+  const doubt = doubtOf(entry);
   const shown = [...new Set(paths)];
   return (
     <>
@@ -36,12 +47,12 @@ export function SessionEndDetails({ entry }: { readonly entry: SessionEndEntry }
         {removed > shown.length ? <li>{t('group.others', { n: removed - shown.length })}</li> : null}
       </ul>
       {zxid === null && how !== null ? <p className={css.aside}>{t('removed.perhapsMore')}</p> : null}
-      {how === null || how === 'disconnected' ? (
+      {doubt === null ? null : (
         <>
           <h3>{t('cause')}</h3>
-          <p>{t(`cause.${how ?? 'unknown'}`)}</p>
+          <p>{t(`cause.${doubt}`)}</p>
         </>
-      ) : null}
+      )}
       {effects.length === 0 ? null : <h3>{t('effect')}</h3>}
       {effects.map((effect) => (
         <p key={keyOfEntry(effect)}>

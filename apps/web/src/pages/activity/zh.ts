@@ -97,6 +97,7 @@ export const zh: Record<keyof typeof en, Message> = {
   removed: '临时节点 \0 已被移除',
   'removed.several': ({ n }) => `\0 和另外 ${formatInteger(n)} 个临时节点已被移除`,
   'end.expired': ({ text }) => `${text}，其会话已过期`,
+  'end.expiredLater': ({ text }) => `${text}，其会话在当时或随后不久过期`,
   'end.closed': ({ text }) => `${text}，其客户端关闭了会话`,
   'end.disconnected': ({ text }) => `${text}，其客户端已不在线，原因未知`,
   'ends.expired': ({ n }) => `${formatInteger(n)} 个会话已过期`,
@@ -131,6 +132,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'cause.unknown':
     '可能是会话已结束，也可能是某个客户端删除了该节点，成员没有报告是哪一种。如果会话已过期，leader 的日志中会有带此 ID 的“Expiring session”。',
   'cause.disconnected': '各成员已不再列出此客户端，但没有报告其会话是过期还是被关闭。',
+  'cause.expiredLater':
+    '会话在两次轮询之间过期。该 znode 可能随会话过期被移除，也可能在此前不久被客户端删除。',
   effect: '影响',
   zookeeper: '当时的 ZooKeeper',
   'author.unknown': '此变更不是通过 Vivarium 进行的。没有 tap 就无法得知它来自哪个客户端。',

@@ -57,6 +57,8 @@ export const en = {
   subtreeDeleted: ({ n }) => `\0 deleted, with at least ${formatInteger(n)} descendants`,
   roleTaken: ({ name }) => `Client ${name} won the election at \0`,
   'roleTaken.masked': 'A client (name masked) won the election at \0',
+  lockTaken: ({ name }) => `Client ${name} acquired the lock at \0`,
+  'lockTaken.masked': 'A client (name masked) acquired the lock at \0',
   joined: ({ name }) => `${name} registered in \0`,
   left: ({ name }) => `${name} is no longer registered in \0`,
   times: ({ n, span }) => `${formatInteger(n)} times in ${span}`,

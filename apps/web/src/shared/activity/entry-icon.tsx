@@ -72,6 +72,7 @@ function signOf(entry: SingleEntry): [LucideIcon, string | undefined] {
     case 'configured':
       return [Pencil, undefined];
     case 'roleTaken':
+    case 'lockTaken':
     case 'joined':
     case 'left':
       return [Boxes, undefined];

@@ -166,6 +166,7 @@ function treeLine(
   // Kafka's broker ids are bare numbers.
   const name = `${facts.path.endsWith('/brokers/ids') ? 'Kafka broker ' : ''}${shortPath(displayPath(facts.name), NAME_CHARS)}`;
   if (facts.what === 'joined') return line(t('joined', { name }));
+  if (facts.what === 'lockTaken') return line(t(facts.isMasked ? 'lockTaken.masked' : 'lockTaken', { name }));
   if (facts.what === 'roleTaken')
     return line(
       t(facts.isMasked ? 'roleTaken.masked' : 'roleTaken', { name }),

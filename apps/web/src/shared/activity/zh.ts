@@ -54,6 +54,8 @@ export const zh: Record<keyof typeof en, Message> = {
   subtreeDeleted: ({ n }) => `删除了 \0 及其下至少 ${formatInteger(n)} 个 znode`,
   roleTaken: ({ name }) => `客户端 ${name} 在 \0 的选举中当选`,
   'roleTaken.masked': '一个客户端（名称已隐藏）在 \0 的选举中当选',
+  lockTaken: ({ name }) => `客户端 ${name} 获得了锁 \0`,
+  'lockTaken.masked': '一个客户端（名称已隐藏）获得了锁 \0',
   joined: ({ name }) => `${name} 已在 \0 中注册`,
   left: ({ name }) => `${name} 在 \0 中的注册已消失`,
   times: ({ n, span }) => `${span}内 ${formatInteger(n)} 次`,
