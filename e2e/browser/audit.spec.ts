@@ -54,7 +54,7 @@ test('a write is found, compared and undone in the list of changes @ci', async (
 
   await page.getByRole('searchbox').fill('/never-written');
   await page.keyboard.press('Enter');
-  await expect(page.getByText('No recorded entry in this time range matches the filters.')).toBeVisible();
+  await expect(page.getByText('No entries in this time range match the filters.')).toBeVisible();
   await page.getByRole('searchbox').clear();
   await expect(table.getByRole('gridcell', { name: 'undone', exact: true })).toBeVisible();
   // Without a filter, the create can share a row with the changes of other tests.

@@ -162,7 +162,7 @@ test('each member shows whether it may be stopped, and the address keeps its ope
   const stop = (kind: string) => page.locator(`tr[data-kind=${kind}]`).first().getByTestId('stop');
   await expect(stop('leader')).toHaveAttribute('data-outcome', 'newElection');
   await expect(stop('follower')).toHaveText('Yes');
-  await expect(stop('observer')).toHaveText('Yes, it has no vote');
+  await expect(stop('observer')).toHaveText('Yes, it does not vote');
 
   const follower = page.locator('tr[data-kind=follower]').first();
   const name = (await follower.getAttribute('data-testid'))?.slice('member-card-'.length) as string;

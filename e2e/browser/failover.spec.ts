@@ -57,7 +57,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await moves(() => page.keyboard.press('Shift+ArrowRight'), /[?&]t=/);
   await page.getByLabel('Compare with').selectOption({ index: 1 });
   await expect(
-    page.getByRole('figure', { name: 'The election chosen for comparison, aligned' }),
+    page.getByRole('figure', { name: 'The election selected for comparison, aligned' }),
   ).toBeVisible();
 
   const [download] = await Promise.all([
@@ -67,7 +67,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   const file = await download.path();
   expect(JSON.parse(await readFile(file, 'utf8')).record.summary.gapMs).toBe(Number(gapMs));
   await page.locator('input[type=file]').setInputFiles(file);
-  await expect(page.getByText(/^From the file /)).toBeVisible();
+  await expect(page.getByText(/^Loaded from /)).toBeVisible();
   await expect(page.getByTestId('gap-ms')).toHaveAttribute('data-ms', gapMs ?? '');
 
   // Restart the member, since the following tests need the whole ensemble.

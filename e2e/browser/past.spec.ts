@@ -145,7 +145,7 @@ test('other pages stay at the moment, and a time before the first record offers 
   await expect(page.getByTestId('past-band')).toBeVisible();
   await openPage(page, 'Overview');
   await expect(page.getByTestId('past-band')).toBeVisible();
-  await expect(page.getByRole('tree', { name: 'Drawing of the applications' })).toContainText('kept');
+  await expect(page.getByRole('tree', { name: 'Application diagram' })).toContainText('kept');
   await openPage(page, 'Locks');
   await expect(page.getByTestId('past-band')).toBeVisible();
   await page.setViewportSize(PHONE);

@@ -22,16 +22,16 @@ test('a lock is found, and the next client is shown when its holder releases it 
     .first()
     .click();
   const recipe = page.getByTestId('recipe');
-  await expect(recipe).toContainText('If lock-0000 goes away, lock-0001 gets the lock.');
+  await expect(recipe).toContainText('When lock-0000 releases the lock, lock-0001 will acquire it.');
   const [holder, next] = [recipe.getByRole('listitem').nth(0), recipe.getByRole('listitem').nth(1)];
   await expect(holder).toContainText('first');
   await expect(holder).toContainText(/127\.0\.0\.1:\d+/);
   await expect(next).toContainText('watches lock-0000');
   await held.release();
   const lease = await waiting;
-  await expect(recipe).toContainText('lock-0001 holds the lock, nobody is waiting.');
+  await expect(recipe).toContainText('lock-0001 holds the lock. No clients are waiting.');
   await lease.release();
-  await expect(recipe.getByText(/Nobody holds the lock|This node was deleted/)).toBeVisible();
+  await expect(recipe.getByText(/The lock is not held|This znode has been deleted/)).toBeVisible();
   await second.close();
 });
 
@@ -58,7 +58,7 @@ test('the recipes page says that it found nothing, and shows a given node as a c
   await other.create('/pointed');
   await other.create('/pointed/a', 'x', { mode: 'ephemeral' });
   await vivarium.open(page, recipes('queues'));
-  await expect(page.getByText('Nothing here looks like a queue.').first()).toBeVisible();
+  await expect(page.getByText('No queues detected.').first()).toBeVisible();
   await page.getByLabel('Path to inspect').fill('/pointed');
   await page.getByRole('button', { name: 'Inspect' }).click();
   await expect(page).toHaveURL(/path=\/pointed$/);
@@ -104,7 +104,7 @@ test('the holder of a lock is shown as unconfirmed without a quorum @release', a
 
 test('the demo is hidden if there is none @release', async ({ page, vivarium }) => {
   await vivarium.open(page, '/c/local/recipes/locks');
-  await expect(page.getByText('Nothing here looks like a lock.').first()).toBeVisible();
+  await expect(page.getByText('No locks detected.').first()).toBeVisible();
   await expect(page.getByRole('button', { name: 'Pause demo' })).toHaveCount(0);
   await expect(page.getByText('Try an example')).toHaveCount(0);
 });

@@ -41,7 +41,7 @@ export async function replaceMember(
     await page.getByRole('button', { name: 'Change members' }).click();
     await page.getByRole('menuitem', { name: 'Replace' }).click();
     await page.getByLabel('Member to remove').selectOption('1');
-    await page.getByLabel('Id of the new server').pressSequentially('4');
+    await page.getByLabel('New server ID').pressSequentially('4');
     await page
       .getByLabel('host:quorumPort:electionPort')
       .pressSequentially(`127.0.0.1:${quorum}:${election}`);

@@ -34,7 +34,9 @@ export async function openOverview(vivarium: Vivarium): Promise<OpenOverview> {
     return {
       verdict: () =>
         onHealth(async () => {
-          await mayAppear(heading.filter({ hasNotText: /^Waiting|so far|^Health is not|^[^.]* pending\./ }));
+          await mayAppear(
+            heading.filter({ hasNotText: /^Waiting|so far|^Health could not|^[^.]* pending\./ }),
+          );
           return (await heading.innerText()).replace(/\s+/g, ' ');
         }),
       checkNow: () =>

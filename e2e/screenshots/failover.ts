@@ -23,7 +23,7 @@ export async function filmFailover(page: Page, origin: string): Promise<void> {
   await shoot(1_500, 700);
   await page.getByRole('dialog').getByRole('button').last().click();
   // Until then, the page shows the previous record.
-  await page.getByRole('link', { name: /^Zoom into/ }).click();
+  await page.getByRole('link', { name: /^Zoom in on/ }).click();
   await page.getByRole('heading', { level: 1, name: /was killed.* became leader/ }).waitFor();
   const gapMs = await page
     .locator('[data-state=ended] [data-testid=gap-ms][data-ms]')

@@ -43,8 +43,8 @@ test('says after a restart what changed between two minutes, and who did it @rel
     await page.getByRole('button', { name: 'Show' }).click();
     const activity = page.getByTestId('activity-list');
     await expect(activity).toContainText(`zk-${next} took over from zk-${leader}`);
-    await expect(activity).toContainText('/config deleted, with 9 descendants');
-    await activity.getByRole('row', { name: /\/config deleted, with 9 descendants/ }).click();
+    await expect(activity).toContainText('/config and 9 descendants deleted');
+    await activity.getByRole('row', { name: /\/config and 9 descendants deleted/ }).click();
     const details = page.getByRole('region', { name: 'Details' }).first();
     await expect(details).toContainText('127.0.0.1:');
     await expect(details).toContainText('not sent through Vivarium');

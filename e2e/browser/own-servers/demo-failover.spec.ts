@@ -26,7 +26,7 @@ async function failOver(page: Page, demo: Vivarium, lookAround = async () => {})
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await visit(page, '/c/local');
   const heading = page.getByRole('heading', { level: 1 });
-  const killed = await found(heading, /(?<=^4 members serve, )zk-\d(?= leads)/);
+  const killed = await found(heading, /(?<=^4 members are serving; )zk-\d(?= is the leader)/);
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   const lane = page.getByTestId(`lane-${killed}`);
   await expect(lane).toHaveAttribute('data-state', 'leader');
@@ -51,7 +51,7 @@ async function failOver(page: Page, demo: Vivarium, lookAround = async () => {})
   await lookAround();
   await visit(page, '/c/local');
   await page.getByRole('button', { name: `Start ${winner}` }).click();
-  await expect(heading).toHaveText(new RegExp(`^${killed} is down\\. 3 of 4 members serve`));
+  await expect(heading).toHaveText(new RegExp(`^${killed} is down\\. 3 of 4 members are serving`));
   // The dashboard's session returns a few seconds after the quorum. Until then, pages rightly say that it is reconnecting.
   await expect(page.locator('span[data-link=live]')).toBeVisible();
   await lookAround();

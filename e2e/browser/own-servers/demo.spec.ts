@@ -29,7 +29,7 @@ test('the demo’s locks, leaders and waiting clients are shown @release', async
   await openPage(page, 'Elections');
   await expect(page).toHaveURL(/\/c\/local\/recipes\/elections$/);
   await expect(recipe.getByText(/^leading for/)).toBeVisible();
-  await expect(recipe.getByRole('list', { name: 'Leaders so far' })).toContainText('master-');
+  await expect(recipe.getByRole('list', { name: 'Leader history' })).toContainText('master-');
   await openPage(page, 'Queues');
   await expect(recipe.getByText('Queue length')).toBeVisible();
   await openPage(page, 'Groups');

@@ -24,11 +24,11 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     await vivarium.open(page, '/c/local/members');
     await page.getByRole('button', { name: 'Change members' }).click();
     await page.getByRole('menuitem', { name: 'Add' }).click();
-    await page.getByLabel('Id of the new server').fill('4');
+    await page.getByLabel('New server ID').fill('4');
     await page.getByLabel('host:quorumPort:electionPort').fill('zk4:2888:3888');
     await expect(page.getByText('server.4=zk4:2888:3888:participant')).toBeVisible();
     await expect(
-      page.getByText('This change results in 4 voters, which tolerate only as many failures as 3.'),
+      page.getByText('This change results in 4 voters, which tolerate no more failures than 3.'),
     ).toBeVisible();
     await expect(page.getByRole('list').filter({ hasText: 'zkServer.sh restart' })).toContainText(
       /vivarium backup.*zkServer.sh restart.*cannot lose any of its 4 voters.*vivarium compare/s,

@@ -7,12 +7,12 @@ import { confirm, expect, Vivarium } from '../vivarium.ts';
 
 async function explainLines(page: Page): Promise<void> {
   const pane = page.getByRole('dialog', { name: 'Explain log lines' });
-  const lines = pane.getByLabel('Lines of a server log');
+  const lines = pane.getByLabel('Server log lines');
   await page.getByRole('button', { name: 'More actions' }).click();
   await page.getByRole('menuitem', { name: 'Explain log lines' }).click();
   await lines.fill('<b>hello</b>');
   await pane.getByRole('button', { name: 'Explain' }).click();
-  await expect(pane).toContainText('No known cause in 1 log entry.');
+  await expect(pane).toContainText('No known cause found in 1 log entry.');
   await lines.fill('java.io.IOException: Unreasonable length = 2300048');
   await expect(pane).not.toContainText('No known cause');
   await pane.getByRole('button', { name: 'Explain' }).click();
@@ -23,7 +23,7 @@ async function explainLines(page: Page): Promise<void> {
 test('the finding about a stopped member is read, downloaded, muted and unmuted @ci', async ({ page }) => {
   const vivarium = await Vivarium.start();
   await vivarium.open(page, '/c/local');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^4 members serve/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^4 members are serving/);
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await confirm(page);
   await page
@@ -51,7 +51,7 @@ test('the finding about a stopped member is read, downloaded, muted and unmuted 
     await expectClean(page);
   }
   await page.getByRole('button', { name: 'Check now' }).click();
-  await expect(page.getByText('The checks have run')).toBeVisible();
+  await expect(page.getByText('Checks completed')).toBeVisible();
   await page.getByRole('button', { name: 'More actions' }).click();
   const download = page.waitForEvent('download');
   await page.getByRole('menuitem', { name: 'As Markdown' }).click();
@@ -62,7 +62,7 @@ test('the finding about a stopped member is read, downloaded, muted and unmuted 
   await row.getByRole('button', { name: 'Mute…' }).click();
   await page.getByLabel('Reason').fill('planned <b>repair</b>');
   await page.keyboard.press('Enter');
-  await expect(heading).toContainText(/Health is not confirmed\..*1 finding is muted/);
+  await expect(heading).toContainText(/Health could not be confirmed\..*1 finding is muted/);
   await page.getByRole('button', { name: 'Muted 1' }).click();
   await expect(page).toHaveURL(/show=muted/);
   await expect(row).toContainText('planned <b>repair</b>');
@@ -79,7 +79,9 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   await other.create('/orchard');
   await vivarium.open(page, '/c/local');
   const verdict = page.getByTestId('verdict');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^4 members serve, zk-\d leads\.$/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    /^4 members are serving; zk-\d is the leader\.$/,
+  );
   await expect(verdict).toContainText('Quorum held by 3 of 3 voters.');
   await expect(page.getByRole('region', { name: 'Needs attention' })).toHaveCount(0);
   const members = page.getByRole('table', { name: 'Members' });
@@ -88,7 +90,9 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   await kill.click();
   await confirm(page);
   await page.getByRole('link', { name: 'Overview' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^zk-\d is down\. 3 of 4 members serve/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    /^zk-\d is down\. 3 of 4 members are serving/,
+  );
   expect((await members.boundingBox())?.y).toBe(top);
   await expect(verdict).toContainText('Quorum held by 2 of 3 voters.');
   const attention = page.getByRole('region', { name: 'Needs attention' });
@@ -108,9 +112,11 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   await page.getByRole('link', { name: 'Overview' }).click();
   const todo = page.getByRole('region', { name: 'What to do' });
   await expect(todo).toContainText(/Start zk-\d or zk-\d/);
-  await expect(todo).toContainText('Starting one member is enough: electing a leader needs 2 of 3 voters.');
+  await expect(todo).toContainText(
+    'Starting one member is enough: electing a leader requires 2 of 3 voters.',
+  );
   // Without a quorum, the page still shows the last known tree and its timestamp.
-  await expect(page.getByText(/^The tree as it was at .*\.$/)).toBeVisible();
+  await expect(page.getByText(/^Showing the tree as of .*\.$/)).toBeVisible();
   await expect(branchAt(page, '/orchard')).toBeVisible();
   expect(await accessibilityProblems(page)).toEqual([]);
 

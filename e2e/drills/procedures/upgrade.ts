@@ -30,7 +30,7 @@ export const UPGRADE: Exercise = {
     const heading = failover.getByRole('heading', { level: 1 });
     const mixed = health.locator('main [data-rule="bad-version"]');
     const first = await scene.leader();
-    await expect(heading).toHaveText(`3 members serve, ${first.address} leads.`);
+    await expect(heading).toHaveText(`3 members are serving; ${first.address} is the leader.`);
 
     for (const member of [...scene.members.filter((each) => each !== first), first]) {
       const lane = failover.getByTestId(`lane-${member.address}`);

@@ -130,7 +130,7 @@ async function restoreSubtree(page: Page): Promise<void> {
   await Promise.all(paths.toReversed().map((path) => other.delete(path)));
   await unlock(page);
   await openPage(page, 'Activity');
-  await page.getByTestId('activity-list').getByText('deleted, with 5 descendants').click();
+  await page.getByTestId('activity-list').getByText('and 5 descendants deleted').click();
   await page.keyboard.press('t');
   await page.getByRole('button', { name: /^Restore .*descendants…$/ }).click();
   await page

@@ -27,10 +27,10 @@ const localize = createLocalizer({
   en: {
     own: { expired: '; its session expired', closed: '; it closed its session' },
     former: {
-      expired: '; the session of the former one expired',
-      closed: '; the former one closed its session',
+      expired: '; its predecessor’s session expired',
+      closed: '; its predecessor closed its session',
     },
-    more: (n: number) => ` (and ${count(n)} more like it)`,
+    more: (n: number) => ` (and ${count(n)} similar)`,
   },
   zh: {
     own: { expired: '，其会话已过期', closed: '，它关闭了会话' },

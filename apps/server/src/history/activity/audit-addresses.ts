@@ -39,9 +39,7 @@ export function followAuditLogs(
           for (const [session, address] of addressesIn(lines)) clients.note(session, address);
         },
         onFault: (cause) =>
-          print(
-            cause === null ? `${path} is read` : `${path}: ${cause}. Addresses of clients may be missing`,
-          ),
+          print(cause === null ? `Reading ${path}` : `${path}: ${cause}. Client addresses may be missing`),
       }),
   );
   return async () => {

@@ -54,7 +54,7 @@ export async function openSeries(
       try {
         listener(sample);
       } catch (error) {
-        log(`A sample of ${viewModel.nameOf(sample.member)} could not be used: ${error}`);
+        log(`Could not process a metrics sample from ${viewModel.nameOf(sample.member)}: ${error}`);
       }
     }
   };

@@ -107,7 +107,7 @@ export class Recorder {
   /** Logs a recording error. Repeats of the same error are suppressed until a sample is written again. */
   #complain(error: unknown): void {
     const fault = error instanceof Error ? error.message : String(error);
-    if (fault !== this.#fault) this.#options.log(`Metrics are not recorded: ${fault}`);
+    if (fault !== this.#fault) this.#options.log(`Metrics are not being recorded: ${fault}`);
     this.#fault = fault;
   }
 }

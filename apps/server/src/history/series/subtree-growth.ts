@@ -53,7 +53,7 @@ export class SubtreeGrowth {
     this.#stop = options.clock.every(MINUTE_MS, () => {
       this.#recording = this.#recording
         .then(() => this.#record())
-        .catch((error) => options.log(`The sizes of subtrees could not be recorded: ${error}`));
+        .catch((error) => options.log(`Could not record subtree sizes: ${error}`));
     });
   }
 

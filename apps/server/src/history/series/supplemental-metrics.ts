@@ -37,7 +37,7 @@ export class SupplementalMetrics {
       nowMs,
       async read() {
         const isRunning = status.viewModel.current.members.some(({ thread }) => thread === 'running');
-        if (!status.isCheapToQuery || !isRunning) throw new Error('no member can be asked at no cost');
+        if (!status.isCheapToQuery || !isRunning) throw new Error('no embedded member is available to query');
         return busiestHosts(await sessions.list(false));
       },
     });

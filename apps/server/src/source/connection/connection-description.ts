@@ -122,7 +122,7 @@ export async function describeFlags(
   const { safeMode } = flags;
   const written = own?.writes.mode ?? null;
   if (safeMode !== undefined && strictestMode([safeMode, written]) !== safeMode)
-    warnOfGuard?.(`--safe-mode ${safeMode} replaces the stricter "writes.mode: ${written}" of ${file}`);
+    warnOfGuard?.(`--safe-mode ${safeMode} overrides the stricter "writes.mode: ${written}" in ${file}`);
   const tunnel = withRoute(own?.tunnel, flags);
   const parameters = await loadClientConnection({
     files: [...(file === null || isOwn ? [] : [file]), ...clientFiles],
@@ -131,7 +131,9 @@ export async function describeFlags(
     warn: (warning) => warn?.(warning),
   });
   if (parameters.connect === null)
-    throw new ConfigError(`${file} names no server: use --connect HOST:PORT --client-config ${file}`);
+    throw new ConfigError(
+      `${file} does not specify a server: use --connect HOST:PORT --client-config ${file}`,
+    );
   try {
     parseConnectString(parameters.connect);
   } catch (cause) {

@@ -39,7 +39,9 @@ export class MemberResolver {
       const addresses = await this.#resolve(host);
       if (!this.#given.has(host) && !(await this.#areUsable(addresses.map(({ address }) => address)))) {
         this.#forbidden.add(host);
-        throw Object.assign(new Error(`${host} has no address that may be used`), { code: 'ENOTFOUND' });
+        throw Object.assign(new Error(`${host} does not resolve to an allowed address`), {
+          code: 'ENOTFOUND',
+        });
       }
       this.#forbidden.delete(host);
       this.#withdrawn.delete(host);

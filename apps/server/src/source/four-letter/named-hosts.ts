@@ -110,7 +110,7 @@ export class NamedHosts {
     options: Pick<RequestOptions, 'headers' | 'signal'>,
   ): Promise<IncomingMessage> {
     const address = this.serversOn(host) === 0 ? undefined : await this.#addressOf(host, port);
-    if (address === undefined) throw new Error(`${host} has no address that may be contacted`);
+    if (address === undefined) throw new Error(`${host} does not resolve to an allowed address`);
     const createConnection = () => dial({ host: address, port }, this.#options.route ?? {});
     return new Promise((resolve, reject) => {
       const request = get({ ...options, host: address, port, path, createConnection }, resolve);

@@ -33,7 +33,7 @@ export function closeSession(port: number, id: bigint): Promise<boolean> {
       settle();
     };
     const fail = (cause: string): void => end(() => reject(new Error(cause)));
-    const timer = setTimeout(() => fail('the member did not answer in time'), TIMEOUT_MS);
+    const timer = setTimeout(() => fail('the member did not respond in time'), TIMEOUT_MS);
     socket.on('connect', () => socket.write(greeting(session)));
     socket.on('error', (error) => fail(error.message));
     socket.on('close', () =>

@@ -18,7 +18,7 @@ const OTHER_PODS_MS = 1_000;
 /** Data that arrive this long after a request to the API server prove that the network works, ms. */
 const ALIVE_MS = 2_000;
 const READY_BUT_CLOSED =
-  'the pod is ready, but this port is closed on its loopback address; check clientPortAddress, or name the port as NAMESPACE/NAME:PORT';
+  'the pod is ready, but this port is closed on its loopback address; check clientPortAddress, or specify the port as NAMESPACE/NAME:PORT';
 
 /** The first current context is kept, so that `kubectl config use-context` never redirects a running Vivarium. */
 let firstContext: string | null = null;

@@ -98,7 +98,7 @@ export class PortForward {
     const local = { host: LOOPBACK, port: this.#localPort };
     const connection = await waitForConnection(dial(local), signal).catch(async () => {
       // The refusal of the local port must not pass for that of the server.
-      throw (await this.#whyClosed()) ?? serverError('ECONNRESET', 'kubectl port-forward has ended');
+      throw (await this.#whyClosed()) ?? serverError('ECONNRESET', 'kubectl port-forward exited');
     });
     this.#connections += 1;
     connection.once('close', () => {

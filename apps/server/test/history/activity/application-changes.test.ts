@@ -118,7 +118,7 @@ describe('the changes of an application', () => {
     recorder.add(Array.from({ length: 300 }, (_, index) => change(100, 'left', 10 + index)));
     recorder.add([change(110, 'left', 2), change(110, 'joined', 3), change(500, 'left', 4)]);
     recorder.flush();
-    expect(lines()).toEqual(['node 10 left (and 300 more like it)', 'node 3 joined', 'node 4 left']);
+    expect(lines()).toEqual(['node 10 left (and 300 similar)', 'node 3 joined', 'node 4 left']);
   });
 
   it('lose a name that came from a value once a mask covers it', async () => {

@@ -135,7 +135,7 @@ describe('Recorder', () => {
   it('reports a folder that cannot be written once, and records as soon as it can', async () => {
     await writeFile(dir, '');
     await record(START_MS + MINUTE_MS, 10_000);
-    expect(logged).toEqual([expect.stringContaining('Metrics are not recorded')]);
+    expect(logged).toEqual([expect.stringContaining('Metrics are not being recorded')]);
     expect((await recorder.page(ZK, { from: START_MS, to: nowMs })).sinceMs).toBeNull();
     await rm(dir);
     await record(nowMs + MINUTE_MS, 10_000);

@@ -35,7 +35,9 @@ it('keeps the proxy and the AdminServer port of a YAML file beside a JAAS file',
 
 it('refuses a file without servers, and a password in the address of the proxy', async () => {
   const connectConfig = { file: jaas, ensemble: null };
-  await expect(connectedEnsemble({ connectConfig })).rejects.toThrow('names no server: use --connect');
+  await expect(connectedEnsemble({ connectConfig })).rejects.toThrow(
+    'does not specify a server: use --connect',
+  );
   const proxy = 'socks5://ada:secret@jump';
   await expect(connectedEnsemble({ connect: 'zk', proxy })).rejects.toThrow('VIVARIUM_PROXY_PASSWORD');
 });

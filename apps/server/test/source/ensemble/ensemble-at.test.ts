@@ -68,8 +68,10 @@ describe('ZooKeeper before a change of an application', () => {
 
   it('had a leader all the time only if all of the session timeout was observed', () => {
     const { view, say } = watched();
-    expect(say(30)).toBe('unobserved null: ZooKeeper was not observed for all of the 45 s before.');
-    expect(say(30, 10_000)).toBe('led null: ZooKeeper had no election or loss of quorum in the 15 s before.');
+    expect(say(30)).toBe('unobserved null: Monitoring of ZooKeeper was incomplete in the preceding 45 s.');
+    expect(say(30, 10_000)).toBe(
+      'led null: ZooKeeper had no elections or quorum loss in the preceding 15 s.',
+    );
     Object.assign(view, {
       unobserved: [{ sinceMs: 100_000, untilMs: 110_000 }],
       suspension: { sinceMs: 280_000, forMs: 20_000 },
@@ -85,7 +87,7 @@ describe('ZooKeeper before a change of an application', () => {
   it('had an election only within the timeout of the session', () => {
     const { elect, say } = watched();
     elect(100, 101, NO_QUORUM);
-    expect(say(113, 10_000)).toBe('election 7: ZooKeeper had an election 12 s before.');
+    expect(say(113, 10_000)).toBe('election 7: ZooKeeper had an election 12 s earlier.');
     expect(say(120, 10_000)).toMatch(/^led null/);
     expect(say(99)).toMatch(/^led null/);
   });
@@ -95,7 +97,7 @@ describe('ZooKeeper before a change of an application', () => {
     elect(100, 125, NO_QUORUM);
     expect(say(110)).toBe('noQuorum 7: ZooKeeper had no quorum for 10 s at that time.');
 
-    expect(say(140)).toBe('noQuorum 7: ZooKeeper had no quorum for 25 s, until 15 s before.');
+    expect(say(140)).toBe('noQuorum 7: ZooKeeper had no quorum for 25 s, ending 15 s earlier.');
   });
 
   it('had a pause if a member did not answer, or its leader stalled without an election', () => {
@@ -104,10 +106,10 @@ describe('ZooKeeper before a change of an application', () => {
     at(111);
     at(199, 'silent', 'late');
     at(200);
-    expect(say(111)).toBe("pause null: ZooKeeper's member zk-2 did not answer for 11 s at that time.");
+    expect(say(111)).toBe('pause null: ZooKeeper member zk-2 did not respond for 11 s at that time.');
     expect(say(201)).toMatch(/^led/);
     elect(300, 312, { toEpoch: null, toLeader: 1 });
-    expect(say(312)).toBe("pause 7: ZooKeeper's leader did not answer for 12 s at that time.");
+    expect(say(312)).toBe('pause 7: The ZooKeeper leader did not respond for 12 s at that time.');
   });
 
   it('was not observed if a member seemed to pause while no other answered', () => {

@@ -23,7 +23,7 @@ export const en = {
   events: 'Recent events',
   'events.loading': 'Loading…',
   'events.none': 'No events recorded for this member.',
-  'events.older': 'None among the latest events. Older ones are on the Activity page.',
+  'events.older': 'No recent events. See the Activity page for older ones.',
   'charts.waiting': 'Waiting for metrics…',
   'column.hour': 'Last hour',
   'column.minutes': ({ n }) => `Last ${n} min`,
@@ -33,23 +33,22 @@ export const en = {
   'column.mode': 'Status',
   'column.lag': 'Lag',
   'column.latency': 'Latency',
-  'column.latency.hint': 'Average time of a request, as the member measures it',
+  'column.latency.hint': 'Average request latency, as measured by the member',
   'column.version': 'Version',
   'column.stop': 'Safe to stop?',
   'role.observer': 'observer',
   vote: ({ group, weight }) => `group ${group}, weight ${weight}`,
-  'reason.weighted':
-    'The voters that are reachable have no quorum by the groups and weights of the configuration.',
-  'reason.uncertain': 'The members that are not observed may have a leader and a quorum of their own.',
-  'reason.unobserved': 'The ensemble may still serve its clients. The figures below are the last known ones.',
+  'reason.weighted': 'The reachable voters do not form a quorum under the configured groups and weights.',
+  'reason.uncertain': 'The members whose status is unknown may have their own leader and quorum.',
+  'reason.unobserved': 'The ensemble may still be serving clients. The values below are the last known ones.',
   'reason.mayLead': ({ name }) =>
-    `${name} answers but serves no clients. It is the leader with leaderServes=no, or it is still joining.`,
+    `${name} is responding but not serving clients. Either it is the leader with leaderServes=no, or it is still joining.`,
   'reason.stray': ({ name }) =>
-    `${name} could not be matched to a server line of its own, so it is not counted as a voter.`,
-  'margin.unknown': 'How many voters may fail is not known, because not all are observed.',
+    `${name} could not be matched to a server line, so it is not counted as a voter.`,
+  'margin.unknown': 'Fault tolerance is unknown because Vivarium cannot see all voters.',
   'margin.doubted': ({ name }) =>
-    `How many voters may fail is not known, because ${name} has never answered and may be no voter.`,
-  'margin.weighted': 'The loss of a single voter can end the quorum; see the members marked “Do not stop”.',
+    `Fault tolerance is unknown because ${name} has never responded and may not be a voter.`,
+  'margin.weighted': 'Losing a single voter can break the quorum. See the members marked “Do not stop”.',
   'margin.none': 'The ensemble cannot lose another voter.',
   'margin.some': ({ n }) => `The ensemble can lose ${voters(n)}.`,
   'margin.disputed': 'The members’ configurations list different servers.',
@@ -59,14 +58,14 @@ export const en = {
   'reason.noLeader': ({ n, needed }) =>
     `No leader yet: ${n} voters are reachable, and ${needed} must vote for the same candidate.`,
   'reason.minority': ({ n, needed }) =>
-    `Only ${plural(n, 'voter is', 'voters are')} reachable; ${needed} are needed to elect a leader or commit a write.`,
-  'reason.syncing': ({ name }) => `${name} is still syncing and does not count towards the quorum yet.`,
+    `Only ${plural(n, 'voter is', 'voters are')} reachable; ${needed} are required to elect a leader or commit a write.`,
+  'reason.syncing': ({ name }) => `${name} is still syncing and does not count toward the quorum yet.`,
   'reason.leaders': ({ names }) => `More than one leader: ${names}.`,
   'reason.evenVoters': ({ voters: n, fewer, spare }) =>
     `${n} voters are no safer than ${fewer}: either way, the ensemble can lose only ${voters(spare)}. Add a voter, or turn a voter into an observer.`,
   'reason.sidTwice': ({ sid, address }) =>
-    `Two servers use the id ${sid}; one reports the address ${address}. Check the myid files.`,
-  'reason.sidTwiceSilent': ({ sid }) => `Two servers use the id ${sid}. Check the myid files.`,
+    `Two servers are using ID ${sid}; one of them reports the address ${address}. Check the myid files.`,
+  'reason.sidTwiceSilent': ({ sid }) => `Two servers are using ID ${sid}. Check the myid files.`,
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
     `The configurations disagree about server ${sid}: ${theirs} on ${by}, but ${ours} on ${seers}.`,
   'reason.uncounted': ({ names }) =>
@@ -76,32 +75,32 @@ export const en = {
   'reason.memberRefused': ({ seers, at, why }) =>
     `No connection between ${seers} and the member at ${at}: ${why}.`,
   'spare.wrong': ({ address }) =>
-    `${address} does not answer, and every member has another address. Correct the connect string.`,
+    `${address} is not responding and does not match any member’s address. Correct the connect string.`,
   'spare.unknown': ({ address }) =>
-    `${address} does not answer. It is a wrong address, or that of a member that is not observed.`,
+    `${address} is not responding. Either the address is wrong, or it belongs to a member whose status is unknown.`,
   'spare.unlisted': ({ address }) =>
-    `${address} is not in the ensemble’s configuration. If it was removed, take it out of the connect string.`,
+    `${address} is not in the ensemble’s configuration. If the server was removed, remove it from the connect string too.`,
   'spare.duplicate': ({ address }) =>
-    `${address} leads to a member that has another address in the connect string.`,
+    `${address} points to a member that is already in the connect string under another address.`,
   'link.down': 'down',
   'ports.label': ({ host }) => `Client ports of the other members on ${host}`,
   'ports.find': 'Find members',
   'ports.invalid': ({ n }) => `Enter up to ${n} ports from 1 to 65535, separated by commas.`,
   'ports.none': ({ ports }) =>
-    `No member of this ensemble serves at ${ports}. See clientPort in its zoo.cfg.`,
+    `No member of this ensemble was found at ${ports}. Check clientPort in the member’s zoo.cfg.`,
   'stop.safe': 'Yes',
-  'stop.observer': 'Yes, it has no vote',
-  'stop.newElection': 'Yes, but it starts an election',
+  'stop.observer': 'Yes, it does not vote',
+  'stop.newElection': 'Yes, but it triggers an election',
   'stop.quorumLost': ({ after, needed }) =>
     `Do not stop: ${voters(after)} would be left in sync, ${needed} needed`,
-  'stop.quorumLost.bare': 'Do not stop: the other voters would have no quorum',
-  'stop.behind': 'Not known: this page is not up to date',
-  'stop.unknown': 'Not known: that depends on members whose state is unknown',
+  'stop.quorumLost.bare': 'Do not stop: the remaining voters would not form a quorum',
+  'stop.behind': 'Unknown: this page is out of date',
+  'stop.unknown': 'Unknown: depends on members whose status is unknown',
   'stop.noQuorum': 'Do not stop: there is no quorum',
-  ifPressed: ({ button, effect }) => `If you press “${button}”: ${effect}`,
+  ifPressed: ({ button, effect }) => `If you click “${button}”: ${effect}`,
   cannotHandOver:
-    'Only the ZooKeeper server that comes with Vivarium can hand over leadership. For maintenance, stop this leader. Its clients reconnect, and the other members elect a new leader.',
-  'stop.ownTree': 'Do not stop: no other server has its tree',
+    'Only Vivarium’s built-in ZooKeeper server can hand over leadership. For maintenance, stop this leader. Its clients will reconnect, and the other members will elect a new leader.',
+  'stop.ownTree': 'Do not stop: no other server has its data',
   'stop.onlyServer': 'Do not stop: it is the only server',
 } satisfies Catalogue;
 

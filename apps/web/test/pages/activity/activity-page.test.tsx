@@ -63,18 +63,18 @@ it.each(['noQuorum', 'electing'])('does not call Activity quiet while the verdic
   await open(() => quiet);
   const verdict = { kind, answering: 1, voters: 3, needed: 2 };
   report({ ensemble: { ...ensemble(), standing: { verdict } } as unknown as EnsembleView });
-  expect(shown()).toMatch(/cannot see a working ensemble/);
+  expect(shown()).toMatch(/cannot reach a working ensemble/);
   expect(shown()).not.toMatch(QUIET);
 });
 
 it.each<[Partial<Page>, string, RegExp]>([
   [{ keptFromMs: 500_000 }, '', /Recorded since /],
-  [{ keptFromMs: 2_000_000 }, '', /Vivarium has no record of this time/],
+  [{ keptFromMs: 2_000_000 }, '', /Vivarium has no records for this time range/],
   [{ entries: [{ kind: 'gap', fromMs: 0, atMs: 998_000 }] }, '', /Changes may have been missed for 16 min/],
-  [{ writesBy: 'count' }, '?path=/a', /matches the filters.*changes by other clients are missing/],
+  [{ writesBy: 'count' }, '?path=/a', /match the filters.*changes by other clients are missing/],
   [{}, '?client=10.0.0.1', /cannot see which client made a change/],
-  [{ unnamed: 74 }, '?path=/a', /74 changes in busy folders could not be searched/],
-  [{}, '?kind=sessions', /sessions can end unnoticed/],
+  [{ unnamed: 74 }, '?path=/a', /74 changes in busy subtrees could not be searched/],
+  [{}, '?kind=sessions', /sessions may end undetected/],
   [{ counts: { ...counts, alerts: 2, members: 1, elections: 2 } }, '', /Members 3.*Alerts 2/],
   [
     { counts: { ...counts, writes: 2, sessions: 1 }, accuracy: { writes: 'about', sessions: 'atLeast' } },

@@ -38,7 +38,7 @@ it.each([
   [{ op: null, path: '/queue', isBelow: true }, '3 changes in /queue', 'within 20 s'],
   [
     { op: 'delete', path: null, isBelow: true },
-    '3 further changes anywhere in the tree, too many to list',
+    '3 more changes across the tree (too many to list)',
     'within 20 s',
   ],
 ] as const)('describes the changes %j by other clients', (facts, text, detail) => {
@@ -88,7 +88,7 @@ it('names the host and the expiry of a member that left', () => {
 
 it('describes an election whose leader is unknown', () => {
   expect(sentenceOf({ what: 'elected', name: '', epoch: 4, from: null, gapMs: null })).toEqual([
-    'A leader that is not observed was elected',
+    'An unidentified leader was elected',
     'epoch 4',
   ]);
 });

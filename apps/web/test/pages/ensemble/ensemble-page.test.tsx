@@ -139,7 +139,7 @@ describe('the page Ensemble', () => {
     fireEvent.change(field, { target: { value: '2182，vm:2184' } });
     await press('Find members');
     expect(bench.posts).toContainEqual(['/connections/ports', { ports: [2182, 2184] }]);
-    expect(textOf('client-ports')).toContain('No member of this ensemble serves at 2184.');
+    expect(textOf('client-ports')).toContain('No member of this ensemble was found at 2184.');
   });
 
   it('calls no member safe to stop while the page is not current', async () => {

@@ -23,14 +23,14 @@ describe('explanation of the ensemble’s state', () => {
       member(5, { state: 'down', cause: 'ECONNREFUSED', thread: null }),
     ];
     expect(reasonSentences(ensemble({ members }), say, explain)).toEqual([
-      'zk-4 is still syncing and does not count towards the quorum yet.',
+      'zk-4 is still syncing and does not count toward the quorum yet.',
     ]);
   });
 
   it('reports a minority, and each cut link once', () => {
     const given = lost();
     expect(quorumSentence(given, say)).toBe(
-      'Only 1 voter is reachable; 2 are needed to elect a leader or commit a write.',
+      'Only 1 voter is reachable; 2 are required to elect a leader or commit a write.',
     );
     const standing = { ...given.standing, cuts: [{ a: 1, b: 2 }] };
     expect(reasonSentences({ ...given, standing }, say, explain)).toEqual([
@@ -61,7 +61,7 @@ describe('explanation of the ensemble’s state', () => {
     };
     expect(reasonSentences({ ...given, standing }, say, explain)).toEqual([
       '4 voters are no safer than 3: either way, the ensemble can lose only 1 voter. Add a voter, or turn a voter into an observer.',
-      'Two servers use the id 3. Check the myid files.',
+      'Two servers are using ID 3. Check the myid files.',
       'The configurations disagree about server 3: no server line on zk-2, but h:1:2 on zk-1, zk-3.',
       'No connection between zk-1, zk-3 and the member at 10.0.0.7: its certificate has expired.',
     ]);

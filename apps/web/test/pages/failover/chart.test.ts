@@ -133,25 +133,25 @@ describe('the sentences about an election', () => {
   it('say who went, who noticed, who won and why, and when writes worked', () => {
     expect(told(whole)).toEqual([
       'zk-1 (the leader) was killed.',
-      'zk-2 and zk-3 noticed it, stopped serving and began an election.',
+      'zk-2 and zk-3 detected this, stopped serving, and started an election.',
       'zk-2 won the election and became the leader. It had the newest data (the highest zxid).',
-      'Writes worked again after 412 ms.',
+      'Writes resumed after 412 ms.',
     ]);
   });
 
   it('count the sessions that expired in a long outage, and admit an outage that was not measured', () => {
     const marks: FailoverMark[] = [{ n: 0, tMs: 5, member: 2, kind: 'sessionExpired', session: '0x1' }];
     expect(told({ ...changed({ gapMs: 8_000 }), marks }).at(-1)).toMatch(/ 1 session expired\.$/);
-    expect(told({ ...whole, marks }).at(-1)).toBe('Writes worked again after 412 ms.');
-    expect(told(changed({ gapMs: null })).at(-1)).toBe('No write outage was measured.');
+    expect(told({ ...whole, marks }).at(-1)).toBe('Writes resumed after 412 ms.');
+    expect(told(changed({ gapMs: null })).at(-1)).toBe('Write downtime was not measured.');
   });
 
   it('do not blame the member that outlives a quorum', () => {
     const cause: FailoverSummary['cause'] = { kind: 'quorumLost', member: null, members: [1, 3], text: '' };
     expect(told(changed({ cause, state: 'running', toLeader: null, gapMs: null }), true)).toEqual([
       'zk-1 (the leader) and zk-3 went down, and quorum was lost.',
-      'zk-2 kept running, but could not serve without a quorum.',
-      expect.stringContaining('do not work yet'),
+      'zk-2 kept running but could not serve requests without a quorum.',
+      expect.stringContaining('have not resumed'),
     ]);
   });
 
@@ -162,15 +162,15 @@ describe('the sentences about an election', () => {
       bands: bands(['down', 0], ['election', 200], ['broadcast', 320]),
     };
     expect(told({ ...whole, lanes: whole.lanes.with(2, late), marks: [] }).slice(1, 3)).toEqual([
-      'zk-2 noticed it, stopped serving and began an election.',
+      'zk-2 detected this, stopped serving, and started an election.',
       'zk-3 came back. zk-2 won the election and became the leader.',
     ]);
   });
 
   it.each<[Partial<FailoverSummary>, string, string]>([
-    [{}, '1 stopped responding, but no new leader was elected', 'Nobody was elected'],
-    [{ fromEpoch: null }, '1 stopped responding', 'zk-1 was the leader afterwards too.'],
-    [{ state: 'running' }, '1 stopped responding', 'zk-1 was the leader afterwards too.'],
+    [{}, '1 stopped responding, but no new leader was elected', 'No new leader was elected'],
+    [{ fromEpoch: null }, '1 stopped responding', 'zk-1 was still the leader afterward.'],
+    [{ state: 'running' }, '1 stopped responding', 'zk-1 was still the leader afterward.'],
     [{ toEpoch: 7 }, '1 stopped responding and was re-elected', 'zk-1 won'],
     [{ toEpoch: 7, fromLeader: 2 }, '1 stopped responding; 1 became leader', 'zk-1 won'],
   ])('say only what epochs prove if the lost member leads in the end: %j', (facts, heading, winner) => {

@@ -71,8 +71,8 @@ it.each<[string, Partial<ClientRecoveryView>]>([
 });
 
 it.each([
-  ['The members had 30 client connections before, and up to 31 after.', false],
-  ['The members that could be counted had 30 client connections before, and up to 31 after.', true],
+  ['The members had 30 client connections before the outage and up to 31 after.', false],
+  ['The members that reported a count had 30 client connections before the outage and up to 31 after.', true],
 ])('ends a record of an earlier release with "%s"', (sentence, isPartial) => {
   const clients = { before: 30, after: 31, afterTMs: 2_100, untilTMs: 2_100, isPartial };
   expect(sentenceOf({ clients }).at(-1)).toBe(sentence);

@@ -74,7 +74,7 @@ describe.each([2, 3])('the last of %i failovers', (id) => {
 
   it('is not the heading in a later epoch', async () => {
     await openPage(afterFailovers(id, id + 2));
-    expect(document.querySelector('h1')?.textContent).toBe('4 members serve, zk-2 leads.');
+    expect(document.querySelector('h1')?.textContent).toBe('4 members are serving; zk-2 is the leader.');
   });
 
   it('is described and linked on the Overview', async () => {
@@ -134,14 +134,12 @@ describe('the page Failover', () => {
       'estimated by polling member status, between 100 ms and 900 ms',
     );
     await press('Phases and votes');
-    expect(rowsOf('Durations that the members measured')).toEqual([
-      ['zk-2', '1 ms', '2 ms', '3 ms'].join(''),
-    ]);
+    expect(rowsOf('Durations measured by the members')).toEqual([['zk-2', '1 ms', '2 ms', '3 ms'].join('')]);
   });
 
   it('is live before the first election, and claims nothing without its connection', async () => {
     await openPage(ensemble());
-    expect(document.querySelector('h1')?.textContent).toBe('4 members serve, zk-2 leads.');
+    expect(document.querySelector('h1')?.textContent).toBe('4 members are serving; zk-2 is the leader.');
     expect([textOf('shows'), ...laneStates()]).toEqual(['Live', 'follower', 'leader', 'follower']);
     report({ link: { state: 'stale' } });
     expect([textOf('shows'), ...laneStates()]).toEqual(['Last known', 'unknown', 'unknown', 'unknown']);
@@ -360,7 +358,7 @@ describe('the diagram of the page Failover', () => {
 
 it('does not head the page Failover with an election of an hour ago', async () => {
   await openPage(ensemble({ failovers: [{ ...summary, endedAtMs: Date.now() - 3_600_000 }] }));
-  expect(document.querySelector('h1')?.textContent).toBe('4 members serve, zk-2 leads.');
+  expect(document.querySelector('h1')?.textContent).toBe('4 members are serving; zk-2 is the leader.');
 });
 
 it.each([
@@ -373,6 +371,8 @@ it.each([
     const bench = new PageBench();
     bench.answers['/activity'] = () => ({ entries: [], more: false, election: { state, applications: 2 } });
     await bench.show(<ElectionCost view={{ ...view, marks: [...marks] }} />);
-    expect(document.body.textContent.includes('None: 2 applications lost no process')).toBe(isFree);
+    expect(
+      document.body.textContent.includes('None: no processes or leaders were lost in 2 applications'),
+    ).toBe(isFree);
   },
 );

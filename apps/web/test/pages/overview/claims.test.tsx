@@ -48,7 +48,7 @@ it.each([
 
 it.each([
   [{}, '52 group members are registered.'],
-  [{ sessions: 1 }, '52 ephemeral znodes of 1 session.'],
+  [{ sessions: 1 }, '52 ephemeral znodes owned by 1 session.'],
   [{ sessions: null }, '52 ephemeral znodes.'],
 ])('describes a group with %j as "%s"', (shared, sentence) => {
   expect(recipeSentence({ kind: 'group', path: '/a', members: 52, ...shared }, translate(en))).toBe(sentence);

@@ -18,15 +18,15 @@ const WEAKENED = ensemble({
 
 it('the heading of the Overview counts the members that serve, and says when that is outdated', async () => {
   await new PageBench().show(<OverviewVerdict problems={[]} />);
-  expect(texts('h1')).toEqual(['4 members serve, zk-2 leads.']);
+  expect(texts('h1')).toEqual(['4 members are serving; zk-2 is the leader.']);
   report({ ensemble: WEAKENED });
-  expect(texts('h1')).toEqual(['zk-1 is down. 3 of 4 members serve, zk-2 leads.']);
+  expect(texts('h1')).toEqual(['zk-1 is down. 3 of 4 members are serving; zk-2 is the leader.']);
   report({ link: { state: 'stale' } });
-  expect(texts('h1')).toEqual(['Last known: 3 of 4 members serve, zk-2 leads.']);
+  expect(texts('h1')).toEqual(['Last known: 3 of 4 members are serving; zk-2 is the leader.']);
 });
 
 it.each<[string, Partial<EnsembleView>]>([
-  ['3 of 4 members serve.', { members: members.with(1, member(2, { ...KILLED, mode: 'leader' })) }],
+  ['3 of 4 members are serving.', { members: members.with(1, member(2, { ...KILLED, mode: 'leader' })) }],
   [
     'No quorum: zk-1 is down. Clients cannot read or write.',
     {

@@ -54,7 +54,7 @@ it('switches the Overview between list and drawing with each press of L', async 
   open('/c/local?as=list', async () => Response.json(outline));
   (await screen.findByRole('link', { name: /app/ })).focus();
   pressL();
-  await screen.findByRole('button', { name: 'Drawing', pressed: true });
+  await screen.findByRole('button', { name: 'Diagram', pressed: true });
   pressL();
   await screen.findByRole('button', { name: 'List', pressed: true });
 });

@@ -115,12 +115,12 @@ it('says that members are down while their addresses are gone, unless the others
     'zk-1 and zk-2 are down, zk-3 is not reachable from here. Clients probably cannot read or write.',
   );
   expect([1, 2, 3].map((n) => quorumSentence(withDown(n), translate(en)))).toEqual([
-    expect.stringContaining('may still serve'),
+    expect.stringContaining('may still be serving'),
     null,
     null,
   ]);
   const behindEndedTunnels = withDown(3, { code: 'nothingListens', at: 'localhost:2181' });
-  expect(quorumSentence(behindEndedTunnels, translate(en))).toContain('may still serve');
+  expect(quorumSentence(behindEndedTunnels, translate(en))).toContain('may still be serving');
   const refusing = member(1, { state: 'down', reason: { code: 'nothingListens', at: 'zk-1:2181' } });
   const mixed = { ...withDown(2), members: withDown(2).members.with(0, refusing) };
   expect(quorumSentence(mixed, translate(en))).toBeNull();

@@ -27,7 +27,7 @@ export async function watchJourney(browser: Browser): Promise<void> {
     const first = await ensemble.untilLed();
     await vivarium.open(page, '/c/local/failover');
     const heading = page.getByRole('heading', { level: 1 });
-    await expect(heading).toHaveText(`3 members serve, ${first.server.address} leads.`);
+    await expect(heading).toHaveText(`3 members are serving; ${first.server.address} is the leader.`);
     await expectState(first, 'leader');
     await expect(page.getByRole('region', { name: 'Failover', exact: true })).toBeInViewport({ ratio: 1 });
 
@@ -39,7 +39,7 @@ export async function watchJourney(browser: Browser): Promise<void> {
       `:${second.server.port}`,
     );
     await expect(heading).toHaveText(
-      `${first.server.address} is down. 2 of 3 members serve, ${second.server.address} leads.`,
+      `${first.server.address} is down. 2 of 3 members are serving; ${second.server.address} is the leader.`,
     );
     await expect(page.getByTestId('writes').getByRole('listitem')).toHaveText([
       'Working',

@@ -81,7 +81,7 @@ export async function readPresent(told: Case, truth: Truth): Promise<void> {
 function adviceOn(member: MemberTruth, truth: Truth): string {
   if (!acceptsWrites(truth) || spareVoters(truth, (each) => each !== member && isWell(each)) < 0)
     return 'Do not stop';
-  return leads(member) ? 'Yes, but it starts an election' : 'Yes(?!, but)';
+  return leads(member) ? 'Yes, but it triggers an election' : 'Yes(?!, but)';
 }
 
 /** Reads the heading and the story of an outage, once all members serve again. */

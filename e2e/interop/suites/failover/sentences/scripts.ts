@@ -118,12 +118,12 @@ async function freezeLeader(stage: Stage): Promise<void> {
   const { leader } = members;
   const vivarium = await stage.startDashboard(WHOLE);
   // Until it is replaced, the heading must say that the silent member leads.
-  visitor.never.push('^zk\\d is not responding\\. 2 of 3 members serve\\.$');
+  visitor.never.push('^zk\\d is not responding\\. 2 of 3 members are serving\\.$');
   await members.freeze(leader);
   const thaw = delay(15_000);
   for (const heading of [
-    `^The leader, zk${leader.sid}, is not responding\\. 2 of 3 members serve\\.$`,
-    `^zk${leader.sid} is not responding\\. 2 of 3 members serve, zk[^${leader.sid}] leads\\.$`,
+    `^The leader, zk${leader.sid}, is not responding\\. 2 of 3 members are serving\\.$`,
+    `^zk${leader.sid} is not responding\\. 2 of 3 members are serving; zk[^${leader.sid}] is the leader\\.$`,
   ])
     await visitor.read('Failover', visitor.heading, says(heading));
   await thaw;
@@ -276,7 +276,7 @@ async function findSeparateTrees(stage: Stage): Promise<void> {
   await stage.startDashboard(/./);
   await visitor.read('banner', page.getByRole('alert'), says('each has its own tree'));
   await visitor.open('/ensemble');
-  await visitor.read('Ensemble', page.getByTestId(/^member-card-/), says('no other server has its tree'));
+  await visitor.read('Ensemble', page.getByTestId(/^member-card-/), says('no other server has its data'));
   await visitor.open('/health');
   await visitor.read('Health', page.locator('main [data-rule]'), says('do not form one ensemble'));
   await gradeCommand(stage, ['status'], says('^exit 2', 'not one ensemble'));

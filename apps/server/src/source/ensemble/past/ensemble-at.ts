@@ -76,17 +76,17 @@ type Sentences = Record<
   (took: string, ago: string | null, member: string | null) => string
 >;
 
-const until = (ago: string | null): string => (ago === null ? ' at that time' : `, until ${ago} before`);
+const until = (ago: string | null): string => (ago === null ? ' at that time' : `, ending ${ago} earlier`);
 const ended = (ago: string | null): string => (ago === null ? '当时 ' : `此前 ${ago}，`);
 
 const localize = createLocalizer<Sentences>({
   en: {
     noQuorum: (took, ago) => `ZooKeeper had no quorum for ${took}${until(ago)}.`,
-    election: (_, ago) => `ZooKeeper had an election ${ago === null ? 'at that time' : `${ago} before`}.`,
+    election: (_, ago) => `ZooKeeper had an election ${ago === null ? 'at that time' : `${ago} earlier`}.`,
     pause: (took, ago, member) =>
-      `${member === null ? "ZooKeeper's leader" : `ZooKeeper's member ${member}`} did not answer for ${took}${until(ago)}.`,
-    unobserved: (took) => `ZooKeeper was not observed for all of the ${took} before.`,
-    led: (took) => `ZooKeeper had no election or loss of quorum in the ${took} before.`,
+      `${member === null ? 'The ZooKeeper leader' : `ZooKeeper member ${member}`} did not respond for ${took}${until(ago)}.`,
+    unobserved: (took) => `Monitoring of ZooKeeper was incomplete in the preceding ${took}.`,
+    led: (took) => `ZooKeeper had no elections or quorum loss in the preceding ${took}.`,
   },
   zh: {
     noQuorum: (took, ago) => `${ended(ago)}ZooKeeper 有 ${took}没有多数派。`,

@@ -5,24 +5,24 @@ import { createTexts, type TranslateArea } from '../../../shared/i18n/texts.ts';
 export const en = {
   pending: ({ text }) => `Pending: ${text}`,
   title: 'Needs attention',
-  all: ({ n }) => (Number(n) === 1 ? 'Open Health' : `All ${formatInteger(n)} in Health`),
+  all: ({ n }) => (Number(n) === 1 ? 'Open Health' : `View all ${formatInteger(n)} in Health`),
   todo: 'What to do',
   'outage.start': ({ names }) => `Start ${names}`,
   'outage.start.some': ({ n, names }) => `Start ${n} of ${names}`,
   'outage.start.weighted':
-    'Electing a leader needs more than half of the weight in more than half of the groups.',
+    'Electing a leader requires more than half of the weight in more than half of the groups.',
   'outage.uncertain':
-    'The ensemble may still serve its clients. Check this machine’s network, VPN or tunnel first, and then the members.',
+    'The ensemble may still be serving clients. Check this machine’s network, VPN, or tunnel first, then check the members.',
   'outage.start.one': ({ needed, voters }) =>
-    `Starting one member is enough: electing a leader needs ${needed} of ${voters} voters.`,
+    `Starting one member is enough: electing a leader requires ${needed} of ${voters} voters.`,
   'outage.start.more': ({ n, needed, voters }) =>
-    `Start at least ${n} of these members: electing a leader needs ${needed} of ${voters} voters.`,
+    `Start at least ${n} of these members: electing a leader requires ${needed} of ${voters} voters.`,
   'outage.files':
-    'If a member has lost its files or was restored, start nothing before you have read the manual: writes can be lost.',
-  'outage.none': 'Check whether the servers are running, and whether Vivarium can connect to them.',
+    'If a member has lost its files or was restored, read the manual before starting any member. Otherwise, writes may be lost.',
+  'outage.none': 'Check that the servers are running and reachable from Vivarium.',
   'outage.next': 'Open Ensemble',
   'outage.or': ' or ',
-  'outage.sessions': 'Until then no session expires, so locks and ephemeral znodes stay.',
+  'outage.sessions': 'Sessions will not expire until then, so locks and ephemeral znodes will remain.',
 } satisfies Catalogue;
 
 export const useAttentionTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
