@@ -30,7 +30,9 @@ test('killing the leader needs a confirmation, and another one if it would stop 
   const second = await found(verdict, new RegExp(`zk-\\d(?<!${first})(?= is the leader)`));
   await kill.click();
   const grave = page.getByRole('dialog', { name: `Kill ${second}?` });
-  await expect(grave.getByTestId('control-effect')).toContainText('Only 1 of 3 voters is left, 2 needed');
+  await expect(grave.getByTestId('control-effect')).toContainText(
+    'Only 1 of 3 voters will remain (2 required)',
+  );
   await expect(grave.getByRole('button', { name: `Kill ${second}` })).toBeDisabled();
   await page.keyboard.press('Escape');
   await expect(grave).toHaveCount(0);

@@ -132,7 +132,7 @@ test('the second person sees the plan before approving, and the author cannot ap
   await expectBlocked(button(dialog, 'Approve…'), /someone else must approve/);
 
   await openAs(page, 'ada', '/c/pay/jobs');
-  await expect(page.getByText('1 job waits for approval.')).toBeVisible();
+  await expect(page.getByText('1 job is waiting for approval.')).toBeVisible();
   await page.getByRole('link', { name: 'Delete /pay/config and its descendants' }).click();
   await expect(page.getByTestId('job-plan')).toContainText('The service is retired');
   await screenshots(page, 'plan');

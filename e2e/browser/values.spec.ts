@@ -75,7 +75,7 @@ test('a counter shows as a number, and its bytes are edited, reviewed and undone
   await vivarium.open(page, treeUrl('/counter'));
   await expect(page.getByTestId('integer')).toContainText('1234567 as a signed 64-bit integer, big-endian');
   await editor(page).fill('0x7FFF ffff\nff ff ff fg');
-  await expect(page.getByTestId('problem')).toContainText('“g” in line 2, column 11 is not a hex digit.');
+  await expect(page.getByTestId('problem')).toContainText('“g” at line 2, column 11 is not a hex digit.');
   await button(page, 'Go to error').click();
   await page.keyboard.press('Delete');
   await page.keyboard.type('f');
@@ -148,7 +148,7 @@ test('a phone shows the warning about a broken text together with the operation 
   for (const [path, text, typed, warning] of [
     ['/app.yaml', 'server:\n  port: 8080\n', 'x: [1,', 'not valid YAML: line 3'],
     ['/app.xml', '<config><cache size="512"/></config>', '<oops', 'not valid XML: line 1'],
-    ['/app.properties', 'a=1\n', 'dir=C:\\users', '“\\users” in line 2'],
+    ['/app.properties', 'a=1\n', 'dir=C:\\users', '“\\users” on line 2'],
     [
       '/app.json',
       '{"db":{"host":"db1","port":5432,"pool":[1,2,3]},"ratio":1.0}',

@@ -187,7 +187,7 @@ test('compressed data are shown decompressed, and steps chosen by hand stay with
   await expect(page.getByTestId('hex')).toContainText('1f 8b');
   await page.getByLabel('Decoding step 1').selectOption('zlib');
   await expect(page).toHaveURL(/as=zlib/);
-  await expect(page.getByTestId('value-note')).toContainText('The step zlib failed');
+  await expect(page.getByTestId('value-note')).toContainText('The zlib step failed');
   await page.goto(`${vivarium.origin}${treeUrl('/packed')}`);
   await expect(page.getByLabel('Decoding step 1')).toHaveValue('zlib');
   await page.getByRole('button', { name: 'Detect' }).click();

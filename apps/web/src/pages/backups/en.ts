@@ -93,7 +93,8 @@ export const en = {
     'Backups of the new tree will no longer be flagged and can be restored without a warning. Backups of the previous tree will expire under the retention policy, some as soon as the next backup. Pin any that you want to keep first.',
   'change.submit': 'Accept tree',
   holds: ({ names }) => `Contains metadata for ${names}.`,
-  'holds.why': 'An older tree may not match the data on their servers. Restore only the subtree you need.',
+  'holds.why':
+    'An older tree may not match the data on the applications’ own servers. Restore only the subtree you need.',
   fuzzy: 'Not a point-in-time snapshot.',
   'fuzzy.why':
     'Writes may have continued during the backup, so related znodes may be inconsistent with each other.',
@@ -153,7 +154,7 @@ export const en = {
   'schedule.keep':
     'This keeps all backups for 2 days, daily backups for 7 days, and weekly backups for 4 weeks. Older backups are deleted unless they are pinned.',
   'schedule.flagsMore': 'Run vivarium up --help to see the directory and retention flags.',
-  'schedule.file': 'Add these keys to this ensemble in vivarium.yaml:',
+  'schedule.file': 'Add these keys to this ensemble’s entry in vivarium.yaml:',
   'schedule.fileMore': 'The same section sets the directory or S3 bucket and the retention policy.',
   'schedule.why':
     'The schedule cannot be changed from the dashboard. Backups contain every secret, so only the person who runs Vivarium can decide when they are created and where they are stored.',
@@ -182,7 +183,7 @@ export const en = {
   'usable.no': 'not available',
   'usable.maybe': 'not known yet',
   'about.tap': 'Vivarium’s own copy of the tree. Always exact.',
-  'about.admin': 'A member’s snapshot. Exact unless writes overlap it.',
+  'about.admin': 'A member’s snapshot. Exact unless writes occur while it is taken.',
   'about.walk':
     'Reads znodes one at a time while writes continue, so the result is not a point-in-time snapshot.',
 } satisfies Catalogue;

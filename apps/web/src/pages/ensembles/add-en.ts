@@ -60,7 +60,7 @@ export const en = {
   'field.ticketCache': 'Ticket cache (optional)',
   'field.servicePrincipal': 'Service principal (optional)',
   'field.trustFoundMembers': 'Also send credentials to members that Vivarium discovers',
-  'field.proxy': 'SOCKS5 proxy, such as ssh -D',
+  'field.proxy': 'SOCKS5 proxy (for example, ssh -D)',
   'field.proxyPassword': 'Proxy password (for socks5://USER@HOST)',
   'field.tap': 'Tap: see every transaction',
   'field.probe': 'Probe: see election votes',
@@ -93,7 +93,7 @@ export const en = {
     `The credentials were saved for different addresses or with different TLS or proxy settings. They will be sent to ${addresses}.`,
   'trust.send': 'Send and save',
   editTitle: 'Edit connection',
-  gone: 'No saved connection has this address.',
+  gone: 'There is no saved connection at this address.',
   unreadable:
     'No server address recognized. Enter comma-separated host:port pairs, or paste a configuration file that lists the servers.',
   fromFile:

@@ -50,7 +50,7 @@ export const en = {
   'demo off': 'Demo workload “\0” stopped',
   'demo pause': 'Demo paused',
   'demo resume': 'Demo resumed',
-  'demo remove': 'Data of the demo workload “\0” removed',
+  'demo remove': 'Data from demo workload “\0” removed',
   'demo remove:all': 'All demo data removed',
   'ensemble add': 'Ensemble \0 added',
   'ensemble edit': 'Connection \0 changed',

@@ -81,7 +81,7 @@ export const en = {
   messages: 'Recent alert messages',
   noMessages: 'No alert messages yet.',
   over: ({ text }) => `Resolved: ${text}`,
-  unconfirmed: ({ text }) => `Closed, could not be checked: ${text}`,
+  unconfirmed: ({ text }) => `Closed (could not be verified): ${text}`,
   'delivery.sent': ({ kind }) => `${kind}: sent`,
   'delivery.waiting': ({ kind }) => `${kind}: sending`,
   'delivery.retrying': ({ kind, cause }) => `${kind}: ${cause}, retrying`,

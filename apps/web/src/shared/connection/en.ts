@@ -24,10 +24,10 @@ export const en = {
   'off.member-feed': 'Only members started by Vivarium report their events directly.',
   'off.election-probe': 'The probe is turned off.',
   'off.observer-tap': 'The tap is turned off.',
-  'off.alone': 'Off because a standalone server has no election port or quorum port to connect to.',
+  'off.alone': 'Unavailable because a standalone server has no election port or quorum port to connect to.',
   'off.sslQuorum': 'The members use quorum TLS (sslQuorum), which this data source does not support.',
   'off.chroot':
-    'Off because this connection has a chroot: as an observer, Vivarium would see the whole tree.',
+    'Unavailable because this connection has a chroot: as an observer, Vivarium would see the whole tree.',
   'off.old': 'Unavailable with ZooKeeper 3.4: this data source requires the protocols introduced in 3.5.',
   'off.counted':
     'Unavailable before ZooKeeper 3.5.4: older versions would incorrectly count Vivarium, an observer, toward the quorum for a new epoch (ZOOKEEPER-2959).',
@@ -36,7 +36,7 @@ export const en = {
   'waiting.tooSlow': ({ minutes }) =>
     `Vivarium stopped copying the tree because it was taking too long, and the leader must buffer all new writes in memory during a copy. Next attempt in ${minutes} min. If this keeps happening, give Vivarium a faster network link or more CPU, or turn off the tap.`,
   'waiting.cutOff': ({ minutes }) =>
-    `The leader closed the connection while Vivarium was copying the tree. A tree of this size may need a higher initLimit. Next attempt in ${minutes} min.`,
+    `The leader closed the connection while Vivarium was copying the tree. A tree of this size may require a higher initLimit. Next attempt in ${minutes} min.`,
   cost: 'Load on each server: one session with one read per second (ten on the leader), and one srvr or mntr command about every 6 s (every 50 ms during an election, and every second while the server is joining). Each command adds a line to the server’s log.',
   every: ({ ms }) => `time resolution ${formatSpan(Number(ms))}`,
   everyBusy: ({ ms, busy }) => `resolution ${formatSpan(Number(ms))} (election: ${formatSpan(Number(busy))})`,
@@ -49,7 +49,7 @@ export const en = {
   'tree.watches on what is open': 'Watches on the znodes being viewed keep the tree up to date.',
   sources: 'Data sources',
   streaming: ({ leader }) => `receiving changes from ${leader}`,
-  notStreaming: 'not receiving changes from the leader; Vivarium reads from the members instead',
+  notStreaming: 'not receiving changes from the leader; reading from the members instead',
   replica: 'Vivarium’s copy of the tree',
   replicaState: 'State',
   zxid: 'Last zxid',

@@ -15,7 +15,9 @@ export const en = {
   noNameServer: ({ server }) => `No DNS server responded to the query for ${server}.`,
   'fix.noNameServer': 'Check the DNS settings of the machine running Vivarium.',
   refused: ({ server, about }) =>
-    about === 'forward' ? `The forwarded port ${server} has closed.` : `Nothing is listening at ${server}.`,
+    about === 'forward'
+      ? `The forwarded port ${server} is no longer open.`
+      : `Nothing is listening at ${server}.`,
   'fix.refused': ({ about }) => {
     if (about === 'forward') return 'Restart the port forward or the container that publishes the port.';
     if (about === 'kubernetes')
@@ -108,7 +110,7 @@ export const en = {
     'Check the username and password: ZooKeeper accepts digest credentials with an incorrect password but then denies access. If both are correct, ask for read permission.',
   proxyDown: ({ about }) => `The proxy ${about} is not responding, so the status of the servers is unknown.`,
   'fix.proxyDown': 'Start the proxy or the ssh -D tunnel. Vivarium will reconnect automatically.',
-  proxyNotSocks: ({ about }) => `The program at ${about} is not a SOCKS5 proxy.`,
+  proxyNotSocks: ({ about }) => `The service at ${about} is not a SOCKS5 proxy.`,
   'fix.proxyNotSocks': 'Check the proxy port. With ssh, this is the port after -D.',
   proxyLogin: ({ about }) => `The proxy ${about} rejected the credentials.`,
   'fix.proxyLogin': 'Check the username in the proxy address and the proxy password.',

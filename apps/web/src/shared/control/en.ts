@@ -66,7 +66,7 @@ export const en = {
   'did.handOver': ({ name, ms }) =>
     Number(ms) === 0
       ? `${name} has handed over leadership`
-      : `${name} has handed over leadership. Longest time without an acknowledged write: ${ms} ms`,
+      : `${name} has handed over leadership. Longest pause between acknowledged writes: ${ms} ms`,
   'did.cut': ({ n }) => `${plural(n, 'link', 'links')} cut`,
   'did.heal': ({ n }) => `${plural(n, 'link', 'links')} healed`,
   /** Separates two sentences. */

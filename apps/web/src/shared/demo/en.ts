@@ -23,7 +23,7 @@ export const en = {
   switchAll: ({ actor }) => `Run ${actor}`,
   switchOne: ({ client }) => `Run ${client}`,
   clients: 'Clients',
-  simulated: 'simulated: only znodes, no real software',
+  simulated: 'simulated: znodes only, no real processes',
   removing: 'deleting demo znodes',
   trouble: 'cannot write; retrying',
   taken: ({ path }) => `blocked: ${path} exists and is not demo data`,

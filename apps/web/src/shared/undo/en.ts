@@ -45,7 +45,7 @@ export const en = {
   'values.empty': 'This version has empty data (0 bytes).',
   'values.deletedEmpty': 'The deleted znode had no value.',
   'values.acl':
-    'Vivarium does not have permission to read this value, because of the current ACL or the ACL at that time.',
+    'Vivarium does not have permission to read this value. Either the current ACL or the ACL at that time denies access.',
   'values.masked':
     'This value is masked by Vivarium’s configuration. Revealing it will be recorded in the audit log.',
   'values.reveal': 'Reveal',

@@ -21,7 +21,7 @@ export const en = {
   comparing: 'Comparing…',
   uncompared: 'The comparison failed',
   backup: 'Backup',
-  'backup.exact': ({ zxid }) => `This backup is the exact tree at zxid ${zxid}.`,
+  'backup.exact': ({ zxid }) => `This backup is an exact copy of the tree at zxid ${zxid}.`,
   'backup.inexact': ({ zxid }) =>
     `Clients kept writing during this backup, which started at zxid ${zxid}. Related znodes may be inconsistent with each other.`,
   'restore.subtree': 'Restore with all descendants…',
