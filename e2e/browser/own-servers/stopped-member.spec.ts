@@ -97,7 +97,7 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   await expect(verdict).toContainText('Quorum held by 2 of 3 voters.');
   const attention = page.getByRole('region', { name: 'Needs attention' });
   await expect(attention).toContainText(/zk-\d is down/);
-  await expect(attention).toContainText('If one more voter fails, nothing can be written.');
+  await expect(attention).toContainText('If one more voter fails, writes will stop.');
   await expect(attention).toContainText(/Fix: .*Vivarium runs these members/);
   const events = page.getByRole('table', { name: 'Important events' });
   await expect(events).toContainText(/zk-\d stopped via Vivarium/);
