@@ -68,7 +68,7 @@ test('a backup is searched, and a subtree is restored from it after a warning @r
   await expect(row(page, '/saved/config')).toContainText('removed');
   await page.getByRole('button', { name: 'Restore this version…' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByTestId('restore-warning')).toContainText('Holds the metadata of Kafka at /saved.');
+  await expect(dialog.getByTestId('restore-warning')).toContainText('Contains Kafka metadata at /saved.');
   await dialog.getByRole('button', { name: 'Restore 1 znode' }).click();
   await expect(band).toHaveCount(0);
   expect(Buffer.from((await other.getData('/saved/config')).data ?? []).toString()).toBe(

@@ -72,7 +72,7 @@ test('a session is named by its role in an application, and found by it @release
   await expect(page.getByTestId('sessions').getByRole('rowheader')).toHaveCount(1);
   await row.click();
   await expect(page.getByRole('region', { name: 'probably broker 7' })).toBeVisible();
-  await expect(page.getByTestId('impact')).toHaveText(/^Probably: It leaves the cluster/);
+  await expect(page.getByTestId('impact')).toHaveText(/^Probably: It will leave the cluster/);
   await page.getByLabel('Search sessions').fill('');
   await page.getByRole('group', { name: 'Group by' }).getByRole('button', { name: 'Host' }).click();
   await expect(page.getByTestId('group-127.0.0.1')).toContainText('broker 7');

@@ -49,7 +49,7 @@ export const clickhouse: Driver = {
         return { rule: 'application-gone', names: SERVERS };
       },
       async follow(finding) {
-        fromFix(finding, /^(The servers should run)/);
+        fromFix(finding, /^(Check that the servers are running)/);
         await Promise.all(SERVERS.map(start));
         return 'started the servers';
       },

@@ -43,7 +43,7 @@ export const dubbo: Driver = {
         return { rule: 'application-no-provider', names: ['Orders', '1.0.0', '2.0.0'] };
       },
       async follow(finding) {
-        const version = fromFix(finding, /A provider of \D*(\d+\.\d+\.\d+)/);
+        const version = fromFix(finding, /a provider of \D*(\d+\.\d+\.\d+)/);
         await start('provider', version);
         return `started a provider of ${version}`;
       },

@@ -53,13 +53,13 @@ export const flink: Driver = {
         return { rule: 'application-gone', names: [file] };
       },
       async follow(finding) {
-        fromFix(finding, /^(A JobManager should run)/);
+        fromFix(finding, /^(Check that a JobManager is running)/);
         startJobManager(0);
         await until('the JobManager exits', () => !site.isRunning('jobmanager0'));
         const message = fromFix(finding, /If it exits with "(.*?)"/);
         if (!site.log('jobmanager0').includes(message))
           throw new Error(`the JobManager did not log ${message}`);
-        renameSync(backup, fromFix(finding, / file:(\/\S+)\. The job cannot/));
+        renameSync(backup, fromFix(finding, / file:(\/\S+)\)\. The job cannot/));
         startJobManager(0);
         return 'started a JobManager, which exited as foretold; restored the named file, and started it again';
       },

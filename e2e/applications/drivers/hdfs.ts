@@ -43,7 +43,7 @@ export const hdfs: Driver = {
         return { rule: 'application-no-leader', names: [id] };
       },
       async follow(finding) {
-        const id = fromFix(finding, /^The NameNode (\w+)/);
+        const id = fromFix(finding, /^Check that NameNode (\w+)/);
         site.start(id, 'java', java(NAME_NODE, id));
         return `started NameNode ${id}`;
       },

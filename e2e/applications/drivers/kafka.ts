@@ -53,7 +53,7 @@ export const kafka: Driver = {
         return { acknowledged, found: new Set(read.match(/^\d+$/gm)).size };
       },
       async follow(finding) {
-        const id = Number(fromFix(finding, /needs? broker (\d+)/));
+        const id = Number(fromFix(finding, /are running \(broker (\d+)/));
         cluster.startBroker(id);
         return `started broker ${id}`;
       },

@@ -77,7 +77,7 @@ export const patroni: Driver = {
         return { rule: 'application-gone', names: [last] };
       },
       async follow(finding) {
-        const name = fromFix(finding, /Patroni should run on (\w+), the last leader/);
+        const name = fromFix(finding, /Check that Patroni is running on (\w+), the last leader/);
         start(name);
         await until(`${name} leads`, () => is(name, 'primary'));
         for (const other of MEMBERS) if (other !== name) start(other);

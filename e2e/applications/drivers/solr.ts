@@ -76,7 +76,7 @@ export const solr: Driver = {
         return { rule: 'application-unit-down', names: ['books', 'shard1', 'shard2', fresh] };
       },
       async follow(finding) {
-        const node = fromFix(finding, /The newest data is on ([\d.:]+), which should run/);
+        const node = fromFix(finding, /Check that the nodes with the newest data \(([\d.:]+)\) are running/);
         startNode(site, node);
         return 'started the node with the newest data';
       },

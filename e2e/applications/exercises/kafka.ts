@@ -46,7 +46,7 @@ export function kafkaExercises(site: Site, cluster: KafkaCluster): Exercises {
         async cause() {
           await topics('--create --topic pay --replica-assignment 2:1 --config min.insync.replicas=2');
           await cluster.killBroker(1);
-          return { rule: 'application-unit-down', names: ['pay', 'refuses writes', 'broker 1'] };
+          return { rule: 'application-unit-down', names: ['pay', 'rejecting writes', 'broker 1'] };
         },
         repair: () => start(1),
       },

@@ -103,8 +103,8 @@ const DRILLS: readonly Drill[] = [
     name: 'empty-kafka-tree',
     cause: 'ZooKeeper lost its folder, and a Kafka broker with its old data exits because of the cluster id.',
     rule: 'application-gone',
-    says: ['has ever joined'],
-    advises: ['empty data folder'],
+    says: ['has ever registered in'],
+    advises: ['empty data directory'],
     problemsIn: oneAlarm,
     async stage(scene) {
       const untilExists = async (path: string): Promise<void> => {

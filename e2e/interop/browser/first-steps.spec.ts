@@ -50,7 +50,7 @@ test('doctor checks the ensemble, and no command is blocked @release', async () 
     run('bash', ['-c', `${command('doctor')} --for ${time} --verbose`], { cwd: ROOT });
   const brief = await doctor('5s');
   // On a busy machine, the brief run can end before the members have answered.
-  const isEarly = brief.stdout.includes('no member answers.') || !MANY_PASSED.test(brief.stdout);
+  const isEarly = brief.stdout.includes('no member is responding.') || !MANY_PASSED.test(brief.stdout);
   const { code, stdout } = isEarly ? await doctor('40s') : brief;
   // Findings are possible and true: the last dashboard was killed with its sessions, and other suites use the disk.
   expect(stdout.includes('checks are still running') ? [3] : [0, 1, 2], stdout).toContain(code);

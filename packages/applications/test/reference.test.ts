@@ -3,7 +3,7 @@ import { APPLICATIONS, type Application, productOf, secretsOf } from '../src/ind
 
 const ELECTOR = '`ActiveStandbyElectorLock` or `ActiveBreadCrumb`';
 
-/** The signs that each kind's `recognise` checks; completes "Vivarium recognises it by a znode that has …". */
+/** The signs that each kind's `recognise` checks; completes "Vivarium recognizes it by a znode that has …". */
 const SIGNS: Readonly<Record<string, string>> = {
   kafka: '`brokers/ids`',
   clickhouse: 'two of `tables`, `task_queue/ddl` and a replicated table below it',
@@ -28,10 +28,10 @@ const SIGNS: Readonly<Record<string, string>> = {
 
 const INTRO = `# Application reference
 
-This page says how Vivarium recognises each [application](../guide/applications.md), and which of its znodes hold known secrets. It is generated from the code.
+This page says how Vivarium recognizes each [application](../guide/applications.md), and which of its znodes hold known secrets. It is generated from the code.
 In a path, \`*\` stands for any characters, and \`**\` for any number of levels.
 
-To learn what a znode means, select it in **Tree**. The dialog of a delete or a change says what the application would do.
+To learn what a znode means, select it in **Tree**. Before you delete or change one, the confirmation dialog shows how the application would be affected.
 `;
 
 function sectionOf(application: Application): string {
@@ -39,7 +39,7 @@ function sectionOf(application: Application): string {
   return `
 ## ${productOf(application).en}
 
-Vivarium recognises it by a znode that has ${SIGNS[application.kind]}.
+Vivarium recognizes it by a znode that has ${SIGNS[application.kind]}.
 ${secrets === '' ? '' : `These paths hold secrets, which \`maskSecrets\` hides: ${secrets}.\n`}`;
 }
 

@@ -17,7 +17,7 @@ export const en = {
     more === null ? names.join(', ') : `${names.join(', ')} and ${more} more`,
   sentences: (all: readonly string[]) => all.join(' '),
   about: (label: string, text: string) => `${label}: ${text}`,
-  source: (root: string) => `znodes below ${root}`,
+  source: (root: string) => `znodes under ${root}`,
 
   summary: {
     unknown: (noun: Noun) => `Its ${plural(noun)} could not be read.`,
@@ -30,19 +30,19 @@ export const en = {
     masked: (role: string) => `The name of the ${role} is masked.`,
     unread: (role: string) => `The ${role} is unknown.`,
   },
-  leads: (role: string) => `It is the ${role}, so a standby takes over if there is one.`,
-  holds: (name: string, root: string) => `Holds the metadata of ${name} at ${root}.`,
+  leads: (role: string) => `It is the ${role}, so a standby will take over if one is available.`,
+  holds: (name: string, root: string) => `Contains ${name} metadata at ${root}.`,
   unread: {
     parts: (read: number, of: number) =>
-      `Only ${count(read)} of ${count(of)} subtrees have been read so far. The others count as unknown.`,
+      `Only ${count(read)} of ${count(of)} subtrees have been read so far. The status of the rest is unknown.`,
     stale: (seconds: number) =>
-      `Its znodes are being read again. Changes of the last ${count(seconds)} s may be missing.`,
+      `Its znodes are being reread. Changes from the last ${count(seconds)} s may be missing.`,
     units: (n: number, noun: Noun) =>
-      `The state of ${counted(n, noun)} is unknown, because znodes are masked, unreadable or in an unknown format.`,
+      `The state of ${counted(n, noun)} is unknown because znodes are masked, unreadable, or in an unknown format.`,
     tooMany: (path: string, max: number) =>
-      `${path} has more than ${count(max)} children, so they are not read and count as unknown.`,
-    znodes: 'Some of its znodes are masked, unreadable or in an unknown format.',
-    outdated: 'ZooKeeper does not answer, so this is the last known state.',
+      `${path} has more than ${count(max)} children, so they were not read and their status is unknown.`,
+    znodes: 'Some of its znodes are masked, unreadable, or in an unknown format.',
+    outdated: 'ZooKeeper is not responding, so this is the last known state.',
   },
   status: {
     noCopy: (copy: Noun) => `no working ${copy[0]}`,
@@ -61,27 +61,28 @@ export const en = {
   gone: {
     text: (noun: Noun) => `no ${noun[0]} is running`,
     evidence: (names: string | null) =>
-      `${names === null ? 'Its znodes exist, but no process holds a session for them.' : `Gone: ${names}.`}`,
-    consequence: 'The application is down, or cannot reach ZooKeeper.',
-    fix: 'It should run. If it has stopped, its log says why.',
-    retired: 'If it was retired, choose Forget on the page Applications.',
+      `${names === null ? 'Its znodes exist, but no process holds a session for them.' : `Offline: ${names}.`}`,
+    consequence: 'The application is down or cannot reach ZooKeeper.',
+    fix: 'Check that it is running. If it has stopped, check its log for the cause.',
+    retired: 'If it was retired, click Forget on the Applications page.',
   },
   unused: {
-    text: (noun: Noun) => `no ${noun[0]} has ever joined this tree, so its data may be lost or elsewhere`,
+    text: (noun: Noun) =>
+      `no ${noun[0]} has ever registered in this tree, so its data may be lost or stored elsewhere`,
     evidence: (age: string) => `Its znodes were created ${age} ago, and nothing has registered since.`,
-    fix: 'If it has run before, check whether ZooKeeper started with an empty data folder, or whether the connect string or its chroot has changed.',
+    fix: 'If it has run before, check whether ZooKeeper started with an empty data directory or whether the connect string or chroot has changed.',
   },
   noLeader: {
     text: (role: string) => `there is no ${role}`,
-    evidence: (path: string) => `${path} shows nobody who is active.`,
-    consequence: 'Work that needs it is not done.',
-    fix: 'Check that a candidate runs, and read its log.',
+    evidence: (path: string) => `${path} does not show an active process.`,
+    consequence: 'Tasks that depend on it are not being performed.',
+    fix: 'Check that a candidate is running, and check its log.',
   },
   leaderChanges: {
     text: (role: string) => `the ${role} keeps changing`,
     evidence: (n: number, minutes: number) => `It changed ${count(n)} times within ${minutes} minutes.`,
     consequence: 'Each change interrupts the application.',
-    fix: 'Read the logs of its candidates for the reason, such as a crash, a long pause or an expired session.',
+    fix: 'Check the candidates’ logs for the cause, such as a crash, a long pause, or an expired session.',
   },
   unitsDown: {
     text: (n: number, unit: Noun, lacks: string) => `${counted(n, unit)} ${has(n)} ${lacks}`,
@@ -89,45 +90,47 @@ export const en = {
   },
   copiesMissing: {
     text: (n: number, unit: Noun, copy: Noun) =>
-      `${counted(n, unit)} ${has(n)} fewer working ${plural(copy)} than intended`,
-    consequence: 'Another failure can make them unavailable.',
+      `${counted(n, unit)} ${has(n)} fewer working ${plural(copy)} than expected`,
+    consequence: 'Another failure could make them unavailable.',
   },
   noProvider: {
     text: (n: number, unit: Noun, copy: Noun) => `${counted(n, unit)} ${has(n)} consumers but no ${copy[0]}`,
-    consequence: 'Their calls fail.',
+    consequence: 'Calls to them are failing.',
   },
   units: {
     evidence: (names: string, gone: string | null) =>
-      `Affected: ${names}.${gone === null ? '' : ` Gone: ${gone}.`}`,
+      `Affected: ${names}.${gone === null ? '' : ` Offline: ${gone}.`}`,
     fix: (gone: string | null) =>
-      gone === null ? 'Read the logs of the processes that should serve them.' : `${gone} should run.`,
+      gone === null
+        ? 'Check the logs of the processes responsible for them.'
+        : `Check that these processes are running: ${gone}.`,
   },
   backlog: {
     text: {
-      stopped: (name: string) => `nothing works off ${name}`,
+      stopped: (name: string) => `${name} is not being processed`,
       old: (name: string) => `${name} is stuck`,
       long: (name: string) => `${name} is far behind`,
       growing: (name: string) => `${name} keeps growing`,
     },
     entries: (n: number) => `${counted(n, ['entry', 'entries'])} ${is(n)} waiting.`,
     bytes: (amount: string) => `It is ${amount} behind.`,
-    oldest: (age: string) => `The oldest has waited for ${age}.`,
+    oldest: (age: string) => `The oldest has been waiting for ${age}.`,
     stopped: (why: string) => `Reason: ${why}.`,
     others: (names: string) => `Also behind: ${names}.`,
-    consequence: 'Work is delayed, and the backlog takes room in ZooKeeper.',
-    fix: 'Check that the process which works it off runs, and read its log.',
+    consequence: 'Work is being delayed, and the backlog takes up space in ZooKeeper.',
+    fix: 'Check that the process that consumes this backlog is running, and check its log.',
   },
   failoverOff: {
-    text: 'automatic failover is switched off',
-    evidence: (path: string) => `${path} says so.`,
-    consequence: 'If a process fails, no other takes over.',
-    fix: 'Switch it on again when the maintenance is over.',
+    text: 'automatic failover is disabled',
+    evidence: (path: string) => `This is recorded in ${path}.`,
+    consequence: 'If a process fails, no other process will take over.',
+    fix: 'Enable it again when maintenance is complete.',
   },
 
   change: {
     left: (who: string) => `${who} left`,
     joined: (who: string) => `${who} joined`,
-    returned: (who: string) => `${who} came back`,
+    returned: (who: string) => `${who} rejoined`,
     leader: (who: string | null, role: string) =>
       who === null ? `there is a new ${role}` : `${who} became the ${role}`,
     noLeader: (role: string) => `the ${role} is gone`,

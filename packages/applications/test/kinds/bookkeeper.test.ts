@@ -34,7 +34,7 @@ it('reports under-replicated ledgers, and names the bookie to start', async () =
       texts: {
         en: {
           text: expect.stringMatching(/1 ledger is under-replicated/),
-          fix: expect.stringContaining(`${SECOND} should run.`),
+          fix: expect.stringContaining(`(${SECOND}) are running.`),
         },
       },
     },

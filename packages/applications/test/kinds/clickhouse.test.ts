@@ -65,7 +65,10 @@ it('reports a stopped replica, whose queue is empty however far it is behind the
     .delete(`${SECOND}/queue/queue-0000000000`);
   expect(await factsOf(tree)).toMatchObject({ servers: 1, replicas: 2, inactive: 1 });
   expect(await problems(tree)).toMatchObject([
-    { kind: 'copiesMissing', texts: { en: { fix: expect.stringMatching(/^ch-2 should run\./) } } },
+    {
+      kind: 'copiesMissing',
+      texts: { en: { fix: expect.stringMatching(/^Check whether .* \(ch-2\) are running\./) } },
+    },
     {
       kind: 'backlog',
       level: 'now',
@@ -110,7 +113,7 @@ it('reports a host that does not run ON CLUSTER statements, unless it is running
   expect(await problems(stuck(), DAY_MS)).toMatchObject([
     {
       level: 'soon',
-      texts: { en: { text: 'ClickHouse 127.0.0.1:28122 does not run ON CLUSTER statements' } },
+      texts: { en: { text: 'ClickHouse 127.0.0.1:28122 is not executing ON CLUSTER statements' } },
     },
   ]);
   expect(await problems(stuck().add(`${entry}0/active/${host}`), DAY_MS)).toEqual([]);

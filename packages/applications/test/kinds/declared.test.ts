@@ -36,7 +36,7 @@ it('reports a missing leader, too few members and a long queue', async () => {
     expect.stringMatching(/^now .*billing.*no leader/),
   ]);
   expect(await findings(healthy().add('/billing/workers/a'))).toEqual([
-    expect.stringMatching(/^now .*billing should have 1 more member/),
+    expect.stringMatching(/^now .*billing is missing 1 member/),
   ]);
   expect(await findings(healthy().add('/billing/tasks/task-0000000002'))).toEqual([
     expect.stringMatching(/^soon .*\/billing\/tasks/),
@@ -47,7 +47,7 @@ it('stays recognised when its root is missing, and reports one outage', async ()
   const tree = new RecordedTree({ '/other': {} });
   expect(await certaintyOf(billing, tree, '/billing')).toBe('certain');
   expect(await certaintyOf(billing, tree, '/other')).toBeNull();
-  expect(await findings(tree)).toEqual([expect.stringMatching(/^now .*billing should run/)]);
+  expect(await findings(tree)).toEqual([expect.stringMatching(/^now .*Check that billing is running/)]);
   expect(await findings(tree, declaredApplication({ ...DECLARED, leader: null, members: null }))).toEqual([]);
 });
 

@@ -70,7 +70,7 @@ it('recognises the instances of Dubbo 3 without interfaces, in a group or in /se
 it('names both versions if a consumer asks for one that nobody offers', async () => {
   expect(await findings(RecordedTree.exported('dubbo-version-mismatch'))).toEqual([
     expect.stringMatching(
-      /^now .*ask for 1\.0\.0, but only 2\.0\.0 is offered.*set version="2\.0\.0" on the reference in shop-consumer/,
+      /^now .*request 1\.0\.0, but only 2\.0\.0 is available.*set version="2\.0\.0" on the reference in shop-consumer/,
     ),
   ]);
 });
@@ -92,7 +92,7 @@ it('names the providing application if its mapping is missing', async () => {
 
 it('reports a consumer whose only instance has left', async () => {
   const tree = RecordedTree.exported('dubbo-application-level').delete('/services');
-  expect(await findings(tree)).toEqual([expect.stringContaining(`A provider of ${ORDERS} 1.0.0`)]);
+  expect(await findings(tree)).toEqual([expect.stringContaining(`a provider of ${ORDERS} 1.0.0`)]);
 });
 
 it.each([
@@ -122,7 +122,7 @@ it.each([
 
 it('says that a persistent provider may be dead, and not that it is missing', async () => {
   expect(await findings(registry(['version=1&dynamic=false'], ['version=1']))).toEqual([
-    expect.stringMatching(/^soon .*registered persistently, and may be dead.*p0:20880/),
+    expect.stringMatching(/^soon .*registered persistently and may be dead.*p0:20880/),
   ]);
 });
 
@@ -140,7 +140,7 @@ it('applies the rules that disable a provider', async () => {
   const tree = registry(['', ''], ['']).add(override);
   expect(await findings(tree)).toEqual([]);
   expect(await findings(tree.add('/dubbo/config/dubbo/S::.configurators', { text }))).toEqual([
-    expect.stringContaining('should be enabled. Check p0:20880'),
+    expect.stringContaining('Enable at least one provider. Check p0:20880'),
   ]);
 });
 

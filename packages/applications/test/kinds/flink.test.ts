@@ -56,7 +56,7 @@ it.each([
 it('names the file that a JobManager needs if Flink has a job but no JobManager', async () => {
   const [problem, ...others] = await problems(RecordedTree.exported('flink-stale-job-graph'));
   expect([problem?.kind, problem?.level, others]).toEqual(['gone', 'now', []]);
-  expect(problem?.texts.en.fix).toMatch(/ file:\/srv\/example\/.*\/submittedJobGraph[0-9a-f]{12}\. /);
+  expect(problem?.texts.en.fix).toMatch(/ file:\/srv\/example\/.*\/submittedJobGraph[0-9a-f]{12}\)\. /);
 });
 
 it('raises nothing for a stopped Flink cluster without jobs', async () => {
@@ -81,7 +81,7 @@ it('reports a Flink job whose checkpoints keep failing', async () => {
   const tree = RecordedTree.exported('flink').add(`${ROOT}/jobs/${JOB}/checkpoint_id_counter`, { base64 });
   const [problem] = await problems(tree);
   expect(problem?.texts.en.evidence).toBe(
-    '20 checkpoints were started after number 9, and none has completed.',
+    '20 checkpoints have started since checkpoint 9, and none has completed.',
   );
   const secure = Buffer.from('t\0\x14https://flink-1:8081').toString('base64');
   const path = `${ROOT}/leader/rest_server/connection_info`;

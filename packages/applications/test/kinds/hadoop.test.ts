@@ -37,10 +37,10 @@ it('reports the same problem while the lock of a NameNode that cannot fence come
   const tree = RecordedTree.exported('hdfs-fencing-fails');
   expect((await modelOf(hdfs, tree, HDFS)).facts.active).toEqual({ is: 'vacant' });
   const locked = await problemsIn(hdfs, tree, HDFS);
-  expect(locked[0]?.texts.en.evidence).toContain('nn2 (localhost) holds the lock, but has not fenced nn1');
+  expect(locked[0]?.texts.en.evidence).toContain('nn2 (localhost) holds the lock but has not fenced nn1');
   for (const found of [locked, await problemsIn(hdfs, tree.delete(`${HDFS}/${LOCK}`), HDFS)]) {
     expect(found).toMatchObject([{ kind: 'noLeader', key: 'active', level: 'now' }]);
-    expect(found[0]?.texts.en.fix).toContain('The NameNode nn1 (localhost)');
+    expect(found[0]?.texts.en.fix).toContain('Check that NameNode nn1 (localhost)');
   }
 });
 

@@ -49,7 +49,7 @@ it('reports the missing controller, and does not believe the frozen view about a
     {
       kind: 'unitsDown',
       value: 2,
-      texts: { en: { fix: expect.stringMatching(/^A controller should run/) } },
+      texts: { en: { fix: expect.stringMatching(/^Check that a controller is running/) } },
     },
     { kind: 'copiesMissing', value: 2 },
   ]);

@@ -58,9 +58,7 @@ it('shows the endpoints, the epoch, and the replicas and ISR of each partition o
     { endpoints: 'PLAINTEXT://127.0.0.1:28301', rack: { en: 'no rack set' } },
     { endpoints: 'old:9092', rack: 'eu-1' },
   ]);
-  expect(kafka.texts.en.summary?.(model)).toBe(
-    '2 brokers are online. Broker 2 is the controller, in epoch 1.',
-  );
+  expect(kafka.texts.en.summary?.(model)).toBe('2 brokers are online. Broker 2 is the controller (epoch 1).');
   expect(model.units?.[1]).toMatchObject({
     name: 'orders',
     part: '1',
@@ -79,7 +77,7 @@ it('distinguishes a missing controller from one that may not be read', async () 
 
 it('reports replicas that are out of sync, and names a broker that is gone', async () => {
   const lagging = sample().add(`${ORDERS}/partitions/0/state`, state(1, [1]));
-  expect(await texts(lagging)).toEqual(['Kafka: 1 partition has replicas out of sync']);
+  expect(await texts(lagging)).toEqual(['Kafka: 1 partition has out-of-sync replicas']);
   const stopped = sample()
     .delete('/brokers/ids/1')
     .add(`${ORDERS}/partitions/0/state`, state(2, [2]));
@@ -87,7 +85,7 @@ it('reports replicas that are out of sync, and names a broker that is gone', asy
     {
       kind: 'copiesMissing',
       value: 2,
-      texts: { en: { fix: expect.stringMatching(/needs broker 1, which should run/) } },
+      texts: { en: { fix: expect.stringMatching(/are running \(broker 1\)/) } },
     },
   ]);
 });
@@ -100,7 +98,7 @@ it('names the last broker that was in sync, and no other', async () => {
     {
       kind: 'unitsDown',
       level: 'now',
-      texts: { en: { fix: expect.stringMatching(/need broker 8, which should run/) } },
+      texts: { en: { fix: expect.stringMatching(/need are running \(broker 8\)/) } },
     },
   ]);
 });
@@ -167,7 +165,7 @@ it('says why a broker, a topic or a partition is unknown, and reports no problem
 
 it.each([
   ['a migration in progress', 3_000, 7, 120, { isKraft: true, isMigrationLeft: false }, /KAFKA-20488/],
-  ['a prepared migration', 2, -1, -1, { isKraft: false, isMigrationLeft: false }, /is prepared/],
+  ['a prepared migration', 2, -1, -1, { isKraft: false, isMigrationLeft: false }, /been prepared/],
   [
     'a rollback that left /migration',
     2,
@@ -220,13 +218,13 @@ it('keeps one placement for all leader epochs of a partition', async () => {
   expect(after?.copies).toBe(before?.copies);
 });
 
-it('says when a tree was created that no broker has ever joined, and does not offer to forget it', async () => {
+it('says when a tree was created that no broker has ever registered, and does not offer to forget it', async () => {
   const tree = (childChanges: number) =>
     new RecordedTree({})
       .add('/brokers/topics')
       .add('/brokers/ids', { stat: { createdMs: HOUR_MS, childChanges } });
   const [found] = await problemsIn(kafka, tree(0), '/', HOUR_MS + 20_000);
-  expect(found?.texts.en.text).toContain('no broker has ever joined');
+  expect(found?.texts.en.text).toContain('no broker has ever registered');
   expect(found?.texts.en.evidence).toMatch(/created 20\ss ago/);
   expect(found?.texts.en.fix).not.toContain('Forget');
   for (const used of [tree(2), tree(0).add('/controller_epoch', { text: '1' })])

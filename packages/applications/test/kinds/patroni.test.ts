@@ -29,10 +29,10 @@ it('does not take any znode with members and config for Patroni', async () => {
 it('names the member to start if synchronous mode lets no replica lead, also after its session ended', async () => {
   const tree = RecordedTree.exported('patroni-no-leader');
   expect(await findings(tree)).toEqual([
-    expect.stringMatching(/^now .*no leader.*Patroni runs on pg1, the last leader/),
+    expect.stringMatching(/^now .*no leader.*Patroni is running on pg1, the last leader/),
   ]);
   expect(await findings(tree.delete(`${ROOT}/members/pg1`))).toEqual([
-    expect.stringMatching(/^now .*no leader.*Patroni should run on pg1,/),
+    expect.stringMatching(/^now .*no leader.*Check that Patroni is running on pg1,/),
   ]);
 });
 
@@ -41,11 +41,11 @@ it.each([
     'history and slots agree',
     ['pg-1', 'pg-2'],
     20,
-    /Patroni should run on pg-2, .*patronictl -c PATRONI_YML list pg$/,
+    /Check that Patroni is running on pg-2, .*patronictl -c PATRONI_YML list pg$/,
   ],
-  ['another slot is ahead', ['pg-2'], 5, /Do not start any yet.*pg_controldata/],
-  ['nobody was ever promoted', [], 20, /Do not start any yet.*pg_controldata/],
-  ['the last promotion has no name', ['pg-2', undefined], 20, /Do not start any yet.*pg_controldata/],
+  ['another slot is ahead', ['pg-2'], 5, /Do not start any member yet.*pg_controldata/],
+  ['nobody was ever promoted', [], 20, /Do not start any member yet.*pg_controldata/],
+  ['the last promotion has no name', ['pg-2', undefined], 20, /Do not start any member yet.*pg_controldata/],
 ])('names the last asynchronous leader only with proof: %s', async (_, promoted, position, fix) => {
   const history = promoted.map((name, at) => [
     at + 1,
@@ -82,7 +82,7 @@ it('reports a replica that is gone, lags or does not replicate', async () => {
   const path = `${ROOT}/members/pg2`;
   expect(await findings(healthy().delete(path))).toEqual([expect.stringContaining('replica pg2 is down')]);
   expect(await findings(healthy().add(`${ROOT}/status`, json({ optime: 2e9 })))).toEqual([
-    expect.stringContaining('PostgreSQL on pg2'),
+    expect.stringContaining('PostgreSQL log on pg2'),
   ]);
   const cutOff = (version: string) =>
     healthy().add(path, json({ state: 'running', version, xlog_location: 1 }, '2'));

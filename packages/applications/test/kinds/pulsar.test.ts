@@ -42,7 +42,7 @@ it('reports that Pulsar has no broker, or no bookie that accepts writes', async 
     'Pulsar: no broker is running',
   ]);
   expect(await texts(sample().delete('/ledgers/available/127.0.0.1:6131'))).toEqual([
-    'Pulsar: no bookie accepts writes',
+    'Pulsar: no bookies are writable',
   ]);
 });
 

@@ -66,13 +66,13 @@ it('takes the state of a Solr replica from its entry with the highest version', 
 it('counts Solr replicas on a killed node as down, although they are stored as active', async () => {
   const [problem, ...others] = await problems(RecordedTree.exported('solr-replica-down'));
   expect([problem?.kind, problem?.level, others]).toEqual(['copiesMissing', 'soon', []]);
-  expect(problem?.texts.en.fix).toContain(`${TWO} should run.`);
+  expect(problem?.texts.en.fix).toContain(`are running: ${TWO}.`);
 });
 
 it('names the Solr node with the newest data if only a candidate with older data runs', async () => {
   const [problem, ...others] = await problems(RecordedTree.exported('solr-shard-without-leader'));
   expect([problem?.texts.en.text, others]).toEqual(['Solr: 2 shards have no leader', []]);
-  expect(problem?.texts.en.fix).toContain(`The newest data is on ${ONE}, which should run.`);
+  expect(problem?.texts.en.fix).toContain(`Check that the nodes with the newest data (${ONE}) are running.`);
   expect(problem?.texts.zh.fix).toContain(ONE);
   expect(problem?.copy).toBe(
     `curl 'http://${TWO}/solr/admin/collections?action=CLUSTERSTATUS&collection=books'`,

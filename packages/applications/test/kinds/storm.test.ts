@@ -43,7 +43,7 @@ it('names the leader like its process in Storm 1, which registers with a port', 
 it('reports a missing leader, a supervisor that is gone, and a topology that is not scheduled', async () => {
   expect(await texts(healthy().delete('/storm/leader-lock'))).toEqual(['Storm: there is no leading Nimbus']);
   expect(await texts(healthy().delete('/storm/supervisors/a'))).toEqual([
-    'Storm: 1 topology is assigned to a supervisor that is gone',
+    'Storm: 1 topology is assigned to an offline supervisor',
   ]);
   expect(await texts(healthy().delete(`/storm/assignments/${ID}`))).toEqual([
     'Storm: 1 topology has no live supervisor',

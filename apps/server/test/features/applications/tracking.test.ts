@@ -52,7 +52,7 @@ describe('with no page open', () => {
     const bench = new ApplicationBench(new Kafka().tree, { readsInBackground: false });
     expect(await bench.run(60, 10)).toEqual([]);
     expect(bench.reads).toBe(0);
-    expect(bench.unchecked[0]?.reason.en).toMatch(/background/);
+    expect(bench.unchecked[0]?.reason.en).toMatch(/Background reads/);
   });
 
   it('a rolling restart with a failover at each step raises nothing', async () => {
@@ -141,7 +141,7 @@ describe('a large application', () => {
 
     release = bench.hold(isOfLastTopic);
     bench.connection = {};
-    expect(await unread()).toMatch(/Changes of the last \d+ s may be missing/);
+    expect(await unread()).toMatch(/Changes from the last \d+ s may be missing/);
     await pass(bench, 28);
     expect(gaps()).toBeUndefined();
     await pass(bench, 2);

@@ -43,8 +43,8 @@ it.each(
 });
 
 it.each([
-  ['kafka-below-min-isr', /^now .*1 partition refuses writes.*pay 0.*needs broker 2/],
-  ['kafka-kraft-and-observers', /^now .*migrating.*1 partition is recorded without a leader/],
+  ['kafka-below-min-isr', /^now .*1 partition is rejecting writes.*pay 0.*are running \(broker 2\)/],
+  ['kafka-kraft-and-observers', /^now .*migrating.*1 partition is recorded as having no leader/],
   ['solr-compressed-state', /^now .*no working replica.*books shard1/],
   ['solr-compressed', /^now .*logs shard2.*logs shard4/],
 ])('names the outage in %s within a minute', async (name, named) => {
@@ -64,7 +64,7 @@ it.each(['topics/pay', 'brokers/<default>'])(
             '/kafka/brokers/topics/pay/partitions/0/state',
             json({ version: 1, leader: 1, isr, leader_epoch: 1 }),
           );
-        expect((await verdict(tree, 60)).includes('refuses writes')).toBe(isr.length < minimum);
+        expect((await verdict(tree, 60)).includes('rejecting writes')).toBe(isr.length < minimum);
       }
   },
 );
@@ -118,7 +118,7 @@ it("does not apply Kafka's default minimum to a topic whose settings are hidden"
   const tree = treeOf('kafka-below-min-isr')
     .add('/kafka/config/brokers/<default>', json({ config: { 'min.insync.replicas': '2' } }))
     .hide('/kafka/config/topics/pay');
-  expect(await verdict(tree, 400, 40)).toMatch(/^now .*out of sync/);
+  expect(await verdict(tree, 400, 40)).toMatch(/^now .*out-of-sync/);
 });
 
 it("leaves ClickHouse's queues unchecked if its ON CLUSTER statements are masked", async () => {

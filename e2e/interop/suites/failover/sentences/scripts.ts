@@ -279,6 +279,6 @@ async function findSeparateTrees(stage: Stage): Promise<void> {
   await visitor.read('Ensemble', page.getByTestId(/^member-card-/), says('no other server has its data'));
   await visitor.open('/health');
   await visitor.read('Health', page.locator('main [data-rule]'), says('do not form one ensemble'));
-  await gradeCommand(stage, ['status'], says('^exit 2', 'not one ensemble'));
+  await gradeCommand(stage, ['status'], says('^exit 2', 'do not form one ensemble'));
   await gradeCommand(stage, ['doctor', '--for', '10s'], says('^exit 2', 'do not form one ensemble'));
 }

@@ -3,98 +3,103 @@ import type { ApplicationMessages, Names } from '../../application.ts';
 import { LIST_UNDER_REPLICATED } from './commands.ts';
 import type { BookkeeperZnode } from './znodes.ts';
 
-const ERASED = 'Bookies then erase the entries, and a later undo does not bring them back.';
+const ERASED = 'Bookies then erase the entries, and undoing the deletion does not bring them back.';
 
 const ledger = () => ({
-  is: 'the metadata of a ledger, with the bookies that hold it. It is in use however old it is.',
-  ifDeleted: `The ledger cannot be opened any more. ${ERASED}`,
+  is: 'a ledger’s metadata, including the bookies that store it. It is in use regardless of its age.',
+  ifDeleted: `The ledger can no longer be opened. ${ERASED}`,
 });
 
 const bookie = ({ bookie: name }: Names) => ({
-  is: `the registration of the bookie ${name}. It exists while the bookie’s session lives.`,
-  ifDeleted: 'The bookie counts as failed, and automatic recovery copies its ledgers to others.',
+  is: `the registration for bookie ${name}. It exists as long as the bookie’s session is alive.`,
+  ifDeleted: 'The bookie is considered failed, and AutoRecovery copies its ledgers to other bookies.',
 });
 
 const texts: ApplicationMessages<BookkeeperZnode> = {
   process: ['bookie'],
   roles: {
-    bookie: { noun: 'bookie', label: 'bookie', impact: 'It counts as failed. Writers choose other bookies.' },
+    bookie: {
+      noun: 'bookie',
+      label: 'bookie',
+      impact: 'It will be considered failed, and writers will choose other bookies.',
+    },
   },
   leaders: { auditor: 'auditor' },
   columns: { mode: 'Mode' },
   advice: {
     gone: () => ({
-      consequence: 'No ledger can be read or written.',
-      fix: 'The bookies should run. The log of a stopped one names the reason, such as a cookie that does not match.',
+      consequence: 'Ledgers cannot be read or written.',
+      fix: 'Check that the bookies are running. If one has stopped, check its log for the cause, such as a cookie mismatch.',
     }),
     noLeader: () => ({
-      consequence: 'The ledgers of a failed bookie are not copied to others.',
-      fix: 'The recovery should run, either by itself or in bookies with autoRecoveryDaemonEnabled=true. List the ledgers that wait for it:',
+      consequence: 'Ledgers from a failed bookie will not be copied to other bookies.',
+      fix: 'Check that AutoRecovery is running, either as a separate process or in bookies with autoRecoveryDaemonEnabled=true. List the ledgers awaiting recovery:',
       copy: LIST_UNDER_REPLICATED,
     }),
     backlog: ({ backlog: { waiting, cells } }) => ({
       text: `${plural(waiting ?? 0, 'ledger is', 'ledgers are')} under-replicated`,
-      consequence: 'If another bookie fails, entries can be lost.',
-      fix: `${cells?.bookies ?? 'The bookies that are gone'} should run. Recovery can only replace a lost bookie by a writable one that does not hold the ledger yet, so you may have to add one. List the ledgers:`,
+      consequence: 'If another bookie fails, entries may be lost.',
+      fix: `Check that the missing bookies${cells?.bookies == null ? '' : ` (${cells.bookies})`} are running. Recovery can replace a lost bookie only with a writable one that does not already store the ledger, so you may need to add a bookie. List the ledgers:`,
       copy: LIST_UNDER_REPLICATED,
     }),
     failoverOff: () => ({
-      text: 'automatic recovery is switched off',
-      consequence: 'The ledgers of a failed bookie are not copied to others.',
-      fix: 'Switch it on when the maintenance is over. List the ledgers that wait for it:',
+      text: 'AutoRecovery is disabled',
+      consequence: 'Ledgers from a failed bookie will not be copied to other bookies.',
+      fix: 'Enable it again when maintenance is complete. List the ledgers awaiting recovery:',
       copy: LIST_UNDER_REPLICATED,
     }),
   },
   znodes: {
     ledgers: () => ({
-      is: 'the metadata of all ledgers and bookies.',
-      ifDeleted: 'All ledgers are lost, and the bookies refuse to start with their data.',
+      is: 'the metadata for all ledgers and bookies.',
+      ifDeleted: 'All ledgers are lost, and bookies fail to start with their existing data.',
     }),
     readOnlyBookie: bookie,
     readOnlyBookies: () => ({
-      is: 'the list of bookies that accept no writes.',
-      ifDeleted: 'These bookies count as failed, and automatic recovery copies their ledgers to others.',
+      is: 'the list of read-only bookies.',
+      ifDeleted:
+        'These bookies are considered failed, and AutoRecovery copies their ledgers to other bookies.',
     }),
     bookie,
     cookie: ({ bookie: name }) => ({
-      is: `the identity and the directories of the bookie ${name}.`,
-      ifDeleted: 'The bookie refuses to start with its data.',
-      ifChanged: 'The bookie refuses to start unless this matches the cookies on its disks.',
+      is: `the identity and directories of bookie ${name}.`,
+      ifDeleted: 'The bookie fails to start with its existing data.',
+      ifChanged: 'The bookie fails to start unless this value matches the cookies on its disks.',
     }),
     instance: () => ({
-      is: 'the id of the cluster, which is part of every cookie.',
-      ifDeleted: 'The cookies do not match any more, and the bookies refuse to start.',
+      is: 'the cluster ID, which is part of every cookie.',
+      ifDeleted: 'The cookies no longer match, and the bookies fail to start.',
     }),
     layout: () => ({
-      is: 'the name of the layout in which ledgers are stored here.',
-      ifDeleted: 'A process with other settings can choose another layout, in which it finds no ledger.',
+      is: 'the name of the layout used to store ledgers here.',
+      ifDeleted: 'A process with different settings may choose another layout and then find no ledgers.',
     }),
     ids: () => ({
-      is: 'the counter for the ids of ledgers. It is in use although it is empty.',
-      ifDeleted: 'Ids are given out again, and collide with those of older ledgers.',
+      is: 'the ledger ID counter. It is in use even though it is empty.',
+      ifDeleted: 'IDs are reused and collide with those of older ledgers.',
     }),
     recoveryOff: () => ({
-      is: 'the switch that turns automatic recovery off.',
-      ifDeleted: 'Recovery starts, and copies the ledgers of all bookies that are down.',
+      is: 'the flag that disables AutoRecovery.',
+      ifDeleted: 'Recovery starts and copies the ledgers of all bookies that are down.',
     }),
     underReplicated: () => ({
-      is: 'marks of ledgers that lack a copy. Written by the auditor.',
+      is: 'markers for under-replicated ledgers. Written by the auditor.',
       ifDeleted: 'These ledgers are not repaired until the auditor finds them again.',
     }),
     recovery: () => ({
-      is: 'the state of automatic recovery: its election, locks and settings.',
-      ifDeleted: 'Recovery can stop until its processes are restarted.',
+      is: 'the AutoRecovery state: its election, locks, and settings.',
+      ifDeleted: 'Recovery may stop until its processes are restarted.',
     }),
     flatLedger: ledger,
     ledger,
     longLedger: ledger,
     folder: () => ({
-      is: 'a folder of ledgers. Up to 10,000 old ones in a folder are normal.',
-      ifDeleted: `These ledgers cannot be opened any more. ${ERASED}`,
+      is: 'a parent znode for ledgers. It is normal for one to contain up to 10,000 old ledgers.',
+      ifDeleted: `These ledgers can no longer be opened. ${ERASED}`,
     }),
   },
   oldTree:
-    'An older tree lacks the ledgers created since, and bookies delete the data of ledgers that it does not list. Stop all bookies first, and keep a copy of their disks.',
+    'An older tree is missing any ledgers created since then, and bookies delete the data of ledgers that are not in the tree. Stop all bookies first, and keep a copy of their disks.',
 };
 
 export const en = {
@@ -102,22 +107,22 @@ export const en = {
   writable: 'writable',
   readOnly: 'read-only',
   noWritable: (readOnly: number): FindingText => ({
-    text: 'no bookie accepts writes',
+    text: 'no bookies are writable',
     evidence:
       readOnly === 0
-        ? 'No bookie is registered.'
+        ? 'No bookies are registered.'
         : `${plural(readOnly, 'bookie is', 'bookies are')} read-only.`,
-    source: 'children of the znode available',
-    consequence: 'No ledger can be created or written.',
-    fix: 'The bookies that are gone should run. A bookie becomes read-only when its disks are nearly full, so enlarge them or add a bookie.',
+    source: 'children of the "available" znode',
+    consequence: 'Ledgers cannot be created or written.',
+    fix: 'Check that any missing bookies are running. A bookie becomes read-only when its disks are nearly full; in that case, expand the disks or add a bookie.',
   }),
   bookieDown: (name: string, isRecovered: boolean): FindingText => ({
-    text: `the bookie ${name} is down`,
-    evidence: `It has a cookie, but is not registered.${isRecovered ? ' No ledger is marked as under-replicated.' : ''}`,
-    source: 'children of the znodes cookies and available',
+    text: `bookie ${name} is down`,
+    evidence: `It has a cookie but is not registered.${isRecovered ? ' No ledgers are marked as under-replicated.' : ''}`,
+    source: 'children of the "cookies" and "available" znodes',
     consequence: isRecovered
-      ? 'The cluster has one bookie less for new ledgers and for recovery.'
-      : 'Its ledgers may lack a copy, and automatic recovery is not known to replace it.',
-    fix: `${name} should run. If it is gone for good, keep its disks while any ledger lacks a copy. List those ledgers:`,
+      ? 'The cluster has one fewer bookie for new ledgers and recovery.'
+      : 'Its ledgers may be under-replicated, and Vivarium cannot confirm that AutoRecovery is repairing them.',
+    fix: `Check that ${name} is running. If it is permanently out of service, keep its disks until no ledgers are under-replicated. List those ledgers:`,
   }),
 };

@@ -2,47 +2,51 @@ import type { ApplicationMessages } from '../../application.ts';
 import type { DiscoveryZnode } from './discovery.ts';
 
 const RETURNS = 'An instance registers again when it restarts or reconnects to ZooKeeper.';
-const ENABLE = 'set its status to UP, for Spring Cloud through its actuator endpoint serviceregistry';
+const ENABLE = 'set its status to UP (in Spring Cloud, use the serviceregistry actuator endpoint)';
 
 export const en: ApplicationMessages<DiscoveryZnode> = {
   process: ['instance', 'instances'],
   unit: ['service', 'services'],
   copy: ['instance', 'instances'],
   roles: {
-    instance: { noun: 'instance', label: 'instance of service', impact: 'It is no longer found by clients.' },
+    instance: {
+      noun: 'instance',
+      label: 'instance of service',
+      impact: 'Clients will no longer discover it.',
+    },
   },
   columns: { name: 'Service', service: 'Service' },
-  legend: 'An instance serves if its ephemeral znode exists and its status is UP.',
+  legend: 'An instance is available if its ephemeral znode exists and its status is UP.',
   advice: {
     gone: () => ({
-      consequence: 'Clients find no instance of any service.',
-      fix: 'The services should run. If they do, check that they can reach ZooKeeper.',
+      consequence: 'Clients cannot find any service instances.',
+      fix: 'Check that the services are running and can reach ZooKeeper.',
     }),
     unitsDown: ({ units }) => {
       const [{ name, copies }] = units;
       const disabled = copies.find(({ state }) => state === 'disabled');
       return {
-        consequence: `Clients find no instance to call, so requests to ${units.length > 1 ? 'these services' : name} fail.`,
+        consequence: `Clients cannot find an instance to call, so requests to ${units.length > 1 ? 'these services' : name} are failing.`,
         fix:
           disabled === undefined
-            ? `An instance of ${name} should run. If the service was retired, forget its instances on the page Applications.`
-            : `The instance ${disabled.process} of ${name} is out of service. Unless that is intended, ${ENABLE}.`,
+            ? `Check that at least one instance of ${name} is running. If the service was retired, click Forget on the Applications page to remove its instances.`
+            : `Instance ${disabled.process} of ${name} is out of service. If this is not intended, ${ENABLE}.`,
       };
     },
   },
   znodes: {
     root: () => ({
-      is: 'the registry in which services announce their addresses.',
-      ifDeleted: `Clients find no instance of any service. ${RETURNS}`,
+      is: 'the registry where services publish their addresses.',
+      ifDeleted: `Clients cannot find any service instances. ${RETURNS}`,
     }),
     service: ({ service }) => ({
-      is: `the instances of the service ${service}.`,
-      ifDeleted: `Clients find no instance of ${service}. ${RETURNS} If the znode has no children, nothing is lost.`,
+      is: `the instances of the ${service} service.`,
+      ifDeleted: `Clients cannot find any instances of ${service}. ${RETURNS} If the znode has no children, nothing is lost.`,
     }),
     instance: ({ service }) => ({
       is: `the address and status of an instance of ${service}. Written by that instance.`,
-      ifDeleted: `Clients stop calling this instance, although it keeps running. ${RETURNS}`,
-      ifChanged: 'Clients use the changed address and status until the instance writes its own again.',
+      ifDeleted: `Clients stop calling this instance even though it is still running. ${RETURNS}`,
+      ifChanged: 'Clients use the new address and status until the instance overwrites them.',
     }),
   },
 };

@@ -7,20 +7,20 @@ import type { DubboZnode } from './znodes.ts';
 
 export const enTexts = {
   disabled: (n: number, of: number) => `${count(n)} of ${count(of)} disabled`,
-  unproven: 'A persistent registration does not show whether its provider runs.',
+  unproven: 'A persistent registration does not show whether its provider is running.',
   persistent: (n: number, first: string): FindingText => ({
-    text: `${plural(n, 'provider is', 'providers are')} registered persistently, and may be dead`,
-    evidence: `The znode of ${first} is not ephemeral, as with dynamic=false, so it outlives the provider.`,
-    source: 'Stat of the registration',
-    consequence: 'Consumers keep calling such a provider after it has died, and those calls fail.',
-    fix: `Check that ${first} accepts connections. With dynamic=true, a registration ends when its provider stops.`,
+    text: `${plural(n, 'provider is', 'providers are')} registered persistently and may be dead`,
+    evidence: `The znode for ${first} is not ephemeral (for example, because of dynamic=false), so it remains after the provider stops.`,
+    source: 'registration znode’s Stat',
+    consequence: 'If one of these providers dies, consumers keep calling it and those calls fail.',
+    fix: `Check that ${first} is accepting connections. With dynamic=true, a registration is removed when its provider stops.`,
   }),
 };
 
 const FAILS = 'Calls fail with “No provider available”.';
 const RETURNS = 'A provider registers again when it restarts or gets a new session.';
 const UNMAPPED =
-  'Running consumers continue, but one that starts later finds no provider that registers only as an application. A provider writes its mappings again when it restarts.';
+  'Running consumers keep working, but consumers that start later cannot find providers that use only application-level registration. A provider rewrites its mappings when it restarts.';
 
 const noProvider: Adviser['noProvider'] = ({ units }) => {
   const [first] = units;
@@ -32,41 +32,41 @@ const noProvider: Adviser['noProvider'] = ({ units }) => {
   if (unmapped !== '')
     return {
       text,
-      evidence: `The mapping of ${first.name} is missing or incomplete. Running without a registration of this interface: ${unmapped}.`,
-      consequence: `A consumer that starts without the mapping cannot find the providing application. ${FAILS}`,
-      fix: `The providing application should run. If it does (${unmapped}), look in its log for why it has not written the mapping.`,
+      evidence: `The mapping for ${first.name} is missing or incomplete. Applications running without a registration for this interface: ${unmapped}.`,
+      consequence: `A consumer that starts without the mapping cannot find the provider application. ${FAILS}`,
+      fix: `Check that the provider application is running. If it is (${unmapped}), check its log to see why it has not written the mapping.`,
     };
   if (disabled !== undefined)
     return {
       text,
-      evidence: `Every provider of ${service} is disabled, such as ${disabled}.`,
+      evidence: `All providers of ${service} are disabled, including ${disabled}.`,
       consequence: FAILS,
-      fix: `At least one provider should be enabled. Check ${disabled} in Dubbo Admin and in its own settings.`,
+      fix: `Enable at least one provider. Check ${disabled} in Dubbo Admin and in its own configuration.`,
     };
   if (offered === null)
     return {
       text,
       evidence: `No provider of ${first.name} is registered here. It is used by ${consumers}.`,
       consequence: `${FAILS} A consumer that also uses another registry may find a provider there.`,
-      fix: `A provider of ${service} should run. If one does, check the address and group of its registry.`,
+      fix: `Check that a provider of ${service} is running. If one is, check its registry address and group.`,
     };
-  const [asked, other] = [wanted, offered].map((key) => key || 'the service without a version');
+  const [asked, other] = [wanted, offered].map((key) => key || 'the unversioned service');
   return {
-    text: `consumers of ${first.name} ask for ${asked}, but only ${other} is offered${more}`,
-    evidence: `The version and group of ${consumers} match no provider.`,
+    text: `consumers of ${first.name} request ${asked}, but only ${other} is available${more}`,
+    evidence: `No provider matches the version and group requested by ${consumers}.`,
     consequence: FAILS,
-    fix: `A provider of ${asked} should run. If the offered one is compatible, you can instead set ${setting} on the reference in ${consumers}.`,
+    fix: `Check that a provider of ${asked} is running. Alternatively, if the available one is compatible, set ${setting} on the reference in ${consumers}.`,
   };
 };
 
 const instance = ({ application }: Names) => ({
-  is: `a running instance of the application ${application}. Written by that instance.`,
-  ifDeleted: `Consumers that find providers by application stop calling it. ${RETURNS}`,
+  is: `a running instance of the ${application} application. Written by that instance.`,
+  ifDeleted: `Consumers that use application-level discovery stop calling it. ${RETURNS}`,
 });
 const rules = ({ service = '' }: Names) => ({
-  is: `rules that override settings of ${decoded(service)} or route its calls.`,
+  is: `rules that override settings or route calls for ${decoded(service)}.`,
   ifDeleted:
-    'The rules stop applying at once, so disabled providers can receive calls. Nothing writes them again.',
+    'The rules stop applying immediately, so disabled providers may receive calls. The rules are not recreated automatically.',
 });
 
 export const en: ApplicationMessages<DubboZnode> = {
@@ -74,11 +74,11 @@ export const en: ApplicationMessages<DubboZnode> = {
   unit: ['service', 'services'],
   copy: ['provider', 'providers'],
   roles: {
-    provider: { noun: 'provider', label: 'Dubbo provider', impact: 'It is no longer called by consumers.' },
+    provider: { noun: 'provider', label: 'Dubbo provider', impact: 'Consumers will stop calling it.' },
     consumer: {
       noun: 'consumer',
       label: 'Dubbo consumer',
-      impact: 'It is no longer registered. Providers are not affected.',
+      impact: 'It will no longer be registered. Providers are not affected.',
     },
   },
   columns: {
@@ -98,55 +98,54 @@ export const en: ApplicationMessages<DubboZnode> = {
     return `${isPartial ? 'At least ' : ''}${who.join(' and ')} ${verb} registered for ${plural(services, 'service')}.`;
   },
   legend:
-    'Providers are those of the interface, and the instances of the applications in its mapping. Routing rules are not applied.',
+    'Providers include those registered for the interface and the instances of its mapped applications. Routing rules are not taken into account.',
   advice: {
     gone: () => ({
-      consequence: 'No provider and no consumer is registered, so a consumer that starts finds no service.',
-      fix: 'The providers should run. If they do, check that they can reach ZooKeeper.',
+      consequence: 'No providers or consumers are registered, so new consumers cannot find any services.',
+      fix: 'Check that the providers are running and can reach ZooKeeper.',
     }),
     noProvider,
   },
   znodes: {
     root: () => ({
-      is: 'the registry of providers and consumers, with its mappings and rules.',
+      is: 'the registry of providers and consumers, including mappings and rules.',
       ifDeleted: `Consumers lose their providers, and all rules are lost. ${RETURNS}`,
     }),
     mappings: () => ({ is: 'the applications that provide each interface.', ifDeleted: UNMAPPED }),
     mapping: ({ service }) => ({
       is: `the applications that provide ${service}. Written by providers when they start.`,
       ifDeleted: UNMAPPED,
-      ifChanged:
-        'Consumers look for providers in the applications that the value lists, separated by commas.',
+      ifChanged: 'Consumers look for providers in the applications named in this comma-separated list.',
     }),
     metadata: () => ({
-      is: 'descriptions of services, written when a process starts. They do not show that it still runs.',
+      is: 'service descriptions written at process startup. They do not indicate that the process is still running.',
       ifDeleted:
-        'Dubbo Admin loses the descriptions. With metadata-type=remote, consumers that start later cannot use the providers until those restart.',
+        'Dubbo Admin loses the descriptions. With metadata-type=remote, consumers that start later cannot use the providers until the providers restart.',
     }),
     config: () => ({
       is: 'shared settings and rules, usually written by Dubbo Admin.',
       ifDeleted:
-        'Rules stop applying at once, and processes start without these settings. Nothing writes them again.',
+        'Rules stop applying immediately, and processes start without these settings. They are not recreated automatically.',
     }),
     instance,
     groupInstance: instance,
     providers: ({ service = '' }) => ({
       is: `the providers of ${decoded(service)}.`,
-      ifDeleted: `Consumers that find providers by interface lose all of them. ${RETURNS}`,
+      ifDeleted: `Consumers that use interface-level discovery lose all of these providers. ${RETURNS}`,
     }),
     provider: ({ service = '' }) => ({
-      is: `a provider of ${decoded(service)}. The name is its URL.`,
-      ifDeleted: `Consumers that find providers by interface stop calling it. ${RETURNS}`,
+      is: `a provider of ${decoded(service)}. The znode name is its URL.`,
+      ifDeleted: `Consumers that use interface-level discovery stop calling it. ${RETURNS}`,
     }),
     consumers: ({ service = '' }) => ({
-      is: `a record of who consumes ${decoded(service)}.`,
+      is: `a record of the consumers of ${decoded(service)}.`,
       ifDeleted: 'Calls are not affected. A consumer is listed again when it restarts.',
     }),
     configurators: rules,
     routers: rules,
     service: ({ service = '' }) => ({
-      is: `the registrations of ${decoded(service)}.`,
-      ifDeleted: `Consumers lose the providers below it, and its rules are lost. ${RETURNS}`,
+      is: `the registrations for ${decoded(service)}.`,
+      ifDeleted: `Consumers lose the providers under this znode, and its rules are lost. ${RETURNS}`,
     }),
   },
 };

@@ -1,9 +1,9 @@
 import type { ApplicationMessages } from '../../application.ts';
 import type { ElasticJobZnode } from './znodes.ts';
 
-export const enTexts = { disabled: 'disabled in its settings' };
+export const enTexts = { disabled: 'disabled in its configuration' };
 
-const STOPS = 'Running instances shut the job down, and stay so until their application restarts.';
+const STOPS = 'Running instances shut down the job and do not resume it until their application restarts.';
 
 export const en: ApplicationMessages<ElasticJobZnode> = {
   process: ['server', 'servers'],
@@ -13,57 +13,58 @@ export const en: ApplicationMessages<ElasticJobZnode> = {
     jobServer: {
       noun: 'server',
       label: 'ElasticJob server',
-      impact: 'It pauses its jobs until it has a new session. Other instances take over its shards.',
+      impact:
+        'It will pause its jobs until it has a new session, and other instances will take over its shards.',
     },
   },
   columns: { name: 'Job', instances: 'Instances', cron: 'Schedule', shards: 'Shards' },
-  legend: 'A server runs a job if it has an instance of it and is not DISABLED for it.',
+  legend: 'A server runs a job if it has an instance of that job and is not marked DISABLED for it.',
   advice: {
     gone: () => ({
-      consequence: 'No job of this namespace runs.',
-      fix: 'The application that contains the jobs should run.',
+      consequence: 'No jobs in this namespace are running.',
+      fix: 'Check that the application that contains the jobs is running.',
     }),
     unitsDown: ({ units }) => {
       const [{ name, path, copies }] = units;
       const disabled = copies.find(({ state }) => state === 'disabled')?.process;
       return {
-        consequence: `${units.length > 1 ? 'These jobs do' : `${name} does`} not run.`,
+        consequence: `${units.length > 1 ? 'These jobs are' : `${name} is`} not running.`,
         fix:
           disabled === undefined
-            ? `The application that contains ${name} should run. The ElasticJob console shows the state of the job.`
-            : `The server ${disabled} is disabled for ${name}. Unless that is intended, enable it in the ElasticJob console, or set ${path}/servers/${disabled} to ENABLED.`,
+            ? `Check that the application that contains ${name} is running. You can see the job’s state in the ElasticJob console.`
+            : `Server ${disabled} is disabled for ${name}. If this is not intended, enable it in the ElasticJob console or set ${path}/servers/${disabled} to ENABLED.`,
       };
     },
   },
   znodes: {
     root: () => ({
       is: 'a namespace of scheduled jobs.',
-      ifDeleted: `The settings of all jobs are lost. ${STOPS}`,
+      ifDeleted: `The configuration of every job is lost. ${STOPS}`,
     }),
     job: ({ job }) => ({
-      is: `the job ${job}. The value is its class.`,
-      ifDeleted: `Its settings are lost. ${STOPS}`,
-      ifChanged: 'An instance whose class differs from the value refuses to start.',
+      is: `the ${job} job. The value is its class name.`,
+      ifDeleted: `Its configuration is lost. ${STOPS}`,
+      ifChanged: 'An instance whose class does not match this value fails to start.',
     }),
     config: ({ job }) => ({
-      is: `the settings of the job ${job}. They override those in the code unless overwrite is set.`,
+      is: `the configuration of the ${job} job. It overrides the configuration in code unless overwrite is set.`,
       ifDeleted:
-        'The job fails until an instance restarts and writes the settings of its code. Changes made in the console are lost.',
-      ifChanged: 'Running instances apply the settings at once.',
+        'The job fails until an instance restarts and writes the configuration from its code. Changes made in the console are lost.',
+      ifChanged: 'Running instances apply the configuration immediately.',
     }),
-    instances: ({ job }) => ({ is: `the registration of running instances of ${job}.`, ifDeleted: STOPS }),
+    instances: ({ job }) => ({ is: `the registrations of running ${job} instances.`, ifDeleted: STOPS }),
     server: ({ job, server }) => ({
-      is: `whether ${server} may run the job ${job}.`,
-      ifDeleted: `Instances on ${server} get no shards until they restart. If none runs there, the znode is a leftover.`,
-      ifChanged: 'DISABLED takes the shards away from this server, and ENABLED lets it run the job again.',
+      is: `whether ${server} is allowed to run the ${job} job.`,
+      ifDeleted: `Instances on ${server} get no shards until they restart. If no instance is running there, the znode is a leftover.`,
+      ifChanged: 'DISABLED removes this server’s shards, and ENABLED lets it run the job again.',
     }),
     leader: ({ job }) => ({
-      is: `the instance that assigns the shards of ${job}.`,
-      ifDeleted: 'The instances elect a leader again.',
+      is: `the instance that assigns shards for ${job}.`,
+      ifDeleted: 'The instances elect a new leader.',
     }),
     sharding: ({ job }) => ({
-      is: `the owners and states of the shards of ${job}.`,
-      ifDeleted: 'A shard without an owner does not run until the shards are assigned again.',
+      is: `the shard owners and states for ${job}.`,
+      ifDeleted: 'A shard without an owner does not run until the shards are reassigned.',
     }),
   },
 };

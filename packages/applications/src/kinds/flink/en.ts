@@ -6,12 +6,12 @@ import type { FlinkZnode } from './znodes.ts';
 export const enTexts = {
   starting: 'starting',
   checkpointsFail: (job: string, last: number, failed: number): FindingText => ({
-    text: `the job ${job} completes no checkpoints`,
-    evidence: `${count(failed)} checkpoints were started after number ${last}, and none has completed.`,
+    text: `job ${job} is not completing checkpoints`,
+    evidence: `${count(failed)} checkpoints have started since checkpoint ${last}, and none has completed.`,
     source: "the job's checkpoint counter",
     consequence:
-      'After a failure the job repeats all work since that checkpoint, and transactional sinks commit nothing.',
-    fix: 'Read the reason of the last failed checkpoint. Back pressure and an unreachable checkpoint storage are common causes.',
+      'Transactional sinks are not committing, and after a failure the job will repeat all work since that checkpoint.',
+    fix: 'Check why the last checkpoint failed. Common causes are backpressure and unreachable checkpoint storage.',
   }),
 };
 
@@ -19,27 +19,27 @@ export const enTexts = {
 function ifUnrecoverable(units: readonly Unit[] = []): string {
   const [job] = units;
   if (job === undefined) return '';
-  const file = typeof job.cells?.file === 'string' ? `: for ${job.name} it is ${job.cells.file}` : '';
-  return ` If it exits with "Could not recover job", the stored file of that job is missing${file}. The job cannot be recovered without it. Keep the job's znodes: they name its last checkpoint.`;
+  const file = typeof job.cells?.file === 'string' ? ` (for ${job.name}, this is ${job.cells.file})` : '';
+  return ` If it exits with "Could not recover job", that job's stored file is missing${file}. The job cannot be recovered without it. Keep the job's znodes, because they identify its last checkpoint.`;
 }
 
 const plan = ({ job }: Names) => ({
-  is: `the submitted job ${job}. It points to the file from which a JobManager recovers the job.`,
+  is: `submitted job ${job}. It points to the file that a JobManager uses to recover the job.`,
   ifDeleted:
-    "The job is not recovered after the next change of leader, and the JobManager can stop it at once. Flink's own command cancels the job, and by default discards its checkpoints.",
+    "The job is not recovered after the next leader change, and the JobManager may stop it immediately. Flink's own command cancels the job and, by default, discards its checkpoints.",
 });
 const counter = ({ job }: Names) => ({
-  is: `the id of the next checkpoint of the job ${job}.`,
-  ifDeleted: 'Checkpoints fail, or their ids start again and collide with stored ones.',
+  is: `the next checkpoint ID for job ${job}.`,
+  ifDeleted: 'Checkpoints fail, or their IDs restart and collide with stored ones.',
 });
 const checkpoints = ({ job }: Names) => ({
-  is: `the pointers to the completed checkpoints of the job ${job}.`,
+  is: `pointers to the completed checkpoints for job ${job}.`,
   ifDeleted:
-    'After the next change of leader, the job restarts without these checkpoints and loses their state.',
+    'After the next leader change, the job restarts without these checkpoints and loses their state.',
 });
 const latch = () => ({
-  is: 'the election of the leading JobManager.',
-  ifDeleted: 'Another JobManager can take over, which restarts all jobs from their checkpoints.',
+  is: 'the JobManager leader election.',
+  ifDeleted: 'Another JobManager may take over, which restarts all jobs from their checkpoints.',
 });
 
 export const en: ApplicationMessages<FlinkZnode> = {
@@ -50,34 +50,34 @@ export const en: ApplicationMessages<FlinkZnode> = {
     jobManager: {
       noun: 'JobManager',
       label: 'JobManager',
-      impact: 'Its jobs are suspended. The next leader restarts them from their checkpoints.',
+      impact: 'Its jobs will be suspended, and the next leader will restart them from their checkpoints.',
     },
     standbyJobManager: {
       noun: 'standby JobManager',
       label: 'standby JobManager',
-      impact: 'It can no longer take over. Running jobs are not affected.',
+      impact: 'It will no longer be able to take over. Running jobs are not affected.',
     },
   },
   leaders: { leader: 'leader' },
   columns: { name: 'Job', checkpoint: 'Last checkpoint', checkpointAt: 'Completed', file: 'Stored in' },
   legend:
-    'ZooKeeper shows which JobManager has a job, but not whether its tasks run. TaskManagers own no znodes.',
+    'ZooKeeper shows which JobManager owns a job, but not whether the job’s tasks are running. TaskManagers do not own any znodes.',
   advice: {
     gone: ({ model: { units } }) => ({
-      consequence: 'No job runs, and none can be submitted.',
-      fix: `A JobManager should run.${ifUnrecoverable(units)}`,
+      consequence: 'No jobs are running, and none can be submitted.',
+      fix: `Check that a JobManager is running.${ifUnrecoverable(units)}`,
     }),
     noLeader: ({ model: { units } }) => ({
-      consequence: 'No job runs, and none can be submitted.',
-      fix: `A JobManager is in the election, but has not published its address. Read its log.${ifUnrecoverable(units)}`,
+      consequence: 'No jobs are running, and none can be submitted.',
+      fix: `A JobManager has joined the election but has not published its address. Check its log.${ifUnrecoverable(units)}`,
     }),
     leaderChanges: () => ({
-      consequence: 'Each change restarts all jobs from their last checkpoints.',
-      fix: 'Look in the logs of the JobManagers for fatal errors and lost connections to ZooKeeper. With high-availability.zookeeper.client.tolerate-suspended-connections, a short loss does not end the leadership.',
+      consequence: 'Each leader change restarts all jobs from their last checkpoints.',
+      fix: 'Check the JobManager logs for fatal errors and lost ZooKeeper connections. With high-availability.zookeeper.client.tolerate-suspended-connections enabled, a brief disconnection does not revoke leadership.',
     }),
     unitsDown: ({ units }) => ({
-      consequence: 'These jobs are stored, but no JobManager runs them.',
-      fix: `Look for ${units[0].name} in the log of the leading JobManager. It may still be restoring the job, or failing to clean up after it.`,
+      consequence: 'These jobs are stored, but no JobManager is running them.',
+      fix: `Search the leading JobManager’s log for ${units[0].name}. It may still be restoring the job or may be failing to clean up after it.`,
     }),
   },
   znodes: {
@@ -90,16 +90,16 @@ export const en: ApplicationMessages<FlinkZnode> = {
     latch,
     oldLatch: latch,
     leader: () => ({
-      is: 'the addresses of the leading JobManager, by which TaskManagers and clients find it.',
+      is: 'the leading JobManager’s addresses, which TaskManagers and clients use to find it.',
       ifDeleted:
-        'TaskManagers and clients lose the leader until it writes its address again, and jobs can restart.',
+        'TaskManagers and clients cannot find the leader until it writes its address again, and jobs may restart.',
     }),
     root: () => ({
-      is: 'the jobs, checkpoints and leader of one cluster.',
+      is: 'the jobs, checkpoints, and leader of one cluster.',
       ifDeleted:
-        'No job can be recovered. Each must be submitted again, from a savepoint or a retained checkpoint.',
+        'Jobs cannot be recovered. Each one must be resubmitted from a savepoint or retained checkpoint.',
     }),
   },
   oldTree:
-    'An older tree can point to checkpoints that were deleted since, and can start finished jobs again. Stop the JobManagers first, and start the jobs from savepoints.',
+    'An older tree may point to checkpoints that have since been deleted and may restart finished jobs. Stop the JobManagers first, and start the jobs from savepoints.',
 };

@@ -10,16 +10,16 @@ const MEMBERS_MIN = 3;
 
 const en: ApplicationMessages<Znode> = {
   process: ['group member', 'group members'],
-  roles: { member: { noun: 'member', label: 'group member', impact: 'It leaves the group.' } },
+  roles: { member: { noun: 'member', label: 'group member', impact: 'It will leave the group.' } },
   advice: {},
   znodes: {
     root: () => ({
-      is: 'a group whose members each hold an ephemeral child.',
-      ifDeleted: 'All members seem to have left, although they keep running.',
+      is: 'a group in which each member holds an ephemeral child znode.',
+      ifDeleted: 'All members appear to have left even though they are still running.',
     }),
     member: ({ member }) => ({
-      is: `the sign that ${member} is running.`,
-      ifDeleted: `${member} seems to have left the group, although it keeps running.`,
+      is: `the marker showing that ${member} is running.`,
+      ifDeleted: `${member} appears to have left the group even though it is still running.`,
     }),
   },
 };

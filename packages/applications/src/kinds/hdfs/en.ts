@@ -10,21 +10,21 @@ function nobodyActive({ model, root }: RuleInput): Advice {
     text: 'no NameNode is active',
     // A NameNode stays active if only its controller stops.
     consequence:
-      'Clients cannot read or write files. If only the failover controllers have stopped, the last active NameNode still serves, but nothing takes over from it.',
+      'Clients cannot read or write files. If only the failover controllers have stopped, the last active NameNode is still serving requests, but automatic failover is unavailable.',
     copy: statesOf(root),
   };
   if (last === undefined)
     return {
       ...advice,
-      fix: 'The NameNodes and their failover controllers (zkfc) should run. List their states:',
+      fix: 'Check that the NameNodes and their failover controllers (zkfc) are running. List their states:',
     };
   return {
     ...advice,
     evidence:
       winner === undefined
         ? `No failover controller holds the lock. ${last} was the last active NameNode.`
-        : `${winner} holds the lock, but has not fenced ${last}, the last active NameNode.`,
-    fix: `The NameNode ${last} and its failover controller (zkfc) should run. Another NameNode can take over only after it has fenced this one, so if it stays down, look for fencing errors in the other controller's log and check dfs.ha.fencing.methods. List the states:`,
+        : `${winner} holds the lock but has not fenced ${last}, the last active NameNode.`,
+    fix: `Check that NameNode ${last} and its failover controller (zkfc) are running. Another NameNode can take over only after fencing this one, so if it stays down, look for fencing errors in the other controller's log and check dfs.ha.fencing.methods. List the states:`,
   };
 }
 
@@ -34,7 +34,7 @@ export const en: ApplicationMessages<HdfsZnode> = {
     nameNode: {
       noun: 'NameNode',
       label: 'NameNode',
-      impact: "It is the session of the NameNode's failover controller. A standby NameNode can take over.",
+      impact: "This session belongs to the NameNode's failover controller. A standby NameNode may take over.",
     },
   },
   leaders: { active: 'active NameNode' },
@@ -46,27 +46,29 @@ export const en: ApplicationMessages<HdfsZnode> = {
     gone: nobodyActive,
     noLeader: nobodyActive,
     leaderChanges: ({ root }) => ({
-      consequence: 'Clients wait during each failover. If every winner fails to become active, HDFS is down.',
-      fix: 'Look in the logs of the failover controllers (zkfc) for failed health checks, expired sessions and failed transitions to active.',
+      consequence:
+        'Clients are blocked during each failover. If every election winner fails to become active, HDFS is down.',
+      fix: 'Check the failover controller (zkfc) logs for failed health checks, expired sessions, and failed transitions to active.',
       copy: statesOf(root),
     }),
   },
   znodes: {
     lock: () => ({
-      is: "the lock of the active NameNode's failover controller. Its holder is active only if the breadcrumb names it too.",
-      ifDeleted: 'An election starts. If another NameNode wins, it fences the active one, which can kill it.',
+      is: "the lock held by the active NameNode's failover controller. The holder is active only if it is also named in the breadcrumb.",
+      ifDeleted:
+        'An election starts. If another NameNode wins, it fences the active one, which may kill that process.',
     }),
     breadcrumb: () => ({
       is: 'the name of the last active NameNode, which the next one must fence.',
       ifDeleted:
-        'The next NameNode becomes active without fencing. Delete it only if the NameNode that it names is certainly stopped; otherwise two can be active.',
-      ifChanged: 'The next NameNode fences the wrong server, or cannot become active.',
+        'The next NameNode becomes active without fencing. Delete this znode only if you are certain that the NameNode it names is stopped. Otherwise, two NameNodes may be active at once.',
+      ifChanged: 'The next NameNode fences the wrong server or cannot become active.',
     }),
     root: () => ({
-      is: 'the election of the active NameNode of one name service.',
-      ifDeleted: 'The failover controllers stop, and do not start until you run hdfs zkfc -formatZK.',
+      is: 'the active NameNode election for one nameservice.',
+      ifDeleted: 'The failover controllers stop and cannot start until you run hdfs zkfc -formatZK.',
     }),
   },
   oldTree:
-    'An older tree can name the wrong NameNode as the last active one, which is then fenced. Ask hdfs haadmin -getAllServiceState which one is active first.',
+    'An older tree may record the wrong NameNode as the last active one, causing it to be fenced. First run hdfs haadmin -getAllServiceState to see which one is active.',
 };

@@ -7,17 +7,17 @@ function causeOf(root: string, units: Problems['unitsDown']['units'], gone: read
   const copy = showResource(root, units[0].name);
   if (gone.length > 0)
     return {
-      fix: `${gone.slice(0, 5).join(', ')}${gone.length > 5 ? ' and the others' : ''} should run.`,
+      fix: `Check that these participants are running: ${gone.slice(0, 5).join(', ')}${gone.length > 5 ? ' and others' : ''}.`,
       copy,
     };
   const failed = inError(units);
   if (failed === undefined)
     return {
-      fix: 'Check that the controller runs and the participants are enabled, and read their logs.',
+      fix: 'Check that the controller is running and the participants are enabled, then check their logs.',
       copy,
     };
   return {
-    fix: 'A state transition has failed. Find the reason in the participant’s log. List the states of the replicas:',
+    fix: 'A state transition failed. Check the participant’s log for the cause. List the replica states:',
     copy: showResource(root, failed),
   };
 }
@@ -35,32 +35,34 @@ const texts: ApplicationMessages<HelixZnode> = {
     participant: {
       noun: 'participant',
       label: 'Helix participant',
-      impact: 'It leaves the cluster. The controller gives its roles to other replicas.',
+      impact: 'It will leave the cluster, and the controller will reassign its roles to other replicas.',
     },
     helixController: {
       noun: 'controller',
       label: 'Helix controller',
-      impact: 'It stops managing the cluster.',
+      impact: 'It will stop managing the cluster.',
     },
   },
   leaders: { controller: 'controller' },
   columns: { name: 'Resource', part: 'Partition', version: 'Version', states: 'Stored states' },
   legend:
-    'States are those of the external view. While no controller updates it, those of the live participants are read instead.',
+    'States come from the external view. When no controller is updating it, they are read from the live participants instead.',
   advice: {
     gone: () => ({
-      consequence: 'No partition is served.',
-      fix: 'A controller and the participants should run.',
+      consequence: 'No partitions are being served.',
+      fix: 'Check that a controller and the participants are running.',
     }),
     noLeader: () => ({
       consequence:
-        'No replica takes over after a failure. The external view is not updated, so clients can be sent to a participant that is gone.',
-      fix: 'A controller should run for this cluster. If one does, read its log.',
+        'No replica will take over after a failure. The external view is not being updated, so clients may be routed to a participant that is offline.',
+      fix: 'Check that a controller is running for this cluster. If one is, check its log.',
     }),
     unitsDown: ({ root, units, gone, model }) => ({
-      consequence: 'Requests for these partitions fail.',
+      consequence: 'Requests for these partitions are failing.',
       ...(model.leaders?.[0]?.holder.is === 'vacant'
-        ? { fix: 'A controller should run. It assigns these partitions to live participants.' }
+        ? {
+            fix: 'Check that a controller is running. The controller assigns these partitions to live participants.',
+          }
         : causeOf(root, units, gone)),
     }),
     copiesMissing: ({ root, units, gone }) => ({
@@ -68,79 +70,81 @@ const texts: ApplicationMessages<HelixZnode> = {
       ...causeOf(root, units, gone),
     }),
     backlog: () => ({
-      consequence: 'The partitions of that participant do not reach their intended states.',
-      fix: 'Read its log for state transitions that hang.',
+      consequence: 'That participant’s partitions are not reaching their target states.',
+      fix: 'Check its log for stuck state transitions.',
     }),
     failoverOff: ({ model }) =>
       model.failoverOff?.endsWith('/PAUSE')
         ? {
             text: 'the cluster is paused',
-            consequence: 'No replica takes over after a failure.',
-            fix: 'Resume it when the maintenance is over.',
+            consequence: 'No replica will take over after a failure.',
+            fix: 'Resume the cluster when maintenance is complete.',
           }
         : {
             text: 'the cluster is in maintenance mode',
-            consequence: 'Lost replicas are not replaced, and new partitions are not assigned.',
-            fix: 'The znode names the reason. The controller enters this mode by itself if too many participants are offline. Once they run, disableMaintenanceMode of Helix’s REST service ends it.',
+            consequence: 'Lost replicas are not being replaced, and new partitions are not being assigned.',
+            fix: 'See the znode for the reason. The controller enters this mode automatically when too many participants are offline. Once they are back, exit it with the disableMaintenanceMode command in the Helix REST API.',
           },
   },
   znodes: {
     root: () => ({
-      is: 'the whole state of the cluster.',
+      is: 'the entire cluster state.',
       ifDeleted: 'All resources and settings are lost, and no process can join the cluster.',
     }),
     ideal: ({ resource }) => ({
-      is: `where the partitions of ${resource} should be.`,
-      ifDeleted: 'The controller drops all its partitions, and participants may delete their data.',
-      ifChanged: 'The controller moves or drops replicas at once to match it.',
+      is: `the intended placement of partitions for ${resource}.`,
+      ifDeleted:
+        'The controller drops all of this resource’s partitions, and participants may delete their data.',
+      ifChanged: 'The controller immediately moves or drops replicas to match it.',
     }),
     view: ({ resource }) => ({
-      is: `where the partitions of ${resource} are. Written by the controller.`,
-      ifDeleted: 'Clients find no replica of this resource until the controller writes it again.',
+      is: `the current placement of partitions for ${resource}. Written by the controller.`,
+      ifDeleted: 'Clients cannot find any replicas of this resource until the controller writes it again.',
     }),
     live: ({ instance }) => ({
-      is: `the registration of the participant ${instance}. It exists while its session lives.`,
-      ifDeleted: 'The controller gives its roles to others, while the participant can still act in them.',
+      is: `the registration for participant ${instance}. It exists as long as the participant’s session is alive.`,
+      ifDeleted:
+        'The controller reassigns the participant’s roles, even though it may still be performing them.',
     }),
     instance: ({ instance }) => ({
-      is: `the states and messages of the participant ${instance}.`,
-      ifDeleted: 'The participant gets no more orders, and may be refused when it joins again.',
+      is: `the states and messages for participant ${instance}.`,
+      ifDeleted: 'The participant stops receiving messages and may be rejected when it rejoins.',
     }),
     current: ({ instance }) => ({
-      is: `the states of the replicas on ${instance}, for each session. It removes those of earlier sessions itself.`,
-      ifDeleted: 'The controller forgets these replicas, and can make a second one the leader.',
+      is: `the replica states on ${instance} for each session. The participant removes states from earlier sessions automatically.`,
+      ifDeleted: 'The controller loses track of these replicas and may promote a second leader.',
     }),
     messages: ({ instance }) => ({
-      is: `orders of the controller that ${instance} has yet to carry out.`,
-      ifDeleted: 'The controller can send an order again while the first is still being carried out.',
+      is: `controller messages that ${instance} has not processed yet.`,
+      ifDeleted: 'The controller may resend a message while the original is still being processed.',
     }),
     statusUpdates: record('past state transitions'),
     errors: record('failed state transitions'),
-    leader: () => ({ is: 'the leading controller.', ifDeleted: 'The controllers elect a leader.' }),
+    leader: () => ({ is: 'the leading controller.', ifDeleted: 'The controllers elect a new leader.' }),
     pause: () => ({
-      is: 'the switch that pauses the controller.',
-      ifDeleted: 'The controller resumes, and moves replicas at once.',
+      is: 'the flag that pauses the controller.',
+      ifDeleted: 'The controller resumes and immediately moves replicas.',
     }),
     maintenance: () => ({
-      is: 'the switch for maintenance mode, with its reason.',
-      ifDeleted: 'The controller leaves maintenance mode, and moves replicas at once.',
+      is: 'the maintenance mode flag and its reason.',
+      ifDeleted: 'The controller exits maintenance mode and immediately moves replicas.',
     }),
     configs: () => ({
-      is: 'settings of the cluster, its participants and its resources.',
-      ifDeleted: 'Participants can be refused or lose their partitions, and rebalancing can stop.',
+      is: 'configuration for the cluster, its participants, and its resources.',
+      ifDeleted: 'Participants may be rejected or lose their partitions, and rebalancing may stop.',
     }),
     stateModels: () => ({
       is: 'the states and transitions that replicas can have.',
       ifDeleted: 'The controller cannot manage the resources that use them.',
     }),
     store: () => ({
-      is: 'data of the application that uses Helix, such as Pinot’s tables, schemas and segments.',
+      is: 'data stored by the application that uses Helix, such as Pinot’s tables, schemas, and segments.',
       ifDeleted: 'That application loses this data.',
     }),
     folder: () => ({
-      is: 'a folder of the cluster. It is needed even if it is empty.',
+      is: 'part of the cluster’s structure. It is required even if it is empty.',
       ifDeleted:
-        'Its contents are lost, and processes can refuse to join with “Cluster structure is not set up”.',
+        'Its contents are lost, and processes may fail to join with “Cluster structure is not set up”.',
     }),
   },
 };

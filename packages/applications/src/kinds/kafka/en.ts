@@ -7,9 +7,9 @@ const brokers = (ids: readonly (string | number)[]): string =>
   `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.slice(0, 10).join(', ')}${ids.length > 10 ? ', …' : ''}`;
 
 const ACLS = {
-  is: 'access rules (ACLs) of its clients. Written by kafka-acls.sh.',
+  is: 'access rules (ACLs) for its clients. Written by kafka-acls.sh.',
   ifDeleted:
-    'Brokers drop these rules at their next start. Clients then lose access, or everybody gets it if allow.everyone.if.no.acl.found is set.',
+    'Brokers drop these rules on their next startup. Clients then lose access, or everyone gains access if allow.everyone.if.no.acl.found is set.',
 };
 
 const texts: ApplicationMessages<KafkaZnode> = {
@@ -20,7 +20,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
     broker: {
       noun: 'broker',
       label: 'broker',
-      impact: 'It leaves the cluster. Its partitions are taken over by brokers that have a replica.',
+      impact: 'It will leave the cluster, and brokers with replicas of its partitions will take over.',
     },
   },
   leaders: { controller: 'controller', kraftController: 'KRaft controller' },
@@ -36,7 +36,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
   summary({ facts: { brokers: online, isKraft }, leaders: [leader] = [], processes }) {
     if (leader?.holder.is !== 'held' || typeof online !== 'number') return undefined;
     const { by } = leader.holder;
-    const epoch = leader.term === undefined ? '' : `, in epoch ${leader.term}`;
+    const epoch = leader.term === undefined ? '' : ` (epoch ${leader.term})`;
     const all = Math.max(online, processes?.length ?? 0);
     const live = all > online ? `${count(online)} of ${plural(all, 'broker')}` : plural(online, 'broker');
     const verb = online === 1 ? 'is' : 'are';
@@ -47,157 +47,160 @@ const texts: ApplicationMessages<KafkaZnode> = {
         : `Kafka is migrating to KRaft: ${plural(online, 'broker')} ${verb} still in ZooKeeper mode.`;
     return `${stage} Node ${by} is the KRaft controller${epoch}.`;
   },
-  legend: 'A replica works if it is in the ISR and its broker is registered. Any other is out of sync.',
+  legend:
+    'A replica is working if it is in the ISR and its broker is registered. All other replicas are out of sync.',
   advice: {
     gone: ({ model }) => ({
       consequence:
-        'Producers and consumers fail, unless the brokers only lost their connection to ZooKeeper.',
+        'Producers and consumers are failing, unless the brokers have only lost their ZooKeeper connection.',
       fix:
         model.unusedSinceMs === undefined
-          ? 'The brokers should run. If they do, look in their server.log for why they cannot register.'
-          : 'A broker with older data exits because the cluster id differs. Keep its meta.properties: this tree has none of its topics.',
+          ? 'Check that the brokers are running. If they are, check server.log to see why they cannot register.'
+          : 'A broker with older data exits because the cluster ID does not match. Keep its meta.properties file, because this tree has none of its topics.',
     }),
     noLeader: () => ({
-      consequence: 'No partition gets a new leader, and topics cannot be created or deleted.',
-      fix: 'Look in controller.log of the brokers for why the election fails.',
+      consequence: 'Partitions cannot get new leaders, and topics cannot be created or deleted.',
+      fix: 'Check controller.log on the brokers to see why the election is failing.',
     }),
     leaderChanges: () => ({
-      consequence: 'Each new controller loads all metadata again. Failovers of partitions wait meanwhile.',
-      fix: 'Look for expired ZooKeeper sessions and long garbage collections in the logs of the brokers.',
+      consequence: 'Each new controller reloads all metadata, which delays partition failovers.',
+      fix: 'Check the broker logs for expired ZooKeeper sessions and long garbage collection pauses.',
     }),
     unitsDown: ({ units, gone }) => {
-      const text = `${plural(units.length, 'partition refuses', 'partitions refuse')} writes`;
+      const text = `${plural(units.length, 'partition is rejecting', 'partitions are rejecting')} writes`;
       if (units.every(({ refusesWrites }) => refusesWrites))
         return {
           text,
           consequence:
             'The ISR is below min.insync.replicas, so producers with acks=all get NotEnoughReplicas.',
-          fix: `${gone.length === 0 ? 'Check the brokers that are missing from the ISR' : `The ISR needs ${brokers(gone)}, which should run`}. List the partitions:`,
+          fix: `${gone.length === 0 ? 'Check the brokers that are missing from the ISR' : `Check that the brokers missing from the ISR are running (${brokers(gone)})`}. List the partitions:`,
           copy: LIST_UNDER_MIN_ISR,
         };
       const needed = neededBrokers(units, gone);
       return {
         ...(units.some(({ refusesWrites }) => refusesWrites) && { text }),
-        consequence: 'Producers and consumers of these partitions fail.',
+        consequence: 'Producers and consumers of these partitions are failing.',
         fix:
           needed.length === 0
-            ? 'Look for a failed log directory on their brokers, and for failed elections in state-change.log of the controller. List the partitions:'
-            : `These partitions need ${brokers(needed)}, which should run. An unclean election of a replica that is out of sync would lose records. List the partitions:`,
+            ? 'Check their brokers for a failed log directory, and check the controller’s state-change.log for failed elections. List the partitions:'
+            : `Check that the brokers these partitions need are running (${brokers(needed)}). An unclean election of an out-of-sync replica would lose records. List the partitions:`,
         copy: LIST_UNAVAILABLE,
       };
     },
     copiesMissing: ({ units, gone }) => ({
-      text: `${plural(units.length, 'partition has', 'partitions have')} replicas out of sync`,
+      text: `${plural(units.length, 'partition has', 'partitions have')} out-of-sync replicas`,
       consequence:
-        'If another broker fails, these partitions may become unavailable. They refuse writes already if min.insync.replicas in server.properties exceeds their ISR.',
+        'If another broker fails, these partitions may become unavailable. They are already rejecting writes if their ISR is smaller than min.insync.replicas in server.properties.',
       fix:
         gone.length === 0
           ? 'Check the brokers that are missing from the ISR:'
-          : `The ISR needs ${brokers(gone)}, which should run. List the partitions:`,
+          : `Check that the brokers missing from the ISR are running (${brokers(gone)}). List the partitions:`,
       copy: LIST_UNDER_REPLICATED,
     }),
     backlog: ({ backlog }) =>
       backlog.name === 'delete_topics'
         ? {
-            consequence: 'These topics keep their disk space, and cannot be created again.',
-            fix: 'A deletion waits for every broker with a replica, and for reassignments of the topic. Those brokers should run, and delete.topic.enable should be true.',
+            consequence: 'These topics still use disk space and cannot be recreated.',
+            fix: 'A deletion waits for every broker that has a replica and for any reassignment of the topic. Check that those brokers are running and that delete.topic.enable is true.',
           }
         : {
-            consequence: 'The task is not carried out, and no other of its kind can be submitted there.',
-            fix: 'Look in controller.log of the controller for the reason.',
+            consequence:
+              'The task is not being processed, and no other task of this type can be submitted there.',
+            fix: 'Check controller.log on the controller for the cause.',
           },
   },
   znodes: {
     root: () => ({
-      is: 'the metadata of the cluster: brokers, topics, settings and ACLs.',
-      ifDeleted: 'The cluster forgets all topics, and its brokers refuse to start with their data.',
+      is: 'the cluster metadata: brokers, topics, configuration, and ACLs.',
+      ifDeleted:
+        'The cluster loses all topic metadata, and its brokers fail to start with their existing data.',
     }),
     broker: ({ id }) => ({
-      is: `the registration of broker ${id}. It exists while the broker’s session lives.`,
+      is: `the registration for broker ${id}. It exists as long as the broker’s session is alive.`,
       ifDeleted:
-        'The controller takes the broker for dead and moves its leaderships. The broker registers again only after a restart or with a new session.',
+        'The controller considers the broker dead and moves leadership of its partitions to other brokers. The broker registers again only after it restarts or gets a new session.',
     }),
     brokers: () => ({
       is: 'the list of live brokers.',
-      ifDeleted: 'The controller takes all brokers for dead. They must be restarted.',
+      ifDeleted: 'The controller considers all brokers dead. They must be restarted.',
     }),
     topics: () => ({
       is: 'the list of topics.',
-      ifDeleted: 'The cluster forgets all topics. Their records stay on the disks, but are not served.',
+      ifDeleted: 'The cluster loses all topic metadata. The records remain on disk but are not served.',
     }),
     topic: ({ topic }) => ({
-      is: `the topic ${topic}, with the brokers that hold each partition.`,
-      ifDeleted: 'The controller forgets the topic, but the brokers do not delete its records.',
+      is: `topic ${topic}, including the brokers assigned to each partition.`,
+      ifDeleted: 'The controller loses track of the topic, but the brokers do not delete its records.',
       ifChanged:
-        'The controller does not move replicas after such a change. Use kafka-reassign-partitions.sh.',
+        'The controller does not move replicas when this value is edited. Use kafka-reassign-partitions.sh instead.',
     }),
     partition: ({ topic, partition }) => ({
-      is: `the leader and ISR of partition ${partition} of ${topic}. Written by the controller.`,
+      is: `the leader and ISR for partition ${partition} of ${topic}. Written by the controller.`,
       ifDeleted:
-        'Kafka forgets which replicas are in sync. It can then elect one that is behind, which loses records.',
-      ifChanged: 'A wrong ISR lets Kafka elect a replica that is behind, which loses records.',
+        'Kafka loses track of which replicas are in sync. It may then elect a lagging replica and lose records.',
+      ifChanged: 'With an incorrect ISR, Kafka may elect a lagging replica and lose records.',
     }),
     controller: () => ({
       is: 'the current controller.',
       ifDeleted:
-        'The brokers elect a controller, which loads all metadata again. During a migration to KRaft, this takes the cluster from the KRaft controllers; a rollback removes those first.',
+        'The brokers elect a new controller, which reloads all metadata. During a KRaft migration, this takes control of the cluster away from the KRaft controllers; a rollback requires removing them first.',
     }),
     epoch: () => ({
-      is: 'the number of the controller’s term. Each new controller raises it.',
-      ifDeleted: 'The epoch starts again, and running brokers ignore the new controller as outdated.',
-      ifChanged: 'The controller resigns at its next write. Brokers ignore a controller with a lower epoch.',
+      is: 'the controller epoch. Each new controller increments it.',
+      ifDeleted: 'The epoch resets, and running brokers ignore the new controller as stale.',
+      ifChanged: 'The controller resigns on its next write. Brokers ignore a controller with a lower epoch.',
     }),
     clusterId: () => ({
-      is: 'the id of the cluster. Each broker also keeps it in meta.properties.',
+      is: 'the cluster ID. Each broker also stores it in meta.properties.',
       ifDeleted:
-        'The next broker that starts creates another id, and brokers with data then refuse to start.',
+        'The next broker to start creates a new ID, and brokers with existing data then fail to start.',
     }),
     deletion: ({ topic }) => ({
-      is: `a request to delete the topic ${topic}.`,
-      ifDeleted: 'This does not stop a deletion that has begun, and can leave the topic half deleted.',
+      is: `a request to delete topic ${topic}.`,
+      ifDeleted:
+        'This does not stop a deletion that is in progress and may leave the topic partially deleted.',
     }),
     reassignment: () => ({
-      is: 'a plan to move partitions. The controller removes it when it is done.',
-      ifDeleted: 'Moves that have begun are not undone, and partitions can keep both old and new replicas.',
+      is: 'a partition reassignment plan. The controller removes it when the reassignment is complete.',
+      ifDeleted:
+        'Reassignments in progress are not rolled back, and partitions may keep both their old and new replicas.',
     }),
     topicConfig: ({ topic }) => ({
-      is: `the settings of the topic ${topic}. Written by kafka-configs.sh.`,
+      is: `the configuration for topic ${topic}. Written by kafka-configs.sh.`,
       ifDeleted:
-        'Brokers use their defaults after a restart. A shorter retention, or the loss of compaction, then deletes records.',
-      ifChanged: 'Brokers do not notice this until they restart. Use kafka-configs.sh.',
+        'Brokers revert to their defaults after a restart. Records are then deleted if the default retention is shorter or compaction no longer applies.',
+      ifChanged: 'Brokers do not pick up the change until they restart. Use kafka-configs.sh instead.',
     }),
     user: ({ user }) => ({
-      is: `the SCRAM credentials and quotas of the user ${user}.`,
-      ifDeleted: 'The user cannot sign in with SCRAM on brokers that have restarted since.',
+      is: `the SCRAM credentials and quotas for user ${user}.`,
+      ifDeleted: 'The user cannot authenticate with SCRAM on any broker that restarts afterward.',
     }),
     brokerConfig: ({ id }) => ({
-      is: `the dynamic settings of broker ${id}, which can include encrypted passwords.`,
+      is: `the dynamic configuration for broker ${id}, which may include encrypted passwords.`,
       ifDeleted:
-        'Brokers use server.properties after a restart, which may lack their keystores and passwords.',
+        'After a restart, brokers fall back to server.properties, which may not include their keystores and passwords.',
     }),
     token: () => ({
       is: 'a delegation token.',
-      ifDeleted: 'Clients cannot sign in with it on brokers that have restarted since.',
+      ifDeleted: 'Clients cannot authenticate with it on any broker that restarts afterward.',
     }),
     acls: () => ACLS,
     prefixedAcls: () => ACLS,
     producerIds: () => ({
-      is: 'the last block of producer ids that was given out.',
-      ifDeleted:
-        'Producer ids are given out again, so brokers can reject records or drop them as duplicates.',
+      is: 'the most recently allocated block of producer IDs.',
+      ifDeleted: 'Producer IDs are reused, so brokers may reject records or drop them as duplicates.',
     }),
     consumerGroup: ({ group }) => ({
-      is: `the members and offsets of the group ${group}, whose consumers use ZooKeeper directly.`,
-      ifDeleted: 'Those consumers lose their position, and skip records or read them again.',
+      is: `the members and offsets of group ${group}, whose consumers use ZooKeeper directly.`,
+      ifDeleted: 'Those consumers lose their position and either skip or reread records.',
     }),
     migration: () => ({
-      is: 'the progress of a migration to KRaft. Written by the KRaft controller.',
-      ifDeleted:
-        'A running migration loses its position. Delete it only as a step of a rollback, or after one.',
+      is: 'the progress of a KRaft migration. Written by the KRaft controller.',
+      ifDeleted: 'A running migration loses its position. Delete this znode only during or after a rollback.',
     }),
   },
   oldTree:
-    'An older tree lacks the topics, partition moves, settings and ACLs made since. Controller and leader epochs go back, and producer ids can be issued twice. Stop all brokers first, and compare the topics with their log folders before you start them.',
+    'An older tree is missing any topics, partition reassignments, configuration changes, and ACLs added since then. Controller and leader epochs go backward, and producer IDs may be issued twice. Stop all brokers first, and compare the topics with the brokers’ log directories before you start them again.',
 };
 
 export const en = {
@@ -212,9 +215,9 @@ export const en = {
     deleted: 'being deleted',
     stale: 'managed by KRaft',
     unlisted: 'The topics could not be listed, so the state of their partitions is unknown.',
-    prepared: 'A migration to KRaft is prepared. Its controllers have not copied the metadata yet.',
+    prepared: 'A KRaft migration has been prepared, but its controllers have not copied the metadata yet.',
     kraft:
-      'Brokers in KRaft mode do not register in ZooKeeper. Once the migration is finished, nothing on this page is updated.',
+      'Brokers in KRaft mode do not register in ZooKeeper. After the migration is complete, this page is no longer updated.',
   },
   raw: (text: string) => (text === '' ? 'no data' : `unknown format: ${text}`),
   moving: (adding: readonly number[], removing: readonly number[]) =>
@@ -226,17 +229,18 @@ export const en = {
   lowEpoch: (epoch: number, kraft: number) =>
     `Before a rollback, raise controller_epoch (${epoch}) above the KRaft epoch (${kraft}), or partitions may go offline (KAFKA-20488).`,
   offline: (n: number, path: string): FindingText => ({
-    text: `${plural(n, 'partition is', 'partitions are')} recorded without a leader`,
-    evidence: `${path} names no leader.`,
-    source: 'the znodes that the KRaft controller writes during a migration',
-    consequence: 'Their producers and consumers fail. If the migration is finished, this record is outdated.',
-    fix: 'Ask Kafka which partitions are unavailable. If it lists none, mute this finding.',
+    text: `${plural(n, 'partition is', 'partitions are')} recorded as having no leader`,
+    evidence: `${path} does not list a leader.`,
+    source: 'znodes written by the KRaft controller during a migration',
+    consequence:
+      'Their producers and consumers are failing, unless the migration is complete and this record is outdated.',
+    fix: 'Check in Kafka which partitions are unavailable. If there are none, mute this finding.',
   }),
   leftover: (path: string): FindingText => ({
-    text: 'a rollback from KRaft left the znode “migration” behind',
-    evidence: `${path} says that the metadata was copied, but no KRaft controller leads.`,
-    source: 'the znodes controller and migration',
-    consequence: 'Another migration would skip copying the metadata.',
-    fix: `Check with kafka-metadata-quorum.sh whether the KRaft controllers still run. They need ${path} until the migration is finished or rolled back as Kafka’s guide describes.`,
+    text: 'a rollback from KRaft left the “migration” znode behind',
+    evidence: `${path} shows that the metadata was copied, but no KRaft controller is active.`,
+    source: 'the "controller" and "migration" znodes',
+    consequence: 'A future migration would skip copying the metadata.',
+    fix: `Use kafka-metadata-quorum.sh to check whether the KRaft controllers are still running. They need ${path} until the migration is completed or rolled back as described in the Kafka documentation.`,
   }),
 };

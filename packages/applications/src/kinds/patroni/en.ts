@@ -6,54 +6,54 @@ import { patronictl } from './commands.ts';
 import type { PatroniZnode } from './znodes.ts';
 
 const source = 'Patroni’s znodes';
-const NO_WRITES = 'PostgreSQL accepts no writes.';
-const FORCED = 'Forcing a replica to lead with patronictl failover can lose committed transactions.';
+const NO_WRITES = 'PostgreSQL is not accepting writes.';
+const FORCED = 'Forcing a replica to become leader with patronictl failover may lose committed transactions.';
 
 function recovery(last: Process | undefined, isPaused: boolean): string {
   if (last === undefined)
-    return 'The znodes do not show which member led last, and one with older data can promote itself. Do not start any yet. Find the last leader in the logs of Patroni, and see the state of each database with this command.';
+    return 'The znodes do not show which member was the last leader, and a member with older data could promote itself. Do not start any member yet. Find the last leader in the Patroni logs, and use this command to check the state of each database.';
   const { name, state } = last;
   if (isPaused && state !== 'live')
-    return `PostgreSQL is not seen to run on ${name}, the last leader. Find out why the cluster was paused. If you resume it now, a replica with older data can promote itself.`;
+    return `PostgreSQL does not appear to be running on ${name}, the last leader. Find out why the cluster was paused. If you resume it now, a replica with older data could promote itself.`;
   return state === 'gone'
-    ? `Patroni should run on ${name}, the last leader. Do not start another member until ${name} leads.`
-    : `Patroni runs on ${name}, the last leader. Read its log to see why it does not lead. Do not start another member yet.`;
+    ? `Check that Patroni is running on ${name}, the last leader. Do not start any other member until ${name} is the leader again.`
+    : `Patroni is running on ${name}, the last leader. Check its log to see why it has not resumed leadership. Do not start any other member yet.`;
 }
 
 export const enTexts = {
-  bootstrapping: 'A member is creating the database.',
-  notStreaming: (name: string, leader: string) => `${name} does not replicate from ${leader}`,
+  bootstrapping: 'A member is bootstrapping the database.',
+  notStreaming: (name: string, leader: string) => `${name} is not replicating from ${leader}`,
   replicaDown: (name: string, isGone: boolean): FindingText => ({
     text: `replica ${name} is down`,
     evidence: isGone
       ? `The cluster still lists ${name}, but it has no session.`
-      : `Patroni runs on ${name}, but PostgreSQL does not.`,
+      : `Patroni is running on ${name}, but PostgreSQL is not.`,
     source,
     consequence: 'It cannot take over if the leader fails.',
     fix: isGone
-      ? `Patroni should run on ${name}. If it was removed on purpose, the cluster forgets it after member_slots_ttl, by default 30 minutes.`
-      : `Read the logs of Patroni and PostgreSQL on ${name} to see why it does not start.`,
+      ? `Check that Patroni is running on ${name}. If the member was removed intentionally, the cluster drops it after member_slots_ttl (30 minutes by default).`
+      : `Check the Patroni and PostgreSQL logs on ${name} to see why PostgreSQL is not starting.`,
   }),
   noStandby: {
     text: 'there is no synchronous standby',
-    evidence: 'synchronous_mode is on, but the znode sync names no standby.',
+    evidence: 'synchronous_mode is enabled, but the "sync" znode does not list a standby.',
     source,
-    consequence: 'If the leader fails, no replica is promoted.',
-    fix: 'Check that a replica streams from the leader, and that it has neither the tag nosync nor nofailover.',
+    consequence: 'If the leader fails, no replica will be promoted.',
+    fix: 'Check that a replica is streaming from the leader and is not tagged nosync or nofailover.',
   } satisfies FindingText,
   noCandidate: {
     text: 'no replica can take over',
-    evidence: 'Every replica has the tag nofailover, or a failover_priority of 0.',
+    evidence: 'Every replica is tagged nofailover or has a failover_priority of 0.',
     source,
-    consequence: 'If the leader fails, no replica is promoted.',
-    fix: 'Unless that is intended, add a replica that may lead. List the members with their tags:',
+    consequence: 'If the leader fails, no replica will be promoted.',
+    fix: 'If this is not intended, add a replica that is allowed to become leader. List the members and their tags:',
   } satisfies FindingText,
   writesWait: (name: string | undefined): FindingText => ({
-    text: 'there is no synchronous standby, so commits wait',
-    evidence: 'synchronous_mode_strict is on, but the znode sync names no standby.',
+    text: 'there is no synchronous standby, so commits are blocked',
+    evidence: 'synchronous_mode_strict is enabled, but the "sync" znode does not list a standby.',
     source,
-    consequence: 'Transactions that write do not finish until a standby is back.',
-    fix: `${name ?? 'A replica'} should run, and stream from the leader.`,
+    consequence: 'Write transactions will not complete until a standby is available.',
+    fix: `Check that ${name ?? 'a replica'} is running and streaming from the leader.`,
   }),
 };
 
@@ -64,7 +64,7 @@ export const en: ApplicationMessages<PatroniZnode> = {
       noun: 'member',
       label: 'Patroni member',
       impact:
-        'It registers again with a new session. If it is the leader, PostgreSQL can be demoted and a replica promoted.',
+        'It will register again with a new session. If it is the leader, PostgreSQL may be demoted and a replica promoted.',
     },
   },
   leaders: { leader: 'leader' },
@@ -73,7 +73,7 @@ export const en: ApplicationMessages<PatroniZnode> = {
     gone: ({ model, root }) => {
       const { isPaused, last, copy } = candidatesOf(model, root);
       return {
-        consequence: 'No member reports a running PostgreSQL, and nothing fails over.',
+        consequence: 'No member reports that PostgreSQL is running, and failover is not possible.',
         fix: recovery(last, isPaused),
         copy,
       };
@@ -84,30 +84,30 @@ export const en: ApplicationMessages<PatroniZnode> = {
       if (isPaused)
         return {
           ...advice,
-          consequence: `${NO_WRITES} The cluster is paused, so Patroni neither starts PostgreSQL nor promotes a replica.`,
+          consequence: `${NO_WRITES} The cluster is paused, so Patroni will not start PostgreSQL or promote a replica.`,
         };
       if (isBlocked)
         return {
           ...advice,
-          consequence: `${NO_WRITES} In synchronous mode only the last leader or a synchronous standby may lead, and none of them runs.`,
+          consequence: `${NO_WRITES} In synchronous mode, only the last leader or a synchronous standby can become leader, and none of them is running.`,
         };
       return { ...advice, consequence: NO_WRITES };
     },
     leaderChanges: () => ({
       consequence:
-        'Each change closes the connections to the primary, and can lose transactions that were not replicated.',
-      fix: 'Read the log of Patroni on the former leaders. If they lost their sessions, check their load and network, or raise ttl.',
+        'Each leader change closes connections to the primary and may lose unreplicated transactions.',
+      fix: 'Check the Patroni logs on the previous leaders. If they lost their sessions, check their load and network, or increase ttl.',
     }),
     backlog: ({ backlog: { name }, root }) => ({
       text: `replica ${name} is falling behind`,
-      consequence: `Queries on ${name} return old data, and it is not promoted while it lags by more than maximum_lag_on_failover.`,
-      fix: `Read the log of PostgreSQL on ${name}, and check its disk and its connection to the leader.`,
+      consequence: `Queries on ${name} return stale data, and it will not be promoted while its lag exceeds maximum_lag_on_failover.`,
+      fix: `Check the PostgreSQL log on ${name}, its disk, and its connection to the leader.`,
       copy: patronictl('list', root),
     }),
     failoverOff: ({ root }) => ({
-      text: 'the cluster is paused, so automatic failover is off',
-      consequence: 'If the leader fails, no replica is promoted.',
-      fix: 'Resume the cluster when the maintenance is over, and only while its primary runs.',
+      text: 'the cluster is paused, so automatic failover is disabled',
+      consequence: 'If the leader fails, no replica will be promoted.',
+      fix: 'Resume the cluster when maintenance is complete, and only while its primary is running.',
       copy: patronictl('list', root),
     }),
   },
@@ -115,13 +115,13 @@ export const en: ApplicationMessages<PatroniZnode> = {
     root: () => ({
       is: 'the state of a PostgreSQL cluster.',
       ifDeleted:
-        'The cluster loses its leader and its record of who is in sync. A member with an empty data folder can then create a new, empty database.',
+        'The cluster loses its leader and its record of which members are in sync. A member with an empty data directory may then create a new, empty database.',
     }),
     leader: () => ({
-      is: 'the lock of the member that runs the primary.',
+      is: 'the lock held by the member that runs the primary.',
       ifDeleted:
-        'The members compete for the lock, which can cause a failover. Use patronictl switchover to change the leader.',
-      ifChanged: 'The leader no longer finds its name in the lock, and demotes PostgreSQL.',
+        'The members compete for the lock, which may cause a failover. To change the leader, use patronictl switchover.',
+      ifChanged: 'The leader no longer finds its name in the lock and demotes PostgreSQL.',
     }),
     members: () => ({
       is: 'the running members.',
@@ -132,35 +132,37 @@ export const en: ApplicationMessages<PatroniZnode> = {
       ifDeleted: `${member} registers again in its next cycle.`,
     }),
     initialize: () => ({
-      is: 'the system identifier of the database. It is empty while the database is created.',
+      is: 'the database system identifier. It is empty while the database is being created.',
       ifDeleted:
-        'A running leader writes it again. Without a leader, a member with an empty data folder can create a new, empty database.',
-      ifChanged: 'Patroni exits on every member whose database has another identifier.',
+        'A running leader writes it again. Without a leader, a member with an empty data directory may create a new, empty database.',
+      ifChanged: 'Patroni exits on every member whose database has a different identifier.',
     }),
     config: () => ({
-      is: 'the settings that all members share.',
-      ifDeleted: 'A running leader writes its copy of the settings again.',
-      ifChanged: 'All members apply the settings in their next cycle. Prefer patronictl edit-config.',
+      is: 'the configuration shared by all members.',
+      ifDeleted: 'A running leader rewrites it from its own copy of the configuration.',
+      ifChanged:
+        'All members apply the configuration in their next cycle. Use patronictl edit-config instead if you can.',
     }),
     sync: () => ({
-      is: 'the leader and its synchronous standbys, which alone may be promoted.',
+      is: 'the leader and its synchronous standbys, which are the only members eligible for promotion.',
       ifDeleted:
-        'Until the leader writes it again, a replica that lacks committed transactions can be promoted.',
-      ifChanged: 'A replica that it names can be promoted even if it lacks committed transactions.',
+        'Until the leader writes it again, a replica that is missing committed transactions may be promoted.',
+      ifChanged: 'Any replica listed here may be promoted, even if it is missing committed transactions.',
     }),
     status: () => ({
-      is: 'the last WAL position of the leader, and the positions of its slots.',
-      ifDeleted: 'Until the leader writes it again, a replica can be promoted however far it lags.',
+      is: 'the leader’s last WAL position and the positions of its slots.',
+      ifDeleted:
+        'Until the leader writes it again, a replica may be promoted no matter how far behind it is.',
     }),
     failover: () => ({
       is: 'a requested failover or switchover.',
-      ifDeleted: 'A request that is still waiting is cancelled.',
+      ifDeleted: 'A pending request is canceled.',
     }),
     history: () => ({
       is: 'the list of past promotions.',
-      ifDeleted: 'The leader writes it again from the history of PostgreSQL’s timelines.',
+      ifDeleted: 'The leader rebuilds it from PostgreSQL’s timeline history.',
     }),
   },
   oldTree:
-    'An older tree can name a synchronous standby that has fallen behind since, and promoting it loses transactions. It also brings back older settings. Note which member patronictl list shows as the leader first.',
+    'An older tree may list a synchronous standby that has since fallen behind, and promoting that standby loses transactions. It also brings back older settings. First run patronictl list and note which member is the leader.',
 };

@@ -10,7 +10,7 @@ export const en: ApplicationMessages<PulsarZnode> = {
     broker: {
       noun: 'broker',
       label: 'broker',
-      impact: 'It leaves the cluster. Its topics move to other brokers.',
+      impact: 'It will leave the cluster, and its topics will move to other brokers.',
     },
     ...storage.roles,
   },
@@ -19,8 +19,8 @@ export const en: ApplicationMessages<PulsarZnode> = {
   advice: {
     ...storage.advice,
     gone: () => ({
-      consequence: 'Producers and consumers fail.',
-      fix: 'The bookies and the brokers should run.',
+      consequence: 'Producers and consumers are failing.',
+      fix: 'Check that the bookies and brokers are running.',
     }),
     noLeader: (problem) => {
       const own = problem.leader.role === 'auditor' ? storage.advice.noLeader?.(problem) : undefined;
@@ -28,64 +28,65 @@ export const en: ApplicationMessages<PulsarZnode> = {
       return problem.model.facts.brokers === 0
         ? {
             text: 'no broker is running',
-            consequence: 'Producers and consumers fail.',
-            fix: 'The brokers should run.',
+            consequence: 'Producers and consumers are failing.',
+            fix: 'Check that the brokers are running.',
           }
         : {
-            consequence: 'Load is not balanced, and topics without an owner may get none.',
-            fix: 'Look in the logs of the brokers for why the election fails.',
+            consequence: 'Load is not being balanced, and topics without an owner may remain unassigned.',
+            fix: 'Check the broker logs to see why the election is failing.',
           };
     },
   },
   znodes: {
     root: () => ({
-      is: 'the metadata of the cluster: tenants, topics, subscriptions and ledgers.',
+      is: 'the cluster metadata: tenants, topics, subscriptions, and ledgers.',
       ifDeleted: 'All topics and their messages are lost.',
     }),
     ...storage.znodes,
     broker: ({ broker }) => ({
-      is: `the registration and the load of the broker ${broker}.`,
-      ifDeleted: 'The broker gets no more topics until it has registered again.',
+      is: `the registration and load report for broker ${broker}.`,
+      ifDeleted: 'The broker is not assigned any more topics until it registers again.',
     }),
     leader: () => ({
       is: 'the leading broker, which balances the load.',
-      ifDeleted: 'The brokers elect a leader.',
+      ifDeleted: 'The brokers elect a new leader.',
     }),
     load: () => ({
-      is: 'the live brokers, their leader, and the figures by which load is balanced.',
-      ifDeleted: 'Topics can be assigned badly or not at all, until the brokers have written it again.',
+      is: 'the live brokers, their leader, and the metrics used for load balancing.',
+      ifDeleted: 'Topics may be assigned poorly or not at all until the brokers write this data again.',
     }),
     owner: () => ({
-      is: 'which broker owns each bundle of topics.',
+      is: 'which broker owns each topic bundle.',
       ifDeleted:
-        'Another broker can take over topics that the owner still serves, and their clients are interrupted.',
+        'Another broker may take over topics that the owner is still serving, which interrupts their clients.',
     }),
     subscription: ({ topic, subscription }) => ({
-      is: `the position of the subscription ${subscription} in the topic ${topic}.`,
-      ifDeleted: 'The subscription is lost, and messages that only it has not read can be deleted.',
+      is: `the position of subscription ${subscription} in topic ${topic}.`,
+      ifDeleted:
+        'The subscription is lost, and messages that were retained only for this subscription may be deleted.',
     }),
     topic: ({ tenant, namespace, topic }) => ({
-      is: `the list of ledgers of the topic ${tenant}/${namespace}/${topic}.`,
+      is: `the ledger list for topic ${tenant}/${namespace}/${topic}.`,
       ifDeleted:
-        'Its messages cannot be read, and its ledgers stay on the bookies. Use pulsar-admin topics delete.',
+        'Its messages become unreadable, and its ledgers remain on the bookies. Use pulsar-admin topics delete instead.',
     }),
     topics: () => ({
-      is: 'the ledgers and subscriptions of topics.',
-      ifDeleted: 'Their messages cannot be read, and their ledgers stay on the bookies.',
+      is: 'topic ledgers and subscriptions.',
+      ifDeleted: 'The topics’ messages become unreadable, and their ledgers remain on the bookies.',
     }),
     schemas: () => ({
-      is: 'where the schemas of topics are stored.',
+      is: 'the storage locations of topic schemas.',
       ifDeleted: 'Consumers cannot fetch the schemas of stored messages.',
     }),
     cluster: ({ cluster }) => ({
-      is: `the addresses of the cluster ${cluster}, and the credentials for it.`,
-      ifDeleted: 'Lookups and replication that need this cluster fail.',
+      is: `the addresses and credentials for cluster ${cluster}.`,
+      ifDeleted: 'Lookups and replication that depend on this cluster fail.',
     }),
     policies: () => ({
       is: 'tenants, namespaces, partitioned topics and their policies.',
-      ifDeleted: 'Their topics become unreachable, or lose their retention and permissions.',
+      ifDeleted: 'Their topics become unreachable or lose their retention settings and permissions.',
     }),
   },
   oldTree:
-    'An older tree lacks the topics and ledgers created since, so their messages cannot be read, and subscriptions can point to deleted ledgers. Stop all brokers and bookies first.',
+    'An older tree is missing any topics and ledgers created since then, so their messages become unreadable, and subscriptions may point to deleted ledgers. Stop all brokers and bookies first.',
 };

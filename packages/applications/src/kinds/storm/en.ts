@@ -4,10 +4,10 @@ import type { StormZnode } from './znodes.ts';
 
 /** LeaderListenerCallback.java gives the leadership up at once if a blob of an active topology is missing. */
 const LACKS_CODE =
-  'If its log says “giving up leadership”, it lacks the code of a running topology. Only a Nimbus that has this code in its storm.local.dir can lead.';
+  'If its log shows “giving up leadership”, it is missing the code for a running topology. Only a Nimbus that has this code in its storm.local.dir can become leader.';
 
 const lacking = (gone: readonly string[]): string =>
-  `The ${gone.length === 1 ? 'supervisor' : 'supervisors'} ${gone.slice(0, 3).join(', ')}${gone.length > 3 ? ' and the others' : ''} should run, or another one should have free slots.`;
+  `Check that ${gone.length === 1 ? 'supervisor' : 'supervisors'} ${gone.slice(0, 3).join(', ')}${gone.length > 3 ? ' and the others' : ''} ${gone.length === 1 ? 'is' : 'are'} running, or that another supervisor has free slots.`;
 
 const texts: ApplicationMessages<StormZnode> = {
   process: ['daemon'],
@@ -17,105 +17,106 @@ const texts: ApplicationMessages<StormZnode> = {
     nimbus: {
       noun: 'Nimbus',
       label: 'Storm Nimbus',
-      impact: 'It is not listed until it reconnects. Running topologies go on.',
+      impact: 'It will not be listed until it reconnects. Running topologies are not affected.',
     },
     supervisor: {
       noun: 'supervisor',
       label: 'Storm supervisor',
-      impact: 'It gets no new workers until it reconnects.',
+      impact: 'It will not be assigned new workers until it reconnects.',
     },
   },
   leaders: { nimbus: 'leading Nimbus' },
   columns: {
     name: 'Topology',
-    part: 'Id',
+    part: 'ID',
     host: 'Host',
     version: 'Version',
     workers: 'Workers',
     launched: 'Launched',
   },
   legend:
-    'A topology lists the supervisors that it is assigned to. ZooKeeper does not show whether its workers run.',
+    'Each topology lists the supervisors that it is assigned to. ZooKeeper does not show whether its workers are running.',
   advice: {
     gone: () => ({
-      consequence: 'Workers that still run are not restarted or moved when they fail.',
-      fix: 'Nimbus and the supervisors should run.',
+      consequence: 'Workers that are still running will not be restarted or moved if they fail.',
+      fix: 'Check that Nimbus and the supervisors are running.',
     }),
     noLeader: () => ({
-      consequence: 'Topologies cannot be submitted or killed, and failed workers are not moved.',
-      fix: `A Nimbus should run. ${LACKS_CODE}`,
+      consequence: 'Topologies cannot be submitted or killed, and failed workers are not being reassigned.',
+      fix: `Check that a Nimbus is running. ${LACKS_CODE}`,
     }),
     leaderChanges: () => ({
-      consequence: 'Topologies cannot be submitted reliably, and failed workers are moved late.',
-      fix: `Read the log of each Nimbus. ${LACKS_CODE}`,
+      consequence: 'Topologies cannot be submitted reliably, and reassignment of failed workers is delayed.',
+      fix: `Check the log of each Nimbus. ${LACKS_CODE}`,
     }),
     unitsDown: ({ units, gone }) => ({
       text: `${plural(units.length, 'topology has', 'topologies have')} no live supervisor`,
       consequence:
         gone.length === 0
-          ? 'They have no workers, and process nothing.'
-          : 'Their workers are down, or run with nobody to restart them.',
+          ? 'They have no workers and are not processing anything.'
+          : 'Their workers are either down or running without a supervisor to restart them.',
       fix:
         gone.length === 0
-          ? 'Nimbus has not scheduled them. Add a supervisor with free slots, or read the reason in the Storm UI.'
+          ? 'Nimbus has not scheduled them. Add a supervisor with free slots, or check the Storm UI for the reason.'
           : lacking(gone),
     }),
     copiesMissing: ({ units, gone }) => ({
-      text: `${plural(units.length, 'topology is', 'topologies are')} assigned to a supervisor that is gone`,
-      consequence: 'Its workers are down, or run with nobody to restart them.',
+      text: `${plural(units.length, 'topology is', 'topologies are')} assigned to an offline supervisor`,
+      consequence: 'That supervisor’s workers are either down or running with nothing to restart them.',
       fix: lacking(gone),
     }),
   },
   znodes: {
     root: () => ({
       is: 'the running topologies, their assignments and the live daemons.',
-      ifDeleted: 'All topologies stop, and must be submitted again.',
+      ifDeleted: 'All topologies stop and must be resubmitted.',
     }),
     topology: ({ id }) => ({
-      is: `the status of the topology ${id}. Written by Nimbus.`,
-      ifDeleted: 'Nimbus takes the topology for removed, and deletes its code.',
+      is: `the status of topology ${id}. Written by Nimbus.`,
+      ifDeleted: 'Nimbus considers the topology removed and deletes its code.',
     }),
     assignment: ({ id }) => ({
-      is: `the supervisors and ports on which the topology ${id} runs. Written by Nimbus.`,
+      is: `the supervisors and ports assigned to topology ${id}. Written by Nimbus.`,
       ifDeleted:
-        'Its workers can be stopped and scheduled again, at the latest when another Nimbus takes over.',
+        'Its workers may be stopped and rescheduled, either immediately or when another Nimbus takes over.',
     }),
     supervisor: ({ id }) => ({
-      is: `the heartbeat of the supervisor ${id}.`,
-      ifDeleted: 'The supervisor creates it again with its next heartbeat.',
+      is: `the heartbeat of supervisor ${id}.`,
+      ifDeleted: 'The supervisor recreates it with its next heartbeat.',
     }),
     nimbus: ({ host }) => ({
-      is: `the registration of the Nimbus on ${host}.`,
+      is: `the registration for the Nimbus on ${host}.`,
       ifDeleted: 'That Nimbus is not listed until it reconnects or restarts.',
     }),
     election: () => ({
-      is: 'the election of the leading Nimbus. The lowest number leads.',
-      ifDeleted: 'The leader can change, and two may lead for a moment.',
+      is: 'the Nimbus leader election. The lowest sequence number wins.',
+      ifDeleted: 'The leader may change, and there may briefly be two leaders.',
     }),
     blobs: () => ({
-      is: 'which Nimbus has which version of the code and settings of each topology.',
-      ifDeleted: 'A Nimbus can take its copy for outdated and delete it. Without it, no Nimbus can lead.',
+      is: 'which version of each topology’s code and configuration each Nimbus has.',
+      ifDeleted:
+        'A Nimbus may consider its copy outdated and delete it. Without that copy, no Nimbus can become leader.',
     }),
     heartbeats: ({ id }) => ({
-      is: `heartbeats of the workers of ${id}. Nimbus removes them after the topology.`,
-      ifDeleted: 'Nimbus can take running workers for dead, and move them.',
+      is: `worker heartbeats for ${id}. Nimbus removes them after the topology is removed.`,
+      ifDeleted: 'Nimbus may consider running workers dead and reassign them.',
     }),
     error: ({ id, component }) => ({
-      is: `an error of the component ${component} of ${id}, for the Storm UI.`,
+      is: `an error from component ${component} of ${id}, shown in the Storm UI.`,
       ifDeleted: 'Only that message is lost.',
     }),
     credentials: ({ id }) => ({
-      is: `the credentials of the topology ${id}, such as Kerberos tickets.`,
+      is: `the credentials for topology ${id}, such as Kerberos tickets.`,
       ifDeleted:
-        'Workers that start cannot sign in to other services, until the credentials are uploaded again.',
+        'New workers cannot authenticate to other services until the credentials are uploaded again.',
     }),
     keys: () => ({
-      is: 'the keys that sign the tokens of workers.',
-      ifDeleted: 'Workers cannot sign in to Nimbus or their supervisor until they get new tokens.',
+      is: 'the keys that sign worker tokens.',
+      ifDeleted: 'Workers cannot authenticate to Nimbus or their supervisor until they get new tokens.',
     }),
   },
   oldTree:
-    'An older tree lacks the topologies submitted since, whose code Nimbus then deletes. If it lists one that was killed since, no Nimbus can lead. Stop Nimbus first, and keep a copy of its storm.local.dir.',
+    'An older tree is missing any topologies submitted since then, and Nimbus deletes their code. If it lists a topology that has since been killed, no Nimbus can become leader. Stop Nimbus first, and keep a copy of its storm.local.dir.',
 };
 
 export const en = {

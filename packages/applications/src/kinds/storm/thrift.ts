@@ -28,7 +28,7 @@ export function structIn(node: SampledNode | ReadMiss): Struct | null {
 function parse(bytes: Uint8Array): Struct {
   let at = 0;
   const take = (length: number): Uint8Array => {
-    if (length < 0 || at + length > bytes.length) throw new RangeError('the value ends early');
+    if (length < 0 || at + length > bytes.length) throw new RangeError('the value is truncated');
     at += length;
     return bytes.subarray(at - length, at);
   };

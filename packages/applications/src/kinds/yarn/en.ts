@@ -5,15 +5,15 @@ import { STATES } from './commands.ts';
 import type { YarnZnode } from './znodes.ts';
 
 const WHY_NOT_ACTIVE =
-  'look in its log for "Exception handling the winning of election". A mistake in the queue configuration, or a stored application that cannot be recovered, keeps it from becoming active.';
+  'search its log for "Exception handling the winning of election". An error in the queue configuration or a stored application that cannot be recovered can prevent it from becoming active.';
 
 function nobodyActive({ model }: RuleInput): Advice {
   const { last } = contendersIn(model);
   return {
     text: 'no ResourceManager is active',
-    ...(last === undefined ? {} : { evidence: `${last} won the last election, but does not hold the lock.` }),
-    consequence: 'No application can be submitted, and running ones get no further containers.',
-    fix: `The ResourceManagers should run${last === undefined ? '' : `, such as ${last}`}. If one does, ${WHY_NOT_ACTIVE}`,
+    ...(last === undefined ? {} : { evidence: `${last} won the last election but does not hold the lock.` }),
+    consequence: 'Applications cannot be submitted, and running applications cannot get new containers.',
+    fix: `Check that the ResourceManagers are running${last === undefined ? '' : `, including ${last}`}. If one is running, ${WHY_NOT_ACTIVE}`,
     copy: STATES,
   };
 }
@@ -24,7 +24,7 @@ export const en: ApplicationMessages<YarnZnode> = {
     resourceManager: {
       noun: 'ResourceManager',
       label: 'ResourceManager',
-      impact: 'It leaves the election. If it is active, a standby ResourceManager can take over.',
+      impact: 'It will leave the election. If it is active, a standby ResourceManager may take over.',
     },
   },
   leaders: { active: 'active ResourceManager' },
@@ -39,14 +39,14 @@ export const en: ApplicationMessages<YarnZnode> = {
     noLeader: nobodyActive,
     leaderChanges: () => ({
       consequence:
-        'Scheduling stops during each failover. If every winner fails to become active, YARN is down.',
+        'Scheduling stops during each failover. If every election winner fails to become active, YARN is down.',
       fix: `For each ResourceManager, ${WHY_NOT_ACTIVE}`,
       copy: STATES,
     }),
   },
   znodes: {
     lock: () => ({
-      is: 'the lock of the active ResourceManager.',
+      is: 'the lock held by the active ResourceManager.',
       ifDeleted:
         'An election starts, and scheduling stops until the winner has loaded the stored applications.',
     }),
@@ -55,38 +55,39 @@ export const en: ApplicationMessages<YarnZnode> = {
       ifDeleted: 'The next winner writes it again. Until then, ZooKeeper does not show which one is active.',
     }),
     root: () => ({
-      is: 'the election of the active ResourceManager of one cluster.',
-      ifDeleted: 'No ResourceManager can win the election until one is restarted and creates it again.',
+      is: 'the active ResourceManager election for one cluster.',
+      ifDeleted: 'No ResourceManager can win the election until one is restarted and recreates this znode.',
     }),
     application: ({ application = '' }) => ({
-      is: application === 'HIERARCHIES' ? 'stored applications.' : `the stored application ${application}.`,
+      is: application === 'HIERARCHIES' ? 'stored applications.' : `stored application ${application}.`,
       ifDeleted:
-        "A running application is lost at the next failover. Use YARN's own command only for a finished application, and while the ResourceManagers are stopped.",
+        "If the application is running, it is lost at the next failover. Use YARN's own command only for a finished application, and only while the ResourceManagers are stopped.",
     }),
     applications: () => ({
-      is: 'stored applications and their attempts, with their tokens.',
-      ifDeleted: 'Running applications are lost at the next failover or restart of the ResourceManager.',
+      is: 'stored applications, including their attempts and tokens.',
+      ifDeleted: 'Running applications are lost at the next ResourceManager failover or restart.',
     }),
     tokens: () => ({
       is: 'delegation tokens and the keys that sign them.',
-      ifDeleted: 'After the next failover, clients that log in with these tokens are refused.',
+      ifDeleted: 'After the next failover, clients that authenticate with these tokens are rejected.',
     }),
     masterKeys: () => ({
-      is: 'the keys that sign the tokens of ApplicationMasters.',
-      ifDeleted: 'After the next failover, running ApplicationMasters cannot log in to the ResourceManager.',
+      is: 'the keys that sign ApplicationMaster tokens.',
+      ifDeleted:
+        'After the next failover, running ApplicationMasters cannot authenticate to the ResourceManager.',
     }),
     proxyKey: () => ({
-      is: 'the certificate and private key with which the web proxy trusts ApplicationMasters.',
+      is: 'the certificate and private key that the web proxy uses to trust ApplicationMasters.',
       ifDeleted: 'After the next failover, the proxy cannot open the HTTPS pages of running applications.',
     }),
     epoch: () => ({
-      is: 'the count of ResourceManager starts, which keeps container ids unique.',
-      ifDeleted: 'The count starts again, so container ids can repeat.',
+      is: 'the ResourceManager start count, which keeps container IDs unique.',
+      ifDeleted: 'The count resets, so container IDs may be reused.',
     }),
     store: () => ({
       is: 'the state that a ResourceManager loads when it becomes active. Its ACL fences the other ResourceManagers.',
       ifDeleted:
-        'The active ResourceManager cannot store its state, and running applications are lost at the failover.',
+        'The active ResourceManager cannot store its state, and running applications are lost on failover.',
     }),
   },
 };

@@ -31,7 +31,7 @@ const MEANINGS: Record<RefusalCounterName, LimitText> = {
     fix: 'Find the busiest clients on the Load page, and check zookeeper.throttled_op_wait_time.',
   },
   stale_requests_dropped: {
-    text: 'Stale requests from disconnected clients are being dropped',
+    text: 'Requests that their clients have abandoned are being dropped',
     consequence: 'Those requests were not executed.',
     fix: 'Check whether the member is overloaded or its disk is slow.',
   },

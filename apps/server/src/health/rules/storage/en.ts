@@ -104,7 +104,7 @@ export const en = {
         n > 0 &&
           `Confirmed by three reads with a sync between each: ${named.map(({ path, what }) => `${path} (${WHAT[what]})`).join(', ')}.`,
         comparison &&
-          `Compared ${comparison.isWhole ? 'all' : 'part of the tree,'} ${plural(comparison.znodes, 'znode')}${comparison.isWhole ? '' : ','}${n > 0 ? '' : ' and found no differences'}.`,
+          `Compared ${comparison.isWhole ? 'the entire tree' : 'part of the tree'} (${plural(comparison.znodes, 'znode')})${n > 0 ? '' : ' and found no differences'}.`,
       ]
         .filter(Boolean)
         .join(' '),
