@@ -72,9 +72,9 @@ test('the Files page names a wrong checksum, lists what a repair loses, and writ
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
   try {
     await vivarium.open(page);
-    await expect(page.getByTestId('files-verdict')).toHaveText(/^zk-1 cannot start: .*wrong checksum/);
+    await expect(page.getByTestId('files-verdict')).toHaveText(/^zk-1 cannot start: .*checksum mismatch/);
     await page.getByRole('button', { name: /^\d+ files$/ }).click();
-    await expect(page.getByRole('row', { name: /^log\.1 / })).toContainText(/wrong checksum, at byte \d+/);
+    await expect(page.getByRole('row', { name: /^log\.1 / })).toContainText(/checksum mismatch, at byte \d+/);
 
     await press('Repair into a copy…');
     const dialog = page.getByRole('dialog');

@@ -105,7 +105,7 @@ export async function loseTheSite(report: SuiteReport, { s3File, objects }: Buck
     await report.check('the deletes mark the last backup, until the smaller tree is accepted', async () => {
       const check = () => backup(...from, '--verify', '--max-age', '1h', '--no-transactions');
       const marked = await check();
-      const id = /Since the backup (\S+), the tree is much smaller/.exec(marked.stderr)?.[1] ?? '';
+      const id = /Since backup (\S+), the tree has shrunk significantly/.exec(marked.stderr)?.[1] ?? '';
       same([marked.code, id === ''], [1, false]);
       same((await backup('--s3', s3File, '--accept', id)).code, 0);
       const { code, stderr } = await check();

@@ -74,7 +74,7 @@ async function backUpApache(report: SuiteReport): Promise<void> {
       report.check('by a walk while the AdminServer’s rate limit holds', async () => {
         const { backup: made, stderr } = await backup(...flags, '--admin-port', adminPort);
         assert.deepEqual([made?.source, made?.state], ['walk', 'verified']);
-        assert.match(stderr, /allows one snapshot .*HTTP 429/);
+        assert.match(stderr, /allows only one snapshot .*HTTP 429/);
       }),
     ]).finally(() => keeper.close());
     await report.check('a full disk costs no verified backup', () => fillDisk(report, ensemble.address, zk));

@@ -158,10 +158,10 @@ async function repairs(
   try {
     await repairFiles({ paths, to, without: [], write: (text) => (printed += text) });
   } catch (error) {
-    if (error instanceof StartError && /^No tree can be built/.test(error.message)) return null;
+    if (error instanceof StartError && /^A tree cannot be built/.test(error.message)) return null;
     throw error;
   }
-  const last = Number(/has the tree at (0x\w+)/.exec(printed)?.[1]);
+  const last = Number(/contains the tree at (0x\w+)/.exec(printed)?.[1]);
   const { tree } = await recoverDirectory(storageFolders(to, to), { trustEmptySnapshot: false });
   const digest = digestsOf(original).get(last);
   if (digest !== undefined && !printed.includes('may not be exact'))

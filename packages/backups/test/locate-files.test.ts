@@ -127,11 +127,11 @@ it.each([
 it.each([
   ['keeper/snapshots/snapshot_100.bin.zstd', 'keeper', 'ClickHouse Keeper'],
   ['changelog_1_100000.bin', 'changelog_1_100000.bin', 'ClickHouse Keeper'],
-  ['zoo.cfg', 'zoo.cfg', 'Name the folder in its dataDir'],
+  ['zoo.cfg', 'zoo.cfg', 'Specify the directory set in its dataDir'],
   ['notes.txt', 'notes.txt', 'is not a snapshot'],
-  ['zk/myid', 'zk', 'has myid, but no version-2'],
-  ['zk/version-2/.keep', 'zk', 'holds no snapshot and no transaction log'],
-  ['mail/zk1.tgz', 'mail', 'Name the archives themselves'],
+  ['zk/myid', 'zk', 'has myid but no version-2'],
+  ['zk/version-2/.keep', 'zk', 'contains no snapshots or transaction logs'],
+  ['mail/zk1.tgz', 'mail', 'Specify the archives directly'],
   ['here', 'gone', 'does not exist'],
 ])('names the cause for %s', async (file, path, cause) => {
   put(file);

@@ -36,7 +36,7 @@ describe('a repair', () => {
     const repair = await repairOf('zk-1');
     const plan = await repair.plan();
     expect(plan.lost.map(({ paths }) => paths)).toEqual([['/n8'], ['/n9'], ['/n10']]);
-    expect(plan.unreadable.at(-1)?.en).toBe('No file has transaction 0x100000007.');
+    expect(plan.unreadable.at(-1)?.en).toBe('No file contains transaction 0x100000007.');
     await repair.write(at('new'));
     const { tree, lastZxid } = await recovered(at('new'));
     expect([tree.find('/n6') >= 0, tree.find('/n7') >= 0, lastZxid]).toEqual([true, false, 0x100000006]);

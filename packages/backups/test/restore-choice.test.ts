@@ -41,7 +41,11 @@ describe('a restore from a place of backups', () => {
       { timeMs: daysAgo(1.5) },
     ])
       expect((await choose(place, { wanted, acceptsLoss: true })).from).toContain(good);
-    expect(await choose(join(place, good))).toMatchObject({ why: 'you named it', losses: [], znodes: 44 });
+    expect(await choose(join(place, good))).toMatchObject({
+      why: 'you specified it',
+      losses: [],
+      znodes: 44,
+    });
     expect((await choose(join(place, empty))).warnings.join()).toContain(good);
     expect((await choose(place, { acceptsLoss: true })).losses.join()).toContain(good);
   });
@@ -51,7 +55,7 @@ describe('a restore from a place of backups', () => {
     for (const days of [3, 2, 1]) await writeBackup(place, TREE, { atMs: daysAgo(days) });
     expect((await choose(place)).why).toBe('it is the newest of 3 backups');
     const { why } = await choose(place, { wanted: { timeMs: daysAgo(1.5) }, acceptsLoss: true });
-    expect(why).toBe('it is the last of 3 backups before that moment');
+    expect(why).toBe('it is the last of 3 backups before that point');
   });
 
   it('needs the flag for a backup that lacks znodes, and for passing over it', async () => {
@@ -59,7 +63,7 @@ describe('a restore from a place of backups', () => {
     const whole = await writeBackup(place, TREE, { atMs: daysAgo(2), epoch: 1 });
     const lacking = await writeBackup(place, TREE, { atMs: daysAgo(1), epoch: 2 });
     amend(place, lacking, { unread: { count: 2, paths: ['/secret'] } });
-    await expect(choose(place)).rejects.toThrow(`${lacking} is skipped: it lacks znodes`);
+    await expect(choose(place)).rejects.toThrow(`${lacking} was skipped: it is missing znodes`);
     expect((await choose(place, { acceptsLoss: true })).from).toContain(whole);
     await expect(choose(join(place, lacking))).rejects.toThrow('2 znodes, such as /secret');
   });
@@ -74,7 +78,7 @@ describe('a restore from a place of backups', () => {
       warnings: [expect.stringContaining(`${ids[0]}`)],
     });
     writeFileSync(join(place, `${ids[2]}/manifest.json`), '{');
-    await expect(choose(place)).rejects.toThrow(`${ids[2]} is skipped`);
+    await expect(choose(place)).rejects.toThrow(`${ids[2]} was skipped`);
     expect((await choose(place, { wanted: { zxid: 0x700000064 } })).losses).toEqual([]);
   });
 
@@ -94,7 +98,7 @@ describe("a restore from a member's folder", () => {
     const offsets = writeMember(member);
     writeFileSync(join(member, LOG), readFileSync(join(member, LOG)).fill(0, offsets[3], offsets[5]));
     await expect(choose(member)).rejects.toThrow(
-      /zeros in place of a record\. 7 transactions or more .* --at 0x100000003; "vivarium repair"/,
+      /zeros in place of a record\. 7 transactions or more .* --at 0x100000003\. Run "vivarium repair"/,
     );
     expect(await choose(member, { wanted: { zxid: 0x100000003 } })).toMatchObject({ znodes: 7, losses: [] });
     expect(await choose(member, { acceptsLoss: true })).toMatchObject({
@@ -125,6 +129,6 @@ describe("a restore from a member's folder", () => {
     const member = fresh();
     writeMember(member);
     rmSync(join(member, LOG));
-    await expect(choose(member)).rejects.toThrow('name both folders: DATA,LOGS');
+    await expect(choose(member)).rejects.toThrow('specify both directories: DATA,LOGS');
   });
 });

@@ -72,7 +72,7 @@ describe('a salvage', () => {
     const repair = prepared instanceof Repair ? prepared : expect.fail(prepared.en);
     const { lost, unreadable } = await repair.plan();
     expect(lost.map(({ zxid }) => zxid)).toEqual(['0x10000000c']);
-    expect(unreadable.at(-1)?.en).toContain('The ephemeral znode /owned is left out');
+    expect(unreadable.at(-1)?.en).toContain('The ephemeral znode /owned is omitted');
     await repair.write(join(root, 'new'));
     const { tree } = await recovered(join(root, 'new'));
     const present = ['/n1', '/n2', '/n3/n2/child', '/owned'].filter((path) => tree.find(path) !== NO_NODE);

@@ -78,7 +78,7 @@ it.each(SEEDS)(
 
     const restore = (source: string) =>
       findPoint({ source, wanted: null, signal: new AbortController().signal });
-    await expect(restore(dir)).rejects.toThrow('"vivarium repair" keeps the transactions of later logs');
+    await expect(restore(dir)).rejects.toThrow('"vivarium repair" keeps the transactions from later logs');
     expect((await restore(`${to},${to}`)).state.tree.nodeCount).toBe(tree.nodeCount);
   },
 );

@@ -224,9 +224,9 @@ export class BackupService {
       copier.copy(async () => this.#listed ?? this.store.list(), signal),
       once(signal, 'abort'),
     ]);
-    const cause = signal.aborted ? 'the time ran out' : copier.problem?.text.en;
+    const cause = signal.aborted ? 'timed out' : copier.problem?.text.en;
     if (cause !== undefined)
-      log(`the last transactions may be missing in ${this.store.storage.label}: ${cause}`);
+      log(`the latest transactions may be missing from ${this.store.storage.label}: ${cause}`);
   }
 
   async #follow(schedule: Schedule | null): Promise<void> {
@@ -255,7 +255,7 @@ export class BackupService {
       const { id } = backup.manifest;
       this.#triedAtMs.set(id, wallMs());
       await checkListed({ store: this.store, wallMs, signal }, backup).catch((error: Error) => {
-        if (!signal.aborted) log(`backup ${id} is not checked: ${error.message}`);
+        if (!signal.aborted) log(`backup ${id} could not be verified: ${error.message}`);
       });
     }
     if (due.length > 0 && !signal.aborted) await this.#list();
@@ -421,7 +421,9 @@ export class BackupService {
     } finally {
       await audit
         .end([[record, outcome]])
-        .catch((error: Error) => log(`the outcome of ${op} is not in the audit log: ${error.message}`));
+        .catch((error: Error) =>
+          log(`the outcome of ${op} could not be written to the audit log: ${error.message}`),
+        );
     }
   }
 }

@@ -82,7 +82,7 @@ describe('the verdict on data folders', () => {
   it('starts the one intact copy first if it is no quorum, and repairs a damaged copy that is newer', async () => {
     const [offsets = []] = THREE.map((name) => writeMember(at(name)));
     for (const name of ['zk-1', 'zk-2']) spoil(at(name), offsets[7]);
-    expect((await open(THREE)).advice.title.en).toBe('All members need the tree of zk-3.');
+    expect((await open(THREE)).advice.title.en).toBe('All members need the tree from zk-3.');
     writeMember(at('zk-3'), { creates: 3 });
     const { advice } = await open(THREE);
     expect([advice.repair?.copy, advice.repair?.isAdvised, advice.loss.en]).toEqual([
@@ -103,7 +103,7 @@ describe('the verdict on data folders', () => {
     const { advice } = await open(['zk-1', 'zk-2']);
     expect(advice.repair).toMatchObject({ copy: 'zk-2', isAdvised: true });
     expect(advice.steps.map(({ text }) => text.en)).toEqual([
-      expect.stringContaining('Open the folders of all members'),
+      expect.stringContaining('Open the data directories of all members'),
     ]);
     expect((await open(['zk-1'])).advice.title.en).toBe("zk-1 needs a copy of the other members' data.");
   });
@@ -114,7 +114,7 @@ describe('the verdict on data folders', () => {
     writeFileSync(at('zk-1', LOG), Buffer.concat([log.subarray(0, offsets[3]), log.subarray(offsets[6])]));
     const { report } = await open(['zk-1']);
     expect(report.headline).toContain('zk-1 cannot start on ZooKeeper 3.9:');
-    expect(report.findings[0]?.consequence).toContain('3.4 starts, and loses what is missing');
+    expect(report.findings[0]?.consequence).toContain('3.4 will start and silently lose the missing');
   });
 
   it('tells a torn last record from records that a start silently skips', async () => {
@@ -132,8 +132,14 @@ describe('the verdict on data folders', () => {
   });
 
   it.each([
-    [5, 'Nothing needs repair.', 'no transaction is lost', 0, []],
-    [8, 'Decide which tree is right.', 'a comparison shows what would be lost', 1, ['history-forked zk-3']],
+    [5, 'No repair is needed.', 'no transactions are lost', 0, []],
+    [
+      8,
+      'Decide which tree is correct.',
+      'compare the copies to see what would be lost',
+      1,
+      ['history-forked zk-3'],
+    ],
   ])(
     'judges a copy with %i transactions of an epoch that the others left after 5',
     async (creates, title, loss, exitCode, findings) => {
@@ -161,9 +167,9 @@ describe('the verdict on data folders', () => {
   it('finds the copy whose tree differs at the same zxid, and does not guess between two', async () => {
     for (const name of THREE) writeMember(at(name), name === 'zk-3' ? { prefix: '/other' } : {});
     const { report, advice } = await open(THREE);
-    expect([report.agree, advice.title.en]).toEqual([false, 'Decide which tree is right.']);
+    expect([report.agree, advice.title.en]).toEqual([false, 'Decide which tree is correct.']);
     expect(advice.steps[0]?.text.en).toMatch(/^Do not start zk-3/);
-    expect((await open(['zk-1', 'zk-3'])).advice.title.en).toBe('Decide which tree is right.');
+    expect((await open(['zk-1', 'zk-3'])).advice.title.en).toBe('Decide which tree is correct.');
   });
 
   it('judges the size of records by jute.maxbuffer', async () => {
@@ -217,7 +223,7 @@ describe('a repair', () => {
     const { check, report } = await open(['zk-1']);
     expect(report.findings).toMatchObject([{ rule: 'no-snapshot' }]);
     expect((await check.plan('zk-1', [])).summary.en).toBe(
-      'The copy has the tree at 0x10000000a. No transaction is lost.',
+      'The copy contains the tree at 0x10000000a. No transactions are lost.',
     );
   });
 
@@ -228,7 +234,7 @@ describe('a repair', () => {
     const repair = (path: string, to: string, without: string[] = []) =>
       repairFiles({ paths: [at(path)], to: at(to), without, write: () => undefined });
     await expect(repair('all/zk-1', 'empty')).rejects.toThrow('never overwrites');
-    await expect(repair('all/zk-1', 'link/new')).rejects.toThrow('inside the opened files');
+    await expect(repair('all/zk-1', 'link/new')).rejects.toThrow('inside the source files');
     await expect(repair('all/zk-1', 'new', ['0x100000002'])).rejects.toThrow('not an oversized transaction');
     await expect(repair('all', 'new')).rejects.toThrow('Choose one with --member');
     expect([existsSync(at('new')), existsSync(at('link/new'))]).toEqual([false, false]);

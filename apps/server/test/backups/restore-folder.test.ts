@@ -81,10 +81,10 @@ describe('restoreFolder', () => {
     const [oldest, damaged] = [await write(3, 1), await write(2, 2), await write(0, 5_000)];
     await appendFile(join(backups, damaged, 'version-2', 'snapshot.200000064'), 'x');
     const wanted = { timeMs: Date.now() - HOUR_MS };
-    await expect(restore(backups, { wanted })).rejects.toThrow(/is skipped: it is damaged.*--accept-loss/);
+    await expect(restore(backups, { wanted })).rejects.toThrow(/was skipped: it is damaged.*--accept-loss/);
     const restored = await restore(backups, { wanted, acceptsLoss: true });
     expect([restored.from.endsWith(oldest), restored.lastEpoch]).toEqual([true, 5_000]);
-    expect(restored.losses[0]).toContain(`${damaged} is skipped`);
+    expect(restored.losses[0]).toContain(`${damaged} was skipped`);
     await expect(restore(join(backups, damaged))).rejects.toThrow('is damaged');
     await expect(restore(backups, { wanted: { timeMs: 0 } })).rejects.toThrow('no backup from before');
     await writeBackup(backups, {}, { name: 'other' });
@@ -105,9 +105,9 @@ describe('restoreFolder', () => {
     await cp(member, join(history, 'earlier', '2026-12-26T10-00-00Z-x'), { recursive: true });
     const dataDir = join(history, '..', '..', '..');
     expect((await restore(dataDir, { wanted: { timeMs: deleted.timeMs - 1 } })).znodes).toBe(5);
-    await expect(restore(dataDir)).rejects.toThrow('For the earlier tree');
+    await expect(restore(dataDir)).rejects.toThrow('To restore the earlier tree');
     expect((await restore(dataDir, { acceptsLoss: true })).losses.join()).toContain('lost or replaced');
-    await expect(restore(dataDir, { wanted: { zxid: 1 } })).rejects.toThrow('several histories');
+    await expect(restore(dataDir, { wanted: { zxid: 1 } })).rejects.toThrow('multiple histories');
   });
 
   it('refuses to restore past damage in a log', async () => {
@@ -118,7 +118,7 @@ describe('restoreFolder', () => {
     bytes.write('/GONE', bytes.indexOf('/gone'));
     await writeFile(log, bytes);
     for (const wanted of [null, { timeMs: deleted.timeMs }])
-      await expect(restore(copy, { wanted })).rejects.toThrow('The last good tree is --at 0x1;');
+      await expect(restore(copy, { wanted })).rejects.toThrow('To restore the last good tree, use --at 0x1.');
   });
 
   it('fills an empty folder, never overwrites one, and leaves nothing when it is stopped', async () => {

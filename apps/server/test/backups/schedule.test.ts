@@ -67,7 +67,7 @@ describe('the health rule about backups', () => {
       transactions: { copiedAtMs: NOW, isLate: true, problem },
     };
     expect(found({ lastVerifiedAtMs: NOW, ...more }).sort()).toEqual([
-      'now: The last backup does not hold the earlier tree',
+      'now: The latest backup does not contain the previous tree',
       'soon: 1 stored backup is damaged',
       'soon: Copying transactions to backup storage has fallen behind',
     ]);

@@ -182,7 +182,7 @@ describe('a place of backups', () => {
     for (const { zxid, content } of stored) {
       const result = restored({ wanted: { zxid } });
       if (stored.filter((each) => each.zxid === zxid).length > 1)
-        await expect(result).rejects.toThrow('twice');
+        await expect(result).rejects.toThrow('occurs in both');
       else expect(await result).toBe(content);
     }
   });
@@ -195,7 +195,7 @@ describe('a place of backups', () => {
     site.work(5);
     await site.copy();
     const refusal = await restored({ wanted: { timeMs } }).catch((error: Error) => error.message);
-    const [, named = ''] = /The backup (\S+) .* name it as SOURCE/.exec(refusal) ?? [];
+    const [, named = ''] = /Backup (\S+) .* specify this backup as SOURCE/.exec(refusal) ?? [];
     const zxid = Number(/--at (0x\w+)/.exec(refusal)?.[1]);
     await expect(restored({ wanted: { zxid } })).rejects.toThrow(named);
     expect(await restored({ source: join(to, named), wanted: { zxid } })).toBe(lastGood);
@@ -203,9 +203,9 @@ describe('a place of backups', () => {
 
   it('notices that all pieces of a backup are gone', async () => {
     await rm(join(to, 'transactions'), { recursive: true });
-    await expect(restored()).rejects.toThrow('a piece is missing');
+    await expect(restored()).rejects.toThrow('a chunk is missing');
     for (const check of [{ verify: true }, { maxAgeMs: HOUR_MS }])
-      expect((await list(check)).faults).toEqual([expect.stringContaining('a piece is missing')]);
+      expect((await list(check)).faults).toEqual([expect.stringContaining('a chunk is missing')]);
   });
 
   it('fails each check while the pieces cannot be listed', async () => {

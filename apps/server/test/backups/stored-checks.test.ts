@@ -108,8 +108,8 @@ describe('a check of the stored backups', () => {
     ]);
     const { backups } = await list({});
     expect(backups.map(({ problem }) => problem?.title.en)).toEqual([
-      'Does not load',
-      'Wrong checksum',
+      'Cannot be loaded',
+      'Checksum mismatch',
       undefined,
     ]);
     expect([backups[2]?.id, backups[2]!.verifiedAtMs! >= startMs]).toEqual([good, true]);
@@ -126,7 +126,7 @@ describe('a check of the stored backups', () => {
   });
 });
 
-describe('a snapshot whose table of ACLs lacks the ACL of a znode', () => {
+describe('a snapshot whose table of ACLs is missing the ACL for a znode', () => {
   /** Points /app to an ACL id that the table lacks, as Apache does if a client sets a new ACL during a snapshot. */
   function dangle(bytes: Buffer): void {
     bytes.writeBigInt64BE(99n, bytes.indexOf('value') + 'value'.length);
@@ -149,14 +149,14 @@ describe('a snapshot whose table of ACLs lacks the ACL of a znode', () => {
       { ...NO_ENSEMBLE, storage: store.storage },
       { ...RUN, sources: [{ name: 'admin', availability: standing, read: (_, write) => write(capture) }] },
     );
-    expect(stateOf(made).problem?.text.en).toContain('lacks the ACL of 1 znode: /app.');
+    expect(stateOf(made).problem?.text.en).toContain('is missing the ACL for 1 znode: /app.');
     await store.check(old, Date.now);
     expect((await store.list()).map((each) => stateOf(each).state)).toEqual(['incomplete', 'incomplete']);
     const files = historyFilesAmong(dirname(snapshotOf(old)), [basename(snapshotOf(old))]);
     expect((await historyOf(files).lastState())?.unknownAcls).toEqual(['/app']);
     const source = dirname(dirname(snapshotOf(old)));
     await expect(findPoint({ source, wanted: null, signal: RUN.signal })).rejects.toThrow(
-      /lacks the ACL of 1 znode.*: \/app\..*--accept-loss/,
+      /is missing the ACL for 1 znode.*: \/app\..*--accept-loss/,
     );
   });
 });

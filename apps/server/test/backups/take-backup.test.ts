@@ -135,7 +135,7 @@ describe('a backup by a client’s walk', () => {
   });
 
   it('fails for a missing chroot, and says why each source failed', async () => {
-    expect((await backUp({}, '/none')).error).toMatch(/not used with a chroot.* stopped at \/none: NONODE/);
+    expect((await backUp({}, '/none')).error).toMatch(/not used with a chroot.* failed at \/none: NONODE/);
     expect(await readdir(to)).toEqual([]);
   });
 });
@@ -152,11 +152,11 @@ describe('a backup from the tap', () => {
       ...optionsOf({ to, source: 'tap' }),
       connect: `127.0.0.1:${voter.clientPort}`,
     });
-    expect(error).toContain('cannot follow an ensemble of one member');
+    expect(error).toContain('cannot follow a single-member ensemble');
   });
 
   it('says why a standalone server has no tap', async () => {
-    expect((await backUp({ source: 'tap' })).error).toContain('cannot follow an ensemble of one member');
+    expect((await backUp({ source: 'tap' })).error).toContain('cannot follow a single-member ensemble');
   });
 });
 
@@ -203,7 +203,7 @@ describe('an encrypted backup', () => {
     const summed = (await verify()).backups[0]!;
     expect([summed.verifiedAtMs, summed.checkedAtMs! > made.checkedAtMs!]).toEqual([made.verifiedAtMs, true]);
     expect((await verify(other.file)).faults).toEqual([
-      `${made.id} is not loaded: it is encrypted, and needs --identity FILE with the secret key of ${own.recipient}.`,
+      `${made.id} is not loaded: it is encrypted and requires --identity FILE with the secret key for ${own.recipient}.`,
     ]);
     const { backups, faults } = await verify(own.file);
     expect([faults, backups[0]!.verifiedAtMs! > made.verifiedAtMs!]).toEqual([[], true]);
@@ -215,12 +215,14 @@ describe('an encrypted backup', () => {
     expect(
       await load(Buffer.from(`\uFEFF# public key: ${recipient}\r\n ${identity} \r\n`, 'utf16le')),
     ).toEqual([identity]);
-    await expect(load(recipient)).rejects.toThrow('has only a public key');
+    await expect(load(recipient)).rejects.toThrow('contains only a public key');
     await expect(load(identity.slice(0, -1))).rejects.toThrow(
-      /key.txt has a secret key with a wrong checksum\. [^1]*$/,
+      /key\.txt contains a secret key with an invalid checksum\. [^1]*$/,
     );
     await expect(load('age-encryption.org/v1\n-> scrypt')).rejects.toThrow('passphrase');
-    await expect(backUp({ encryptTo: [recipient.slice(0, -1)] })).rejects.toThrow('no valid public key');
+    await expect(backUp({ encryptTo: [recipient.slice(0, -1)] })).rejects.toThrow(
+      'not a valid age public key',
+    );
   });
 });
 
@@ -280,7 +282,7 @@ describe('backups in a folder', () => {
     await writeFile(await snapshotOf(changed), (await readFile(await snapshotOf(changed))).fill(7, 30, 31));
     const store = new ManagedStore(folderStorage(to), null);
     for (const id of [cut, changed]) await expect(store.fetch(id)).rejects.toThrow('BACKUP_DAMAGED');
-    expect(await states()).toEqual(['Wrong checksum', 'File is cut off']);
+    expect(await states()).toEqual(['Checksum mismatch', 'File is truncated']);
   });
 });
 
@@ -299,7 +301,7 @@ describe('backups in a bucket', () => {
     });
     s3.isCorrupting = true;
     expect((await backUpOnce(options)).deleted).toEqual([]);
-    expect(await states(options)).toEqual(['Wrong checksum', 'verified']);
+    expect(await states(options)).toEqual(['Checksum mismatch', 'verified']);
     expect(s3.objects.size).toBe(4);
   });
 
@@ -316,7 +318,7 @@ describe('backups in a bucket', () => {
       key.includes(method === 'DELETE' ? locked : `${denied}/manifest`) ? [403, 'AccessDenied'] : undefined;
     const lines: string[] = [];
     const { faults } = await listBackups({ ...options, verify: true, print: (line) => lines.push(line) });
-    expect(lines).toEqual([`${whole} is left out: its manifest is in an archive class of S3`]);
+    expect(lines).toEqual([`${whole} is left out: its manifest is in an S3 archive storage class`]);
     expect(faults).toEqual([`${denied} is left out: its manifest cannot be read.`]);
     expect(await states(options)).toEqual(['verified', 'verified', 'Archived']);
     const store = new ManagedStore(new S3Storage(await loadS3(s3.s3File), folder), null);

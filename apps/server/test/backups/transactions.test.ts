@@ -88,7 +88,7 @@ async function restored(
 ): Promise<string> {
   const { state, losses } = await fromStore(store, { id, wanted, acceptsLoss: true, signal: RUN.signal });
   const letters = [...'abcdefgh'].filter((letter) => state.tree.find(`/${letter}`) >= 0);
-  const end = losses.length === 0 ? 'whole' : /a piece/.test(losses.join()) ? 'damaged' : 'gap';
+  const end = losses.length === 0 ? 'whole' : /a chunk/.test(losses.join()) ? 'damaged' : 'gap';
   return `${end} ${letters.join('')}`;
 }
 

@@ -48,8 +48,11 @@ export async function findPoint(source: RestoreSource): Promise<RestorePoint> {
   });
   const closed = point.state.unknownAcls.filter((path) => isWithin(path, source.subtree ?? '/'));
   if (closed.length === 0) return point;
-  const loss = `The snapshot lacks the ACL of ${plural(closed.length, 'znode')}, which nobody but the super user could then use: ${closed.slice(0, PATHS_SHOWN).join(', ')}${closed.length > PATHS_SHOWN ? ' and others' : ''}.`;
-  return { ...point, losses: [...point.losses, accepted(source, loss, 'Use another backup or moment.')] };
+  const loss = `The snapshot is missing the ACL for ${plural(closed.length, 'znode')}, which only the superuser could access after a restore: ${closed.slice(0, PATHS_SHOWN).join(', ')}${closed.length > PATHS_SHOWN ? ' and others' : ''}.`;
+  return {
+    ...point,
+    losses: [...point.losses, accepted(source, loss, 'Use a different backup or point in time.')],
+  };
 }
 
 async function readSource(
@@ -62,14 +65,16 @@ async function readSource(
     return fromStore(store, { ...choice, id: source === undefined ? undefined : basename(source) });
   }
   if (source?.startsWith('s3://') === true)
-    throw new StartError(`${source}: the address and the keys of S3 come from a YAML file. Add --s3 FILE`);
+    throw new StartError(
+      `${source}: the S3 endpoint and credentials are read from a YAML file. Add --s3 FILE`,
+    );
   const path = source ?? DEFAULT_DATA_DIR;
   const names = await namesIn(path);
   if (names.includes(ENSEMBLES))
     return fromDashboard(await ensembleIn(path, choice.ensemble), choice, identities);
   if (source === undefined)
     throw new StartError(
-      `there is no dashboard's data folder ${resolve(path)}. Name a backup or a data folder as SOURCE`,
+      `no dashboard data directory exists at ${resolve(path)}. Specify a backup or data directory as SOURCE`,
     );
   if (names.includes('ensemble.json')) return fromDashboard(path, choice, identities);
   if (names.includes('earlier')) return fromHistory(await recordingsIn(path), choice);
@@ -81,7 +86,7 @@ async function readSource(
     const [member, ...others] = located.members;
     if (member === undefined || others.length > 0)
       throw new StartError(
-        `${path} has several data folders: ${located.members.map((each) => each.snapshotFolder.shown).join(', ')}. Name one; "vivarium open" says which is the newest`,
+        `${path} contains multiple data directories: ${located.members.map((each) => each.snapshotFolder.shown).join(', ')}. Specify one; "vivarium open" shows which is the newest`,
       );
     return await (member.manifest === null
       ? fromMember(member, path, choice)
@@ -99,7 +104,7 @@ async function fromMember(member: MemberFiles, shown: string, choice: BackupChoi
   const point = await fromHistory([new Recording(shown, member)], choice);
   const { wanted } = choice;
   const isOpenEnded = wanted === null || 'timeMs' in wanted;
-  const noLogs = `${shown} has no transaction log, so whatever was written after its last snapshot is missing.`;
+  const noLogs = `${shown} has no transaction log, so anything written after its last snapshot is missing.`;
   // A repair writes no log. A server may have run on its folder since, so the user must still name both folders.
   const isRepaired =
     shown.includes(',') &&
@@ -107,7 +112,7 @@ async function fromMember(member: MemberFiles, shown: string, choice: BackupChoi
     member.others.some(({ name }) => name === LOST_FILE);
   const losses =
     member.kind === 'folder' && member.logs.length === 0 && isOpenEnded && !isRepaired
-      ? [accepted(choice, noLogs, 'If the member has a dataLogDir, name both folders: DATA,LOGS.')]
+      ? [accepted(choice, noLogs, 'If the member has a dataLogDir, specify both directories: DATA,LOGS.')]
       : [];
   let { lastEpoch } = point;
   for (const file of [member.currentEpoch, member.acceptedEpoch]) {
@@ -126,12 +131,12 @@ async function fromLoose(
   const manifest = parseManifest(await readFile(resolve(dir, MANIFEST), 'utf8'));
   if (typeof manifest === 'string')
     throw new StartError(
-      `${shown}: ${MANIFEST_FAULTS[manifest]}. To restore it unchecked, name its snapshot file as SOURCE`,
+      `${shown}: ${MANIFEST_FAULTS[manifest]}. To restore it without verification, specify its snapshot file as SOURCE`,
     );
   const span = spanOf({ manifest, isPinned: false, storedBytes: manifest.file.bytes });
   if (isAfter(span.from, choice.wanted))
     throw new StartError(
-      `${shown} is of ${timeText(span.from.timeMs)}, zxid ${manifest.zxid}, and holds no earlier moment`,
+      `${shown} was taken at ${timeText(span.from.timeMs)} (zxid ${manifest.zxid}) and cannot be restored to an earlier point`,
     );
   // In its place, the other backups show how far the epoch has come, and transactions may lead to a later moment.
   const store = new ManagedStore(folderStorage(dirname(dir)), manifest.ensemble, { identities });
@@ -139,7 +144,7 @@ async function fromLoose(
   const beside = await store.list().catch((error: unknown) => {
     if (!(error instanceof FaultError)) throw error;
     warnings.push(
-      `The backups beside it, which may have a higher epoch, cannot be listed: ${error.fault.about}.`,
+      `Cannot list the other backups in this location, which may have a higher epoch: ${error.fault.about}.`,
     );
     return [];
   });
@@ -154,7 +159,7 @@ async function fromLoose(
   return {
     ...point,
     ...epochsOf([manifest, ...beside.map((each) => each.manifest)]),
-    why: 'you named it',
+    why: 'you specified it',
     losses: [...losses, ...point.losses],
     warnings: [...warnings, ...point.warnings],
   };

@@ -41,23 +41,24 @@ export async function fromBackup(
   const { atMs, isExact, source, ensemble, server } = manifest;
   const files = historyFilesAmong(dirname(snapshot), [basename(snapshot)]);
   const state = await historyOf(files).lastState(() => signal.throwIfAborted());
-  if (state === null) throw new StartError(`the snapshot of ${shown} does not load. Use another backup`);
+  if (state === null) throw new StartError(`the snapshot in ${shown} cannot be loaded. Use another backup`);
   const isKeeper = server?.kind === 'keeper';
   const warnings = [
-    !isExact && 'This backup is not of one moment: it was read while writes went on.',
+    !isExact && 'This is not a point-in-time backup: the tree was read while writes continued.',
     source === 'walk' &&
-      'A client cannot recognise containers and TTL nodes, so they are persistent znodes now.',
+      'Clients cannot identify container and TTL znodes, so they are restored as persistent znodes.',
     isKeeper &&
-      'Keeper does not show its sequence counters. They are restored as upper bounds, so numbers may jump.',
-    ensemble.chroot !== '' && `This backup has only ${ensemble.chroot}. The rest of the tree is missing.`,
+      'Keeper does not expose its sequence counters. They are restored as upper bounds, so sequence numbers may jump.',
+    ensemble.chroot !== '' &&
+      `This backup contains only ${ensemble.chroot}. The rest of the tree is missing.`,
   ].filter((each) => each !== false);
   const unread = unreadWithin(manifest, choice.subtree, state.tree);
   const examples = unread.paths.length === 0 ? '' : `, such as ${unread.paths.slice(0, 3).join(', ')}`;
-  const lack = `The backup ${manifest.id} lacks the data, children or ACL of ${plural(unread.count, 'znode')}${examples}.`;
+  const lack = `Backup ${manifest.id} is missing the data, children, or ACL of ${plural(unread.count, 'znode')}${examples}.`;
   // Znodes that lack only their ACL are named when the tree is checked.
   const isLacking = unread.count > 0 && unread.lacks !== 'acl';
   const losses = isLacking
-    ? [accepted(choice, lack, 'Name a verified backup as SOURCE, if there is one.')]
+    ? [accepted(choice, lack, 'If you have a verified backup, specify it as SOURCE.')]
     : [];
   return {
     state: { ...state, isExact },
@@ -88,9 +89,13 @@ export async function fromTransactions(
 export function shrinkageSince(backup: StoredBackup, point: BackupPoint, choice: RestoreTarget): string[] {
   const [had, has] = countsBeside(backup, point);
   if (!hasShrunk(had, has)) return [];
-  const shrunk = `The transactions after the backup ${backup.manifest.id} leave ${count(has)} of its ${count(had)} znodes.`;
+  const shrunk = `The transactions after backup ${backup.manifest.id} leave only ${count(has)} of its ${count(had)} znodes.`;
   return [
-    accepted(choice, shrunk, 'Name that backup as SOURCE, or choose a moment before the deletes with --at.'),
+    accepted(
+      choice,
+      shrunk,
+      'Specify that backup as SOURCE, or use --at to choose a point before the deletions.',
+    ),
   ];
 }
 
@@ -111,8 +116,8 @@ export function lossBeside(later: StoredBackup, point: BackupPoint, choice: Rest
   const isOtherTree = origins.length > 0 && !names.some(isOriginal);
   const [had, has] = countsBeside(later, point);
   if (!isOtherTree && !hasShrunk(had, has)) return [];
-  const loss = `The newest tree has ${count(has)} znodes, but the backup ${id} holds ${isOtherTree ? 'another tree with ' : ''}${count(had)}.`;
-  return [accepted(choice, loss, 'If you want that tree, name that backup as SOURCE.')];
+  const loss = `The newest tree has ${count(has)} znodes, but backup ${id} has ${isOtherTree ? 'a different tree with ' : ''}${count(had)}.`;
+  return [accepted(choice, loss, 'To restore that tree, specify that backup as SOURCE.')];
 }
 
 function countsBeside(backup: StoredBackup, { state: { tree } }: BackupPoint): [had: number, has: number] {

@@ -36,13 +36,13 @@ interface LoadedSpan {
   readonly spans: readonly Span[];
 }
 
-const NAME_ONE = 'Name the backup that you want as SOURCE; "vivarium backup --list" shows them.';
+const NAME_ONE = 'Specify the backup that you want as SOURCE. To list backups, run "vivarium backup --list".';
 
 /** Faults of one backup, after which another may still work. */
 const SKIPPED_FOR: Readonly<Record<string, string>> = {
   BACKUP_DAMAGED: 'it is damaged',
-  BACKUP_ARCHIVED: 'S3 has archived it',
-  NOT_FOUND: 'it was deleted meanwhile',
+  BACKUP_ARCHIVED: 'it is archived in S3',
+  NOT_FOUND: 'it has since been deleted',
 };
 
 /**
@@ -66,12 +66,12 @@ export async function fromStore(store: ManagedStore, choice: BackupChoice): Prom
   const rival = id === undefined ? rivalOf(span, spans, wanted) : undefined;
   if (rival !== undefined)
     throw new StartError(
-      `That zxid occurs twice, because the tree was lost or set back: with the backup ${span.backup.manifest.id} and with ${rival.backup.manifest.id}. Name one of them as SOURCE, or give --at a time`,
+      `That zxid occurs in both backup ${span.backup.manifest.id} and backup ${rival.backup.manifest.id}, because the tree was lost or rolled back. Specify one of them as SOURCE, or pass a time to --at`,
     );
   const ids = new Set(listed.map(({ manifest }) => manifest.id));
   const strays = pieces instanceof Error ? [] : pieces.filter((piece) => !ids.has(piece.id));
   for (const stray of strays)
-    if (!skipped.has(stray.id)) skipped.set(stray.id, 'only its transactions are left');
+    if (!skipped.has(stray.id)) skipped.set(stray.id, 'only its transactions remain');
   const notes = [
     treeChangeOf(taken, all, skipped, choice),
     ...(isAlone ? [] : [shortfallOf(span, choice, { spans, skipped, strays })]),
@@ -110,7 +110,7 @@ async function readBest(
   const isWhole = ({ backup }: Span): boolean => unreadWithin(backup.manifest, choice.subtree).count === 0;
   for (const [at, span] of candidates.entries()) {
     const isOutdone = !isWhole(span) && candidates.slice(at).some(isWhole);
-    const point = isOutdone ? 'it lacks znodes' : await read(store, span, choice);
+    const point = isOutdone ? 'it is missing znodes' : await read(store, span, choice);
     if (point instanceof PieceError)
       return readBest(store, all, pieces, skipped, choice, faults.set(point.piece.sha256, point.reason));
     if (typeof point !== 'string') return { span, point, spans };
@@ -119,7 +119,7 @@ async function readBest(
   const oldest = spans.at(-1);
   const why =
     candidates.length + faults.size === 0 && oldest !== undefined && choice.id === undefined
-      ? `has no backup from before that moment; the oldest is of ${timeText(oldest.from.timeMs)}`
+      ? `has no backup from before that point; the oldest is from ${timeText(oldest.from.timeMs)}`
       : `has no usable backup${choice.id === undefined ? '' : ` ${choice.id}`}`;
   throw new StartError([`${store.storage.label} ${why}.`, ...skipTexts(skipped)].join(' '));
 }
@@ -139,9 +139,7 @@ function ofOneEnsemble(
   const isUnclear = ensemble === undefined ? another !== undefined : one.length === 0;
   if (id === undefined && isUnclear && all.length > 0) {
     const names = new Set(all.map(({ manifest }) => ensembleLabel(manifest.ensemble)));
-    throw new StartError(
-      `${label} has backups of ${[...names].join(', ')}. Choose one of these with --ensemble`,
-    );
+    throw new StartError(`${label} has backups of ${[...names].join(', ')}. Choose one with --ensemble`);
   }
   return one;
 }
@@ -209,10 +207,10 @@ function treeChangeOf(
 }
 
 function whyOf({ span, spans }: LoadedSpan, { id, wanted }: BackupChoice, hasSkipped: boolean): string {
-  if (id !== undefined) return 'you named it';
+  if (id !== undefined) return 'you specified it';
   if (spans.length === 1) return `it is the only ${hasSkipped ? 'usable ' : ''}backup`;
   if (span.pieces.length > 0)
-    return `its transactions reach ${wanted !== null && covers(span, wanted) ? 'that moment' : 'furthest'}`;
+    return `its transactions extend ${wanted !== null && covers(span, wanted) ? 'to that point' : 'furthest'}`;
   const which = `${hasSkipped ? 'usable one of' : 'of'} ${plural(spans.length, 'backup')}`;
-  return wanted === null ? `it is the newest ${which}` : `it is the last ${which} before that moment`;
+  return wanted === null ? `it is the newest ${which}` : `it is the last ${which} before that point`;
 }

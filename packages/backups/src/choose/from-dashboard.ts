@@ -51,12 +51,12 @@ export async function ensembleIn(dataDir: string, given: string | undefined): Pr
   throw new StartError(
     known.length === 0
       ? nothingIn(dataDir)
-      : `${dataDir} has the ensembles ${known.map(shown).sort().join(', ')}. Choose one of these with --ensemble`,
+      : `${dataDir} contains the ensembles ${known.map(shown).sort().join(', ')}. Choose one with --ensemble`,
   );
 }
 
 const nothingIn = (dir: string): string =>
-  `${dir} has no history and no backups. A history is recorded only with --tap; for backups in another place, name that as SOURCE`;
+  `${dir} has no history or backups. History is recorded only with --tap. If the backups are stored elsewhere, specify that location as SOURCE`;
 
 /** Returns the current history, then those that were set aside when the ensemble lost its tree, newest first. */
 export async function recordingsIn(history: string): Promise<Recording[]> {
@@ -94,7 +94,9 @@ export async function fromDashboard(
   if (current === undefined || isOutdated) return fromStore(store, { ...choice, ensemble: undefined });
   const point = await fromHistory(recordings, choice).catch((error: unknown) => {
     if (!(error instanceof StartError) || newest === undefined) throw error;
-    throw new StartError(`${error.message}. To use a backup instead, name ${store.storage.label} as SOURCE`);
+    throw new StartError(
+      `${error.message}. To use a backup instead, specify ${store.storage.label} as SOURCE`,
+    );
   });
   if (newest === undefined) return point;
   const { lastEpoch, marginFromMs } = epochsOf(manifests);

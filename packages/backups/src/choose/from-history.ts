@@ -74,8 +74,8 @@ export class Recording {
     if (first !== null && last !== null)
       return `${this.shown} covers ${stampText(first)} to ${stampText(last)}`;
     return oldest === null
-      ? `${this.shown} has no snapshot that its transactions could be applied to`
-      : `${this.shown} has only the tree at zxid ${hex64(await this.lastZxid())}`;
+      ? `${this.shown} has no snapshot to apply its transactions to`
+      : `${this.shown} contains only the tree at zxid ${hex64(await this.lastZxid())}`;
   }
 
   /** @throws StartError if the files do not give exactly that moment */
@@ -99,9 +99,7 @@ export class Recording {
     if (!isExact) warnings.push(FUZZY);
     if (loss?.isTorn === true) warnings.push(TORN);
     const why =
-      wanted === null
-        ? 'it is the last tree that these files have'
-        : 'these files have the moment that you chose';
+      wanted === null ? 'it is the latest tree in these files' : 'these files cover the point that you chose';
     return { state, from: this.shown, why, timeMs, next, losses, warnings };
   }
 
@@ -110,8 +108,8 @@ export class Recording {
     if (state !== null) return state;
     throw new StartError(
       wanted === null
-        ? `${this.shown} has no snapshot that loads. "vivarium open" shows what is wrong`
-        : `the tree of that moment cannot be rebuilt: ${await this.span()}, and may have gaps`,
+        ? `${this.shown} has no loadable snapshot. Run "vivarium open" to see what is wrong`
+        : `the tree cannot be rebuilt for that point: ${await this.span()} and may have gaps`,
     );
   }
 
@@ -120,13 +118,13 @@ export class Recording {
     if (isSkippable)
       return accepted(
         choice,
-        `In ${this.shown}, ${cause}. A restore stops there, at zxid ${hex64(lastGood)}, but "vivarium repair" keeps the transactions of later logs, as Apache's server does.`,
-        "Restore from the repaired copy, or from another member's folder.",
+        `In ${this.shown}, ${cause}. A restore stops there, at zxid ${hex64(lastGood)}, but "vivarium repair" keeps the transactions from later logs, as Apache ZooKeeper does.`,
+        "Restore from the repaired copy or from another member's data directory.",
       );
     return accepted(
       choice,
       `In ${this.shown}, ${cause}. ${lost} after zxid ${hex64(lastGood)} cannot be restored.`,
-      `The last good tree is --at ${hex64(lastGood)}; "vivarium repair" lists what is lost after it. Another member's folder may be intact.`,
+      `To restore the last good tree, use --at ${hex64(lastGood)}. Run "vivarium repair" to list what is lost after that. Another member's data directory may be intact.`,
     );
   }
 
@@ -146,7 +144,7 @@ export class Recording {
     const copied = copy === undefined ? null : await this.#history.stateAt(copy.zxid);
     if (copied !== null && highestZxid(copied.tree) > zxid)
       throw new StartError(
-        `${this.shown} has a gap at that time. Choose the tree before it, --at ${hex64(zxid)}, or after it, --at ${hex64(copied.zxid)}`,
+        `${this.shown} has a gap at that time. Choose the tree before the gap (--at ${hex64(zxid)}) or after it (--at ${hex64(copied.zxid)})`,
       );
     // Read on to the next transaction, so that damage before it is not mistaken for the end.
     return next === null ? LAST : ((next.zxid - 1) as Zxid);
@@ -154,10 +152,10 @@ export class Recording {
 }
 
 const FUZZY =
-  'The snapshot was written while the tree changed, and no log leads past its end. Some znodes may be of a later moment.';
+  'The tree changed while the snapshot was being written, and no log extends past the end of the snapshot. Some znodes may be from a later point.';
 
 const TORN =
-  'The last record of the log is incomplete, and is left out. Such a write was not acknowledged, unless the file was cut later.';
+  'The last log record is incomplete and was skipped. That write was never acknowledged, unless the file was truncated later.';
 
 /** A tree that was lost longer ago than this is only mentioned, ms. */
 const RECENT_LOSS_MS = 7 * DAY_MS;
@@ -175,10 +173,10 @@ export async function fromHistory(
   const { wanted } = choice;
   const spans = async (some = recordings) => (await Promise.all(some.map((each) => each.span()))).join('; ');
   const [chosen, ...others] = await covering(recordings, wanted);
-  if (chosen === undefined) throw new StartError(`that moment is not recorded: ${await spans()}`);
+  if (chosen === undefined) throw new StartError(`that point in time was not recorded: ${await spans()}`);
   if (others.length > 0)
     throw new StartError(
-      `several histories have that zxid; name one as SOURCE: ${await spans([chosen, ...others])}`,
+      `multiple histories contain that zxid; specify one as SOURCE: ${await spans([chosen, ...others])}`,
     );
   const ends = await Promise.all(
     recordings.map(async (each) => ({
@@ -189,8 +187,8 @@ export async function fromHistory(
   const notes: { losses: string[]; warnings: string[] } = { losses: [], warnings: [] };
   if (wanted === null && recordings.length > 1) {
     const lost =
-      'The ensemble lost or replaced its tree, and the newest history has only the tree after that.';
-    const advice = `For the earlier tree, add --at: ${await spans(recordings.slice(1))}.`;
+      "The ensemble's tree was lost or replaced, and the newest history contains only the tree from after that.";
+    const advice = `To restore the earlier tree, add --at: ${await spans(recordings.slice(1))}.`;
     const isRecent = (ends[0]?.timeMs ?? 0) - (ends[1]?.timeMs ?? 0) < RECENT_LOSS_MS;
     if (isRecent) notes.losses.push(`${accepted(choice, lost, advice)} ${advice}`);
     else notes.warnings.push(`${lost} ${advice}`);
@@ -199,8 +197,10 @@ export async function fromHistory(
   const isPastEnd =
     wanted !== null && 'timeMs' in wanted && point.next === null && wanted.timeMs !== point.timeMs;
   if (isPastEnd && point.losses.length === 0) {
-    const lost = `The files end before that time: ${await chosen.span()}. Whatever was written after that is missing.`;
-    notes.losses.push(accepted(choice, lost, `Their last tree is --at ${hex64(point.state.zxid)}.`));
+    const lost = `The files end before that time: ${await chosen.span()}. Anything written after that is missing.`;
+    notes.losses.push(
+      accepted(choice, lost, `To restore their latest tree, use --at ${hex64(point.state.zxid)}.`),
+    );
   }
   const highest = ends.reduce((most, each) => (each.epoch > most.epoch ? each : most));
   return {

@@ -42,13 +42,16 @@ export function shortfallOf(
   const end = `${timeText(completeMs)} (zxid ${hex64(until.zxid)})`;
   const [extent, advice] =
     pieces.length === 0
-      ? [`is complete until ${end}`, 'For its own tree, name it as SOURCE, without a moment.']
+      ? [
+          `is complete until ${end}`,
+          'To restore the backup itself, specify it as SOURCE without a point in time.',
+        ]
       : [
           `and its transactions are complete until ${end}`,
           // After a loss of the tree, the same zxid can occur twice in a place.
-          `For the last good tree, name it as SOURCE, with --at ${hex64(until.zxid)}.`,
+          `To restore the last good tree, specify this backup as SOURCE with --at ${hex64(until.zxid)}.`,
         ];
-  const lack = `The backup ${backup.manifest.id} ${extent}. Whatever was written after that is missing.`;
+  const lack = `Backup ${backup.manifest.id} ${extent}. Anything written after that is missing.`;
   return { losses: [accepted(choice, [...skips, ...problems, lack].join(' '), advice)], warnings: [] };
 }
 
@@ -56,8 +59,8 @@ export function shortfallOf(
 export function skipTexts(skipped: Alternatives['skipped']): string[] {
   const newestFirst = [...skipped].sort(([a], [b]) => b.localeCompare(a));
   return [...grouped(newestFirst, ([, why]) => why)].map(([why, [[id], ...more]]) => {
-    const others = more.length === 0 ? '' : ` The same holds for ${plural(more.length, 'older backup')}.`;
-    return `The backup ${id} is skipped: ${why}.${others}`;
+    const others = more.length === 0 ? '' : ` The same applies to ${plural(more.length, 'older backup')}.`;
+    return `Backup ${id} was skipped: ${why}.${others}`;
   });
 }
 
@@ -93,6 +96,6 @@ function misdated(taken: Span, spans: readonly Span[], { wanted }: RestoreTarget
   );
   if (other === undefined || wanted !== null) return [];
   return [
-    `The backup ${other.backup.manifest.id} is dated earlier, but has a higher zxid. A clock was wrong, or the ensemble was set back.`,
+    `Backup ${other.backup.manifest.id} has an earlier timestamp but a higher zxid. Either a clock was wrong or the ensemble was rolled back.`,
   ];
 }

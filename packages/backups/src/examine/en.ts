@@ -4,7 +4,7 @@ import { clock, countOf, hex, type MissingRange, opOf } from './finding-texts.ts
 
 type Names = readonly string[];
 
-const LIST = new Intl.ListFormat('en-GB');
+const LIST = new Intl.ListFormat('en');
 const list = (names: Names): string => LIST.format(names);
 const is = (names: Names, one: string, other: string): string =>
   `${list(names)} ${names.length === 1 ? one : other}`;
@@ -17,45 +17,47 @@ const missing = (range: MissingRange): string => {
 /** For each kind of problem: a few words to draw beside the file, and the cause, given the file's name. */
 const problems: Record<ProblemKind, readonly [string, (file: string, problem: Problem) => string]> = {
   'log-empty': ['empty', (file) => `${file} is empty`],
-  'log-header': ['ends inside its header', (file) => `${file} ends inside its header`],
-  'log-magic': ['damaged header', (file) => `${file} does not begin like a transaction log`],
+  'log-header': ['truncated header', (file) => `${file} has a truncated header`],
+  'log-magic': ['damaged header', (file) => `${file} does not have a valid transaction log header`],
   'log-torn': ['incomplete record', (file) => `${file} has an incomplete record`],
   'log-hole': ['zeros in place of a record', (file) => `${file} has zeros in place of a record`],
-  'log-length': ['damaged record', (file) => `a record in ${file} has an impossible length`],
-  'log-checksum': ['wrong checksum', (file) => `a record in ${file} has a wrong checksum`],
+  'log-length': ['damaged record', (file) => `a record in ${file} has an invalid length`],
+  'log-checksum': ['checksum mismatch', (file) => `a record in ${file} has a checksum mismatch`],
   'log-oversized': [
     'oversized record',
-    (file, { length = 0 }) =>
-      `${file} has a transaction of ${bytes(length)}, more than jute.maxbuffer allows`,
+    (file, { length = 0 }) => `${file} contains a ${bytes(length)} transaction, which exceeds jute.maxbuffer`,
   ],
-  'log-short': ['damaged record', (file) => `a record in ${file} holds only part of a transaction`],
-  'log-malformed': ['damaged record', (file) => `a record in ${file} holds no transaction`],
-  'log-path': ['damaged record', (file) => `a transaction in ${file} has an impossible path`],
+  'log-short': ['damaged record', (file) => `a record in ${file} contains only part of a transaction`],
+  'log-malformed': ['damaged record', (file) => `a record in ${file} does not contain a valid transaction`],
+  'log-path': ['damaged record', (file) => `a transaction in ${file} has an invalid path`],
   'snapshot-unfinished': ['incomplete', (file) => `${file} is incomplete`],
-  'snapshot-magic': ['damaged header', (file) => `${file} does not begin like a snapshot`],
-  'snapshot-checksum': ['wrong checksum', (file) => `${file} has a wrong checksum`],
+  'snapshot-magic': ['damaged header', (file) => `${file} does not have a valid snapshot header`],
+  'snapshot-checksum': ['checksum mismatch', (file) => `${file} has a checksum mismatch`],
   'snapshot-malformed': ['damaged', (file) => `${file} is damaged`],
   'snapshot-oversized': [
     'oversized znode',
-    (file, { length = 0 }) => `${file} has a znode of ${bytes(length)}, more than jute.maxbuffer allows`,
+    (file, { length = 0 }) => `${file} contains a ${bytes(length)} znode, which exceeds jute.maxbuffer`,
   ],
   gap: ['follows a gap', (file) => `transactions are missing before ${file}`],
-  order: ['zxids repeat', (file) => `${file} repeats earlier zxids`],
+  order: ['repeated zxids', (file) => `${file} repeats earlier zxids`],
   'no-snapshot': ['no snapshot', (file) => `there is no snapshot to replay ${file} onto`],
   'no-data': ['no data', (file) => `${file} has neither a snapshot nor a log`],
-  'snapshot-ahead': ['ahead of the logs', (file) => `${file} contains changes that no log has`],
-  'stray-file': ['not written by ZooKeeper', (file) => `ZooKeeper reads ${file} like one of its own files`],
-  misplaced: ['in the wrong folder', (file) => `${file} is in the wrong one of dataDir and dataLogDir`],
-  myid: ['no number', (file) => `${file} holds no plain number`],
-  'epoch-text': ['no number', (file) => `${file} holds no plain number`],
+  'snapshot-ahead': ['ahead of the logs', (file) => `${file} contains changes that are not in any log`],
+  'stray-file': ['not written by ZooKeeper', (file) => `ZooKeeper mistakes ${file} for one of its own files`],
+  misplaced: [
+    'in the wrong directory',
+    (file) => `${file} is in the wrong directory (dataDir vs. dataLogDir)`,
+  ],
+  myid: ['not a number', (file) => `${file} does not contain a valid number`],
+  'epoch-text': ['not a number', (file) => `${file} does not contain a valid number`],
   'epoch-behind': [
     'epoch too old',
-    (file, { found, needed }) => `${file} says ${found}, but the last zxid is of epoch ${needed}`,
+    (file, { found, needed }) => `${file} contains ${found}, but the last zxid is from epoch ${needed}`,
   ],
   'accepted-behind': [
     'epoch too old',
     (file, { found, needed }) =>
-      `${file} ${found === undefined ? 'is missing' : `says ${found}`}, but currentEpoch is ${needed}`,
+      `${file} ${found === undefined ? 'is missing' : `contains ${found}`}, but currentEpoch is ${needed}`,
   ],
 };
 
@@ -65,21 +67,22 @@ type Outcome = Effect | 'stopsLater';
 const leads: Record<Outcome, (copy: string) => string> = {
   stopsLater: (copy) => `${copy} cannot start on ZooKeeper 3.9:`,
   stops: (copy) => `${copy} cannot start:`,
-  loses: (copy) => `${copy} starts, but loses data:`,
-  drops: (copy) => `${copy} will drop its last, incomplete record:`,
-  skips: (copy) => `${copy} starts from an older snapshot:`,
-  risks: (copy) => `${copy} starts, but its tree may be wrong:`,
-  none: (copy) => `${copy} has damage that does not affect its start:`,
+  loses: (copy) => `${copy} can start but will lose data:`,
+  drops: (copy) => `${copy} will drop its incomplete last record:`,
+  skips: (copy) => `${copy} will start from an older snapshot:`,
+  risks: (copy) => `${copy} can start, but its tree may be incorrect:`,
+  none: (copy) => `${copy} has damage that does not affect startup:`,
 };
 
 const consequences: Record<Outcome, string> = {
-  stopsLater: 'ZooKeeper 3.9 exits at its start. 3.4 starts, and loses what is missing without an error.',
-  stops: 'ZooKeeper exits at its start.',
-  loses: 'ZooKeeper starts without an error, and serves a tree that lacks these transactions.',
+  stopsLater:
+    'ZooKeeper 3.9 will exit on startup. ZooKeeper 3.4 will start and silently lose the missing data.',
+  stops: 'ZooKeeper will exit on startup.',
+  loses: 'ZooKeeper will start without an error and serve a tree that is missing these transactions.',
   drops:
-    'Usual after a crash, and the write was not acknowledged. If the file was cut later, its end is lost.',
-  skips: 'The start takes longer, because more of the logs is replayed. Nothing is lost.',
-  risks: 'ZooKeeper starts, but its tree may be one that never existed.',
+    'This is normal after a crash, and the write was never acknowledged. However, if the file was truncated later, the end of the log has been lost.',
+  skips: 'Startup will take longer because more transactions must be replayed. No data is lost.',
+  risks: 'ZooKeeper will start, but its tree may be in a state that never existed.',
   none: 'ZooKeeper does not need this part of the file to start.',
 };
 
@@ -89,49 +92,50 @@ export const en = {
   consequences,
   sentence: (lead: string, rest: string) => `${lead} ${rest}`,
   stop: '.',
-  emptyTree: 'ZooKeeper starts without an error, with an empty tree.',
-  standalone: 'A member of an ensemble exits at its start. A standalone server ignores this file.',
+  emptyTree: 'ZooKeeper will start with an empty tree and report no error.',
+  standalone: 'An ensemble member will exit on startup. A standalone server ignores this file.',
   heavy: {
-    lead: (copy: string) => `${copy} will fail after its next start:`,
+    lead: (copy: string) => `${copy} will fail after its next startup:`,
     rest: ({ ephemerals }: HeavySession) =>
-      `a session has ${count(ephemerals)} ephemeral znodes, too many to end in one transaction`,
-    consequence: 'When the session expires, the leader logs a transaction that no member can read.',
-    example: 'One of its znodes',
+      `a session has ${count(ephemerals)} ephemeral znodes, too many to delete in one transaction`,
+    consequence: 'When the session expires, the leader will log a transaction that no member can read.',
+    example: 'Example znode',
   },
   digest: {
     rest: (file: string) => `it does not match the digest in ${file}`,
     consequence:
-      'Transactions may be missing at the end of an epoch, or the files may be of two members. ZooKeeper only logs a digest mismatch, which can also be a false alarm.',
+      'Transactions may be missing at the end of an epoch, or the files may come from two different members. ZooKeeper only logs a digest mismatch, and it may be a false alarm.',
   },
   differs: {
     lead: (copy: string, other: string) => `${copy} and ${other} disagree:`,
     rest: (zxid: number) => `their trees differ at ${hex(zxid)}`,
-    consequence: 'Clients get different answers from different members, and no sync corrects that.',
+    consequence: 'Clients get different results from different members, and syncing will not correct this.',
   },
   forked: {
     lead: (copy: string, other: string) => `${copy} and ${other} may have different histories:`,
     rest: (copy: string, zxid: number) =>
-      `the transactions of ${copy} after ${hex(zxid)} are missing from the other`,
+      `the transactions on ${copy} after ${hex(zxid)} are missing from the other copy`,
     consequence:
-      'The member drops them when it joins. That is harmless only if they were never acknowledged, as after the crash of a leader.',
+      'The member will discard them when it joins. This is harmless only if they were never acknowledged, for example after a leader crash.',
   },
   refusal: {
-    lead: (copy: string) => `Vivarium's server refuses ${copy}:`,
-    also: (names: Names) => `Unlike Apache's server, Vivarium's refuses ${list(names)}.`,
-    consequence: `Apache's server starts on these files. Vivarium's needs the data of another member, a backup, or a copy from "vivarium repair".`,
+    lead: (copy: string) => `Vivarium's server cannot start from ${copy}:`,
+    also: (names: Names) => `Unlike Apache ZooKeeper, Vivarium's server cannot start from ${list(names)}.`,
+    consequence:
+      'Apache ZooKeeper can start from these files. Vivarium\'s server needs another member\'s data, a backup, or a copy made by "vivarium repair".',
   },
   setAside: {
-    lead: (copy: string) => `${copy} may lack transactions that a start has set aside:`,
-    leadPassed: (copy: string) => `${copy} has caught up since a start set transactions aside:`,
+    lead: (copy: string) => `${copy} may be missing transactions that were set aside during startup:`,
+    leadPassed: (copy: string) => `${copy} has caught up since transactions were set aside during startup:`,
     rest: (file: string, records: number) =>
-      `${file} holds ${plural(records, 'complete transaction', 'complete transactions')}`,
+      `${file} contains ${plural(records, 'complete transaction', 'complete transactions')}`,
     consequence:
-      'They followed damage in a log. After a power cut they were never acknowledged, but after a fault of the disk they may have been. Delete the file when you no longer need them.',
-    consequencePassed: 'A leader has sent them again, so you can delete the file.',
+      'They came after a damaged part of a log. If the damage was caused by a power failure, they were never acknowledged; if it was caused by a disk failure, they may have been. Delete the file when you no longer need them.',
+    consequencePassed: 'A leader has since resent them, so you can delete the file.',
   },
   rows: {
     file: 'File',
-    place: 'Place',
+    place: 'Location',
     byte: (byte: number) => `at byte ${count(byte)}`,
     written: (written: number, length: number) =>
       `: ${count(written)} of ${count(length)} bytes were written`,
@@ -143,7 +147,7 @@ export const en = {
     txn: (txn: TxnMark) => `${hex(txn.zxid)}, ${opOf(txn)} at ${clock(txn.timeMs)}`,
     missing: 'Missing',
     range: missing,
-    why: 'Why ZooKeeper stops',
+    why: 'ZooKeeper error',
   },
   labels: {
     newest: 'Newest copy',
@@ -161,166 +165,171 @@ export const en = {
     broken: (names: Names) => `${list(names)} cannot start:`,
     at: (copy: string, rest: string) => `on ${copy}, ${rest}`,
     log: (copy: string) => `${copy} is a single log.`,
-    logRest: 'No member starts from a log alone.',
+    logRest: 'A member cannot start from a log alone.',
     logLead: (copy: string) => `${copy} is damaged:`,
   },
   coverage: 'every record was read',
   checks: {
-    snapshots: 'Snapshots load',
+    snapshots: 'Snapshots are loadable',
     logs: 'Logs are complete',
     checksums: 'Checksums of complete records',
     gaps: 'Gaps in zxids',
-    sizes: 'Records fit jute.maxbuffer',
-    epochs: 'Epoch files fit the last zxid',
+    sizes: 'Records are within jute.maxbuffer',
+    epochs: 'Epoch files match the last zxid',
     digest: 'Tree matches its digest',
-    same: (copy: string) => `Tree equals that of ${copy}`,
+    same: (copy: string) => `Tree matches ${copy}`,
     of: (good: number, all: number) => `${count(good)} of ${count(all)}`,
     match: 'match',
-    wrong: (number: number) => `${count(number)} wrong`,
+    wrong: (number: number) => `${count(number)} invalid`,
     none: 'none',
     yes: 'yes',
     no: 'no',
     epoch: (epoch: string) => `epoch ${epoch}`,
     noFiles: 'no such files',
-    noDigest: 'no digest to test',
+    noDigest: 'no digest to check',
     noTree: 'no tree',
     noOverlap: 'no zxid in common',
     sameAt: (zxid: number) => `same at ${hex(zxid)}`,
     differsAt: (zxid: number) => `differs at ${hex(zxid)}`,
   },
   loss: {
-    none: 'no transaction is lost',
-    acknowledged: 'no acknowledged transaction is lost',
-    compared: 'a comparison shows what would be lost',
-    session: 'only the ephemeral znodes of one session are removed',
+    none: 'no transactions are lost',
+    acknowledged: 'no acknowledged transactions are lost',
+    compared: 'compare the copies to see what would be lost',
+    session: "only one session's ephemeral znodes are removed",
     after: (zxid: number) => `transactions after ${hex(zxid)} are lost`,
-    unknown: 'the loss is unknown',
+    unknown: 'the extent of data loss is unknown',
   },
   advice: {
-    nothing: 'Nothing needs repair.',
+    nothing: 'No repair is needed.',
     nothingWhy:
-      'ZooKeeper starts on these files. If it does not, its log names another cause, such as a full disk or the rights on the folder.',
-    doubt: 'Check the tree before you start.',
+      'ZooKeeper can start from these files. If it fails to start, check its log for another cause, such as a full disk or directory permissions.',
+    doubt: 'Check the tree before starting ZooKeeper.',
     doubtWhy:
-      'ZooKeeper starts on these files, but may not have the tree that it had. Prefer a copy from another member.',
+      'ZooKeeper can start from these files, but its tree may differ from the one it had before. Use a copy from another member if possible.',
     setAside: 'Check whether you need the transactions that were set aside.',
     setAsideWhy:
-      'ZooKeeper starts on these files, but does not read that file. A member of an ensemble gets back only those transactions that its leader has.',
-    whole: 'Open the whole data folder.',
-    wholeWhy: 'Whether a member starts depends on its snapshots and its other logs too.',
-    settings: (names: Names) => `Correct the files of ${list(names)}.`,
-    settingsWhy: 'The data are intact.',
-    limit: 'Raise jute.maxbuffer.',
+      'ZooKeeper can start from these files but does not read the set-aside file. An ensemble member recovers only the transactions that its leader has.',
+    whole: 'Open the entire data directory.',
+    wholeWhy: 'Whether a member can start also depends on its snapshots and other logs.',
+    settings: (names: Names) => `Correct the files on ${list(names)}.`,
+    settingsWhy: 'The data is intact.',
+    limit: 'Increase jute.maxbuffer.',
     limitWhy:
-      'The data are intact, but larger than the default allows. If your servers have a higher limit already, pass it with --jute-maxbuffer.',
+      'The data is intact but exceeds the default limit. If your servers already have a higher limit, pass it with --jute-maxbuffer.',
     sync: (names: Names) => `${is(names, 'needs', 'need')} a copy of the other members' data.`,
-    syncWhy: (fit: Names) => `${is(fit, 'is', 'are')} intact, and enough for a quorum.`,
-    syncIfWhy: 'This works only while the other members serve. Their folders were not opened.',
-    seed: (copy: string) => `All members need the tree of ${copy}.`,
+    syncWhy: (fit: Names) => `${is(fit, 'is', 'are')} intact and can form a quorum.`,
+    syncIfWhy:
+      'This works only if the other members are serving requests. Their data directories were not opened.',
+    seed: (copy: string) => `All members need the tree from ${copy}.`,
     seedWhy: (copy: string) =>
-      `${copy} is intact and has the newest data, but too few intact members are left for a quorum.`,
+      `${copy} is intact and has the newest data, but there are not enough intact members for a quorum.`,
     repair: (copy: string) => `A repaired copy of ${copy} is needed.`,
-    repairWhy: (copy: string) => `No intact copy has all that can still be read from ${copy}.`,
+    repairWhy: (copy: string) =>
+      `None of the intact copies contains everything that can still be read from ${copy}.`,
     sessionWhy: (size: number) =>
-      `The repair ends the session whose ephemeral znodes are too many, so the ensemble does not fail again. To change no file instead, every member needs -Djute.maxbuffer=${size} permanently.`,
+      `The repair closes the session that has too many ephemeral znodes so that the ensemble does not fail again. To avoid changing any files, set -Djute.maxbuffer=${size} permanently on every member instead.`,
     restore: 'A backup is needed.',
     restoreWhy:
-      'No tree can be built from these files: no snapshot loads, and the logs do not reach back to the first transaction.',
-    choose: 'Decide which tree is right.',
+      'A tree cannot be built from these files: no snapshot can be loaded, and the logs do not go back to the first transaction.',
+    choose: 'Decide which tree is correct.',
     forkedWhy:
-      'The histories of the copies differ, and a minority may be alone in having acknowledged writes.',
+      'The copies have different histories, and some acknowledged writes may exist only on a minority of members.',
     chooseWhy: 'The copies differ at the same zxid, and the files do not show which one is wrong.',
     lastResort: (copy: string) =>
-      `Only if no other copy can run: repair ${copy} into a copy. The plan lists what is lost.`,
-    advised: 'The plan lists what is lost before anything is written.',
+      `Create a repaired copy of ${copy} only if no other copy can run. The plan lists what will be lost.`,
+    advised: 'Before anything is written, the plan lists what will be lost.',
   },
   steps: {
     unopened:
-      'A member whose files were not opened may have newer data, so use "vivarium repair" only if its disk is lost. Open the folders of all members together, with one argument for each member:',
+      'A member whose files were not opened may have newer data, so use "vivarium repair" only if that member\'s disk is lost. Open the data directories of all members together, with one argument per member:',
     history:
-      'Do not start a member on these files if another one has lost its data meanwhile. To see whether their histories agree, open the folders of all members together:',
+      'Do not start a member from these files if another member has lost its data in the meantime. To check that their histories match, open the data directories of all members together:',
     forked: (copy: string, zxid: number) =>
-      `Do not start ${copy} yet: it has transactions after ${hex(zxid)} that the newest copy does not show. If another member has lost its files, they may be acknowledged writes, and a start would drop them.`,
+      `Do not start ${copy} yet: it has transactions after ${hex(zxid)} that are not in the newest copy. If another member has lost its files, these may be acknowledged writes, and starting this member would discard them.`,
     twoTrees: (names: Names) =>
-      `Do not start ${list(names)} on these files, and keep them. The copies differ, and the majority is wrong if it has lost its disks.`,
-    open: 'Open the folder that contains this log.',
+      `Do not start ${list(names)} from these files, and do not delete them. The copies differ, and if the majority of members lost their disks, the majority is wrong.`,
+    open: 'Open the directory that contains this log.',
     stray: (copy: string, file: string) => `On ${copy}, ${file} does not belong in version-2.`,
-    look: 'Look at the tree on the Tree page, and compare it with what your applications expect.',
+    look: 'Review the data on the Tree page and compare it with what your applications expect.',
     room: (names: Names, size: number) =>
-      `On ${list(names)}, check that the disk of dataDir has room for ${bytes(size)} more.`,
+      `On ${list(names)}, check that the dataDir disk has at least ${bytes(size)} free.`,
     repair:
-      'This lists the transactions that a new data folder would lack. Without --dry-run, it writes that folder.',
+      'This command lists the transactions that a new data directory would be missing. Run it without --dry-run to create the directory.',
     salvage: (file: string) =>
-      `This builds the tree with the transactions behind the damage in ${file}. Without --dry-run, it writes a new folder, which you can open and compare with the live tree.`,
+      `This command builds a tree that includes the transactions after the damaged part of ${file}. Run it without --dry-run to create a new directory, which you can open and compare with the live tree.`,
     client:
-      'Make the application spread its ephemeral znodes over several sessions, or shorten their paths. Otherwise this happens again.',
-    myid: (copy: string) => `On ${copy}, myid should hold its number from zoo.cfg, as plain digits.`,
+      'Change the application to spread its ephemeral znodes across multiple sessions or use shorter paths. Otherwise, this will happen again.',
+    myid: (copy: string) =>
+      `On ${copy}, set myid to the member's server number from zoo.cfg, using digits only.`,
     misplaced: (copy: string) =>
-      `On ${copy}, the log files belong in version-2 of dataLogDir, and the snapshots in version-2 of dataDir.`,
+      `On ${copy}, the log files belong in dataLogDir/version-2 and the snapshots in dataDir/version-2.`,
     newest: (copy: string) =>
-      `Open the folders of all members together. If one is newer than ${copy}, use that one instead.`,
-    sameEnsemble: 'Check that all these folders belong to one ensemble.',
+      `Open the data directories of all members together. If one is newer than ${copy}, use that one instead.`,
+    sameEnsemble: 'Check that all of these directories belong to the same ensemble.',
     limit: (size: number) =>
-      `Every member needs -Djute.maxbuffer=${size} or more. If one has a higher limit already, open the files with that value as --jute-maxbuffer.`,
+      `Every member needs -Djute.maxbuffer=${size} or higher. If one already has a higher limit, pass that value with --jute-maxbuffer when you open the files.`,
     side: (copy: string, znodes: number, zxid: number) => `${copy}: znodes ${znodes}, zxid ${hex(zxid)}.`,
     choose: (sides: Names) =>
-      `${sides.join(' ')} Compare the trees on the Tree page, and choose the one that stays. Two trees cannot be merged.`,
+      `${sides.join(' ')} Compare the trees on the Tree page and choose which one to keep. Two trees cannot be merged.`,
   },
   repair: {
     summary: (zxid: number, lost: number, isMore: boolean) =>
-      `The copy has the tree at ${hex(zxid)}. ${
+      `The copy contains the tree at ${hex(zxid)}. ${
         lost > 0
-          ? `${plural(lost, 'readable transaction is', 'readable transactions are')} lost${isMore ? ', and further ones that cannot be read' : ''}.`
+          ? `${plural(lost, 'readable transaction is', 'readable transactions are')} lost${isMore ? ', along with others that cannot be read' : ''}.`
           : isMore
-            ? 'Only transactions that cannot be read are lost.'
-            : 'No transaction is lost.'
+            ? 'Only unreadable transactions are lost.'
+            : 'No transactions are lost.'
       }`,
     built: (snapshot: string | null) =>
-      `It is one snapshot, built from ${snapshot === null ? 'the logs alone' : `${snapshot} and the logs after it`}. Earlier moments stay in the original.`,
+      `It is a single snapshot built from ${snapshot === null ? 'the logs alone' : `${snapshot} and the logs after it`}. Earlier history remains in the original.`,
     epochs: (current: number, accepted: number) =>
       `currentEpoch is ${current}, and acceptedEpoch is ${accepted}.`,
     raised: (zxid: number) =>
-      `Its zxid is raised to ${hex(zxid)}, so that no client or member takes it for the old history.`,
+      `Its zxid is raised to ${hex(zxid)} so that no client or member mistakes it for the old history.`,
     ended: ({ ephemerals, path }: HeavySession) =>
-      `A session is ended, and its ${count(ephemerals)} ephemeral znodes, such as ${path}, are removed. Its expiry would stop the ensemble again.`,
+      `One session is closed and its ${count(ephemerals)} ephemeral znodes, such as ${path}, are removed, because its expiration would take down the ensemble again.`,
     folded: (zxid: number) =>
-      `The oversized transaction ${hex(zxid)} keeps its effect, because a snapshot needs no such record.`,
+      `The changes from oversized transaction ${hex(zxid)} are kept, because a snapshot does not need to store that record.`,
     inexact:
-      'The tree may not be exact: it contains parts of lost transactions, or does not match its digest.',
+      'The tree may not be exact: it contains parts of lost transactions or does not match its digest.',
     damaged: (file: string, byte: number) => `The record at byte ${count(byte)} of ${file} cannot be read.`,
-    missing: (range: MissingRange) => `No file has ${missing(range)}.`,
-    more: (number: number) => `${plural(number, 'further part')} cannot be read.`,
+    missing: (range: MissingRange) => `No file contains ${missing(range)}.`,
+    more: (number: number) => `${plural(number, 'more section')} cannot be read.`,
     afterBreak: 'follows a damaged or missing transaction',
-    leftOut: 'oversized, left out',
-    setAside: 'set aside by a start',
-    failedTxn: 'needs a missing transaction',
+    leftOut: 'oversized, skipped',
+    setAside: 'set aside during startup',
+    failedTxn: 'depends on a missing transaction',
     salvaged: (number: number) =>
-      `It includes ${plural(number, 'transaction', 'transactions')} from behind the damage, so it may be a tree that never existed.`,
+      `It includes ${plural(number, 'transaction', 'transactions')} from after the damaged section, so the tree may be in a state that never existed.`,
     skipped: (log: string, records: number) =>
-      `Like Apache's server, it skips the damaged end of ${log}, and goes on with the later logs.${records === 0 ? '' : ` A file set-aside-… in the copy keeps the ${plural(records, 'complete transaction', 'complete transactions')} of that end.`}`,
-    unconfirmed: 'The tree may not be exact: no digest shows that the skipped transactions had no effect.',
+      `Like Apache ZooKeeper, the repair skips the damaged end of ${log} and continues with the later logs.${records === 0 ? '' : ` The ${plural(records, 'complete transaction', 'complete transactions')} from the skipped section can be found in a set-aside-… file in the copy.`}`,
+    unconfirmed:
+      'The tree may not be exact: there is no digest to confirm that the skipped transactions had no effect.',
     orphan: (path: string) =>
-      `The ephemeral znode ${path} is left out, because the start of its session is missing.`,
+      `The ephemeral znode ${path} is omitted because the transaction that created its session is missing.`,
     salvageable: (file: string) =>
-      `To keep the transactions behind the damage, add --salvage ${file} to "vivarium repair".`,
+      `To keep the transactions after the damaged section, add --salvage ${file} to "vivarium repair".`,
     notSalvageable: (file: string, others: Names) =>
-      `${file} is neither a log of this member nor a file that it has set aside. ${others.length === 0 ? 'No file has transactions behind damage.' : `Salvage ${list(others)}.`}`,
+      `${file} is not one of this member's logs or set-aside files. ${others.length === 0 ? 'No file has transactions after a damaged section.' : `You can salvage ${list(others)}.`}`,
     noEarlierTree: (file: string) =>
-      `No snapshot from before the damage in ${file} is left. Put back an older snapshot with its logs, or list the transactions with "vivarium log print".`,
+      `There is no snapshot from before the damage in ${file}. Add an older snapshot and its logs, or list the transactions with "vivarium log print".`,
     noTree:
-      'No tree can be built from these files: no snapshot loads, and the logs do not reach back to the first transaction. Use the files of another member, or a backup.',
+      "A tree cannot be built from these files: no snapshot can be loaded, and the logs do not go back to the first transaction. Use another member's files or a backup.",
     notOversized: (zxid: string, others: Names) =>
-      `${zxid} is not an oversized transaction, and leaving out another one could break the tree. ${others.length === 0 ? 'These files have none.' : `Oversized: ${list(others)}.`}`,
+      `${zxid} is not an oversized transaction, and omitting any other kind could corrupt the tree. ${others.length === 0 ? 'These files have no oversized transactions.' : `Oversized: ${list(others)}.`}`,
     tooLarge: (path: string, size: number) =>
-      `${path} has ${count(size)} bytes, which ZooKeeper cannot load. Leave out the transaction that wrote it with --without, or raise the limit on the servers and with --jute-maxbuffer.`,
-    exists: (to: string) => `${to} exists, and a repair never overwrites anything. Name a new folder.`,
+      `${path} is ${count(size)} bytes, which is too large for ZooKeeper to load. Use --without to omit the transaction that wrote it, or raise the limit both on the servers and with --jute-maxbuffer.`,
+    exists: (to: string) =>
+      `${to} already exists, and a repair never overwrites files. Specify a new directory.`,
     inside: (to: string) =>
-      `${to} is inside the opened files, which are never changed. Name a folder elsewhere.`,
+      `${to} is inside the source files, which are never modified. Specify a directory elsewhere.`,
     failed: (to: string, cause: string) =>
-      `${to} was not written: ${cause}. Free some space, or name another folder.`,
+      `Could not write ${to}: ${cause}. Free up space or specify another directory.`,
   },
   unreadable: (cause: string) =>
-    `The files could not be read: ${cause}. If the member runs, copy its folder and open the copy.`,
+    `The files could not be read: ${cause}. If the member is running, copy its data directory and open the copy.`,
 };
 
 export type FileTexts = typeof en;

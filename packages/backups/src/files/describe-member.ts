@@ -133,12 +133,12 @@ function notOurs(shown: string, kind: FileKind): string {
   const name = basename(shown);
   if (isKeeperFile(name)) return ofKeeper(shown);
   if (kind === 'empty') return `${shown} is empty. Copy it again`;
-  if (kind === 'log.gz') return `${shown} is a compressed transaction log. Unpack it with gunzip first`;
+  if (kind === 'log.gz') return `${shown} is a compressed transaction log. Decompress it with gunzip first`;
   if (kind !== 'other')
-    return `${shown} is packed with ${kind}, and only .tar.gz, .tar and .zip can be opened. Unpack it, and open the result`;
+    return `${shown} is in ${kind} format, but only .tar.gz, .tar and .zip are supported. Extract it and open the result`;
   if (name.endsWith('.cfg'))
-    return `${shown} is a configuration. Name the folder in its dataDir, or DATA,LOGS if it has a dataLogDir`;
+    return `${shown} is a configuration file. Specify the directory set in its dataDir, or DATA,LOGS if it sets dataLogDir`;
   if (/^(myid|manifest\.json|(current|accepted)Epoch)$/.test(name))
-    return `${shown} holds no znodes. Open its folder: ${dirname(shown)}`;
-  return `${shown} is not a snapshot, a transaction log, a .tar.gz or a .zip. Name the dataDir of zoo.cfg, which contains ${VERSION_FOLDER}`;
+    return `${shown} does not contain znodes. Open its directory instead: ${dirname(shown)}`;
+  return `${shown} is not a snapshot, transaction log, .tar.gz or .zip. Specify the dataDir from zoo.cfg, which contains ${VERSION_FOLDER}`;
 }

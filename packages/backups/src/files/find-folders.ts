@@ -32,7 +32,9 @@ export async function findFolders(top: MemberFolder, archive: string | null): Pr
   const queue = [{ ...top, depth: 0 }];
   for (const { path, shown, depth } of queue) {
     if (queue.length > FOLDERS_MAX)
-      throw new StartError(`${top.shown} has more than ${FOLDERS_MAX} folders. Name the data folder itself`);
+      throw new StartError(
+        `${top.shown} contains more than ${FOLDERS_MAX} directories. Specify the data directory itself`,
+      );
     const entries = await readdir(path, { withFileTypes: true }).catch((error: unknown) => {
       // A folder of another user is a stray, unless it is the one that was asked for.
       const isAskedFor = depth === 0 || basename(path) === VERSION_FOLDER;
@@ -82,17 +84,18 @@ function nothingIn(shown: string, files: readonly string[]): string {
   if (keeper !== undefined) return ofKeeper(keeper);
   const archives = files.filter((file) => /\.(tar|tar\.gz|tgz|zip)$/i.test(file));
   if (archives.length > 0)
-    return `${shown} holds archives, but no data folder. Name the archives themselves: ${archives.slice(0, 5).join(' ')}`;
+    return `${shown} contains archives but no data directory. Specify the archives directly: ${archives.slice(0, 5).join(' ')}`;
   const hasMyid = files.some((file) => basename(file) === 'myid');
-  const what = files.length === 0 ? 'is empty' : 'holds no snapshot and no transaction log of ZooKeeper';
+  const what =
+    files.length === 0 ? 'is empty' : 'does not contain any ZooKeeper snapshots or transaction logs';
   return hasMyid
-    ? `${shown} has myid, but no ${VERSION_FOLDER}: this member never ran, or its data were cleared. Open another member's folder`
-    : `${shown} ${what}. Name the dataDir of zoo.cfg, which contains ${VERSION_FOLDER}`;
+    ? `${shown} has myid but no ${VERSION_FOLDER}: this member never ran, or its data was erased. Open another member's data directory`
+    : `${shown} ${what}. Specify the dataDir from zoo.cfg, which contains ${VERSION_FOLDER}`;
 }
 
 export function ofKeeper(shown: string): string {
   return (
-    `${shown} is a file of ClickHouse Keeper, whose format differs from ZooKeeper's. ` +
+    `${shown} is a ClickHouse Keeper file, which uses a different format than ZooKeeper. ` +
     'Read it with clickhouse-keeper-utils, or connect to a running Keeper: vivarium up --connect HOST:9181'
   );
 }
@@ -103,7 +106,7 @@ export function unreadable(shown: string, error: unknown): StartError {
     code === 'ENOENT' || code === 'ENOTDIR'
       ? 'does not exist'
       : code === 'EACCES' || code === 'EPERM'
-        ? 'cannot be read by this user. Run the command as the owner of the files, or copy them'
+        ? "is not readable by this user. Run the command as the files' owner, or copy them"
         : `cannot be read (${code})`;
   return new StartError(`${shown} ${why}`, { cause: error });
 }

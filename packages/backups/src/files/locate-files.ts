@@ -60,7 +60,7 @@ export function locateFiles(
     const all = [given].flat().join(' ');
     if (chosen.length > MEMBERS_MAX)
       throw new StartError(
-        `${all}: ${chosen.length} data folders are more than ${MEMBERS_MAX}. Name those to open`,
+        `${all}: found ${chosen.length} data directories, but the maximum is ${MEMBERS_MAX}. Specify which ones to open`,
       );
     const members: UnnamedMember[] = [];
     for (const each of chosen) members.push('data' in each ? await describeFolders(each) : each);
@@ -69,11 +69,11 @@ export function locateFiles(
     const hasEncrypted = members.some(isEncrypted);
     if (members.every(isEmpty) && hasEncrypted && options.allowsEncrypted !== true)
       throw new StartError(
-        `${all} is encrypted. Give its secret key to "vivarium open" or "vivarium restore" with --identity FILE`,
+        `${all} is encrypted. Pass its secret key to "vivarium open" or "vivarium restore" with --identity FILE`,
       );
     if (members.every(isEmpty) && !hasEncrypted)
       throw new StartError(
-        `${all}: version-2 holds no snapshot and no transaction log: this member never ran, or its data were cleared`,
+        `${all}: version-2 contains no snapshots or transaction logs: this member never ran, or its data was erased`,
       );
     const names = namesOf(members.map(namingPath));
     return {
@@ -114,7 +114,7 @@ async function halvesOf(argument: string): Promise<[string, string] | null> {
     if (hasData || hasLogs) missing = hasData ? logs : data;
   }
   throw new StartError(
-    `"${missing}" does not exist. A comma joins the two folders of one member, DATA,LOGS; spaces separate members`,
+    `"${missing}" does not exist. Use a comma between one member's two directories (DATA,LOGS) and spaces between members`,
   );
 }
 
@@ -133,11 +133,13 @@ async function pairOf(
     these.length === 1 ? these : these.filter((each) => !those.some((other) => isSame(each, other)));
   const [data, logs, more] = [...own(first, second), ...own(second, first)];
   if (data === undefined || logs === undefined || more !== undefined || !('names' in data && 'names' in logs))
-    throw new StartError(`${argument}: DATA and LOGS must each be the folder of one member`);
+    throw new StartError(`${argument}: DATA and LOGS must each be a single member's directory`);
   if (data.hasOnlyLogs && !logs.hasLogs) return { data: logs, logs: data };
   if (data.path === logs.path) return { data, logs: data };
   if (data.hasLogs && logs.hasLogs && !logs.hasOnlyLogs)
-    throw new StartError(`${argument}: both folders hold snapshots and logs. Separate members by spaces`);
+    throw new StartError(
+      `${argument}: both directories contain snapshots and logs. Separate members with spaces`,
+    );
   return { data, logs };
 }
 
@@ -158,7 +160,7 @@ async function locateSources(
   { unpackedBytesMax = UNPACKED_BYTES_MAX, onUnpack, skipsCopies }: LocateOptions,
   stack: CloseStack,
 ): Promise<(FoundFolder | UnnamedMember)[]> {
-  if (shown === '') throw new StartError('A path is empty. Name a data folder, a snapshot or an archive');
+  if (shown === '') throw new StartError('A path is empty. Specify a data directory, snapshot or archive');
   const path = resolve(shown);
   const throwUnreadable = (error: unknown): never => {
     throw unreadable(shown, error);
@@ -169,7 +171,7 @@ async function locateSources(
     return skipsCopies ? withoutCopies(folders, path) : folders;
   }
   if (!found.isFile())
-    throw new StartError(`${shown} is neither a file nor a folder. Save it as a file first`);
+    throw new StartError(`${shown} is not a regular file or directory. Save it to a file first`);
   const kind = await kindOfFile(path).catch(throwUnreadable);
   if (kind !== 'tar' && kind !== 'tar.gz' && kind !== 'zip')
     return [await describeFile({ path, shown }, kind)];

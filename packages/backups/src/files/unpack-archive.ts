@@ -50,19 +50,21 @@ class EntryCheck {
     this.#bytes += bytes;
     this.acceptCount(this.#entries);
     if (parts === null)
-      throw this.refusal(`"${entry}" points outside the archive's folder. Pack it again with relative paths`);
+      throw this.refusal(
+        `"${entry}" points outside the archive's directory. Recreate the archive with relative paths`,
+      );
     if (type === 'link')
-      throw this.refusal(`"${entry}" is a link. Pack the files themselves: tar -h --hard-dereference`);
+      throw this.refusal(`"${entry}" is a link. Archive the actual files instead: tar -h --hard-dereference`);
     if (type === 'sparse')
       throw this.refusal(
-        `"${entry}" is stored as a sparse file. Unpack the archive with tar, and open the folder`,
+        `"${entry}" is stored as a sparse file. Extract the archive with tar and open the directory`,
       );
     if (type === 'special')
-      throw this.refusal(`"${entry}" is neither a file nor a folder. Pack it again without`);
+      throw this.refusal(`"${entry}" is not a regular file or directory. Recreate the archive without it`);
     if (!(this.#bytes <= this.#bytesMax)) {
       const limit = this.#bytesMax % GIB === 0 ? `${this.#bytesMax / GIB} GiB` : `${this.#bytesMax} bytes`;
       throw this.refusal(
-        `it expands to more than ${limit}. Unpack it yourself, or raise the limit: vivarium open --max-unpacked SIZE`,
+        `it expands to more than ${limit}. Extract it yourself, or raise the limit: vivarium open --max-unpacked SIZE`,
       );
     }
     return parts;
@@ -71,11 +73,11 @@ class EntryCheck {
   /** @throws StartError */
   acceptCount(entries: number): void {
     if (entries > ENTRIES_MAX)
-      throw this.refusal(`it has more than ${ENTRIES_MAX} entries. Pack only the data folders`);
+      throw this.refusal(`it has more than ${ENTRIES_MAX} entries. Archive only the data directories`);
   }
 
   refusal(why: string): StartError {
-    return new StartError(`${this.#shown} is refused: ${why}`);
+    return new StartError(`${this.#shown} was rejected: ${why}`);
   }
 }
 
@@ -89,9 +91,9 @@ export async function unpackArchive(archive: Archive, into: string, bytesMax: nu
     const { code, message } = error as NodeJS.ErrnoException;
     const why =
       code === 'ENOSPC' || code === 'EDQUOT'
-        ? `${dirname(into)} is full. Set TMPDIR to a folder with more room`
-        : `it is damaged or incomplete (${printable(message)}). Copy or pack it again`;
-    throw new StartError(`${archive.shown} cannot be unpacked: ${why}`, { cause: error });
+        ? `${dirname(into)} is full. Set TMPDIR to a directory with more free space`
+        : `it is damaged or incomplete (${printable(message)}). Copy it again or recreate it`;
+    throw new StartError(`${archive.shown} cannot be extracted: ${why}`, { cause: error });
   }
 }
 
@@ -104,7 +106,7 @@ async function untar({ path, kind }: Archive, into: string, check: EntryCheck): 
   source.on('data', (chunk: Buffer) => {
     streamed += chunk.length;
     if (streamed > check.streamBytesMax)
-      entries.destroy(check.refusal('it expands to more than its entries declare. Pack it again'));
+      entries.destroy(check.refusal('it expands to more than its declared size. Recreate the archive'));
   });
   source.pipe(entries as unknown as NodeJS.WritableStream);
   try {
@@ -136,7 +138,7 @@ async function unzip({ path }: Archive, into: string, check: EntryCheck): Promis
     check.acceptCount(zip.size);
     const { entries } = await zip.list();
     if (entries.some(({ isEncrypted }) => isEncrypted))
-      throw check.refusal('it has a password. Unpack it, and open the folder');
+      throw check.refusal('it is password-protected. Extract it and open the directory');
     for (const { entry, parts } of entries.map((entry) => ({ entry, parts: check.accept(entry) }))) {
       const target = await prepare(into, parts, entry);
       if (target !== null) await writeSparsely(target, entry.content());

@@ -129,7 +129,7 @@ export class ZipArchive {
     const isStored = !packed.isCompressed() || compressedSize === 0;
     const data = isStored ? raw : inflateRawSync(raw, { maxOutputLength: uncompressedSize || 1 });
     if (data.length !== uncompressedSize || crc32(data) !== packed.crc32)
-      throw new Error(`the checksum of ${name} is wrong`);
+      throw new Error(`checksum mismatch in ${name}`);
     return data;
   }
 
@@ -140,7 +140,7 @@ export class ZipArchive {
       sum = crc32(chunk, sum);
       yield chunk;
     }
-    if (sum !== packed.crc32) throw new Error(`the checksum of ${name} is wrong`);
+    if (sum !== packed.crc32) throw new Error(`checksum mismatch in ${name}`);
   }
 }
 

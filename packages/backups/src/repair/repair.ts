@@ -130,7 +130,7 @@ export class Repair {
         this.#options,
       );
       const stop = apacheStart(written).problems.find(({ effect }) => effect !== 'risks');
-      if (stop !== undefined) throw new Error(`the repaired copy has the problem "${stop.kind}"`);
+      if (stop !== undefined) throw new Error(`the repaired copy failed verification ("${stop.kind}")`);
     });
   }
 

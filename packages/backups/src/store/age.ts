@@ -15,7 +15,9 @@ export async function loadIdentities(files: readonly string[]): Promise<string[]
   const identities: string[] = [];
   for (const file of files) {
     if (/^AGE-SECRET-KEY-/i.test(file))
-      throw new ConfigError('--identity must name a file with the key; other users can see a command line');
+      throw new ConfigError(
+        '--identity must be the path to a key file, because other users can see the command line',
+      );
     const text = decodedText(file);
     const keys = text.toUpperCase().match(/AGE-SECRET-KEY-(?:PQ-)?1[0-9A-Z]+/g) ?? [];
     if (keys.length === 0) throw new ConfigError(`${file} ${whyNoIdentity(text)}`);
@@ -23,7 +25,9 @@ export async function loadIdentities(files: readonly string[]): Promise<string[]
     try {
       for (const key of keys) new Decrypter().addIdentity(key);
     } catch {
-      throw new ConfigError(`${file} has a secret key with a wrong checksum. It was cut off or mistyped`);
+      throw new ConfigError(
+        `${file} contains a secret key with an invalid checksum. The key was truncated or mistyped`,
+      );
     }
     identities.push(...keys);
   }
@@ -39,10 +43,10 @@ function whyNoIdentity(text: string): string {
   if (/^age-encryption\.org\/|BEGIN AGE ENCRYPTED FILE/.test(text))
     return 'is protected by a passphrase. Decrypt it first with "age -d"';
   if (/AGE-PLUGIN-|PRIVATE KEY-----/.test(text))
-    return 'has a key of SSH or of a plugin. Only keys of age-keygen are supported';
+    return 'contains an SSH or plugin key. Only keys from age-keygen are supported';
   return /age1\w{50}/.test(text)
-    ? 'has only a public key. Reading needs the secret key, which begins with AGE-SECRET-KEY-'
-    : 'has no secret key of age, which begins with AGE-SECRET-KEY-';
+    ? 'contains only a public key. Decryption requires the secret key, which begins with AGE-SECRET-KEY-'
+    : 'does not contain an age secret key, which begins with AGE-SECRET-KEY-';
 }
 
 /** Checks the checksums of public keys, so that a typing mistake shows at the start. @throws ConfigError */
@@ -52,7 +56,7 @@ export async function checkRecipients(recipients: readonly string[]): Promise<vo
     try {
       new Encrypter().addRecipient(recipient);
     } catch {
-      throw new ConfigError(`${recipient} is no valid public key of age. It was cut off or mistyped`);
+      throw new ConfigError(`${recipient} is not a valid age public key. It was truncated or mistyped`);
     }
   }
 }

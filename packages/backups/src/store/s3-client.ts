@@ -97,7 +97,7 @@ export class S3Client {
       const query = { 'list-type': '2', prefix, ...next };
       const xml = rootOf((await this.send({ method: 'GET', key: '', query, headers })).body);
       if (xml?.name !== 'ListBucketResult')
-        throw new S3Error(`${this.#declared.endpoint} did not answer with a list of objects`, 200);
+        throw new S3Error(`${this.#declared.endpoint} did not return an object list`, 200);
       for (const each of elements(xml, 'Contents'))
         objects.push({
           key: textIn(each, 'Key') ?? '',
@@ -111,7 +111,10 @@ export class S3Client {
       if (textIn(xml, 'IsTruncated') !== 'true') return objects;
       const token = textIn(xml, 'NextContinuationToken');
       if (token === null || Object.values(next).includes(token))
-        throw new S3Error(`${this.#declared.endpoint} cut a list short, and named no next page`, 200);
+        throw new S3Error(
+          `${this.#declared.endpoint} returned a truncated list without a continuation token`,
+          200,
+        );
       next = { 'continuation-token': token };
     }
   }
@@ -156,14 +159,14 @@ export class S3Client {
     } catch (error) {
       signal?.throwIfAborted();
       const { message, code } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
-      throw new S3Error(`${endpoint} does not answer: ${message || code}`, 0);
+      throw new S3Error(`${endpoint} is not responding: ${message || code}`, 0);
     }
     // Joining parts can fail after the status 200 was sent.
     const isLateError = method === 'POST' && answer.includes('<Error>');
     if (response.ok && !isLateError) return { body: answer, etag: response.headers.get('etag') ?? '' };
     const [code = null, message] = ['Code', 'Message'].map((name) => textIn(rootOf(answer), name));
     const said = [response.status, code, message?.slice(0, 200).replace(/\.$/, '')].filter(Boolean).join(' ');
-    throw new S3Error(`${endpoint} answered ${said}`, response.ok ? 500 : response.status, code);
+    throw new S3Error(`${endpoint} returned ${said}`, response.ok ? 500 : response.status, code);
   }
 
   #urlOf(key: string, query: Readonly<Record<string, string>>): string {

@@ -19,7 +19,7 @@ export async function upload(s3: S3Client, key: string, file: string, signal: Ab
     if (size <= PART_BYTES) return void (await put(0, {}));
     const started = await s3.send({ method: 'POST', key, query: { uploads: '' }, signal });
     const uploadId = textIn(rootOf(started.body), 'UploadId');
-    if (uploadId === null) throw new S3Error(`the bucket named no id for the upload of ${key}`, 200);
+    if (uploadId === null) throw new S3Error(`the bucket did not return an upload ID for ${key}`, 200);
     let parts = '';
     for (let part = 1; (part - 1) * PART_BYTES < size; part += 1) {
       const etag = await put((part - 1) * PART_BYTES, { partNumber: String(part), uploadId });

@@ -6,100 +6,101 @@ type Problem = readonly [title: string, text: string];
 const count = (n: number): string => n.toLocaleString('en');
 const listed = (n: number, paths: readonly string[]): string =>
   paths.length === 0 ? '' : `: ${paths.join(', ')}${n > paths.length ? ', …' : ''}`;
-const UNUSABLE = 'It cannot be restored: use another backup, and check the storage.';
+const UNUSABLE = 'This backup cannot be restored. Use another backup and check the storage.';
 
 export const en = {
-  noTap: 'The tap is off, or the ensemble has only one member.',
+  noTap: 'The tap is disabled, or the ensemble has only one member.',
   tapDown: (cause: string | null) =>
-    `The tap does not follow the ensemble${cause === null ? '.' : `: ${cause.replace(/\.$/, '')}.`}`,
+    `The tap is not following the ensemble${cause === null ? '.' : `: ${cause.replace(/\.$/, '')}.`}`,
   chroot: (source: 'tap' | 'admin'): string =>
-    `The ${source === 'tap' ? 'tap' : 'AdminServer'} is not used with a chroot, because it would copy the whole tree.`,
-  tapAlone: 'The tap cannot follow an ensemble of one member. Use another source, or add members.',
-  adminOff: 'No AdminServer is asked: its port is 0, or the ensemble is embedded.',
-  adminNeeds: 'Needs the AdminServer of ZooKeeper 3.9, and all permissions on /.',
-  adminSilent: (port: number) => `No AdminServer of these servers answers on port ${port}.`,
+    `The ${source === 'tap' ? 'tap' : 'AdminServer'} is not used with a chroot because it would copy the entire tree.`,
+  tapAlone: 'The tap cannot follow a single-member ensemble. Use another source or add members.',
+  adminOff: 'The AdminServer is not used because its port is 0 or the ensemble is embedded.',
+  adminNeeds: 'Requires the ZooKeeper 3.9 AdminServer and all permissions on /.',
+  adminSilent: (port: number) => `No AdminServer is responding on port ${port} on these servers.`,
   adminRefused: (at: string, status: number): string =>
     `The AdminServer at ${at} ${
       {
-        401: 'accepts no login of this connection; over TLS, passwords are not sent to it',
-        403: 'needs all permissions on /',
-        404: 'has no snapshot command, which needs ZooKeeper 3.9',
-        429: 'allows one snapshot in admin.rateLimiterIntervalInMS',
-        503: 'has snapshots switched off (admin.snapshot.enabled)',
-      }[status] ?? 'sent no snapshot'
+        401: 'did not accept this connection’s credentials; when TLS is used, passwords are not sent to it',
+        403: 'requires all permissions on /',
+        404: 'does not have the snapshot command, which requires ZooKeeper 3.9',
+        429: 'allows only one snapshot per admin.rateLimiterIntervalInMS',
+        503: 'has snapshots disabled (admin.snapshot.enabled)',
+      }[status] ?? 'did not return a snapshot'
     } (HTTP ${status}).`,
   adminBroke: (at: string, cause: string) => `The snapshot from the AdminServer at ${at} failed: ${cause}.`,
-  adminOther: (at: string) => `The AdminServer at ${at} belongs to another ensemble.`,
-  walkBroke: (path: string, cause: string) => `The client’s walk stopped at ${path}: ${cause}.`,
+  adminOther: (at: string) => `The AdminServer at ${at} belongs to a different ensemble.`,
+  walkBroke: (path: string, cause: string) => `The tree walk failed at ${path}: ${cause}.`,
   noSession: (servers: string, cause: string): Problem => [
     'No connection',
-    `No backup was made, because ${servers} gave no session: ${cause}. Check the servers and the login.`,
+    `No backup was created because Vivarium could not open a session on ${servers}: ${cause}. Check the servers and credentials.`,
   ],
   noKey: (): Problem => [
     'No key',
-    'No backup was made, because encryptTo or its variable is empty. Set a public key of age, or remove the setting to store backups unencrypted.',
+    'No backup was created because encryptTo or the variable it references is empty. Set an age public key, or remove the setting to store backups unencrypted.',
   ],
   noSource: (reasons: readonly string[]): Problem => [
     'No source',
-    `No backup was made, because no source could provide the tree. ${reasons.join(' ')}`,
+    `No backup was created because no source could provide the tree. ${reasons.join(' ')}`,
   ],
   diskFull: (folder: string): Problem => [
     'Disk is full',
-    `No backup was made, because the disk of ${folder} is full. Free some space, or keep fewer backups.`,
+    `No backup was created because the disk that holds ${folder} is full. Free up space or keep fewer backups.`,
   ],
   storeFailed: (store: string, cause: string): Problem => [
-    'Storage failed',
+    'Storage error',
     `The backups in ${store} cannot be read or written: ${cause}. Check the location and its permissions.`,
   ],
-  missing: (path: string): Problem => ['File is missing', `The backup has no ${path}. ${UNUSABLE}`],
+  missing: (path: string): Problem => ['File is missing', `The backup is missing ${path}. ${UNUSABLE}`],
   cutOff: (bytes: number): Problem => [
-    'File is cut off',
-    `The snapshot ends early, after ${count(bytes)} bytes. ${UNUSABLE}`,
+    'File is truncated',
+    `The snapshot is truncated after ${count(bytes)} bytes. ${UNUSABLE}`,
   ],
-  changed: ['Wrong checksum', `The stored snapshot differs from what was written. ${UNUSABLE}`] as Problem,
+  changed: ['Checksum mismatch', `The stored snapshot differs from what was written. ${UNUSABLE}`] as Problem,
   notLoaded: (detail: string): Problem => [
-    'Does not load',
-    `The snapshot does not load: ${detail}. ${UNUSABLE}`,
+    'Cannot be loaded',
+    `The snapshot cannot be loaded: ${detail}. ${UNUSABLE}`,
   ],
   unloadable: [
-    'Does not load',
-    `The snapshot has its checksum, but did not load at the last check. ${UNUSABLE}`,
+    'Cannot be loaded',
+    `The snapshot’s checksum is valid, but it failed to load during the last verification. ${UNUSABLE}`,
   ] as Problem,
   archived: [
     'Archived',
-    'The snapshot is in an archive class of S3. Restore the object there before you check or use this backup.',
+    'The snapshot is in an S3 archive storage class. Restore the object in S3 before you verify or use this backup.',
   ] as Problem,
   unreadable: [
     'Cannot be read',
-    'The snapshot could not be read at the last try. Check the storage and its permissions, then run vivarium backup --verify.',
+    'The last attempt to read the snapshot failed. Check the storage and its permissions, then run vivarium backup --verify.',
   ] as Problem,
   leftOut: (why: ManifestFault, n: number, ids: readonly string[]): Problem => {
     const [title, next] = {
       damaged: [
         'Damaged manifest',
-        'Check the storage, and put manifest.json back from a copy. Otherwise delete the backup there once you have a newer one.',
+        'Check the storage, and replace manifest.json with an intact copy. If you have no copy, delete the backup from storage once you have a newer one.',
       ],
-      newer: ['Newer manifest', 'Use the newer Vivarium that wrote it.'],
+      newer: ['Newer manifest', 'Use the newer version of Vivarium that created it.'],
       archived: ['Archived manifest', 'Restore manifest.json in S3 if you need the backup.'],
       unreadable: ['Unreadable manifest', 'Check the storage and its permissions.'],
     }[why] as [string, string];
     const some = n === 1 ? '1 backup is' : `${count(n)} backups are`;
     return [
       title,
-      `${some} not listed, and the retention leaves ${n === 1 ? 'it' : 'them'} alone${listed(n, ids)}. ${next}`,
+      `${some} not listed, and the retention policy will not delete ${n === 1 ? 'it' : 'them'}${listed(n, ids)}. ${next}`,
     ];
   },
   lacksAcls: (n: number, paths: readonly string[]): Problem => [
     'Incomplete',
-    `The backup lacks the ACL of ${count(n)} ${n === 1 ? 'znode' : 'znodes'}${listed(n, paths)}. These ACLs were set while the member wrote its snapshot, and a restore would close the znodes to everybody. Back up again, or use the tap.`,
+    `The backup is missing the ACL for ${count(n)} ${n === 1 ? 'znode' : 'znodes'}${listed(n, paths)}. These ACLs were set while the member was writing its snapshot, and a restore would make the znodes inaccessible to all clients. Take another backup, or use the tap.`,
   ],
   notDeleted: (id: string, cause: string): Problem => [
     'Not deleted',
-    `The retention could not delete ${id}: ${cause}. If the storage locks its objects, keep backups at least as long as the lock lasts.`,
+    `The retention policy could not delete ${id}: ${cause}. If the storage uses object locks, keep backups for at least the lock period.`,
   ],
   notCopied: (cause: string): Problem => ['Not copied', `The transactions cannot be copied. ${cause}`],
-  noBase: 'They need a backup from the tap that they follow without a gap, and there is none yet.',
-  tapUnconfirmed: 'The tap is behind, or no member has confirmed that it has every transaction.',
+  noBase:
+    'Copying requires a backup from the tap with no gap in the transactions after it, and there is none yet.',
+  tapUnconfirmed: 'The tap is lagging, or no member has confirmed that the tap has every transaction.',
   transactionsLost: (zxid: string, cause: string): Problem => [
     'Transactions unusable',
     `The stored transactions after zxid ${zxid} cannot be restored: ${cause}.`,
@@ -108,11 +109,12 @@ export const en = {
     'Transactions unreadable',
     `The stored transactions cannot be listed: ${cause}.`,
   ],
-  recordDamaged: 'the file "complete", which says whether there are any, is damaged or unreadable',
-  pieceMissing: 'a piece is missing',
-  pieceChanged: 'a piece has a wrong checksum',
-  pieceEncrypted: 'none of the secret keys fits a piece. If the key was changed, give both with --identity',
-  pieceUnreadable: (cause: string) => `a piece cannot be read (${cause})`,
+  recordDamaged: 'the "complete" file, which records whether any exist, is damaged or unreadable',
+  pieceMissing: 'a chunk is missing',
+  pieceChanged: 'a chunk has a checksum mismatch',
+  pieceEncrypted:
+    'a chunk cannot be decrypted with any of the secret keys. If the key was changed, pass both keys with --identity',
+  pieceUnreadable: (cause: string) => `a chunk cannot be read (${cause})`,
   treeChanged: (
     kind: TreeChangeKind,
     since: string,
@@ -121,18 +123,16 @@ export const en = {
     good: string | null,
   ): Problem => [
     { lost: 'Tree was lost', replaced: 'Tree was replaced', shrunk: 'Tree has shrunk' }[kind],
-    `Since the backup ${since}, ${
+    `Since backup ${since}, ${
       {
-        lost: 'all earlier top-level znodes are gone',
-        replaced: 'the ensemble holds another tree',
-        shrunk: 'the tree is much smaller',
+        lost: 'the tree has lost all of its previous top-level znodes',
+        replaced: 'the tree has been replaced',
+        shrunk: 'the tree has shrunk significantly',
       }[kind]
-    }: it has ${count(now)} znodes, and had ${count(before)}. ${
-      good === null ? 'No usable backup of the earlier tree is left.' : `The last good backup is ${good}.`
-    }`,
+    }: it now has ${count(now)} znodes, compared with ${count(before)} before. ${good === null ? 'No usable backup of the previous tree remains.' : `The last good backup is ${good}.`}`,
   ],
   incomplete: (n: number, paths: readonly string[]): Problem => [
     'Incomplete',
-    `The backup lacks the data, children or ACL of ${count(n)} ${n === 1 ? 'znode' : 'znodes'}${listed(n, paths)}. Log in with the permissions read and admin there, or use the tap or the AdminServer.`,
+    `The backup is missing the data, children, or ACL of ${count(n)} ${n === 1 ? 'znode' : 'znodes'}${listed(n, paths)}. Use credentials that have read and admin permissions on those znodes, or use the tap or the AdminServer.`,
   ],
 };

@@ -12,8 +12,8 @@ const IDS_NAMED = 3;
 
 export const MANIFEST_FAULTS: Readonly<Record<ManifestFault, string>> = {
   damaged: 'its manifest is damaged',
-  newer: 'its manifest is from a newer Vivarium',
-  archived: 'its manifest is in an archive class of S3',
+  newer: 'its manifest is from a newer version of Vivarium',
+  archived: 'its manifest is in an S3 archive storage class',
   unreadable: 'its manifest cannot be read',
 };
 
@@ -85,7 +85,7 @@ export function transactionsUnlisted({ message }: Error): BackupProblem {
 
 /** Says, as a clause, which key a backup needs. */
 export function keyNeeded(recipients: readonly string[]): string {
-  return `it is encrypted, and needs --identity FILE with the secret key of ${recipients.join(' or ')}`;
+  return `it is encrypted and requires --identity FILE with the secret key for ${recipients.join(' or ')}`;
 }
 
 function causeOf(error: unknown): string {

@@ -23,10 +23,12 @@ export async function readCopy(source: string, signal: AbortSignal): Promise<Tre
   try {
     const [member, ...others] = located.members;
     if (member?.kind !== 'folder' || others.length > 0)
-      throw new StartError(`${source}: must be a backup, or the folders of one member as DATA or DATA,LOGS`);
+      throw new StartError(
+        `${source}: must be a backup or one member's data directories, as DATA or DATA,LOGS`,
+      );
     if (member.logs.length === 0 && !source.includes(','))
       throw new StartError(
-        `${source} has no transaction log. Name dataLogDir too, even if it is the same: DATA,LOGS`,
+        `${source} has no transaction log. Specify dataLogDir too, even if it is the same directory: DATA,LOGS`,
       );
     const options = { limit: ANY_LENGTH, onRead: () => signal.throwIfAborted() };
     const folder = await listFolder({

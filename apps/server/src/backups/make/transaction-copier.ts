@@ -116,7 +116,7 @@ export class TransactionCopier {
       if (next === undefined && !isOn) return false;
       if (bases[1] === undefined && base.until !== undefined)
         this.#deps.log(
-          `the stored transactions end at zxid ${hex64(base.until.zxid)}, and go on after the next backup: the tap has missed some, or the tree was replaced`,
+          `the stored transactions end at zxid ${hex64(base.until.zxid)} and will resume after the next backup: the tap missed some transactions, or the tree was replaced`,
         );
       bases.shift();
     }

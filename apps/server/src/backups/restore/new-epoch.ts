@@ -24,7 +24,7 @@ export function newEpoch(
   const highest = EPOCH_MAX - ROOM;
   if (highestEpoch >= highest)
     throw new StartError(
-      `the source has reached epoch ${highestEpoch}, and a restored folder can have at most ${highest}`,
+      `the source has reached epoch ${highestEpoch}, but the highest epoch allowed in a restored directory is ${highest}`,
     );
   if (chosen !== undefined && (chosen <= highestEpoch || chosen > highest))
     throw new StartError(

@@ -74,7 +74,7 @@ async function isEmptyFolder(folder: string): Promise<boolean> {
   const names = await readdir(folder).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return null;
     throw error.code === 'ENOTDIR'
-      ? new StartError(`--to ${folder}: a file is in the way. Name a new folder`)
+      ? new StartError(`--to ${folder}: a file already exists at that path. Specify a new directory`)
       : error;
   });
   if (names?.some((name) => name !== 'lost+found') === true) throw taken(folder);
@@ -82,7 +82,9 @@ async function isEmptyFolder(folder: string): Promise<boolean> {
 }
 
 const taken = (folder: string): StartError =>
-  new StartError(`${folder} is not empty, and a restore never overwrites. Name a new folder with --to`);
+  new StartError(
+    `${folder} is not empty, and a restore never overwrites files. Specify a new directory with --to`,
+  );
 
 /** Lets `write` fill `version-2` of a missing or empty folder. */
 async function publish(folder: string, write: (dir: string) => Promise<void>): Promise<void> {
@@ -99,6 +101,6 @@ async function publish(folder: string, write: (dir: string) => Promise<void>): P
     if (code === 'ENOTEMPTY' || code === 'EEXIST') throw taken(folder);
     if (typeof code !== 'string') throw error;
     const why = code === 'ENOSPC' || code === 'EDQUOT' ? 'the disk is full' : code;
-    throw new StartError(`cannot write ${folder}: ${why}. Nothing was left there`, { cause: error });
+    throw new StartError(`cannot write ${folder}: ${why}. No files were left behind`, { cause: error });
   }
 }

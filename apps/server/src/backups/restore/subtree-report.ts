@@ -13,30 +13,30 @@ const ROWS_SHOWN = 50;
 
 /** The counts of a preview and of its job that mean znodes which are not restored. */
 const LEFT_OUT = {
-  conflict: 'of another kind now',
-  kept: 'of another kind now',
-  hidden: 'not readable with this login',
+  conflict: 'now a different znode type',
+  kept: 'now a different znode type',
+  hidden: 'not readable with these credentials',
   changedSince: 'changed by another client since the preview',
   failed: 'refused',
 } as const;
 
 const WARNINGS: Readonly<Record<PlanRow['warnings'][number], string>> = {
-  wider: 'its ACL becomes wider',
-  widerThanParent: "its ACL is wider than its parent's",
-  denied: 'this login may not write it',
+  wider: 'its ACL will become more permissive',
+  widerThanParent: "its ACL is more permissive than its parent's",
+  denied: 'not writable with these credentials',
   belowProtected: 'protected, will be skipped',
   overHardQuota: 'exceeds a hard quota',
   overSoftQuota: 'exceeds a soft quota',
-  schemeUnverified: "the servers may not know its ACL's scheme",
+  schemeUnverified: 'the servers may not support its ACL scheme',
   breaksJson: 'is no longer valid JSON',
   insideWord: 'part of a longer number or name',
   noUndo: 'cannot be undone',
-  undoDenied: 'this login may not undo it',
-  undoOversized: 'its undo exceeds jute.maxbuffer',
-  undoOverQuota: 'its undo may exceed a hard quota',
-  undoNeedsParent: 'its parent may not return',
-  ttlUnverified: 'needs extendedTypesEnabled',
-  limitUnknown: 'may exceed the jute.maxbuffer of a member',
+  undoDenied: 'cannot be undone with these credentials',
+  undoOversized: 'undoing it would exceed jute.maxbuffer',
+  undoOverQuota: 'undoing it may exceed a hard quota',
+  undoNeedsParent: 'undo may not restore its parent',
+  ttlUnverified: 'requires extendedTypesEnabled',
+  limitUnknown: "may exceed a member's jute.maxbuffer",
   javaReadLimit: 'too large for Java clients with the default jute.maxbuffer',
 };
 
@@ -79,8 +79,8 @@ export function previewLines(
   const of = (name: CountName): string => count(countOf(preview, name));
   return [
     ...rows.slice(0, ROWS_SHOWN).map(rowLine),
-    ...(more || rows.length > ROWS_SHOWN ? [`  … these are the first ${ROWS_SHOWN} steps`] : []),
-    `${of('create')} to create, ${of('change')} to change, ${of('same')} unchanged, ${of('skipped')} ephemeral. Znodes that were created later stay.`,
+    ...(more || rows.length > ROWS_SHOWN ? [`  … showing only the first ${ROWS_SHOWN} steps`] : []),
+    `${of('create')} to create, ${of('change')} to change, ${of('same')} unchanged, ${of('skipped')} ephemeral. Znodes created later will be kept.`,
     ...leftOutLines(preview),
     ...(isTooLargeToUndo(preview.counts) ? ['Warning: this restore is too large to be undone.'] : []),
     ...entriesOf(WARNINGS)
