@@ -20,7 +20,7 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
                  (cells: import, delete, shell; only if named: copy, undo, zip)
   client         instead: our client and those of the registry, which are installed in a temporary folder
   dashboard      instead: the page in a real Chromium, with three members (cells: start, rest, import, children, search,
-                 activity, backup, pixel, value, busy, crowd, deaf, past, outage, team, sessions, tap, overview, far,
+                 activity, backup, pixel, value, busy, crowd, deaf, past, outage, team, fleet, sessions, tap, overview, far,
                  failover-cpu, failover-drawn, verdict, visit, latency, opening, status, subtree,
                  applications or one of applications-solr, -kafka, -clickhouse, -dubbo; only if named: memory, clone)
   reading        instead: reading a whole tree of Apache 3.9.6 and 3.4.14, against a bare reader; 3 repetitions, quick 1
@@ -29,7 +29,7 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
                  (cells: first, rest, outage, old, dump; for one tree add -solr, -kafka, -clickhouse or -dubbo;
                  guest: the requests and CPU time of a dashboard with only Tree open, and then with no page)
   --against DIR  with watching: a built checkout of release cb1d5ac6 for rest, or of 5235e52e for guest;
-                 with far, opening, status or subtree: any built checkout; with bulk, visit, latency, overview or clone: one of release b4e69059
+                 with far, fleet, opening, status or subtree: any built checkout; with bulk, visit, latency, overview or clone: one of release b4e69059
   --cells TEXT   only cells whose name contains this; may be given more than once
                  (special ones: sessions, children, nodes, start, failover, hand-over, simulator)
   --members N    1 (default) or 3: servers of each kind, clients spread over them; with 3 also failover and hand-over

@@ -6,6 +6,7 @@ import { measureBusy, measureCrowd, measureDeaf, measureMemory, prepareHot } fro
 import { Comparison } from './comparison.ts';
 import { measureFailover } from './failover-case.ts';
 import { measureFar } from './far-case.ts';
+import { measureFleet } from './fleet-case.ts';
 import { measureFirstRows, measureFollowing } from './following-cases.ts';
 import { measureImports } from './import-case.ts';
 import { measureOpenPage } from './open-page-case.ts';
@@ -38,6 +39,7 @@ const FULL = {
   restMs: 10_000,
   browsers: 200,
   teamMs: 600_000,
+  fleetMs: 180_000,
   sessions: 10_000,
   tapMs: 60_000,
   memoryMs: 2_400_000,
@@ -54,6 +56,7 @@ const QUICK = {
   restMs: 5_000,
   browsers: 60,
   teamMs: 30_000,
+  fleetMs: 30_000,
   sessions: 2_000,
   tapMs: 15_000,
   memoryMs: 60_000,
@@ -83,6 +86,7 @@ const ALL_CASES = [
   'failover-cpu',
   'failover-drawn',
   'team',
+  'fleet',
   'import',
   'verdict',
   'status',
@@ -124,6 +128,7 @@ export async function measureDashboard(
     if (wanted('overview')) await measureOpenPage('Overview', 6 * sizes.restMs, comparison);
     if (wanted('failover-cpu')) await measureOpenPage('Failover', 6 * sizes.restMs, comparison);
     if (wanted('team')) await measureTeam(sizes.teamMs, outcomes);
+    if (wanted('fleet')) await measureFleet(sizes.fleetMs, against, outcomes);
     if (wanted('import')) await measureImports(sizes.repetitions, outcomes);
     if (wanted('verdict')) await measureVerdict(sizes, outcomes);
     if (wanted('status')) await measureStatus(comparison);

@@ -1,17 +1,11 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { freshDirectory, type RunningServer, startServer } from '../../harness/index.ts';
+import { type RunningServer, startServer } from '../../harness/index.ts';
 import { residentKiB } from '../process-memory.ts';
 import { ManyMembers } from './many-members.ts';
 import type { Outcomes } from './outcome.ts';
 import { cpuSeconds } from './stage.ts';
+import { TeamProcess } from './team-process.ts';
 
-const LAUNCHER = fileURLToPath(new URL('../../../apps/cli/bin/vivarium.js', import.meta.url));
 const ENSEMBLES = 50;
 const MEMBERS = 5;
 const CORE_SHARE_MAX = 1;
@@ -60,20 +54,14 @@ export async function measureTeam(lastsMs: number, outcomes: Outcomes): Promise<
 
 async function measure(server: RunningServer, ensembles: number, lastsMs: number): Promise<Measured> {
   const members = new ManyMembers(server);
-  const names = Array.from({ length: ensembles }, (_, at) => `ensemble-${at}`);
-  const entries: string[] = [];
-  for (const name of names) entries.push(`  - { name: ${name}, connect: "${await members.add(MEMBERS)}" }\n`);
-  const folder = freshDirectory(`team-of-${ensembles}`);
-  const file = join(folder, 'vivarium.yaml');
-  writeFileSync(file, `version: 1\nserver: { listen: 127.0.0.1:0 }\nensembles:\n${entries.join('')}`);
-  const child = spawn(process.execPath, [LAUNCHER, 'serve', '--config', file], {
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
+  const connectStrings: string[] = [];
+  while (connectStrings.length < ensembles) connectStrings.push(await members.add(MEMBERS));
+  const team = new TeamProcess(connectStrings);
   try {
-    await started(child, ensembles);
+    await team.started();
     await delay(SETTLE_MS);
     const [cpu, words, packets, beganMs] = [
-      cpuSeconds(child.pid),
+      cpuSeconds(team.pid),
       members.asked.words,
       await received(server),
       performance.now(),
@@ -82,30 +70,15 @@ async function measure(server: RunningServer, ensembles: number, lastsMs: number
     const seconds = (performance.now() - beganMs) / 1_000;
     const perMember = (count: number): number => count / seconds / (ensembles * MEMBERS);
     return {
-      coreShare: (cpuSeconds(child.pid) - cpu) / seconds,
-      residentMiB: residentKiB(child.pid) / 1_024,
+      coreShare: (cpuSeconds(team.pid) - cpu) / seconds,
+      residentMiB: residentKiB(team.pid) / 1_024,
       words: perMember(members.asked.words - words),
       packets: perMember((await received(server)) - packets),
     };
   } finally {
-    if (child.exitCode === null) {
-      child.kill('SIGTERM');
-      await once(child, 'exit');
-    }
+    await team.stop();
     members.close();
   }
-}
-
-async function started({ stdout }: ChildProcess, ensembles: number): Promise<void> {
-  if (stdout === null) throw new Error('the process has no output to read');
-  let count = 0;
-  for await (const line of createInterface({ input: stdout })) {
-    const { event } = JSON.parse(line) as { readonly event: string };
-    if (event === 'ensemble-started') count += 1;
-    if (count === ensembles) break;
-  }
-  if (count < ensembles) throw new Error(`only ${count} of ${ensembles} ensembles started`);
-  stdout.resume();
 }
 
 async function received(server: RunningServer): Promise<number> {

@@ -1,0 +1,94 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { summarize } from '../figures.ts';
+import { residentKiB } from '../process-memory.ts';
+import { Fleet } from './fleet.ts';
+import type { Outcomes } from './outcome.ts';
+import { cpuSeconds } from './stage.ts';
+import { TeamProcess } from './team-process.ts';
+
+const SMALL = 50;
+const LARGE = 100;
+/** Delay before measuring, ms. It skips the first scan of each tree, which begins 30 s after the start. */
+const SETTLE_MS = 60_000;
+const SAMPLE_EVERY_MS = 5_000;
+const RATIO_MAX = { cpu: 0.5, memory: 0.6, growth: 1.1 };
+
+interface Cost {
+  readonly cpuSecondsPerMinute: number;
+  readonly residentMiB: number;
+}
+
+const FIGURES = [
+  { name: 'CPU time', key: 'cpuSecondsPerMinute', unit: 's a minute', ratioMax: RATIO_MAX.cpu },
+  { name: 'resident memory', key: 'residentMiB', unit: 'MiB', ratioMax: RATIO_MAX.memory },
+] as const;
+
+/**
+ * Measures `vivarium serve` with 50 and with 100 busy ensembles, and the checkout `against` with 50, while nobody has a
+ * page open. The processes are measured at the same time, so they see the same load.
+ */
+export async function measureFleet(
+  lastsMs: number,
+  against: string | undefined,
+  outcomes: Outcomes,
+): Promise<void> {
+  const fleet = new Fleet();
+  const teams: TeamProcess[] = [];
+  const start = async (size: number, checkout?: string): Promise<TeamProcess> => {
+    const team = new TeamProcess(fleet.addresses.slice(0, size), checkout);
+    teams.push(team);
+    await team.started();
+    return team;
+  };
+  try {
+    await fleet.growTo(LARGE);
+    const small = await start(SMALL);
+    const large = await start(LARGE);
+    const other = against === undefined ? null : await start(SMALL, against);
+    await delay(SETTLE_MS);
+    const costs = await Promise.all([
+      costOf(small, lastsMs),
+      costOf(large, lastsMs),
+      other && costOf(other, lastsMs),
+    ]);
+    report(...costs, outcomes);
+  } finally {
+    for (const team of teams) await team.stop();
+    await fleet.close();
+  }
+}
+
+async function costOf({ pid }: TeamProcess, lastsMs: number): Promise<Cost> {
+  const cpuBefore = cpuSeconds(pid);
+  const beganMs = performance.now();
+  const samples: number[] = [];
+  while (performance.now() - beganMs < lastsMs) {
+    await delay(SAMPLE_EVERY_MS);
+    samples.push(residentKiB(pid) / 1_024);
+  }
+  const minutes = (performance.now() - beganMs) / 60_000;
+  return {
+    cpuSecondsPerMinute: (cpuSeconds(pid) - cpuBefore) / minutes,
+    residentMiB: summarize(samples).median,
+  };
+}
+
+function report(small: Cost, large: Cost, other: Cost | null, outcomes: Outcomes): void {
+  for (const { name, key, unit, ratioMax } of FIGURES) {
+    const text = (cost: Cost): string => `${cost[key].toFixed(1)} ${unit}`;
+    const ratio = other === null ? null : small[key] / other[key];
+    outcomes.add({
+      name: `${SMALL} busy ensembles, ${name}`,
+      reach: ratio === null ? '' : `<= ${ratioMax}`,
+      figure: other === null ? text(small) : `${ratio?.toFixed(2)}: ${text(small)} against ${text(other)}`,
+      isReached: ratio === null ? null : ratio <= ratioMax,
+    });
+    const growth = large[key] / LARGE / (small[key] / SMALL);
+    outcomes.add({
+      name: `${name} per ensemble at ${LARGE} compared with ${SMALL}`,
+      reach: `<= ${RATIO_MAX.growth}`,
+      figure: `${growth.toFixed(2)}: ${text(large)} in all`,
+      isReached: growth <= RATIO_MAX.growth,
+    });
+  }
+}
