@@ -110,8 +110,8 @@ export const servedSettings: Collector<readonly ServedSettings[]> = {
           return settings;
         });
         const read = (await Promise.all(current)).filter((each) => each !== null);
-        if (doubted.size > 0 && doListsAgree(read))
-          for (const { member } of read) doubted.delete(member.address);
+        // The doubt outlasts an agreement, because the others may only be waiting for their own restart.
+        if (doubted.size === 0 || doListsAgree(read)) return { value: read };
         return {
           value: read.map((each) => (doubted.has(each.member.address) ? { ...each, config: null } : each)),
         };
