@@ -13,6 +13,7 @@ import type { DemoSize } from '../features/demo/demo-runner.ts';
 import type { NotRunningEnsemble } from '../health/ensemble-card.ts';
 import { dashboard, home } from '../http/app.ts';
 import { type Directory, Dispatcher, type UnavailableReason } from '../http/dispatcher/dispatcher.ts';
+import { LazyApp } from '../http/dispatcher/lazy-app.ts';
 import { compileAhead, lazyCompilers } from '../http/lazy-compilers.ts';
 import { notePagePort } from '../source/connection/refusal-cause.ts';
 import { EMBEDDED_NAME } from '../storage/state/ensemble-state.ts';
@@ -253,7 +254,9 @@ export class DashboardServer {
   #add({ demo = false, ...options }: EnsembleOptions): Promise<ServedEnsemble> {
     return CloseStack.open(async (stack) => {
       const deps = await assembleServices({ ...options, guardFlags: this.#guardFlags }, this.shared, stack);
-      const app = stack.use(await appOf(dashboard(deps), this.shared));
+      const app = stack.use(new LazyApp(() => appOf(dashboard(deps), this.shared)));
+      // The first ensemble gets the first page and /metrics.
+      if (this.#running.size === 0) await app.open();
       const running = { name: deps.name, deps, close: () => stack.close() };
       this.#running.set(deps.name, running);
       this.shared.comparable.set(deps.name, deps.ensembleHandles.current);

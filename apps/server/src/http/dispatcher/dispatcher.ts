@@ -4,9 +4,11 @@ import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { FaultCode } from '@vivarium/contract';
 import type { FastifyInstance } from 'fastify';
+import { runDetached } from '../../base/detach.ts';
 import { faultOf } from '../../base/faults.ts';
 import { CONNECTION_LIMITS } from '../../base/timeouts.ts';
 import { Certificate, type CertificateFiles } from './certificate.ts';
+import { LazyApp } from './lazy-app.ts';
 import { HEADER_BYTES_MAX, refuseUnreadable } from './unreadable-request.ts';
 
 /** URL prefix of an ensemble's API. The rest of the URL is the route within that ensemble. */
@@ -19,6 +21,9 @@ const UNAVAILABLE_HEADERS = {
   'cache-control': 'no-store',
   'retry-after': '1',
 };
+
+/** A Fastify app that is ready, or one that is built at its first request. */
+type AppSource = FastifyInstance | LazyApp;
 
 /** Why an ensemble of the configuration is not served. */
 export type UnavailableReason = Extract<FaultCode, 'STARTING' | 'START_FAILED'>;
@@ -51,7 +56,7 @@ export class Dispatcher {
   readonly #server: Server;
   readonly #home: FastifyInstance;
   readonly #directory: Directory;
-  readonly #apps = new Map<string, FastifyInstance>();
+  readonly #apps = new Map<string, AppSource>();
   readonly #basePath: string;
   readonly #isFirstLocal: boolean;
   readonly #certificate: Certificate | null;
@@ -87,8 +92,15 @@ export class Dispatcher {
     this.#server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
       const app = this.#choose(request);
       if (typeof app === 'string') refuseUpgrade(socket, app);
-      else if (app.server.listenerCount('upgrade') === 0) socket.destroy();
-      else app.server.emit('upgrade', request, socket, head);
+      else {
+        // The HTTP server does not handle the errors of a socket that it has passed on.
+        socket.on('error', () => socket.destroy());
+        withApp(
+          app,
+          socket,
+          ({ server }) => server.emit('upgrade', request, socket, head) || socket.destroy(),
+        );
+      }
     });
   }
 
@@ -103,8 +115,8 @@ export class Dispatcher {
     });
   }
 
-  /** Sets an ensemble's Fastify app, which must be ready. */
-  set(name: string, app: FastifyInstance): void {
+  /** Sets an ensemble's Fastify app. */
+  set(name: string, app: AppSource): void {
     this.#apps.set(name, app);
   }
 
@@ -132,11 +144,11 @@ export class Dispatcher {
     const app = this.#choose(request);
     if (typeof app === 'string')
       response.writeHead(503, UNAVAILABLE_HEADERS).end(JSON.stringify(faultOf(app)));
-    else app.server.emit('request', request, response);
+    else withApp(app, response, ({ server }) => server.emit('request', request, response));
   }
 
   /** Returns the Fastify app for a request, and strips the base path and the ensemble's name from `request.url`. */
-  #choose(request: IncomingMessage): FastifyInstance | UnavailableReason {
+  #choose(request: IncomingMessage): AppSource | UnavailableReason {
     // Strip the base path, unless a reverse proxy has already done so.
     if (request.url?.startsWith(this.#basePath)) request.url = request.url.slice(this.#basePath.length - 1);
     const { url = '/' } = request;
@@ -150,14 +162,24 @@ export class Dispatcher {
     return target;
   }
 
-  #first(): FastifyInstance | UnavailableReason | null {
+  #first(): AppSource | UnavailableReason | null {
     const name = this.#directory.firstName();
     return name === undefined ? null : this.#named(name);
   }
 
-  #named(name: string): FastifyInstance | UnavailableReason | null {
+  #named(name: string): AppSource | UnavailableReason | null {
     return this.#apps.get(name) ?? this.#directory.whyUnavailable(name);
   }
+}
+
+/** Calls `use` once the app is ready. If it cannot be built, destroys `connection`. */
+function withApp(app: AppSource, connection: { destroy(): void }, use: (app: FastifyInstance) => void): void {
+  const abort = (error: unknown): never => {
+    connection.destroy();
+    throw error;
+  };
+  if (app instanceof LazyApp) runDetached(app.open().then(use, abort));
+  else use(app);
 }
 
 function refuseUpgrade(socket: Duplex, why: UnavailableReason): void {
