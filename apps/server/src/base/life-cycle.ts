@@ -46,10 +46,8 @@ export class LifeCycle<T> {
     if (this.#brokenInRound.has(key)) return course;
     this.#brokenInRound.add(key);
     this.#courses.set(key, course);
-    const passedMs = nowMs - course.lastSeenMs;
-    if (passedMs > 0 && passedMs <= OBSERVED_MAX_MS) course.observedMs += passedMs;
+    observe(course, nowMs);
     course.value = value;
-    course.lastSeenMs = nowMs;
     setReading(course, 'broken', nowMs);
     const { forMs, datedMs = nowMs } = this.#timingOf(course);
     course.sinceMs = Math.min(course.sinceMs, datedMs);
@@ -72,6 +70,24 @@ export class LifeCycle<T> {
     return ended;
   }
 
+  /** Stands for a round with the same readings as the last one. It must come before `nextChangeMs`. */
+  repeat(nowMs: number): void {
+    if (this.#courses.size === 0) return;
+    for (const course of this.#courses.values()) observe(course, nowMs);
+  }
+
+  /** Returns the earliest time at which a round with the same readings can change a course. */
+  nextChangeMs(nowMs: number): number {
+    let firstMs = Number.POSITIVE_INFINITY;
+    for (const course of this.#courses.values()) {
+      if (course.reading !== 'broken') return nowMs;
+      if (course.phase === 'firing') continue;
+      const { forMs, datedMs = nowMs } = this.#timingOf(course);
+      firstMs = Math.min(firstMs, nowMs + forMs - course.observedMs, datedMs + forMs);
+    }
+    return firstMs;
+  }
+
   /** Drops a subject without an end. */
   forget(key: string): void {
     this.#courses.delete(key);
@@ -81,6 +97,12 @@ export class LifeCycle<T> {
 function begun<T>(value: T, nowMs: number): ProblemState<T> {
   const times = { readingSinceMs: nowMs, sinceMs: nowMs, lastSeenMs: nowMs, observedMs: 0 };
   return { value, phase: 'pending', reading: 'broken', ...times };
+}
+
+function observe<T>(course: ProblemState<T>, nowMs: number): void {
+  const passedMs = nowMs - course.lastSeenMs;
+  if (passedMs > 0 && passedMs <= OBSERVED_MAX_MS) course.observedMs += passedMs;
+  course.lastSeenMs = nowMs;
 }
 
 function setReading<T>(course: ProblemState<T>, reading: ProblemState<T>['reading'], nowMs: number): void {

@@ -11,3 +11,12 @@ export function memoized<Key extends object, Rest extends unknown[], T>(
     return results.get(key) as T;
   };
 }
+
+/** Returns a function that reuses its last result while it is called with identical arguments. */
+export function memoizedLast<Args extends unknown[], T>(compute: (...args: Args) => T): (...args: Args) => T {
+  let last: { readonly args: Args; readonly result: T } | null = null;
+  return (...args) => {
+    if (!last?.args.every((arg, index) => arg === args[index])) last = { args, result: compute(...args) };
+    return last.result;
+  };
+}

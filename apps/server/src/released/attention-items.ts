@@ -1,7 +1,8 @@
 import { candidateName, unitName } from '@vivarium/applications';
 import { type AttentionItem, hostOf } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
-import type { FactLookup, HealthCheck } from '../health/engine/checks.ts';
+import type { HealthCheck } from '../health/engine/checks.ts';
+import type { FactLookup } from '../health/engine/rule-run.ts';
 import { applicationStates, applications } from '../health/facts/applications.ts';
 import { conf, cons } from '../health/facts/commands.ts';
 import { heldLocks, largeZnodes, queues } from '../health/facts/recipes.ts';

@@ -1,6 +1,7 @@
 import type { AttentionItem, Finding } from '@vivarium/contract';
-import type { FactLookup, RuleResult } from '../health/engine/checks.ts';
+import type { RuleResult } from '../health/engine/checks.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
+import type { FactLookup } from '../health/engine/rule-run.ts';
 import type { StreamHub } from '../stream/hub.ts';
 import { ITEM_OF_RULE } from './attention-items.ts';
 

@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
-import { CheckRunner, type FactLookup } from '../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, MissingData, Reading } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { isUnobservable } from '../../src/health/engine/is-unobservable.ts';
 import { defineRule } from '../../src/health/engine/rule.ts';
+import type { FactLookup } from '../../src/health/engine/rule-run.ts';
 import { noLeader } from '../../src/health/rules/members/no-leader.ts';
 import { outstanding } from '../../src/health/rules/members/outstanding.ts';
 import type { IndexResult } from '../../src/tree/index/index-result.ts';
+import { ComparedRunner } from './compared-runner.ts';
 import { member, settingOf, statusOf } from './rule-bench.ts';
 
 const text = (en: string) => ({ en, zh: en });
@@ -33,7 +34,7 @@ async function withheld(
     check: () => ({}),
   });
   const facts = new FactStore([fact], { index: {} } as CollectorDeps, () => 1_000 * second);
-  const checks = new CheckRunner([settingOf(rule)]);
+  const checks = new ComparedRunner([settingOf(rule)]);
   const seconds: number[] = [];
   for (; second < 120; second += 1) {
     void facts.readDue('watched');
@@ -69,7 +70,7 @@ it('recognises a known gap by its code and members, whatever its text says', () 
 });
 
 it('stays healthy during a spike of requests, until it has lasted', () => {
-  const checks = new CheckRunner([settingOf(outstanding)]);
+  const checks = new ComparedRunner([settingOf(outstanding)]);
   const latest = (() => ({ value: statusOf([member(1, { outstanding: 500 })]) })) as FactLookup;
   const stateAt = (nowMs: number) =>
     healthOf({ results: checks.step(latest, nowMs), muteOf: () => null, isUnreachable: false }).verdict.state;
@@ -77,7 +78,7 @@ it('stays healthy during a spike of requests, until it has lasted', () => {
 });
 
 it('withholds the verdict as soon as it is unknown whether a leader serves', () => {
-  const checks = new CheckRunner([settingOf(noLeader)]);
+  const checks = new ComparedRunner([settingOf(noLeader)]);
   const states = ['standalone', 'unknown'].map((kind, second) => {
     const value = statusOf([member(1)], { standing: { verdict: { kind }, reasons: [] } });
     const results = checks.step((() => ({ value })) as FactLookup, 1_000 * second);

@@ -3,11 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { plain, Samples } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Author } from '../../src/base/author.ts';
 import { CheckRunner } from '../../src/health/engine/checks.ts';
 import type { CollectionPace, Collector, CollectorDeps, Reading } from '../../src/health/engine/collector.ts';
-import { HealthEngine } from '../../src/health/engine/engine.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { MuteStore } from '../../src/health/engine/mutes.ts';
@@ -17,7 +16,6 @@ import { counterIncrease, withHistory } from '../../src/health/facts/member-hist
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
 import { reportOf } from '../../src/health/report/report.ts';
 import { slowDisk } from '../../src/health/rules/members/slow-disk.ts';
-import { StreamHub } from '../../src/stream/hub.ts';
 import { answersOf, judge, member, metricsOf, settingOf } from './rule-bench.ts';
 
 const findingText = (text: string) => ({ text, evidence: 'E', source: 'S', consequence: 'C', fix: 'F' });
@@ -187,29 +185,4 @@ it('prints names from the tree as text, in a terminal and in Markdown', () => {
   expect([exitCodeOf(report), report.findings[0]?.fix]).toEqual([1, 'F\na=1']);
   expect(printReport(report, 'text')).toContain('\nWARNING: /<b>\\u001b[2J is bad (rule)\n');
   expect(printReport(report, 'markdown')).toContain('## WARNING: /\\<b\\>\\\\u001b\\[2J is bad (rule)');
-});
-
-it('applies the rules every five seconds while nothing happens, and every second after a change or a new verdict', () => {
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
-  const check = vi.fn((): RuleOutcome => ({}));
-  const settings = [settingOf({ ...ruleOf(check), needs: {} })];
-  const viewModel = { current: { verdict: { kind: 'led' } }, view: () => ({ treeMeans: 'recursive watch' }) };
-  const source = { status: { viewModel, subscribe: () => () => undefined }, sessions: {} };
-  const deps = { source } as unknown as CollectorDeps;
-  const hub = new StreamHub(Date.now);
-  const mutes = { of: () => null } as unknown as MuteStore;
-  const engine = new HealthEngine({ settings, deps, hub, mutes, wallMs: Date.now });
-  onTestFinished(() => engine.close());
-  const stepsAfter = (waitMs: number): number => {
-    vi.advanceTimersByTime(waitMs);
-    check.mockClear();
-    vi.advanceTimersByTime(10_000);
-    return check.mock.calls.length;
-  };
-  expect(stepsAfter(60_000)).toBe(2);
-  hub.publish({ kind: 'znode', change: 'changed', path: '/a', stat: null });
-  expect([stepsAfter(0), stepsAfter(60_000)]).toEqual([10, 2]);
-  check.mockReturnValue(problem('/a'));
-  expect([stepsAfter(5_000), stepsAfter(60_000)]).toEqual([10, 2]);
 });

@@ -3,13 +3,13 @@ import { because, type Reason } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { alertText } from '../../src/health/alerts/alert-text.ts';
 import { Notifier } from '../../src/health/alerts/notifier.ts';
-import { CheckRunner } from '../../src/health/engine/checks.ts';
 import type { Collector, Reading } from '../../src/health/engine/collector.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { memberSilent } from '../../src/health/rules/members/member-silent.ts';
 import { noLeader } from '../../src/health/rules/members/no-leader.ts';
 import { noSession } from '../../src/health/rules/members/no-session.ts';
 import { ensembleFamilies } from '../../src/http/metrics/ensemble-families.ts';
+import { ComparedRunner } from './compared-runner.ts';
 import { judge, member, settingOf, statusOf } from './rule-bench.ts';
 import { Scene, staged } from './scene.ts';
 
@@ -147,7 +147,7 @@ it.each([
   const frozen = member(3, { condition, ...because({ code: 'noAnswer', at: 'zk:2181', withinMs: 5_000 }) });
   const value: unknown = statusOf([member(1), member(2), frozen]);
   const latest = <T>({ name }: Collector<T>): Reading<T> => (name === 'status' ? { value: value as T } : {});
-  const checks = new CheckRunner([settingOf(memberSilent)]);
+  const checks = new ComparedRunner([settingOf(memberSilent)]);
   const found = [0, pendingMs - 1, pendingMs].map((nowMs) => {
     const results = checks.step(latest, nowMs);
     return healthOf({ results, muteOf: () => null, isUnreachable: false }).findings.length;

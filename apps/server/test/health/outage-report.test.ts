@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { CheckRunner, type FactLookup } from '../../src/health/engine/checks.ts';
+import { CheckRunner } from '../../src/health/engine/checks.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
+import type { FactLookup } from '../../src/health/engine/rule-run.ts';
 import { unansweredGaps } from '../../src/health/facts/status.ts';
 import { printSummary } from '../../src/health/report/print-report.ts';
 import { reportOf } from '../../src/health/report/report.ts';

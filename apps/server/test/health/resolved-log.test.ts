@@ -29,6 +29,7 @@ function logAfter(steps: readonly (readonly [atMs: number, RuleOutcome])[]) {
   return steps
     .map(([atMs, next]) => {
       outcome = next;
+      runner.expireAll();
       const results = runner.step(() => ({}), atMs);
       return log.step(
         results,

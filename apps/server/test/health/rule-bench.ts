@@ -1,5 +1,5 @@
 import type { AttentionItem, Finding, MemberView } from '@vivarium/contract';
-import { CheckRunner, type FactLookup, type RuleSetting } from '../../src/health/engine/checks.ts';
+import { CheckRunner, type RuleSetting } from '../../src/health/engine/checks.ts';
 import type {
   CollectionRound,
   Collector,
@@ -10,10 +10,12 @@ import type {
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import type { Rule } from '../../src/health/engine/rule.ts';
+import type { FactLookup } from '../../src/health/engine/rule-run.ts';
 import type { MemberAnswer } from '../../src/health/facts/member-history.ts';
 import { type StatusFact, status } from '../../src/health/facts/status.ts';
 import { attentionOf } from '../../src/released/attention.ts';
 import type { Age } from '../../src/tree/index/index-result.ts';
+import { ComparedRunner } from './compared-runner.ts';
 
 export const settingOf = (rule: Rule, limit = rule.limit ?? null): RuleSetting => ({
   rule,
@@ -50,7 +52,7 @@ export function conditionOf(fields: Partial<MemberView>): Omit<MemberView['condi
 
 export function statusOf(members = [member(1), member(2), member(3)], more: object = {}): StatusFact {
   const verdict = { kind: 'led', leader: 1, inStep: 3, voters: 3, needed: 2 };
-  const usual = { failovers: [], client: { state: 'connected' }, writesPerSecond: 0, isStarting: false };
+  const usual = { failovers: [], client: { state: 'connected' }, isStarting: false };
   return { members, standing: { verdict, reasons: [] }, ...usual, ...more } as unknown as StatusFact;
 }
 
@@ -93,7 +95,7 @@ export class RuleBench {
   /** @param deps the parts of `CollectorDeps` that the rule's collectors use */
   constructor(rule: Rule, deps: object) {
     this.facts = new FactStore(Object.values(rule.needs), deps as CollectorDeps, () => this.#nowMs);
-    this.#checks = new CheckRunner([settingOf(rule)]);
+    this.#checks = new ComparedRunner([settingOf(rule)]);
     this.#hasStatus = (deps as Partial<CollectorDeps>).source?.status !== undefined;
   }
 

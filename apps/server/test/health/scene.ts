@@ -59,8 +59,10 @@ export class Scene {
     return new Scene(Object.fromEntries(ids.map((id) => [id, {}])));
   }
 
-  at(nowMs: number, moment: Moment): { results: RuleResult[]; view: HealthView } {
+  at(nowMs: number, moment: Moment): { results: readonly RuleResult[]; view: HealthView } {
     this.#moment = moment;
+    // The staged rules read the moment, which is no fact.
+    this.#checks.expireAll();
     const results = this.#checks.step(() => ({}), nowMs);
     const muteOf = (id: string) => (moment.muted?.includes(id) ? MUTE : null);
     const health = healthOf({ results, muteOf, isUnreachable: false });

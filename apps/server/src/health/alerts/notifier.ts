@@ -8,6 +8,7 @@ import {
 } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { LifeCycle } from '../../base/life-cycle.ts';
+import { memoizedLast } from '../../base/memoized.ts';
 import { type HealthCheck, type RuleResult, sendsAlerts } from '../engine/checks.ts';
 import { isUnobservable } from '../engine/is-unobservable.ts';
 import { isWorse, worstFirst } from '../engine/levels.ts';
@@ -75,6 +76,9 @@ export class Notifier {
     };
   });
   #results: ReadonlyMap<string, RuleResult> = new Map();
+  readonly #byAlertName = memoizedLast(
+    (results: readonly RuleResult[]) => new Map(results.map((each) => [alertOf(each.rule).name, each])),
+  );
   #findings: readonly Finding[] = [];
 
   /** @param firing the alerts that were firing before the dashboard restarted */
@@ -102,7 +106,7 @@ export class Notifier {
     results: readonly RuleResult[],
     { findings, checkedAtMs: nowMs }: Pick<HealthView, 'findings' | 'checkedAtMs'>,
   ): AlertChange[] {
-    this.#results = new Map(results.map((each) => [alertOf(each.rule).name, each]));
+    this.#results = this.#byAlertName(results);
     this.#findings = findings;
     const open = results.flatMap((result) =>
       result.checks.flatMap((check) => this.#note(result, check, nowMs)),

@@ -1,14 +1,17 @@
 import { grouped } from '@vivarium/base';
-import { type FindingLevel, type MuteView, type PartialMute, UNITS_NAMED_MAX } from '@vivarium/contract';
+import { type FindingLevel, type PartialMute, UNITS_NAMED_MAX } from '@vivarium/contract';
 import { HOUR_MS, isSilent } from '@vivarium/timeline';
 import { LifeCycle, type ProblemState } from '../../base/life-cycle.ts';
+import { memoized } from '../../base/memoized.ts';
 import { serverLogs } from '../facts/server-logs.ts';
 import { hasZooCfg, status } from '../facts/status.ts';
-import type { Collector, MissingData, Reading } from './collector.ts';
+import type { Collector, MissingData } from './collector.ts';
 import { inPodLog } from './diagnostic-command.ts';
+import { isSameData } from './is-same-data.ts';
 import { isUnobservable } from './is-unobservable.ts';
 import { localizeCommon } from './localize.ts';
 import type { FindingDraft, Rule, RuleContext, RuleOutcome, UnitCheck } from './rule.ts';
+import { type FactLookup, type MuteOfUnit, type RuleInputs, RuleRun } from './rule-run.ts';
 
 /** A rule that runs with a new gap may have it for good, so the gap keeps a failure only for this long, ms. */
 export const HIDDEN_MAX_MS = { pending: 60_000, firing: HOUR_MS };
@@ -26,7 +29,7 @@ export interface RuleSetting {
   /** How long a problem must last before an alert is sent, ms; null if the rule sends none. */
   readonly alertAfterMs: number | null;
   /** Whether its findings of the level advice send alerts too. */
-  readonly alertsAdvice?: boolean;
+  readonly alertsAdvice?: boolean | undefined;
 }
 
 export function sendsAlerts({ alertAfterMs, alertsAdvice }: RuleSetting, level: FindingLevel): boolean {
@@ -61,7 +64,7 @@ export interface RuleResult extends RuleSetting, Pick<RuleOutcome, 'summary' | '
   readonly ended: readonly HealthCheck[];
   readonly gaps: readonly MissingData[];
   /** Whether it has had all its facts, and no pending gap has lasted since. Never set in a check-up. */
-  readonly isSettled?: boolean;
+  isSettled?: boolean;
 }
 
 /** Returns the collectors that an evaluation reads. */
@@ -69,9 +72,7 @@ export function collectorsOf(settings: readonly RuleSetting[]): Collector<unknow
   return [...settings.flatMap(({ rule }) => Object.values({ ...rule.needs, ...rule.uses })), status];
 }
 
-export type FactLookup = <T>(collector: Collector<T>) => Reading<T>;
 type Group = [ProblemState<UnitCheck>, ...ProblemState<UnitCheck>[]];
-type MuteOfUnit = (id: string, unit: string) => MuteView | null;
 
 /** The memory of one rule. */
 interface Track {
@@ -81,13 +82,19 @@ interface Track {
   checks: readonly HealthCheck[];
   /** The course of its pending gaps; null until it has once had none. */
   waits: LifeCycle<MissingData> | null;
+  last: { readonly run: RuleRun; readonly result: RuleResult } | null;
 }
 
-/** Applies the rules to the latest facts, passes their failures through the life cycle, and groups them. */
+/**
+ * Applies the rules to the latest facts, passes their failures through the life cycle, and groups them. A rule runs only
+ * if an input that it used has changed, or its deadline is due.
+ */
 export class CheckRunner {
   readonly #tracks: readonly Track[];
   readonly #waitMaxMs: number;
+  #results: readonly RuleResult[] = [];
   #startedMs: number | null = null;
+  #steppedMs = Number.NEGATIVE_INFINITY;
   #maxWaitMs = AWAITED.untilMs;
 
   /** @param waitMaxMs longest time for which a problem must last; finite in a check-up */
@@ -98,51 +105,34 @@ export class CheckRunner {
       ended: new Map(),
       checks: [],
       waits: null,
+      last: null,
     }));
     this.#waitMaxMs = waitMaxMs;
   }
 
-  step(latest: FactLookup, nowMs: number, muteOf: MuteOfUnit = () => null): RuleResult[] {
+  /** Returns the result of each rule. While none of them changes, it returns the same array. */
+  step(latest: FactLookup, nowMs: number, muteOf: MuteOfUnit = () => null): readonly RuleResult[] {
     this.#startedMs ??= nowMs;
-    const watchedMs = nowMs - this.#startedMs;
-    const waitMs = (ms: number): number => Math.min(ms, this.#waitMaxMs);
-    const gapsOf = (collector: Collector<unknown>): readonly MissingData[] => latest(collector).gaps ?? [];
-    const isInGracePeriod =
-      Number.isFinite(this.#waitMaxMs) &&
-      this.#waitMaxMs >= AWAITED.fromWaitMaxMs &&
-      watchedMs < this.#maxWaitMs;
-    return this.#tracks.map((track): RuleResult => {
-      const context = { nowMs, limit: track.setting.limit ?? 0, watchedMs, waitMs, gapsOf };
-      try {
-        const result = this.#evaluate(track, latest, context, muteOf);
-        if (isInGracePeriod) return { ...result, gaps: result.gaps.map(awaited) };
-        // A check-up gives only one verdict, and a wait for the leader may be an outage.
-        return Number.isFinite(this.#waitMaxMs) || track.setting.rule.isOutage
-          ? result
-          : { ...result, isSettled: followWaits(track, result.gaps, nowMs) };
-      } catch (error) {
-        const gaps = [
-          {
-            code: 'ruleFailed',
-            reason: localizeCommon((t) => t.ruleFailed(String(error))),
-            withholdsVerdict: true,
-          },
-        ];
-        const checks = track.checks.map((each) => ({ ...each, isUnconfirmed: true }));
-        return { ...track.setting, checks, ended: [...track.ended.values()], gaps };
-      }
-    });
+    // Deadlines are wrong after the clock was set back.
+    if (nowMs < this.#steppedMs) this.expireAll();
+    this.#steppedMs = nowMs;
+    const inputs = { latest, muteOf, nowMs, startedMs: this.#startedMs, waitMaxMs: this.#waitMaxMs };
+    const results = this.#tracks.map((track) => this.#currentResult(track, inputs));
+    if (results.some((result, index) => result !== this.#results[index])) this.#results = results;
+    return this.#results;
   }
 
   /** Replaces the settings of the rules. Their open checks continue. */
   reconfigure(settings: readonly RuleSetting[]): void {
     for (const track of this.#tracks)
       track.setting = settings.find(({ rule }) => rule === track.setting.rule) ?? track.setting;
+    this.expireAll();
   }
 
   /** From now on, a rate or a slow answer that has not come leaves its rule unchecked, and withholds no verdict. */
   endGracePeriod(): void {
     this.#maxWaitMs = Number.NEGATIVE_INFINITY;
+    this.expireAll();
   }
 
   /** Drops the failures that may name znode data, because the masks have changed. */
@@ -152,26 +142,72 @@ export class CheckRunner {
       track.checks = [];
       track.waits = null;
     }
+    this.expireAll();
   }
 
-  #evaluate(track: Track, latest: FactLookup, context: RuleContext, muteOf: MuteOfUnit): RuleResult {
+  /** Makes every rule run in the next step. */
+  expireAll(): void {
+    for (const { last } of this.#tracks) last?.run.expire();
+  }
+
+  get #isCheckUp(): boolean {
+    return Number.isFinite(this.#waitMaxMs);
+  }
+
+  #currentResult(track: Track, inputs: RuleInputs): RuleResult {
+    const { last } = track;
+    if (last?.run.isValidFor(inputs)) {
+      track.cycle.repeat(inputs.nowMs);
+      track.waits?.repeat(inputs.nowMs);
+      return last.result;
+    }
+    const run = new RuleRun(inputs, track.setting.limit ?? 0);
+    const result = this.#run(track, run, inputs.nowMs);
+    track.last = { run, result: last !== null && isSameData(last.result, result) ? last.result : result };
+    return track.last.result;
+  }
+
+  #run(track: Track, run: RuleRun, nowMs: number): RuleResult {
+    try {
+      const result = this.#evaluate(track, run, nowMs);
+      run.expireAt(track.cycle.nextChangeMs(nowMs));
+      if (this.#isCheckUp) return this.#inCheckUp(result, run);
+      // A wait for the leader may be an outage.
+      if (track.setting.rule.isOutage) return result;
+      result.isSettled = followWaits(track, result.gaps, nowMs);
+      run.expireAt(track.waits?.nextChangeMs(nowMs) ?? Number.POSITIVE_INFINITY);
+      return result;
+    } catch (error) {
+      run.expire();
+      const reason = localizeCommon((t) => t.ruleFailed(String(error)));
+      const gaps = [{ code: 'ruleFailed', reason, withholdsVerdict: true }];
+      const checks = track.checks.map((each) => ({ ...each, isUnconfirmed: true }));
+      return { ...track.setting, checks, ended: [...track.ended.values()], gaps };
+    }
+  }
+
+  #inCheckUp(result: RuleResult, run: RuleRun): RuleResult {
+    // The report says when each finding was last seen.
+    if (result.checks.length > 0) run.expire();
+    const isInGracePeriod =
+      this.#waitMaxMs >= AWAITED.fromWaitMaxMs && run.isBefore(run.startedMs + this.#maxWaitMs);
+    return isInGracePeriod ? { ...result, gaps: result.gaps.map(awaited) } : result;
+  }
+
+  #evaluate(track: Track, run: RuleRun, nowMs: number): RuleResult {
     const { setting, cycle, ended } = track;
-    const outcome = outcomeOf(setting.rule, latest, context);
-    const { findings = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;
+    const outcome = outcomeOf(setting.rule, run);
+    const { findings = [], failures = [], isUnknown } = outcome;
+    const gaps = gapsOf(setting.rule, outcome, run);
     const all = [
-      ...findings.flatMap((each) =>
-        unitChecksOf(withAdvice(each, setting.rule, latest), gaps, track, context),
-      ),
+      ...findings.flatMap((each) => unitChecksOf(withAdvice(each, setting.rule, run), gaps, track, run)),
       ...failures,
     ];
-    const broken = all.map((each) => cycle.broken(each.key, each, context.nowMs));
-    if (cycle.courses.size + ended.size === 0) return { ...setting, ...rest, checks: [], ended: [], gaps };
+    const broken = all.map((each) => cycle.broken(each.key, each, nowMs));
+    if (cycle.courses.size + ended.size === 0) return resultOf(setting, outcome, [], [], gaps);
     const isHidden = ({ value, phase, lastSeenMs }: ProblemState<UnitCheck>): boolean =>
-      context.nowMs - lastSeenMs < HIDDEN_MAX_MS[phase] && isUnobservable(value.about, gaps, value.gaps);
-    cycle.settle(
-      context.nowMs,
-      (each) => lacksWitness(each, latest) || (isUnknown?.(each) ?? isHidden(each)),
-    );
+      nowMs - lastSeenMs < HIDDEN_MAX_MS[phase] && isUnobservable(value.about, gaps, value.gaps);
+    cycle.settle(nowMs, (each) => lacksWitness(each, run) || (isUnknown?.(each) ?? isHidden(each)));
     const unknown = [...cycle.courses.values()].filter(({ reading }) => reading === 'unknown');
     const shown = [...broken, ...unknown].filter((each) => isFiring(each) || !setting.rule.isOrdinaryAtFirst);
     const groups = grouped(new Set(shown), ({ value }) => value.about);
@@ -179,11 +215,11 @@ export class CheckRunner {
     track.checks = [...groups].map(([about, courses]) => {
       const id = about === null ? setting.rule.id : `${setting.rule.id} ${about}`;
       const times = fired.get(id)?.times ?? (ended.get(id)?.times ?? 0) + 1;
-      return checkOf({ id, about, times }, courses, muteOf);
+      return checkOf({ id, about, times }, courses, run);
     });
-    if (Number.isFinite(this.#waitMaxMs)) for (const [id, check] of fired) ended.set(id, check);
+    if (this.#isCheckUp) for (const [id, check] of fired) ended.set(id, check);
     for (const { id } of track.checks.filter(isFiring)) ended.delete(id);
-    return { ...setting, ...rest, checks: track.checks, ended: [...ended.values()], gaps };
+    return resultOf(setting, outcome, track.checks, [...ended.values()], gaps);
   }
 }
 
@@ -228,20 +264,20 @@ function unitChecksOf(
 }
 
 /** Whether a finding is about a member that does not answer. Silence refutes nothing, whatever the rule says. */
-function lacksWitness({ value: { witness }, phase }: ProblemState<UnitCheck>, latest: FactLookup): boolean {
+function lacksWitness({ value: { witness }, phase }: ProblemState<UnitCheck>, run: RuleRun): boolean {
   if (witness === undefined || phase !== 'firing') return false;
-  return latest(status).value?.members.some((each) => each.name === witness && isSilent(each)) === true;
+  return run.factOf(status)?.members.some((each) => each.name === witness && isSilent(each)) === true;
 }
 
 /** Describes the firing units of a group that are not muted; failing that the muted ones, or else the pending ones. */
 function checkOf(
   identity: Pick<HealthCheck, 'id' | 'about' | 'times'>,
   courses: Group,
-  muteOf: MuteOfUnit,
+  run: RuleRun,
 ): HealthCheck {
   const firing = courses.filter(isFiring);
   const byMute = grouped(firing, ({ value: { unit } }) =>
-    unit === undefined ? null : muteOf(identity.id, unit),
+    unit === undefined ? null : run.muteOf(identity.id, unit),
   );
   const shown = byMute.get(null) ?? (firing.length > 0 ? firing : courses);
   const partialMutes = [...byMute].flatMap(([mute, muted]): PartialMute[] => {
@@ -278,9 +314,9 @@ function unitsOf(courses: readonly ProblemState<UnitCheck>[]): string[] {
   return [...new Set(courses.flatMap(({ value }) => value.unit ?? []))];
 }
 
-function withAdvice(finding: FindingDraft, rule: Rule, latest: FactLookup): FindingDraft {
+function withAdvice(finding: FindingDraft, rule: Rule, run: RuleRun): FindingDraft {
   const { procedure = rule.procedure, ...rest } = finding;
-  const { members = [], kubeTarget } = latest(status).value ?? {};
+  const { members = [], kubeTarget } = run.factOf(status) ?? {};
   if (!hasZooCfg(members)) return rest;
   const advised = { ...(rule.command && { copy: rule.command }), ...rest, ...(procedure && { procedure }) };
   if (kubeTarget === undefined || advised.copy === undefined) return advised;
@@ -288,21 +324,39 @@ function withAdvice(finding: FindingDraft, rule: Rule, latest: FactLookup): Find
   return { ...advised, copy: inPodLog(advised.copy, kubeTarget, member?.name ?? '') };
 }
 
-function outcomeOf(rule: Rule, latest: FactLookup, context: RuleContext): RuleOutcome {
-  const needed = Object.values(rule.needs).map(latest);
-  const missingData = needed.flatMap((reading) => reading.gaps ?? []);
-  if (needed.some(({ value }) => value === undefined))
-    return {
-      gaps:
-        missingData.length > 0
-          ? missingData
-          : [{ code: 'pending', reason: localizeCommon((t) => t.pending(rule.id)) }],
-      isUnknown: () => true,
-    };
-  const all = Object.entries({ ...rule.uses, ...rule.needs });
-  const facts = Object.fromEntries(all.map(([name, each]) => [name, latest(each).value]));
-  const outcome = rule.check(facts, context);
-  return { ...outcome, gaps: [...missingData, ...(outcome.gaps ?? [])] };
+const inputsOf = memoized(({ needs, uses }: Rule) => ({
+  needed: Object.values(needs),
+  named: Object.entries({ ...uses, ...needs }),
+}));
+
+const WITHOUT_FACTS: RuleOutcome = { isUnknown: () => true };
+
+function outcomeOf(rule: Rule, run: RuleRun): RuleOutcome {
+  const { needed, named } = inputsOf(rule);
+  if (!needed.every((each) => run.hasValue(each))) return WITHOUT_FACTS;
+  const facts: Record<string, unknown> = {};
+  for (const [name, collector] of named) facts[name] = run.factOf(collector);
+  return rule.check(facts, run);
+}
+
+/** Returns the gaps of the facts that a rule needs, followed by its own. */
+function gapsOf(rule: Rule, outcome: RuleOutcome, run: RuleRun): MissingData[] {
+  const gaps: MissingData[] = [];
+  for (const collector of inputsOf(rule).needed) gaps.push(...run.gapsOf(collector));
+  if (outcome === WITHOUT_FACTS && gaps.length === 0)
+    return [{ code: 'pending', reason: localizeCommon((t) => t.pending(rule.id)) }];
+  return gaps.concat(outcome.gaps ?? []);
+}
+
+/** Lists the fields, because spreading objects of so many shapes costs more than most rules do. */
+function resultOf(
+  { rule, limit, alertAfterMs, alertsAdvice }: RuleSetting,
+  { summary, summaryLimit, isUnused }: RuleOutcome,
+  checks: RuleResult['checks'],
+  ended: RuleResult['ended'],
+  gaps: RuleResult['gaps'],
+): RuleResult {
+  return { rule, limit, alertAfterMs, alertsAdvice, summary, summaryLimit, isUnused, checks, ended, gaps };
 }
 
 function aboutOf({ subject, key, isSummary }: FindingDraft): string | null {

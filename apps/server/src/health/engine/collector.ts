@@ -30,7 +30,10 @@ export interface MissingData {
   readonly withholdsVerdict?: boolean;
 }
 
-/** The result of one read. Without `value`, `gaps` says why; with it, `gaps` says what it lacks. */
+/**
+ * The result of one read. Without `value`, `gaps` says why; with it, `gaps` says what it lacks. Nothing in it may be
+ * modified later, because rules run again only for a reading that differs from the last one.
+ */
 export interface Reading<T> {
   readonly value?: T;
   readonly gaps?: readonly MissingData[];
@@ -90,7 +93,10 @@ export interface CollectorDeps {
   readonly znodeCounts: { hourly: readonly { readonly atMs: number; readonly count: number }[] };
 }
 
-/** Starts another collector, and returns a function that gives its latest reading. Call it in `open`. */
+/**
+ * Starts another collector, and returns a function that gives its latest reading. Call it in `open`. The follower is
+ * read again whenever that reading changes.
+ */
 export type Follow = <T>(collector: Collector<T>) => () => Reading<T>;
 
 /** A named source of one fact. It runs only if a rule needs it, directly or through another collector. */

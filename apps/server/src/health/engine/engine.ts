@@ -1,23 +1,20 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Change, HealthState, HealthView, MuteBody } from '@vivarium/contract';
+import type { HealthState, HealthView, MuteBody } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
+import { memoizedLast } from '../../base/memoized.ts';
 import type { StreamHub } from '../../stream/hub.ts';
 import { AREAS } from './areas.ts';
-import { CheckRunner, collectorsOf, type FactLookup, type RuleResult, type RuleSetting } from './checks.ts';
+import { CheckRunner, collectorsOf, type RuleResult, type RuleSetting } from './checks.ts';
 import type { CollectionPace, CollectorDeps } from './collector.ts';
 import { FactStore } from './fact-store.ts';
 import { figuresOf } from './figures.ts';
-import { healthOf } from './health-view.ts';
+import { type HealthSummary, healthOf } from './health-view.ts';
 import type { MuteStore } from './mutes.ts';
 import { ResolvedLog } from './resolved-log.ts';
+import type { FactLookup } from './rule-run.ts';
 
 const STEP_MS = 1_000;
-/** After this many steps without news or a change of the verdict, only one in `CALM_STRIDE` is taken while no page is open. */
-const CALM_AFTER_STEPS = 45;
-const CALM_STRIDE = 5;
-/** Changes that are published although nothing has happened. A member that fails also changes the `standing`. */
-const ROUTINE: ReadonlySet<Change['kind']> = new Set(['stratum', 'member', 'means', 'health', 'attention']);
 /** A request for the report counts as an open page for this long, ms. */
 const WATCHED_MS = 30_000;
 /** "Check now" sends four-letter commands at most this often, and waits at most this long for its reads, ms. */
@@ -26,7 +23,7 @@ const CHECK_NOW_MS = 10_000;
 export interface EngineOptions {
   readonly settings: readonly RuleSetting[];
   readonly deps: CollectorDeps;
-  readonly hub: Pick<StreamHub, 'publish' | 'isOutlineSeen' | 'followEach' | 'size'>;
+  readonly hub: Pick<StreamHub, 'publish' | 'isOutlineSeen'>;
   readonly mutes: MuteStore;
   readonly wallMs: () => number;
   /** Length of a run of `vivarium doctor`, ms. Facts are then read often, and a problem must last half of it at most. */
@@ -42,11 +39,16 @@ export class HealthEngine {
   readonly #checks: CheckRunner;
   readonly #listeners = new Set<StepListener>();
   readonly #timer: ReturnType<typeof setInterval>;
-  readonly #unfollow: () => void;
+  readonly #summaryOf = memoizedLast(
+    (results: readonly RuleResult[], isUnreachable: boolean, _activeMutes: object): HealthSummary => {
+      const { mutes } = this.#options;
+      return healthOf({ results, muteOf: mutes.of, isMuted: mutes.covers, isUnreachable });
+    },
+  );
   #resolved: ResolvedLog;
   #published = '';
-  #calmSteps = 0;
   #results: readonly RuleResult[] = [];
+  #summary: HealthSummary | null = null;
   #view: HealthView;
   #watchedAtMs = Number.NEGATIVE_INFINITY;
   #commandsAtMs = Number.NEGATIVE_INFINITY;
@@ -60,10 +62,7 @@ export class HealthEngine {
     this.#checks = new CheckRunner(settings, checkUpMs / 2);
     this.#resolved = new ResolvedLog(wallMs());
     this.#view = this.evaluate();
-    this.#timer = setInterval(() => this.#tick(), STEP_MS);
-    this.#unfollow = options.hub.followEach(({ kind }) => {
-      if (!ROUTINE.has(kind)) this.#calmSteps = 0;
-    });
+    this.#timer = setInterval(() => this.#step(), STEP_MS);
   }
 
   get view(): HealthView {
@@ -157,8 +156,10 @@ export class HealthEngine {
     const checkedAtMs = wallMs();
     const results = this.#checks.step(this.#facts.latest, checkedAtMs, mutes.ofUnit);
     const isUnreachable = deps.source.status.viewModel.current.verdict.kind === 'unreachable';
-    const health = healthOf({ results, muteOf: mutes.of, isMuted: mutes.covers, isUnreachable });
+    const health = this.#summaryOf(results, isUnreachable, mutes.active);
+    const hasChanged = health !== this.#summary;
     this.#results = results;
+    this.#summary = health;
     this.#view = {
       ...health,
       checkedAtMs,
@@ -167,7 +168,7 @@ export class HealthEngine {
       figures: figuresOf(this.#facts.peek),
       resolved: this.#resolved.step(results, health.findings, checkedAtMs),
     };
-    this.#publish(this.state);
+    if (hasChanged) this.#publish(this.state);
     for (const listener of this.#listeners) listener(results, this.#view);
     return this.#view;
   }
@@ -175,7 +176,6 @@ export class HealthEngine {
   close(): void {
     this.#isClosed = true;
     clearInterval(this.#timer);
-    this.#unfollow();
     this.#facts.close();
   }
 
@@ -195,21 +195,10 @@ export class HealthEngine {
     return Promise.race([reads, delay(CHECK_NOW_MS, undefined, { ref: false })]);
   }
 
-  #tick(): void {
-    const { hub, deps } = this.#options;
-    const isUnseen = this.#pace === 'rest' && hub.size === 0;
-    const isSettled = !['checking', 'unknown'].includes(this.#view.verdict.state);
-    // Without a recursive watch, a change of the tree is no news until a step reads it.
-    const isFollowed = deps.source.status.viewModel.view().treeMeans === 'recursive watch';
-    this.#calmSteps = isSettled && isFollowed ? this.#calmSteps + 1 : 0;
-    if (!isUnseen || this.#calmSteps < CALM_AFTER_STEPS || this.#calmSteps % CALM_STRIDE === 0) this.#step();
-  }
-
   #step(): void {
     if (this.#isClosed) return;
     void this.#facts.readDue(this.#pace);
-    const before = this.#view.verdict.state;
-    if (this.evaluate().verdict.state !== before) this.#calmSteps = 0;
+    this.evaluate();
   }
 
   #publish(health: HealthState): void {

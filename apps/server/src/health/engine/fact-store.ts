@@ -11,6 +11,7 @@ import type {
   MissingData,
   Reading,
 } from './collector.ts';
+import { isSameData } from './is-same-data.ts';
 import { localizeCommon } from './localize.ts';
 
 /** After a failure, the last reading stays valid for this many intervals. */
@@ -24,10 +25,15 @@ const QUIET_START_MS = 30_000;
 /** A reading of the index is behind once it is this much older than its interval at rest, ms. */
 const BEHIND_MS = 30_000;
 
+type Answer = Awaited<ReturnType<FactReader<unknown>['read']>>;
+type ReadOutcome = { readonly answer: Answer } | { readonly error: unknown };
+/** Reads that are under way; undefined if all have ended. */
+type Pending = Promise<unknown> | undefined;
+
 interface CollectorState {
   readonly collector: Collector<unknown>;
   readonly reader: FactReader<unknown>;
-  /** Collectors that follow this one, and so are read again after it. */
+  /** Collectors that follow this one, and so are read again after it has changed. */
   readonly followers: Collector<unknown>[];
   reading: Reading<unknown>;
   readAtMs: number | null;
@@ -64,11 +70,13 @@ export class FactStore {
   /** Starts the reads that are due, and all those of the `forced` costs. Resolves when they have ended, and never rejects. */
   async readDue(pace: CollectionPace, forced: readonly CheckCost[] = []): Promise<void> {
     const round = { nowMs: this.#wallMs(), pace };
-    const reads: Promise<void>[] = [];
+    const reads: Promise<unknown>[] = [];
     for (const each of this.#running.values()) {
       const isForced = forced.includes(each.collector.cost);
-      if (isForced || this.#isDue(each, round)) reads.push(this.#read(each, { ...round, isForced }));
-      else if (each.current !== null && each.collector.cost === 'reads')
+      if (isForced || this.#isDue(each, round)) {
+        const read = this.#read(each, { nowMs: round.nowMs, pace, isForced });
+        if (read !== undefined) reads.push(read);
+      } else if (each.current !== null && each.collector.cost === 'reads')
         this.#markIfBehind(each, each.age?.overdueSinceMs ?? each.startedAtMs, round.nowMs);
     }
     await Promise.all(reads);
@@ -130,43 +138,65 @@ export class FactStore {
     return readAtMs === null && this.#deps.isServerStarting?.() === true;
   }
 
-  async #read(each: CollectorState, round: CollectionRound): Promise<void> {
-    const { nowMs, pace, isForced } = round;
+  /** Returns no promise if neither the collector nor its followers need I/O, so that the same step has their readings. */
+  #read(each: CollectorState, round: CollectionRound): Pending {
     // Start the retries anew, because the earlier failures had another cause.
-    if (each.reader.isOutdated?.(each.startedAtMs, nowMs)) each.failures = 0;
+    if (each.reader.isOutdated?.(each.startedAtMs, round.nowMs)) each.failures = 0;
     each.current = round;
-    each.startedAtMs = nowMs;
+    each.startedAtMs = round.nowMs;
+    let answer: ReturnType<FactReader<unknown>['read']>;
     try {
-      const result = each.reader.read(round);
-      // A reading that needs no I/O is available in the same step.
-      const answer = result instanceof Promise ? await result : result;
-      if (each.current !== round) return;
-      const indexed: IndexResult<Reading<unknown>> =
-        'is' in answer ? answer : { is: 'current', value: answer };
-      if (!isRead(indexed)) throw failureOf(indexed);
-      const reading = indexed.value;
-      // Asking again does not help against a setting.
-      each.failures = reading.gaps?.some(({ setting }) => setting === undefined) ? each.failures + 1 : 0;
-      each.reading = reading;
-      each.readAtMs = this.#wallMs();
-      each.age = ageOf(indexed);
-      if (indexed.is === 'stale' && indexed.overdueSinceMs !== null)
-        this.#markIfBehind(each, indexed.overdueSinceMs, each.readAtMs);
+      answer = each.reader.read(round);
     } catch (error) {
-      if (each.current !== round) return;
-      each.failures += 1;
-      const { reading, readAtMs, failures, collector } = each;
-      const isPending = readAtMs === null && failures < STARTING_ATTEMPTS && pace !== 'hurried';
-      const isStale = readAtMs === null || nowMs - readAtMs > STALE_AFTER * intervalOf(each.reader, pace);
-      if (isStale || reading.value === undefined)
-        each.reading = { gaps: [{ ...gapOf(collector.name, error), isPending }] };
+      return this.#finish(each, round, { error });
     }
-    each.current = null;
-    const followers = each.followers.map((follower) => this.#open(follower));
-    const due = followers.filter(
-      ({ current, collector }) => current === null || (isForced && collector.cost === 'reads'),
+    if (!(answer instanceof Promise)) return this.#finish(each, round, { answer });
+    return answer.then(
+      (answer) => this.#finish(each, round, { answer }),
+      (error: unknown) => this.#finish(each, round, { error }),
     );
-    await Promise.all(due.map((follower) => this.#read(follower, { nowMs: this.#wallMs(), pace })));
+  }
+
+  /** Stores the outcome of a read. If the reading has changed, reads the followers. */
+  #finish(each: CollectorState, round: CollectionRound, outcome: ReadOutcome): Pending {
+    if (each.current !== round) return undefined;
+    each.current = null;
+    const before = each.reading;
+    if ('error' in outcome) this.#noteFailure(each, round, outcome.error);
+    else this.#noteAnswer(each, round, outcome.answer);
+    if (isSameData(before, each.reading)) each.reading = before;
+    const { pace, isForced } = round;
+    if (each.followers.length === 0 || (each.reading === before && !isForced)) return undefined;
+    const reads = each.followers
+      .map((follower) => this.#open(follower))
+      .filter(({ current, collector }) => current === null || (isForced && collector.cost === 'reads'))
+      .map((follower) => this.#read(follower, { nowMs: this.#wallMs(), pace }));
+    return reads.some((read) => read !== undefined) ? Promise.all(reads) : undefined;
+  }
+
+  #noteAnswer(each: CollectorState, round: CollectionRound, answer: Answer): void {
+    const indexed: IndexResult<Reading<unknown>> = 'is' in answer ? answer : { is: 'current', value: answer };
+    if (!isRead(indexed)) {
+      this.#noteFailure(each, round, failureOf(indexed));
+      return;
+    }
+    const reading = indexed.value;
+    // Asking again does not help against a setting.
+    each.failures = reading.gaps?.some(({ setting }) => setting === undefined) ? each.failures + 1 : 0;
+    each.reading = reading;
+    each.readAtMs = this.#wallMs();
+    each.age = ageOf(indexed);
+    if (indexed.is === 'stale' && indexed.overdueSinceMs !== null)
+      this.#markIfBehind(each, indexed.overdueSinceMs, each.readAtMs);
+  }
+
+  #noteFailure(each: CollectorState, { nowMs, pace }: CollectionRound, error: unknown): void {
+    each.failures += 1;
+    const { reading, readAtMs, failures, collector } = each;
+    const isPending = readAtMs === null && failures < STARTING_ATTEMPTS && pace !== 'hurried';
+    const isStale = readAtMs === null || nowMs - readAtMs > STALE_AFTER * intervalOf(each.reader, pace);
+    if (isStale || reading.value === undefined)
+      each.reading = { gaps: [{ ...gapOf(collector.name, error), isPending }] };
   }
 
   /** Adds a gap to a reading that has been overdue since `sinceMs`, unless its pace explains that. */

@@ -2,7 +2,7 @@ import type { HealthFigures } from '@vivarium/contract';
 import { openSubtreesOf } from '../facts/open-subtrees.ts';
 import { treeWalk } from '../facts/tree-walk.ts';
 import { znodeCount } from '../facts/znode-count.ts';
-import type { FactLookup } from './checks.ts';
+import type { FactLookup } from './rule-run.ts';
 
 /** Returns the figures that the page cannot get from the members' status. */
 export function figuresOf(latest: FactLookup): HealthFigures {

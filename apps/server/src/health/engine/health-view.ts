@@ -34,13 +34,15 @@ export interface ViewInputs {
   readonly isUnreachable: boolean;
 }
 
+export type HealthSummary = Omit<HealthView, 'coverage' | 'checkedAtMs'>;
+
 /** Sums up the results of the rules. */
 export function healthOf({
   results,
   muteOf,
   isMuted = () => false,
   isUnreachable,
-}: ViewInputs): Omit<HealthView, 'coverage' | 'checkedAtMs'> {
+}: ViewInputs): HealthSummary {
   const candidates: CheckWithFinding[] = [];
   const passed: HealthView['passed'] = [];
   const unchecked: UncheckedRule[] = [];

@@ -7,6 +7,7 @@ import { SerialQueue } from '../../base/serial-queue.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { MuteOf } from './health-view.ts';
+import { isSameData } from './is-same-data.ts';
 import { isWorse } from './levels.ts';
 import type { IsMuted } from './pending-problems.ts';
 
@@ -38,6 +39,7 @@ export class MuteStore {
   readonly #queue = new SerialQueue();
   /** Newest first. A finding can have several, for different units. */
   #mutes: readonly Mute[];
+  #active: readonly Mute[] = [];
 
   private constructor(deps: MutesDeps, file: JsonFile<typeof schema>, mutes: readonly Mute[]) {
     this.#deps = deps;
@@ -60,7 +62,7 @@ export class MuteStore {
 
   /** Returns the mute of a finding, if all its units are muted. If their level has risen, ends the mute for good. */
   readonly of: MuteOf = (id, level, units = []) => {
-    const existing = this.#active.find(
+    const existing = this.active.find(
       (each) => each.id === id && (units[0] === undefined || each.units?.has(units[0]) !== false),
     );
     if (existing === undefined) return null;
@@ -68,14 +70,14 @@ export class MuteStore {
     if (hasRisen || existing.units === undefined) {
       existing.units ??= new Set(units);
       if (hasRisen) this.#mutes = this.#mutes.filter((each) => each !== existing);
-      void this.#queue.run(() => this.#file.save(contentOf(this.#active)));
+      void this.#queue.run(() => this.#file.save(contentOf(this.active)));
     }
     return !hasRisen && units.every((unit) => this.ofUnit(id, unit)) ? existing.mute : null;
   };
 
   /** Whether a mute would cover a problem if it became a finding. Unlike `of`, it changes nothing. */
   readonly covers: IsMuted = (id, level, units) => {
-    const mutes = this.#active.filter((each) => each.id === id && !isWorse(level, each.level));
+    const mutes = this.active.filter((each) => each.id === id && !isWorse(level, each.level));
     return mutes.length > 0 && units.every((unit) => mutes.some((each) => each.units?.has(unit) !== false));
   };
 
@@ -100,8 +102,11 @@ export class MuteStore {
     await this.#queue.settled();
   }
 
-  get #active(): Mute[] {
-    return this.#mutes.filter((each) => this.#isActive(each));
+  /** The mutes that have not ended. It is the same array until one begins or ends. */
+  get active(): readonly Mute[] {
+    const active = this.#mutes.filter((each) => this.#isActive(each));
+    if (!isSameData(active, this.#active)) this.#active = active;
+    return this.#active;
   }
 
   #isActive({ mute }: Mute): boolean {
@@ -118,7 +123,7 @@ export class MuteStore {
       const record = await audit.beginControl({ who, from, connection, about: id, members: [], ...what });
       const isReplaced = ({ units = new Set() }: Mute): boolean =>
         next === null || [...units].every((unit) => next.units?.has(unit));
-      const others = this.#active.filter((each) => each.id !== id || !isReplaced(each));
+      const others = this.active.filter((each) => each.id !== id || !isReplaced(each));
       const mutes = next === null ? others : [next, ...others];
       let outcome = 'failed';
       try {

@@ -78,19 +78,28 @@ export interface RuleOutcome {
   /** Parts that the rule could not check although it had its facts, for example a metric that a version lacks. */
   readonly gaps?: readonly MissingData[];
   /** The figure to show beside a passed rule, such as "2.8 ms". */
-  readonly summary?: LocalText;
+  readonly summary?: LocalText | undefined;
   /** The limit with which `summary` was compared, in the same unit. */
-  readonly summaryLimit?: LocalText;
+  readonly summaryLimit?: LocalText | undefined;
   /** Set if the rule is about something that this ensemble does not use, such as TLS. It is not listed then. */
-  readonly isUnused?: boolean;
+  readonly isUnused?: boolean | undefined;
 }
 
-export interface RuleContext {
+/** The time as a rule sees it. Reading it decides when the rule runs again, so read it only where it is needed. */
+export interface RuleClock {
+  /** The exact time. The rule then runs in the next step too. */
   readonly nowMs: number;
+  /** The time for an age in a summary, which may be some seconds out of date. */
+  readonly roughNowMs: number;
+  /** Whether a deadline is still ahead. The rule then runs again when it is due. */
+  isBefore(deadlineMs: number): boolean;
+}
+
+export interface RuleContext extends RuleClock {
   /** The limit from the configuration file, or the rule's own; 0 if it has none. */
   readonly limit: number;
-  /** How long the ensemble has been observed, ms. */
-  readonly watchedMs: number;
+  /** When the ensemble was first observed. */
+  readonly startedMs: number;
   /** Returns how long to wait for a problem to last: `ms`, or less in a short run of `vivarium doctor`. */
   waitMs(ms: number): number;
   /** Returns what a fact of `uses` lacks, for a rule that turns out to need it. */
@@ -143,8 +152,9 @@ export interface Rule extends Declaration {
 }
 
 /**
- * Declares a rule. `check` must be pure, and runs about once a second. Without a fact of `needs` it does not run; the
- * gaps of these facts become the rule's. A fact of `uses` is undefined while it is missing, which is no gap.
+ * Declares a rule. `check` must be pure, because it runs only when a fact has changed or its clock says so. Without a
+ * fact of `needs` it does not run; the gaps of these facts become the rule's. A fact of `uses` is undefined
+ * while it is missing, which is no gap.
  */
 export function defineRule<Needs extends Collectors, Uses extends Collectors = Record<never, never>>(
   rule: Declaration & {

@@ -37,7 +37,7 @@ const stepsWithin = (name: string, windowMs: number, apartMs: number): Collector
     const metrics = follow(mntr);
     const samples = new Samples<Metrics>({ windowMs, apartMs });
     return {
-      everyMs: Number.POSITIVE_INFINITY,
+      everyMs: 0,
       read({ nowMs }) {
         const { value: answers = [], gaps = [] } = metrics();
         const uptime = (of: Metrics): number => metric(of, 'uptime') ?? 0;

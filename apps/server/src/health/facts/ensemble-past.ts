@@ -1,3 +1,4 @@
+import { memoizedLast } from '../../base/memoized.ts';
 import { type EnsemblePast, pastOf } from '../../source/ensemble/past/ensemble-past.ts';
 import type { Collector } from '../engine/collector.ts';
 
@@ -5,5 +6,8 @@ import type { Collector } from '../engine/collector.ts';
 export const ensemblePast: Collector<EnsemblePast> = {
   name: 'ensemble-past',
   cost: 'none',
-  open: ({ source }) => ({ everyMs: 0, read: () => ({ value: pastOf(source.status.viewModel.current) }) }),
+  open({ source }) {
+    const past = memoizedLast(pastOf);
+    return { everyMs: 0, read: () => ({ value: past(source.status.viewModel.current) }) };
+  },
 };

@@ -73,7 +73,7 @@ export const sessionEnds: Collector<ExpirySigns> = {
     let ends: SessionEnd[] = [];
     let expired: readonly CountedPeriod[] = [];
     return {
-      everyMs: Number.POSITIVE_INFINITY,
+      everyMs: 0,
       read({ nowMs }) {
         const current = listed().value;
         if (current !== undefined && before !== undefined && current !== before)

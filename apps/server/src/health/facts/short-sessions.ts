@@ -38,7 +38,7 @@ export const shortSessions: Collector<ShortSessions> = {
     let seen: readonly string[] = [];
     let sampledMs = Number.NEGATIVE_INFINITY;
     return {
-      everyMs: Number.POSITIVE_INFINITY,
+      everyMs: 0,
       read({ nowMs, pace }) {
         const { value: steps, gaps = [] } = attempts();
         if (steps === undefined) return { gaps };

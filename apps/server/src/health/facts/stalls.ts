@@ -57,7 +57,7 @@ export const stalls: Collector<readonly Stall[]> = {
       if (stall !== null) noticed = [...noticed, { member, kind, atMs: figures.atMs, ...stall }];
     };
     return {
-      everyMs: Number.POSITIVE_INFINITY,
+      everyMs: 0,
       read({ nowMs }) {
         // The answers at a shared address come from several servers.
         const members = (polled().value ?? []).filter(({ member }) => !member.isShared);

@@ -11,12 +11,7 @@ import type { Collector, MissingData } from '../engine/collector.ts';
 import { localizeCommon } from '../engine/localize.ts';
 import { namesOf } from '../engine/subjects.ts';
 
-/** Bars of the transaction timeline from which the write rate is computed. */
-const RATE_BUCKETS = 20;
-
 export interface StatusFact extends Pick<EnsembleView, 'members' | 'standing' | 'failovers' | 'client'> {
-  /** Transactions a second, over the last seconds. */
-  readonly writesPerSecond: number;
   /** Whether this process starts the members, and they have not served yet. */
   readonly isStarting: boolean;
   /** Set if kubectl reaches the members. */
@@ -47,10 +42,9 @@ export const status: Collector<StatusFact> = {
         const { members, standing, failovers, client } = viewModel.view();
         if (members.every((each) => !isAnswering(each) && !isSilent(each)))
           return { gaps: [{ code: 'noStatus', reason: localizeCommon((t) => t.noStatus), isPending: true }] };
-        const writesPerSecond = txnsPerSecond(viewModel.txnBuckets(RATE_BUCKETS));
         const isStarting = !hasServed && nowMs - startedMs < START_MS;
         const kubeTarget = source.writer.clients.tunnel?.kubeTarget;
-        return { value: { members, standing, failovers, client, writesPerSecond, isStarting, kubeTarget } };
+        return { value: { members, standing, failovers, client, isStarting, kubeTarget } };
       },
     };
   },

@@ -2,7 +2,6 @@ import type { AlertView, AttentionItem, Finding, HealthView } from '@vivarium/co
 import type { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import { ApplicationRegistry } from '../../../src/features/applications/application-registry.ts';
 import { Notifier } from '../../../src/health/alerts/notifier.ts';
-import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
@@ -16,6 +15,7 @@ import { unreadTree } from '../../../src/health/rules/tree/unread-tree.ts';
 import { attentionOf } from '../../../src/released/attention.ts';
 import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
+import { ComparedRunner } from '../../health/compared-runner.ts';
 import { settingOf } from '../../health/rule-bench.ts';
 import { readerOf } from './recorded-reader.ts';
 
@@ -62,7 +62,7 @@ export class ApplicationBench {
   notifier = new Notifier();
   readonly #mutes: MuteStore | undefined;
   readonly #facts: FactStore;
-  readonly #checks: CheckRunner;
+  readonly #checks: ComparedRunner;
   readonly #pace;
 
   constructor(tree: RecordedTree, options: BenchOptions = {}) {
@@ -106,7 +106,7 @@ export class ApplicationBench {
     this.nowMs = startMs;
     const rules = [...SHARED_RULES, replicationQueue, shrunkIsr, ...(options.walks ? [unreadTree] : [])];
     const settings = rules.map((rule) => ({ ...settingOf(rule), alertAfterMs: 0 }));
-    this.#checks = new CheckRunner(settings, doctorS === undefined ? undefined : doctorS * 500);
+    this.#checks = new ComparedRunner(settings, doctorS === undefined ? undefined : doctorS * 500);
   }
 
   /** Lets time pass in steps, and returns the rules that have findings at the end. */

@@ -6,13 +6,13 @@ import { DAY_MS, MINUTE_MS } from '@vivarium/timeline';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Author } from '../../../src/base/author.ts';
 import { Notifier } from '../../../src/health/alerts/notifier.ts';
-import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import type { Collector, Reading } from '../../../src/health/engine/collector.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
 import { MuteStore } from '../../../src/health/engine/mutes.ts';
 import { sessionEnds } from '../../../src/health/facts/session-ends.ts';
 import { status } from '../../../src/health/facts/status.ts';
 import { sessionExpired } from '../../../src/health/rules/clients/session-expired.ts';
+import { ComparedRunner } from '../compared-runner.ts';
 import { settingOf, statusOf } from '../rule-bench.ts';
 
 /** Judges expired sessions. A host is given by the end of its address. */
@@ -24,7 +24,7 @@ async function expiries(pendingMs = 0) {
     await mutes.close();
     await rm(dir, { recursive: true });
   });
-  const checks = new CheckRunner([
+  const checks = new ComparedRunner([
     { ...settingOf({ ...sessionExpired, pendingMs }), alertAfterMs: pendingMs },
   ]);
   const notifier = new Notifier();

@@ -1,6 +1,6 @@
 import type { Finding } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
-import { CheckRunner, collectorsOf } from '../../../src/health/engine/checks.ts';
+import { collectorsOf } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
@@ -9,6 +9,7 @@ import { CLIENT_RULES } from '../../../src/health/rules/clients/list.ts';
 import { parseCons } from '../../../src/source/four-letter/parse-cons.ts';
 import { parseDump } from '../../../src/source/four-letter/parse-dump.ts';
 import { endsBench } from '../../source/ends-bench.ts';
+import { ComparedRunner } from '../compared-runner.ts';
 import { member, settingOf, statusOf } from '../rule-bench.ts';
 
 export const START_MS = Date.UTC(2026, 11, 26, 10, 0, 0);
@@ -158,7 +159,7 @@ export async function watch(
   const { rules = CLIENT_RULES } = setting;
   const settings = rules.map((rule) => settingOf(rule));
   const facts = new FactStore(collectorsOf(settings), deps as unknown as CollectorDeps, () => nowMs);
-  const checks = new CheckRunner(settings);
+  const checks = new ComparedRunner(settings);
   const seen = new Map<string, Finding>();
   const silent = new Set<string>();
   let unchecked: string[] = [];

@@ -29,7 +29,7 @@ const view = (path: string, facts: object): RecipeView =>
 
 function statusDeps(members: readonly object[], txnsPerSecond = 0): object {
   const current = { verdict: { kind: 'led', inStep: 2, needed: 2 } };
-  const view = () => ({ ...statusOf(), members, standing: current });
+  const view = () => ({ ...statusOf(), members: structuredClone(members), standing: current });
   const viewModel = { current, view, txnBuckets: () => [{ txns: txnsPerSecond, spanMs: 1_000 }] };
   return {
     source: {

@@ -112,7 +112,8 @@ it.each([
   const idle = metricsOf({ cnt_updatelatency: 0, cnt_shop_write_per_namespace: 0 });
   const client = { alias: 's-66', host: '10.1.0.66', member: member(3), perSecond, hasWritten: false };
   const { findings } = judge(rule, {
-    status: statusOf(undefined, { writesPerSecond: perSecond }),
+    status: statusOf(),
+    writeRate: perSecond,
     traffic: [{ ...client, ops: ['NA', 'NA', 'NA'], failures: 3 }],
     mntr: [1, 2].map((id) => answersOf(id, { 0: idle, 12000: idle })),
   });
@@ -126,7 +127,8 @@ it.each([30, 200, 900])(
       metricsOf({ cnt_updatelatency: updates, cnt_shop_write_per_namespace: 0 });
     const client = { alias: 's-66', host: '10.1.0.66', member: member(3), perSecond, hasWritten: false };
     const { findings } = judge(failedWrites, {
-      status: statusOf(undefined, { writesPerSecond: perSecond + 12 }),
+      status: statusOf(),
+      writeRate: perSecond + 12,
       traffic: [{ ...client, ops: ['NA', 'NA', 'NA'], failures: 3 }],
       mntr: [1, 2].map((id) => answersOf(id, { 0: counted(0), 12000: counted(72) })),
     });

@@ -2,12 +2,12 @@ import { ZooKeeperError } from '@vivarium/client';
 import type { HealthView, MemberView, StateChangeView } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
-import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
 import { memberSetUp } from '../../../src/health/rules/members/member-set-up.ts';
 import { seeded } from '../../seeded.ts';
+import { ComparedRunner } from '../compared-runner.ts';
 import { member, settingOf, statusOf } from '../rule-bench.ts';
 
 const STEP_MS = 5_000;
@@ -31,7 +31,7 @@ const isUp = ({ changes }: Server): boolean => changes.at(-1)?.state === 'servin
 class Ensemble {
   readonly servers = new Map<number, Server>();
   readonly #facts: FactStore;
-  readonly #checks = new CheckRunner([settingOf(memberSetUp)]);
+  readonly #checks = new ComparedRunner([settingOf(memberSetUp)]);
   #nowMs = 1_000_000;
 
   constructor(allowsConf: boolean) {
@@ -182,5 +182,16 @@ it('does not take the old snapshot of a restarted leader for its configuration',
   await ensemble.run(10_000);
   for (const id of [1, 2, 4, 5]) ensemble.start(id, 5);
   ensemble.start(3, 5, 'leader').znodeSize = 3;
+  expect(await ensemble.after(60_000)).toMatchObject({ findings: [], passed: [] });
+});
+
+it("does not trust a restarted leader's old snapshot because it matched the members that restart next", async () => {
+  const ensemble = new Ensemble(false);
+  await ensemble.run(20_000);
+  ensemble.stop(1);
+  await ensemble.run(10_000);
+  ensemble.start(1, 5, 'leader').znodeSize = 3;
+  await ensemble.run(20_000);
+  for (const id of [2, 3, 4, 5]) ensemble.start(id, 5);
   expect(await ensemble.after(60_000)).toMatchObject({ findings: [], passed: [] });
 });

@@ -7,7 +7,7 @@ import { gunzipSync } from 'node:zlib';
 import { isWindows } from '@vivarium/platform';
 import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { CheckRunner, type FactLookup } from '../../../src/health/engine/checks.ts';
+import type { FactLookup } from '../../../src/health/engine/rule-run.ts';
 import { status } from '../../../src/health/facts/status.ts';
 import { LOG_RULES } from '../../../src/health/rules/logs/list.ts';
 import { repeatedElections } from '../../../src/health/rules/logs/repeated-elections.ts';
@@ -15,6 +15,7 @@ import { repeatedWarning } from '../../../src/health/rules/unexplained/repeated-
 import { FollowedLog } from '../../../src/source/server-logs/followed-log.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
 import type { LogReport } from '../../../src/source/server-logs/member-log.ts';
+import { ComparedRunner } from '../compared-runner.ts';
 import { judge, member, settingOf, statusOf } from '../rule-bench.ts';
 
 const START = ['INFO Using config: zoo.cfg', 'INFO Reading configuration from: zoo.cfg'];
@@ -151,7 +152,7 @@ describe('the log of a serving member', () => {
 
   it('keeps the finding about repeated elections while the next election lasts', () => {
     const report = readLogText(repeated(6, 20_000, () => [ELECTS, SERVES]))[0]!;
-    const checks = new CheckRunner([settingOf(repeatedElections)]);
+    const checks = new ComparedRunner([settingOf(repeatedElections)]);
     const phasesAt = (mode: 'leader' | 'looking', laterMs: number) => {
       const writer = member(1, { mode });
       const facts = (collector: object) =>

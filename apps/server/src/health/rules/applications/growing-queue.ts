@@ -17,8 +17,8 @@ export const growingQueue = defineRule({
   pendingMs: GROWS_FOR_MS,
   isOrdinaryAtFirst: true,
   needs: { queues },
-  check({ queues }, { limit, watchedMs }) {
-    const long = queues.filter(({ depth }) => depth >= limit);
+  check({ queues }, context) {
+    const long = queues.filter(({ depth }) => depth >= context.limit);
     const findings = long.flatMap(({ path, depth, grows }): FindingDraft[] => {
       if (grows === null || grows.perSecond <= MAY_GROW_BY) return [];
       const { perSecond, sinceMs } = grows;
@@ -33,7 +33,7 @@ export const growingQueue = defineRule({
         },
       ];
     });
-    const isEarly = long.length > 0 && watchedMs < GROWS_FOR_MS;
+    const isEarly = long.length > 0 && context.isBefore(context.startedMs + GROWS_FOR_MS);
     return {
       findings,
       gaps: isEarly ? [{ code: 'tooEarly', reason: localize((t) => t.growingQueue.tooEarly) }] : [],

@@ -12,7 +12,7 @@ import type { ProblemState } from '../../../base/life-cycle.ts';
 import { memoized } from '../../../base/memoized.ts';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { aboutOf, RULE_IDS, ruleOf } from '../../../features/applications/views/problems.ts';
-import type { FindingDraft, RuleContext, RuleOutcome, UnitCheck } from '../../engine/rule.ts';
+import type { FindingDraft, RuleClock, RuleContext, RuleOutcome, UnitCheck } from '../../engine/rule.ts';
 import { gapsOf } from '../../facts/applications.ts';
 import { isHidden } from './hidden-checks.ts';
 import { localize } from './localize.ts';
@@ -56,8 +56,9 @@ interface ApplicationRule {
 export function checkApplications(
   all: readonly ApplicationState[],
   { id: rule, kind, pendingMsOf, amend = (finding) => finding, ...own }: ApplicationRule,
-  { nowMs, waitMs }: RuleContext,
+  context: RuleContext,
 ): RuleOutcome {
+  const { waitMs } = context;
   const { failedIn = ({ failedChecks }) => failedChecks.filter((each) => each.kind === kind) } = own;
   const states = all.filter(
     (state) =>
@@ -70,9 +71,9 @@ export function checkApplications(
       const { id, root } = state;
       const describe = (group: readonly ApplicationCheck[], sinceMs: number): FindingDraft => {
         const checks = [...new Set(group.map(({ check }) => check))];
-        const [finding] = findingsOf(state, checks, nowMs);
+        const [finding] = findingsOf(state, checks, context.nowMs);
         if (finding === undefined) throw new Error('a group of checks has no finding');
-        if (group.some((each) => each.state.id !== id)) return leftovers(state, group, nowMs);
+        if (group.some((each) => each.state.id !== id)) return leftovers(state, group, context);
         const link = { page: 'applications', search: { app: id } };
         return amend(
           { ...finding, subject: { kind: 'znode', name: root, application: id }, link, sinceMs },
@@ -90,7 +91,7 @@ export function checkApplications(
           about: aboutOf(state, kind, key),
           unit: kind === 'gone' && state.isLeftover ? root : unitOf(check),
           // The time since the last read was not observed.
-          forMs: pendingMs + nowMs - state.readAtMs,
+          forMs: pendingMs + context.nowMs - state.readAtMs,
           pendingMs,
           isSpike: check.kind === 'backlog' && check.reason === 'long',
           resolveAfterMs: kind === 'noLeader' ? SETTLE_MS : 0,
@@ -123,13 +124,13 @@ function dateOf(check: FailedCheck): number | undefined {
 function leftovers(
   { application, root }: ApplicationState,
   group: readonly ApplicationCheck[],
-  nowMs: number,
+  clock: RuleClock,
 ): FindingDraft {
   const roots = group.slice(0, ROOTS_NAMED).map(({ state }) => state.root);
   return {
     subject: { kind: 'znode', name: root === '/' ? root : parentOf(root) },
     link: { page: 'applications', search: {} },
-    level: group.every(({ check }) => nowMs - check.sinceMs >= RETIRED_MS) ? 'advice' : 'now',
+    level: group.every(({ check }) => clock.nowMs - check.sinceMs >= RETIRED_MS) ? 'advice' : 'now',
     texts: localize((t, language) => t.leftovers(productOf(application)[language], group.length, roots)),
     value: group.length,
   };

@@ -17,8 +17,9 @@ export function countsResumed({ value }: MemberAnswer<Metrics>): boolean {
 const AWAITED_MS = 120_000;
 
 /** Returns a gap that makes a check-up watch for longer. A dashboard keeps watching anyway. */
-export function awaitingRepeat({ waitMs, watchedMs }: RuleContext): MissingData[] {
-  const isAwaited = Number.isFinite(waitMs(Infinity)) && watchedMs < AWAITED_MS;
+export function awaitingRepeat(context: RuleContext): MissingData[] {
+  const isAwaited =
+    Number.isFinite(context.waitMs(Infinity)) && context.isBefore(context.startedMs + AWAITED_MS);
   return isAwaited ? [{ code: 'measuring', reason: localizeCommon((t) => t.measuring) }] : [];
 }
 

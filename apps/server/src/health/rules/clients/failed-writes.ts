@@ -7,6 +7,7 @@ import { processNames } from '../../facts/process-names.ts';
 import { notReported, status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
 import { writeErrors } from '../../facts/write-errors.ts';
+import { writeRate } from '../../facts/write-rate.ts';
 import { byHost, closedConnections, namesOfClients, processesOf, STORM_MS, shareOf } from './busy-hosts.ts';
 import { localize } from './localize.ts';
 import { originOf, serviceCopies } from './service-copies.ts';
@@ -25,10 +26,11 @@ export const failedWrites = defineRule({
   pendingMs: STORM_MS,
   command: 'echo cons | nc HOST PORT',
   needs: { status },
-  uses: { traffic, mntr, processNames, writeErrors, emptyTxns },
+  uses: { traffic, mntr, processNames, writeErrors, emptyTxns, writeRate },
   check(
     {
-      status: { members, writesPerSecond },
+      status: { members },
+      writeRate: writesPerSecond = 0,
       traffic: clients,
       mntr = [],
       processNames: nameOf,

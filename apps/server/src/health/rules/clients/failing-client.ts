@@ -6,6 +6,7 @@ import { processNames } from '../../facts/process-names.ts';
 import { notReported, status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
 import { writeErrors } from '../../facts/write-errors.ts';
+import { writeRate } from '../../facts/write-rate.ts';
 import { byHost, namesOfClients, processesOf } from './busy-hosts.ts';
 import { localize } from './localize.ts';
 import { inOneLine } from './one-line.ts';
@@ -28,13 +29,13 @@ export const failingClient = defineRule({
   limit: 2,
   command: 'echo cons | nc HOST PORT',
   needs: { traffic, status },
-  uses: { mntr, processNames, writeErrors },
+  uses: { mntr, processNames, writeErrors, writeRate },
   check(
-    { traffic, status: { members, writesPerSecond }, mntr = [], processNames: nameOf, writeErrors: errorOf },
+    { traffic, status: { members }, writeRate = 0, mntr = [], processNames: nameOf, writeErrors: errorOf },
     { limit },
   ) {
     if (keeperReleaseOf(members) !== null) return { gaps: notReported('lop=NA', members) };
-    const writes = writeFailures(mntr, writesPerSecond, traffic);
+    const writes = writeFailures(mntr, writeRate, traffic);
     const isRefused = (alias: string): boolean => {
       const error = errorOf?.(alias) ?? null;
       return error !== null && !USUAL.test(error);

@@ -25,10 +25,8 @@ export const heavySession = defineRule({
   limit: 50,
   needs: { owners, status },
   uses: { processNames },
-  check(
-    { owners: { owners, limitBytes }, status: { members }, processNames: nameOf = () => null },
-    { limit: percent, nowMs },
-  ) {
+  check({ owners: { owners, limitBytes }, status: { members }, processNames: nameOf = () => null }, context) {
+    const { limit: percent } = context;
     // The transaction that ends a session lists its paths from ZooKeeper 3.6 on.
     const isOld = members.every(({ version }) => /^3\.[0-5]\./.test(version ?? ''));
     if (isOld || keeperReleaseOf(members) !== null) return { isUnused: true };
@@ -39,7 +37,7 @@ export const heavySession = defineRule({
         const path = parentOfAll(ephemerals);
         const { subject } = address === null ? aboutZnode(path) : aboutClient(address);
         const host = address === null ? null : subject.name;
-        const due = dueIn(FATAL_FACTOR * limit - size, growth, nowMs);
+        const due = dueIn(FATAL_FACTOR * limit - size, growth, context.nowMs);
         const facts = {
           host,
           process: nameOf(alias),
@@ -56,7 +54,9 @@ export const heavySession = defineRule({
             key: alias,
             link: { page: 'sessions', search: { id: alias } },
             level:
-              size >= limit || (due.dueMs ?? Number.POSITIVE_INFINITY) - nowMs <= NOW_MS ? 'now' : 'soon',
+              size >= limit || (due.dueMs ?? Number.POSITIVE_INFINITY) - context.nowMs <= NOW_MS
+                ? 'now'
+                : 'soon',
             value: Math.round((100 * size) / limit),
             texts: localize((t) => t.heavySession.found(facts)),
             ...shellLine('getAllChildrenNumber', path),

@@ -1,7 +1,7 @@
 import { count, plain } from '@vivarium/base';
 import { connectionsByHost } from '../../../source/sessions/connections-by-host.ts';
 import { diagnostic, inServerLog } from '../../engine/diagnostic-command.ts';
-import { defineRule, type FindingDraft } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft, type RuleClock } from '../../engine/rule.ts';
 import type { MemberIdentity } from '../../engine/subjects.ts';
 import { aboutClient, aboutMember } from '../../engine/subjects.ts';
 import { conf, cons } from '../../facts/commands.ts';
@@ -25,10 +25,8 @@ export const hostConnections = defineRule({
   limit: 80,
   needs: { status },
   uses: { cons, conf, mntr, serverLogs },
-  check(
-    { status, serverLogs = null, cons: lists = [], conf: configs = [], mntr = [] },
-    { limit: percent, gapsOf, nowMs },
-  ) {
+  check({ status, serverLogs = null, cons: lists = [], conf: configs = [], mntr = [] }, context) {
+    const { limit: percent, gapsOf } = context;
     const { members } = status;
     const refusedBy = (id: number): number => {
       const answer = mntr.find(({ member }) => member.id === id);
@@ -61,7 +59,7 @@ export const hostConnections = defineRule({
       }
     }
     const reported = findings.map(({ subject }) => subject.name);
-    const inLogs = refusedInLogs({ status, serverLogs }, nowMs);
+    const inLogs = refusedInLogs({ status, serverLogs }, context);
     findings.push(...inLogs.filter(({ subject }) => !reported.includes(subject.name)));
     // Without a host at the limit, the member's totals are the only hint.
     const blocked = gapsOf(cons).flatMap((gap) => (gap.setting === undefined ? [] : (gap.members ?? [])));
@@ -90,8 +88,8 @@ export const hostConnections = defineRule({
   },
 });
 
-function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
-  const all = loggedRefusals(facts, nowMs);
+function refusedInLogs(facts: LogFacts, clock: RuleClock): FindingDraft[] {
+  const all = loggedRefusals(facts, clock);
   const common = { level: 'now', ...diagnostic(inServerLog('Too many connections')) } as const;
   const found = all
     .filter((each) => !locksUsOut(each))

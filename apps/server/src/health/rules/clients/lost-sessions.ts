@@ -1,6 +1,6 @@
 import { grouped } from '@vivarium/base';
 import { diagnostic, inServerLog } from '../../engine/diagnostic-command.ts';
-import type { FindingDraft, RuleContext, RuleOutcome } from '../../engine/rule.ts';
+import type { FindingDraft, RuleClock, RuleContext, RuleOutcome } from '../../engine/rule.ts';
 import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
 import type { EphemeralRecreation } from '../../facts/owner-changes.ts';
 import { hasLogs, isRecent, type LogFacts, loggedProblems, sortedUnique } from '../logs/logged.ts';
@@ -22,12 +22,12 @@ const ON_SCHEDULE_MS = 3_000;
  * Returns a finding for each host that came back with an expired session, which proves that its client was alive. The
  * leader must have logged the expiry, because a wrong password and Vivarium's own sessions cause the same refusal.
  */
-export function lateClients(facts: LogFacts, nowMs: number): FindingDraft[] {
+export function lateClients(facts: LogFacts, clock: RuleClock): FindingDraft[] {
   const timeouts = new Map(
     loggedProblems(facts, 'session-expired').map(({ event }) => [event.session, event.timeoutMs]),
   );
   const refusals = loggedProblems(facts, 'session-invalid').filter(
-    (each) => timeouts.has(each.event.session) && isRecent(each, nowMs, RECENT_MS),
+    (each) => timeouts.has(each.event.session) && isRecent(each, clock, RECENT_MS),
   );
   return [...grouped(refusals, ({ event }) => event.client)].map(([host, all]) => {
     const sessions = [...grouped(all, ({ event }) => event.session).values()];

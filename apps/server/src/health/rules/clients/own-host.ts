@@ -1,5 +1,6 @@
 import type { MemberView } from '@vivarium/contract';
 import { isDropped, isSilent } from '@vivarium/timeline';
+import type { RuleClock } from '../../engine/rule.ts';
 import type { StatusFact } from '../../facts/status.ts';
 import { hasLogs, isRecent, type LogFacts, type LogFindingInput, loggedProblems } from '../logs/logged.ts';
 
@@ -10,9 +11,9 @@ export const REFUSED_MIN = 3;
 export type ConnectionRefusal = LogFindingInput<'too-many-connections'>;
 
 /** Returns the refusals that the members keep logging. These name the host even if only `srvr` is allowed. */
-export function loggedRefusals(facts: LogFacts, nowMs: number): ConnectionRefusal[] {
+export function loggedRefusals(facts: LogFacts, clock: RuleClock): ConnectionRefusal[] {
   return loggedProblems(facts, 'too-many-connections').filter(
-    (each) => !each.isOver && isRecent(each, nowMs, WINDOW_MS, REFUSED_MIN),
+    (each) => !each.isOver && isRecent(each, clock, WINDOW_MS, REFUSED_MIN),
   );
 }
 

@@ -43,7 +43,7 @@ export const reconnectLoop = defineRule({
     // The rule `oversized-request` reports this incident with its client.
     if (
       loggedProblems({ status, serverLogs }, 'oversized-request').some((each) =>
-        isRecent(each, context.nowMs, LOGGED_MS),
+        isRecent(each, context, LOGGED_MS),
       )
     )
       return { isUnused: true };
@@ -59,7 +59,7 @@ export const reconnectLoop = defineRule({
     );
     // One pause is no finding of its own, but it explains reconnecting clients better than a guess.
     const pauses = loggedProblems({ status, serverLogs }, 'pause').filter((each) =>
-      isRecent(each, context.nowMs, LOGGED_MS),
+      isRecent(each, context, LOGGED_MS),
     );
     const late = polls.filter((each) => stallsIn(each.polls).length > 0);
     const paused = namesOf(
@@ -77,9 +77,9 @@ export const reconnectLoop = defineRule({
     const gaps = connectGaps(answers, seen !== null, context);
     if (findings.length > 0) return { findings, gaps };
     const least = Math.ceil(CUT_SHARE * context.limit);
-    const disconnects = loggedDisconnects(serverLogs ?? [], context.nowMs) ?? countedCuts(past, least);
+    const disconnects = loggedDisconnects(serverLogs ?? [], context) ?? countedCuts(past, least);
     if (disconnects === null) {
-      const isSuspected = gaps.length === 0 && mayBeCut(answers ?? [], traffic, least, context.nowMs);
+      const isSuspected = gaps.length === 0 && mayBeCut(answers ?? [], traffic, least, context);
       return { gaps: isSuspected ? awaitingRepeat(context) : gaps };
     }
     const texts = localize((t) => t.reconnectLoop.cut(disconnects));

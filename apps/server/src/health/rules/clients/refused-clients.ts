@@ -25,7 +25,7 @@ export const refusedClients = defineRule({
     // The rule `later-zxid` reports this incident with its clients.
     if (
       loggedProblems({ status, serverLogs }, 'later-zxid').some((each) =>
-        isRecent(each, context.nowMs, LOGGED_MS, 2),
+        isRecent(each, context, LOGGED_MS, 2),
       )
     )
       return { isUnused: true };

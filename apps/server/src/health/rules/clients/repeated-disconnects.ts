@@ -1,6 +1,7 @@
 import { grouped } from '@vivarium/base';
 import { MINUTE_MS } from '@vivarium/timeline';
 import { occasionsOf, rateOf } from '../../../source/server-logs/recurrence.ts';
+import type { RuleClock } from '../../engine/rule.ts';
 import type { ConnectStep } from '../../facts/connects.ts';
 import type { MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric } from '../../facts/mntr.ts';
@@ -27,16 +28,18 @@ const YOUNG_MS = 65_000;
 const SETTLED_MS = 15_000;
 
 /** Returns the sessions that the logs of all members show losing a connection at least three times. */
-export function loggedDisconnects(logs: readonly MemberLogFact[], nowMs: number): Cuts | null {
+export function loggedDisconnects(logs: readonly MemberLogFact[], clock: RuleClock): Cuts | null {
   const losses = logs.flatMap(({ path, lostConnections = [], lagMs = 0 }) =>
     lostConnections.flatMap(({ session, client, atMs }) =>
       atMs.flatMap((at) =>
-        nowMs - at - lagMs < LOGGED_WITHIN_MS ? { session, client, path, atMs: at + lagMs } : [],
+        clock.isBefore(at + lagMs + LOGGED_WITHIN_MS) ? { session, client, path, atMs: at + lagMs } : [],
       ),
     ),
   );
   const repeated = [...grouped(losses, ({ session }) => session).values()]
-    .filter((all) => rateOf(occasionsOf(all.map(({ atMs }) => ({ at: atMs, count: 1 }))), nowMs, LOGGED))
+    .filter((all) =>
+      rateOf(occasionsOf(all.map(({ atMs }) => ({ at: atMs, count: 1 }))), clock.nowMs, LOGGED),
+    )
     .flat()
     .sort((a, b) => a.atMs - b.atMs);
   const [first] = repeated;
@@ -74,11 +77,11 @@ export function mayBeCut(
   answers: readonly MemberAnswer<Metrics>[],
   clients: readonly ClientTraffic[],
   least: number,
-  nowMs: number,
+  clock: RuleClock,
 ): boolean {
   const servedMs = Math.min(...answers.map(({ value }) => metric(value, 'uptime') ?? Infinity));
-  const sinceMs = nowMs - Math.min(YOUNG_MS, servedMs - SETTLED_MS);
-  const young = clients.filter(({ establishedMs }) => (establishedMs ?? 0) > sinceMs).length;
+  const youngMs = Math.min(YOUNG_MS, servedMs - SETTLED_MS);
+  const young = clients.filter(({ establishedMs }) => clock.isBefore((establishedMs ?? 0) + youngMs)).length;
   const resumed = answers.reduce(
     (sum, { value }) => sum + (metric(value, 'connection_revalidate_count') ?? 0),
     0,

@@ -2,7 +2,7 @@ import type { FailoverSummary } from '@vivarium/contract';
 import { isElection } from '@vivarium/timeline';
 import { memoized } from '../../../base/memoized.ts';
 import { diagnostic, LAST_ERRORS } from '../../engine/diagnostic-command.ts';
-import { defineRule, type FindingDraft } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft, type RuleClock } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
 import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
@@ -40,13 +40,14 @@ export const serverRefusals = defineRule({
   when: 'an `mntr` rejection or error counter that no other rule covers increased in the last minute, or a log keeps showing failed TLS handshakes',
   needs: { status },
   uses: { mntr, serverLogs },
-  check({ status, mntr: answers = [], serverLogs = null }, { nowMs, gapsOf }) {
+  check({ status, mntr: answers = [], serverLogs = null }, context) {
+    const { gapsOf } = context;
     // Without a session Vivarium keeps trying to connect, and its own failures cannot be told from others.
     const isTrying = status.client.state !== 'connected';
-    const inLogs = isTrying ? [] : refusedInLogs({ status, serverLogs }, nowMs);
+    const inLogs = isTrying ? [] : refusedInLogs({ status, serverLogs }, context);
     // The answer that shows a rise can be a window later than its election.
     const elections = status.failovers.filter(
-      (each) => isElection(each) && nowMs - (each.endedAtMs ?? nowMs) < 2 * WINDOW_MS,
+      (each) => isElection(each) && context.isBefore((each.endedAtMs ?? Infinity) + 2 * WINDOW_MS),
     );
     const counted = [...risenIn(answers, elections)].flatMap(
       ([name, { counter, members, by, spanMs }]): FindingDraft[] => {
@@ -109,10 +110,10 @@ function hasLostLeader(id: number, { fromLeader, cause }: FailoverSummary): bool
   return cause.kind !== 'started' && cause.kind !== 'beforeStart' && !causers.includes(id);
 }
 
-function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
+function refusedInLogs(facts: LogFacts, clock: RuleClock): FindingDraft[] {
   return LOGGED.flatMap(([kind, known]) => {
     const all = loggedProblems(facts, kind).filter(
-      (each) => !each.isOver && isRecent(each, nowMs, LOGGED_MS, LOGGED_MIN),
+      (each) => !each.isOver && isRecent(each, clock, LOGGED_MS, LOGGED_MIN),
     );
     const hosts = sortedUnique(all.flatMap(({ event }) => event.client ?? []));
     const { about, name } = aboutWriters(facts, all);

@@ -2,7 +2,7 @@ import { grouped } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import type { MissingData } from '../../engine/collector.ts';
 import { diagnostic, inServerLog, LAST_ERRORS } from '../../engine/diagnostic-command.ts';
-import { defineRule, type FindingDraft } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft, type RuleClock } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
 import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
@@ -58,7 +58,7 @@ export const sessionExpired = defineRule({
     context,
   ) {
     const logFacts = { status: { members }, serverLogs: logs };
-    const late = lateClients(logFacts, context.nowMs);
+    const late = lateClients(logFacts, context);
     const owners = changingOwners(comebacks, logFacts, context);
     if (signs.ends === null && signs.expired === null) {
       const gaps = [...context.gapsOf(sessions), ...context.gapsOf(mntr)];
@@ -68,14 +68,14 @@ export const sessionExpired = defineRule({
       return { findings: [...owners.findings, ...summed(late, [], nameOf)], gaps: [...gaps, ...owners.gaps] };
     }
     const expired = signs.confirmed;
-    const isLeak = expiriesIn(signs, context.nowMs - RECURRING.withinMs) >= LEAKED_MIN;
+    const isLeak = recentExpiries(signs, context) >= LEAKED_MIN;
     const ignored = isLeak ? [] : expired.filter((end) => !end.isOwn && isLeftBehind(end));
     const named = expired.filter(
       (end) => !end.isOwn && end.address !== null && (isLeak || !isLeftBehind(end)),
     );
     const hosts = grouped(named, ({ address }) => hostOf(address ?? ''));
     const inDumps = [...hosts].map(([host, ends]) =>
-      ofHost(host, ends, nameOf, keepComing(ends, signs, context.nowMs)),
+      ofHost(host, ends, nameOf, keepComing(ends, signs, context)),
     );
     const parts = [...grouped([...inDumps, ...late], ({ subject }) => subject.name).values()].map(
       (all) => all.find(({ level }) => level === 'soon') ?? all[0],
@@ -89,10 +89,10 @@ export const sessionExpired = defineRule({
     const isApache =
       answers.length === members.length && members.every(({ version }) => apacheRelease(version));
     const isUnclosed = isApache && areUnclosed(answers) && findings.every(({ level }) => level === 'advice');
-    const rises = (signs.expired ?? []).filter(({ atMs }) => context.nowMs - atMs < RECURRING.withinMs);
+    const rises = (signs.expired ?? []).filter(({ atMs }) => context.isBefore(atMs + RECURRING.withinMs));
     const isCutOff = isUnclosed && readingsOf(rises) - own >= RECURRING.readings;
     if (isCutOff) {
-      const value = expiriesIn(signs, context.nowMs - RECURRING.withinMs);
+      const value = recentExpiries(signs, context);
       const texts = localize((t) => t.sessionExpired.unclosed(value));
       findings.push({
         ...aboutEnsemble(members),
@@ -175,9 +175,9 @@ function areUnclosed(answers: readonly MemberAnswer<Metrics>[]): boolean {
   );
 }
 
-function expiriesIn({ expired, confirmed }: ExpirySigns, fromMs: number): number {
+function recentExpiries({ expired, confirmed }: ExpirySigns, clock: RuleClock): number {
   const rises = expired ?? confirmed.map(({ atMs }) => ({ atMs, by: 1 }));
-  return rises.reduce((sum, { atMs, by }) => (atMs > fromMs ? sum + by : sum), 0);
+  return rises.reduce((sum, { atMs, by }) => (clock.isBefore(atMs + RECURRING.withinMs) ? sum + by : sum), 0);
 }
 
 const readingsOf = (all: readonly { readonly atMs: number }[]): number =>
@@ -187,10 +187,11 @@ const readingsOf = (all: readonly { readonly atMs: number }[]): number =>
 function keepComing(
   ends: readonly SessionEnd[],
   { expired, confirmed }: ExpirySigns,
-  nowMs: number,
+  clock: RuleClock,
 ): boolean {
   if (readingsOf(ends) < 2) return false;
-  const isRecent = ({ atMs }: { readonly atMs: number }): boolean => nowMs - atMs < RECURRING.withinMs;
+  const isRecent = ({ atMs }: { readonly atMs: number }): boolean =>
+    clock.isBefore(atMs + RECURRING.withinMs);
   if (readingsOf(ends.filter(isRecent)) >= RECURRING.readings) return true;
   // Short sessions are often seen too late for a name, so an expiry that is nobody else's may be this host's.
   const rises = (expired ?? []).filter(isRecent);

@@ -16,12 +16,12 @@ export const silentSession = defineRule({
   command: 'echo cons | nc HOST PORT',
   needs: { sessions },
   uses: { processNames },
-  check({ sessions: { sessions, expiriesAtMs: atMs }, processNames: nameOf = () => null }, { nowMs }) {
+  check({ sessions: { sessions, expiriesAtMs: atMs }, processNames: nameOf = () => null }, clock) {
     if (atMs === null)
       return { gaps: [{ code: 'noExpiries', reason: localize((t) => t.silentSession.noExpiries) }] };
     const findings = sessions.flatMap((session): FindingDraft[] => {
       const { alias, isOwn, address, timeoutMs, expiresMs } = session;
-      if (isOwn || timeoutMs === null || expiresMs === null || expiresMs <= nowMs) return [];
+      if (isOwn || timeoutMs === null || expiresMs === null || !clock.isBefore(expiresMs)) return [];
       if (!isUnheard(session, atMs)) return [];
       const lastSeenMs = expiresMs - timeoutMs;
       // The silence is known only up to the time of the answer.

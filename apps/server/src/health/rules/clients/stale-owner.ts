@@ -20,11 +20,14 @@ export const staleOwner = defineRule({
   when: 'an ephemeral znode’s owner has no connection, has sent no heartbeat for 8 s, and has at least 45 s left before its session expires',
   needs: { owners, cons },
   uses: { processNames },
-  check({ owners: { owners, hasExpiries }, processNames: nameOf = () => null }, { nowMs }) {
+  check({ owners: { owners, hasExpiries }, processNames: nameOf = () => null }, clock) {
     if (!hasExpiries)
       return { gaps: [{ code: 'noExpiries', reason: localize((t) => t.silentSession.noExpiries) }] };
     const missing = owners.flatMap(({ absent, expiresMs, ...owner }) =>
-      absent !== null && expiresMs !== null && expiresMs > Math.max(nowMs, absent.sinceMs + LINGERS_MS)
+      absent !== null &&
+      expiresMs !== null &&
+      expiresMs > absent.sinceMs + LINGERS_MS &&
+      clock.isBefore(expiresMs)
         ? [{ ...owner, ...absent, expiresMs }]
         : [],
     );

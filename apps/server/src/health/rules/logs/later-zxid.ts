@@ -17,9 +17,9 @@ export const laterZxid = defineRule({
   pendingMs: 10_000,
   command: inServerLog('Refusing session'),
   needs: { status, serverLogs },
-  check(facts, { nowMs }) {
+  check(facts, clock) {
     const refused = loggedProblems(facts, 'later-zxid')
-      .filter((each) => isRecent(each, nowMs, RECENT_MS, REFUSALS_MIN))
+      .filter((each) => isRecent(each, clock, RECENT_MS, REFUSALS_MIN))
       .filter(({ member, event }) => BigInt(event.seen) > BigInt(member?.zxid ?? event.last));
     const clients = sortedUnique(refused.map(({ event }) => event.client));
     const findings = refused

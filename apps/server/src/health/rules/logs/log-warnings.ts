@@ -52,18 +52,18 @@ export const logWarnings = defineRule({
   when: "a member's log has a known warning in the last 10 minutes, such as a slow fsync, a pause, a failed TLS handshake or TLS on the plaintext port; action is needed for a recurring warning, a digest mismatch, or a stall of at least 4 s",
   command: LAST_ERRORS,
   needs: { status, serverLogs },
-  check(facts, { nowMs }) {
-    const repeats = recurringWarnings(facts, nowMs);
+  check(facts, clock) {
+    const repeats = recurringWarnings(facts, clock);
     const findings = KINDS.flatMap((kind) => {
       const rate = repeats.findLast((each) => each.kind === kind)?.rate;
       const all = loggedProblems(facts, kind).filter(
-        (each) => each.isPasted || (!each.isOver && isRecent(each, nowMs, RECENT_MS)),
+        (each) => each.isPasted || (!each.isOver && isRecent(each, clock, RECENT_MS)),
       );
       const tls = all.filter(
         (each) =>
-          rate && isTls(each) && isRecent(each, nowMs, lifetimeOf(repeats, kind, TLS_RESOLVE_AFTER_MS)),
+          rate && isTls(each) && isRecent(each, clock, lifetimeOf(repeats, kind, TLS_RESOLVE_AFTER_MS)),
       );
-      if (tls.some((each) => isRecent(each, nowMs, RECENT_MS, TLS_OCCASIONS_MIN)))
+      if (tls.some((each) => isRecent(each, clock, RECENT_MS, TLS_OCCASIONS_MIN)))
         return tlsOnPlainPort(facts, tls, rate);
       const proofs = all.filter(isProof);
       const shown = (proofs.length > 0 ? proofs : all).toSorted((a, b) => lengthOf(a) - lengthOf(b));

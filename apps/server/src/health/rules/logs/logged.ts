@@ -8,7 +8,7 @@ import {
   rateOf,
   scheduledRateOf,
 } from '../../../source/server-logs/recurrence.ts';
-import type { FindingDraft, RuleOutcome } from '../../engine/rule.ts';
+import type { FindingDraft, RuleClock, RuleOutcome } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import type { MemberLogFact } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, type StatusFact } from '../../facts/status.ts';
@@ -85,7 +85,7 @@ const OF_REFUSALS: readonly (string | null)[] = [
 ];
 
 /** Returns the warnings that serving members keep logging. */
-export function recurringWarnings({ status, serverLogs }: LogFacts, nowMs: number): RecurringProblem[] {
+export function recurringWarnings({ status, serverLogs }: LogFacts, clock: RuleClock): RecurringProblem[] {
   const all = (serverLogs ?? [])
     .filter(({ member }) => (member === null ? status.members : [member]).some(isServing))
     .flatMap(({ path, member, trouble, lagMs = 0 }) =>
@@ -99,10 +99,12 @@ export function recurringWarnings({ status, serverLogs }: LogFacts, nowMs: numbe
   return all.flatMap((repeat) => {
     const { id, kind, meaning, occasions } = repeat;
     const isShared =
-      OF_REFUSALS.includes(meaning ?? kind) && occasions.some(({ at }) => nowMs - at < SHARED_MS);
+      OF_REFUSALS.includes(meaning ?? kind) && occasions.some(({ at }) => clock.nowMs - at < SHARED_MS);
     const shared = isShared ? all.flatMap((each) => (each.id === id ? each.occasions : [])) : [];
     const rate =
-      rateOf(occasions, nowMs) ?? scheduledRateOf(occasions, nowMs) ?? rateOf(occasionsOf(shared), nowMs);
+      rateOf(occasions, clock.nowMs) ??
+      scheduledRateOf(occasions, clock.nowMs) ??
+      rateOf(occasionsOf(shared), clock.nowMs);
     return rate === null ? [] : { ...repeat, rate };
   });
 }
@@ -129,11 +131,11 @@ export function unresolvedProblems<K extends Kind>(facts: LogFacts, ...kinds: K[
 /** Whether at least `times` of a problem's entries are younger than `spanMs`. */
 export function isRecent(
   { recentAtMs, isPasted }: Pick<LogFindingInput<Kind>, 'recentAtMs' | 'isPasted'>,
-  nowMs: number,
+  clock: RuleClock,
   spanMs: number,
   times = 1,
 ): boolean {
-  return isPasted || recentAtMs.filter((atMs) => Math.abs(nowMs - atMs) < spanMs).length >= times;
+  return isPasted || recentAtMs.filter((atMs) => Math.abs(clock.nowMs - atMs) < spanMs).length >= times;
 }
 
 /** Returns the subject of one finding for all members that log the same incident, and their names. */

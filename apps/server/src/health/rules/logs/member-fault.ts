@@ -22,14 +22,14 @@ export const memberFault = defineRule({
   title: localize((t) => t.memberFault.title),
   when: "a member's log reports a full disk, a full heap or a port that it cannot open, either in the last 5 minutes, repeatedly, or since it last served requests",
   needs: { status, serverLogs },
-  check(facts, { nowMs }) {
-    const repeats = recurringWarnings(facts, nowMs);
+  check(facts, clock) {
+    const repeats = recurringWarnings(facts, clock);
     const findings = loggedProblems(facts, 'disk-full', 'out-of-memory', 'cannot-listen')
       .filter(
         (each) =>
           isUnresolved(facts, each) ||
           (each.event.kind !== 'cannot-listen' &&
-            isRecent(each, nowMs, lifetimeOf(repeats, each.event.kind, RECENT_MS))),
+            isRecent(each, clock, lifetimeOf(repeats, each.event.kind, RECENT_MS))),
       )
       .map(({ about, where, event }): FindingDraft => {
         const texts = localize(({ memberFault: t }) => {

@@ -15,9 +15,9 @@ export const oversizedRequest = defineRule({
   when: "a member's log shows that it disconnected a client for a request larger than jute.maxbuffer, either in the last 5 minutes or repeatedly",
   command: inServerLog('Len error'),
   needs: { status, serverLogs },
-  check(facts, { nowMs }) {
-    const spanMs = lifetimeOf(recurringWarnings(facts, nowMs), 'oversized-request', RECENT_MS);
-    const recent = loggedProblems(facts, 'oversized-request').filter((each) => isRecent(each, nowMs, spanMs));
+  check(facts, clock) {
+    const spanMs = lifetimeOf(recurringWarnings(facts, clock), 'oversized-request', RECENT_MS);
+    const recent = loggedProblems(facts, 'oversized-request').filter((each) => isRecent(each, clock, spanMs));
     // A client that retries has entries for several sessions and members.
     const byClient = new Map<string, (typeof recent)[number]>();
     for (const each of recent) {

@@ -15,9 +15,9 @@ export const oversizedTransaction = defineRule({
   when: "a member's log shows a transaction larger than jute.maxbuffer, either in the last minute or since it last served requests",
   command: OPEN_FILES,
   needs: { status, serverLogs },
-  check(facts, { nowMs }) {
+  check(facts, clock) {
     const all = loggedProblems(facts, 'oversized-transaction')
-      .filter((each) => isUnresolved(facts, each) || isRecent(each, nowMs, RECENT_MS))
+      .filter((each) => isUnresolved(facts, each) || isRecent(each, clock, RECENT_MS))
       .sort((a, b) => b.event.bytes - a.event.bytes);
     const { about, name } = aboutWriters(facts, all);
     const findings = all.slice(0, 1).map(

@@ -1,6 +1,6 @@
 import type { MemberView } from '@vivarium/contract';
 import { isSilent } from '@vivarium/timeline';
-import { defineRule, type FindingDraft } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft, type RuleClock } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
@@ -26,7 +26,7 @@ const isElecting = (member: MemberView): boolean => !isSilent(member) && !isServ
 export function failedDialsTo(
   facts: LogFacts,
   target: MemberView,
-  nowMs: number,
+  clock: RuleClock,
 ): LogFindingInput<'peer-unreachable'>[] {
   const id = target.server ?? newestLogOf(facts.serverLogs, target.id)?.identity?.serverId;
   if (!id || !isElecting(target)) return [];
@@ -37,7 +37,7 @@ export function failedDialsTo(
       ...[...(trouble?.starts ?? []), ...(trouble?.elections ?? [])].map(({ at }) => at),
     );
     const since = recentAtMs.filter((atMs) => atMs > electedMs + lagMs + ELECTION_MS);
-    return since.length >= 2 && since.some((atMs) => nowMs - atMs < DIALLED_MS);
+    return since.length >= 2 && since.some((atMs) => clock.nowMs - atMs < DIALLED_MS);
   });
 }
 
@@ -64,7 +64,7 @@ export const peerUnreachable = defineRule({
   pendingMs: 10_000,
   command: 'nc -z -v HOST PORT',
   needs: { status, serverLogs },
-  check(facts, { nowMs }) {
+  check(facts, clock) {
     // A peer that cannot start is the cause, and has its own finding.
     const isExplained =
       unresolvedProblems(facts, 'cannot-load', 'epoch-files', 'oversized-transaction', 'cannot-listen')
@@ -84,7 +84,7 @@ export const peerUnreachable = defineRule({
     );
     const unreached = facts.status.members
       .filter(({ id }) => !isExplained && !all.some(({ member }) => member?.id === id))
-      .flatMap((target) => unreachedBy(failedDialsTo(facts, target, nowMs), target));
+      .flatMap((target) => unreachedBy(failedDialsTo(facts, target, clock), target));
     return logRuleOutcome(facts, [...findings, ...unreached]);
   },
 });

@@ -19,14 +19,15 @@ export const repeatedElections = defineRule({
   limit: 5,
   command: LAST_ERRORS,
   needs: { status, serverLogs },
-  check(facts, { nowMs, limit }) {
+  check(facts, context) {
+    const { limit } = context;
     const { members } = facts.status;
     // Nobody serves during the next election, which refutes nothing.
     if (!members.some(isServing)) return { isUnused: true, isUnknown: () => true };
     const logs = members.filter(isServing).flatMap(({ id }) => newestLogOf(facts.serverLogs, id) ?? []);
     if (logs.every(({ member }) => member?.mode === 'standalone')) return { isUnused: true };
     const findings = logs.flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
-      const rate = rateOf(trouble?.elections ?? [], nowMs - lagMs, {
+      const rate = rateOf(trouble?.elections ?? [], context.nowMs - lagMs, {
         least: limit,
         resolveAfterMs: RESOLVE_AFTER_MS,
       });

@@ -20,11 +20,12 @@ export const restarts = defineRule({
   command: LAST_ERRORS,
   needs: { status, serverLogs },
   uses: { memberStops },
-  check(facts, { nowMs, limit }) {
+  check(facts, context) {
+    const { limit } = context;
     const recurrence = { least: limit, resolveAfterMs: RESOLVE_AFTER_MS };
     const logged = (facts.serverLogs ?? []).flatMap(
       ({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
-        const rate = rateOf(trouble?.starts ?? [], nowMs - lagMs, recurrence);
+        const rate = rateOf(trouble?.starts ?? [], context.nowMs - lagMs, recurrence);
         if (rate === null) return [];
         const texts = localize((t) => t.restarts.found(member?.name ?? path, path, rate));
         return [{ ...aboutLog(facts.status, path, member), value: rate.count, texts }];
@@ -32,7 +33,7 @@ export const restarts = defineRule({
     );
     const observed = facts.status.members.flatMap((member): FindingDraft[] => {
       const stops = (facts.memberStops?.get(member.id) ?? []).map((at) => ({ at, count: 1 }));
-      const rate = rateOf(stops, nowMs, recurrence);
+      const rate = stops.length === 0 ? null : rateOf(stops, context.nowMs, recurrence);
       if (rate === null || logged.some(({ subject }) => subject.member === member.id)) return [];
       const texts = localize((t) => ({
         ...t.restarts.found(member.name, 'srvr', rate),

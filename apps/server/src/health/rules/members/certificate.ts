@@ -15,11 +15,11 @@ export const certificate = defineRule({
   alert: { forMs: 0, resolveAfterMs: 0 },
   command: 'keytool -list -v -keystore FILE',
   needs: { certificates },
-  check({ certificates }, { nowMs, limit }) {
+  check({ certificates }, context) {
     if (certificates === null) return { isUnused: true };
     const findings = certificates.flatMap(({ name, endsMs }): FindingDraft[] => {
-      const left = (endsMs - nowMs) / DAY_MS;
-      if (left >= limit) return [];
+      if (context.isBefore(endsMs - context.limit * DAY_MS + 1)) return [];
+      const left = (endsMs - context.nowMs) / DAY_MS;
       const days = Math.floor(left);
       return [
         {
@@ -31,7 +31,7 @@ export const certificate = defineRule({
         },
       ];
     });
-    const leftMs = Math.min(...certificates.map(({ endsMs }) => endsMs)) - nowMs;
+    const leftMs = Math.min(...certificates.map(({ endsMs }) => endsMs)) - context.roughNowMs;
     return { findings, summary: { en: span(leftMs, 'en'), zh: span(leftMs, 'zh') } };
   },
 });

@@ -3,6 +3,7 @@ import { measured } from '../../engine/measured.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { isServing, status, unansweredGaps } from '../../facts/status.ts';
+import { writeRate } from '../../facts/write-rate.ts';
 import { localize } from './localize.ts';
 
 /** Tolerated lag in seconds of writes. Members are polled at different times, so a healthy one seems to lag too. */
@@ -18,7 +19,8 @@ export const lag = defineRule({
   pendingMs: 30_000,
   command: 'iostat -x 1 5',
   needs: { status },
-  check({ status: { members, standing, writesPerSecond } }, { limit }) {
+  uses: { writeRate },
+  check({ status: { members, standing }, writeRate: writesPerSecond = 0 }, { limit }) {
     if (members.length < 2) return { isUnused: true };
     if (standing.verdict.kind !== 'led')
       return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };

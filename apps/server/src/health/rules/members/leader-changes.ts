@@ -19,11 +19,15 @@ export const leaderChanges = defineRule({
   alert: { forMs: 0, resolveAfterMs: 60_000 },
   command: LAST_ERRORS,
   needs: { status },
-  check({ status: { members, failovers } }, { nowMs, limit, watchedMs }) {
+  check({ status: { members, failovers } }, context) {
+    const { limit, startedMs } = context;
     const changes = failovers.filter((each) => {
       const hasResult = each.toLeader !== null || each.toEpoch !== null;
       return (
-        each.cause.kind !== 'started' && hasResult && isElection(each) && nowMs - each.startedAtMs < WINDOW_MS
+        each.cause.kind !== 'started' &&
+        hasResult &&
+        isElection(each) &&
+        context.isBefore(each.startedAtMs + WINDOW_MS)
       );
     });
     // Ignore actions taken through Vivarium, because they do not show that the ensemble is unstable.
@@ -46,7 +50,8 @@ export const leaderChanges = defineRule({
         ],
       };
     if (members.every(isSilent)) return { gaps: unansweredGaps('srvr', members) };
-    const summary = localize((t) => t.leaderChanges.summary(changes.length, Math.min(watchedMs, WINDOW_MS)));
+    const countedMs = context.isBefore(startedMs + WINDOW_MS) ? context.roughNowMs - startedMs : WINDOW_MS;
+    const summary = localize((t) => t.leaderChanges.summary(changes.length, countedMs));
     // The summary includes deliberate changes, to which the limit does not apply.
     if (changes.length > value) return { summary };
     return { summary, summaryLimit: localize((t) => t.leaderChanges.summary(limit, WINDOW_MS)) };

@@ -31,7 +31,8 @@ export const heapUse = defineRule({
   command: HEAP_FLAGS,
   needs: { envi, mntr },
   uses: { cons },
-  check({ envi, mntr, cons }, { limit, nowMs }) {
+  check({ envi, mntr, cons }, context) {
+    const { limit } = context;
     const { heaps, gaps, isUnused } = heapsOf(envi, mntr);
     const findings: FindingDraft[] = [];
     let most = 0;
@@ -60,7 +61,7 @@ export const heapUse = defineRule({
         ...aboutMember(member),
         value: percent,
         level: isUrgent ? 'soon' : 'advice',
-        ...(leftMs < DUE_WITHIN_MS && { dueMs: Math.round(nowMs + leftMs) }),
+        ...(leftMs < DUE_WITHIN_MS && { dueMs: Math.round(context.nowMs + leftMs) }),
         texts: localize((t) =>
           t.found({ ...parts, name: member.name, percent, heap, isOfWatches, perSecond, host }),
         ),

@@ -3,7 +3,7 @@ import { isSilent } from '@vivarium/timeline';
 import type { LeaderLoss } from '../../../source/server-logs/joins.ts';
 import type { MissingData } from '../../engine/collector.ts';
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
-import { defineRule, type FindingDraft } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft, type RuleClock } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { type JoinAttempts, joinAttempts } from '../../facts/join-attempts.ts';
@@ -32,10 +32,7 @@ export const joinLoop = defineRule({
   command: LAST_ERRORS,
   needs: { status },
   uses: { serverLogs, joinAttempts, mntr, conf },
-  check(
-    { status: { members }, serverLogs: logs, joinAttempts: attempts, mntr: metrics, conf },
-    { nowMs, gapsOf },
-  ) {
+  check({ status: { members }, serverLogs: logs, joinAttempts: attempts, mntr: metrics, conf }, context) {
     const pasted = (logs ?? []).filter(({ isPasted }) => isPasted);
     if (logs === null || (members.length < 2 && pasted.length === 0)) return { isUnused: true };
     const leader = members.find((each) => isServing(each) && each.mode === 'leader');
@@ -55,7 +52,7 @@ export const joinLoop = defineRule({
       (each) => !isAwaited(each) && !isSilent(each) && each.isPolled !== false,
     )) {
       const log = newestLogOf(logs, member.id);
-      const logNowMs = nowMs - (log?.lagMs ?? 0);
+      const logNowMs = log === undefined ? null : context.nowMs - (log.lagMs ?? 0);
       const own = metrics?.find((each) => each.member.id === member.id);
       const [finding] = isServing(member)
         ? []
@@ -63,7 +60,7 @@ export const joinLoop = defineRule({
             ...(log === undefined ? [] : failing(aboutMember(member), member.name, log, leaderMs, logNowMs)),
             ...counted(member, attempts, leaderMs),
           ];
-      const all = finding ? [finding] : ledMs === null ? [] : dropped(member, log, own, ledMs, nowMs);
+      const all = finding ? [finding] : ledMs === null ? [] : dropped(member, log, own, ledMs, context);
       findings.push(...all);
       if (all.length > 0 || isServing(member) || log !== undefined) continue;
       const reason = localize((t) => t.joinLoop.noLog(member.name));
@@ -71,7 +68,7 @@ export const joinLoop = defineRule({
     }
     return {
       findings,
-      gaps: [...missingData, ...(leader !== undefined && metrics === undefined ? gapsOf(mntr) : [])],
+      gaps: [...missingData, ...(leader !== undefined && metrics === undefined ? context.gapsOf(mntr) : [])],
     };
   },
 });
@@ -131,10 +128,10 @@ function dropped(
   log: MemberLogFact | undefined,
   own: MemberAnswer<Metrics> | undefined,
   ledMs: number,
-  nowMs: number,
+  clock: RuleClock,
 ): FindingDraft[] {
   const spanMs = Math.min(RECENT_MS, ledMs);
-  const logged = (log?.joins?.dropped ?? []).filter((each) => isWithin(each, nowMs, spanMs));
+  const logged = (log?.joins?.dropped ?? []).filter((each) => isWithin(each, clock.nowMs, spanMs));
   const elections = own && counterIncrease(own, (metrics) => metric(metrics, 'looking_count'), spanMs);
   const times = Math.max(logged.length, elections && elections.spanMs < ledMs ? elections.by : 0);
   if (times < DROPS_MIN) return [];

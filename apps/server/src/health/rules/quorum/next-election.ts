@@ -3,7 +3,7 @@ import { hostOf as loggedHost } from '../../../source/server-logs/java-address.t
 import type { MissingData } from '../../engine/collector.ts';
 import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { localizeCommon } from '../../engine/localize.ts';
-import { defineRule, type FindingDraft } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft, type RuleClock } from '../../engine/rule.ts';
 import { aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type ElectionPort, electionPorts, isApacheVoter, isLoopback } from '../../facts/election-ports.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
@@ -23,7 +23,7 @@ export const nextElection = defineRule({
   pendingMs: 5_000,
   needs: { status, electionPorts },
   uses: { serverLogs },
-  check({ status: { members }, electionPorts: ports, serverLogs: logs }, { nowMs }) {
+  check({ status: { members }, electionPorts: ports, serverLogs: logs }, clock) {
     const voters = members.filter((each) => isServing(each) && isApacheVoter(each));
     if (members.length < 2 || (voters.length === 0 && members.some(isServing))) return { isUnused: true };
     if (voters.length < 2) return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
@@ -34,7 +34,7 @@ export const nextElection = defineRule({
       const log = newestLogOf(logs, member.id);
       const finding =
         cannotLead(member, log) ??
-        fromPeers(member, port, logs ?? [], nowMs) ??
+        fromPeers(member, port, logs ?? [], clock) ??
         fromOwnLog(member, port, log, voters) ??
         fromPorts(member, port, ports);
       if (finding !== null) findings.push({ ...aboutMember(member), ...LISTENERS, ...finding });
@@ -61,14 +61,14 @@ function fromPeers(
   { name, server, uptimeMs }: MemberView,
   port: ElectionPort | undefined,
   logs: readonly MemberLogFact[],
-  nowMs: number,
+  clock: RuleClock,
 ): Finding {
   const spanMs = Math.min(RECENT_MS, (uptimeMs ?? 0) - SETTLING_MS);
   for (const { path, member, problems } of logs)
     for (const { event, recentAtMs, excerpt } of problems) {
       if (event.kind !== 'peer-unreachable' || event.peerId !== server) continue;
       if (event.cause === 'refused' && port?.state === 'open') continue;
-      if (!recentAtMs.some((atMs) => Math.abs(nowMs - atMs) < spanMs)) continue;
+      if (!recentAtMs.some((atMs) => Math.abs(clock.nowMs - atMs) < spanMs)) continue;
       const line = excerpt.replaceAll('\n', ' ');
       return {
         texts: localize((t) => t.nextElection.byPeer({ name, peer: member?.name ?? path, path, line })),

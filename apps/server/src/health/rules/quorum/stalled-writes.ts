@@ -19,7 +19,7 @@ export const stalledWrites = defineRule({
   isOrdinaryAtFirst: true,
   command: 'iostat -x 1 5',
   needs: { status, stalledQueues },
-  check({ status: { members, standing }, stalledQueues: queues }, { nowMs }) {
+  check({ status: { members, standing }, stalledQueues: queues }, clock) {
     if (!acceptsWrites(standing.verdict))
       return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const stalled = queues.filter(({ from, to }) => to > from);
@@ -27,7 +27,7 @@ export const stalledWrites = defineRule({
     if (sum('to') - sum('from') < GROWTH_MIN) return {};
     const sinceMs = Math.min(...stalled.map((each) => each.sinceMs));
     const texts = localize((t) =>
-      t.stalledWrites.found({ from: sum('from'), to: sum('to'), ms: nowMs - sinceMs }),
+      t.stalledWrites.found({ from: sum('from'), to: sum('to'), ms: clock.nowMs - sinceMs }),
     );
     return { findings: [{ ...aboutEnsemble(members), sinceMs, isDated: true, texts }] };
   },

@@ -16,18 +16,18 @@ export const backup = defineRule({
   when: 'scheduled backups only: no backup has been verified for two intervals plus an hour, or the backed-up tree was lost, was replaced or has shrunk; Warning if the last backup failed, a stored backup is damaged, or transaction copying is 2 minutes behind',
   isAboutDashboard: true,
   needs: { backups },
-  check({ backups: { standing } }, { nowMs, watchedMs }) {
+  check({ backups: { standing } }, context) {
     if (standing === null) return { isUnused: true };
     const { lastVerifiedAtMs: lastMs, failure, alertAfterMs, store } = standing;
     const others = aboutStored(standing);
     const isOld =
       typeof lastMs === 'number'
-        ? nowMs - lastMs > alertAfterMs
-        : failure !== null || watchedMs > alertAfterMs;
+        ? !context.isBefore(lastMs + alertAfterMs + 1)
+        : failure !== null || !context.isBefore(context.startedMs + alertAfterMs + 1);
     if (!isOld && failure === null) {
       if (others.length > 0) return { findings: others };
       return typeof lastMs === 'number'
-        ? { summary: localize((t) => t.backup.summary(Math.max(0, nowMs - lastMs))) }
+        ? { summary: localize((t) => t.backup.summary(Math.max(0, context.roughNowMs - lastMs))) }
         : { gaps: [{ code: 'first', reason: localize((t) => t.backup.first) }] };
     }
     const last = typeof lastMs === 'number' ? timeOf(lastMs) : null;

@@ -14,7 +14,7 @@ export const dataLost = defineRule({
   alert: { forMs: 0, resolveAfterMs: 0 },
   procedure: 'restore',
   needs: { status },
-  check({ status: { members, standing, client } }, { watchedMs }) {
+  check({ status: { members, standing, client } }, context) {
     const { otherTree } = standing;
     if (otherTree !== undefined) {
       const texts = localize((t) => t.dataLost.found(otherTree.expectedZxid, otherTree.foundZxid));
@@ -24,6 +24,6 @@ export const dataLost = defineRule({
     // Trees are compared when a session is established.
     if (client.state !== 'connected')
       return { gaps: [{ code: 'noSession', reason: localizeCommon((t) => t.noSession) }] };
-    return { summary: localize((t) => t.dataLost.summary(watchedMs)) };
+    return { summary: localize((t) => t.dataLost.summary(context.roughNowMs - context.startedMs)) };
   },
 });

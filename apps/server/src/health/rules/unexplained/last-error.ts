@@ -32,7 +32,7 @@ export const lastError = defineRule({
   when: 'a member is not serving requests, and its log has a fatal error or a repeated warning that no other rule recognizes; for a member that is not polled, only a fatal error counts',
   command: LAST_ERRORS,
   needs: { status, serverLogs },
-  check(facts, { nowMs }) {
+  check(facts, clock) {
     const {
       status: { members },
       serverLogs: logs,
@@ -45,13 +45,13 @@ export const lastError = defineRule({
     // The gap stays beside a finding. If it began with the recovery, it would keep the finding as unconfirmed.
     const gaps = unansweredGaps('srvr', unseen);
     const killed: MemberView[] = [];
-    const atLimit = loggedRefusals(facts, nowMs).filter(locksUsOut);
+    const atLimit = loggedRefusals(facts, clock).filter(locksUsOut);
     for (const member of out) {
       const log = newestLogOf(logs, member.id);
       const error = log && errorIn(log);
       if (error) errors.push(error);
       else if (atLimit.some((each) => each.member?.id === member.id)) continue;
-      else if (failedDialsTo(facts, member, nowMs).length > 0) continue;
+      else if (failedDialsTo(facts, member, clock).length > 0) continue;
       else if (log !== undefined && !isNamed(log) && isSilent(member)) killed.push(member);
       else if (log === undefined || !isNamed(log)) gaps.push(gapOf(member, log, logs));
     }

@@ -12,8 +12,8 @@ export const repeatedWarning = defineRule({
   when: 'a serving member keeps logging a warning that no other rule reports and that is not known to be harmless',
   command: LAST_ERRORS,
   needs: { status, serverLogs },
-  check(facts, { nowMs }) {
-    const all = recurringWarnings(facts, nowMs)
+  check(facts, clock) {
+    const all = recurringWarnings(facts, clock)
       .filter(({ kind }) => kind === null || kind === 'login-failed' || kind === 'quota-exceeded')
       .map((each) => ({ ...each, key: each.kind ?? each.meaning ?? each.id }));
     const byKey = new Map(all.map((each) => [each.key, each]));

@@ -16,6 +16,7 @@ import {
   SPANS_KEPT,
   type UnobservedSpan,
 } from '@vivarium/timeline';
+import { memoizedLast } from '../../../base/memoized.ts';
 import type { ConnectionAdvice } from '../members/membership.ts';
 import { TxnBuckets } from '../txns/txn-buckets.ts';
 import { failoverSummaryOf, failoverViewOf, markForPage, withdrawalOf } from './failover-views.ts';
@@ -47,6 +48,7 @@ export class EnsembleViewModel {
   #publishedAdvice = this.#advice;
   #client: ClientView;
   #watchKind: EnsembleForPage['treeMeans'] = 'recursive watch';
+  readonly #cachedView = memoizedLast((..._inputs: unknown[]) => this.#buildView());
   #elections = { count: 0, lastId: 0 };
 
   /** `failovers` and `unobserved` were recorded before this process started. */
@@ -82,7 +84,12 @@ export class EnsembleViewModel {
   readonly nameOf = (id: number): string =>
     this.#view.members.find((member) => member.id === id)?.name ?? String(id);
 
+  /** Returns the state for pages. It is the same object until something changes, so do not modify it. */
   view(): EnsembleForPage {
+    return this.#cachedView(this.#view, this.#derived, this.#advice, this.#client, this.#watchKind);
+  }
+
+  #buildView(): EnsembleForPage {
     const { label, embeddedSize, embedded, pollIntervalMs: intervalMs, txnBucketMs } = this.#options;
     const { members, failovers } = this.#view;
     const isReported = members.length > 0 && members.every(({ sessions }) => sessions === null);
