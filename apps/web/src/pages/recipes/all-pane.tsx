@@ -71,6 +71,7 @@ export function AllPane({
         rowData={({ path }) => ({ 'data-key': path })}
         current={shown}
         testId="all-recipes"
+        isStacked
         columns={[
           {
             head: tRecipe(`kind.${kind}`),
