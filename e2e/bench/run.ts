@@ -29,7 +29,7 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
                  (cells: first, rest, outage, old, dump; for one tree add -solr, -kafka, -clickhouse or -dubbo;
                  guest: the requests and CPU time of a dashboard with only Tree open, and then with no page)
   --against DIR  with watching: a built checkout of release cb1d5ac6 for rest, or of 5235e52e for guest;
-                 with far, fleet, opening, status or subtree: any built checkout; with bulk, visit, latency, overview or clone: one of release b4e69059
+                 with far, fleet, opening, status, subtree or delete: any built checkout; with bulk, visit, latency, overview or clone: one of release b4e69059
   --cells TEXT   only cells whose name contains this; may be given more than once
                  (special ones: sessions, children, nodes, start, failover, hand-over, simulator)
   --members N    1 (default) or 3: servers of each kind, clients spread over them; with 3 also failover and hand-over

@@ -9,10 +9,13 @@ import { measureFar } from './far-case.ts';
 import { measureFleet } from './fleet-case.ts';
 import { measureFirstRows, measureFollowing } from './following-cases.ts';
 import { measureImports } from './import-case.ts';
+import { measureLatestActivity } from './latest-activity-case.ts';
+import { measureNameSearch } from './name-search-case.ts';
 import { measureOpenPage } from './open-page-case.ts';
 import { measureOpening } from './opening-case.ts';
 import { measureOutages } from './outage-cases.ts';
 import { Outcomes } from './outcome.ts';
+import { measurePageDelete } from './page-delete-case.ts';
 import { measurePast } from './past-case.ts';
 import { measureRest } from './rest-case.ts';
 import { measureSearch } from './search-case.ts';
@@ -91,6 +94,9 @@ const ALL_CASES = [
   'verdict',
   'status',
   'subtree',
+  'delete',
+  'latest',
+  'names',
   'far',
   'following',
   'first-rows',
@@ -133,6 +139,9 @@ export async function measureDashboard(
     if (wanted('verdict')) await measureVerdict(sizes, outcomes);
     if (wanted('status')) await measureStatus(comparison);
     if (wanted('subtree')) await measureSubtree(comparison);
+    if (wanted('delete')) await measurePageDelete(browser, comparison);
+    if (wanted('latest')) await measureLatestActivity(comparison);
+    if (wanted('names')) await measureNameSearch(sizes.nodes / 2, comparison);
     if (wanted('far')) await measureFar(browser, sizes.repetitions, against, outcomes);
     if (wanted('following')) await measureFollowing(browser, against, outcomes);
     await measureApplications(sizes, wanted, outcomes);
