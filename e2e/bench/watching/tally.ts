@@ -68,24 +68,28 @@ export class Tally {
 
   /** @param request null for a handshake or a four-letter command */
   #count(request: Buffer | null): void {
-    const reads = request === null ? 0 : readsIn(request);
+    const reads = request === null ? 0 : readsIn(request).length;
     this.requests += 1;
     this.operations += Math.max(reads, 1);
     this.reads += reads;
   }
 }
 
-function readsIn(request: Buffer): number {
+/** Returns the reads in a request, without the heartbeat and the poll of the configuration. */
+export function readsIn(request: Buffer): { op: number; path: string }[] {
+  const pathAt = (at: number): string =>
+    request.toString('utf8', at + LENGTH_BYTES, at + LENGTH_BYTES + request.readInt32BE(at));
   const op = request.readInt32BE(4);
   if (READS.has(op)) {
-    const start = REQUEST_HEADER_BYTES + LENGTH_BYTES;
-    const path = request.toString('utf8', start, start + request.readInt32BE(REQUEST_HEADER_BYTES));
-    return Number(POLLS.get(op) !== path);
+    const path = pathAt(REQUEST_HEADER_BYTES);
+    return POLLS.get(op) === path ? [] : [{ op, path }];
   }
-  if (op !== OpCode.multiRead) return 0;
-  let reads = 0;
+  if (op !== OpCode.multiRead) return [];
+  const reads = [];
   // Each operation has a header, a path and a watch flag. A header of type -1 ends the list.
-  for (let at = REQUEST_HEADER_BYTES; request.readInt32BE(at) !== -1; reads += 1)
+  for (let at = REQUEST_HEADER_BYTES; request.readInt32BE(at) !== -1; ) {
+    reads.push({ op: request.readInt32BE(at), path: pathAt(at + MULTI_HEADER_BYTES) });
     at += MULTI_HEADER_BYTES + LENGTH_BYTES + request.readInt32BE(at + MULTI_HEADER_BYTES) + 1;
+  }
   return reads;
 }

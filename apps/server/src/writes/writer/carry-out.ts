@@ -1,9 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { inParallel } from '@vivarium/base';
 import { isTooLargeToUndo, type WritingJob } from '@vivarium/contract';
+import type { Stat } from '@vivarium/jute';
+import type { Refusal } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { syncWithLeader } from '../jobs/read-subtree.ts';
 import { type JobSteps, overwrites, stepsOf } from '../plans/plan-of-job.ts';
 import {
   type CounterStep,
@@ -15,6 +16,7 @@ import {
   withoutChildren,
 } from '../plans/step.ts';
 import { UndoFull, type UndoLedger } from '../undo/undo-ledger.ts';
+import { stepsToCache } from './checked-nodes.ts';
 import { changedObstacle, type Obstacle } from './evaluate-step.ts';
 import { StepResults } from './outcome.ts';
 import { StepBatch } from './step-batch.ts';
@@ -159,7 +161,7 @@ class Run {
   async #isSourceIntact(): Promise<boolean> {
     const deletes = await this.#allDeletes();
     this.#deleteCount = deletes.length;
-    return this.#isIntact(deletes);
+    return this.#isIntact(deletes, new Set());
   }
 
   async #allDeletes(): Promise<DeleteStep[]> {
@@ -177,14 +179,17 @@ class Run {
   async #deleteSubtree(steps: readonly DeleteStep[]): Promise<void> {
     if (!this.#isDeleting) {
       await this.#finishCreates();
-      this.#prepared ??= this.#prepareDeletes(steps);
-      await this.#prepared;
       this.#isDeleting = true;
       this.#spared = await this.#chooseSpared();
     }
     const spared = this.#spared;
     const isChecked = steps.length > 1 && spared !== 'all' && !this.#options.isUnseen;
-    if (isChecked && !(await this.#isIntact(steps))) return;
+    if (isChecked && !(await this.#isIntact(steps, stepsToCache(steps)))) {
+      for (const { path } of steps) this.#runner.checked.delete(path);
+      return;
+    }
+    this.#prepared ??= this.#prepareDeletes(steps);
+    await this.#prepared;
     for (const step of steps) {
       if (spared === 'all' || spared.has(step.path)) this.#outcome.spare(step.path);
       else await this.#queue(step);
@@ -197,24 +202,23 @@ class Run {
     return this.#hasCreates && this.#outcome.hasProblems ? 'all' : new Set();
   }
 
-  /** Whether all znodes of a subtree are as planned. If not, reports all of them as left alone. */
-  async #isIntact(steps: readonly DeleteStep[]): Promise<boolean> {
-    const job = this.#job;
-    await syncWithLeader(job, this.#maker);
-    const obstacles = await inParallel(
-      steps,
-      READS_IN_FLIGHT,
-      async ({ path, expects, bytes }): Promise<Obstacle | null> => {
-        const stat = await this.#maker.stat(path, bytes);
-        if (typeof stat === 'string')
-          return stat === 'NONODE' && !this.#hasDeleted ? changedObstacle(stat) : null;
-        const code = mismatchCode(
-          this.#hasDeleted && expects.numChildren !== 0 ? withoutChildren(expects) : expects,
-          stat,
-        );
-        return code === null ? null : changedObstacle(code);
-      },
-    );
+  /**
+   * Whether all znodes of a subtree are as planned. If not, reports all of them as left alone.
+   * @param cached the steps whose znodes are read whole, and kept for their deletes
+   */
+  async #isIntact(steps: readonly DeleteStep[], cached: ReadonlySet<DeleteStep>): Promise<boolean> {
+    const mark = await this.#maker.sync();
+    const obstacles = await inParallel(steps, READS_IN_FLIGHT, async (step): Promise<Obstacle | null> => {
+      const { path, expects, bytes } = step;
+      const stat = await (cached.has(step) ? this.#readAndCache(step, mark) : this.#maker.stat(path, bytes));
+      if (typeof stat === 'string')
+        return stat === 'NONODE' && !this.#hasDeleted ? changedObstacle(stat) : null;
+      const code = mismatchCode(
+        this.#hasDeleted && expects.numChildren !== 0 ? withoutChildren(expects) : expects,
+        stat,
+      );
+      return code === null ? null : changedObstacle(code);
+    });
     if (obstacles.every((each) => each === null)) return true;
     for (const [index, { path }] of steps.entries()) {
       const obstacle = obstacles[index];
@@ -222,6 +226,14 @@ class Run {
       else this.#outcome.spare(path);
     }
     return false;
+  }
+
+  async #readAndCache(step: DeleteStep, mark: number): Promise<Stat | Refusal> {
+    const node = await this.#maker.read(step);
+    if (node === null || node === 'NOAUTH') return node ?? 'NONODE';
+    // The last check might not notice a change of a znode whose value is unreadable.
+    if (node.data !== undefined) this.#runner.checked.set(step.path, { node, mark });
+    return node.stat;
   }
 
   async #queue(step: WriteStep): Promise<void> {

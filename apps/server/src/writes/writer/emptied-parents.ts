@@ -5,6 +5,7 @@ import type { DeleteStep } from '../plans/step.ts';
 import { ancestorsToStore, mayBeReaped } from '../undo/emptied-ancestors.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import type { Recreation, UndoStep } from '../undo/undo-step.ts';
+import type { CheckedNode } from './checked-nodes.ts';
 import type { JobWrite } from './job-writes.ts';
 import { recreationOf } from './step-writes.ts';
 import type { TreeMaker } from './tree-maker.ts';
@@ -32,13 +33,17 @@ export class EmptiedParents {
   }
 
   /** Reads the parents that the servers may remove. Call it while they still have their children. */
-  async learn(steps: readonly DeleteStep[], maker: TreeMaker): Promise<void> {
+  async learn(
+    steps: readonly DeleteStep[],
+    maker: TreeMaker,
+    checked: ReadonlyMap<string, CheckedNode>,
+  ): Promise<void> {
     const paths = new Set(steps.map(({ path }) => parentOf(path)));
     const parents = steps.filter(({ path }) => paths.has(path));
     const above = await ancestorsToStore(new Set(steps.map(({ path }) => path)), maker.lookUp);
     for (const path of above) parents.push({ op: 'delete', path, expects: {} });
     await inParallel(parents, IN_FLIGHT, async (step) => {
-      const current = await maker.read(step);
+      const current = checked.get(step.path)?.node ?? (await maker.read(step));
       if (current === null || current === 'NOAUTH' || !mayBeReaped(current)) return;
       const undoStep = recreationOf(step.path, current);
       if (undoStep !== null) this.#parents.set(step.path, { inverse: undoStep, hasLostChild: false });

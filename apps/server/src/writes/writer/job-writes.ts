@@ -15,6 +15,7 @@ import type { UndoStep } from '../undo/undo-step.ts';
 import { requireConfirmed, TOO_LARGE_DATA, transactionBytes } from '../znodes/write-limits.ts';
 import { type AtomicPart, asTransaction, ROLLED_BACK } from './atomic-writes.ts';
 import { fitsMulti, JoinedWrites, largestMulti, type MultiWrite } from './joined-writes.ts';
+import type { OtherWrites } from './other-writes.ts';
 import { type JobWritten, WriteTracker } from './write-tracker.ts';
 
 /** Number of writes whose audit records share one fsync. A `StepBatch` of small values can have more, and joins them. */
@@ -24,6 +25,10 @@ export const WRITES_AT_ONCE = 64;
 export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before' | 'madePath'> {
   /** The expected state of the znode, beyond the version that the server checks. */
   readonly expects?: ExpectedStat;
+  /** For a delete: the mark of `OtherWrites` from before its znode was read. */
+  readonly mark?: number;
+  /** Whether the write is refused if its znode can no longer be read. */
+  readonly needsRead?: boolean;
   /** Size of the znode's value before the write. */
   readonly oldBytes?: number;
   /** Size of its request. */
@@ -54,6 +59,7 @@ export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before' | 
  * sent again singly. The ledger gets the undo step of each write that has or may have happened, also if the job is
  * cancelled meanwhile.
  *
+ * @param others only for a batch of deletes
  * @throws errors that affect all writes: NO_RIGHT, LOCKED, REVIEW_NEEDED, LIMIT_UNKNOWN, AUDIT_FAILED and those of
  * `UndoLedger.plan`; the signal's reason if cancelled
  */
@@ -62,6 +68,7 @@ export async function writeAll<T>(
   { writes, client, chroot }: Pick<JobContext, 'writes' | 'client' | 'chroot'>,
   ledger: UndoLedger,
   planned: readonly JobWrite<T>[],
+  others?: OtherWrites,
 ): Promise<JobWritten<T>[]> {
   const tracker = new WriteTracker<JobWrite<T>, T>(planned);
   for (const write of planned) {
@@ -102,7 +109,7 @@ export async function writeAll<T>(
   let isFinished = false;
   try {
     for (let attempt = 1; tracker.pending.length > 0; attempt += 1) {
-      const checked = withLastCheck(connected, tracker.pending, attempt === 1, mayJoin);
+      const checked = withLastCheck(connected, tracker.pending, attempt === 1, mayJoin, others);
       const parts = tracker.pending.flatMap(({ atomic }) => atomic ?? []);
       const batch = parts.length > 0 ? asTransaction(connected, checked, parts) : checked;
       const outage = tracker.record(await writes.batch(batch, job.author));
@@ -155,7 +162,8 @@ async function confirm<T>(
 
 /**
  * Makes each write read its znode once more, after its records are on disk. Servers compare only one version, which
- * starts again when a znode is replaced, so this leaves one round trip in which such a change goes unnoticed.
+ * starts again when a znode is replaced, so this leaves one round trip in which such a change goes unnoticed. The read
+ * is skipped if nobody else has written anything since the previous one.
  *
  * @param mayShare false in a retry, because a shared request may be what the server has refused
  */
@@ -164,19 +172,32 @@ function withLastCheck<T>(
   all: readonly JobWrite<T>[],
   mayShare: boolean,
   mayJoin: boolean,
+  others: OtherWrites | undefined,
 ): PlannedWrite<T>[] {
   const single = clientTree(() => client);
   const tree = mayShare ? bulkReader(single, { isUrgent: true }) : single;
   const isJoined = mayShare && mayJoin;
-  const joined = new JoinedWrites(client, tree);
+  const joined = new JoinedWrites(client, tree, () => others?.countOwn());
   let synced: Promise<unknown> | undefined;
-  return all.map(({ intent, expects, oldBytes, write, operation }) => {
-    const send = (): Promise<T> => (isJoined && operation ? joined.send(operation) : write(client));
+  return all.map(({ intent, expects, mark, needsRead, oldBytes, write, operation }) => {
+    const sendAlone = async (): Promise<T> => {
+      const value = await write(client);
+      others?.countOwn();
+      return value;
+    };
+    const send = (): Promise<T> => (isJoined && operation ? joined.send(operation) : sendAlone());
+    const isUnchanged = (): boolean => mark !== undefined && mark === others?.markOf(client);
     if (expects === undefined) return { intent, write: send };
     const check = async (): Promise<void> => {
       synced ??= client.sync('/');
+      // Once another write is known, the read need not wait for the reply to the sync.
+      if (isUnchanged()) {
+        await synced;
+        if (isUnchanged()) return;
+      }
       const [, stat] = await Promise.all([synced, cheapStat(tree, intent.path, oldBytes)]);
-      const code = stat === 'NONODE' ? stat : stat === 'NOAUTH' ? null : mismatchCode(expects, stat);
+      if (stat === 'NOAUTH' && needsRead !== true) return;
+      const code = typeof stat === 'string' ? stat : mismatchCode(expects, stat);
       if (code !== null) throw apiError(code);
     };
     return { intent, before: check, write: send };

@@ -51,10 +51,12 @@ interface Group {
 export class JoinedWrites {
   readonly #client: ZooKeeper;
   readonly #tree: TreeReader;
+  readonly #onCommit: () => void;
   #open: Group | null = null;
 
   /** @param tree reads with the same client */
-  constructor(client: ZooKeeper, tree: TreeReader) {
+  constructor(client: ZooKeeper, tree: TreeReader, onCommit: () => void) {
+    this.#onCommit = onCommit;
     this.#client = client;
     this.#tree = tree;
   }
@@ -83,6 +85,7 @@ export class JoinedWrites {
     const [first] = await multi.commit().catch((error: unknown) => {
       throw isTransient(error) ? error : new RolledBack();
     });
+    this.#onCommit();
     return first?.type === 'created' ? (first.stat?.czxid ?? this.#czxidOf(operations)) : ZERO_ZXID;
   }
 

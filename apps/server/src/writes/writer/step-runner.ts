@@ -6,7 +6,6 @@ import { apiError } from '../../base/faults.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { syncWithLeader } from '../jobs/read-subtree.ts';
 import type { CurrentNode, CurrentNodeResult } from '../plans/current-node.ts';
 import { overwrites, readSinceMs } from '../plans/plan-of-job.ts';
 import {
@@ -21,6 +20,7 @@ import {
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import { ROLLED_BACK } from './atomic-writes.ts';
 import { BusySubtree, racingDelete } from './busy-subtree.ts';
+import type { CheckedNode } from './checked-nodes.ts';
 import { EmptiedParents } from './emptied-parents.ts';
 import {
   changedObstacle,
@@ -45,6 +45,8 @@ const CHANGES = ['BADVERSION', 'RECREATED', 'NODEEXISTS', 'NOTEMPTY', 'NONODE'];
 interface StepWithNode<Step extends WriteStep = WriteStep> {
   readonly step: Step;
   readonly now: CurrentNodeResult;
+  /** The mark of `OtherWrites` before the read. */
+  readonly mark: number;
   readonly verdict: StepVerdict;
 }
 
@@ -52,6 +54,7 @@ interface StepWithNode<Step extends WriteStep = WriteStep> {
 interface DueStep<Step extends WriteStep> {
   readonly step: Step;
   readonly now: CurrentNode;
+  readonly mark: number;
   readonly data?: boolean;
   readonly acl?: boolean;
 }
@@ -71,6 +74,8 @@ export class StepRunner {
   readonly #closed = new Map<string, Obstacle>();
   /** Znodes that keep a child because its delete failed. */
   readonly #occupied = new Set<string>();
+  /** Znodes that the check of their subtree has read, until their deletes take them. */
+  readonly checked = new Map<string, CheckedNode>();
   /** Parents of the znodes that could not be created and are still missing. */
   readonly incomplete = new Set<string>();
   /** Znodes that could not be created as planned. */
@@ -98,7 +103,7 @@ export class StepRunner {
 
   /** Reads what the undo needs if a server removes a znode that these deletes empty. */
   prepareDeletes(all: readonly DeleteStep[]): Promise<void> {
-    return this.#emptied.learn(all, this.#maker);
+    return this.#emptied.learn(all, this.#maker, this.checked);
   }
 
   /** Finds the parents that an earlier run of an undo has created but not finished. */
@@ -130,22 +135,36 @@ export class StepRunner {
     if (steps.some((step) => step.op === 'create' && step.from && isMasked(step.from)))
       throw apiError('NO_RIGHT', { about: 'reveal' });
     await this.#maker.learnIdentities(steps);
-    await syncWithLeader(this.#job, this.#maker);
+    const mark = await this.#maker.sync();
     const parents = new Map<string, Promise<CurrentNodeResult>>();
     const missing = await this.#newParents.stillMissing(steps, (path) => this.#maker.stat(path).then(orNull));
     const evaluated = steps.map(async (step): Promise<StepWithNode> => {
+      const checked = this.#takeChecked(step, mark);
+      if (checked !== undefined)
+        return { step, now: checked.node, mark: checked.mark, verdict: this.#verdictOf(step, checked.node) };
       const now = missing.has(step.path) ? null : await this.#maker.read(step);
       const verdict = this.#verdictOf(step, now);
       if (verdict.is !== 'due' || step.op !== 'create' || step.parent === undefined)
-        return { step, now, verdict };
+        return { step, now, mark, verdict };
       const path = parentOf(step.path);
       if (!parents.has(path)) parents.set(path, this.#maker.readAcl(path));
       const parent = await parents.get(path);
       const isSame =
         parent === 'NOAUTH' || (parent != null && mismatchCode(step.parent, parent.stat) === null);
-      return { step, now, verdict: isSame ? verdict : changedObstacle('PARENT_CHANGED') };
+      return { step, now, mark, verdict: isSame ? verdict : changedObstacle('PARENT_CHANGED') };
     });
     return Promise.all(evaluated);
+  }
+
+  /**
+   * Returns a znode as the check of its subtree has read it. The last check before the delete notices any change of a
+   * leaf, but not of a parent's sequence counter, so a parent is read again once somebody else has written.
+   */
+  #takeChecked({ op, path }: WriteStep, mark: number): CheckedNode | undefined {
+    const checked = this.checked.get(path);
+    this.checked.delete(path);
+    if (op !== 'delete' || checked === undefined) return undefined;
+    return checked.mark === mark || checked.node.stat.numChildren === 0 ? checked : undefined;
   }
 
   /** Writes what is due of a judged batch. Changes come first, because a new ACL may permit the creates. */
@@ -154,15 +173,15 @@ export class StepRunner {
     const creates: CreateStep[] = [];
     const deletes: DueStep<DeleteStep>[] = [];
     const isRefused = batch.some(({ step, verdict }) => isAtomic(step) && 'code' in verdict);
-    for (const { step, now, verdict: stepVerdict } of batch) {
+    for (const { step, now, mark, verdict: stepVerdict } of batch) {
       const verdict =
         (step.op === 'create' ? this.#closed.get(parentOf(step.path)) : undefined) ?? stepVerdict;
       if (verdict.is !== 'due') this.#conclude(step, now, verdict);
       else if (isRefused) this.#outcome.spare(step.path);
       else if (step.op === 'create') creates.push(step);
       else if (now !== null && now !== 'NOAUTH') {
-        if (step.op === 'delete') deletes.push({ step, now });
-        else changes.push({ step, now, ...verdict });
+        if (step.op === 'delete') deletes.push({ step, now, mark });
+        else changes.push({ step, now, mark, ...verdict });
       }
     }
     await this.#emptied.store();
@@ -245,12 +264,12 @@ export class StepRunner {
   }
 
   async #delete(all: readonly DueStep<DeleteStep>[]): Promise<void> {
-    const writes = all.map(({ step, now }) =>
+    const writes = all.map(({ step, now, mark }) =>
       this.#busy?.isRewritten(step.path)
         ? racingDelete(step.path, now)
-        : deleteWrite(step.path, now, step.expects.numChildren === 0),
+        : Object.assign(deleteWrite(step.path, now, step.expects.numChildren === 0), { mark }),
     );
-    const results = await this.#maker.send(this.#emptied.withParents(writes));
+    const results = await this.#maker.sendDeletes(this.#emptied.withParents(writes));
     for (const [index, { step, now }] of all.entries()) {
       const result = results[index] ?? { code: 'INTERNAL' };
       if ('value' in result) {

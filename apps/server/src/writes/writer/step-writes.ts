@@ -171,6 +171,7 @@ export function deleteWrite(path: string, current: CurrentNode, isLeaf: boolean)
   return {
     intent: { op: 'delete', path, expectsVersion: version, oldSha256, newSha256: null },
     expects: { czxid, aversion, ...(isLeaf ? { cversion } : {}) },
+    needsRead: data !== undefined,
     oldBytes: stat.dataLength,
     operation,
     requestBytes: setRequestBytes(path, 0),

@@ -21,6 +21,7 @@ import {
 import type { ChangeStep, CounterStep, CreateStep, ParentFacts, WriteStep } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import { type JobWrite, WRITES_AT_ONCE, writeAll } from './job-writes.ts';
+import { OtherWrites } from './other-writes.ts';
 import { raiseCounters } from './raise-counters.ts';
 import { type AclTarget, aclWrite, createWrite } from './step-writes.ts';
 import type { JobWritten } from './write-tracker.ts';
@@ -47,6 +48,7 @@ export class TreeMaker {
   readonly #job: Job<WritingJob>;
   readonly #context: JobContext;
   readonly #ledger: UndoLedger;
+  readonly #others = new OtherWrites();
   readonly #unfinished = new Map<string, UnfinishedNode>();
   /**
    * Extra session that may access nodes with the temporary ACL entry (`UnfinishedMark`). It also has the dashboard's
@@ -108,6 +110,15 @@ export class TreeMaker {
       this.#us ??= await this.#job.withRetry(() => this.#context.identity.identities());
   }
 
+  /** Waits until reads see every acknowledged write, and returns the mark of `OtherWrites`. */
+  sync(): Promise<number> {
+    return this.#job.withRetry(async () => {
+      const client = this.client();
+      await client.sync('/');
+      return this.#others.markOf(client);
+    });
+  }
+
   /** Reads as much of a step's znode as is needed to judge the step and to undo it. */
   read(step: WriteStep): Promise<CurrentNodeResult> {
     if (step.op === 'delete')
@@ -147,6 +158,11 @@ export class TreeMaker {
 
   send(writes: readonly JobWrite<Stat>[]): Promise<JobWritten<Stat>[]> {
     return writeAll(this.#job, { ...this.#context, client: this.client }, this.#ledger, writes);
+  }
+
+  sendDeletes(deletes: readonly JobWrite<Stat>[]): Promise<JobWritten<Stat>[]> {
+    const context = { ...this.#context, client: this.client };
+    return writeAll(this.#job, context, this.#ledger, deletes, this.#others);
   }
 
   /** Creates nodes in the given order. */

@@ -1,0 +1,106 @@
+import { ZooKeeper } from '@vivarium/client';
+import type { JobView, UndoResult } from '@vivarium/contract';
+import { OpCode } from '@vivarium/jute';
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { readsIn } from '../../../../../e2e/bench/watching/tally.ts';
+import { Asker, countOf } from '../../asker.ts';
+import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
+import { beforeNth, type OnRequest } from '../../slow-link.ts';
+import { entriesOf, OPEN, readTree } from '../plans/trees.ts';
+
+const FOLDERS = 4;
+/** Enough for both single deletes and multis. */
+const LEAVES = 100;
+
+let page: TestDashboard;
+let asker: Asker;
+let other: ZooKeeper;
+let onRequest: OnRequest = async () => undefined;
+/** How often each znode was read. Listing its children does not count. */
+const reads = new Map<string, number>();
+
+beforeAll(async () => {
+  page = await startTestDashboard({
+    onRequest: (request) => {
+      for (const { op, path } of readsIn(request))
+        if (op !== OpCode.getChildren && op !== OpCode.getChildren2)
+          reads.set(path, (reads.get(path) ?? 0) + 1);
+      return onRequest(request);
+    },
+  });
+  asker = await Asker.enter(page);
+  other = new ZooKeeper(page.member);
+  await other.connect();
+});
+beforeEach(() => {
+  onRequest = async () => undefined;
+});
+afterAll(async () => {
+  await other.close();
+  await page.close();
+});
+
+async function createTree(top: string, valueBytes = 10): Promise<void> {
+  const multi = other.multi().create(top, 'top');
+  for (let folder = 0; folder < FOLDERS; folder += 1) {
+    multi.create(`${top}/f${folder}`, `folder ${folder}`);
+    for (let leaf = 0; leaf < LEAVES; leaf += 1)
+      multi.create(`${top}/f${folder}/n${leaf}`, `${leaf}`.padEnd(valueBytes, '.'));
+  }
+  await multi.commit();
+}
+
+async function deleteTree(path: string, duringJob = onRequest): Promise<JobView> {
+  reads.clear();
+  const { id, digest } = await asker.run('/api/bulk/delete-plan', { path });
+  onRequest = duringJob;
+  return asker.run('/api/bulk/delete', { plan: id, digest, typedName: path.slice(1) });
+}
+
+function mostReads(pattern: RegExp): number {
+  return Math.max(...[...reads].filter(([path]) => pattern.test(path)).map(([, count]) => count));
+}
+
+it.each([10, 2_000])('reads each znode of %i bytes at most twice, and can undo the delete', async (bytes) => {
+  const top = `/quiet${bytes}`;
+  await createTree(top, bytes);
+  const before = await readTree(other, top);
+  const job = await deleteTree(top);
+  expect(countOf(job, 'deleted')).toBe(1 + FOLDERS + FOLDERS * LEAVES);
+  expect([1, 2]).toContain(mostReads(/^\/quiet\d+\/f/));
+  const undo = (await asker.post('/api/undo', { id: job.id })).json<UndoResult>();
+  expect((await asker.until(undo.job ?? '')).fault).toBeNull();
+  expect(await readTree(other, top)).toEqual(before);
+});
+
+it('reads a leaf only once more if another client writes during the delete', async () => {
+  await createTree('/busy');
+  const job = await deleteTree(
+    '/busy',
+    beforeNth(OpCode.delete, 1, () => other.create('/elsewhere')),
+  );
+  expect(job.fault).toBeNull();
+  expect([2, 3]).toContain(mostReads(/^\/busy\/f\d\/n/));
+});
+
+const CHANGES: Record<string, (path: string) => Promise<unknown>> = {
+  value: (path) => other.setData(path, 'new'),
+  acl: (path) => other.setACL(path, entriesOf(`${OPEN},ip:10.0.0.1:r`)),
+  unreadable: (path) => other.setACL(path, entriesOf('ip:10.0.0.1:r')),
+  replaced: (path) => other.multi().delete(path).create(path, 'new').commit(),
+};
+
+it.each(Object.entries(CHANGES))(
+  'keeps a znode that changes in one transaction after the subtree was checked: %s',
+  async (name, change) => {
+    const top = `/late-${name}`;
+    const path = `${top}/f0/n0`;
+    await createTree(top);
+    const job = await deleteTree(
+      top,
+      beforeNth(OpCode.delete, 1, () => change(path)),
+    );
+    expect(countOf(job, 'deleted')).toBe(FOLDERS - 1 + FOLDERS * LEAVES - 1);
+    expect((await other.getChildren(`${top}/f0`)).children).toEqual(['n0']);
+  },
+);
