@@ -100,7 +100,7 @@ test('a wrong answer of the provider is explained on the page for signing in @re
   await page.goto(origin);
   await signInAtProvider(page);
   await expect(page.getByRole('alert')).toHaveText(
-    'The token of Example SSO has expired. Compare the clocks of both servers.',
+    'The token from Example SSO has expired. Check that the clocks on both servers are in sync.',
   );
   provider.fault = null;
 });
@@ -112,18 +112,18 @@ test('a local account is invited by a link, signs in, and loses its page when it
   const link = /http\S+/.exec(printed)?.[0] ?? '';
   await page.goto(link);
   await page.getByLabel('Password', { exact: true }).fill(PASSWORD);
-  await page.getByLabel('Password again').fill(PASSWORD);
+  await page.getByLabel('Confirm password').fill(PASSWORD);
   await page.getByRole('button', { name: 'Save and sign in' }).click();
   await isLive(page);
   await page.goto(link);
-  await expect(page.getByRole('alert')).toContainText('This link was used or has expired.');
+  await expect(page.getByRole('alert')).toContainText('This link has expired or was already used.');
 
   await page.context().clearCookies();
   await page.goto(`${origin}/c/prod`);
   await page.getByLabel('Name').fill('bob');
   await page.getByLabel('Password').fill('wrong');
   await page.getByRole('button', { name: 'Sign in', exact: true }).click();
-  await expect(page.getByRole('alert')).toHaveText('Name or password is wrong.');
+  await expect(page.getByRole('alert')).toHaveText('Incorrect name or password.');
   await page.getByLabel('Password').fill(PASSWORD);
   await page.getByRole('button', { name: 'Sign in', exact: true }).click();
   await isLive(page);

@@ -62,7 +62,9 @@ test('an export is imported unchanged, with unusual node names @release', async 
 
 test('a file that cannot be imported is refused with the cause @release', async ({ page, vivarium }) => {
   const dialog = await uploadAt(page, vivarium, '/', 'tree.yaml', Buffer.from('a:\n\tb: 1\n'));
-  await expect(dialog.getByRole('alert')).toHaveText('BAD_UPLOAD A tab indents line 2. YAML needs spaces.');
+  await expect(dialog.getByRole('alert')).toHaveText(
+    'BAD_UPLOAD Line 2 is indented with a tab. YAML requires spaces.',
+  );
 });
 
 /** Uploads a file in the import dialog of a znode. Returns the dialog. */

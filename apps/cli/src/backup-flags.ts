@@ -45,10 +45,10 @@ export function backupsOf(
       throw new UsageError(`--${prefix}${one} cannot be combined with --${prefix}${other}`);
   const backups = {
     to: read('to', (text) =>
-      /^$|^\w+:\/\//.test(text) ? wrong(`must be a folder; for S3, use --${prefix}s3 FILE`) : text,
+      /^$|^\w+:\/\//.test(text) ? wrong(`must be a directory; for S3, use --${prefix}s3 FILE`) : text,
     ),
     s3File: read('s3', (text) =>
-      text.includes('://') ? wrong('must be a YAML file with the address and the keys') : text,
+      text.includes('://') ? wrong('must be a YAML file with the endpoint and keys') : text,
     ),
     everyMs: read('every', parseBackupInterval),
     at: read('at', parseTimeOfDay),

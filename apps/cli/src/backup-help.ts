@@ -2,29 +2,29 @@
 export const BACKUP_HELP = `Usage: vivarium backup --connect HOST:PORT,… --to DIR [options]
        vivarium backup --to DIR --list | --verify | --max-age 26h | --accept ID
 
-Stores the tree as a ZooKeeper snapshot, and loads it again to verify it. A backup holds every secret,
-unless it is encrypted.
+Saves the tree as a ZooKeeper snapshot, then loads it to verify it. Unencrypted backups expose every secret
+in the tree.
 
   --connect HOST:PORT,…/CHROOT
-  --connect-config FILE        the same, with TLS and logins from a YAML file. All other options under
-                               "Existing servers" in "vivarium up --help" apply too, such as --tap
-  --to DIR                     folder of the backups; each gets a folder in it
-  --s3 FILE                    S3-compatible storage instead, as described in a YAML file (docs/guide/backups.md)
-  --source tap|admin|walk      the only source to use; without it, the first that works: the tap (with --tap),
-                               the AdminServer of 3.9, a client's walk
-  --keep 2d,7d,4w              then deletes this ensemble's older backups: keeps all for 2 days, one a day for
-                               7 days, and one a week for 4 weeks; without it, deletes nothing
-  --encrypt-to KEY             encrypts for this public key of age, or for those in a file; may be repeated
-  --json                       prints JSON instead of text
+  --connect-config FILE        read servers, TLS and credentials from a YAML file. The other "Existing servers"
+                               options in "vivarium up --help", such as --tap, also apply
+  --to DIR                     backup directory; each backup gets a subdirectory
+  --s3 FILE                    use the S3-compatible storage described in a YAML file (docs/guide/backups.md)
+  --source tap|admin|walk      use only this source (default: try the tap with --tap, then the 3.9 AdminServer,
+                               then a tree walk)
+  --keep 2d,7d,4w              afterward, delete this ensemble's older backups, keeping all for 2 days, one a day
+                               for 7 days, and one a week for 4 weeks (default: delete nothing)
+  --encrypt-to KEY             encrypt to an age public key or a file of keys; repeatable
+  --json                       print JSON instead of text
 
-These make no backup. Without --connect, they cover all ensembles in the place.
-  --list                       lists the backups, the times that they can restore, and their keys
-  --verify                     reads each backup and its transactions again, and remembers the result
-  --identity FILE              secret keys of age, with which --verify also loads encrypted backups
-  --max-age 26h                fails if the last verified backup is older, if there is none, or if stored
-                               transactions are more than 2 minutes late
-  --no-transactions            lets --max-age and --verify pass although no transactions are copied
-  --accept ID                  accepts the tree of a backup that is marked as lost, replaced or shrunk
+These options do not create a backup. Without --connect, they cover all ensembles in the backup location.
+  --list                       list the backups, their restorable time ranges and their keys
+  --verify                     reread each backup and its transactions, and record the result
+  --identity FILE              age secret keys that let --verify load encrypted backups
+  --max-age 26h                fail if the last verified backup is older or missing, or if stored transactions
+                               are more than 2 minutes behind
+  --no-transactions            let --max-age and --verify pass even if transactions are not being copied
+  --accept ID                  accept a backup whose tree is flagged as lost, replaced or shrunk
 
 Exit codes: 0 verified; 1 failed, incomplete, too old, or the tree has changed; 2 invalid arguments.
 `;

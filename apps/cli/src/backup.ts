@@ -22,23 +22,23 @@ const OWN = {
   'no-transactions': { type: 'boolean' },
   accept: { type: 'string' },
 } as const;
-const SOURCES = { tap: 'tap', admin: 'AdminServer', walk: 'client’s walk' } as const;
+const SOURCES = { tap: 'tap', admin: 'AdminServer', walk: 'tree walk' } as const;
 const ENCRYPTED =
-  'Encrypted. It was decrypted and loaded with its own key, which is not kept. To test your secret key, run --verify --identity FILE --no-transactions.';
+  'Encrypted. The backup was verified with a temporary key that is not stored. To test your secret key, run --verify --identity FILE --no-transactions.';
 const ENCRYPTED_LIST =
-  'An encrypted backup is loaded when it is made. Later checks compare only its checksum, unless --verify gets --identity FILE.';
+  'Encrypted backups are test-loaded when they are created. Later checks compare only the checksum, unless you pass --identity FILE with --verify.';
 
 /** Runs `vivarium backup`. */
 export async function backupCommand(args: readonly string[]): Promise<number> {
   const { values, connection } = parseWithConnection(args, OWN);
   const isReading = ['list', 'verify', 'max-age', 'accept'].some((name) => values[name] !== undefined);
   if (values.identity !== undefined && values.verify !== true)
-    throw new UsageError('--identity is only for --verify');
+    throw new UsageError('--identity requires --verify');
   if (values['no-transactions'] === true && values['max-age'] === undefined && values.verify !== true)
-    throw new UsageError('--no-transactions is only for --max-age and --verify');
+    throw new UsageError('--no-transactions requires --max-age or --verify');
   if (connection === null && !isReading) throw noEnsemble();
   if ((values.to ?? values.s3 ?? values['connect-config']) === undefined)
-    throw new UsageError('say where the backups are with --to DIR or --s3 FILE');
+    throw new UsageError('specify the backup location with --to DIR or --s3 FILE');
   const stop = new AbortController();
   // A closed pipe must not end the process before it has cleaned up.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
@@ -97,7 +97,7 @@ function changeText({ id, treeChange }: Backup): string | undefined {
 
 function summaryOf(backup: Backup): string {
   const { znodes, bytes, zxid, isExact, source } = backup;
-  const moment = isExact ? `exact at zxid ${zxid}` : `not of one moment, from zxid ${zxid} on`;
+  const moment = isExact ? `exact at zxid ${zxid}` : `not a point-in-time copy, started at zxid ${zxid}`;
   const count = znodes === null ? '' : `${znodes.toLocaleString('en')} znodes, `;
   return `${stateOf(backup)}: ${count}${sizeOf(bytes)}, ${moment} (${SOURCES[source]})`;
 }

@@ -17,7 +17,7 @@ export function fileOptionsOf(
   values: { readonly 'max-unpacked'?: string; readonly 'jute-maxbuffer'?: string },
   paths: readonly string[],
 ): Pick<CheckOptions, 'paths' | 'maxBuffer' | 'unpackedBytesMax'> {
-  if (paths.length === 0) throw new UsageError('name a data folder, a snapshot, an archive or a backup');
+  if (paths.length === 0) throw new UsageError('specify a data directory, snapshot, archive or backup');
   const { 'max-unpacked': unpacked, 'jute-maxbuffer': buffer } = values;
   const maxBuffer = buffer === undefined ? undefined : sizeOf('jute-maxbuffer', buffer);
   if (maxBuffer !== undefined && maxBuffer > INT_MAX)
@@ -49,7 +49,7 @@ export async function readingFiles<T>(
   const show = progressLine(1_000, 1_000);
   const onProgress: CheckOptions['onProgress'] = ({ readBytes, totalBytes }) => {
     if (readBytes === totalBytes) clearProgress();
-    else show(`Reading: ${Math.floor((100 * readBytes) / totalBytes)} %`, performance.now() - startMs);
+    else show(`Reading: ${Math.floor((100 * readBytes) / totalBytes)}%`, performance.now() - startMs);
   };
   try {
     return await work({ signal: stop.signal, onProgress });

@@ -17,72 +17,72 @@ import { UP_HELP } from './up-help.ts';
 /** All commands, in the order of `vivarium --help`. A command's code is imported only when it runs. */
 export const COMMANDS: Readonly<Record<string, CliCommand>> = {
   up: {
-    summary: 'start an ensemble and its page, or only the page of a running ensemble',
+    summary: 'start an ensemble and dashboard, or connect to an existing ensemble',
     help: UP_HELP,
     run: async (args) => (await import('./up.ts')).upCommand(args),
   },
   status: {
-    summary: 'print the mode, zxid and clients of every member of a running ensemble',
+    summary: 'print the mode, zxid and client count of each member',
     help: STATUS_HELP,
     run: async (args) => (await import('./status.ts')).statusCommand(args),
   },
   doctor: {
-    summary: 'watch a running ensemble for some seconds, and print what is wrong and how to fix it',
+    summary: 'check a running ensemble for problems and suggest fixes',
     help: DOCTOR_HELP,
     run: async (args) => (await import('./doctor.ts')).doctorCommand(args),
   },
   open: {
-    summary: 'show the files of stopped or broken members, and whether they start',
+    summary: 'inspect the files of stopped or broken members',
     help: OPEN_HELP,
     run: async (args) => (await import('./open.ts')).openCommand(args),
   },
   backup: {
-    summary: 'back up a running ensemble into a folder or to S3, or list the backups',
+    summary: 'back up a running ensemble to a directory or S3, or list backups',
     help: BACKUP_HELP,
     run: async (args) => (await import('./backup.ts')).backupCommand(args),
   },
   compare: {
-    summary: 'list the znodes of a backup or a data folder that a running ensemble lacks',
+    summary: 'list znodes in a backup or data directory that a running ensemble is missing',
     help: COMPARE_HELP,
     run: async (args) => (await import('./compare.ts')).compareCommand(args),
   },
   repair: {
-    summary: 'write a data folder that starts from one that does not, and list what is lost',
+    summary: 'create a startable data directory from a damaged one, and list any losses',
     help: REPAIR_HELP,
     run: async (args) => (await import('./repair.ts')).repairCommand(args),
   },
   restore: {
-    summary: 'restore a backup or a recorded moment into a new data folder, or a subtree of it',
+    summary: 'restore a backup or point in time to a new data directory, or restore a subtree',
     help: RESTORE_HELP,
     run: async (args) => (await import('./restore.ts')).restoreCommand(args),
   },
   serve: {
-    summary: 'serve one page for a team: many ensembles, logins and roles from a file',
+    summary: 'run a team server with multiple ensembles, sign-in and roles',
     help: SERVE_HELP,
     run: async (args) => (await import('./team/serve-command.ts')).serveCommand(args),
   },
   check: {
-    summary: 'check the configuration file of "vivarium serve"',
+    summary: 'validate the configuration file for "vivarium serve"',
     help: CHECK_HELP,
     run: async (args) => (await import('./team/check-command.ts')).checkCommand(args),
   },
   access: {
-    summary: 'explain who may do what on the ensembles of a team, and why',
+    summary: "explain a user's permissions on a team server",
     help: ACCESS_HELP,
     run: async (args) => (await import('./team/access-command.ts')).accessCommand(args),
   },
   schema: {
-    summary: 'print the JSON Schema of the configuration file, for editors',
+    summary: "print the configuration file's JSON Schema for editors",
     help: SCHEMA_HELP,
     run: async (args) => (await import('./team/schema-command.ts')).schemaCommand(args),
   },
   account: {
-    summary: 'add and remove local accounts of a team server',
+    summary: "manage a team server's local accounts",
     help: ACCOUNT_HELP,
     run: async (args) => (await import('./login/account-command.ts')).accountCommand(args),
   },
   token: {
-    summary: 'add and remove API tokens of a team server',
+    summary: "manage a team server's API tokens",
     help: TOKEN_HELP,
     run: async (args) => (await import('./login/token-command.ts')).tokenCommand(args),
   },
@@ -92,12 +92,12 @@ export const COMMANDS: Readonly<Record<string, CliCommand>> = {
     run: async (args) => (await import('./server/server-command.ts')).serverCommand(args),
   },
   cli: {
-    summary: 'run the commands of zkCli.sh',
+    summary: 'run zkCli.sh commands',
     help: CLI_USAGE,
     run: async (args) => (await import('./cli/cli-command.ts')).cliCommand(args),
   },
   demo: {
-    summary: 'run the demo clients on an ensemble for trials',
+    summary: 'run the demo clients against a test ensemble',
     help: DEMO_HELP,
     run: async (args) => (await import('./demo.ts')).demoCommand(args),
   },

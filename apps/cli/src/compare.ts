@@ -12,12 +12,13 @@ export async function compareCommand(args: readonly string[]): Promise<number> {
     positionals: sources,
     connection,
   } = parseWithConnection(args, { exact: { type: 'boolean' }, with: { type: 'string' } }, true);
-  if (sources.length === 0) throw new UsageError('name a backup or a data folder');
+  if (sources.length === 0) throw new UsageError('specify a backup or data directory');
   const print = (line: string): void => printLine(printable(line));
   const folder = values.with;
   if (typeof folder === 'string') {
-    if (connection !== null) throw new UsageError('--with: name either a folder or an ensemble, not both');
-    if (folder === '') throw new UsageError('--with: name the restored folder');
+    if (connection !== null)
+      throw new UsageError('--with: specify either a directory or an ensemble, not both');
+    if (folder === '') throw new UsageError('--with: specify the restored directory');
     return exitCodeOf(
       await readingFiles(({ signal }) => compareWithFolder(folder, { sources, print, signal })),
     );

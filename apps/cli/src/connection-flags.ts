@@ -31,7 +31,8 @@ export function parseWithConnection(
   );
   const shared = tokens.flatMap((token) => {
     if (token.kind !== 'option' || token.name in own) return [];
-    if (ONLY_FOR_UP.includes(token.name)) throw new UsageError(`--${token.name} is only for "vivarium up"`);
+    if (ONLY_FOR_UP.includes(token.name))
+      throw new UsageError(`--${token.name} applies only to "vivarium up"`);
     return token.value === undefined ? `--${token.name}` : `--${token.name}=${token.value}`;
   });
   const isNamed = (values.connect ?? values['connect-config'] ?? values.kube) !== undefined;
@@ -41,7 +42,7 @@ export function parseWithConnection(
 
 export function noEnsemble(): UsageError {
   return new UsageError(
-    'name the ensemble with --connect HOST:PORT,… or --connect-config FILE, or with --kube NAMESPACE/NAME',
+    'specify the ensemble with --connect HOST:PORT,… or --connect-config FILE, or with --kube NAMESPACE/NAME',
   );
 }
 

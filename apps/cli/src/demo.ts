@@ -16,7 +16,7 @@ export async function demoCommand(args: readonly string[]): Promise<number> {
   const stopped = new Promise<void>(onStopOrHangUp);
   const { demo } = createDemo(servers, Date.now, () => undefined);
   demo.start('small');
-  printLine('A demo runs below /demo, at most ten writes a second; Ctrl C ends it');
+  printLine('The demo is running under /demo with at most ten writes per second. Press Ctrl+C to stop it');
   await stopped;
   await demo.close();
   return 0;
@@ -26,9 +26,9 @@ export async function demoCommand(args: readonly string[]): Promise<number> {
 function serversOf(args: readonly string[]): string {
   try {
     const { connect } = parseArgs({ args: [...args], options: { connect: { type: 'string' } } }).values;
-    if (connect === undefined) throw new TypeError('name the ensemble with --connect HOST:PORT,…');
+    if (connect === undefined) throw new TypeError('specify the ensemble with --connect HOST:PORT,…');
     const { hosts, chroot } = parseConnectString(connect);
-    if (chroot !== '') throw new TypeError(`--connect ${connect}: the demo cannot run below a chroot`);
+    if (chroot !== '') throw new TypeError(`--connect ${connect}: the demo cannot run with a chroot`);
     return hosts.map(formatEndpoint).join(',');
   } catch (error) {
     throw new UsageError((error as Error).message);

@@ -56,7 +56,7 @@ function durationOf(text: string): number {
   const [, number, unit = 's'] = /^(\d+(?:\.\d+)?) ?(s|m|min|h)?$/i.exec(text) ?? [];
   const ms = Number(number) * (UNIT_MS[unit.toLowerCase()] ?? Number.NaN);
   if (!(ms >= 1_000 && ms <= FOR_MAX_MS))
-    throw new UsageError(`--for ${text}: must be a time from 1s to 24h, such as 60s or 5m`);
+    throw new UsageError(`--for ${text}: must be a duration from 1s to 24h, such as 60s or 5m`);
   return ms;
 }
 
@@ -67,7 +67,7 @@ function progressPrinter({ forMs, overtimeMs }: DoctorOptions): NonNullable<Doct
   return ({ elapsedMs, findings, open }) => {
     const line =
       elapsedMs > forMs && open.length > 0
-        ? `Waiting: ${seconds(elapsedMs)}${limit} s, ${open.length} open (${open[0]})`
+        ? `Waiting: ${seconds(elapsedMs)}${limit} s, ${open.length} pending (${open[0]})`
         : `Watching: ${seconds(Math.min(elapsedMs, forMs))} of ${seconds(forMs)} s, ${findings} found so far`;
     show(line, elapsedMs);
   };

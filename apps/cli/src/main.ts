@@ -18,7 +18,7 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
     return 0;
   }
   if (!Object.hasOwn(COMMANDS, name)) {
-    process.stderr.write(`vivarium: there is no command "${name}"; "vivarium --help" lists them\n`);
+    process.stderr.write(`vivarium: unknown command "${name}"; run "vivarium --help" for a list\n`);
     return 2;
   }
   return runCommand(name, COMMANDS[name]!, rest);
@@ -32,7 +32,7 @@ function help(): string {
   return `Usage: vivarium <command>
 
 ${lines.join('')}
-  --help, -h     this text; after a command, its options
-  --version, -v  the version
+  --help, -h     show this help, or a command's options
+  --version, -v  print the version
 `;
 }

@@ -24,7 +24,7 @@ export function consumedByNpm(
   // match the values to their options, so the hint shows a placeholder.
   const meant = args.length > 0 && consumed.length > 1 ? ['[options]'] : [...consumed, ...args];
   return (
-    `npm kept ${consumed.join(' ')} for itself. Write "--" before the options of Vivarium: ` +
+    `npm consumed ${consumed.join(' ')}. Put "--" before Vivarium's options: ` +
     `${command} -- ${meant.join(' ')}`
   );
 }

@@ -25,7 +25,7 @@ function parseOpenArguments(args: readonly string[]) {
   const choosing = Object.keys(SOURCE_OPTIONS).find((name) => name in values);
   if (choosing !== undefined && values.json === true)
     throw new UsageError(
-      `--json cannot be combined with --${choosing}; "vivarium backup --verify" checks backups`,
+      `--json cannot be combined with --${choosing}; use "vivarium backup --verify" to check backups`,
     );
   return {
     ...(choosing === undefined

@@ -13,7 +13,7 @@ export const snapshotCommand = (args: readonly string[]) => printed('snapshot', 
 async function printed(name: string, args: readonly string[], print: Print): Promise<number> {
   const [verb, file, ...more] = args;
   if (verb !== 'print' || file === undefined || more.length > 0)
-    throw new UsageError(`write "vivarium ${name} print FILE"`);
+    throw new UsageError(`usage: "vivarium ${name} print FILE"`);
   // The reader of a pipe may stop early, as `head` does. There is nothing left to do then.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;

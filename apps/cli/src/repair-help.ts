@@ -1,13 +1,13 @@
 export const REPAIR_HELP = `Usage: vivarium repair PATH --to DIR [options]
 
-Writes a data folder that starts, from the files of a member that does not, and lists each transaction
-that is lost. PATH is never changed. Use it only if no intact member is left: "vivarium open" says so.
+Creates a startable data directory from one that fails to start, and lists every lost transaction.
+PATH is never modified. Use this only if "vivarium open" shows that no intact member remains.
 
-  --to DIR               the new dataDir; it must not exist, and only you can read it
-  --dry-run              prints what would be lost, and writes nothing
-  --without ZXID         leaves out this oversized transaction; once for each
-  --salvage FILE         keeps the transactions behind the damage in this log or set-aside file
-  --member NAME          the member to repair, if PATH holds several
-  --jute-maxbuffer 4M    the servers' jute.maxbuffer, if it is not the default
-  --max-unpacked 8G      refuses an archive that expands to more than this
+  --to DIR               new dataDir, readable only by you; must not already exist
+  --dry-run              print what would be lost without writing anything
+  --without ZXID         omit this oversized transaction; repeatable
+  --salvage FILE         keep the transactions after the damage in this log or set-aside file
+  --member NAME          member to repair, if PATH contains several
+  --jute-maxbuffer 4M    the servers' jute.maxbuffer, if not the default
+  --max-unpacked 8G      maximum extracted size of an archive
 `;

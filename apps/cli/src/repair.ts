@@ -29,7 +29,7 @@ function parseRepairArguments(args: readonly string[]): Omit<RepairOptions, 'wri
   const files = fileOptionsOf(values, positionals);
   const { to = '', member, salvage, 'dry-run': isDry = false } = values;
   if (to === '' && !isDry)
-    throw new UsageError('name the new folder with --to DIR, or see the plan with --dry-run');
+    throw new UsageError('specify the new directory with --to DIR, or preview the repair with --dry-run');
   const without = (values.without ?? []).flatMap((text) => text.split(',')).map(zxidOf);
   const chosen = { ...(member !== undefined && { member }), ...(salvage !== undefined && { salvage }) };
   return { ...files, to: isDry ? null : to, without, ...chosen };

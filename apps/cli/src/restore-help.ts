@@ -2,30 +2,30 @@
 export const RESTORE_HELP = `Usage: vivarium restore [SOURCE] --to DIR [--at ZXID|TIME] [options]
        vivarium restore [SOURCE] --subtree PATH --connect HOST:PORT,… [--at ZXID|TIME] [options]
 
-Writes a data folder for a new ensemble: without sessions and ephemerals, with the sequence counters, and with a
-higher epoch. SOURCE keeps its data. It is a backup, its download, a folder of backups, a member's data folder
-(DATA or DATA,LOGS), or a dashboard's data folder with the tap's history; without it, .vivarium.
+Creates a data directory for a new ensemble. It drops sessions and ephemeral znodes, preserves sequence counters,
+and raises the epoch. SOURCE keeps its data. It can be a backup, a downloaded backup, a backup directory, a member's
+data directory (DATA or DATA,LOGS), or a Vivarium data directory with tap history (default: .vivarium).
 
-  --to DIR                     the new data folder; it must be missing or empty
-  --at ZXID|TIME               the tree after a transaction, such as 0x500001a2f, or at a time: 14:32:05,
-                               "2026-12-26 14:32", 2026-12-26T13:32:05Z, "10m ago". Without a zone, this machine's.
-                               14:32:05 ends just before that second, so it leaves out a delete of 14:32:05.
-                               A moment that SOURCE does not reach needs --accept-loss. Without --at, the newest tree
-  --before ZXID                the tree just before that transaction
-  --ensemble NAME              which ensemble, if SOURCE has several
-  --s3 FILE                    reads backups from S3, as described in a YAML file; SOURCE is then a backup's id
-  --identity FILE              the private age key of encrypted backups; may be given several times
-  --accept-loss                restores although writes may be missing, and says which
-  --epoch N                    the new epoch; without it, at least 1000 above the last known one
-  --persistent                 stores containers and TTL nodes as persistent znodes, for ZooKeeper 3.4
-  --keeper                     prints the steps for ClickHouse Keeper, also if SOURCE does not say that it is of Keeper
+  --to DIR                     new data directory; must be empty or not exist
+  --at ZXID|TIME               restore the tree after a transaction, such as 0x500001a2f, or at a time: 14:32:05,
+                               "2026-12-26 14:32", 2026-12-26T13:32:05Z, "10m ago". Times are local unless they
+                               include a zone. 14:32:05 stops just before that second, so it excludes a delete at
+                               14:32:05. A point that SOURCE does not reach requires --accept-loss (default: latest)
+  --before ZXID                restore the tree just before this transaction
+  --ensemble NAME              ensemble to restore, if SOURCE contains several
+  --s3 FILE                    read from the S3 storage described in a YAML file; SOURCE is then a backup ID
+  --identity FILE              age secret key for encrypted backups; repeatable
+  --accept-loss                restore even if writes may be missing, and report which
+  --epoch N                    new epoch (default: at least 1000 above the last known epoch)
+  --persistent                 convert container and TTL znodes to persistent znodes, for ZooKeeper 3.4
+  --keeper                     print the ClickHouse Keeper steps even if SOURCE is not identified as Keeper
 
-With --subtree, it writes into a running ensemble instead. It shows a preview first, and asks for the znode's name.
+With --subtree, it writes to a running ensemble instead, after showing a preview and asking for the znode's name.
 
-  --subtree PATH               the znode to restore, with everything below it; znodes created later stay
-  --connect HOST:PORT,…        the ensemble; the flags of "vivarium up" for logins, TLS and proxies apply too
-  --dry-run                    shows only the preview
-  --write                      writes without asking
-  --unlock REASON              unlocks a locked ensemble, such as one tagged PROD; the audit log keeps the reason
-  --data DIR                   where the audit log and the undo record go; without it, .vivarium
+  --subtree PATH               subtree to restore; znodes created later are kept
+  --connect HOST:PORT,…        target ensemble; the "vivarium up" credential, TLS and proxy options also apply
+  --dry-run                    show only the preview
+  --write                      write without confirmation
+  --unlock REASON              unlock a locked ensemble, such as one tagged PROD; the audit log records the reason
+  --data DIR                   directory for the audit log and undo record (default: .vivarium)
 `;

@@ -27,8 +27,10 @@ export function parseMoment(given: string, nowMs: number): NonNullable<RestoreOp
   if (typeof timeMs === 'string') throw new UsageError(`--at ${given}: ${timeMs}`);
   // A wrong zone would otherwise restore the newest tree, with the change that was to be left out.
   if (timeMs > nowMs) {
-    const hint = /^\d\d?:/.test(text) ? `, or write "yesterday ${given.trim()}"` : '; a zxid begins with 0x';
-    throw new UsageError(`--at ${given}: that time is in the future. Check its zone${hint}`);
+    const hint = /^\d\d?:/.test(text)
+      ? `, or use "yesterday ${given.trim()}"`
+      : '; a zxid must start with 0x';
+    throw new UsageError(`--at ${given}: that time is in the future. Check the time zone${hint}`);
   }
   return { timeMs };
 }
@@ -71,7 +73,7 @@ function timeOf(text: string, nowMs: number): number | string {
       : Date.UTC(Number(year), Number(month) - 1, Number(day));
   const date = new Date(dateMs);
   if (year !== undefined && (date.getUTCMonth() + 1 !== Number(month) || date.getUTCDate() !== Number(day)))
-    return 'there is no such date; write YEAR-MONTH-DAY';
+    return 'invalid date; use YEAR-MONTH-DAY';
   // Around a change to or from summer time, a local time occurs twice or never.
   const wallMs = dateMs + clockMs;
   const offsets = new Set([offsetAt(wallMs - DAY_MS), offsetAt(wallMs + DAY_MS)]);
@@ -79,6 +81,6 @@ function timeOf(text: string, nowMs: number): number | string {
     .map((offset) => wallMs - offset)
     .filter((each) => each + offsetAt(each) === wallMs);
   if (ms === undefined || other !== undefined)
-    return 'the clocks changed at that time. Add an offset, such as +01:00';
+    return 'that time falls within a clock change. Add an offset, such as +01:00';
   return ms + (fraction === undefined ? -1 : Number(fraction.padEnd(3, '0').slice(0, 3)));
 }

@@ -47,7 +47,9 @@ export async function restoreCommand(args: readonly string[]): Promise<number> {
     (name) => name in flags,
   );
   if (subtree === undefined && (misplaced !== undefined || connection !== null))
-    throw new UsageError(`--${misplaced ?? 'connect'} needs --subtree PATH; for the whole tree, --subtree /`);
+    throw new UsageError(
+      `--${misplaced ?? 'connect'} requires --subtree PATH; use --subtree / for the whole tree`,
+    );
   if (misplaced !== undefined) throw new UsageError(`--${misplaced} cannot be combined with --subtree`);
   try {
     return await (subtree === undefined
@@ -61,7 +63,7 @@ export async function restoreCommand(args: readonly string[]): Promise<number> {
 }
 
 async function intoFolder(source: Source, { to, epoch, persistent, keeper }: Flags): Promise<number> {
-  if (to === undefined || to === '') throw new UsageError('name the new data folder with --to DIR');
+  if (to === undefined || to === '') throw new UsageError('specify the new data directory with --to DIR');
   if (epoch !== undefined && !/^\d{1,10}$/.test(epoch))
     throw new UsageError(`--epoch ${epoch}: must be a whole number`);
   const options = {
@@ -83,12 +85,11 @@ async function intoEnsemble(
 ): Promise<number> {
   if (connection === null) throw noEnsemble();
   const path = typed.replace(/(?<=.)\/+$/, '');
-  if (!path.startsWith('/'))
-    throw new UsageError(`--subtree ${typed}: must be the path of a znode, such as /app`);
+  if (!path.startsWith('/')) throw new UsageError(`--subtree ${typed}: must be a znode path, such as /app`);
   const name = posix.basename(path) || '/';
   const confirm = async (): Promise<boolean> => {
     if (isDry === true || write === true) return isDry !== true;
-    printLine(printable(`To write this, type ${name} and press Enter:`));
+    printLine(printable(`To apply these changes, type ${name} and press Enter:`));
     const lines = createInterface({ input: process.stdin, signal: source.signal });
     try {
       for await (const line of lines) return line.trim() === name;

@@ -16,7 +16,7 @@ export function routeFlagsOf(flags: TextFlagValues<typeof ROUTE_FLAGS>, hasServe
   if (tunnel?.kind === 'kube') {
     if (hasServers)
       throw new UsageError(
-        '--kube finds the servers itself, so leave them out; in a file, write kube: in place of connect:',
+        '--kube discovers the servers, so do not list them; in a file, use kube: instead of connect:',
       );
     try {
       parseConnectString(kubeConnectString(tunnel));

@@ -28,8 +28,8 @@ export function pageOptionsOf(flags: PageFlags): Pick<DashboardOptions, 'port' |
   const everywhere = host === '0.0.0.0' && published === true;
   if (host !== undefined && host !== '127.0.0.1' && !everywhere)
     throw new UsageError(
-      `--host ${host}: the page listens on 127.0.0.1 only. In a container whose port is published on the loopback ` +
-        'address alone, use --host 0.0.0.0 --published-on-loopback',
+      `--host ${host}: the dashboard listens only on 127.0.0.1. In a container whose port is published only on the loopback ` +
+        'address, use --host 0.0.0.0 --published-on-loopback',
     );
   return {
     ...(everywhere ? { isPublishedOnLoopback: true } : {}),

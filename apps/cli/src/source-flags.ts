@@ -27,7 +27,7 @@ export function sourceOf(
   // The half of an unquoted time must not be taken for the source, or the date would mean midnight.
   if (more !== undefined || (at !== undefined && /^(\d\d?:\d\d|ago$|utc$)/i.test(source ?? '')))
     throw new UsageError(
-      `"${more ?? source}" is not expected. Name one SOURCE, and put a time with spaces in quotes`,
+      `unexpected argument "${more ?? source}". Specify one SOURCE, and quote times that contain spaces`,
     );
   if (at !== undefined && before !== undefined) throw new UsageError('--at cannot be combined with --before');
   const upTo = before === undefined ? null : { before: parseZxid('before', before) };

@@ -1,18 +1,18 @@
 /** Printed by `vivarium status --help`. Kept apart, so that printing it does not load the web server. */
 export const STATUS_HELP = `Usage: vivarium status --connect HOST:PORT,… [--json]
 
-Prints the mode, zxid and clients of every member of an ensemble. One address is enough
-if the other members can be reached from here. The clients include this command's own connections.
+Prints each member's mode, zxid and client count. One address is enough if the other members are reachable
+from this machine. Client counts include this command's own connections.
 
   --connect HOST:PORT,…
-  --connect-config FILE        the same, with TLS and logins from a file. The options for logins and for
-                               a proxy in "vivarium up --help" apply too
-  --kube NAMESPACE/NAME        in place of --connect: the pods of a Service or StatefulSet
-  --ssh USER@HOST              reaches the servers through this jump host
-  --admin-port 8080            port of the servers' AdminServer; 0 turns it off
-  --json                       prints JSON instead of a table
+  --connect-config FILE        read servers, TLS and credentials from a file. The credential and proxy options
+                               in "vivarium up --help" also apply
+  --kube NAMESPACE/NAME        use the pods of a Service or StatefulSet instead of --connect
+  --ssh USER@HOST              connect through this jump host
+  --admin-port 8080            AdminServer port; 0 disables it
+  --json                       print JSON instead of a table
 
-Exit codes: 0 every member serves, 1 the ensemble serves but a member does not, is not observed or may be unknown,
-2 no leader, or not one ensemble, 3 could not check.
-For the server of a zoo.cfg on this machine, see "vivarium server status".
+Exit codes: 0 all members are serving; 1 the ensemble is serving, but a member is not, has unknown status, or may be
+undiscovered; 2 no leader, or not a single ensemble; 3 could not check.
+To check a local server from its zoo.cfg, use "vivarium server status".
 `;

@@ -37,14 +37,14 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
   if (clientPort !== undefined) checkPort('--client-port', clientPort, 1);
   if (isElsewhere && clientPort !== undefined)
     throw new UsageError(
-      '--client-port cannot be combined with --connect, which names the ports of the servers',
+      '--client-port cannot be combined with --connect, which already specifies the server ports',
     );
   const quorumPort = options['quorum-port'];
   if (quorumPort !== undefined) checkPort('--quorum-port', quorumPort, 1);
   if (isElsewhere && quorumPort !== undefined)
-    throw new UsageError('--quorum-port cannot be combined with --connect, which starts no members');
+    throw new UsageError('--quorum-port cannot be combined with --connect, which does not start any members');
   if (!isElsewhere && options.name !== undefined)
-    throw new UsageError('--name needs --connect; the embedded ensemble is always called "local"');
+    throw new UsageError('--name requires --connect; the embedded ensemble is always called "local"');
   return omitUnset<DashboardOptions>({
     ...page,
     connect,
@@ -78,7 +78,7 @@ function checkSaved(options: FlagValues): void {
   const other = Object.keys(options).find((flag) => !allowed.includes(flag));
   if (other !== undefined)
     throw new UsageError(
-      `--saved cannot be combined with --${other}: it opens only the connections of the page, with their own settings`,
+      `--saved cannot be combined with --${other}: saved connections use their own settings`,
     );
 }
 
@@ -87,7 +87,7 @@ function loginOf(options: FlagValues, isElsewhere: boolean): Pick<DashboardOptio
   const kerberos = kerberosOf(options);
   if (kerberos === null) return {};
   if (!isElsewhere)
-    throw new UsageError('Kerberos needs --connect; the embedded ensemble has no Kerberos logins');
+    throw new UsageError('Kerberos requires --connect; the embedded ensemble does not support Kerberos');
   return { kerberos };
 }
 
@@ -97,7 +97,7 @@ function routeOf(
   isElsewhere: boolean,
 ): RouteOptions & Pick<DashboardOptions, 'clientFiles'> {
   const stray = ['proxy', 'ssh', 'client-config'].find((flag) => flag in options);
-  if (!isElsewhere && stray !== undefined) throw new UsageError(`--${stray} needs --connect`);
+  if (!isElsewhere && stray !== undefined) throw new UsageError(`--${stray} requires --connect`);
   const { connect, 'connect-config': file, 'client-config': clientFiles } = options;
   return omitUnset<DashboardOptions>({
     ...routeFlagsOf(options, (connect ?? file) !== undefined),
@@ -114,7 +114,7 @@ function checkConnect(
   if (connect !== undefined && connectConfig !== undefined)
     throw new UsageError('--connect cannot be combined with --connect-config');
   if (connectConfig === undefined && ensemble !== undefined)
-    throw new UsageError('--ensemble needs --connect-config');
+    throw new UsageError('--ensemble requires --connect-config');
   if (connect === undefined) return;
   try {
     parseConnectString(connect);
@@ -143,13 +143,11 @@ function snapshotsOf(
   if (retained === undefined) return {};
   if (isElsewhere)
     throw new UsageError(
-      '--keep-snapshots cannot be combined with --connect: set autopurge in the zoo.cfg of those servers',
+      "--keep-snapshots cannot be combined with --connect: set autopurge in those servers' zoo.cfg",
     );
   if (retained === 'all') return { keepSnapshots: retained };
   if (!/^[0-9]{1,6}$/.test(retained) || Number(retained) < SNAPSHOTS_MIN)
-    throw new UsageError(
-      `--keep-snapshots ${retained}: must be a number of ${SNAPSHOTS_MIN} or more, or all`,
-    );
+    throw new UsageError(`--keep-snapshots ${retained}: must be "all" or at least ${SNAPSHOTS_MIN}`);
   return { keepSnapshots: Number(retained) };
 }
 
@@ -164,7 +162,7 @@ function settingsOf(
 ): Pick<DashboardOptions, 'settings'> {
   if (set === undefined) return {};
   if (isElsewhere)
-    throw new UsageError('--set cannot be combined with --connect: set keys in the zoo.cfg of those servers');
+    throw new UsageError("--set cannot be combined with --connect: set keys in those servers' zoo.cfg");
   const settings: Record<string, string> = {};
   for (const pair of set) {
     const [, key, value] = /^\s*([^=\s]+)\s*=(.*)$/s.exec(pair) ?? [];
@@ -207,7 +205,7 @@ function guardOf(options: FlagValues): Pick<DashboardOptions, 'safeMode' | 'prot
   const prefixes = protect?.flatMap((each) => each.split(',')) ?? [];
   if (prefixes.some((prefix) => !/^\/(?:.*[^/])?$/s.test(prefix)))
     throw new UsageError(
-      `--protect ${protect}: must be paths that begin with / and do not end with it, separated by commas`,
+      `--protect ${protect}: must be comma-separated paths that start with / and have no trailing slash`,
     );
   return omitUnset<DashboardOptions>({
     safeMode,

@@ -1,77 +1,76 @@
 /** Printed by `vivarium up --help`. Kept out of `up.ts`, so that printing it does not load the web server. */
 export const UP_HELP = `Usage: vivarium up [options]
 
-Starts an ensemble and its page on this machine, until Ctrl C. With --saved, --connect or --kube,
-starts only the page.
+Runs a local ensemble and its dashboard until you press Ctrl+C. With --saved, --connect or --kube,
+runs only the dashboard.
 
-The page
-  --port 8080                  port of the page; without it, 8080 or the next free one
-  --open                       opens the page in your browser
-  --data DIR                   data folder; without it, .vivarium in the working folder
+Dashboard
+  --port 8080                  dashboard port (default: 8080 or the next free port)
+  --open                       open the dashboard in your browser
+  --data DIR                   data directory (default: .vivarium in the working directory)
   --safe-mode open|review|locked
-                               the least that the page needs before it writes to any ensemble; for existing
-                               servers the default is review
-  --protect /a,/b              paths whose writes must be confirmed, in addition to /zookeeper
-  --alerts FILE                sends alerts as configured in the "alerts:" section of a YAML file
+                               least restrictive safe mode the dashboard may use, for all ensembles
+                               (default for existing servers: review)
+  --protect /a,/b              paths where writes require confirmation, in addition to /zookeeper
+  --alerts FILE                send alerts as configured in the "alerts:" section of a YAML file
 
 Backups (docs/guide/backups.md)
-  --backup-every 6h            makes a backup at this interval
-  --backup-at 02:00            or daily at this time; "02:00 UTC" names a time zone
-  --backup-keep 2d,7d,4w       how long to keep all backups, one a day, and one a week
-  --backup-to DIR              folder of the backups; without it, one in the data folder
-  --backup-s3 FILE             S3-compatible storage instead, as described in a YAML file
+  --backup-every 6h            back up at this interval
+  --backup-at 02:00            back up daily at this time; accepts a zone, as in "02:00 UTC"
+  --backup-keep 2d,7d,4w       retention periods for all, daily and weekly backups
+  --backup-to DIR              backup directory (default: inside the data directory)
+  --backup-s3 FILE             use the S3-compatible storage described in a YAML file
   --backup-source tap|admin|walk
-                               the only source to use; without it, the first that works
-  --backup-encrypt-to KEY      encrypts for this public key of age, or for those in a file; may be repeated
-  --backup-no-transactions     keeps the tap's transactions out of --backup-to or --backup-s3
+                               use only this source (default: the first that works)
+  --backup-encrypt-to KEY      encrypt to an age public key or a file of keys; repeatable
+  --backup-no-transactions     do not copy the tap's transactions to --backup-to or --backup-s3
 
-An ensemble on this machine
-  --members 3                  voting members, 1 to 9
-  --observers 1                members that do not vote
-  --client-port 2181           port of the first member for ZooKeeper clients; the others use the next ones.
-                               Without it, free ports from 2181 on
-  --quorum-port 2888           first port for connections between the members; each uses two.
-                               Without it, free ports between 21000 and 31000
-  --set KEY=VALUE              a key of zoo.cfg for all members, such as snapCount=10000; once for each key.
-                               Ports are those of the first member; the others use the next ones
-  --demo small|large           large adds simulated Kafka, ClickHouse, Solr and HBase trees with about
-                               40,000 znodes, for example to try the page with them
-  --no-demo                    starts without the demo below /demo
-  --keep-snapshots 3|all       snapshots that each member keeps, with the logs after them; older ones are
-                               deleted every hour
+Local ensemble
+  --members 3                  number of voting members, 1 to 9
+  --observers 1                number of nonvoting members
+  --client-port 2181           first member's client port; the others use the following ports
+                               (default: free ports starting at 2181)
+  --quorum-port 2888           first port for connections between members, which use two each
+                               (default: free ports between 21000 and 31000)
+  --set KEY=VALUE              zoo.cfg setting for all members, such as snapCount=10000; repeatable.
+                               A port applies to the first member; the others use the following ports
+  --demo small|large           demo size; large adds simulated Kafka, ClickHouse, Solr and HBase trees with
+                               about 40,000 znodes
+  --no-demo                    start without the demo under /demo
+  --keep-snapshots 3|all       number of snapshots each member keeps, along with later logs; older files are
+                               deleted hourly
 
 Existing servers
-  --saved                      opens only the connections that you made on the page
+  --saved                      open only the connections saved in the dashboard
   --connect HOST:PORT,…/CHROOT
-  --connect-config FILE        the same, with TLS and logins from a YAML file (docs/guide/connecting.md)
-                               or from a zoo.cfg, server.properties, hbase-site.xml, ClickHouse's XML or solr.in.sh
-  --client-config FILE         adds a JAAS file, or the zookeeper.* properties of a client; once for each file
-  --ensemble NAME              the ensemble to use if that file has several
-  --kerberos                   logs in with the Kerberos ticket of kinit; each of the next four implies it
-  --keytab FILE                fetches and renews tickets with this keytab
-  --principal NAME             who logs in; without it, the first in the keytab or the owner of the ticket
-  --ticket-cache FILE          a ticket cache other than the default one
-  --service-principal NAME     principal of the servers; without it, zookeeper/_HOST
-  --trust-found-members        sends the login also to the members that Vivarium finds, so that the tree
-                               works while the given servers are down
-  --kube NAMESPACE/NAME        in place of --connect: the pods of a Service or StatefulSet, through your kubectl;
-                               :PORT and /CHROOT may follow. NAME alone uses the context's namespace
-  --kube-context NAME          without it, the context that is current at the start
-  --ssh USER@HOST              reaches the servers of --connect through this jump host, with your ssh;
-                               :PORT may follow
-  --proxy socks5://HOST:PORT   connects through a SOCKS5 proxy such as ssh -D, which also resolves the names;
-                               with USER@ before HOST, the password is VIVARIUM_PROXY_PASSWORD
-  --name NAME                  keeps undo, jobs and protections under this name, whatever the hosts are;
-                               without it the ensemble is recognised by its hosts and its tree
-  --probe                      asks each server's election port for its vote, every 20 ms during an election:
-                               changes no vote, but each server keeps an entry for the probe
-  --tap                        observes over the leader's quorum port: sees every transaction, and costs the
-                               leader one copy of its tree, at most every 10 minutes
-  --no-background-reads        reads the tree only for an open page, so faults of applications raise no alert
-  --admin-port 8080            port of the servers' AdminServer, used when a four-letter command is blocked;
-                               0 turns this off
-  --zookeeper-audit FILE       a server's audit log, which names the addresses of clients for the Activity page;
-                               once for each server
-  --server-log FILE            a server's log, in which the health rules find further causes; once for each
-                               server. HOST:PORT=FILE names the server
+  --connect-config FILE        read servers, TLS and credentials from a YAML file (docs/guide/connecting.md),
+                               zoo.cfg, server.properties, hbase-site.xml, ClickHouse XML file or solr.in.sh
+  --client-config FILE         add a JAAS file or a client's zookeeper.* properties; repeatable
+  --ensemble NAME              ensemble to use if the file defines several
+  --kerberos                   authenticate with the kinit ticket; implied by the next four options
+  --keytab FILE                obtain and renew tickets with this keytab
+  --principal NAME             client principal (default: the first in the keytab, or the ticket's owner)
+  --ticket-cache FILE          use this ticket cache instead of the default
+  --service-principal NAME     server principal (default: zookeeper/_HOST)
+  --trust-found-members        also send credentials to discovered members, so the tree stays available
+                               when the listed servers are down
+  --kube NAMESPACE/NAME        connect to a Service's or StatefulSet's pods through kubectl instead of --connect;
+                               accepts :PORT and /CHROOT suffixes. NAME alone uses the context's namespace
+  --kube-context NAME          kubectl context (default: the current context at startup)
+  --ssh USER@HOST              reach the --connect servers through this jump host using your ssh client;
+                               accepts a :PORT suffix
+  --proxy socks5://HOST:PORT   connect and resolve names through a SOCKS5 proxy, such as ssh -D;
+                               with USER@HOST, set the password in VIVARIUM_PROXY_PASSWORD
+  --name NAME                  store undo records, jobs and protections under this name, even if the hosts change
+                               (default: identify the ensemble by its hosts and tree)
+  --probe                      query each server's election port for its vote, every 20 ms during an election;
+                               never changes a vote, but each server keeps an entry for the probe
+  --tap                        receive every transaction from the leader's quorum port; the leader sends a
+                               full copy of its tree at most once every 10 minutes
+  --no-background-reads        read the tree only while a page is open, so application problems raise no alerts
+  --admin-port 8080            AdminServer port, used when a four-letter command is blocked; 0 disables it
+  --zookeeper-audit FILE       server audit log that provides client addresses for the Activity page;
+                               repeat for each server
+  --server-log FILE            server log for the health rules to search for causes; repeat for each server.
+                               Use HOST:PORT=FILE to identify the server
 `;

@@ -123,7 +123,7 @@ describe('vivarium cli with a single command', () => {
       exitCode: 1,
       error: 'Node does not exist: /absent',
       code: 'NONODE',
-      meaning: 'There is no such node. Create it (or its parent) first.',
+      meaning: 'The znode does not exist. Create it (or its parent) first.',
     });
   });
 });

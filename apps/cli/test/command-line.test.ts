@@ -6,8 +6,8 @@ it.each([
   [['--help'], 0, /^Usage: vivarium <command>\n[\s\S]*^ {2}up +start an ensemble/m, /^$/],
   [['--version'], 0, /^vivarium \d+\.\d+\.\d+\n$/, /^$/],
   [[], 2, /^Usage: vivarium <command>/, /^$/],
-  [['fly'], 2, /^$/, /^vivarium: there is no command "fly"; "vivarium --help" lists them\n$/],
-  [['toString'], 2, /^$/, /there is no command "toString"/],
+  [['fly'], 2, /^$/, /^vivarium: unknown command "fly"; run "vivarium --help" for a list\n$/],
+  [['toString'], 2, /^$/, /unknown command "toString"/],
   [['server', 'fly'], 2, /^$/, /^vivarium server: Usage: vivarium server .*start-foreground/],
   [['server', '--help'], 0, /^Usage: vivarium server/, /^$/],
   [
@@ -28,7 +28,7 @@ it.each([
   [['snapshot', '-h'], 0, /^Usage: vivarium snapshot print FILE\n/, /^$/],
   [['cli', '--help'], 0, /^Usage: vivarium cli /, /^$/],
   [['up', '--fly'], 2, /^$/, /^vivarium up: Unknown option '--fly'/],
-  [['log', 'print'], 2, /^$/, /^vivarium log: write "vivarium log print FILE"\n$/],
+  [['log', 'print'], 2, /^$/, /^vivarium log: usage: "vivarium log print FILE"\n$/],
   [['log', 'print', '/nowhere/log.1'], 1, /^$/, /^vivarium log: cannot open \/nowhere\/log\.1: ENOENT\n$/],
 ])('vivarium %j', async (args, code, stdout, stderr) => {
   const ended = await run(launcher, args as string[]);

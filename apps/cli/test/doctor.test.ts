@@ -20,10 +20,10 @@ it('takes the connection flags of up, and watches for 15 s to 10 min by default'
 });
 
 it.each([
-  ['--json', 'name the ensemble with --connect'],
-  ['--connect a:2181 --for 0s', '--for 0s: must be a time from 1s to 24h'],
+  ['--json', 'specify the ensemble with --connect'],
+  ['--connect a:2181 --for 0s', '--for 0s: must be a duration from 1s to 24h'],
   ['--connect a:2181 --for soon', '--for soon: must be'],
-  ['--connect a:2181 --port 1', '--port is only for "vivarium up"'],
+  ['--connect a:2181 --port 1', '--port applies only to "vivarium up"'],
   ['--connect a:2181 --admin-port x', '--admin-port x: must be a number'],
 ])('refuses %s', (line, message) => {
   expect(() => parse(line)).toThrow(message);

@@ -80,7 +80,7 @@ describe('the commands in docs/guide/team.md', () => {
   }
 
   it('check the file', async () => {
-    expect((await vivarium(example('guide/team.md', 'vivarium check'))).stdout).toContain('has no mistakes');
+    expect((await vivarium(example('guide/team.md', 'vivarium check'))).stdout).toContain('is valid');
   });
 
   it.each(['account', 'token'])('add a login with vivarium %s', async (kind) => {

@@ -34,8 +34,12 @@ it.each([
   ['kerberos: { keytab: missing }', [], /kerberos\.keytab: .*missing cannot be read: ENOENT/],
   ['', ['--keytab', join(folder, 'missing')], /--keytab: .*missing cannot be read: ENOENT/],
   ['', ['--principal', ''], /--principal: must not be empty/],
-  ['kerberos: true\nauth: { scheme: sasl, username: a, secret: { env: A } }', [], /one SASL login/],
-  ['auth: { scheme: Kerberos, keytab: a }', [], /write kerberos: \{ keytab: FILE \}/],
+  [
+    'kerberos: true\nauth: { scheme: sasl, username: a, secret: { env: A } }',
+    [],
+    /one SASL mechanism is allowed/,
+  ],
+  ['auth: { scheme: Kerberos, keytab: a }', [], /use kerberos: \{ keytab: FILE \}/],
 ])('refuses the Kerberos login "%s" with the flags %j', async (keys, flags, message) => {
   await expect(optionsOf(keys, ...flags)).rejects.toThrow(message);
 });

@@ -27,9 +27,9 @@ describe('the moment of vivarium restore', () => {
 
   it.each([
     ['15:00 UTC', 'future'],
-    ['23:50:00 UTC', 'or write "yesterday 23:50:00 UTC"'],
-    ['4294967301', 'a zxid begins with 0x'],
-    ['2026-02-30 10:00', 'no such date'],
+    ['23:50:00 UTC', 'or use "yesterday 23:50:00 UTC"'],
+    ['4294967301', 'a zxid must start with 0x'],
+    ['2026-02-30 10:00', 'invalid date'],
     ['25:00', 'must be a zxid'],
     ['14:00 CET', 'must be a zxid'],
     ['', 'must be a zxid'],

@@ -79,14 +79,14 @@ it('lists the writes that a restored folder lacks, without an ensemble', async (
   onTestFinished(() => rmSync(restored, { recursive: true, force: true }));
   expect((await vivarium('restore', place, '--to', restored)).code).toBe(0);
   const { code, stdout } = await vivarium('compare', place, join(dir, 'new'), '--with', restored);
-  expect(stdout).toMatch(/backups: nothing is missing.*restored lacks writes.*missing +\/app\/later/s);
+  expect(stdout).toMatch(/backups: nothing is missing.*restored is missing writes.*missing +\/app\/later/s);
   expect(code).toBe(1);
 });
 
 it('names a subtree that the backup does not have', async () => {
   expect(await restore('--subtree', '/nothing', '--dry-run')).toMatchObject({
     code: 1,
-    stderr: expect.stringContaining('has no znode /nothing'),
+    stderr: expect.stringContaining('/nothing does not exist in the source tree'),
   });
 });
 

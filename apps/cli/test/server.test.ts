@@ -148,7 +148,7 @@ describe('zkServer.sh', () => {
     expect(ended).toMatchObject({ code: 1, stdout: 'Starting zookeeper ... FAILED TO START\n' });
     const output = join(folder, 'logs', 'zookeeper-keeper-server-cage.out');
     expect(ended.stderr).toContain(output);
-    expect(readFileSync(output, 'utf8')).toContain('zoo.cfg line 6: tickTime=soon: a whole number (ms)');
+    expect(readFileSync(output, 'utf8')).toContain('zoo.cfg line 6: tickTime=soon: must be a whole number (ms)');
     expect(existsSync(pidFile())).toBe(false);
   });
 
@@ -158,11 +158,11 @@ describe('zkServer.sh', () => {
     const missing = await run(zkServer, ['status', config], env());
     expect(missing.code).toBe(1);
     expect(missing.stdout).toMatch(/Error contacting service\. It is probably not running\.\n$/);
-    expect(missing.stderr).toMatch(/^Fault: .*myid is missing: it must hold .* one of 1, 2, 3$/m);
+    expect(missing.stderr).toMatch(/^Fault: .*myid is missing: it must contain .* one of 1, 2, 3$/m);
     mkdirSync(join(folder, 'data'), { recursive: true });
     writeFileSync(join(folder, 'data', 'myid'), '7\n');
     const wrong = await run(zkServer, ['status', config], env());
-    expect(wrong.stderr).toMatch(/^Fault: .*myid holds 7, but there is no server\.7 in the configuration/m);
+    expect(wrong.stderr).toMatch(/^Fault: .*myid contains 7, but there is no server\.7 in the configuration/m);
   });
 
   it('finds a configuration name without a path in ZOOCFGDIR', async () => {
@@ -182,14 +182,14 @@ describe('zkServer.sh', () => {
     const failed = await run(zkServer, ['start', config], others);
     expect(failed.stdout).toBe('Starting zookeeper ... FAILED TO START\n');
     const output = join(folder, 'elsewhere', 'zookeeper-keeper-server-cage.out');
-    expect(readFileSync(output, 'utf8')).toContain('SERVER_JVMFLAGS: snapCount=few: a whole number');
+    expect(readFileSync(output, 'utf8')).toContain('SERVER_JVMFLAGS: snapCount=few: must be a whole number');
 
     writeFileSync(join(folder, 'java.env'), 'export JVMFLAGS="-Dzookeeper.snapCount=none $JVMFLAGS"\n');
     const inFolder = { ...others, ZOOCFGDIR: folder };
     const byVariable = await run(zkServer, ['start-foreground', 'zoo.cfg'], inFolder);
-    expect(byVariable.stderr).toContain('JVMFLAGS: snapCount=none: a whole number');
+    expect(byVariable.stderr).toContain('JVMFLAGS: snapCount=none: must be a whole number');
     const byOption = await run(zkServer, ['--config', folder, 'start-foreground'], others);
-    expect(byOption.stderr).toContain('JVMFLAGS: snapCount=none: a whole number');
+    expect(byOption.stderr).toContain('JVMFLAGS: snapCount=none: must be a whole number');
   });
 
   it('keeps a -D argument with blanks and quotes whole, also for a server in the background', async () => {
@@ -198,7 +198,7 @@ describe('zkServer.sh', () => {
     const others = { ...env(), ZOOCFGDIR: join(folder, 'none'), SERVER_JVMFLAGS: "-Dodd=it's" };
     await run(zkServer, ['start', config, flag], others);
     const output = readFileSync(join(folder, 'logs', 'zookeeper-keeper-server-cage.out'), 'utf8');
-    expect(output).toContain(`snapCount=${value}: a whole number`);
+    expect(output).toContain(`snapCount=${value}: must be a whole number`);
   });
 
   it('print-cmd prints the command that start runs', async () => {
@@ -273,7 +273,7 @@ describe('start-foreground', () => {
     const second = await run(launcher, ['server', 'start-foreground', config], env());
     expect(second.code).toBe(1);
     expect(second.stderr).toMatch(
-      /vivarium server: .*version-2 is in use by another running server: stop that one, or name another directory\. Leave the logs/,
+      /vivarium server: .*version-2 is in use by another running server: stop that server or specify another directory\. Leave the logs/,
     );
     process.kill(pid, 'SIGTERM');
     expect(await ended).toEqual([0, null]);
@@ -305,7 +305,9 @@ describe('start-foreground', () => {
       answered.push(session);
     }
     expect(await ended).toEqual([1, null]);
-    expect(log).toMatch(/ERROR cannot write the transaction log .*log\.1: .*\(EFBIG\); the server stops\n$/);
+    expect(log).toMatch(
+      /ERROR cannot write the transaction log .*log\.1: .*\(EFBIG\); stopping the server\n$/,
+    );
     const { pid, ended: second } = await foreground();
     for (const session of answered) expect(await openSession(port, session)).toEqual(session);
     process.kill(pid, 'SIGTERM');

@@ -99,6 +99,6 @@ it('exits from vivarium status with 0 if all members of the configuration serve,
 });
 
 it('exits from vivarium status with 3 if no ensemble is named', async () => {
-  const error = expect.stringMatching(/^vivarium status: name the ensemble with --connect/);
+  const error = expect.stringMatching(/^vivarium status: specify the ensemble with --connect/);
   expect(await status()).toEqual({ code: 3, out: '', error });
 });

@@ -106,10 +106,10 @@ it.each([
 });
 
 it.each([
-  ['snapCount=many', '--set: snapCount=many: a whole number (transactions) from 2 to 2147483647 is allowed'],
-  ['initLimit=0', '--set: initLimit=0: a whole number (ticks) from 1 to 2147483647 is allowed'],
-  ['snapcount=5', '--set: unknown key snapcount has no effect; it is spelled snapCount'],
-  ['dataDir=/x', '--set: dataDir cannot be set: each member has its own folder; use --data'],
+  ['snapCount=many', '--set: snapCount=many: must be a whole number (transactions) from 2 to 2147483647'],
+  ['initLimit=0', '--set: initLimit=0: must be a whole number (ticks) from 1 to 2147483647'],
+  ['snapcount=5', '--set: unknown key snapcount has no effect; the correct spelling is snapCount'],
+  ['dataDir=/x', '--set: dataDir cannot be set: each member has its own directory; use --data'],
   [
     'zookeeper.clientPort=1',
     '--set: clientPort cannot be set: each member has its own port; use --client-port',
@@ -154,7 +154,7 @@ it('vivarium up names taken ports, and opens the page in the browser of the user
   const refused = await run(launcher, [...up.slice(1), '--client-port', `${port}`]);
   expect(refused).toMatchObject({
     code: 1,
-    stderr: `vivarium up: cannot open port ${port + 1} (--client-port): it is in use: stop the server that has it, or choose another\n`,
+    stderr: `vivarium up: cannot open port ${port + 1} (--client-port): it is in use: stop the server that is using it, or choose another port\n`,
   });
   blocker.close();
   const child = spawn(process.execPath, [...up, '--client-port', `${port}`], {
@@ -184,8 +184,8 @@ it('vivarium up explains options that npm kept, instead of starting without them
     code: 2,
     stdout: '',
     stderr:
-      'vivarium up: npm kept --connect=zk1:2181 --safe-mode=locked for itself. Write "--" before the options of ' +
-      'Vivarium: npm start -- --connect=zk1:2181 --safe-mode=locked\n',
+      'vivarium up: npm consumed --connect=zk1:2181 --safe-mode=locked. Put "--" before ' +
+      "Vivarium's options: npm start -- --connect=zk1:2181 --safe-mode=locked\n",
   });
   const separate = { npm_lifecycle_event: 'start', npm_config_port: 'true' };
   expect((await run(launcher, ['up', '9000'], separate)).stderr).toContain('npm start -- --port 9000\n');
@@ -226,7 +226,7 @@ it('vivarium up runs the demo below /demo unless it is switched off', { tags: ['
     text += chunk;
     if (STARTED.test(text)) break;
   }
-  expect(text).toMatch(/^A demo runs below \/demo.*--no-demo turns it off$/m);
+  expect(text).toMatch(/^A demo is running under \/demo.*--no-demo to turn it off$/m);
   const client = new ZooKeeper(/clients connect to ([\d.:]+);/.exec(text)?.[1] ?? '');
   await client.connect();
   const changes = await client.addWatch('/demo', 'persistentRecursive');

@@ -107,7 +107,10 @@ function typeIntoCli(ensemble: Ensemble, session: string): Promise<string> {
 
 async function tryHandOver(ensemble: Ensemble): Promise<void> {
   const before = await ensemble.untilLed();
-  expect(await typeIntoCli(ensemble, example('guide/operations.md', 'handover')), 'Another server leads');
+  expect(
+    await typeIntoCli(ensemble, example('guide/operations.md', 'handover')),
+    'Leadership was transferred',
+  );
   await untilMode(before.server.port, 'follower');
 }
 

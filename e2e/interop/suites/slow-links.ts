@@ -195,7 +195,7 @@ async function shell(scene: Scene): Promise<Watcher> {
   await cli.printed(/Created \/shell/);
   return () =>
     scene.report.check('the shell gives up its watch, says so, and keeps its session', async () => {
-      await cli.printed(/watches of addWatch were removed/);
+      await cli.printed(/watches were removed/);
       cli.type('get /shell');
       await cli.printed(/^still-here$/m);
     });

@@ -22,8 +22,8 @@ function isForbidden(unit: number): boolean {
  * sequential node may end in "/": its name is then only the number.
  */
 export function pathFault(path: unknown, sequential = false): string | null {
-  if (typeof path !== 'string') return 'A path is text such as "/a/b".';
-  if (path.charCodeAt(0) !== SLASH) return 'A path starts with "/". Write it from the root, such as "/a/b".';
+  if (typeof path !== 'string') return 'A path must be a string, such as "/a/b".';
+  if (path.charCodeAt(0) !== SLASH) return 'A path must start with "/", as in "/a/b".';
   const { length } = path;
   if (length === 1) return null;
   let start = 1;
@@ -35,7 +35,7 @@ export function pathFault(path: unknown, sequential = false): string | null {
       start = at + 1;
     } else if (isForbidden(unit)) {
       const code = unit.toString(16).toUpperCase().padStart(4, '0');
-      return `The character U+${code} at ${at} is not allowed in a path. Leave it out.`;
+      return `The character U+${code} at index ${at} is not allowed in a path. Remove it.`;
     }
   }
   return null;
@@ -45,23 +45,23 @@ function nameFault(path: string, start: number, end: number): string | null {
   const length = end - start;
   if (length === 0) {
     return end === path.length
-      ? 'A path does not end with "/". Remove the trailing slash.'
-      : `There is an empty name at ${end}. Write one "/" between names.`;
+      ? 'A path must not end with "/". Remove the trailing slash.'
+      : `The path has an empty name at index ${end}. Use a single "/" between names.`;
   }
   if (length > 2 || path.charCodeAt(start) !== DOT) return null;
   if (length === 2 && path.charCodeAt(start + 1) !== DOT) return null;
-  return '"." and ".." are not names here. Write the path from the root.';
+  return '"." and ".." are not allowed in a path. Use an absolute path.';
 }
 
 /** Returns an error message if `path` is "/", otherwise null. Keeps a client from deleting its chroot node. */
 export function rootFault(path: string): string | null {
-  return path === '/' ? 'The root cannot be deleted. Name a node below it.' : null;
+  return path === '/' ? 'The root cannot be deleted. Specify a znode below it.' : null;
 }
 
 /** Explains why `version` is not a valid version; null when it is valid. */
 export function versionFault(version: number): string | null {
   const fits = Number.isInteger(version) && version >= LEAST_INT && version <= GREATEST_INT;
-  return fits ? null : `${version} is not a version. Use a whole number, or -1 for any.`;
+  return fits ? null : `${version} is not a valid version. Use an integer, or -1 for any.`;
 }
 
 /** Explains why `data` cannot be the value of a znode; null when it can. */
@@ -69,16 +69,16 @@ export function dataFault(data: unknown): string | null {
   // Do not use `instanceof`, which fails for the buffers of another realm, as in Jest.
   const isBytes = Array.isArray(data) ? data.every(Number.isInteger) : isTypedArray(data);
   if (isBytes || data === null || typeof data === 'string') return null;
-  return 'A value is text, a Uint8Array or null, and options follow it. Use JSON.stringify(value) for anything else.';
+  return 'The value must be a string, a Uint8Array or null, with any options after it. Use JSON.stringify(value) for other types.';
 }
 
 /** Explains why `mode` and `watch` are not the mode and the callback of a persistent watch; null when they are. */
 export function watchFault(mode: string, watch: unknown): string | null {
   if (!Object.hasOwn(AddWatchMode, mode))
-    return 'The second argument is "persistent" or "persistentRecursive".';
+    return 'The second argument must be "persistent" or "persistentRecursive".';
   return typeof watch === 'function'
     ? null
-    : 'The third argument is a function. Use addWatch(path, mode) to read the events in a loop.';
+    : 'The third argument must be a function. Use addWatch(path, mode) to read the events in a loop.';
 }
 
 /** Creates the error for a request with invalid arguments, which is rejected before it is sent. */

@@ -128,7 +128,7 @@ export class Call<T = unknown> implements Request {
     const left = this.xid !== 0;
     const local = err === ErrorCode.connectionLoss || err === ErrorCode.requestTimeout;
     if (err === ErrorCode.requestTimeout && !left) {
-      const words = 'There was no connection within the deadline of the request; it was not sent.';
+      const words = 'The request was not sent because no connection was available before its deadline.';
       return new ZooKeeperError(err, path, false, words);
     }
     // If the server is too old for the request, the state machine does not send it and stores the reason in `body`.

@@ -54,7 +54,7 @@ export function parseSessionTarget(text: string): SessionTarget {
 function parse(text: string): ConnectString {
   const parts = split(text, BETWEEN_SERVERS) ?? split(text, BEFORE_COMMA);
   if (parts === null)
-    throw new TypeError(`"${text.trim()}" has two chroots: write only one, after the last server`);
+    throw new TypeError(`"${text.trim()}" has two chroots: use only one, after the last server`);
   const { servers, chroot } = parts;
   const hosts = new Map<string, Endpoint>();
   for (const part of servers.split(/[,;\n]/).map((each) => each.trim())) {
@@ -63,7 +63,7 @@ function parse(text: string): ConnectString {
     const name = formatEndpoint(endpoint).toLowerCase();
     if (!hosts.has(name)) hosts.set(name, endpoint);
   }
-  if (hosts.size === 0) throw new TypeError(`"${text.trim()}" names no server: write host:port`);
+  if (hosts.size === 0) throw new TypeError(`"${text.trim()}" lists no servers: use host:port`);
   return { hosts: [...hosts.values()], chroot };
 }
 
@@ -106,7 +106,7 @@ function chrootOf(text: string): string {
 
 function parseHost(part: string): Endpoint {
   if (part.includes('@')) throw new TypeError(HAS_LOGIN);
-  if (/["'`“”‘’]/.test(part)) throw new TypeError(`${part} has a quotation mark: write only host:port`);
+  if (/["'`“”‘’]/.test(part)) throw new TypeError(`${part} contains a quotation mark: use only host:port`);
   const bracketed = /^\[([^\]]+)\](?::(\d+))?$/.exec(part);
   if (bracketed !== null && isIPv6(bracketed[1] as string))
     return endpoint(bracketed[1] as string, bracketed[2], part);
@@ -118,13 +118,14 @@ function parseHost(part: string): Endpoint {
   if (isIPv6(address) && (!isIPv6(part) || Number(last) === DEFAULT_CLIENT_PORT))
     return endpoint(address, last, part);
   if (isIPv6(part)) return { host: part, port: DEFAULT_CLIENT_PORT };
-  if (/\s/.test(part)) throw new TypeError(`"${part}" is not one server: write commas between servers`);
+  if (/\s/.test(part)) throw new TypeError(`"${part}" contains whitespace: separate servers with commas`);
   throw new TypeError(`"${part}" is not host:port`);
 }
 
 function endpoint(host: string, digits: string | undefined, part: string): Endpoint {
   const port = digits === undefined ? DEFAULT_CLIENT_PORT : Number(digits);
-  if (port < 1 || port > PORT_MAX) throw new TypeError(`"${part}" has a port outside of 1 to ${PORT_MAX}`);
+  if (port < 1 || port > PORT_MAX)
+    throw new TypeError(`"${part}" has a port outside the range 1 to ${PORT_MAX}`);
   return { host, port };
 }
 

@@ -167,18 +167,18 @@ export function createOp(path: string, data: NodeData, options: CreateOptions): 
   const mode = options.mode ?? 'persistent';
   const flags = CreateMode[mode];
   if (flags === undefined) {
-    throw new TypeError(`there is no mode ${mode}; choose one of ${Object.keys(CreateMode).join(', ')}`);
+    throw new TypeError(`unknown mode ${mode}; choose one of ${Object.keys(CreateMode).join(', ')}`);
   }
   const body = { path, data: toBytes(data), acl: (options.acl ?? OPEN_ACL) as Acl[], flags };
   if (mode === 'container') return { op: OpCode.createContainer, path, body };
   if (mode === 'persistentWithTTL' || mode === 'persistentSequentialWithTTL') {
-    if (options.ttlMs === undefined) throw new TypeError(`mode ${mode} needs ttlMs`);
+    if (options.ttlMs === undefined) throw new TypeError(`mode ${mode} requires ttlMs`);
     if (!(Number.isInteger(options.ttlMs) && options.ttlMs > 0 && options.ttlMs <= LONGEST_TTL_MS)) {
-      throw new TypeError(`ttlMs is a whole number from 1 to ${LONGEST_TTL_MS}, not ${options.ttlMs}`);
+      throw new TypeError(`ttlMs must be an integer from 1 to ${LONGEST_TTL_MS}, not ${options.ttlMs}`);
     }
     return { op: OpCode.createTTL, path, body: { ...body, ttlMs: options.ttlMs } };
   }
-  if (options.ttlMs !== undefined) throw new TypeError(`ttlMs is for the TTL modes, not for ${mode}`);
+  if (options.ttlMs !== undefined) throw new TypeError(`ttlMs applies only to TTL modes, not to ${mode}`);
   return { op: OpCode.create2, path, body };
 }
 

@@ -47,7 +47,7 @@ export function withoutScheme(address: string): string {
   const ofHive = HIVE.exec(address)?.[1];
   if (ofHive !== undefined) return ofHive;
   if (/\|\s*\w+:\/\//.test(address))
-    throw new TypeError('"|" separates several registries of Dubbo: write only one of them');
+    throw new TypeError('"|" separates multiple Dubbo registries: use only one of them');
   return address.replace(PULSAR, '').split(BEFORE_SCHEME).map(serversOfUrl).join(',');
 }
 
@@ -55,16 +55,13 @@ function serversOfUrl(url: string): string {
   const [prefix = '', written] = SCHEME.exec(url) ?? [];
   const scheme = written?.toLowerCase();
   if (scheme === undefined) {
-    if (url.includes('://'))
-      throw new TypeError('there is other text before the address: write only host:port');
+    if (url.includes('://')) throw new TypeError('unexpected text before the address: use only host:port');
     return url;
   }
   if (scheme === 'dns-srv')
-    throw new TypeError(
-      'dns-srv:// works only in the client and in vivarium cli: write host:port of a member',
-    );
+    throw new TypeError("dns-srv:// works only in the client and in vivarium cli: use a member's host:port");
   if (!OUR_SCHEME.test(scheme))
-    throw new TypeError(`${scheme}:// is not a ZooKeeper address: write host:port, or zk://host:port`);
+    throw new TypeError(`${scheme}:// is not a ZooKeeper address: use host:port, or zk://host:port`);
   return withBackups(url.slice(prefix.length));
 }
 

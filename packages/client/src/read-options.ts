@@ -57,7 +57,7 @@ function withCallableWatch<T extends { readonly watch?: unknown }>(form: string,
   const { watch } = options;
   if (watch === undefined || typeof watch === 'function') return options;
   if (watch !== false && watch !== null)
-    warn(form, `${kindOf(watch)} as the option "watch"`, 'Write { watch: callback }.');
+    warn(form, `${kindOf(watch)} as the option "watch"`, 'Use { watch: callback }.');
   return { ...options, watch: undefined };
 }
 
@@ -65,7 +65,7 @@ function withCallableWatch<T extends { readonly watch?: unknown }>(form: string,
 export function warnOfStray(form: string, stray: readonly unknown[], known: readonly string[] = []): void {
   for (const value of stray)
     if (value !== undefined)
-      warn(form, `${kindOf(value)} as a further argument`, adviceForValue(value, known));
+      warn(form, `${kindOf(value)} as an extra argument`, adviceForValue(value, known));
 }
 
 /** Returns the mode that a value names, also in Java's spelling, such as `EPHEMERAL_SEQUENTIAL`. */
@@ -87,17 +87,17 @@ function kindOf(value: unknown): string {
 function adviceForKey(key: string, known: readonly string[]): string {
   const similar = known.find((name) => [plain(key), `${plain(key)}ms`].includes(plain(name)));
   const [name, value] = FOREIGN.get(key) ?? [similar, '…'];
-  return name !== undefined && known.includes(name) ? `Write { ${name}: ${value} }.` : listed(known);
+  return name !== undefined && known.includes(name) ? `Use { ${name}: ${value} }.` : listed(known);
 }
 
 function adviceForValue(value: unknown, known: readonly string[]): string {
   if (typeof value === 'function') {
-    if (known.includes('watch')) return 'Write { watch: callback } for a watch, and await the result.';
-    return 'Await the result of a call. Use watchWith(path, mode, callback) for a persistent watch, and subscribe(callback) for changes of a state.';
+    if (known.includes('watch')) return 'Use { watch: callback } for a watch, and await the result.';
+    return 'Await the result of a call. Use watchWith(path, mode, callback) for a persistent watch, and subscribe(callback) for state changes.';
   }
   if (Array.isArray(value) && known.includes('acl')) return 'Write { acl: […] }.';
   if (typeof value !== 'object' && known.includes('mode'))
-    return `Write { mode: … } with one of ${Object.keys(CreateMode).join(', ')}.`;
+    return `Use { mode: … } with one of ${Object.keys(CreateMode).join(', ')}.`;
   return listed(known);
 }
 

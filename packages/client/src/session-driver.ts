@@ -96,7 +96,7 @@ export class SessionDriver {
     this.route = { proxy: options.proxy, lookup: rotatingLookup(options.resolve, options.random) };
     this.login = new Login(options.login);
     if (options.service !== undefined && options.proxy !== undefined)
-      throw new TypeError('a SOCKS proxy cannot look up dns-srv:// names: write host:port');
+      throw new TypeError('a SOCKS proxy cannot look up dns-srv:// names: use host:port');
     const hosts = options.service === undefined ? options.hosts : null;
     this.hostList = new HostList(hosts, options.random, () => options.choice?.spares() ?? []);
     if (options.choice?.first !== undefined) this.prefer(options.choice.first);

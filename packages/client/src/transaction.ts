@@ -115,7 +115,7 @@ export class Transaction {
       readonly data?: unknown;
     };
     const fault = pathFault(path, sequential) ?? versionFault(version) ?? dataFault(data);
-    if (fault !== null) this.fault ??= badArguments(path, `${fault} It is operation ${this.ops.length + 1}.`);
+    if (fault !== null) this.fault ??= badArguments(path, `${fault} See operation ${this.ops.length + 1}.`);
     this.ops.push(op);
     this.paths.push(path);
     return this;

@@ -44,7 +44,7 @@ export class WatchRemoval {
   /** Removes all watches of one type, and sends them a `lost` event. */
   async remove(path: string, type: RemovableWatch, options: CallOptions): Promise<void> {
     if (!Object.hasOwn(TYPE_OF, type))
-      throw badArguments(path, `The second argument is one of ${Object.keys(TYPE_OF).join(', ')}.`);
+      throw badArguments(path, `The second argument must be one of ${Object.keys(TYPE_OF).join(', ')}.`);
     await this.removeAtServer(path, type, options);
     const server = this.server(path);
     const table = this.driver.machine.watches;

@@ -10,66 +10,66 @@ interface Explanation {
 }
 
 const OUTCOME_UNKNOWN =
-  'The connection was lost before the reply came. A write may or may not have happened: read before you try again.';
+  'The connection was lost before the reply arrived. A write may or may not have been applied, so read before you retry.';
 
 const EXPLANATIONS: Readonly<Record<number, readonly [string, string, string]>> = {
-  [ErrorCode.systemError]: ['SYSTEMERROR', 'SystemError', 'The server failed. Look at its log.'],
+  [ErrorCode.systemError]: ['SYSTEMERROR', 'SystemError', 'The server failed. Check its log.'],
   [ErrorCode.runtimeInconsistency]: [
     'RUNTIMEINCONSISTENCY',
     'RuntimeInconsistency',
-    'Not done, because another operation of the same transaction failed. Look at that one.',
+    "Not applied because another operation in the same transaction failed. Check that operation's error.",
   ],
   [ErrorCode.dataInconsistency]: [
     'DATAINCONSISTENCY',
     'DataInconsistency',
-    'The server found damaged data. Look at its log and compare its disk with the other members.',
+    'The server found damaged data. Check its log and compare its data with the other members.',
   ],
   [ErrorCode.connectionLoss]: ['CONNECTIONLOSS', 'ConnectionLoss', OUTCOME_UNKNOWN],
   [ErrorCode.marshallingError]: [
     'MARSHALLINGERROR',
     'MarshallingError',
-    'The request could not be read by the server or is longer than allowed. Keep it below jute.maxbuffer.',
+    'The request is too large or the server could not read it. Keep it below jute.maxbuffer.',
   ],
   [ErrorCode.unimplemented]: [
     'UNIMPLEMENTED',
     'Unimplemented',
-    'The server does not know this operation, or has it switched off. TTL nodes need extendedTypesEnabled=true there.',
+    'The server does not support this operation or has it disabled. TTL znodes require extendedTypesEnabled=true on the server.',
   ],
   [ErrorCode.operationTimeout]: [
     'OPERATIONTIMEOUT',
     'OperationTimeout',
-    'The server did not finish in time. Check whether it took effect, then try again.',
+    'The server did not finish in time. Check whether the operation took effect, then try again.',
   ],
   [ErrorCode.badArguments]: [
     'BADARGUMENTS',
     'BadArguments',
-    'The path, the mode or another argument is not allowed. Check how it is spelt.',
+    'The path, mode or another argument is invalid. Check its spelling.',
   ],
   [ErrorCode.newConfigNoQuorum]: [
     'NEWCONFIGNOQUORUM',
     'NewConfigNoQuorum',
-    'No quorum of the new configuration is connected and in sync. Start its members first.',
+    'The new configuration has no quorum that is connected and in sync. Start its members first.',
   ],
   [ErrorCode.reconfigInProgress]: [
     'RECONFIGINPROGRESS',
     'ReconfigInProgress',
-    'Another reconfiguration is under way. Wait for it, read the configuration, then try again.',
+    'Another reconfiguration is in progress. Wait for it to finish, read the configuration, then try again.',
   ],
   [ErrorCode.apiError]: [
     'APIERROR',
     'APIError',
-    'The server refused the request without saying why. Look at its log.',
+    'The server rejected the request without giving a reason. Check its log.',
   ],
-  [ErrorCode.noNode]: ['NONODE', 'NoNode', 'There is no such node. Create it (or its parent) first.'],
+  [ErrorCode.noNode]: ['NONODE', 'NoNode', 'The znode does not exist. Create it (or its parent) first.'],
   [ErrorCode.noAuth]: [
     'NOAUTH',
     'NoAuth',
-    "The node's ACL does not allow this. Add credentials that it names.",
+    "The znode's ACL does not allow this. Add credentials that the ACL accepts.",
   ],
   [ErrorCode.badVersion]: [
     'BADVERSION',
     'BadVersion',
-    'Somebody changed the node since that version. Read it again, then decide.',
+    'The znode has changed since that version. Read it again before you retry.',
   ],
   [ErrorCode.noChildrenForEphemerals]: [
     'NOCHILDRENFOREPHEMERALS',
@@ -79,13 +79,13 @@ const EXPLANATIONS: Readonly<Record<number, readonly [string, string, string]>> 
   [ErrorCode.nodeExists]: [
     'NODEEXISTS',
     'NodeExists',
-    'The node is there already. Set its data instead, or choose another name.',
+    'The znode already exists. Set its data instead, or choose another name.',
   ],
-  [ErrorCode.notEmpty]: ['NOTEMPTY', 'NotEmpty', 'The node has children. Delete them first.'],
+  [ErrorCode.notEmpty]: ['NOTEMPTY', 'NotEmpty', 'The znode has children. Delete them first.'],
   [ErrorCode.sessionExpired]: [
     'SESSIONEXPIRED',
     'SessionExpired',
-    'The session is over and its ephemeral nodes are gone. Open a new client.',
+    'The session has ended, and its ephemeral znodes are gone. Open a new client.',
   ],
   [ErrorCode.invalidCallback]: [
     'INVALIDCALLBACK',
@@ -95,52 +95,52 @@ const EXPLANATIONS: Readonly<Record<number, readonly [string, string, string]>> 
   [ErrorCode.invalidACL]: [
     'INVALIDACL',
     'InvalidACL',
-    'The ACL is empty or names a scheme or id that the server does not accept. Check it, or authenticate before you use "auth".',
+    'The ACL is empty or contains a scheme or ID that the server does not accept. Check it, or authenticate before you use "auth".',
   ],
   [ErrorCode.authFailed]: [
     'AUTHFAILED',
     'AuthFailed',
-    'The server refused the credentials. Check scheme and id, then open a new client.',
+    'The server rejected the credentials. Check the scheme and ID, then open a new client.',
   ],
   [ErrorCode.sessionMoved]: [
     'SESSIONMOVED',
     'SessionMoved',
-    'The session is connected to another server by now. Use that connection.',
+    'The session has moved to another server. Use that connection.',
   ],
   [ErrorCode.notReadOnly]: [
     'NOTREADONLY',
     'NotReadOnly',
-    'This member has no quorum and serves reads only. Try again when the ensemble has a leader.',
+    'This member has no quorum and is read-only. Try again when the ensemble has a leader.',
   ],
   [ErrorCode.ephemeralOnLocalSession]: [
     'EPHEMERALONLOCALSESSION',
     'EphemeralOnLocalSession',
-    'A local session cannot own ephemeral nodes. Enable localSessionsUpgradingEnabled on the server.',
+    'A local session cannot own ephemeral znodes. Enable localSessionsUpgradingEnabled on the server.',
   ],
   [ErrorCode.noWatcher]: [
     'NOWATCHER',
     'NoWatcher',
-    'There is no such watch to remove. Check its path and kind: a one-shot watch is gone once it fired.',
+    'The watch does not exist. Check its path and type. A one-shot watch is removed when it fires.',
   ],
   [ErrorCode.requestTimeout]: [
     'REQUESTTIMEOUT',
     'RequestTimeout',
-    'No reply within the deadline of the request. A write may still happen: read before you try again.',
+    "No reply arrived before the request's deadline. A write may still be applied, so read before you retry.",
   ],
   [ErrorCode.reconfigDisabled]: [
     'RECONFIGDISABLED',
     'ReconfigDisabled',
-    'Reconfiguration is switched off. It needs reconfigEnabled=true on every server.',
+    'Reconfiguration is disabled. Set reconfigEnabled=true on every server.',
   ],
   [ErrorCode.sessionClosedRequireSaslAuth]: [
     'SESSIONCLOSEDREQUIRESASLAUTH',
     'SessionClosedRequireSaslAuth',
-    'The server wants every session to authenticate first. Add credentials of the scheme that it enforces.',
+    'The server requires every session to authenticate first. Add credentials for the scheme that it enforces.',
   ],
   [ErrorCode.quotaExceeded]: [
     'QUOTAEXCEEDED',
     'QuotaExceeded',
-    'A hard quota above this node is used up. Raise it or delete something below it.',
+    'This write would exceed a hard quota. Raise the quota or delete znodes in its subtree.',
   ],
   [ErrorCode.throttledOp]: [
     'THROTTLEDOP',
@@ -156,7 +156,7 @@ export function explain(code: number): Explanation {
     return {
       codeName: `CODE${code}`,
       keeperName: `Code${code}`,
-      words: `The server answered with code ${code}, which is not documented. Look at its log.`,
+      words: `The server returned the undocumented error code ${code}. Check its log.`,
     };
   }
   return { codeName: found[0], keeperName: found[1], words: found[2] };
@@ -200,7 +200,7 @@ export class MultiError extends ZooKeeperError {
 
   constructor(codes: readonly number[], failedIndex: number, path: string | null) {
     const code = codes[failedIndex] ?? ErrorCode.systemError;
-    const which = `It was operation ${failedIndex + 1} of ${codes.length}; nothing of the transaction was done.`;
+    const which = `Operation ${failedIndex + 1} of ${codes.length} failed, so no part of the transaction was applied.`;
     super(code, path, false, `${explain(code).words} ${which}`);
     this.codes = codes;
     this.failedIndex = failedIndex;

@@ -8,19 +8,19 @@ describe('path validation', () => {
   });
 
   it.each([
-    ['', 'starts with "/"'],
-    ['a', 'starts with "/"'],
-    ['/a/', 'does not end with "/"'],
-    ['//a', 'empty name at 1'],
-    ['/a//b', 'empty name at 3'],
+    ['', 'must start with "/"'],
+    ['a', 'must start with "/"'],
+    ['/a/', 'must not end with "/"'],
+    ['//a', 'empty name at index 1'],
+    ['/a//b', 'empty name at index 3'],
     ['/.', '"." and ".."'],
     ['/a/..', '"." and ".."'],
     ['/../a', '"." and ".."'],
-    ['/a\0', 'U+0000 at 2'],
-    ['/a\u{7f}b', 'U+007F at 2'],
-    ['/\ud83d\ude00', 'U+D83D at 1'],
-    ['/\uffff', 'U+FFFF at 1'],
-    [undefined, 'A path is text'],
+    ['/a\0', 'U+0000 at index 2'],
+    ['/a\u{7f}b', 'U+007F at index 2'],
+    ['/\ud83d\ude00', 'U+D83D at index 1'],
+    ['/\uffff', 'U+FFFF at index 1'],
+    [undefined, 'A path must be a string'],
   ])('refuses %j and explains why', (path, words) => {
     expect(pathFault(path)).toContain(words);
   });
@@ -40,7 +40,7 @@ describe('version validation', () => {
   it('accepts only whole numbers of 32 bits', () => {
     for (const version of [-1, 0, 7, 2 ** 31 - 1, -(2 ** 31)]) expect(versionFault(version)).toBeNull();
     for (const version of [0.5, Number.NaN, 2 ** 31, Number.POSITIVE_INFINITY]) {
-      expect(versionFault(version)).toContain('is not a version');
+      expect(versionFault(version)).toContain('is not a valid version');
     }
   });
 });

@@ -57,11 +57,11 @@ describe('parseConnectString', () => {
   });
 
   it.each([
-    ['127.0.0.1:99999', '"127.0.0.1:99999" has a port outside of 1 to 65535'],
-    ['a b:1', '"a b:1" is not one server: write commas between servers'],
-    ['http://zk1:8080', 'http:// is not a ZooKeeper address: write host:port, or zk://host:port'],
-    ['zk1/a,zk2:2181/b', '"zk1/a,zk2:2181/b" has two chroots: write only one, after the last server'],
-    [' ', '"" names no server: write host:port'],
+    ['127.0.0.1:99999', '"127.0.0.1:99999" has a port outside the range 1 to 65535'],
+    ['a b:1', '"a b:1" contains whitespace: separate servers with commas'],
+    ['http://zk1:8080', 'http:// is not a ZooKeeper address: use host:port, or zk://host:port'],
+    ['zk1/a,zk2:2181/b', '"zk1/a,zk2:2181/b" has two chroots: use only one, after the last server'],
+    [' ', '"" lists no servers: use host:port'],
   ])('explains in one sentence what is wrong with %j', (text, sentence) => {
     expect(() => parseConnectString(text)).toThrow(new TypeError(sentence));
   });

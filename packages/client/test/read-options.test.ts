@@ -112,7 +112,7 @@ it.each<[string, () => unknown]>([
 });
 
 it.each<[unknown, string[]]>([
-  [true, ['Write { watch: callback }.']],
+  [true, ['Use { watch: callback }.']],
   [false, []],
   [null, []],
 ])('sets no watch for { watch: %s }, whose event would end the process', async (watch, advice) => {

@@ -48,7 +48,7 @@ describe('a client request', () => {
     await expect(client.setData('/a', null, { version: 0.5 })).rejects.toMatchObject(wrong);
     await expect(client.multiRead([{ type: 'getData', path: '' }])).rejects.toMatchObject(wrong);
     const transaction = client.multi().create('/ok').delete('no').check('/ok', { version: Number.NaN });
-    await expect(transaction.commit()).rejects.toThrow('It is operation 2.');
+    await expect(transaction.commit()).rejects.toThrow('See operation 2.');
     expect(() => client.create('/a', null, { mode: 'eternal' as 'ephemeral' })).toThrow('choose one of');
     await client.exists('/last');
     expect(server.ops).toEqual([OpCode.exists]);

@@ -19,7 +19,7 @@ describe('ZooKeeperError', () => {
 
   it('contains code, path and next step in its message', () => {
     const error = new ZooKeeperError(ErrorCode.noNode, '/a');
-    expect(error.message).toBe('NoNode for /a: There is no such node. Create it (or its parent) first.');
+    expect(error.message).toBe('NoNode for /a: The znode does not exist. Create it (or its parent) first.');
     expect([error.code, error.codeName, error.keeperName]).toEqual([-101, 'NONODE', 'NoNode']);
   });
 });

@@ -23,43 +23,40 @@ export type DeclaredRule = ValueOf<typeof rule>;
 
 /** Declares a URL that is written in the file or, if it is secret, in a file or variable of its own. */
 function address(description: string): Field<SecretSource | { readonly text: string } | null> {
-  const hidden = secret('The same, if it is secret.');
+  const hidden = secret('Like webhook, for a secret URL.');
   return new Field({ description, anyOf: [{ type: 'string' }, hidden.schema] }, (at) => {
     if (at.kind !== 'scalar') return hidden.read(at);
     const url = at.text() as string;
     if (!isWebAddress(url))
-      throw at.wrong(`"${withoutToken(url)}" is not an address that begins with http:// or https://`);
+      throw at.wrong(`"${withoutToken(url)}" must be a URL that starts with http:// or https://`);
     return { text: url };
   });
 }
 
 const addresses = {
-  webhook: address('Address that gets JSON.'),
+  webhook: address('URL that receives JSON.'),
   // Always a secret, because anyone who knows the URL can post to the channel.
-  slack: secret('Address of a Slack webhook.'),
-  alertmanager: address('Address of Alertmanager.'),
-  dingtalk: secret('Webhook address of a DingTalk custom bot.'),
-  feishu: secret('Webhook address of a Feishu custom bot.'),
-  lark: secret('Webhook address of a Lark custom bot.'),
-  wecom: secret('Webhook address of a WeCom group bot.'),
+  slack: secret('Slack webhook URL.'),
+  alertmanager: address('Alertmanager URL.'),
+  dingtalk: secret('DingTalk custom bot webhook URL.'),
+  feishu: secret('Feishu custom bot webhook URL.'),
+  lark: secret('Lark custom bot webhook URL.'),
+  wecom: secret('WeCom group bot webhook URL.'),
 };
 const SIGNING: readonly DestinationKind[] = ['dingtalk', 'feishu', 'lark'];
 const CHINESE: readonly DestinationKind[] = ['dingtalk', 'feishu', 'wecom'];
 
-const destination = mapping('One address, and its options.', {
+const destination = mapping('A destination and its options.', {
   ...addresses,
-  secret: secret(`Signing secret of the bot, for ${SIGNING.join(', ')}.`),
-  language: choice(`Language of the messages. Default: zh for ${CHINESE.join(', ')}, otherwise en.`, [
-    'en',
-    'zh',
-  ]),
+  secret: secret(`The bot's signing secret, for ${SIGNING.join(', ')}.`),
+  language: choice(`Message language. Default: zh for ${CHINESE.join(', ')}, otherwise en.`, ['en', 'zh']),
 }).map(({ secret: key, language: written, ...urls }, at): DeclaredDestination => {
   const kinds = Object.keys(addresses) as DestinationKind[];
   const [kind, second] = kinds.filter((each) => urls[each] !== null);
   if (kind === undefined || second !== undefined)
-    throw at.wrong(`write one of ${kinds.join(', ')}, with its address`);
+    throw at.wrong(`specify one of ${kinds.join(', ')}, with its URL`);
   if (key !== null && !SIGNING.includes(kind))
-    throw at.key('secret').wrong(`${kind} has no signing: remove it`);
+    throw at.key('secret').wrong(`${kind} does not support signing: remove this key`);
   const language = written ?? (CHINESE.includes(kind) ? 'zh' : null);
   return {
     kind,
@@ -73,31 +70,31 @@ const destination = mapping('One address, and its options.', {
 const ruleNames = (at: YamlValue): string[] => [...at.file.rules.keys()];
 
 const rule = mapping('A rule.', {
-  when: text('Name of a health rule, or of its alert.')
+  when: text('Name of a health rule or its alert.')
     .map((name, at) => chosen(name, ruleNames(at), at))
     .required(({ at }) => `one of ${ruleNames(at).join(', ')}`),
-  for: duration('How long the problem must last before it is reported. Default: that of the rule.').as(
+  for: duration('How long the problem must last before it is reported. Default: depends on the rule.').as(
     'forMs',
   ),
-  limit: count('Threshold, for a rule that has one. Default: that of the rule.'),
-  advice: flag('Whether its findings of the level advice send alerts too.'),
+  limit: count('Threshold, if the rule has one. Default: depends on the rule.'),
+  advice: flag('Also sends alerts for advice-level findings.'),
   /** Empty for all ensembles. */
-  on: texts('The ensembles to which the rule applies. Default: all.', 'Name or tag:.').map(
+  on: texts('Ensembles that the rule applies to. Default: all.', 'Name or tag:.').map(
     (names): readonly string[] => (names.includes('*') ? [] : names),
   ),
 })
   .check(({ when, limit }, at) =>
     limit === null || at.file.rules.get(when)
       ? null
-      : at.key('limit').wrong(`${when} has no threshold: remove it`),
+      : at.key('limit').wrong(`${when} has no threshold: remove this key`),
   )
   .map(({ advice, ...rest }): typeof rest & { readonly advice?: boolean } =>
     advice === null ? rest : { ...rest, advice },
   );
 const rules = list('Rules.', rule);
 
-export const alerts = mapping('Messages about problems.', {
-  to: list('Where alerts are sent. Each entry has one address.', destination),
+export const alerts = mapping('Alerts about problems.', {
+  to: list('Alert destinations, each with one URL.', destination),
   /** Null means that the default rules apply. */
   rules: new Field(
     {
@@ -112,5 +109,5 @@ export const alerts = mapping('Messages about problems.', {
 function rulesAt(at: YamlValue): readonly DeclaredRule[] | null {
   if (at.kind !== 'scalar') return rules.optional().read(at);
   if (at.text() === 'default') return null;
-  throw at.wrong(`write default, or a list as [{ when: ${ruleNames(at)[0]}, for: 10s }]`);
+  throw at.wrong(`must be default, or a list such as [{ when: ${ruleNames(at)[0]}, for: 10s }]`);
 }

@@ -6,40 +6,40 @@ import type { YamlValue } from './yaml-value.ts';
 export type DeclaredApplication = ValueOf<typeof application>;
 
 function pathMistake(path: string): string | null {
-  if (!path.startsWith('/')) return `${path} is not a path: write /${path}`;
+  if (!path.startsWith('/')) return `${path} is not a valid path: use /${path}`;
   const isValid = path.split('/').every((name, at) => at === 0 || !['', '.', '..'].includes(name));
-  if (path === '/') return 'write the znode of the application, as /billing';
-  return isValid ? null : `${path} is not a path: remove "//", ".", ".." and a / at its end`;
+  if (path === '/') return "specify the application's znode, such as /billing";
+  return isValid ? null : `${path} is not a valid path: remove "//", ".", ".." and any trailing slash`;
 }
 
 const znode = (description: string) => text(description).withSchema({ pattern: '^/' }).check(pathMistake);
 
-const members = mapping('The znode whose ephemeral children are its running members.', {
-  path: znode('Path of that znode.').required('the parent of the members, as /billing/workers'),
-  atLeast: count('Fewer members are a finding.').default(1),
+const members = mapping('The znode whose ephemeral children represent running members.', {
+  path: znode('Path of that znode.').required("specify the members' parent znode, such as /billing/workers"),
+  atLeast: count('Reports a finding below this member count.').default(1),
 }).optional();
 
-const queue = mapping('A znode whose children are waiting work.', {
-  path: znode('Path of that znode.').required('the parent of the entries, as /billing/tasks'),
-  limit: count('This many entries are a finding.').required(
-    'the number of entries that is too many, as limit: 1000',
+const queue = mapping('A znode whose children represent queued work.', {
+  path: znode('Path of that znode.').required("specify the entries' parent znode, such as /billing/tasks"),
+  limit: count('Reports a finding at this many entries.').required(
+    'specify the queue length to report, such as limit: 1000',
   ),
 });
 
-const application = mapping('An application that Vivarium does not recognise by itself.', {
-  name: text('Name to show.')
-    .check((name) => (/^\S.{0,62}$/.test(name) ? null : 'write one line of 1 to 63 characters'))
-    .required('a short one, as in name: billing'),
-  root: znode('The znode below which it keeps all of its own.').required(
-    'its top znode, as in root: /billing',
+const application = mapping('An application that Vivarium does not detect automatically.', {
+  name: text('Display name.')
+    .check((name) => (/^\S.{0,62}$/.test(name) ? null : 'must be one line of 1 to 63 characters'))
+    .required('add a short name, such as name: billing'),
+  root: znode("The application's root znode.").required(
+    "specify the application's root znode, such as root: /billing",
   ),
-  leader: znode('The ephemeral znode that its leader holds.'),
-  election: znode('The znode whose lowest sequential child leads.'),
+  leader: znode('The ephemeral znode held by the leader.'),
+  election: znode('The znode whose lowest sequential child is the leader.'),
   members,
-  queues: list('Its queues.', queue).check((all, at) => repeated(all, 'path', at)),
+  queues: list("The application's queues.", queue).check((all, at) => repeated(all, 'path', at)),
 }).check(({ root, leader, election, members, queues }, at) => {
   if (leader !== null && election !== null)
-    return at.key('election').wrong('an application has one leader: remove this, or leader');
+    return at.key('election').wrong('an application has only one leader: remove either election or leader');
   const items = at.key('queues').items();
   const paths: (readonly [string | null, YamlValue])[] = [
     [leader, at.key('leader')],
@@ -49,7 +49,7 @@ const application = mapping('An application that Vivarium does not recognise by 
   ];
   const [path, key] = paths.find(([each]) => each !== null && !`${each}/`.startsWith(`${root}/`)) ?? [];
   return (
-    key?.wrong(`${path} is not below the root ${root}: write a whole path below it, or change root`) ?? null
+    key?.wrong(`${path} is outside the root ${root}: use an absolute path under it, or change root`) ?? null
   );
 });
 
@@ -67,6 +67,6 @@ function repeated<Key extends string>(
 }
 
 export const applications = list(
-  'Your own applications, for the page Applications and for Health.',
+  'Custom applications for the Applications and Health pages.',
   application,
 ).check((all, at) => repeated(all, 'name', at) ?? repeated(all, 'root', at));

@@ -46,7 +46,7 @@ function periodOf(written: string): number {
 
 export function parseBackupInterval(written: string): number {
   const ms = periodOf(written);
-  if (!(ms > 0)) throw new ConfigError('must be a number with s, m, h, d or w, such as 6h');
+  if (!(ms > 0)) throw new ConfigError('must be a number followed by s, m, h, d or w, such as 6h');
   return ms;
 }
 
@@ -58,7 +58,7 @@ export function parseTimeOfDay(written: string): TimeOfDay {
     const { timeZone = 'UTC' } = new Intl.DateTimeFormat('en', { timeZone: zone }).resolvedOptions();
     return { hour: Number(hour), minute: Number(minute), timeZone };
   } catch {
-    throw new ConfigError(`${zone} is no time zone: write a name such as UTC or Europe/Berlin`);
+    throw new ConfigError(`${zone} is not a time zone: use a name such as UTC or Europe/Berlin`);
   }
 }
 
@@ -68,7 +68,7 @@ export function parseBackupKeep(written: string): BackupKeep {
   const [allMs = 0, dailyMs = 0, weeklyMs = 0] = periods;
   if (periods.length > 3 || periods.some(Number.isNaN))
     throw new ConfigError(
-      'must say how long to keep all backups, one a day, and one a week, such as 2d,7d,4w or only 14d',
+      'must list the retention periods for all, daily and weekly backups, such as 2d,7d,4w or just 14d',
     );
   return { allMs, dailyMs, weeklyMs };
 }
@@ -77,8 +77,8 @@ export function parseBackupKeep(written: string): BackupKeep {
 export function recipientMistake(written: string): string | null {
   if (/^age1[02-9a-z][0-9a-z]{50,}$/.test(written)) return null;
   return /^AGE-SECRET-KEY-/i.test(written)
-    ? 'must be the public key, which "age-keygen -y FILE" prints. Keep the secret key off this machine'
-    : 'must be a public key of age, which begins with age1';
+    ? 'must be the public key printed by "age-keygen -y FILE". Keep the secret key off this machine'
+    : 'must be an age public key, starting with age1';
 }
 
 function parsed<T>(parse: (written: string) => T): (written: string, at: YamlValue) => T {
@@ -94,71 +94,65 @@ function parsed<T>(parse: (written: string) => T): (written: string, at: YamlVal
 function endpointMistake(written: string): string | null {
   const url = URL.canParse(written) ? new URL(written) : null;
   if (url === null || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '')
-    return 'must be an address such as https://s3.eu-central-1.amazonaws.com';
-  return url.username === '' && url.password === '' ? null : 'must not contain a login: use secretKey';
+    return 'must be a URL such as https://s3.eu-central-1.amazonaws.com';
+  return url.username === '' && url.password === '' ? null : 'must not contain credentials: use secretKey';
 }
 
 export const s3 = mapping('S3-compatible storage.', {
-  endpoint: text('Address of the service, without the bucket.')
+  endpoint: text('Service URL, without the bucket.')
     .check(endpointMistake)
-    .required('the address of the service, as https://s3.eu-central-1.amazonaws.com'),
+    .required('specify the service URL, such as https://s3.eu-central-1.amazonaws.com'),
   bucket: text('Name of an existing bucket.')
     .check((name) =>
-      /^[A-Za-z0-9][\w.-]{1,254}$/.test(name) ? null : 'must be only the name; a path belongs in prefix',
+      /^[A-Za-z0-9][\w.-]{1,254}$/.test(name) ? null : 'must be a bucket name only; put any path in prefix',
     )
-    .required('the name of an existing bucket'),
+    .required('specify an existing bucket'),
   /** Empty, or ends with a slash. */
-  prefix: text('Folder in the bucket.')
+  prefix: text('Path within the bucket.')
     .map((written) => written.split('/').filter((part) => part !== ''))
     .check((parts) =>
       parts.every((part) => /^[\w.=-]+$/.test(part) && !/^\.+$/.test(part))
         ? null
-        : 'write names of letters, digits and . _ = -, with / between them',
+        : 'must be names separated by /, containing only letters, digits and . _ = -',
     )
     .map((parts) => parts.map((part) => `${part}/`).join(''))
     .default(''),
-  region: text('Region in the signature.').default('us-east-1'),
-  pathStyle: flag('false puts the bucket into the host name.').default(true),
-  accessKey: secret('Id of the access key.').required('the id of the access key, as { file: … }'),
-  secretKey: secret('The secret key.').required('the secret key, as { file: … }'),
-  sessionToken: secret('Token of temporary credentials.'),
+  region: text('Region used to sign requests.').default('us-east-1'),
+  pathStyle: flag('Set to false to put the bucket in the host name.').default(true),
+  accessKey: secret('Access key ID.').required('specify the access key ID as { file: … }'),
+  secretKey: secret('The secret key.').required('specify the secret key as { file: … }'),
+  sessionToken: secret('Session token for temporary credentials.'),
 });
 
 export const backups = mapping('Backups of the tree.', {
-  to: filePath('Folder of the backups. Excludes s3. Default: one in the data folder.'),
+  to: filePath('Backup directory. Excludes s3. Default: inside the data directory.'),
   s3: s3.optional(),
-  every: text('Makes a backup at this interval, such as 6h. Excludes at.')
-    .map(parsed(parseBackupInterval))
-    .as('everyMs'),
-  at: text('Makes a backup daily at this time, such as 02:00 or 02:00 Europe/Berlin.').map(
-    parsed(parseTimeOfDay),
-  ),
-  keep: text('How long to keep all, one a day, and one a week, such as 2d,7d,4w. Default: 2d,7d,4w.').map(
+  every: text('Backup interval, such as 6h. Excludes at.').map(parsed(parseBackupInterval)).as('everyMs'),
+  at: text('Daily backup time, such as 02:00 or 02:00 Europe/Berlin.').map(parsed(parseTimeOfDay)),
+  keep: text('Retention periods for all, daily and weekly backups. Default: 2d,7d,4w.').map(
     parsed(parseBackupKeep),
   ),
-  source: choice('The only source to use. Default: the best available one.', BACKUP_SOURCES),
+  source: choice('The only source to use. Default: the best available.', BACKUP_SOURCES),
   encryptTo: texts(
-    'Public keys of age. Each of their secret keys can read the backups.',
+    'age public keys. Any matching secret key can decrypt the backups.',
     'A key.',
     recipientMistake,
   ),
-  transactions: flag('false keeps the transactions of the tap out of the place of the backups.').default(
-    true,
-  ),
+  transactions: flag("Set to false to store backups without the tap's transactions.").default(true),
 })
   .check(({ to, s3 }, at) =>
-    to === null || s3 === null ? null : at.key('s3').wrong('write either to or s3'),
+    to === null || s3 === null ? null : at.key('s3').wrong('set either to or s3, not both'),
   )
   .check(({ everyMs, at: time }, at) =>
-    everyMs === null || time === null ? null : at.key('at').wrong('write either every or at'),
+    everyMs === null || time === null ? null : at.key('at').wrong('set either every or at, not both'),
   )
   .map((keys, at): DeclaredBackups => {
     const key = at.key('encryptTo');
     if (key.kind === 'list' && key.isEmpty)
-      key.warn('lists no key, so backups are not encrypted: write a public key of age, or remove it');
+      key.warn('is empty, so backups are not encrypted: add an age public key, or remove this setting');
     if (!key.isMissing || !key.isEmpty) return keys;
     key.warn(
-      'has no value, so no backup is made: write a public key of age, or remove it to store backups unencrypted',
+      'has no value, so no backups will be created: add an age public key, or remove this setting to store backups unencrypted',
     );
     return { ...keys, isKeyMissing: true };
   })

@@ -17,7 +17,7 @@ export function destinationAddress(
 ): URL {
   const text = 'text' in url ? url.text : readSecret(url, place, env).trim();
   if (!isWebAddress(text))
-    throw new ConfigError(`${place}: the secret is not an address that begins with http:// or https://`);
+    throw new ConfigError(`${place}: the secret must be a URL that starts with http:// or https://`);
   const address = new URL(text);
   const path = address.pathname.replace(/\/+$/, '');
   if (kind === 'alertmanager' && !/\/api\/(.+\/)?alerts$/.test(path))

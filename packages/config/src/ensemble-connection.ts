@@ -56,7 +56,7 @@ export async function connectionOf(
   for (const { scheme, auth: secret } of options.auth ?? []) {
     // Reject a malformed digest secret here, because ZooKeeper would close the session without saying why.
     if (scheme === 'digest' && !secret().includes(':'))
-      throw new ConfigError(`${name}: auth: the secret of scheme digest is user:password`);
+      throw new ConfigError(`${name}: auth: a digest secret must be user:password`);
     secret();
   }
   return { connectString: connect, options };
@@ -102,13 +102,11 @@ async function tlsSource(tls: DeclaredTls, name: string, env: Environment): Prom
     const own = cert === null ? null : stores.read(cert, password, `${name}: tls.cert`);
     const ownKey = key === null ? own : stores.read(key, password, `${name}: tls.key`);
     if (trusted !== null && trusted.certificates === null)
-      throw new ConfigError(`${name}: tls.ca: ${ca} holds no certificate`);
+      throw new ConfigError(`${name}: tls.ca: ${ca} contains no certificate`);
     if (own !== null && own.certificates === null)
-      throw new ConfigError(`${name}: tls.cert: ${cert} holds no certificate`);
+      throw new ConfigError(`${name}: tls.cert: ${cert} contains no certificate`);
     if (ownKey !== null && ownKey.privateKey === null)
-      throw new ConfigError(
-        `${name}: tls.key: ${key ?? cert} holds no private key; name the file that has it`,
-      );
+      throw new ConfigError(`${name}: tls.key: ${key ?? cert} contains no private key; specify the key file`);
     return {
       ...(trusted === null ? {} : { ca: trusted.authorities ?? (trusted.certificates as string) }),
       ...(own === null ? {} : { cert: own.certificates as string }),

@@ -25,18 +25,18 @@ const schemeOf = (login: YamlValue): string | undefined => login.key('scheme').t
 const loginKeys = {
   scheme: text('digest or sasl.')
     .map((scheme) => scheme.toLowerCase())
-    .required('digest, or sasl with a username'),
+    .required('use digest, or sasl with a username'),
   secret: password('For digest, user:password. For sasl, the password.').required(({ at, mapping }) => {
     if (/^(?:kerberos|gssapi)$/.test(schemeOf(mapping) ?? ''))
-      return mapping.wrong('Kerberos has its own key beside auth: write kerberos: { keytab: FILE }');
-    const file = schemeOf(mapping) === 'digest' ? 'a file that holds user:password' : 'a file';
-    return at.wrong(`is missing: ${file}, as { file: … }`);
+      return mapping.wrong('Kerberos is configured outside auth: use kerberos: { keytab: FILE }');
+    const file = schemeOf(mapping) === 'digest' ? 'a file that contains user:password' : 'a file';
+    return at.wrong(`is missing: specify ${file} as { file: … }`);
   }),
 };
-const plainLogin = mapping('A login.', loginKeys);
-const saslLogin = mapping('A login.', {
+const plainLogin = mapping('Credentials.', loginKeys);
+const saslLogin = mapping('Credentials.', {
   ...loginKeys,
-  username: text('Name of the user; required for sasl.').required('the user of the jaas file'),
+  username: text('User name; required for sasl.').required('specify the user from the JAAS file'),
 }).map(({ scheme: _, ...keys }) => ({ scheme: 'sasl', ...keys }) as const);
 const login = new Field<DeclaredLogin>({ ...saslLogin.schema, required: plainLogin.schema.required }, (at) =>
   (schemeOf(at) === 'sasl' ? saslLogin : plainLogin).read(at),
@@ -44,70 +44,70 @@ const login = new Field<DeclaredLogin>({ ...saslLogin.schema, required: plainLog
 
 const tlsFiles = mapping('Files in PEM, PKCS#12 or JKS format.', {
   /** Null for the authorities that Node.js trusts. */
-  ca: filePath('Certificates of the authority. Default: those that Node.js trusts.'),
-  caPassword: password('Password of the file in ca.'),
+  ca: filePath('CA certificates. Default: those trusted by Node.js.'),
+  caPassword: password('Password for the ca file.'),
   cert: filePath('Certificate that Vivarium presents to the servers.'),
-  key: filePath('Private key, if it is not in the file of the certificate.'),
-  password: password('Password of the private key.'),
+  key: filePath('Private key, if not in the certificate file.'),
+  password: password('Private key password.'),
   /** Null to expect the host that we connect to. */
-  serverName: text('Name in the certificates of the servers. Default: the host in connect.'),
-  checkName: flag('false accepts a server certificate with any name.').default(true),
+  serverName: text('Expected name in server certificates. Default: the host in connect.'),
+  checkName: flag('Set to false to accept any name in server certificates.').default(true),
 }).check(({ cert, key }, at) =>
-  key !== null && cert === null ? at.key('key').wrong('cert is missing: the certificate of this key') : null,
+  key !== null && cert === null
+    ? at.key('key').wrong('cert is missing: specify the certificate for this key')
+    : null,
 );
 
-export const ensemble = mapping('An ensemble that runs elsewhere.', {
-  name: text('Used in URLs and as the folder name. Never change it.')
+export const ensemble = mapping('An external ensemble.', {
+  name: text('Used in URLs and as the directory name. Never change it.')
     .withSchema({ pattern: FOLDER_NAME.source })
     .check((name) =>
-      NAME.test(name) ? null : `"${name}" is used in URLs: write letters, digits, dots and hyphens`,
+      NAME.test(name)
+        ? null
+        : `"${name}" must contain only letters, digits, dots and hyphens, because it is used in URLs`,
     )
-    .required('a short one that never changes, as in name: prod'),
-  title: text('Name to show.'),
-  tag: text(
-    'Label that access and alert rules can name. With PROD, writes are locked until somebody unlocks them.',
-  ),
-  connect: text('host:port of its servers, with commas between them. Required without kube.')
-    .required('host:port of its servers, with commas between them')
+    .required('add a short, permanent name, such as name: prod'),
+  title: text('Display name.'),
+  tag: text('Label for access and alert rules. PROD locks writes until someone unlocks them.'),
+  connect: text('Comma-separated host:port list of servers. Required without kube.')
+    .required('specify a comma-separated host:port list of servers')
     .unless('kube'),
   chroot: text('Shows only this subtree, as the root of all paths.'),
-  auth: list('Credentials that are sent on every connection.', login).check((logins) =>
-    logins.filter(({ scheme }) => scheme === 'sasl').length > 1
-      ? 'a session has one login of scheme sasl'
-      : null,
+  auth: list('Credentials sent on every connection.', login).check((logins) =>
+    logins.filter(({ scheme }) => scheme === 'sasl').length > 1 ? 'only one sasl entry is allowed' : null,
   ),
   kerberos,
   /** Null for plain TCP. */
   tls: new Field(
-    { description: 'TLS to the servers.', anyOf: [{ type: 'boolean' }, tlsFiles.schema] },
+    { description: 'Uses TLS to connect to the servers.', anyOf: [{ type: 'boolean' }, tlsFiles.schema] },
     tlsAt,
   ),
   ...ROUTE_FIELDS,
   watch,
   writes: mapping('Safeguards for writes.', {
     mode: choice(
-      'The least strict mode that the page may select. Default: locked with the tag PROD, otherwise any.',
+      'Least restrictive mode the dashboard can select. Default: locked if tagged PROD, otherwise any.',
       ['open', 'review', 'locked'],
     ),
-    protect: guardedPaths('Paths whose writes must be confirmed.', 'protected'),
-    reason: choice('Whether each write needs a reason.', ['required', 'optional'])
+    protect: guardedPaths('Paths where writes require confirmation.', 'protected'),
+    reason: choice('Whether each write requires a reason.', ['required', 'optional'])
       .map((reason) => reason === 'required')
       .default(false, 'optional')
       .as('isReasonRequired'),
-    approval: choice('subtree: a second person approves writes to whole subtrees.', [
+    approval: choice('With subtree, a second person must approve subtree writes.', [
       'none',
       'subtree',
     ]).default('none'),
-    approver: choice('person: an API token cannot approve. Default: anyone.', ['anyone', 'person']),
+    approver: choice('With person, API tokens cannot approve. Default: anyone.', ['anyone', 'person']),
   })
     .check(({ approval, approver }, at) =>
       approver === 'person' && approval === 'none'
-        ? at.key('approver').wrong('nothing needs approval: add approval: subtree')
+        ? at.key('approver').wrong('has no effect without approval: add approval: subtree')
         : null,
     )
     .map(({ approver, ...keys }) => ({ ...keys, ...(approver === null ? {} : { approver }) }) as const),
   mask: guardedPaths('Paths whose values are hidden.', 'hidden'),
-  maskSecrets: flag('Whether the keys and passwords that applications store are hidden, wherever they are.'),
+  maskSecrets: flag('Hides application keys and passwords anywhere in the tree.'),
   backups,
   applications,
 }).map(
@@ -115,10 +115,12 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     const warning = keys.writes.mode === null ? tagWarning(keys.tag) : null;
     if (warning !== null) at.key('tag').warn(`${warning}, or set writes.mode`);
     if (kerberos !== null && keys.auth.some(({ scheme }) => scheme === 'sasl'))
-      throw at.key('kerberos').wrong('a session has one SASL login: remove this, or scheme sasl from auth');
+      throw at
+        .key('kerberos')
+        .wrong('only one SASL mechanism is allowed: remove either kerberos or the sasl entry in auth');
     const tunnel = tunnelOf({ proxy, ssh, kube, kubeContext }, (key, mistake) => at.key(key).wrong(mistake));
     if (kube !== null && keys.connect !== null)
-      throw at.key('connect').wrong('kube finds the servers itself: remove one of them');
+      throw at.key('connect').wrong('kube discovers the servers: remove either kube or connect');
     const connect = tunnel?.kind === 'kube' ? kubeConnectString(tunnel) : (keys.connect ?? '');
     return {
       ...keys,
@@ -149,8 +151,8 @@ function addressOf(written: string, chroot: string | null, entry: YamlValue): Ad
   if (chroot === null || chroot === '/') return addressAt(written, entry.key('connect'));
   const { hosts, chroot: own } = parsed(written, entry.key('connect'));
   const at = entry.key('chroot');
-  if (!chroot.startsWith('/')) throw at.wrong(`${chroot} does not begin with /`);
-  if (own !== '') throw at.wrong(`connect names ${own} already: write one of them`);
+  if (!chroot.startsWith('/')) throw at.wrong(`${chroot} must start with /`);
+  if (own !== '') throw at.wrong(`connect already includes the chroot ${own}: set it in only one place`);
   // The written text may end with a quote or a query, behind which a chroot would be lost.
   const servers = hosts?.map(({ host, port }) => hostAndPort(host, String(port))).join(',');
   return addressAt((servers ?? written.trim().replace(/\/$/, '')) + chroot, at);

@@ -30,16 +30,14 @@ export function choice<const T extends string>(description: string, allowed: rea
 /** Returns the one of `allowed` that is written, in any letter case. */
 export function chosen<T extends string>(written: string, allowed: readonly T[], at: YamlValue): T {
   const found = allowed.find((each) => each === written.toLowerCase());
-  if (found === undefined) throw at.wrong(`${written.toLowerCase()} is none of ${allowed.join(', ')}`);
+  if (found === undefined) throw at.wrong(`${written.toLowerCase()} is not one of ${allowed.join(', ')}`);
   return found;
 }
 
 export function count(description: string): Field<number | null> {
   return text(description)
     .withSchema({ type: 'integer', minimum: 1 })
-    .check((digits) =>
-      /^[1-9]\d{0,8}$/.test(digits) ? null : `${digits} is not a whole number of 1 or more`,
-    )
+    .check((digits) => (/^[1-9]\d{0,8}$/.test(digits) ? null : `${digits} is not a positive integer`))
     .map(Number);
 }
 
@@ -50,7 +48,7 @@ export function duration(description: string): Field<number | null> {
     .map((written, at) => {
       const [, digits, unit] = DURATION.exec(written) ?? [];
       if (digits === undefined)
-        throw at.wrong(`${written} is not a duration: write a number with ms, s, m, h or d, as 5s`);
+        throw at.wrong(`${written} is not a duration: use a number followed by ms, s, m, h or d, such as 5s`);
       return Number(digits) * (UNIT_MS[unit as string] as number);
     });
 }
@@ -63,16 +61,16 @@ export const filePath = (description: string): Field<string | null> => text(desc
 /** Reads a reference to a secret, `{ file: … }` or `{ env: … }`. Rejects an inline value. */
 export function secret(description: string): Field<SecretSource | null> {
   const sources = mapping(description, {
-    file: filePath('Path of a file that holds it.'),
+    file: filePath('File that contains the secret.'),
     env: text('Name of an environment variable.'),
   });
   return new Field({ ...sources.schema, minProperties: 1, maxProperties: 1 }, (at): SecretSource => {
     if (at.kind !== 'mapping')
-      throw at.wrong('secrets do not belong in this file: write { file: /path } or { env: NAME }');
+      throw at.wrong('secrets do not belong in this file: use { file: /path } or { env: NAME }');
     const { file, env } = sources.read(at);
     if (file !== null && env === null) return { file };
     if (env !== null && file === null) return { env };
-    throw at.wrong('write either { file: /path } or { env: NAME }');
+    throw at.wrong('use either { file: /path } or { env: NAME }');
   }).optional();
 }
 

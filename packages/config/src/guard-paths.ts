@@ -18,10 +18,10 @@ function mistyped(written: string): PathCorrection | null {
   if (meant.length === 1 && meant[0] === written) return null;
   const mistake =
     parts.length > 1
-      ? 'is one path, not several'
+      ? 'is read as one path, not a list'
       : PATTERN.test(written)
-        ? 'is not a pattern, and a path includes all below it'
-        : 'is not a usual path';
+        ? 'is not treated as a pattern; a path already includes its whole subtree'
+        : 'is not a normalized path';
   return { mistake: `"${written}" ${mistake}`, meant };
 }
 
@@ -52,7 +52,9 @@ export function widenedPath(
 
 function znodePaths(description: string): Field<readonly string[]> {
   return texts(description, 'A path.', (path) =>
-    /^\/(?:.*[^/])?$/s.test(path) ? null : `${path} is not a path: it must begin with / and not end with it`,
+    /^\/(?:.*[^/])?$/s.test(path)
+      ? null
+      : `${path} is not a valid path: it must start with / and have no trailing slash`,
   );
 }
 
@@ -60,11 +62,13 @@ function znodePaths(description: string): Field<readonly string[]> {
 export function guardedPaths(description: string, effect: 'hidden' | 'protected'): Field<readonly string[]> {
   return znodePaths(description).map((paths, at): readonly string[] => {
     if (at.isEmpty && at.isMissing)
-      at.warn(`has no value, so nothing is ${effect}: write paths, as [/a, /b]`);
+      at.warn(`has no value, so nothing is ${effect}: add paths, such as [/a, /b]`);
     const items = at.items();
     return paths.flatMap((path, index) =>
       widenedPath(path, (mistake, meant) =>
-        items[index]!.warn(`${mistake}: write [${meant.join(', ')}]. Until then, all of that is ${effect}`),
+        items[index]!.warn(
+          `${mistake}: use [${meant.join(', ')}]. Until then, all of those paths are ${effect}`,
+        ),
       ),
     );
   });
@@ -77,7 +81,7 @@ export function allowedPaths(description: string): Field<readonly string[]> {
       const found = mistyped(paths[index]!);
       if (found !== null)
         item.warn(
-          `${found.mistake}: write [${found.meant.join(', ')}]. Until then, it allows no writes there`,
+          `${found.mistake}: use [${found.meant.join(', ')}]. Until then, no writes are allowed there`,
         );
     }
     return paths;

@@ -32,7 +32,7 @@ export function readJks(file: Buffer, password: string | null): JksContents {
   const entries = new Entries(body);
   entries.skip(4);
   const version = entries.integer();
-  if (version !== 1 && version !== 2) throw new Error(`version ${version} of JKS is not known`);
+  if (version !== 1 && version !== 2) throw new Error(`unsupported JKS version ${version}`);
   const keys: KeyObject[] = [];
   const chains: X509Certificate[] = [];
   const trusted: X509Certificate[] = [];
@@ -49,7 +49,7 @@ export function readJks(file: Buffer, password: string | null): JksContents {
     else if (tag === PRIVATE_KEY) {
       encrypted.push(entries.bytes());
       for (let more = entries.integer(); more > 0; more--) chains.push(certificate());
-    } else throw new Error(`entries of kind ${tag} are not known`);
+    } else throw new Error(`unsupported entry type ${tag}`);
   }
   if (secret !== null && !sha1(secret, Buffer.from(SEASONING), body).equals(file.subarray(-DIGEST_BYTES)))
     throw new JksPasswordError();
@@ -115,7 +115,7 @@ class Entries {
   }
 
   bytes(length = this.integer()): Buffer {
-    if (length > this.file.length - this.at) throw new RangeError('the file is cut');
+    if (length > this.file.length - this.at) throw new RangeError('the file is truncated');
     this.at += length;
     return this.file.subarray(this.at - length, this.at);
   }

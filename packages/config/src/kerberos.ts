@@ -15,35 +15,32 @@ export const TYPED_CACHE = /^[A-Z]{2,}:/;
 const FIELDS = {
   principal: withTextFlag(
     'principal',
-    text('Who logs in. Default: the first in the keytab, or the owner of the ticket cache.'),
+    text("Client principal. Default: the first in the keytab, or the ticket cache's owner."),
   ),
-  keytab: withTextFlag(
-    'keytab',
-    filePath('Keys of the principal, with which tickets are fetched and renewed.'),
-  ),
+  keytab: withTextFlag('keytab', filePath('Keytab used to obtain and renew tickets.')),
   ticketCache: withTextFlag(
     'ticket-cache',
-    text('Path of a ticket cache, or TYPE:name.').map((name, at) =>
+    text('Ticket cache path, or TYPE:name.').map((name, at) =>
       TYPED_CACHE.test(name) ? name : absolute(name, at),
     ),
   ),
   servicePrincipal: withTextFlag(
     'service-principal',
-    text('Principal of the servers; _HOST stands for the host. Default: zookeeper/_HOST.'),
+    text('Server principal; _HOST stands for the host. Default: zookeeper/_HOST.'),
   ),
-  serviceName: text('Replaces zookeeper in the default principal of the servers.'),
-  serverRealm: text('Realm of the servers, if their principal names none.'),
-  canonicalizeHostname: flag('false uses the host as it is written in connect, without reverse DNS.'),
+  serviceName: text('Replaces zookeeper in the default server principal.'),
+  serverRealm: text('Server realm, if the principal has none.'),
+  canonicalizeHostname: flag('Set to false to use the host in connect without reverse DNS.'),
   krb5Conf: filePath('Replaces /etc/krb5.conf.'),
 };
 
-const keys = mapping('Without a keytab, the ticket of kinit is used.', FIELDS);
+const keys = mapping('Without a keytab, Vivarium uses the kinit ticket.', FIELDS);
 
 export const KERBEROS_FLAGS = flagNamesOf(FIELDS);
 
 /** Reads `true` or a mapping. Null if Kerberos is not used. */
 export const kerberos = new Field(
-  { description: 'Logs in with Kerberos.', anyOf: [{ type: 'boolean' }, keys.schema] },
+  { description: 'Authenticates with Kerberos.', anyOf: [{ type: 'boolean' }, keys.schema] },
   (at): DeclaredKerberos | null => {
     if (at.kind !== 'mapping') return flagAt(at) === true ? {} : null;
     return Object.fromEntries(Object.entries(keys.read(at)).filter(([, value]) => value !== null));

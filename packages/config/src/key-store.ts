@@ -63,7 +63,7 @@ export class KeyStores {
       };
     }
     if (this.forge === null && !isJks(bytes))
-      throw new ConfigError(`${key}: ${path} has another format than at the start`);
+      throw new ConfigError(`${key}: ${path} has changed format since startup`);
     try {
       if (isJks(bytes)) {
         const { keys, chains, trusted } = readJks(bytes, password);
@@ -73,8 +73,8 @@ export class KeyStores {
     } catch (cause) {
       const words =
         cause instanceof JksPasswordError || /password|MAC/i.test((cause as Error).message)
-          ? `has another password than the one given${password === null ? ': none' : ''}`
-          : `is ${isJks(bytes) ? 'a damaged JKS store' : 'neither PEM nor PKCS#12 nor JKS'}`;
+          ? `cannot be opened ${password === null ? 'without a password' : 'with the given password'}`
+          : `is ${isJks(bytes) ? 'a damaged JKS store' : 'not a PEM, PKCS#12 or JKS file'}`;
       throw new ConfigError(`${key}: ${path} ${words}`, { cause });
     }
   }

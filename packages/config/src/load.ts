@@ -17,9 +17,9 @@ const SKIPPED_SECTIONS = [...SECTIONS, 'audit'];
 export async function loadTeam(source: TeamSource, parsers: Parsers): Promise<DeclaredTeam> {
   if (typeof source !== 'string') return loadVariables(source.env, parsers);
   const root = await rootOf(source, parsers);
-  if (root.kind === 'none') throw root.wrong('the file is empty: begin with "version: 1" and "ensembles:"');
+  if (root.kind === 'none') throw root.wrong('the file is empty: start with "version: 1" and "ensembles:"');
   const declared = team.read(withOnly(SECTIONS, root));
-  const noEffect = `has no effect beside a file: write this setting in ${source}`;
+  const noEffect = `has no effect when a configuration file is used: set it in ${source}`;
   for (const warning of unreadVariables(process.env, [source], noEffect)) parsers.warn?.(warning);
   return declared;
 }
@@ -41,14 +41,15 @@ export async function loadEnsemble(
   const entries = section
     .items()
     .map((entry, at, all) => ensemble.read(entry.with({ path: all.length === 1 ? '' : `ensembles[${at}]` })));
-  if (entries.length === 0) throw root.wrong('no ensemble is defined here: write name: and connect:');
+  if (entries.length === 0) throw root.wrong('no ensemble is defined here: add name: and connect:');
   section.warnAboutBlanks();
   const names = entries.map(({ name }) => name);
   const double = names.find((name, at) => names.indexOf(name) !== at);
   if (double !== undefined) throw root.wrong(`ensembles: the name ${double} is used twice`);
   if (wanted === null && entries.length > 1) throw root.wrong(`ensembles: choose one of ${names.join(', ')}`);
   const found = entries.find(({ name }) => wanted === null || name === wanted);
-  if (found === undefined) throw root.wrong(`there is no ensemble ${wanted}, but ${names.join(', ')}`);
+  if (found === undefined)
+    throw root.wrong(`unknown ensemble ${wanted}; available ensembles: ${names.join(', ')}`);
   return found;
 }
 
@@ -56,7 +57,7 @@ export async function loadEnsemble(
 export async function loadAlerts(path: string, rules: Parsers['rules']): Promise<DeclaredAlerts> {
   const root = await rootOf(path, { parseConnect: () => ({ chroot: '' }), rules });
   const section = withOnly([...new Set(['alerts', ...SKIPPED_SECTIONS])], root).key('alerts');
-  if (section.isMissing) throw root.wrong('there is no section "alerts:"');
+  if (section.isMissing) throw root.wrong('the "alerts:" section is missing');
   const found = alerts.read(section);
   for (const destination of found.to) {
     destinationAddress(destination);
@@ -86,7 +87,7 @@ async function loadVariables(env: Environment, parsers: Parsers): Promise<Declar
   const { local, oidc, proxy } = signIn.read(root.key('login'));
   if (!local && oidc === null && proxy === null)
     throw new ConfigError(
-      'nobody could sign in: set VIVARIUM_ADMIN_PASSWORD_FILE to a file with a password, or turn on a login with VIVARIUM_LOGIN_…',
+      'no sign-in method is configured: set VIVARIUM_ADMIN_PASSWORD_FILE to a password file, or enable a method with VIVARIUM_LOGIN_…',
     );
   return team.read(readVariables(text, env, parsers));
 }

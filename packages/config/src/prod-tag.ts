@@ -14,7 +14,5 @@ export function tagWarning(tag: string | null): string | null {
   const isSimilar = words.some((word) =>
     ['prod', 'production'].some((meant) => editDistance(word, meant) <= 1),
   );
-  return isSimilar || /生产|线上|正式/.test(plain)
-    ? `only PROD locks writes, ${tag} does not: write PROD`
-    : null;
+  return isSimilar || /生产|线上|正式/.test(plain) ? `the tag ${tag} does not lock writes: use PROD` : null;
 }

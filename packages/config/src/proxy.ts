@@ -21,17 +21,17 @@ export interface ProxyOptions extends ProxyAddress {
 
 const PASSWORD_VARIABLE = 'VIVARIUM_PROXY_PASSWORD';
 const DEFAULT_PORT = 1_080;
-const FORM = 'write socks5://HOST:PORT';
+const FORM = 'use socks5://HOST:PORT';
 
 const url = text('socks5://HOST:PORT, or socks5://USER@HOST:PORT.').map((written, at) => {
-  const address = addressIn(written, 'put it into password: { file: … }');
+  const address = addressIn(written, 'put it in password: { file: … }');
   if (typeof address === 'string') throw at.wrong(address);
   return address;
 });
 
-const withLogin = mapping('A proxy that requires a login.', {
+const withLogin = mapping('A proxy that requires credentials.', {
   url: url.required('socks5://USER@HOST:PORT'),
-  password: passwordField('Password of the user in the URL.'),
+  password: passwordField('Password for the user in the URL.'),
 }).map(({ url: address, password }): DeclaredProxy => ({ ...address, password }));
 
 /** The key `proxy` of an ensemble. */
@@ -45,7 +45,7 @@ export const proxy = new Field<DeclaredProxy | null>(
 ).check(({ username, password }) =>
   (username === undefined) === (password === null)
     ? null
-    : 'a login needs a user and a password: write { url: socks5://USER@HOST:PORT, password: { file: … } }',
+    : 'both a user and a password are required: use { url: socks5://USER@HOST:PORT, password: { file: … } }',
 );
 
 /**
@@ -57,7 +57,7 @@ export function proxyOfFlag(
   env: Environment = process.env,
 ): { readonly proxy?: ProxyOptions } {
   if (written === undefined) return {};
-  const address = addressIn(written, `put it into the variable ${PASSWORD_VARIABLE}`);
+  const address = addressIn(written, `put it in the ${PASSWORD_VARIABLE} environment variable`);
   if (typeof address === 'string') throw new ConfigError(`--proxy: ${address}`);
   const password = address.username === undefined ? null : { env: PASSWORD_VARIABLE };
   return { proxy: proxyOptions({ ...address, password }, '--proxy', env) };
@@ -65,7 +65,7 @@ export function proxyOfFlag(
 
 /** Parses the address of a proxy that was typed into a form. @throws ConfigError */
 export function proxyAddress(written: string): ProxyAddress {
-  const address = addressIn(written, 'type it into its own field');
+  const address = addressIn(written, 'enter it in the password field');
   if (typeof address === 'string') throw new ConfigError(`proxy: ${address}`);
   return address;
 }
@@ -85,12 +85,12 @@ export function proxyOptions(
 /** Returns the address, or what is wrong with it. The text never repeats the input, which may hold a password. */
 function addressIn(written: string, passwordFix: string): ProxyAddress | string {
   const whole = written.includes('://') ? written.trim() : `socks5://${written.trim()}`;
-  if (!URL.canParse(whole) || /^\d+$/.test(written.trim())) return `this is not an address: ${FORM}`;
+  if (!URL.canParse(whole) || /^\d+$/.test(written.trim())) return `invalid address: ${FORM}`;
   const { protocol, hostname, port, username, password, pathname, search } = new URL(whole);
   if (!/^socks(?:5h?)?:$/.test(protocol)) return `${protocol}// proxies are not supported: ${FORM}`;
   if (password !== '') return `the password does not belong in the address: ${passwordFix}`;
   if (hostname === '' || port === '0' || pathname.length > 1 || search !== '')
-    return `this is not an address: ${FORM}`;
+    return `invalid address: ${FORM}`;
   return {
     host: hostname.replace(/^\[|\]$/g, ''),
     port: port === '' ? DEFAULT_PORT : Number(port),

@@ -8,7 +8,7 @@ export type SecretSource = { readonly file: string } | { readonly env: string };
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-const NOT_SHOWN = 'its name is not shown, because it may be the secret itself';
+const NOT_SHOWN = 'its name is hidden because it may be the secret itself';
 
 /**
  * Reads a secret without the line breaks around it, which editors and `echo` add. `place` is the configuration key that
@@ -35,12 +35,12 @@ export function secretWarning(source: SecretSource, env?: Environment): string |
     throw error;
   }
   const surplus = surplusIn(secret);
-  return surplus && `the secret ${surplus}, and is used exactly so: correct it unless that is intended`;
+  return surplus && `the secret ${surplus} and is used as is: correct it unless this is intended`;
 }
 
 function surplusIn(secret: string): string | null {
-  if (/^\s|\s$/.test(secret)) return 'begins or ends with a blank';
-  if (/[\r\n]/.test(secret)) return 'has several lines';
+  if (/^\s|\s$/.test(secret)) return 'starts or ends with whitespace';
+  if (/[\r\n]/.test(secret)) return 'contains multiple lines';
   if (/^(["']).*\1$/.test(secret)) return 'is in quotes';
   return /[\0\ufffd]/.test(secret) ? 'is not saved as UTF-8' : null;
 }
@@ -48,8 +48,8 @@ function surplusIn(secret: string): string | null {
 function variableText(name: string, place: string, env: Environment): string {
   const value = env[name];
   if (value) return value;
-  const shown = value === '' || looksLikeVariable(name) ? name : `of this name (${NOT_SHOWN})`;
-  throw new ConfigError(`${place}: the environment has no variable ${shown}`);
+  const shown = value === '' || looksLikeVariable(name) ? name : `with this name (${NOT_SHOWN})`;
+  throw new ConfigError(`${place}: the environment variable ${shown} is not set`);
 }
 
 function fileText(file: string, place: string, env: Environment): string {

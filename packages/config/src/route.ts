@@ -7,16 +7,16 @@ export const ROUTE_FIELDS = {
   /** SOCKS5 proxy for all connections to external servers: `socks5://HOST:PORT`. Default: none. */
   proxy: withTextFlag('proxy', proxy),
   /** Jump host to which `ssh` opens a tunnel for all connections: `[USER@]HOST[:PORT]`. */
-  ssh: withTextFlag('ssh', text('Jump host to which ssh opens a tunnel: HOST, USER@HOST or USER@HOST:PORT.')),
+  ssh: withTextFlag('ssh', text('SSH jump host: HOST, USER@HOST or USER@HOST:PORT.')),
   /** A Service or StatefulSet that `kubectl` reaches, in place of `connect`: `[NAMESPACE/]NAME[:PORT][/CHROOT]`. */
   kube: withTextFlag(
     'kube',
-    text('NAMESPACE/NAME of a Service or StatefulSet, which kubectl reaches; in place of connect.'),
+    text('NAMESPACE/NAME of a Service or StatefulSet to reach through kubectl. Replaces connect.'),
   ),
   /** Default: kubectl's current context at the start. */
   kubeContext: withTextFlag(
     'kube-context',
-    text('Context of kubectl. Default: the current one when Vivarium starts.'),
+    text('kubectl context. Default: the current context at startup.'),
   ),
 };
 

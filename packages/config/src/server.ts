@@ -11,20 +11,20 @@ type Address = { readonly host: string; readonly port: number };
 const PORT_MAX = 65_535;
 const ADDRESS = /^(?:\[([^\]]+)\]|([^:\s]+)):(\d{1,5})$/;
 
-const address = text('Address and port, as 127.0.0.1:8080.').map((written, at): Address => {
+const address = text('Address and port, such as 127.0.0.1:8080.').map((written, at): Address => {
   const [, six, name, port] = ADDRESS.exec(written) ?? [];
   const host = six ?? name;
   if (host === undefined || Number(port) > PORT_MAX || (six !== undefined && isIP(six) !== 6))
     throw at.wrong(
-      `"${written}" is not an address with a port: write 127.0.0.1:8080, or 0.0.0.0:8080 for all`,
+      `"${written}" must be an address and port: use 127.0.0.1:8080, or 0.0.0.0:8080 for all interfaces`,
     );
   return { host, port: Number(port) };
 });
 
 const pemFile = (description: string): Field<string> =>
-  filePath(description).required(({ unknownKey }) => unknownKey ?? 'write { cert: tls.crt, key: tls.key }');
+  filePath(description).required(({ unknownKey }) => unknownKey ?? 'use { cert: tls.crt, key: tls.key }');
 
-export const server = mapping('How the server is reached. Changes need a restart.', {
+export const server = mapping('Network settings. Changes require a restart.', {
   listen: address.default({ host: '127.0.0.1', port: 8080 }, '127.0.0.1:8080'),
   tls: mapping('Serves HTTPS with these PEM files.', {
     cert: pemFile('Certificate.'),
@@ -32,26 +32,24 @@ export const server = mapping('How the server is reached. Changes need a restart
   }).optional(),
   trustedProxies: texts(
     'Proxies whose headers are trusted.',
-    'Address or network, as 10.0.3.0/28.',
+    'Address or network, such as 10.0.3.0/28.',
     checkNetwork,
   ),
-  metrics: mapping('Port for Prometheus and probes, without a login.', {
+  metrics: mapping('Unauthenticated port for Prometheus and probes.', {
     listen: address.required(({ mapping }) =>
-      mapping.wrong('listen is missing: the address for Prometheus, as 127.0.0.1:9180'),
+      mapping.wrong('listen is missing: specify the address for Prometheus, such as 127.0.0.1:9180'),
     ),
   })
     .map(({ listen }) => listen)
     .optional(),
   /** Default: the listen address. */
-  publicUrl: text('Address that people open, with its path. Default: the address of listen.').map(
-    publicUrlOf,
-  ),
+  publicUrl: text('URL that users open, including its path. Default: the listen address.').map(publicUrlOf),
   reach: texts(
-    'Networks that "Test a server" and the search for members may contact. Default: all.',
+    'Networks that "Test a server" and member discovery can contact. Default: all.',
     'Address or network.',
     checkNetwork,
   ),
-  dataDir: text('Folder for accounts, the audit log, undo records and history.')
+  dataDir: text('Directory for accounts, the audit log, undo records and history.')
     .default('.vivarium')
     .map(absolute),
 }).map((keys) => ({ ...keys, publicUrl: keys.publicUrl ?? urlOf(keys.listen, keys.tls !== null) }) as const);
@@ -61,10 +59,10 @@ export const isWildcard = (host: string): boolean => host === '0.0.0.0' || host 
 /** Returns the URL with a slash at the end of its path. */
 function publicUrlOf(written: string, at: YamlValue): URL {
   if (!isWebAddress(written))
-    throw at.wrong(`"${written}" does not begin with http:// or https://: write https://${written}`);
+    throw at.wrong(`"${written}" must start with http:// or https://: use https://${written}`);
   const url = new URL(written);
   if (url.search !== '' || url.hash !== '' || url.username !== '')
-    throw at.wrong('write only scheme, host, port and path, as https://example.com/zk/');
+    throw at.wrong('must contain only a scheme, host, port and path, such as https://example.com/zk/');
   if (!url.pathname.endsWith('/')) url.pathname += '/';
   return url;
 }
@@ -80,5 +78,5 @@ function checkNetwork(network: string): string | null {
   const isLength =
     bits === undefined || (/^\d{1,3}$/.test(bits) && Number(bits) <= (family === 4 ? 32 : 128));
   if (family !== 0 && isLength && more.length === 0) return null;
-  return `"${network}" is not an address or network: write 10.0.3.7 or 10.0.3.0/28`;
+  return `"${network}" is not an address or network: use a value such as 10.0.3.7 or 10.0.3.0/28`;
 }

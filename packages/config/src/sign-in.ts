@@ -11,53 +11,54 @@ type WithOptional<T, Key extends keyof T> = Omit<T, Key> & Partial<Pick<T, Key>>
 const ENTRA_HOST =
   /^(?:login\.microsoftonline\.(?:com|us)|login\.partner\.microsoftonline\.cn|sts\.windows\.net)$/;
 
-export const signIn = mapping('How people sign in.', {
-  session: mapping('When sessions end.', {
-    idle: duration('A session ends after this time without use.')
+export const signIn = mapping('How users sign in.', {
+  session: mapping('Session timeouts.', {
+    idle: duration('Ends a session after this much inactivity.')
       .default(30 * MINUTE_MS, '30m')
       .as('idleMs'),
-    longest: duration('A session ends this long after the sign-in, even if it is in use.')
+    longest: duration('Ends a session this long after sign-in, even if active.')
       .default(12 * HOUR_MS, '12h')
       .as('longestMs'),
   }),
-  oidc: mapping('A provider of OpenID Connect.', {
-    issuer: text('Address of the provider.')
-      .check((issuer) => (isWebAddress(issuer) ? null : `"${issuer}" does not begin with https://`))
+  oidc: mapping('OpenID Connect provider.', {
+    issuer: text('Provider URL.')
+      .check((issuer) => (isWebAddress(issuer) ? null : `"${issuer}" must start with https://`))
       .map((issuer) => new URL(issuer))
-      .required('address of the provider, as https://sso.example.com/realms/ops'),
-    clientId: text('Client id of Vivarium at the provider.').required(
-      'the name of this application at the provider',
+      .required('specify the provider URL, such as https://sso.example.com/realms/ops'),
+    clientId: text("Vivarium's client ID at the provider.").required(
+      'specify the client ID registered with the provider',
     ),
-    clientSecret: password('Client secret of Vivarium at the provider.'),
+    clientSecret: password("Vivarium's client secret at the provider."),
     clientAuth: choice('How the secret is sent. Default: basic if the provider offers it.', [
       'basic',
       'post',
     ]),
     scopes: texts(
-      'Scopes to request beside openid. Default: email, profile, and groups if the provider grants it.',
+      'Scopes to request besides openid. Default: email, profile, and groups if the provider grants it.',
       'Name of a scope.',
     ).map((scopes) => scopes.flatMap((scope) => scope.split(/[\s,]+/)).filter((scope) => scope !== '')),
-    userClaim: text('Claim that names the person in access. Default: email, or else sub.'),
-    groupsClaim: text('Claim with the groups.').default('groups'),
+    userClaim: text('Claim that identifies the user in access. Default: email, otherwise sub.'),
+    groupsClaim: text("Claim that lists the user's groups.").default('groups'),
     /** Null shows the provider's host name. */
-    title: text('Name on the sign-in button. Default: the host name of the provider.'),
+    title: text("Name on the sign-in button. Default: the provider's host name."),
   })
     .map((keys, at): WithOptional<typeof keys, 'clientAuth' | 'scopes' | 'userClaim'> => {
       if (keys.userClaim === null && ENTRA_HOST.test(keys.issuer.hostname))
         at.key('issuer').warn(
-          'Entra ID does not verify e-mail addresses, and omits them for some people: add "userClaim: preferred_username"',
+          'Entra ID does not verify email addresses and omits them for some users: add "userClaim: preferred_username"',
         );
       return keys;
     })
     .optional(),
-  local: flag('Allows sign-in with accounts made with "vivarium account add".').default(false),
-  proxy: mapping('Headers in which a trusted proxy names the person.', {
-    user: text('Header with the name of the person, such as X-Forwarded-Email.').required(
-      'the header with the name of the person, as X-Forwarded-Email',
+  local: flag('Allows accounts created with "vivarium account add" to sign in.').default(false),
+  proxy: mapping('Identity headers from a trusted proxy.', {
+    user: text('Header containing the user name, such as X-Forwarded-Email.').required(
+      'specify the header containing the user name, such as X-Forwarded-Email',
     ),
-    groups: text('Header with their groups, such as X-Forwarded-Groups.'),
+    groups: text('Header containing the groups, such as X-Forwarded-Groups.'),
     secret: password('Value of X-Vivarium-Proxy-Secret.').required(
-      ({ unknownKey }) => unknownKey ?? '{ file: … } with what the proxy sends in X-Vivarium-Proxy-Secret',
+      ({ unknownKey }) =>
+        unknownKey ?? 'use { file: … } with the value that the proxy sends in X-Vivarium-Proxy-Secret',
     ),
   }).optional(),
 });

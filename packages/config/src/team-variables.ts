@@ -42,10 +42,11 @@ export function hasTeamVariables(env: Environment): boolean {
 export function adminOf(env: Environment): Admin | null {
   const [user, passwordFile, passwordEnv] = OF_ADMIN.map((variable) => env[variable]?.trim());
   const name = user || 'admin';
-  if (passwordFile && passwordEnv) throw new ConfigError(`${ADMIN_ENV}: remove it or ${ADMIN_FILE}`);
+  if (passwordFile && passwordEnv)
+    throw new ConfigError(`${ADMIN_ENV}: cannot be combined with ${ADMIN_FILE}`);
   if (passwordFile) return { name, passwordFile };
   if (passwordEnv) return { name, passwordEnv };
-  if (user) throw new ConfigError(`${ADMIN_USER}: set ${ADMIN_FILE} too, to a file with the password`);
+  if (user) throw new ConfigError(`${ADMIN_USER}: also set ${ADMIN_FILE} to a password file`);
   return null;
 }
 
@@ -110,7 +111,7 @@ async function documentOf(env: Environment, warn: Warn): Promise<Document> {
         throw new ConfigError(`${variable}: remove ${other}, which sets the same key`);
       if (typeof key === 'number' && key > lengthAt(above))
         throw new ConfigError(
-          `${variable}: there is no ${other}_${lengthAt(above)}: count from 0, without gaps`,
+          `${variable}: ${other}_${lengthAt(above)} is missing: indexes must start at 0 and have no gaps`,
         );
     }
     const node = document.createNode(value, { flow: true });
@@ -155,9 +156,7 @@ function checkVariable(variable: string, value: string, warn: Warn): void {
     warn(unknownVariable(variable));
   } else if (value === '' && OF_ADMIN.includes(variable)) warn(`${variable}: ${NO_VALUE}`);
   else if (UNPARSED.test(value) && !variable.endsWith('_TITLE'))
-    warn(
-      `${variable}: quotes, a comment or the name of a variable have become part of its value: write only the value`,
-    );
+    warn(`${variable}: the value includes quotes, a comment or a variable name: set only the value itself`);
 }
 
 function isKnown(variable: string): boolean {

@@ -24,9 +24,7 @@ function warnAboutTags(rule: DeclaredAccess, ensembles: readonly DeclaredEnsembl
   for (const { name, tag } of ensembles.filter((each) => each.tag !== null && !isOn(rule, each))) {
     const similar = rule.on.find((each) => each.toLowerCase() === `tag:${tag}`.toLowerCase());
     if (similar !== undefined)
-      at.warn(
-        `${similar} does not include ${name}, whose tag is ${tag}: write all tags in the same letter case`,
-      );
+      at.warn(`${similar} does not include ${name}, whose tag is ${tag}: tags are case-sensitive`);
   }
 }
 
@@ -43,7 +41,7 @@ function warnAboutChroots(rule: DeclaredAccess, ensembles: readonly DeclaredEnse
     for (const { name, chroot } of targets) {
       if (isUsed && rule.below.some((each) => overlap(each, chroot))) continue;
       item.warn(
-        `${path} is outside the chroot of ${name}, so it allows no writes there: write ${chroot}${path}`,
+        `${path} is outside the chroot of ${name}, so it allows no writes there: use ${chroot}${path}`,
       );
     }
   }
@@ -54,7 +52,7 @@ function warnAboutLogin({ signIn, access }: DeclaredTeam, at: YamlValue): void {
   // Tokens need no login.
   if (access.some(({ to }) => to.some((name) => !name.startsWith('token:'))))
     at.warn(
-      'nobody can sign in, and whoever opens the printed address may do everything: add "login: { local: true }"',
+      'no sign-in method is configured, so anyone who opens the printed link has full access: add "login: { local: true }"',
     );
 }
 
@@ -71,7 +69,9 @@ function warnAboutDestinations({ alerts }: DeclaredTeam, at: YamlValue): void {
         const { message } = error as Error;
         const cause = message.slice(message.indexOf(': ') + ': '.length);
         const key = at.items()[index]!.key(name);
-        key.warn(`${cause}, so no alert is sent there: name a file or variable that holds the ${what}`);
+        key.warn(
+          `${cause}, so no alerts will be sent there: specify a file or variable that contains the ${what}`,
+        );
       }
     }
   }

@@ -20,24 +20,22 @@ const VERSION = 1;
 const RESERVED_NAME = 'local';
 
 const sections = {
-  version: new Field({ const: VERSION, description: 'Version of the format of this file.' }, (at) =>
-    at.text(),
-  )
-    .check((version) => (version === String(VERSION) ? null : `this release reads version ${VERSION}`))
-    .required(`begin the file with "version: ${VERSION}"`),
+  version: new Field({ const: VERSION, description: 'File format version.' }, (at) => at.text())
+    .check((version) =>
+      version === String(VERSION) ? null : `this release supports only version ${VERSION}`,
+    )
+    .required(`start the file with "version: ${VERSION}"`),
   server,
   login: signIn.as('signIn'),
-  ensembles: list('The ensembles that the server shows.', ensemble)
+  ensembles: list('Ensembles to monitor.', ensemble)
     .check(checkNames)
-    .required(({ at }) => at.wrong('no ensemble is declared: write [{ name: prod, connect: zk1:2181 }]')),
-  access: list('Who has which role. Anything not listed here is denied.', accessRule),
+    .required(({ at }) => at.wrong('no ensemble is declared: add [{ name: prod, connect: zk1:2181 }]')),
+  access: list('Role assignments. Anything not listed here is denied.', accessRule),
   alerts: alerts.optional(),
 };
 export const SECTIONS: readonly string[] = Object.keys(sections);
 
-const content = mapping('One server for a team.', sections).map(
-  ({ version: _, ...keys }) => ({ ...keys }) as const,
-);
+const content = mapping('A team server.', sections).map(({ version: _, ...keys }) => ({ ...keys }) as const);
 export const team: Field<DeclaredTeam> = content
   .map((keys, at) => ({ ...keys, access: withTargets(keys.access, keys.ensembles, at.key('access')) }))
   .check(checkProtection)
@@ -60,9 +58,9 @@ function checkNames(ensembles: readonly DeclaredEnsemble[], at: YamlValue): Conf
   for (const [index, name] of names.entries()) {
     const key = at.items()[index]!.key('name');
     if (!FOLDER_NAME.test(name))
-      return key.wrong(`"${name}" is also the name of a folder: write lower-case letters`);
+      return key.wrong(`"${name}" must be lowercase because it is used as a directory name`);
     if (name === RESERVED_NAME) return key.wrong(`"${name}" is reserved: choose another name`);
-    if (names.indexOf(name) < index) return key.wrong(`another ensemble is called ${name} already`);
+    if (names.indexOf(name) < index) return key.wrong(`another ensemble is already named ${name}`);
   }
   return null;
 }
@@ -86,7 +84,7 @@ function withTargets<Rule extends { readonly on: readonly string[] }>(
       const similar = names.filter((name) => name.toLowerCase() === written.toLowerCase());
       if (similar.length > 0) return similar;
       const key = at.items()[index]!.key('on');
-      throw key.wrong(`no ensemble matches ${written}: there are ${names.join(', ')}, or '*'`);
+      throw key.wrong(`no ensemble matches ${written}: choose from ${names.join(', ')}, or '*'`);
     });
     return { ...rule, on };
   });
@@ -108,9 +106,9 @@ function checkProtection({ server, signIn, access }: DeclaredTeam, at: YamlValue
   const listen = at.key('server').key('listen');
   if (missing.length > 0)
     return listen.wrong(
-      `other machines can reach ${host}, and that needs ${missing.join(', and ')}: add it, or listen on 127.0.0.1`,
+      `other machines can reach ${host}, which requires ${missing.join(', and ')}: add the missing settings, or listen on 127.0.0.1`,
     );
   const publicUrl = at.key('server').key('publicUrl');
   if (isTrial || !publicUrl.isMissing || !isWildcard(host)) return null;
-  return publicUrl.wrong('is missing: the address that people open, as https://zk.example.com');
+  return publicUrl.wrong('is missing: specify the URL that users open, such as https://zk.example.com');
 }

@@ -56,7 +56,7 @@ export function tunnelOf(
   if ([proxy, ssh, kube].filter((each) => each !== null).length > 1)
     throw wrong(kube === null ? 'ssh' : 'kube', 'choose only one of proxy, ssh and kube');
   if (kube !== null) return kubeTarget(typed(kube), kubeContext?.trim() ?? null, wrong);
-  if (kubeContext !== null) throw wrong('kubeContext', 'name the ensemble too, as kube NAMESPACE/NAME');
+  if (kubeContext !== null) throw wrong('kubeContext', 'also specify the ensemble as kube NAMESPACE/NAME');
   return ssh === null ? null : sshTarget(typed(ssh), wrong);
 }
 
@@ -65,7 +65,7 @@ export function withRoute(ofFile: DeclaredTunnel | undefined, flags: WrittenRout
   const ofFlags = tunnelOf(flags);
   if (ofFlags === null && flags.proxy === undefined) return ofFile ?? null;
   if (ofFile?.kind === 'kube')
-    throw new ConfigError('--proxy and --ssh cannot be combined with the key kube');
+    throw new ConfigError('--proxy and --ssh cannot be combined with the kube setting');
   return ofFlags;
 }
 
@@ -86,7 +86,7 @@ function sshTarget(text: string, wrong: RouteErrorFactory): SshTarget {
   if ((name === undefined && !isIPv6(address)) || !isPort(port))
     throw wrong(
       'ssh',
-      'write HOST, USER@HOST or USER@HOST:PORT; keys and other options belong in ~/.ssh/config',
+      'must be HOST, USER@HOST or USER@HOST:PORT; keys and other options belong in ~/.ssh/config',
     );
   return {
     kind: 'ssh',
@@ -100,10 +100,10 @@ function kubeTarget(text: string, context: string | null, wrong: RouteErrorFacto
   if ((namespace !== null && !isKubeName(namespace)) || !isKubeName(name) || !isPort(port))
     throw wrong(
       'kube',
-      'write NAME or NAMESPACE/NAME of a Service or StatefulSet in lower case, as in default/zookeeper',
+      'must be the lowercase NAME or NAMESPACE/NAME of a Service or StatefulSet, such as default/zookeeper',
     );
   if (context !== null && !CONTEXT.test(context))
-    throw wrong('kubeContext', 'write a name that "kubectl config get-contexts" lists');
+    throw wrong('kubeContext', 'must be a context listed by "kubectl config get-contexts"');
   const chroot = path.replace(/\/$/, '');
   return {
     kind: 'kube',

@@ -26,10 +26,10 @@ const PREFIX = 'VIVARIUM_';
  */
 export function unknownVariable(variable: string, noEffect?: string): string {
   const nearest = nearestVariable(variable);
-  const unknown = `${variable}: no setting has this name: the nearest is ${nearest}`;
+  const unknown = `${variable}: unknown setting; the closest match is ${nearest}`;
   if (noEffect !== undefined && !OF_OTHERS.includes(nearest)) return `${unknown}, which ${noEffect}`;
   return nearest === `${variable}_FILE`
-    ? `${variable}: put the secret into a file, and set ${nearest} to its path`
+    ? `${variable}: put the secret in a file and set ${nearest} to its path`
     : unknown;
 }
 

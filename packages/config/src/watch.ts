@@ -12,54 +12,52 @@ export interface WatchFlag<Value = boolean | number | readonly string[]> {
 }
 
 const ALWAYS_OBSERVED =
-  '--probe and --tap need --connect; the embedded ensemble is always observed, and a saved connection has switches in Settings';
+  '--probe and --tap require --connect; the embedded ensemble is always observed, and saved connections have these options in Settings';
 
 /** Each entry declares an option's YAML key, type and flag. Code reads the options from `ConnectedEnsemble.watch`. */
 const OPTIONS = {
-  poll: duration('Interval of four-letter commands. Default: 6s.').as('pollMs'),
-  probe: withFlag(flag('Turns on the probe, which asks for votes at the election ports.'), {
+  poll: duration('Polling interval for four-letter commands. Default: 6s.').as('pollMs'),
+  probe: withFlag(flag('Enables the probe, which queries election ports for votes.'), {
     name: 'probe',
     kind: 'enable',
     embeddedError: ALWAYS_OBSERVED,
   }),
-  tap: withFlag(flag('Turns on the tap, which receives every transaction from the leader.'), {
+  tap: withFlag(flag('Enables the tap, which receives every transaction from the leader.'), {
     name: 'tap',
     kind: 'enable',
     embeddedError: ALWAYS_OBSERVED,
   }),
   backgroundReads: withFlag(
-    flag('Reads the tree also while no page is open, which alerts about applications need. Default: true.'),
+    flag('Reads the tree even when no page is open, as application alerts require. Default: true.'),
     {
       name: 'no-background-reads',
       kind: 'disable',
-      embeddedError: '--no-background-reads needs --connect; the embedded tree is read from memory',
+      embeddedError: '--no-background-reads requires --connect; the embedded tree is read from memory',
     },
   ),
   trustFoundMembers: withFlag(
     flag(
-      'Sends the login also to members that Vivarium found, so that the tree works while the given servers are down. Default: false.',
+      'Also sends credentials to discovered members, so the tree stays available when the listed servers are down. Default: false.',
     ),
     {
       name: 'trust-found-members',
       kind: 'enable',
-      embeddedError: '--trust-found-members needs --connect; the embedded members are all known',
+      embeddedError: '--trust-found-members requires --connect; the embedded members are all known',
     },
   ),
-  maxReadsPerSecond: count(
-    'Most reads per second that pages, jobs and shells send together. Default: no limit.',
-  ),
+  maxReadsPerSecond: count('Maximum total reads per second for pages, jobs and shells. Default: no limit.'),
   zookeeperAudit: withFlag(
-    texts('Audit logs of the servers.', 'Path of a file.').map((files, at): readonly string[] =>
+    texts('ZooKeeper audit logs.', 'Path of a file.').map((files, at): readonly string[] =>
       files.map((file) => absolute(file, at)),
     ),
     {
       name: 'zookeeper-audit',
       kind: 'list',
-      embeddedError: '--zookeeper-audit needs --connect; the embedded ensemble knows its clients',
+      embeddedError: '--zookeeper-audit requires --connect; the embedded ensemble knows its clients',
     },
   ),
   serverLog: withFlag(
-    texts('Logs of the servers, for the health rules.', 'FILE, or HOST:PORT=FILE.').map(
+    texts('Server logs for the health rules.', 'FILE, or HOST:PORT=FILE.').map(
       (files, at): readonly string[] =>
         files.map((text) =>
           text.replace(/^([^\s/=]+:\d+=)?(.*)$/, (_, member = '', file) => member + absolute(file, at)),
@@ -68,13 +66,11 @@ const OPTIONS = {
     {
       name: 'server-log',
       kind: 'list',
-      embeddedError: '--server-log needs --connect; the embedded members report their own faults',
+      embeddedError: '--server-log requires --connect; the embedded members report their own faults',
     },
   ),
   adminPort: withFlag(
-    text(
-      'Port of the AdminServer, which is asked if a four-letter command is blocked; 0 for none. Default: 8080.',
-    )
+    text('AdminServer port, used when a four-letter command is blocked; 0 disables it. Default: 8080.')
       .withSchema({ type: 'integer', minimum: 0, maximum: 65_535 })
       .check((port) =>
         /^\d+$/.test(port) && Number(port) <= 65_535 ? null : `${port} is not a port from 0 to 65535`,
@@ -83,7 +79,7 @@ const OPTIONS = {
     {
       name: 'admin-port',
       kind: 'port',
-      embeddedError: '--admin-port needs --connect; the embedded ensemble allows all four-letter commands',
+      embeddedError: '--admin-port requires --connect; the embedded ensemble allows all four-letter commands',
     },
   ),
 };

@@ -1,21 +1,22 @@
 import type { YAMLError } from 'yaml';
 
 const MESSAGES = {
-  INDENT: 'the indentation differs from that of the lines above: use as many spaces as they do',
-  UNCLOSED: 'a bracket or quote before this is not closed: close it',
-  TAB: 'a tab indents this line: write spaces',
-  STAR: "a star begins a reference in YAML: write '*' in quotes",
+  INDENT: 'the indentation does not match the lines above: use the same number of spaces',
+  UNCLOSED: 'an earlier bracket or quote is not closed',
+  TAB: 'this line is indented with a tab: use spaces',
+  STAR: "an asterisk starts a YAML alias: put '*' in quotes",
   REPEATED: 'this key appears twice in the same mapping: delete one',
-  DOCUMENTS: 'a second document begins here: delete the line ---',
-  MISFIT: 'this does not fit here: check the indentation, and that brackets and quotes are closed',
+  DOCUMENTS: 'a second document starts here: delete the --- line',
+  MISFIT: 'unexpected content: check the indentation and look for unclosed brackets or quotes',
   COLON: 'a colon needs a space after it, as in "local: true"',
-  NESTED: 'this does not fit here: the line above may lack a space after its colon, or has a value already',
+  NESTED:
+    'unexpected content: the line above may be missing a space after its colon, or may already have a value',
   UTF16: 'the file is UTF-16 text without a byte-order mark: save it as UTF-8',
   ENCODING: 'this character is not UTF-8: save the file as UTF-8',
-  FENCE: 'this line is a Markdown fence, as copied from a web page or a chat: delete it and its counterpart',
-  SPACE: 'this is a special space character, as copied from web pages: use a normal space',
-  CURLY_QUOTES: 'these are typographic quotes: write " or \'',
-  WIDE_COLON: 'this is a full-width colon: write ":" and a space',
+  FENCE: 'this line is a Markdown code fence, possibly copied from a web page or chat: delete both fences',
+  SPACE: 'this is a special space character, possibly copied from a web page: use a normal space',
+  CURLY_QUOTES: 'these are curly quotes: use " or \'',
+  WIDE_COLON: 'this is a full-width colon: use ":" followed by a space',
 } as const;
 type Cause = keyof typeof MESSAGES;
 

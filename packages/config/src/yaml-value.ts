@@ -140,9 +140,9 @@ export class YamlValue {
     );
     if (name === undefined) return null;
     const similar = meant ?? known.find((each) => isAlmost(each, name));
-    const fix = similar === undefined ? `there are ${known.join(', ')}` : `write ${similar}`;
+    const fix = similar === undefined ? `valid keys are ${known.join(', ')}` : `did you mean ${similar}?`;
     const key = new YamlValue(this.file, this.pairs()[names.indexOf(name)]?.key ?? null, this.path, false);
-    return key.wrong(`there is no key "${name}": ${fix}`);
+    return key.wrong(`unknown key "${name}": ${fix}`);
   }
 
   wrong(mistake: string): ConfigError {
@@ -172,7 +172,7 @@ export class YamlValue {
 
   private pairs(): YAMLMap<Node, Node>['items'] {
     if (this.isMissing) return [];
-    if (!isMap<Node, Node>(this.node)) throw this.wrong('must be keys with values, as in "name: prod"');
+    if (!isMap<Node, Node>(this.node)) throw this.wrong('must be a mapping, such as "name: prod"');
     return this.node.items;
   }
 }

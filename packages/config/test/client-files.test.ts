@@ -211,7 +211,7 @@ describe('files of other programs', () => {
   ])('warns that the file %j has no settings', async (text) => {
     const { skipped } = clientSettingsOf([await readClientText(text, 'a.jaas')]);
     expect(skipped.map(skippedText)).toEqual([
-      'a.jaas: the file is not used: it has no setting for a ZooKeeper client',
+      'a.jaas: the file is not used: it contains no ZooKeeper client settings',
     ]);
   });
 
@@ -230,7 +230,7 @@ describe('files of other programs', () => {
   it('uses the JAAS section that a flag names', async () => {
     const flags = '-Xmx1g -Dzookeeper.log.dir=/logs -Dzookeeper.sasl.clientconfig=Zk';
     expect(await read(DIGEST.replace('Client', 'Zk'), false, flags)).toMatchObject({ username: 'app' });
-    await expect(read(DIGEST, false, flags)).rejects.toThrow('has no section "Zk", but Client');
+    await expect(read(DIGEST, false, flags)).rejects.toThrow('has no section "Zk"; available sections: Client');
   });
 
   it.each([
@@ -239,7 +239,7 @@ describe('files of other programs', () => {
     [`a=b\n${DIGEST.replace('=', ' ')}`, 'file line 4: = is missing'],
     ['<zookeeper>\n<node><host from_env="H"/></node></zookeeper>', 'line 2: <host> comes from a variable'],
     ['<zookeeper><node>', '<node> is not closed'],
-    ['<!DOCTYPE a [<!ENTITY b "c">]><zookeeper/>', 'this XML cannot be read'],
+    ['<!DOCTYPE a [<!ENTITY b "c">]><zookeeper/>', 'invalid XML'],
   ])('refuses %s', async (text, message) => {
     await expect(read(text)).rejects.toThrow(message);
   });

@@ -54,9 +54,9 @@ it('reads a key store again when it has changed, and explains what is wrong with
   copyFileSync(at('ec.crt'), path);
   expect(stores.read(path, null, 'tls.cert')).toMatchObject({ privateKey: null });
   copyFileSync(at('ec.p12'), path);
-  expect(() => stores.read(path, 'wrong', 'tls.cert')).toThrow(`tls.cert: ${path} has another password`);
+  expect(() => stores.read(path, 'wrong', 'tls.cert')).toThrow(`tls.cert: ${path} cannot be opened with`);
   writeFileSync(path, 'nothing of the kind');
-  expect(() => stores.read(path, null, 'tls.cert')).toThrow('is neither PEM nor PKCS#12');
+  expect(() => stores.read(path, null, 'tls.cert')).toThrow('is not a PEM, PKCS#12 or JKS file');
   rmSync(path);
   expect(() => stores.read(path, null, 'tls.cert')).toThrow('cannot be read: ENOENT');
 });
@@ -84,7 +84,7 @@ it.each(['several.jks', 'several.p12'])('explains a wrong password and a cut fil
   copyFileSync(made(name), path);
   const stores = await KeyStores.open([path]);
   for (const password of ['wrong', '', null])
-    expect(() => stores.read(path, password, 'key')).toThrow(`key: ${path} has another password`);
+    expect(() => stores.read(path, password, 'key')).toThrow(`key: ${path} cannot be opened with`);
   for (const length of [5, 100, bytes.length / 2, bytes.length - 1]) {
     writeFileSync(path, bytes.subarray(0, length));
     expect(() => stores.read(path, 'changeit', 'key')).toThrow(ConfigError);
@@ -112,5 +112,5 @@ it('reads the certificates of a JKS file without a password unless it holds a pr
   );
   const stores = await KeyStores.open([trust]);
   expect(subjectsIn(stores.read(trust, null, 'key').certificates ?? '')).toEqual(['CN=rsa']);
-  expect(() => stores.read(trust, 'any', 'key')).toThrow('has another password than the one given');
+  expect(() => stores.read(trust, 'any', 'key')).toThrow('cannot be opened with the given password');
 });

@@ -73,7 +73,7 @@ alerts:
     expect(rules).toMatchObject([{ advice: true }]);
     expect(
       await mistakeIn('alerts: { to: [{ feishu: { file: slack-url }, secret: { env: NO_SUCH } }] }'),
-    ).toBe('alerts.to[0].secret: the environment has no variable NO_SUCH');
+    ).toBe('alerts.to[0].secret: the environment variable NO_SUCH is not set');
   });
 
   it.each([
@@ -90,25 +90,28 @@ alerts:
   it.each([
     [
       'alerts: { to: [{ wecom: { env: A }, secret: { env: B } }] }',
-      /alerts\.to\[0\]\.secret: wecom has no signing/,
+      /alerts\.to\[0\]\.secret: wecom does not support signing/,
     ],
     ['alerts: { to: [{ dingtalk: https://a/?access_token=1 }] }', /dingtalk: secrets do not belong/],
-    ['name: prod', /^1:1: there is no key "name"/],
-    ['version: 1', /^1:1: there is no section "alerts:"/],
-    ['alerts: { to: [{ mail: a@b.c }] }', /^1:18: alerts\.to\[0\]: there is no key "mail"/],
-    ['alerts: { to: [{}] }', /^1:16: alerts\.to\[0\]: write one of webhook, slack, alertmanager/],
+    ['name: prod', /^1:1: unknown key "name"/],
+    ['version: 1', /^1:1: the "alerts:" section is missing/],
+    ['alerts: { to: [{ mail: a@b.c }] }', /^1:18: alerts\.to\[0\]: unknown key "mail"/],
+    ['alerts: { to: [{}] }', /^1:16: alerts\.to\[0\]: specify one of webhook, slack, alertmanager/],
     [
       'alerts: { to: [{ webhook: ftp://x }] }',
-      /^1:27: alerts\.to\[0\]\.webhook: "ftp:\/\/x" is not an address/,
+      /^1:27: alerts\.to\[0\]\.webhook: "ftp:\/\/x" must be a URL/,
     ],
     ['alerts: { to: [{ slack: https://hooks }] }', /^1:25: alerts\.to\[0\]\.slack: secrets do not belong/],
     [
       'alerts:\n  rules: [{ when: no-leadr }]',
-      /^2:19: alerts\.rules\[0\]\.when: no-leadr is none of no-leader/,
+      /^2:19: alerts\.rules\[0\]\.when: no-leadr is not one of no-leader/,
     ],
     ['alerts:\n  rules: [{ when: fsync, for: 5 }]', /^2:31: alerts\.rules\[0\]\.for: 5 is not a duration/],
     ['alerts:\n  rules: [{ when: no-leader, limit: 5 }]', /^2:37: .*no-leader has no threshold/],
-    ['alerts: { to: [{ webhook: { env: NO_SUCH } }] }', /^alerts\.to\[0\]\.webhook: the environment has no/],
+    [
+      'alerts: { to: [{ webhook: { env: NO_SUCH } }] }',
+      /^alerts\.to\[0\]\.webhook: the environment variable NO_SUCH is not set/,
+    ],
   ])('%j is refused with line and column', async (text, message) => {
     expect(await mistakeIn(text)).toMatch(message);
   });
@@ -116,8 +119,6 @@ alerts:
   it('does not repeat a secret in an error', async () => {
     writeFileSync(secret, 'not-an-address');
     const message = await mistakeIn('alerts: { to: { slack: { file: slack-url } } }');
-    expect(message).toBe(
-      'alerts.to.slack: the secret is not an address that begins with http:// or https://',
-    );
+    expect(message).toBe('alerts.to.slack: the secret must be a URL that starts with http:// or https://');
   });
 });

@@ -33,15 +33,15 @@ it('reads a declared application, which needs one member by default', async () =
 it.each([
   [
     'root: /b, leader: /b/l, election: /b/e',
-    'election: an application has one leader: remove this, or leader',
+    'election: an application has only one leader: remove either election or leader',
   ],
-  ['root: /b, leader: /bb/l', 'leader: /bb/l is not below the root /b'],
-  ['root: /b, queues: [{ path: /c, limit: 1 }]', 'queues[0].path: /c is not below the root /b'],
+  ['root: /b, leader: /bb/l', 'leader: /bb/l is outside the root /b'],
+  ['root: /b, queues: [{ path: /c, limit: 1 }]', 'queues[0].path: /c is outside the root /b'],
   ['root: /b, queues: [{ path: /b, limit: 1 }, { path: /b, limit: 2 }]', 'queues[1].path: /b is used twice'],
-  ['root: /b, members: /b/workers', 'members: must be keys with values'],
-  ['root: b', 'root: b is not a path: write /b'],
-  ['root: /b/', 'root: /b/ is not a path'],
-  ['root: /', 'root: write the znode of the application'],
+  ['root: /b, members: /b/workers', 'members: must be a mapping'],
+  ['root: b', 'root: b is not a valid path: use /b'],
+  ['root: /b/', 'root: /b/ is not a valid path'],
+  ['root: /', "root: specify the application's znode"],
   ['root: /a', 'root: /a is used twice'],
 ])('names the line of the mistake in an application with %s', async (keys, message) => {
   const error = await load('name: a, root: /a', `name: b, ${keys}`).then(() => 'accepted', String);

@@ -85,7 +85,9 @@ describe('an ensemble in a configuration file', () => {
     expect(await load(WHOLE, 'prod')).toEqual(PROD);
     expect((await load(WHOLE, 'staging')).connect).toBe('zk-staging.example.com:2181');
     expect(await mistakeIn(WHOLE)).toBe('2:1: ensembles: choose one of prod, staging');
-    expect(await mistakeIn(WHOLE, 'test')).toContain('there is no ensemble test, but prod, staging');
+    expect(await mistakeIn(WHOLE, 'test')).toContain(
+      'unknown ensemble test; available ensembles: prod, staging',
+    );
   });
 
   it('may be the only entry, with or without the hyphen of a list and in any encoding that editors use', async () => {
@@ -98,28 +100,31 @@ describe('an ensemble in a configuration file', () => {
   });
 
   it.each([
-    ['name: a\nconect: zk1\n', '2:1: there is no key "conect": write connect'],
-    ['name: a\nconnect: zk1\nTLS: {}\n', '3:1: there is no key "TLS": write tls'],
-    ['name: a\nconnect: zk1\nwatch: { pol: 1s }\n', '3:10: watch: there is no key "pol": write poll'],
-    ['name: a\nconnect: zk1\ncolour: red\n', /^3:1: there is no key "colour": there are name, /],
+    ['name: a\nconect: zk1\n', '2:1: unknown key "conect": did you mean connect?'],
+    ['name: a\nconnect: zk1\nTLS: {}\n', '3:1: unknown key "TLS": did you mean tls?'],
+    ['name: a\nconnect: zk1\nwatch: { pol: 1s }\n', '3:10: watch: unknown key "pol": did you mean poll?'],
+    ['name: a\nconnect: zk1\ncolour: red\n', /^3:1: unknown key "colour": valid keys are name, /],
     ['name: a\nconnect: zk1!\n', '2:10: connect: "zk1!" is not host:port'],
-    ['name: a b\nconnect: zk1\n', /^1:7: name: "a b" is used in URLs/],
-    ['name: a\nconnect: zk1/x\nchroot: /y\n', '3:9: chroot: connect names /x already: write one of them'],
+    ['name: a b\nconnect: zk1\n', /^1:7: name: "a b" must contain only/],
+    [
+      'name: a\nconnect: zk1/x\nchroot: /y\n',
+      '3:9: chroot: connect already includes the chroot /x: set it in only one place',
+    ],
     ['name: a\nconnect: zk1\nwatch: { poll: 1 }\n', /^3:16: watch.poll: 1 is not a duration/],
     [
       'name: a\nconnect: zk1\nwrites: { mode: shut }\n',
-      '3:17: writes.mode: shut is none of open, review, locked',
+      '3:17: writes.mode: shut is not one of open, review, locked',
     ],
-    ['name: a\nconnect: zk1\nmask: [secrets]\n', /^3:7: mask: secrets is not a path/],
+    ['name: a\nconnect: zk1\nmask: [secrets]\n', /^3:7: mask: secrets is not a valid path/],
     [
       'name: a\nconnect: zk1\nauth:\n  - scheme: digest\n    secret: u:p\n',
-      '5:13: auth[0].secret: secrets do not belong in this file: write { file: /path } or { env: NAME }',
+      '5:13: auth[0].secret: secrets do not belong in this file: use { file: /path } or { env: NAME }',
     ],
     ['name: a\nconnect: zk1\ntls: { key: k.pem }\n', /^3:13: tls.key: cert is missing/],
     ['name: a\nname: b\n', /^2:1: this key appears twice/],
-    ['name: [a\n', /^\d+:\d+: a bracket or quote/],
-    ['', '1:1: no ensemble is defined here: write name: and connect:'],
-    ['just text', '1:1: must be keys with values, as in "name: prod"'],
+    ['name: [a\n', /^\d+:\d+: an earlier bracket or quote/],
+    ['', '1:1: no ensemble is defined here: add name: and connect:'],
+    ['just text', '1:1: must be a mapping, such as "name: prod"'],
   ])('is refused with the position of the error: %j', async (text, expected) => {
     const mistake = await mistakeIn(text);
     if (typeof expected === 'string') expect(mistake).toBe(expected);
@@ -148,8 +153,8 @@ describe('the connection to a declared ensemble', () => {
 
   it.each([
     ['{ scheme: digest, secret: { file: missing } }', /a: auth: .*missing cannot be read: ENOENT/],
-    ['{ scheme: digest, secret: { env: NONE } }', /the environment has no variable NONE/],
-    ['{ scheme: digest, secret: { env: BARE } }', /the secret of scheme digest is user:password/],
+    ['{ scheme: digest, secret: { env: NONE } }', /the environment variable NONE is not set/],
+    ['{ scheme: digest, secret: { env: BARE } }', /a digest secret must be user:password/],
   ])('explains which secret cannot be used: %s', async (auth, message) => {
     await expect(connectionOf(await entry(auth), { BARE: 'password' })).rejects.toThrow(message);
   });

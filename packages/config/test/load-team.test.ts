@@ -118,44 +118,48 @@ describe('a vivarium.yaml', () => {
 
 describe('a mistake in a vivarium.yaml is reported with its line, column and fix', () => {
   it.each([
-    ['no version', changed('version: 1\n', ''), '1:1: version is missing: begin the file with "version: 1"'],
-    ['a later version', changed('version: 1', 'version: 2'), '1:10: version: this release reads version 1'],
+    ['no version', changed('version: 1\n', ''), '1:1: version is missing: start the file with "version: 1"'],
+    [
+      'a later version',
+      changed('version: 1', 'version: 2'),
+      '1:10: version: this release supports only version 1',
+    ],
     [
       'a misspelled section',
       changed('ensembles:', 'ensemble:'),
-      '15:1: there is no key "ensemble": write ensembles',
+      '15:1: unknown key "ensemble": did you mean ensembles?',
     ],
     [
       'a misspelled key',
       changed('publicUrl:', 'publicURL:'),
-      '4:3: server: there is no key "publicURL": write publicUrl',
+      '4:3: server: unknown key "publicURL": did you mean publicUrl?',
     ],
     [
-      'a Markdown fence',
+      'a Markdown code fence',
       `\`\`\`yaml\n${WHOLE}\`\`\`\n`,
-      '1:1: this line is a Markdown fence, as copied from a web page or a chat: delete it and its counterpart',
+      '1:1: this line is a Markdown code fence, possibly copied from a web page or chat: delete both fences',
     ],
     [
       'a full-width colon',
       changed('dataDir: ', 'dataDir：'),
-      '7:10: this is a full-width colon: write ":" and a space',
+      '7:10: this is a full-width colon: use ":" followed by a space',
     ],
-    ['a tab', changed('  listen:', '\tlisten:'), '3:1: a tab indents this line: write spaces'],
+    ['a tab', changed('  listen:', '\tlisten:'), '3:1: this line is indented with a tab: use spaces'],
     [
       'a non-breaking space',
       changed('  listen:', '\u00a0 listen:'),
-      '3:1: this is a special space character, as copied from web pages: use a normal space',
+      '3:1: this is a special space character, possibly copied from a web page: use a normal space',
     ],
     [
       'a secret in the file',
       changed('{ file: oidc }', 'hunter2'),
-      '12:19: login.oidc.clientSecret: secrets do not belong in this file: write { file: /path } or { env: NAME }',
+      '12:19: login.oidc.clientSecret: secrets do not belong in this file: use { file: /path } or { env: NAME }',
     ],
-    ['a bare star', changed("['*']", '*'), `23:49: a star begins a reference in YAML: write '*' in quotes`],
+    ['a bare star', changed("['*']", '*'), `23:49: an asterisk starts a YAML alias: put '*' in quotes`],
     [
       'a bare star in a list',
       changed("['*']", '[*]'),
-      `23:50: a star begins a reference in YAML: write '*' in quotes`,
+      `23:50: an asterisk starts a YAML alias: put '*' in quotes`,
     ],
     [
       'a missing space after a colon',
@@ -165,32 +169,32 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'no port',
       changed('0.0.0.0:8443', '0.0.0.0'),
-      '3:11: server.listen: "0.0.0.0" is not an address with a port: write 127.0.0.1:8080, or 0.0.0.0:8080 for all',
+      '3:11: server.listen: "0.0.0.0" must be an address and port: use 127.0.0.1:8080, or 0.0.0.0:8080 for all interfaces',
     ],
     [
       'no protocol',
       changed('https://example.com/zk', 'example.com'),
-      '4:14: server.publicUrl: "example.com" does not begin with http:// or https://: write https://example.com',
+      '4:14: server.publicUrl: "example.com" must start with http:// or https://: use https://example.com',
     ],
     [
       'no login beyond loopback',
       WHOLE.replace(/login:[\s\S]*(?=ensembles)/, ''),
-      '3:11: server.listen: other machines can reach 0.0.0.0, and that needs login: add it, or listen on 127.0.0.1',
+      '3:11: server.listen: other machines can reach 0.0.0.0, which requires login: add the missing settings, or listen on 127.0.0.1',
     ],
     [
       'no TLS beyond loopback',
       changed('  tls: { cert: tls.crt, key: /etc/tls.key }\n', ''),
-      '3:11: server.listen: other machines can reach 0.0.0.0, and that needs server.tls or server.trustedProxies: add it, or listen on 127.0.0.1',
+      '3:11: server.listen: other machines can reach 0.0.0.0, which requires server.tls or server.trustedProxies: add the missing settings, or listen on 127.0.0.1',
     ],
     [
       'no public address',
       changed('  publicUrl: https://example.com/zk\n', ''),
-      '3:3: server.publicUrl: is missing: the address that people open, as https://zk.example.com',
+      '3:3: server.publicUrl: is missing: specify the URL that users open, such as https://zk.example.com',
     ],
     [
       'no unit',
       changed('20m', '20'),
-      '14:20: login.session.idle: 20 is not a duration: write a number with ms, s, m, h or d, as 5s',
+      '14:20: login.session.idle: 20 is not a duration: use a number followed by ms, s, m, h or d, such as 5s',
     ],
     [
       'a property of every object as a switch',
@@ -200,27 +204,27 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'an unknown role',
       changed('viewer', 'reader'),
-      '23:13: access[0].role: reader is none of viewer, editor, operator, admin',
+      '23:13: access[0].role: reader is not one of viewer, editor, operator, admin',
     ],
     [
       'a bare name in access',
       changed('[group:developers]', '[developers]'),
-      '23:25: access[0].to: "developers" has no prefix: write user:, group:, local: or token: before the name',
+      '23:25: access[0].to: "developers" has no prefix: add user:, group:, local: or token: before the name',
     ],
     [
       'an unknown ensemble',
       changed("['tag:PROD']", '[production]'),
-      `24:45: access[1].on: no ensemble matches production: there are prod, staging, tag:PROD, or '*'`,
+      `24:45: access[1].on: no ensemble matches production: choose from prod, staging, tag:PROD, or '*'`,
     ],
     [
       'an ensemble twice',
       changed('name: staging', 'name: prod'),
-      '20:11: ensembles[1].name: another ensemble is called prod already',
+      '20:11: ensembles[1].name: another ensemble is already named prod',
     ],
     [
       'a capital letter',
       changed('name: staging', 'name: Staging'),
-      '20:11: ensembles[1].name: "Staging" is also the name of a folder: write lower-case letters',
+      '20:11: ensembles[1].name: "Staging" must be lowercase because it is used as a directory name',
     ],
     [
       'semicolons between servers',
@@ -230,12 +234,12 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'an unknown mode',
       changed('mode: locked', 'mode: readonly'),
-      '19:21: ensembles[0].writes.mode: readonly is none of open, review, locked',
+      '19:21: ensembles[0].writes.mode: readonly is not one of open, review, locked',
     ],
     [
       'an unknown rule',
       changed('rules: default', 'rules: [{ when: no_leader }]'),
-      '27:19: alerts.rules[0].when: no_leader is none of no-leader, outstanding',
+      '27:19: alerts.rules[0].when: no_leader is not one of no-leader, outstanding',
     ],
     [
       'a key twice',
@@ -245,18 +249,14 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'a wrong indentation',
       changed('    tag: PROD', '   tag: PROD'),
-      '17:1: the indentation differs from that of the lines above: use as many spaces as they do',
+      '17:1: the indentation does not match the lines above: use the same number of spaces',
     ],
     [
       'an open bracket',
       changed('[/payments]', '[/payments'),
-      '24:77: a bracket or quote before this is not closed: close it',
+      '24:77: an earlier bracket or quote is not closed',
     ],
-    [
-      'curly quotes',
-      changed("['tag:PROD']", '[“tag:PROD”]'),
-      `24:46: these are typographic quotes: write " or '`,
-    ],
+    ['curly quotes', changed("['tag:PROD']", '[“tag:PROD”]'), `24:46: these are curly quotes: use " or '`],
     [
       'text in another encoding',
       Buffer.from(changed('tag: PROD', 'tag: Zürich'), 'latin1'),
@@ -267,21 +267,17 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
       Buffer.from(WHOLE, 'utf16le'),
       '1:2: the file is UTF-16 text without a byte-order mark: save it as UTF-8',
     ],
-    ['an empty file', '', '1:1: the file is empty: begin with "version: 1" and "ensembles:"'],
+    ['an empty file', '', '1:1: the file is empty: start with "version: 1" and "ensembles:"'],
     [
       'two documents',
       `${WHOLE}---\nversion: 1\n`,
-      '28:1: a second document begins here: delete the line ---',
+      '28:1: a second document starts here: delete the --- line',
     ],
-    [
-      'a file of another format',
-      '{"version": 1',
-      '1:14: a bracket or quote before this is not closed: close it',
-    ],
+    ['a file of another format', '{"version": 1', '1:14: an earlier bracket or quote is not closed'],
     [
       'a rule for an unknown ensemble',
       changed('rules: default', 'rules: [{ when: no-leader, on: [production] }]'),
-      "27:34: alerts.rules[0].on: no ensemble matches production: there are prod, staging, tag:PROD, or '*'",
+      "27:34: alerts.rules[0].on: no ensemble matches production: choose from prod, staging, tag:PROD, or '*'",
     ],
   ])('%s', async (_, text, mistake) => {
     expect(await mistakeIn(text)).toBe(mistake);

@@ -24,9 +24,9 @@ it.each(['', '\n', '\r\n', '\r', '\n\n'])(
 );
 
 it.each([
-  ['a:b \r\n', 'ends with a blank'],
+  ['a:b \r\n', 'ends with whitespace'],
   ['"a:b"\n', 'is in quotes'],
-  ['a\nb\n', 'has several lines'],
+  ['a\nb\n', 'contains multiple lines'],
   ['a\0:\0b\0', 'is not saved as UTF-8'],
 ])('warns that the secret %j %s', (text, cause) => {
   writeFileSync(file, text);

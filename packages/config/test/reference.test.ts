@@ -33,7 +33,7 @@ A file for \`--connect-config\` takes the keys of one entry of \`ensembles\`, an
 | list | \`[a, b]\`, or one item without brackets. \`[]\` in a key below stands for each item. |
 | mapping | The keys that follow it in the table. A required key is needed only if its mapping is present. |
 
-Relative file names start at the folder of the configuration file.
+Relative file names are resolved from the configuration file's directory.
 `;
 const NAMES: Readonly<Record<string, string>> = { string: 'text', integer: 'number', object: 'mapping' };
 const HEAD = '| Key | Type | Default | Meaning |\n|---|---|---|---|\n';

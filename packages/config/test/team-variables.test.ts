@@ -68,19 +68,19 @@ it('keeps the order and the exact titles of more than ten ensembles in variables
 });
 
 it.each<[Record<string, string>, string]>([
-  [{ ADMIN_PASSWORD_FILE: '' }, 'nobody could sign in'],
-  [{ ADMIN_PASSWORD_FILE: '', LOGIN_SESSION_IDLE: '5m' }, 'nobody could sign in'],
-  [{ LOGIN_LOCAL: 'false' }, 'nobody could sign in'],
+  [{ ADMIN_PASSWORD_FILE: '' }, 'no sign-in method is configured'],
+  [{ ADMIN_PASSWORD_FILE: '', LOGIN_SESSION_IDLE: '5m' }, 'no sign-in method is configured'],
+  [{ LOGIN_LOCAL: 'false' }, 'no sign-in method is configured'],
   [{ ADMIN_PASSWORD: 'x' }, 'set VIVARIUM_ADMIN_PASSWORD_FILE to its path'],
   [{ ENSEMBLES_0_AUTH_0_SECRET: 'x' }, 'set VIVARIUM_ENSEMBLES_0_AUTH_0_SECRET_FILE to its path'],
-  [{ ENSEMBLES_0_MASKS: '/a' }, 'VIVARIUM_ENSEMBLES_0_MASKS: no setting has this name'],
-  [{ ENSEMBLES_2_NAME: 'b' }, 'there is no VIVARIUM_ENSEMBLES_1'],
+  [{ ENSEMBLES_0_MASKS: '/a' }, 'VIVARIUM_ENSEMBLES_0_MASKS: unknown setting;'],
+  [{ ENSEMBLES_2_NAME: 'b' }, 'VIVARIUM_ENSEMBLES_1 is missing'],
   [{ ENSEMBLES_1_NAME: 'b' }, 'VIVARIUM_ENSEMBLES_1: connect is missing'],
   [{ ENSEMBLES_0_TLS: 'false', ENSEMBLES_0_TLS_CA: 'ca' }, 'remove VIVARIUM_ENSEMBLES_0_TLS,'],
   [{ ENSEMBLES_0_TLS_CHECK_NAME: 'x' }, 'VIVARIUM_ENSEMBLES_0_TLS_CHECK_NAME: must be true or false'],
   [
     { ACCESS_0_ROLE: 'editor', ACCESS_0_TO: 'local:a', ACCESS_0_ON: '*', ACCESS_0_BELOW_0: '' },
-    'is not a path',
+    'is not a valid path',
   ],
   [
     { SERVER_LISTEN: '0.0.0.0:8080', SERVER_PUBLIC_URL: 'http://zk.example.com' },
@@ -144,7 +144,7 @@ it.each([
   ['PUBLIC_URL', 'SERVER_PUBLIC_URL'],
 ])('starts with the unknown variable %s, and suggests %s', async (typed, meant) => {
   expect(await warningsOf({ [typed]: 'x' })).toEqual([
-    `VIVARIUM_${typed}: no setting has this name: the nearest is VIVARIUM_${meant}`,
+    `VIVARIUM_${typed}: unknown setting; the closest match is VIVARIUM_${meant}`,
   ]);
 });
 

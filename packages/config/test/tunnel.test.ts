@@ -22,12 +22,12 @@ it.each([
 });
 
 it.each([
-  [{ ssh: 'ada:hunter2@jump' }, /^ssh: write HOST(?!.*hunter2)/],
+  [{ ssh: 'ada:hunter2@jump' }, /^ssh: must be HOST(?!.*hunter2)/],
   [{ ssh: 'jump -p 22' }, /USER@HOST:PORT/],
   [{ ssh: 'jump:0' }, /USER@HOST:PORT/],
   [{ kube: 'Zoo Keeper' }, /NAMESPACE\/NAME/],
   [{ kube: '../zk' }, /NAMESPACE\/NAME/],
-  [{ kubeContext: 'prod' }, /name the ensemble/],
+  [{ kubeContext: 'prod' }, /also specify the ensemble/],
   [{ ssh: 'jump', proxy: 'jump' }, /only one/],
 ])('says what is wrong with the route %j', (written, message) => {
   expect(() => tunnelOf(written)).toThrow(message);

@@ -43,7 +43,7 @@ describe.each([
   ['/a//b', ['/a/b']],
   ['/a/./c/../b', ['/a/b']],
 ])('the mistyped path %j', (written, meant) => {
-  const fix = [expect.stringContaining(`: write [${meant.join(', ')}]. Until then`)];
+  const fix = [expect.stringContaining(`: use [${meant.join(', ')}]. Until then`)];
 
   it('hides and protects all that it may mean', async () => {
     const masked = await load(`  mask: ${written}`);
@@ -70,32 +70,32 @@ it('keeps names with spaces, commas and brackets, without a warning', async () =
 it.each([
   [
     '  mask: [/a, /x/*]',
-    '5:14: ensembles[0].mask[1]: "/x/*" is not a pattern, and a path includes all below it: write [/x]. Until then, all of that is hidden',
+    '5:14: ensembles[0].mask[1]: "/x/*" is not treated as a pattern; a path already includes its whole subtree: use [/x]. Until then, all of those paths are hidden',
   ],
-  ['  mask:', '5:8: ensembles[0].mask: has no value, so nothing is hidden: write paths, as [/a, /b]'],
+  ['  mask:', '5:8: ensembles[0].mask: has no value, so nothing is hidden: add paths, such as [/a, /b]'],
   [
     '  tag: Production',
-    '5:8: ensembles[0].tag: only PROD locks writes, Production does not: write PROD, or set writes.mode',
+    '5:8: ensembles[0].tag: the tag Production does not lock writes: use PROD, or set writes.mode',
   ],
   [
     `  chroot: /app\n${rule('prod', '  below: [/app/a, /b]')}`,
-    '10:19: access[0].below[1]: /b is outside the chroot of prod, so it allows no writes there: write /app/b',
+    '10:19: access[0].below[1]: /b is outside the chroot of prod, so it allows no writes there: use /app/b',
   ],
   [
     `- { name: staging, connect: zk2/app }\n${rule("'*'", '  below: /b')}`,
-    '10:10: access[0].below: /b is outside the chroot of staging, so it allows no writes there: write /app/b',
+    '10:10: access[0].below: /b is outside the chroot of staging, so it allows no writes there: use /app/b',
   ],
   [
     `  tag: PROD\n- { name: b, connect: zk2, tag: prod }\n${rule('tag:prod')}`,
-    '10:7: access[0].on: tag:prod does not include prod, whose tag is PROD: write all tags in the same letter case',
+    '10:7: access[0].on: tag:prod does not include prod, whose tag is PROD: tags are case-sensitive',
   ],
   [
     'access: { role: viewer, to: group:all, on: prod }',
-    '5:9: access: nobody can sign in, and whoever opens the printed address may do everything: add "login: { local: true }"',
+    '5:9: access: no sign-in method is configured, so anyone who opens the printed link has full access: add "login: { local: true }"',
   ],
   [
     'alerts: { to: [{ slack: { file: nope } }] }',
-    `5:25: alerts.to[0].slack: ${join(folder, 'nope')} cannot be read: ENOENT, so no alert is sent there: name a file or variable that holds the address`,
+    `5:25: alerts.to[0].slack: ${join(folder, 'nope')} cannot be read: ENOENT, so no alerts will be sent there: specify a file or variable that contains the address`,
   ],
 ])('warns with line, column and fix about %j', async (rest, warning) => {
   expect((await load(rest)).warnings).toEqual([warning]);
@@ -116,7 +116,7 @@ it.each(['[]', '', '~'])('allows no writes for "below: %s"', async (value) => {
   expect(await load(rule('prod', `  below: ${value}`))).toMatchObject({
     access: [{ writesNowhere: true }],
     warnings: [
-      expect.stringMatching(/^9:\d+: access\[0\].below: names no path, so this rule allows no writes/),
+      expect.stringMatching(/^9:\d+: access\[0\].below: lists no paths, so this rule allows no writes/),
     ],
   });
 });
@@ -133,7 +133,7 @@ it('applies an alert rule to all ensembles if * is one of its names', async () =
 });
 
 it('refuses a slash at the end of a path', async () => {
-  await expect(load('  mask: /a/')).rejects.toThrow('5:9: ensembles[0].mask: /a/ is not a path');
+  await expect(load('  mask: /a/')).rejects.toThrow('5:9: ensembles[0].mask: /a/ is not a valid path');
 });
 
 describe('Entra ID as the provider', () => {
@@ -159,7 +159,7 @@ describe.each(['', 'http://localhost:9000', 'http://127.0.0.1:8080', 'http://[::
 
     it.each(['', 'login: { local: false }', 'login: { session: { idle: 5m } }'])(
       'is refused with the login %j',
-      (login) => expect(load(server.replace(LOGIN, login))).rejects.toThrow('that needs login:'),
+      (login) => expect(load(server.replace(LOGIN, login))).rejects.toThrow('which requires login:'),
     );
   },
 );
@@ -179,9 +179,9 @@ it('names each variable beside a file, except its secrets and those of Kubernete
   );
   expect((await load(`  auth: [${logins}]`)).warnings).toEqual([
     expect.stringMatching(
-      /^VIVARIUM_ACESS_0_ROLE: .*VIVARIUM_ACCESS_0_ROLE, which has no effect beside a file/,
+      /^VIVARIUM_ACESS_0_ROLE: .*VIVARIUM_ACCESS_0_ROLE, which has no effect when a configuration file/,
     ),
-    expect.stringMatching(/^VIVARIUM_SERVER_LISTEN: has no effect beside a file/),
+    expect.stringMatching(/^VIVARIUM_SERVER_LISTEN: has no effect when a configuration file/),
     expect.stringMatching(/^VIVARIUM_ZK2: has no value/),
   ]);
 });

@@ -4,75 +4,75 @@ export interface StoreText {
   readonly fix: string;
 }
 
-const RESTORE = 'To get them back, stop Vivarium and restore the file from a backup.';
+const RESTORE = 'To recover the data, stop Vivarium and restore the file from a backup.';
 
 /** English texts for each kind of stored file. The terminal, the log and the page use the same ones. */
 export const STORE_TEXTS = {
   accounts: {
-    lost: 'Nobody can sign in with a password.',
-    fix: 'Restore it from a backup, or move it away and create the accounts again with "vivarium account add".',
+    lost: 'Password sign-in is unavailable.',
+    fix: 'Restore the file from a backup, or move it aside and recreate the accounts with "vivarium account add".',
   },
   tokens: {
-    lost: 'No API token is accepted.',
-    fix: 'Restore it from a backup, or move it away and create new tokens with "vivarium token add".',
+    lost: 'All API tokens are being rejected.',
+    fix: 'Restore the file from a backup, or move it aside and create new tokens with "vivarium token add".',
   },
   addedEnsembles: {
-    lost: 'The ensembles that were added on the page are not shown.',
-    fix: 'Restore it from a backup and restart Vivarium, or add them again.',
+    lost: 'Ensembles added in the dashboard are not shown.',
+    fix: 'Restore the file from a backup and restart Vivarium, or add the ensembles again.',
   },
-  people: { lost: 'The names and groups of people who signed in earlier are missing.', fix: RESTORE },
+  people: { lost: 'The names and groups of users who signed in earlier are missing.', fix: RESTORE },
   key: {
-    lost: 'What depends on this key is lost: earlier aliases of sessions, or access to znodes of unfinished jobs.',
+    lost: 'Data that depends on this key is lost: earlier session aliases, or access to the znodes of unfinished jobs.',
     fix: RESTORE,
   },
   guard: {
-    lost: 'The chosen safe mode and the protected paths are unknown, so writes are locked.',
-    fix: 'Restore it from a backup and restart Vivarium, or unlock writes and set both again.',
+    lost: 'The safe mode and protected paths are unknown, so writes are locked.',
+    fix: 'Restore the file from a backup and restart Vivarium, or unlock writes and set both again.',
   },
   ensemble: {
-    lost: 'Vivarium does not recognize this ensemble, so the records in its folder may not be shown.',
+    lost: 'Vivarium does not recognize this ensemble, so the records in its directory may be missing from the dashboard.',
     fix: RESTORE,
   },
-  alerts: { lost: 'Earlier alert messages are missing, and open problems are reported again.', fix: RESTORE },
-  mutes: { lost: 'Findings that were muted are shown and sent again.', fix: RESTORE },
+  alerts: { lost: 'Earlier alerts are missing, and open problems will be reported again.', fix: RESTORE },
+  mutes: { lost: 'Muted findings will be shown and sent again.', fix: RESTORE },
   events: { lost: 'Some or all earlier events are missing.', fix: RESTORE },
-  metrics: { lost: 'The earlier metrics in it are missing.', fix: RESTORE },
+  metrics: { lost: 'The earlier metrics in this file are missing.', fix: RESTORE },
   job: {
     lost: 'The job is not listed and cannot be resumed.',
-    fix: 'Restore the file from a backup and restart Vivarium, or delete the folder of the job.',
+    fix: 'Restore the file from a backup and restart Vivarium, or delete the job’s directory.',
   },
   results: {
-    lost: 'Some or all results of the job are missing.',
+    lost: 'Some or all of the job’s results are missing.',
     fix: 'Run the job again, or delete the file.',
   },
   plan: {
-    lost: 'The plan cannot be carried out or resumed.',
-    fix: 'Preview the job again, and delete the file.',
+    lost: 'The plan cannot be run or resumed.',
+    fix: 'Preview the job again and delete the file.',
   },
   export: { lost: 'The export is incomplete and cannot be downloaded.', fix: 'Export the znodes again.' },
   undo: {
-    lost: 'This undo is partial: it applies only the steps that are complete.',
+    lost: 'This undo is partial: only the fully recorded steps will be applied.',
     fix: 'Keep the file if you need the undo. Restore the other znodes from the history or from an export.',
   },
-  upload: { lost: 'The upload cannot be imported.', fix: 'Delete it, and upload the file again.' },
+  upload: { lost: 'The upload cannot be imported.', fix: 'Delete it and upload the file again.' },
   history: {
-    lost: 'The earlier states of the tree that depend on it cannot be opened.',
-    fix: 'Recording continues. If the history had to start again, its old files are in history/unreadable.',
+    lost: 'Earlier states of the tree that depend on this file cannot be opened.',
+    fix: 'Recording is continuing. If the history had to be restarted, the old files are in history/unreadable.',
   },
   activity: {
-    lost: 'Its writes are missing from Activity, unless the history still has them.',
-    fix: 'Nothing needs to be done: the index is rebuilt from the history.',
+    lost: 'The writes in this file are missing from Activity, unless they are still in the history.',
+    fix: 'No action is needed. The index will be rebuilt from the history.',
   },
   audit: {
-    lost: 'Records of the audit log were changed or are missing, so it fails its integrity check.',
-    fix: 'Restore it from a backup, and find out who or what changed it.',
+    lost: 'The audit log failed its integrity check because records were modified or are missing.',
+    fix: 'Restore the log from a backup, and find out who or what changed it.',
   },
-  labels: { lost: 'Audit records under an earlier title of an ensemble may not be listed.', fix: RESTORE },
+  labels: { lost: 'Audit records under an ensemble’s previous title might not be listed.', fix: RESTORE },
   auditEnd: {
-    lost: 'The integrity check cannot tell whether the newest audit records before this start are missing.',
+    lost: 'The integrity check cannot tell whether the last audit records before this startup are missing.',
     fix: 'Compare the audit log with a backup.',
   },
-  other: { lost: 'Its content is not used.', fix: 'Restore it from a backup, or move it away.' },
+  other: { lost: 'Its content is being ignored.', fix: 'Restore the file from a backup, or move it aside.' },
 } as const satisfies Record<string, StoreText>;
 export type StoreKind = keyof typeof STORE_TEXTS;
 
@@ -82,8 +82,8 @@ export const FILE_PROBLEM_TEXTS = {
   cut: { is: 'is incomplete', fix: null },
   missing: { is: 'is missing', fix: null },
   newer: {
-    is: 'was written by a newer Vivarium, and this one cannot read it',
+    is: 'was written by a newer version of Vivarium and cannot be read',
     fix: 'Use the newer version.',
   },
-  unreadable: { is: 'cannot be read', fix: 'Check its owner and permissions, or move it away.' },
+  unreadable: { is: 'cannot be read', fix: 'Check its owner and permissions, or move it aside.' },
 } as const;

@@ -8,83 +8,82 @@ import type { FaultText } from './fault-text.ts';
 export const LIMIT_TEXTS = {
   DATA_BYTES: {
     meaning:
-      'The data is too large. With its path and ACL, it must fit jute.maxbuffer, which is 1,048,575 bytes by default. Vivarium writes at most 32 MiB.',
+      'The data is too large. Together with its path and ACL, it must fit within jute.maxbuffer (1,048,575 bytes by default). Vivarium writes at most 32 MiB.',
     next: 'Store large values elsewhere and keep a reference here, or raise jute.maxbuffer on every member and client.',
   },
   TRANSACTION: {
     meaning:
-      'These changes are saved in one transaction. Together, the new values, or the old ones needed to undo them, exceed jute.maxbuffer.',
+      'These changes must be saved in one transaction, but the new values, or the old values needed for undo, exceed jute.maxbuffer in total.',
     next: 'Save fewer values at a time.',
   },
   PATH_DEPTH: {
-    meaning: 'A path, or the nesting in a file, may have at most 512 levels.',
+    meaning: 'Paths and nesting in files are limited to 512 levels.',
     next: 'Use fewer levels.',
   },
   PATH_BYTES: {
-    meaning: 'The path is too long. With all its names it may have at most 8,192 bytes in UTF-8.',
+    meaning: 'The path is too long. The limit is 8,192 bytes in UTF-8.',
     next: 'Use shorter names.',
   },
   ACL_ENTRIES: {
-    meaning: 'An ACL may have at most 100 entries.',
+    meaning: 'An ACL is limited to 100 entries.',
     next: 'Remove entries, or combine addresses into a range.',
   },
   FIELD_LENGTH: {
-    meaning: '“{1}” may have at most {2} characters.',
+    meaning: '“{1}” is limited to {2} characters.',
     next: 'Shorten it.',
   },
   FIELD_ITEMS: {
-    meaning: '“{1}” may have at most {2} entries.',
-    next: 'Remove some.',
+    meaning: '“{1}” is limited to {2} entries.',
+    next: 'Remove some entries.',
   },
   REQUEST: {
-    meaning: 'This request may have at most {1} bytes.',
+    meaning: 'This request is limited to {1} bytes.',
     next: 'Shorten what you entered.',
   },
   ADDRESS: {
-    meaning: 'The address and the headers of a request may have at most 64 KiB together.',
-    next: 'If the path is that long, use zkCli. Otherwise delete the cookies of this site.',
+    meaning: 'A request’s URL and headers are limited to 64 KiB in total.',
+    next: 'If the path is that long, use zkCli. Otherwise, clear this site’s cookies.',
   },
   UPLOAD: {
-    meaning: 'A file may have at most 256 MiB, before and after unpacking.',
+    meaning: 'Files are limited to 256 MiB, both compressed and uncompressed.',
     next: 'Import one subtree at a time.',
   },
   EXPANDED: {
     meaning:
-      'The paths and values of a file may have at most 256 MiB together. A value counts again each time that an alias repeats it.',
+      'The paths and values in a file are limited to 256 MiB in total. A value counts again each time an alias repeats it.',
     next: 'Import one subtree at a time, or use fewer aliases.',
   },
   ARCHIVE_ENTRIES: {
-    meaning: 'A folder or ZIP archive may have at most 50,000 files and folders.',
-    next: 'Import one subfolder at a time.',
+    meaning: 'A directory or ZIP archive is limited to 50,000 files and directories.',
+    next: 'Import one subdirectory at a time.',
   },
   ZIP_EXPORT: {
-    meaning: 'A ZIP archive may have at most 50,000 files and folders, with 256 MiB together.',
+    meaning: 'A ZIP archive is limited to 50,000 files and directories, and 256 MiB in total.',
     next: 'Export a smaller subtree, or export it as JSON lines.',
   },
   LINE: {
-    meaning: 'Line {1} is too long. A line of an export may have at most 64 MiB.',
+    meaning: 'Line {1} is too long. Lines in an export are limited to 64 MiB.',
     next: 'Remove that line.',
   },
   LIST: {
     meaning:
-      'The list at line {1} is too large. As the data of one znode, a list may have at most 1,048,575 bytes.',
-    next: 'Remove the list, or split it over several keys.',
+      'The list at line {1} is too large. A list is stored in one znode, so it is limited to 1,048,575 bytes.',
+    next: 'Remove the list or split it across several keys.',
   },
   YAML_BYTES: {
-    meaning: 'A YAML file may have at most 4 MiB.',
+    meaning: 'YAML files are limited to 4 MiB.',
     next: 'Split the file, or convert it to JSON.',
   },
   YAML_VALUES: {
-    meaning:
-      'A YAML file may have at most 200,000 values. A value counts again each time that an alias repeats it.',
+    meaning: 'YAML files are limited to 200,000 values. A value counts again each time an alias repeats it.',
     next: 'Split the file, or convert it to JSON.',
   },
   MEMORY: {
-    meaning: 'Reading the file needs more memory than the heap of {1} MiB.',
+    meaning: 'Reading the file requires more memory than the {1} MiB heap allows.',
     next: 'Import one subtree at a time, or raise `--max-old-space-size` in NODE_OPTIONS.',
   },
   TIME: {
-    meaning: 'Reading a file may take at most 10 minutes.',
+    meaning: 'Reading the file took longer than the 10-minute limit.',
     next: 'Import one subtree at a time.',
   },
 } as const satisfies Record<string, FaultText>;

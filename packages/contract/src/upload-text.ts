@@ -8,8 +8,8 @@ type Message = string | ((values: Values) => string);
  * syntax errors). The API and the page share these texts.
  */
 export const UPLOAD_TEXTS = {
-  'finding.SYNTAX': ({ line }) => `Line ${line}: cannot be read`,
-  'finding.FIELD': ({ line, about }) => `Line ${line}: “${about}” is missing or wrong`,
+  'finding.SYNTAX': ({ line }) => `Line ${line}: invalid syntax`,
+  'finding.FIELD': ({ line, about }) => `Line ${line}: “${about}” is missing or invalid`,
   'finding.PATH': ({ line }) => `Line ${line}: not a valid path`,
   'finding.OUTSIDE_ROOT': ({ line }) =>
     `Line ${line}: the znode is not under the root path that the file declares`,
@@ -17,79 +17,81 @@ export const UPLOAD_TEXTS = {
   'finding.ACL': ({ line }) => `Line ${line}: the ACL is not valid`,
   'finding.REPEATED': ({ line }) => `Line ${line}: duplicate path; the first entry is used`,
   'finding.HIDDEN_VALUE': ({ line }) =>
-    `Line ${line}: zkui masked the value in its export; export again as a zkui administrator`,
-  'finding.PARENT': ({ line }) => `Line ${line}: skipped because a znode above this one was skipped`,
+    `Line ${line}: zkui masked the value in its export; export it again as a zkui administrator`,
+  'finding.PARENT': ({ line }) => `Line ${line}: skipped because an ancestor was skipped`,
   'finding.QUOTES': ({ line }) =>
-    `Line ${line}: put the value in quotes; YAML gives its first character a meaning`,
-  'finding.KEY': ({ line }) => `Line ${line}: a key that is a map or list is no name; put {{ … }} in quotes`,
-  'finding.MERGE': ({ line }) => `Line ${line}: << needs a map, or the alias of a map further up`,
-  'finding.DATA_BYTES': ({ line }) =>
-    `Line ${line}: the value is too large for jute.maxbuffer, or above 32 MiB`,
-  'finding.PATH_BYTES': ({ line }) => `Line ${line}: the path has more than 8,192 bytes`,
+    `Line ${line}: quote the value, because its first character has a special meaning in YAML`,
+  'finding.KEY': ({ line }) =>
+    `Line ${line}: a map or list cannot be used as a znode name; put {{ … }} in quotes`,
+  'finding.MERGE': ({ line }) => `Line ${line}: << must be followed by a map or an alias of an earlier map`,
+  'finding.DATA_BYTES': ({ line }) => `Line ${line}: the value exceeds jute.maxbuffer or 32 MiB`,
+  'finding.PATH_BYTES': ({ line }) => `Line ${line}: the path is longer than 8,192 bytes`,
   'finding.NAME': ({ line, about }) =>
-    `Line ${line}: the key${about === '/' ? '' : ` “${about}”`} cannot be a znode’s name; a name is not empty, “.” or “..”, and has no control character or emoji`,
+    `Line ${line}: the key${about === '/' ? '' : ` “${about}”`} is not a valid znode name; names cannot be empty, “.” or “..”, or contain control characters or emoji`,
   'finding.SPACE': ({ line }) =>
-    `Line ${line}: the key begins or ends with a special space, as copied from web pages; use a normal space`,
-  'entry.PATH': 'Not a valid name for a znode; a name has no control character or emoji',
-  'entry.REPEATED': 'The archive has this znode twice; the first file is used',
-  'entry.PARENT': 'Skipped because a znode above this one was skipped',
-  'entry.DATA_BYTES': 'The file is too large for jute.maxbuffer, or above 32 MiB',
-  'entry.PATH_BYTES': 'The path has more than 8,192 bytes',
-  'file.SYNTAX': ({ line }) => `The file has an unknown format, or is damaged at line ${line}.`,
-  'file.FIELD': ({ line }) => `A field is missing or wrong at line ${line}.`,
+    `Line ${line}: the key starts or ends with a special space character, possibly copied from a web page; use a normal space`,
+  'entry.PATH': 'Invalid znode name; names cannot contain control characters or emoji',
+  'entry.REPEATED': 'The archive contains this znode twice; the first file is used',
+  'entry.PARENT': 'Skipped because an ancestor was skipped',
+  'entry.DATA_BYTES': 'The file exceeds jute.maxbuffer or 32 MiB',
+  'entry.PATH_BYTES': 'The path is longer than 8,192 bytes',
+  'file.SYNTAX': ({ line }) => `The file format is unknown, or the file is damaged at line ${line}.`,
+  'file.FIELD': ({ line }) => `A field is missing or invalid at line ${line}.`,
   'file.LIST': ({ line }) =>
     `Line ${line}: the items of a JSON or YAML list have no names, so they cannot become znodes.`,
-  'file.NOT_GBK': ({ line }) => `Line ${line} is not GBK. Choose Latin-1, or save the file as UTF-8.`,
-  'file.TAR': 'The file is a tar archive. Unpack it and choose the folder, or pack it as ZIP.',
-  'file.BINARY': 'The file is not text.',
-  'file.ALIAS_CYCLE': ({ line }) => `Line ${line}: an alias contains itself, so the tree would have no end.`,
-  'file.VERSION': 'Unknown version of the export format. A newer Vivarium may have written it.',
-  'file.EMPTY': 'The file holds no znodes: it is empty, or has only comments or hidden files.',
+  'file.NOT_GBK': ({ line }) => `Line ${line} is not valid GBK. Choose Latin-1, or save the file as UTF-8.`,
+  'file.TAR': 'The file is a tar archive. Extract it and choose the directory, or repackage it as ZIP.',
+  'file.BINARY': 'This is not a text file.',
+  'file.ALIAS_CYCLE': ({ line }) =>
+    `Line ${line}: an alias refers to itself, which would create an infinite tree.`,
+  'file.VERSION': 'Unknown export format version. The file may be from a newer version of Vivarium.',
+  'file.EMPTY': 'The file contains no znodes. It is empty or contains only comments or hidden files.',
   'file.GZIP': 'The gzip file is damaged.',
-  'file.ZIP': 'The ZIP archive is damaged or incomplete. Copy or pack it again.',
-  'file.ZIP_PASSWORD': 'The ZIP archive is encrypted. Unpack it with its password, and choose the folder.',
+  'file.ZIP': 'The ZIP archive is damaged or incomplete. Copy or create the archive again.',
+  'file.ZIP_PASSWORD':
+    'The ZIP archive is encrypted. Extract it with its password, then choose the directory.',
   'file.ZIP_OUTSIDE': ({ name }) =>
-    `“${name}” points outside the archive’s folder. Pack it again with relative paths.`,
-  'file.ZIP_LINK': ({ name }) => `“${name}” is a link. Pack the files themselves.`,
+    `“${name}” points outside the archive. Recreate the archive with relative paths.`,
+  'file.ZIP_LINK': ({ name }) => `“${name}” is a link. Archive the actual files instead.`,
   'file.ZIP_METHOD': ({ name }) =>
-    `“${name}” is compressed with another method than Deflate. Unpack the archive, and choose the folder.`,
-  'file.ZIP_SIZE': ({ name }) => `“${name}” unpacks to more than the archive declares. Pack it again.`,
-  'file.ZIP_ENTRY': ({ name }) => `“${name}” is damaged in the archive. Copy or pack it again.`,
-  'cause.TAB': ({ line }) => `A tab indents line ${line}. YAML needs spaces.`,
-  'cause.TAB_IN_TEXT': ({ line }) => `Line ${line} has a tab inside quotes. JSON needs \\t.`,
+    `“${name}” uses a compression method other than Deflate. Extract the archive, then choose the directory.`,
+  'file.ZIP_SIZE': ({ name }) => `“${name}” is larger than the archive declares. Recreate the archive.`,
+  'file.ZIP_ENTRY': ({ name }) => `“${name}” is damaged in the archive. Copy or create the archive again.`,
+  'cause.TAB': ({ line }) => `Line ${line} is indented with a tab. YAML requires spaces.`,
+  'cause.TAB_IN_TEXT': ({ line }) => `Line ${line} has a tab inside quotes. JSON requires \\t.`,
   'cause.SPACE': ({ line }) =>
-    `Line ${line} has a special space, such as the no-break space of web pages. Use a normal space.`,
+    `Line ${line} contains a special space character, such as a no-break space from a web page. Use a normal space.`,
   'cause.INI': ({ line }) =>
-    `Line ${line} begins a section, as in an INI or TOML file. These cannot be imported. Write the sections as YAML, or as lines of /section/key=value.`,
+    `Line ${line} starts an INI or TOML section, which cannot be imported. Convert the sections to YAML or to /section/key=value lines.`,
   'cause.XML':
-    'The file is XML, which cannot be imported as a tree. To store it as a value, choose the folder that contains it.',
+    'The file is XML, which cannot be imported as a tree. To store it as a value, choose the directory that contains it.',
   'cause.INDENTED_EXPORT':
-    'This export has been indented, as jq does. It needs each znode on one line: pass it through jq -c, or use the original file.',
+    'This export has been pretty-printed, for example by jq. Each znode must be on one line. Run the file through jq -c, or use the original.',
   'cause.COMMANDS': ({ line }) =>
-    `Line ${line} is a zkCli command. Run commands on the page Shell, or pipe the file into vivarium cli.`,
+    `Line ${line} is a zkCli command. Run commands on the Shell page, or pipe the file into vivarium cli.`,
   'cause.FENCE': ({ line }) =>
-    `Line ${line} is a Markdown fence, as copied from a web page or a chat. Delete the fences.`,
+    `Line ${line} is a Markdown code fence, possibly copied from a web page or chat. Delete the fences.`,
   'cause.COMMENT': ({ line }) => `Line ${line} has a comment, which JSON does not allow. Delete it.`,
   'cause.NOT_A_NUMBER': ({ line }) =>
     `Line ${line} has NaN or Infinity, which JSON does not allow. Put the value in double quotes.`,
-  'cause.CURLY_QUOTES': ({ line }) => `Line ${line} has typographic quotes. Write " instead.`,
+  'cause.CURLY_QUOTES': ({ line }) => `Line ${line} has curly quotes. Use " instead.`,
   'cause.JSON_QUOTES': ({ line }) =>
-    `Line ${line} has a key or text without double quotes, which JSON needs.`,
-  'cause.WIDE_COLON': ({ line }) => `Line ${line} has a full-width colon. Write “:” and a space.`,
-  'cause.WIDE_SIGN': ({ line }) => `Line ${line} has a full-width colon or comma. Write “:” or “,”.`,
+    `Line ${line} has an unquoted key or string. JSON requires double quotes.`,
+  'cause.WIDE_COLON': ({ line }) => `Line ${line} has a full-width colon. Use “:” followed by a space.`,
+  'cause.WIDE_SIGN': ({ line }) => `Line ${line} has a full-width colon or comma. Use “:” or “,”.`,
   'cause.ESCAPE': ({ line }) =>
-    `Line ${line} has a backslash that begins no valid escape. Write a backslash as \\\\.`,
+    `Line ${line} has an invalid escape sequence. Write a literal backslash as \\\\.`,
   'cause.COMMA': ({ line }) => `A comma is missing or a bracket does not match, at or before line ${line}.`,
   'cause.UNCLOSED': ({ line }) =>
     `A bracket or quote at or before line ${line} is not closed. The file may be truncated.`,
-  'cause.AFTER_END': ({ line }) => `The JSON has ended, but more follows at line ${line}.`,
-  'cause.INDENT': ({ line }) => `The indentation of line ${line} differs from that of the lines above it.`,
+  'cause.AFTER_END': ({ line }) => `Unexpected content follows the JSON at line ${line}.`,
+  'cause.INDENT': ({ line }) => `The indentation of line ${line} does not match the lines above it.`,
   'cause.MISFIT': ({ line }) =>
-    `Line ${line} does not fit: check its indentation, and that brackets and quotes are closed.`,
+    `Line ${line} is invalid. Check its indentation and look for unclosed brackets or quotes.`,
   'cause.COLON': ({ line }) =>
-    `Line ${line} is not “key: value”. A colon needs a space after it, and a title needs # before it.`,
+    `Line ${line} is not in “key: value” format. Add a space after the colon, or start a heading with #.`,
   'cause.NESTED': ({ line }) =>
-    `Line ${line} has a key inside a value. Put a value with a colon in quotes, and check the indentation of the next line.`,
+    `Line ${line} has a key inside a value. Quote values that contain a colon, and check the indentation of the next line.`,
   'cause.NO_KEY': ({ line }) => `Line ${line} is neither “key: value” nor “key=value”.`,
 } satisfies Record<string, Message>;
 

@@ -36,7 +36,7 @@ export async function syncDirectory(directory: string): Promise<void> {
 export function durabilityWarning(): string | null {
   return isWindows()
     ? 'Windows does not guarantee that the names of new files reach the disk, so a power failure can lose ' +
-        'acknowledged writes. Keep data that matter on Linux'
+        'acknowledged writes. Use Linux for important data'
     : null;
 }
 

@@ -11,7 +11,7 @@ import { eventOfState, eventOfWatch, type ShellEvent } from './watch-lines.ts';
 
 const HISTORY_SHOWN = 10;
 const FELL_BEHIND =
-  'The watches of addWatch were removed, because this shell could not keep up with their events. Watch a smaller subtree.';
+  'The addWatch watches were removed because this shell could not keep up with their events. Watch a smaller subtree.';
 
 export interface ShellOptions {
   /**

@@ -82,7 +82,7 @@ export class Walk {
   end(): void {
     if (this.denied === 0) return;
     const znodes = this.denied === 1 ? '1 znode' : `${this.denied} znodes`;
-    throw new ShellError(`Incomplete: ${znodes} could not be read. Use addauth to add a login.`, {
+    throw new ShellError(`Incomplete: ${znodes} could not be read. Use addauth to add credentials.`, {
       code: 'NOAUTH',
     });
   }

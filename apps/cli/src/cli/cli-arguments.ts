@@ -37,13 +37,13 @@ export const CLI_USAGE = `Usage: vivarium cli [-server HOST:PORT,HOST:PORT/CHROO
                     [-client-configuration FILE] [--client-config FILE]… [--json]
                     [--input FILE] [--output FILE] [command …]
 
-Runs the commands of zkCli.sh, with the same output and exit codes. Without a command, it reads commands from
-standard input; in a terminal there is completion (Tab) and history. "help" lists them.
+Runs zkCli.sh commands with the same output and exit codes. Without a command, it reads commands from
+standard input; a terminal also provides Tab completion and history. Type "help" to list the commands.
 
---input gives the value of "set PATH" or "create PATH [ACL]", and --output takes that of "get PATH", byte for byte.
-The file "-" is standard input or standard output.
+--input supplies the value for "set PATH" or "create PATH [ACL]", and --output saves the value from "get PATH", byte for byte.
+Use "-" for standard input or output.
 
---connect-config takes servers, login and TLS from a YAML file, instead of -server:
+--connect-config reads servers, credentials and TLS from a YAML file instead of -server:
 
   name: prod
   connect: zk1:2281,zk2:2281/payments
@@ -51,15 +51,15 @@ The file "-" is standard input or standard output.
   # auth: [{ scheme: sasl, username: bob, secret: { file: /run/secrets/bob } }]
   tls: { ca: ca.pem, cert: client.p12, password: { env: STORE_PASSWORD } }
 
---kerberos logs in with the ticket of kinit, --keytab with a keytab. The servers' principal is zookeeper/_HOST unless
---service-principal names another.
+--kerberos authenticates with the kinit ticket, and --keytab with a keytab. --service-principal overrides the
+default server principal, zookeeper/_HOST.
 
 --connect-config also reads a zoo.cfg, Kafka's server.properties, hbase-site.xml, ClickHouse's <zookeeper> and
-solr.in.sh. --client-config adds such a file, or a JAAS file, to the servers. Settings that are not used are named.
+solr.in.sh. --client-config adds settings from such a file or a JAAS file. Unused settings are reported.
 
--client-configuration reads the settings of Apache's client, which CLIENT_JVMFLAGS may also set as -Dkey=value:
-for TLS zookeeper.client.secure=true, zookeeper.ssl.keyStore.location and zookeeper.ssl.trustStore.location.
-Certificates and keys are PEM, PKCS#12 or JKS everywhere.
+-client-configuration reads Apache client settings, which you can also set as -Dkey=value in CLIENT_JVMFLAGS.
+For TLS, set zookeeper.client.secure=true, zookeeper.ssl.keyStore.location and zookeeper.ssl.trustStore.location.
+Certificates and keys can be PEM, PKCS#12 or JKS.
 `;
 
 /**
@@ -103,18 +103,21 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     else if (word.startsWith('--') && Object.hasOwn(KERBEROS_OPTIONS, word.slice(2)))
       flags[word.slice(2)] = word === '--kerberos' || value(word);
     // `-waitforconnection` is accepted and ignored, because this shell always waits for the connection.
-    else if (word !== '-waitforconnection') throw new UsageError(`there is no option ${word}\n${CLI_USAGE}`);
+    else if (word !== '-waitforconnection') throw new UsageError(`unknown option ${word}\n${CLI_USAGE}`);
   }
   if (connectConfig !== null && server !== null)
     throw new UsageError('-server cannot be combined with --connect-config');
   if (connectConfig !== null && clientConfiguration !== null)
-    throw new UsageError('-client-configuration needs -server; with --connect-config, set TLS in that file');
-  if (connectConfig === null && ensemble !== null) throw new UsageError('--ensemble needs --connect-config');
+    throw new UsageError(
+      '-client-configuration requires -server; with --connect-config, set TLS in that file',
+    );
+  if (connectConfig === null && ensemble !== null)
+    throw new UsageError('--ensemble requires --connect-config');
   const command = index < args.length ? args.slice(index) : null;
   if (files.input !== undefined && command?.[0] !== 'set' && command?.[0] !== 'create')
-    throw new UsageError('--input needs the command set or create');
+    throw new UsageError('--input requires the set or create command');
   if (files.output !== undefined && command?.[0] !== 'get')
-    throw new UsageError('--output needs the command get');
+    throw new UsageError('--output requires the get command');
   if (files.output === '-' && isJson) throw new UsageError('--output - cannot be combined with --json');
   const routeFlags = routeFlagsOf(route, (server ?? connectConfig) !== null);
   if (

@@ -45,7 +45,7 @@ export async function targetOf(args: CliArguments): Promise<CliTarget> {
   });
   if (connect === null && connectConfig !== null)
     throw new UsageError(
-      `${connectConfig} names no server: use -server HOST:PORT --client-config ${connectConfig}`,
+      `${connectConfig} does not list any servers: use -server HOST:PORT --client-config ${connectConfig}`,
     );
   const connectString = connect ?? 'localhost:2181';
   try {

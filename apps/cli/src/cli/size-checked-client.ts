@@ -39,7 +39,7 @@ export class SizeCheckedClient extends ZooKeeper {
     if (fits) {
       if (uncheckedMembers.length > 0)
         process.stderr.write(
-          `Warning: could not check jute.maxbuffer on ${uncheckedMembers.join(', ')}. A member whose limit is below ${bytes} bytes can stop serving.\n`,
+          `Warning: could not check jute.maxbuffer on ${uncheckedMembers.join(', ')}. A member whose limit is below ${bytes} bytes may stop serving.\n`,
         );
       // Whoever writes more than the default has raised the limit on purpose.
       if (bytes <= DEFAULT_MAX_BUFFER && valueBytes + REPLY_BYTES > DEFAULT_MAX_BUFFER)
@@ -49,7 +49,7 @@ export class SizeCheckedClient extends ZooKeeper {
       return;
     }
     const limit =
-      refusedBy === undefined ? 'jute.maxbuffer, or the limit of 32 MiB' : `jute.maxbuffer on ${refusedBy}`;
+      refusedBy === undefined ? 'jute.maxbuffer or the 32 MiB limit' : `jute.maxbuffer on ${refusedBy}`;
     // The shell prints only the code of an error, as zkCli.sh does.
     process.stderr.write(`A request of ${bytes} bytes exceeds ${limit}.\n`);
     throw new ZooKeeperError(MARSHALLING_ERROR, path);

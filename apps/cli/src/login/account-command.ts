@@ -17,23 +17,25 @@ export async function accountCommand(args: readonly string[]): Promise<number> {
   );
   const [verb = '', typed, ...more] = positionals;
   if (!VERBS.includes(verb) || (verb === 'list') !== (typed === undefined) || more.length > 0)
-    throw new UsageError('write "vivarium account add NAME", "password NAME", "remove NAME" or "list"');
+    throw new UsageError('usage: "vivarium account add NAME", "password NAME", "remove NAME" or "list"');
   const store = await openLoginStore(values);
   const accounts = new Accounts(store.dataDir, Date.now);
   if (typed === undefined) return list(accounts);
   const name = accountName(typed);
   if (name === null)
     throw new UsageError(
-      `${typed}: a name has letters, digits and . _ - @ +, and begins with a letter or digit`,
+      `${typed}: names must start with a letter or digit and contain only letters, digits and . _ - @ +`,
     );
   const isKnown = accounts.find(name) !== null;
   if (verb === 'add' && isKnown)
-    throw new UsageError(`${name} exists already; "vivarium account password ${name}" sets a new password`);
+    throw new UsageError(
+      `${name} already exists; run "vivarium account password ${name}" to set a new password`,
+    );
   if (verb !== 'add' && !isKnown)
-    throw new UsageError(`there is no account ${name}; "vivarium account list" lists them`);
+    throw new UsageError(`account ${name} does not exist; run "vivarium account list" to see all accounts`);
   if (verb === 'remove') {
     await accounts.remove(name);
-    print(`${name} is removed`);
+    print(`Removed ${name}`);
   } else await setPassword(accounts, name, store, values.link === true);
   return 0;
 }
@@ -48,14 +50,14 @@ async function setPassword(
   const password = isLinkAsked ? '' : await newPassword(name);
   if (password !== '') {
     await accounts.setPassword(name, password);
-    print(`${name} can sign in`);
+    print(`${name} can now sign in`);
     return;
   }
   const path = `sign-in/new?token=${await accounts.invite(name)}`;
   print(
     publicUrl === null
-      ? `${name} chooses a password at this path of the server's page, once and within 3 days:\n/${path}`
-      : `${name} chooses a password here, once and within 3 days:\n${new URL(path, publicUrl).href}`,
+      ? `${name} can set a password at this path on the server (single use, valid for 3 days):\n/${path}`
+      : `${name} can set a password at this link (single use, valid for 3 days):\n${new URL(path, publicUrl).href}`,
   );
 }
 
@@ -63,19 +65,19 @@ async function setPassword(
 async function newPassword(name: string): Promise<string> {
   const isTerminal = process.stdin.isTTY === true;
   const password = isTerminal
-    ? await askPassword(`Password for ${name} (empty: print a link for choosing one): `)
+    ? await askPassword(`Password for ${name} (leave empty to print an invitation link): `)
     : await readLine();
   if (password === '') return password;
   if (password.length < PASSWORD_MIN)
-    throw new UsageError(`the password needs at least ${PASSWORD_MIN} characters. Nothing was changed`);
+    throw new UsageError(`the password must have at least ${PASSWORD_MIN} characters. Nothing was changed`);
   if (isTerminal && (await askPassword('Again: ')) !== password)
-    throw new UsageError('the two passwords differ. Nothing was changed');
+    throw new UsageError('the passwords do not match. Nothing was changed');
   return password;
 }
 
 function list(accounts: Accounts): number {
   for (const { name, hash, since } of accounts.list())
-    print(`${name}  ${hash === null ? 'has not chosen a password yet, invited' : 'password set'} ${since}`);
+    print(`${name}  ${hash === null ? 'no password yet, invited' : 'password set'} ${since}`);
   return 0;
 }
 

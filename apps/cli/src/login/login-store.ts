@@ -27,7 +27,7 @@ export async function openLoginStore({
   if (data !== undefined) throw new UsageError('--data cannot be combined with --config');
   const file = teamSource(config) ?? DEFAULT_CONFIG;
   if (config === undefined && typeof file === 'string' && !existsSync(file))
-    throw new UsageError(`there is no ${file} here: name the server's file with --config FILE`);
+    throw new UsageError(`${file} was not found here: specify the server's configuration with --config FILE`);
   const { server } = await readTeamFile(file);
   return { dataDir: server.dataDir, publicUrl: server.publicUrl };
 }

@@ -22,7 +22,7 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
     (verb === 'list') !== (name === undefined) ||
     more.length > 0
   )
-    throw new UsageError('write "vivarium token add NAME", "remove NAME" or "list"');
+    throw new UsageError('usage: "vivarium token add NAME", "remove NAME" or "list"');
   const days = values.days ?? String(DEFAULT_DAYS);
   if (!/^[0-9]{1,4}$/.test(days) || Number(days) < 1 || Number(days) > DAYS_MAX)
     throw new UsageError(`--days ${days}: must be a number from 1 to ${DAYS_MAX}`);
@@ -35,17 +35,17 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
   }
   if (!isTokenName(name))
     throw new UsageError(
-      `${name}: a name has lower-case letters, digits and . _ -, and begins with a letter or digit`,
+      `${name}: names must start with a letter or digit and contain only lowercase letters, digits and . _ -`,
     );
   if (verb === 'add') {
     const token = await tokens.add(name, Number(days) * DAY_MS);
     // Only the token itself is written to standard output, so that a script can store it.
     process.stderr.write(
-      `Valid for ${days} days, with the rights of token:${name}. It is not shown again:\n`,
+      `Valid for ${days} days with the permissions of token:${name}. It will not be shown again:\n`,
     );
     print(token);
-  } else if (await tokens.remove(name)) print(`${name} is removed`);
-  else throw new UsageError(`there is no token ${name}; "vivarium token list" lists them`);
+  } else if (await tokens.remove(name)) print(`Removed ${name}`);
+  else throw new UsageError(`token ${name} does not exist; run "vivarium token list" to see all tokens`);
   return 0;
 }
 

@@ -73,7 +73,7 @@ export async function startInBackground(paths: ServerPaths): Promise<number> {
   }
   removePidFile(paths.pidFile);
   process.stdout.write('FAILED TO START\n');
-  process.stderr.write(`See the reason in ${paths.outputFile}\n`);
+  process.stderr.write(`See ${paths.outputFile} for details\n`);
   return 1;
 }
 

@@ -25,7 +25,7 @@ export function configPath(given: string | null, env: LauncherEnvironment): stri
   if (accessFault(installed) === undefined) return installed;
   throw new ConfigError(
     `cannot read the configuration ${resolve(local)}: ${fault}. ` +
-      `Name another file, or copy ${join(INSTALLED_CONF, 'zoo_sample.cfg')} to ${installed}`,
+      `Specify another file, or copy ${join(INSTALLED_CONF, 'zoo_sample.cfg')} to ${installed}`,
   );
 }
 

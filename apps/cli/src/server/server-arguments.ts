@@ -25,7 +25,7 @@ export const USAGE = `Usage: vivarium server [--config <conf-dir>] {${VERBS.join
 
 export const SERVER_HELP = `${USAGE}
 
-The verbs, environment variables and exit codes of zkServer.sh:
+Supports the same commands, environment variables and exit codes as zkServer.sh:
 
   start-foreground  run a server until it gets SIGTERM
   start, stop       start it in the background, or stop it
@@ -34,8 +34,8 @@ The verbs, environment variables and exit codes of zkServer.sh:
   version           print its version
   print-cmd         print the command that "start" runs
 
-Without zoo.cfg, it uses the file named by ZOOCFGDIR and ZOOCFG, or conf/zoo.cfg
-of the working folder, or that of the installation.`;
+Without zoo.cfg, it uses the file named by ZOOCFGDIR and ZOOCFG, then conf/zoo.cfg
+in the working directory, then the installed one.`;
 
 /** @throws UsageError */
 export function parseServerArguments(args: readonly string[]): ServerArguments {
@@ -47,7 +47,8 @@ export function parseServerArguments(args: readonly string[]): ServerArguments {
     if (word === '--config') {
       index += 1;
       configFolder = args[index] ?? null;
-      if (configFolder === null) throw new UsageError('--config needs the folder of zoo.cfg');
+      if (configFolder === null)
+        throw new UsageError('--config requires the directory that contains zoo.cfg');
     } else if (word.startsWith('-')) jvmFlags.push(word);
     else words.push(word);
   }

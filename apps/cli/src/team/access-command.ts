@@ -3,7 +3,7 @@ import { explainAccess, RIGHTS } from '@vivarium/server';
 import { UsageError } from '../usage-error.ts';
 import { teamSource } from './team-source.ts';
 
-const EXPLAIN = 'write "vivarium access explain USER [RIGHT] [ENSEMBLE] [PATH] --config vivarium.yaml"';
+const EXPLAIN = 'usage: "vivarium access explain USER [RIGHT] [ENSEMBLE] [PATH] --config vivarium.yaml"';
 
 /** Runs `vivarium access explain`. Returns exit code 1 if `args` name a right that the user lacks, otherwise 0. */
 export async function accessCommand(args: readonly string[]): Promise<number> {
@@ -15,8 +15,8 @@ export async function accessCommand(args: readonly string[]): Promise<number> {
     throw new UsageError(EXPLAIN);
   const knownRight = RIGHTS.find((each) => each === right);
   if (right !== undefined && knownRight === undefined)
-    throw new UsageError(`${right} is not a right; use one of ${RIGHTS.join(', ')}`);
-  if (path !== undefined && !path.startsWith('/')) throw new UsageError(`${path}: a path begins with /`);
+    throw new UsageError(`${right} is not a permission; use one of ${RIGHTS.join(', ')}`);
+  if (path !== undefined && !path.startsWith('/')) throw new UsageError(`${path}: a path must start with /`);
   const { lines, isAllowed } = await explainAccess({
     file: config,
     user,

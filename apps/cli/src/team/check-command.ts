@@ -7,7 +7,7 @@ import { teamSource } from './team-source.ts';
 export async function checkCommand(args: readonly string[]): Promise<number> {
   const [file, ...more] = args.filter((arg) => arg !== '--offline');
   const source = teamSource(file);
-  if (source === undefined || more.length > 0) throw new UsageError('write "vivarium check vivarium.yaml"');
+  if (source === undefined || more.length > 0) throw new UsageError('usage: "vivarium check vivarium.yaml"');
   const warnings: string[] = [];
   const warn = (warning: string): void => void warnings.push(`Warning: ${warning}`);
   const connects = !args.includes('--offline');
@@ -22,12 +22,12 @@ export async function checkCommand(args: readonly string[]): Promise<number> {
   });
   const names = team.ensembles.map(({ name }) => name).join(', ');
   const count = warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`;
-  const verdict = warnings.length === 0 ? 'has no mistakes' : `can be served, with ${count}`;
+  const verdict = warnings.length === 0 ? 'is valid' : `is valid, with ${count}`;
   const lines = [
     ...(typeof source === 'string' ? [] : [await printableYamlOf(source.env)]),
     ...guards,
     ...warnings,
-    `${file ?? 'This configuration'} ${verdict}. Ensembles: ${names}. Access lines: ${team.access.length}.`,
+    `${file ?? 'This configuration'} ${verdict}. Ensembles: ${names}. Access rules: ${team.access.length}.`,
     ...missing.map((reason) => `Missing on this machine: ${reason}`),
   ];
   process.stdout.write(`${lines.join('\n')}\n`);

@@ -46,7 +46,7 @@ function configIn(args: readonly string[]): TeamSource {
   const source = teamSource(config);
   if (source === undefined)
     throw new UsageError(
-      'write "vivarium serve --config vivarium.yaml", or set the variables that --help names',
+      'run "vivarium serve --config vivarium.yaml", or set the environment variables listed in --help',
     );
   return source;
 }

@@ -4,14 +4,14 @@ import { UP_HELP } from '../../src/up-help.ts';
 /** Options that a command accepts although its `--help` does not explain them. */
 export const FURTHER_OPTIONS: Readonly<Record<string, string>> = {
   up: `  --host 0.0.0.0 --published-on-loopback
-                               only in a container whose port is published on the loopback address alone;
-                               without it, the page listens on 127.0.0.1`,
-  cli: `  -server HOST:PORT,…/CHROOT   the servers; without it, localhost:2181
+                               only for containers whose port is published only on the loopback address
+                               (default: 127.0.0.1)`,
+  cli: `  -server HOST:PORT,…/CHROOT   servers (default: localhost:2181)
   -timeout 30000               session timeout in ms, and how long to wait for the session
-  -r                           also connects to a read-only member, which has no quorum
-  --json                       prints one JSON object for each command
-  -waitforconnection           has no effect, because the shell always waits for the connection`,
-  server: `  --config DIR                 folder of zoo.cfg; replaces ZOOCFGDIR
+  -r                           allow read-only members, which have no quorum
+  --json                       print one JSON object per command
+  -waitforconnection           has no effect because the shell always waits for the connection`,
+  server: `  --config DIR                 directory containing zoo.cfg; overrides ZOOCFGDIR
   -Dkey=value                  a system property, as in SERVER_JVMFLAGS`,
 };
 

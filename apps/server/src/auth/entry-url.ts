@@ -24,7 +24,7 @@ export function newUrlPrinter(
     if (nowMs() - printedAtMs < PRINT_MS) return;
     printedAtMs = nowMs();
     print(
-      `Somebody opened an address that was used or has expired. Here is a new one: ${entryUrl(secrets, address())}`,
+      `Someone opened a used or expired sign-in link. Here is a new one: ${entryUrl(secrets, address())}`,
     );
   };
 }

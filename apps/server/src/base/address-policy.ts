@@ -104,7 +104,7 @@ export function checkedResolver(
       ({ address }) => isDiallable(address) && !(isOwnPort && isOwnAddress(address)),
     );
     if (resolved.length === 0 || !areFit)
-      throw Object.assign(new Error(`${host} has no address that may be used`), { code: 'ENOTFOUND' });
+      throw Object.assign(new Error(`${host} has no allowed address`), { code: 'ENOTFOUND' });
     return resolved.map(({ address, family }) => ({ address, family: family === 6 ? 6 : 4 }));
   };
 }

@@ -65,7 +65,7 @@ function operationOf(method: string, url: string, route: Route): object {
     responses: {
       ...goodOf(route),
       default: {
-        description: 'What was wrong, and what to do.',
+        description: 'The error and how to resolve it.',
         content: json({ $ref: '#/components/schemas/Fault' }),
       },
     },
@@ -86,5 +86,5 @@ function goodOf({ response, gives, websocket }: Route): object {
       101: { description: 'A WebSocket: the client sends PageMessage, the server sends ServerMessage.' },
     };
   const content = gives === undefined ? json(response) : bytes(gives);
-  return { 200: { description: 'As asked.', content } };
+  return { 200: { description: 'Success.', content } };
 }

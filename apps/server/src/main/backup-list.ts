@@ -79,7 +79,7 @@ export async function listBackups(options: ListOptions): Promise<BackupList> {
     // Listing many pieces takes time, which must not make their copy look late.
     const listedAtMs = Date.now();
     const all = await store.list((id, why) => {
-      const text = `${id} is left out: ${MANIFEST_FAULTS[why]}`;
+      const text = `${id} was skipped: ${MANIFEST_FAULTS[why]}`;
       if (options.verify === true && why !== 'archived') faults.push(`${text}.`);
       else options.print?.(text);
     });
@@ -89,7 +89,7 @@ export async function listBackups(options: ListOptions): Promise<BackupList> {
     );
     if (others.size > 0)
       options.print?.(
-        `There are ${own.length > 0 ? 'also' : 'only'} backups of ${[...others].join(', ')}. List without --connect to see them.`,
+        `There are ${own.length > 0 ? 'also' : 'only'} backups of ${[...others].join(', ')}. Run without --connect to see them.`,
       );
     const pieces = await listPieces(store);
     const groups = byEnsemble(own).map((group): ListedBackup[] => {
@@ -134,19 +134,19 @@ async function verify(
   const faults: string[] = [];
   const pieceFaults = new Map<string, LocalText>();
   const backups = await store.list((id, why) => {
-    if (why !== 'archived') faults.push(`${id} is left out: ${MANIFEST_FAULTS[why]}.`);
+    if (why !== 'archived') faults.push(`${id} was skipped: ${MANIFEST_FAULTS[why]}.`);
   });
   for (const backup of backups.filter(isOwn)) {
     const { id, encryption } = backup.manifest;
     let hasKey = store.identities.length > 0;
     const notChecked = (error: unknown) =>
-      `${id} is not checked. ${asBackupError(error, store.storage.label).message}`;
+      `${id} was not checked. ${asBackupError(error, store.storage.label).message}`;
     await checkListed({ store, wallMs: Date.now, signal }, backup).catch((error: unknown) => {
       signal?.throwIfAborted();
       const lacksKey = error instanceof FaultError && error.fault.code === 'BACKUP_ENCRYPTED';
       hasKey &&= !lacksKey;
       faults.push(
-        lacksKey ? `${id} is not loaded: ${keyNeeded(encryption?.recipients ?? [])}.` : notChecked(error),
+        lacksKey ? `${id} was not loaded: ${keyNeeded(encryption?.recipients ?? [])}.` : notChecked(error),
       );
     });
     const check = async (piece: Piece): Promise<void> => {
@@ -177,7 +177,7 @@ function copyFaults(spans: readonly Span[], nowMs: number): string[] {
   if (span === undefined) return [];
   if (span.problem !== null || nowMs - span.completeMs <= LATE_MS) return spanFaults(span);
   return [
-    `The transactions of ${ensembleLabel(span.backup.manifest.ensemble)} are complete only until ${timeText(span.completeMs)}. Check the dashboard that copies them. If none should, add --no-transactions.`,
+    `The transactions for ${ensembleLabel(span.backup.manifest.ensemble)} are complete only until ${timeText(span.completeMs)}. Check the dashboard that copies them. If you do not copy transactions, add --no-transactions.`,
   ];
 }
 

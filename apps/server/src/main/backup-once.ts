@@ -43,7 +43,7 @@ export interface BackupOutcome {
 /** Makes one backup, and applies the retention if one is given. @throws ConfigError */
 export async function backUpOnce(options: BackupOnceOptions): Promise<BackupOutcome> {
   const { external, declared, storage, ensemble } = await prepare(options, true);
-  if (external === null) throw new ConfigError('name the ensemble with --connect or --connect-config');
+  if (external === null) throw new ConfigError('specify the ensemble with --connect or --connect-config');
   const store = new ManagedStore(storage, ensemble);
   const { keep } = declared;
   const { made, deleted, damaged, failures } = await backUpAndPrune({
@@ -56,12 +56,12 @@ export async function backUpOnce(options: BackupOnceOptions): Promise<BackupOutc
   if (made instanceof BackupError) return outcome;
   // A key that may only write cannot list. `made` has the paths that the manifest of an encrypted backup leaves out.
   const nameDamaged = (id: string, why: ManifestFault): void => {
-    if (why === 'damaged') options.print?.(`${id} is left out: ${MANIFEST_FAULTS[why]}`);
+    if (why === 'damaged') options.print?.(`${id} was skipped: ${MANIFEST_FAULTS[why]}`);
   };
   const listed = await store.list(nameDamaged).catch((error: unknown) => {
     if (!(error instanceof FaultError)) throw error;
     options.print?.(
-      `Warning: the tree is not compared with earlier backups, which cannot be listed: ${error.fault.about}`,
+      `Warning: the tree was not compared with earlier backups because they could not be listed: ${error.fault.about}`,
     );
     return [];
   });
@@ -82,7 +82,7 @@ export async function prepare(options: BackupOnceOptions, needsServers = false) 
   const declared = await withFlags(external?.backups, options.backups);
   const { to, s3 } = declared;
   const storage = s3 !== null ? new S3Storage(s3, tmpdir()) : to !== null ? folderStorage(to) : null;
-  if (storage === null) throw new ConfigError('say where the backups are with --to DIR or --s3 FILE');
+  if (storage === null) throw new ConfigError('specify the backup location with --to DIR or --s3 FILE');
   return { external, declared, storage, ensemble: external && ensembleOf(external) };
 }
 

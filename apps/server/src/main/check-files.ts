@@ -50,7 +50,7 @@ export function repairFiles(options: RepairOptions): Promise<void> {
     if (chosen.length === 1) return chosen;
     const names = members.map(({ name }) => name).join(', ');
     throw new StartError(
-      `these files are of ${names}. Choose one with --member; "vivarium open" shows which is newest`,
+      `these files belong to ${names}. Choose one with --member; "vivarium open" shows which is newest`,
     );
   };
   return withCheck(options, choose, async (check, [member]) => {

@@ -42,7 +42,7 @@ export async function compareCopies({
     print(`Warning: ${warning}`),
   );
   if (external === null || external.clients.chroot !== '')
-    throw new ConfigError('name the ensemble with --connect or --connect-config, without a chroot');
+    throw new ConfigError('specify the ensemble with --connect or --connect-config, without a chroot');
   const outcomes: ComparisonOutcome[] = [];
   for (const source of sources) {
     const { znodes, isDamaged } = await readCopy(source, signal);
@@ -105,8 +105,8 @@ function verdictOf(
   { changed, missing, different, undeleted, unreadable }: ZnodesByOutcome,
 ): string {
   const lostCount = missing.length + different.length;
-  if (lostCount > 0) return `${target} lacks writes to ${plural(lostCount, 'znode')}`;
-  if (undeleted.length > 0) return `${target} may lack ${plural(undeleted.length, 'delete')}`;
+  if (lostCount > 0) return `${target} is missing writes to ${plural(lostCount, 'znode')}`;
+  if (undeleted.length > 0) return `${target} may be missing ${plural(undeleted.length, 'delete')}`;
   if (unreadable.length > 0) return 'not all znodes could be compared';
   return changed.length > 0
     ? `cannot tell whether writes to ${plural(changed.length, 'znode')} are missing`
@@ -124,12 +124,12 @@ function linesOf(source: string, target: string, outcomes: ZnodesByOutcome, isDa
     ...listed('undeleted', undeleted),
     ...listed('unreadable', unreadable, UNREADABLE_MAX),
     changed.length > 0 &&
-      'Changed znodes seem to have been written or deleted since, but a lost write can look the same. Keep this copy unless your clients did that.',
+      'The changed znodes appear to have been written or deleted after this copy was made, but a lost write can look the same. Keep this copy unless you know that your clients made those changes.',
     undeleted.length > 0 &&
-      'The copy lacks the undeleted znodes. Either their deletes are lost, or another side of a split created them.',
-    isDamaged && 'Some files are damaged. Only their readable records were compared, so keep them.',
-    unreadable.length > 0 && 'Repeat this with a login that may read everything.',
+      'The undeleted znodes are not in this copy. Either their deletes were lost, or they were created on the other side of a split.',
+    isDamaged && 'Some files are damaged. Only their readable records were compared, so keep the files.',
+    unreadable.length > 0 && 'Run this again with credentials that can read every znode.',
     missing.length + different.length > 0 &&
-      `Do not merge two trees: a missing znode may be a task that the ensemble has finished. If the application needs a PATH, restore it with this command. Any other PATH gets the copy's values, even over newer ones: ${restore}`,
+      `Do not merge two trees: a missing znode may be a task that the ensemble has finished. If the application needs a PATH, restore it with the following command. Restoring any other PATH also writes the copy's values, even over newer ones: ${restore}`,
   ].filter((line) => line !== false);
 }

@@ -15,7 +15,7 @@ export async function openDataFolder(
 ): Promise<FolderLock> {
   if (!(await makePrivateFolder(dataDir).catch(explainFullDisk(dataDir))))
     print(
-      `Warning: icacls could not restrict ${dataDir}, so other users may read the keys in it. Use a folder in your profile`,
+      `Warning: icacls could not restrict ${dataDir}, so other users may be able to read the keys in it. Use a directory in your user profile`,
     );
   const lock = await FolderLock.acquire(dataDir).catch(explainFullDisk(dataDir));
   stack.defer(() => lock.release());
@@ -27,7 +27,7 @@ export async function openDataFolder(
 export function explainFullDisk(dataDir: string): (error: unknown) => never {
   return (error) => {
     if (!hasCode(error, 'ENOSPC', 'EDQUOT')) throw error;
-    const message = `the disk of the data folder ${dataDir} is full. Free some space on it, and start again`;
+    const message = `the disk containing the data directory ${dataDir} is full. Free up space and try again`;
     throw new StartError(message, { cause: error });
   };
 }

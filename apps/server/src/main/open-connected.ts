@@ -56,7 +56,7 @@ export async function openConnected(
   const { clients, safeMode, protectedPrefixes, title } = external;
   clients.onKerberosFault = (cause) => print(`Warning: ${cause}`);
   if (clients.tunnel !== null && !title.includes(clients.tunnel.name))
-    print(`${title} is reached through ${clients.tunnel.name}`);
+    print(`Connecting to ${title} through ${clients.tunnel.name}`);
   const savedAs = server.added?.storedAs(external.name);
   const opened = await openConnectedState({ dataDir, log: print }, clients, external.name, savedAs);
   const saved = server.added?.identityOf(opened, external.name !== undefined);

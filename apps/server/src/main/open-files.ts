@@ -48,7 +48,7 @@ export function openFiles(options: OpenOptions): Promise<Omit<Dashboard, 'member
     const taken: number[] = [];
     await listen(server, options, taken);
     for (const member of members) for (const line of describe(member)) print(printable(line));
-    if (taken.length > 0) print(`Other programs use port ${taken.join(', ')}; --port chooses another`);
+    if (taken.length > 0) print(`Ports already in use: ${taken.join(', ')}. Use --port to choose a port`);
     const url = server.newUrl();
     print(`Vivarium is at ${url}`);
     return { url, port: server.port, newUrl: (rights) => server.newUrl(rights), close: () => stack.close() };
@@ -59,7 +59,7 @@ async function openFilesServer(options: OpenOptions, stack: CloseStack) {
   const { chosen, print = () => undefined } = options;
   const paths = chosen === undefined ? options.paths : [await fetchChosen(chosen, print, stack)];
   const onUnpack = (archive: string): void =>
-    print(`Unpacking ${printable(archive)} into a temporary folder`);
+    print(`Extracting ${printable(archive)} to a temporary directory`);
   const { members } = stack.use(await locateFiles(paths, { ...options, onUnpack }));
   const dataDir = stack.use(temporaryFolder()).path;
   const makeRoom = (): void => {
@@ -107,5 +107,5 @@ function describe({ name, kind, snapshots, logs, snapshotFolder, logFolder }: Me
   const line = `${name}: ${counted(snapshots.length, 'snapshot')} and ${counted(logs.length, 'log')} in ${folders}`;
   const mayLackLogs =
     kind === 'folder' && logs.length === 0 && snapshots.length > 0 && snapshotFolder.path === logFolder.path;
-  return mayLackLogs ? [line, '  If this member has a dataLogDir, open both folders: DATA,LOGS'] : [line];
+  return mayLackLogs ? [line, '  If this member has a dataLogDir, open both directories: DATA,LOGS'] : [line];
 }

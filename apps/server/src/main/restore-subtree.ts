@@ -56,7 +56,7 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
   const external = await connectedEnsemble({ ...connection, signal }, (warning) =>
     print(`Warning: ${warning}`),
   );
-  if (external === null) throw new ConfigError('name the ensemble with --connect or --connect-config');
+  if (external === null) throw new ConfigError('specify the ensemble with --connect or --connect-config');
   const stack = new CloseStack();
   try {
     const dataDir = resolve(connection.dataDir ?? DEFAULT_DATA_DIR);
@@ -82,7 +82,7 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
     const outcome = await previewAndWrite(deps, at, { ...options, print });
     if (outcome.canUndo)
       print(
-        `To undo this, start "vivarium up" with the same connection and --data ${dataDir}, and open Activity.`,
+        `To undo this, run "vivarium up" with the same connection and --data ${dataDir}, then open the Activity page.`,
       );
     return outcome.result;
   } catch (error) {
@@ -94,7 +94,10 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
 
 async function untilConnected({ viewModel, connection }: Services, signal: AbortSignal): Promise<void> {
   for (let ms = 0; viewModel.view().client.state !== 'connected'; ms += 50) {
-    if (ms >= CONNECT_MS) throw new StartError(`no session with ${connection}. "vivarium doctor" shows why`);
+    if (ms >= CONNECT_MS)
+      throw new StartError(
+        `could not open a session with ${connection}. Run "vivarium doctor" to find out why`,
+      );
     await delay(50, undefined, { signal });
   }
 }
@@ -103,10 +106,10 @@ async function untilConnected({ viewModel, connection }: Services, signal: Abort
 function lockLine({ writes, connection }: Services, unlockReason: string | undefined): string | null {
   const { mode, least } = writes.safeMode.decided;
   if (mode !== 'locked') return null;
-  const locked = `${connection} is locked (${least?.mode === 'locked' ? least.setting : 'the safe mode of its page'}).`;
+  const locked = `${connection} is locked (${least?.mode === 'locked' ? least.setting : 'the safe mode set in its dashboard'}).`;
   return unlockReason === undefined
     ? `${locked} This is only a preview. To write, add --unlock "REASON".`
-    : `${locked} It will be unlocked for this restore, and your reason goes into the audit log.`;
+    : `${locked} It will be unlocked for this restore, and your reason will be recorded in the audit log.`;
 }
 
 /** Unlocks until the command ends, however long it writes. An unlock is never stored. */
@@ -137,7 +140,7 @@ async function previewAndWrite(services: Services, at: string, options: SubtreeO
     return jobs.view(id);
   };
   const preview = await run('restorePlan', subject);
-  if (preview.fault?.code === 'NONODE') throw new StartError(`that tree has no znode ${path}`);
+  if (preview.fault?.code === 'NONODE') throw new StartError(`${path} does not exist in the source tree`);
   if (preview.fault !== null) throw new FaultError(preview.fault);
   const steps = await storedPlanOf(jobs, preview.id);
   for (const line of previewLines(

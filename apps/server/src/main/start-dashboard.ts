@@ -50,11 +50,13 @@ export async function startDashboard(given: DashboardOptions = {}): Promise<Dash
   const files = [given.connectConfig?.file, given.alertsFile, given.backups?.s3File].flatMap(
     (file) => file ?? [],
   );
-  const noEffect = 'has no effect on "vivarium up": use one of the flags that --help lists';
+  const noEffect = 'has no effect on "vivarium up": use one of the flags listed in --help';
   for (const warning of unreadVariables(process.env, files, noEffect)) warnOfGuard(warning);
   const protectedPrefixes = (given.protectedPrefixes ?? []).flatMap((path) =>
     widenedPath(path, (mistake, meant) =>
-      warnOfGuard(`--protect: ${mistake}: write ${meant.join(',')}. Until then, all of that is protected`),
+      warnOfGuard(
+        `--protect: ${mistake}: use ${meant.join(',')}. Until then, all of those paths are protected`,
+      ),
     ),
   );
   const options = { ...given, print, protectedPrefixes, configWarnings };
@@ -122,11 +124,11 @@ async function start(
   await opening;
   const member = external?.clients.connectString ?? connectStringOf(ensemble);
   if (taken.length > 0)
-    print(`Other programs use port ${taken.join(', ')}; --port and --client-port choose others`);
+    print(`Ports already in use: ${taken.join(', ')}. Use --port and --client-port to choose ports`);
   print(
     isSavedOnly || external?.clients.tunnel
-      ? `Data are in ${dataDir}`
-      : `ZooKeeper clients connect to ${member}; data are in ${dataDir}`,
+      ? `Data is stored in ${dataDir}`
+      : `ZooKeeper clients connect to ${member}; data is stored in ${dataDir}`,
   );
   for (const line of remarks(external, options)) print(line);
   print(`Vivarium is at ${url}`);
@@ -149,13 +151,13 @@ function remarks(external: ConnectedEnsemble | null, { demo = false }: Dashboard
     const { unused } = external;
     return unused.length === 0
       ? []
-      : [`Ignored, because "vivarium up" has one user with all rights: ${unused.join(', ')}`];
+      : [`Ignored because "vivarium up" has a single user with full access: ${unused.join(', ')}`];
   }
   if (demo === 'large')
-    return ['A demo runs below /demo, and simulates Kafka, ClickHouse, Solr and HBase with 40,000 znodes'];
+    return ['A demo is running under /demo, simulating Kafka, ClickHouse, Solr and HBase with 40,000 znodes'];
   return demo === false
     ? []
-    : ['A demo runs below /demo, at most ten writes a second; --no-demo turns it off'];
+    : ['A demo is running under /demo with at most ten writes per second; use --no-demo to turn it off'];
 }
 
 function prepare(

@@ -165,7 +165,7 @@ async function expectNothingDestroyed(files: Files, damage: Damage, prng: Prng):
   const folder = folderWith(before);
   const { said, refusal } = await started(folder);
   expectBytesKept(folder, damaged);
-  expect(said).toContain(`the data folder is ${folder}`);
+  expect(said).toContain(`the data directory is ${folder}`);
   if (refusal !== null) {
     expect(Object.keys(filesIn(folder))).toEqual(Object.keys(before).sort());
     expect(refusal).toContain(`Leave the files as they are, and run "vivarium open ${folder}"`);

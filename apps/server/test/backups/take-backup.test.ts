@@ -203,7 +203,7 @@ describe('an encrypted backup', () => {
     const summed = (await verify()).backups[0]!;
     expect([summed.verifiedAtMs, summed.checkedAtMs! > made.checkedAtMs!]).toEqual([made.verifiedAtMs, true]);
     expect((await verify(other.file)).faults).toEqual([
-      `${made.id} is not loaded: it is encrypted and requires --identity FILE with the secret key for ${own.recipient}.`,
+      `${made.id} was not loaded: it is encrypted and requires --identity FILE with the secret key for ${own.recipient}.`,
     ]);
     const { backups, faults } = await verify(own.file);
     expect([faults, backups[0]!.verifiedAtMs! > made.verifiedAtMs!]).toEqual([[], true]);
@@ -273,7 +273,7 @@ describe('backups in a folder', () => {
     const moved = { ...optionsOf(), connect: '127.0.0.1:1', print: (line: string) => lines.push(line) };
     const { backups, faults } = await listBackups({ ...moved, maxAgeMs: 3_600_000 });
     expect([backups.length, faults]).toEqual([0, [`${to} has no verified backup.`]]);
-    expect(lines.join()).toContain('List without --connect');
+    expect(lines.join()).toContain('Run without --connect');
   });
 
   it('stop counting when their file is cut off or changed', async () => {
@@ -318,8 +318,8 @@ describe('backups in a bucket', () => {
       key.includes(method === 'DELETE' ? locked : `${denied}/manifest`) ? [403, 'AccessDenied'] : undefined;
     const lines: string[] = [];
     const { faults } = await listBackups({ ...options, verify: true, print: (line) => lines.push(line) });
-    expect(lines).toEqual([`${whole} is left out: its manifest is in an S3 archive storage class`]);
-    expect(faults).toEqual([`${denied} is left out: its manifest cannot be read.`]);
+    expect(lines).toEqual([`${whole} was skipped: its manifest is in an S3 archive storage class`]);
+    expect(faults).toEqual([`${denied} was skipped: its manifest cannot be read.`]);
     expect(await states(options)).toEqual(['verified', 'verified', 'Archived']);
     const store = new ManagedStore(new S3Storage(await loadS3(s3.s3File), folder), null);
     for (const id of [whole, cold]) await expect(store.fetch(id)).rejects.toThrow('BACKUP_ARCHIVED');

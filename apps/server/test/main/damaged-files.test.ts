@@ -80,12 +80,12 @@ describe('vivarium up on a folder with damaged files', () => {
     await writeFile(join(dataDir, OWN, 'alerts.json'), '{"version":1,"messages":[]}');
     const audit = (await readdir(dataDir)).find((name) => name.startsWith('audit-')) as string;
     damaged = {
-      'added-ensembles.json': 'added on the page are not shown',
-      [audit]: 'fails its integrity check',
+      'added-ensembles.json': 'added in the dashboard are not shown',
+      [audit]: 'failed its integrity check',
       [`${OWN}/guard.json`]: 'writes are locked',
-      [`${OWN}/alerts.json`]: 'alert messages are missing',
+      [`${OWN}/alerts.json`]: 'alerts are missing',
       [`${OWN}/jobs/${sizes.id}/job.json`]: 'job is not listed',
-      [`${OWN}/jobs/${listed.id}/items.jsonl`]: 'results of the job are missing',
+      [`${OWN}/jobs/${listed.id}/items.jsonl`]: 'of the job’s results are missing',
       [`${OWN}/jobs/${exported.id}/export.jsonl`]: 'cannot be downloaded',
       [`${OWN}/undo/${copied.id}.jsonl`]: 'undo is partial',
       [`${OWN}/uploads/${upload}.jsonl`]: 'cannot be imported',

@@ -123,7 +123,7 @@ it('treats /keeper as the system tree of ClickHouse Keeper, which has no quotas'
   );
   expect((await asker.get('/api/quota?path=/ch')).json<Fault>().code).toBe('KEEPER_NO_QUOTAS');
   const line = await asker.post('/api/shell', { session: null, line: 'listquota /ch' });
-  expect(line.text).toContain('ClickHouse Keeper does not support them');
+  expect(line.text).toContain('ClickHouse Keeper does not support quotas');
 });
 
 it('sends ClickHouse Keeper only the operations that its feature flags enable', async () => {

@@ -25,7 +25,7 @@ export function loginPlan(
   kerberos: KerberosCredentials | null,
 ): LoginPlan {
   if (sasl !== null && kerberos !== null)
-    throw new TypeError('a session has one SASL login: set either sasl or kerberos');
+    throw new TypeError('only one SASL mechanism is allowed: set either sasl or kerberos');
   return {
     ...(kerberos === null
       ? {}

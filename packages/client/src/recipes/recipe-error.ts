@@ -4,7 +4,9 @@ export class SessionLostError extends Error {
   override readonly cause: 'expired' | 'auth-failed' | 'closed';
 
   constructor(cause: 'expired' | 'auth-failed' | 'closed') {
-    super(`The session is over (${cause}): its nodes are gone. Open a new client and join again.`);
+    super(
+      `The session has ended (${cause}), and its ephemeral znodes are gone. Open a new client and join again.`,
+    );
     this.cause = cause;
   }
 }

@@ -61,7 +61,7 @@ export class ItemLostError extends Error {
   readonly path: string;
 
   constructor(path: string) {
-    super(`${path} is not claimed by this session any more: somebody else may have it.`);
+    super(`${path} is no longer claimed by this session. Another client may have claimed it.`);
     this.path = path;
   }
 }
@@ -76,7 +76,7 @@ export class ItemInDoubtError extends Error {
   readonly data: Uint8Array;
 
   constructor(path: string, data: Uint8Array) {
-    super(`${path} is gone, and whether this client took it cannot be known: the reply was lost.`);
+    super(`${path} is gone, but the reply was lost, so it is unknown whether this client took it.`);
     this.path = path;
     this.data = data;
   }

@@ -20,7 +20,7 @@ export function readClickHouse(zookeeper: XmlElement, siblings: readonly XmlElem
     if (element === undefined) return null;
     if (SUBSTITUTED.some((attribute) => attribute in element.attributes))
       throw new ConfigError(
-        `${element.place}: <${element.name}> comes from a variable or another file; write the value itself`,
+        `${element.place}: <${element.name}> comes from a variable or another file; enter the value directly`,
       );
     return { key: `<${element.name}>`, value: element.text.trim(), place: element.place };
   };
@@ -42,7 +42,7 @@ export function readClickHouse(zookeeper: XmlElement, siblings: readonly XmlElem
     if (!nodes.includes(child) && child.name !== 'root' && child.name !== 'identity')
       pass(child, 'unsupported');
   const root = written(childOf(zookeeper, 'root'))?.value ?? '';
-  if (root !== '' && !root.startsWith('/')) throw new ConfigError(`${own.place}: <root> must begin with /`);
+  if (root !== '' && !root.startsWith('/')) throw new ConfigError(`${own.place}: <root> must start with /`);
   const connect = servers.map(({ address }) => address).join(',') + root;
   const settings: [string, WrittenSetting | null][] = [
     ['connect', servers.length === 0 ? null : { ...own, value: connect }],

@@ -75,7 +75,9 @@ function loginOf(keys: ClientSettings['keys'], jaas: ClientText['jaas']): Login 
   if (module === undefined && sections.has(key))
     return { ...NO_LOGIN, skipped: [skip({ key, place }, 'empty')] };
   if (module === undefined && chosen !== undefined)
-    throw new ConfigError(`${chosen.place}: ${place} has no section "${key}"${names && `, but ${names}`}`);
+    throw new ConfigError(
+      `${chosen.place}: ${place} has no section "${key}"${names && `; available sections: ${names}`}`,
+    );
   if (sections.size === 0) return { ...NO_LOGIN, skipped: [skip({ key: WHOLE_FILE, place }, 'empty')] };
   if (module === undefined) return { ...NO_LOGIN, skipped: [skip({ key: names, place }, 'noSection')] };
   const login = moduleLogin(module, place);
@@ -93,12 +95,12 @@ function moduleLogin({ name, options }: JaasModule, place: string): Login {
     [...options.keys()].filter((key) => !used.test(key)).map((key) => skip({ key, place }, 'unsupported'));
   const variable = [...options].find(([, value]) => /\$\{[^{}]+\}/.test(value));
   if (variable !== undefined)
-    throw new ConfigError(`${place}: ${variable[0]} comes from a variable; write the value itself`);
+    throw new ConfigError(`${place}: ${variable[0]} comes from a variable; enter the value directly`);
   // Apache's client logs in by DIGEST-MD5 with any module that holds a password, and Kafka's manuals use their own.
   if (/(?:Digest|Plain)LoginModule$/.test(name)) {
     const [username, password] = [option('username'), option('password')];
     if (!username || password === undefined)
-      throw new ConfigError(`${place}: ${name} needs username and password for a client`);
+      throw new ConfigError(`${place}: ${name} requires a username and password for a client`);
     return { sasl: { username, password }, kerberos: null, skipped: others(/^(?:username|password)$/i) };
   }
   if (!name.endsWith('Krb5LoginModule'))
@@ -112,7 +114,7 @@ function moduleLogin({ name, options }: JaasModule, place: string): Login {
   const keytab = switched('keyTab', 'useKeyTab')?.replace(FILE_URL, '') ?? ibmPath(option('useKeytab'));
   const cache = switched('ticketCache', 'useTicketCache') ?? ibmPath(option('useCcache'));
   if (keytab === undefined && isTrue(option('useKeyTab')))
-    throw new ConfigError(`${place}: useKeyTab=true needs keyTab="FILE"`);
+    throw new ConfigError(`${place}: useKeyTab=true requires keyTab="FILE"`);
   for (const [key, value] of options)
     if (
       NO_INITIATOR.test(`${key}=${value}`) ||

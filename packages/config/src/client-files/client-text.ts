@@ -94,11 +94,11 @@ async function parseYaml(text: string, source: string): Promise<unknown[]> {
     throw new ConfigError(`${source} has more than ${DOCUMENTS_MAX} YAML documents`);
   const [error] = documents.flatMap(({ errors }) => errors);
   if (error !== undefined)
-    throw new ConfigError(`${source} line ${error.linePos?.[0].line ?? 1}: this YAML cannot be read`);
+    throw new ConfigError(`${source} line ${error.linePos?.[0].line ?? 1}: invalid YAML`);
   try {
     return documents.map((document) => document.toJS({ maxAliasCount: 0 }));
   } catch (cause) {
-    throw new ConfigError(`${source}: aliases are not supported; write the values themselves`, { cause });
+    throw new ConfigError(`${source}: aliases are not supported; enter the values directly`, { cause });
   }
 }
 
@@ -208,7 +208,7 @@ function readElements(top: readonly XmlElement[], source: string): ParsedSetting
     }));
   if (written.length === 0)
     throw new ConfigError(
-      `${source} has neither ClickHouse's <zookeeper> nor a <property> of HBase or Hadoop`,
+      `${source} contains neither a ClickHouse <zookeeper> element nor an HBase or Hadoop <property>`,
     );
   return readClientKeys(withVariables(written));
 }

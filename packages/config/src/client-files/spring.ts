@@ -76,6 +76,6 @@ export function requireOneAddress(addresses: readonly (string | undefined)[]): v
   const { size } = new Set(addresses.filter((each) => each !== undefined));
   if (size > 1)
     throw new ConfigError(
-      `${size} registries or profiles have different ZooKeeper addresses; keep only the one that you mean`,
+      `${size} registries or profiles have different ZooKeeper addresses; keep only the one you want`,
     );
 }

@@ -7,20 +7,20 @@ export interface WrittenSetting {
 }
 
 const REASONS = {
-  unknown: 'this key is not known',
+  unknown: 'unknown key',
   unsupported: 'Vivarium does not support this setting',
-  variable: 'its value comes from a variable or another file; write the value itself',
-  ofServer: 'it configures the server; give the client its own certificates or login',
-  tlsOff: 'TLS is not turned on; set zookeeper.client.secure=true',
-  turnedOff: 'another setting turns it off or replaces it',
+  variable: 'its value comes from a variable or another file; enter the value directly',
+  ofServer: 'it is a server setting; give the client its own certificates or credentials',
+  tlsOff: 'TLS is not enabled; set zookeeper.client.secure=true',
+  turnedOff: 'another setting disables or overrides it',
   noSection:
-    'the JAAS file has no section "Client", so there is no SASL login; choose another with zookeeper.sasl.clientconfig=NAME',
-  empty: 'it has no setting for a ZooKeeper client',
+    'the JAAS file has no "Client" section, so SASL is not configured; choose another section with zookeeper.sasl.clientconfig=NAME',
+  empty: 'it contains no ZooKeeper client settings',
   loopback:
-    'only each member itself can reach it, so the hosts of the server lines are used, with the TLS port if there is one',
-  noHost: 'it names no host, and 0.0.0.0 is none; write the name under which this server is reached',
-  noLogin: 'no Kerberos login is configured; add a JAAS file or --kerberos',
-  localFile: 'it needs a file of this machine, which only flags and files may name',
+    'it is reachable only from the member itself, so Vivarium uses the hosts in the server lines, with the TLS port if one is set',
+  noHost: "it has no host name, and 0.0.0.0 cannot be used as one; enter the server's reachable host name",
+  noLogin: 'Kerberos is not configured; add a JAAS file or --kerberos',
+  localFile: 'it refers to a local file, which is allowed only in flags and configuration files',
 } as const;
 
 /** The key of a skipped setting that stands for everything in its file. */

@@ -39,7 +39,7 @@ export function parseXml(text: string, source: string): readonly XmlElement[] {
     if (!(error instanceof XmlError)) throw error;
     // The parser's message quotes the text, which may hold a password.
     const open = /^Missing end tag for element (?!_ )(\S+)/.exec(error.message)?.[1];
-    const cause = open === undefined ? 'this XML cannot be read' : `<${open}> is not closed`;
+    const cause = open === undefined ? 'invalid XML' : `<${open}> is not closed`;
     throw new ConfigError(`${source} line ${error.line}: ${cause}`);
   }
 }

@@ -66,7 +66,7 @@ export function readZooCfg(written: readonly WrittenSetting[], wantsTls: boolean
     const plainHost = hasClientHost && !local.includes(line) ? clientHost : quorumHost;
     const host = isOwnPort && !WILDCARDS.has(line.secureHost) ? line.secureHost : plainHost;
     const port = isOwnPort ? (line.securePort ?? common?.value) : clientPort;
-    if (host === '') throw new ConfigError(`${place}: ${key} is not host:port:port`);
+    if (host === '') throw new ConfigError(`${place}: ${key} must be host:port:port`);
     if (port === undefined) throw new ConfigError(`${place}: ${key} has no client port; add clientPort`);
     return serverAt(host, port, line);
   });

@@ -35,7 +35,7 @@ export function readJaasFile(location: string): JaasSections {
     text = decodedText(/^file:\/\/?[^/]?/.test(named) ? pathOf(named) : named);
   } catch (cause) {
     const code = (((cause as Error).cause ?? cause) as NodeJS.ErrnoException).code ?? String(cause);
-    throw new ConfigError(`the logins in ${named} cannot be read: ${code}`, { cause });
+    throw new ConfigError(`the credentials in ${named} cannot be read: ${code}`, { cause });
   }
   return parseJaas(text, named);
 }

@@ -11,7 +11,7 @@ export class MalformedEscape extends Error {
   readonly line: number;
 
   constructor(line: number) {
-    super(`line ${line} holds a \\u that is not followed by four hexadecimal digits`);
+    super(`line ${line} contains a \\u that is not followed by four hexadecimal digits`);
     this.line = line;
   }
 }

@@ -18,7 +18,7 @@ import { type AdminError, withoutIdleLimit } from './snapshot-command.ts';
 
 const SEED_LIMIT = 2 ** 31;
 const ONLY_STANDALONE =
-  'A member of an ensemble cannot restore alone: stop all members, and start them from the same snapshot';
+  'An ensemble member cannot be restored on its own: stop all members and start them from the same snapshot';
 
 /** Handles the AdminServer's rate-limited `restore` command, which replaces the tree with an uploaded snapshot. */
 export class RestoreCommand {
@@ -48,9 +48,7 @@ export class RestoreCommand {
         return lastZxid;
       });
     } catch (error) {
-      context.logger.warn(
-        `nothing was restored for a client of the AdminServer: ${(error as Error).message}`,
-      );
+      context.logger.warn(`AdminServer restore request failed: ${(error as Error).message}`);
       return { status: 500, error: null };
     } finally {
       this.isRunning = false;

@@ -73,7 +73,7 @@ export class SnapshotCommand {
       return null;
     } catch (error) {
       if (response.headersSent || response.destroyed) return null;
-      context.logger.warn(`no snapshot for a client of the AdminServer: ${(error as Error).message}`);
+      context.logger.warn(`AdminServer snapshot request failed: ${(error as Error).message}`);
       return { status: 500, error: null };
     }
   }

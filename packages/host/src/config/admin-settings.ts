@@ -51,7 +51,7 @@ export function readAdminConfig(settings: SettingsReader, byDefault: boolean): A
   const key = forced ? 'admin.forceHttps' : 'admin.portUnification';
   if (settings.text('ssl.quorum.keyStore.location') === null) {
     // If HTTPS is requested but no key store is set, disable the AdminServer. Like Apache, never fall back to HTTP.
-    settings.warnIfSet(key, 'it needs ssl.quorum.keyStore.location, so there is no AdminServer');
+    settings.warnIfSet(key, 'it requires ssl.quorum.keyStore.location, so the AdminServer is disabled');
     return null;
   }
   const keys = readTlsKeys(settings, 'ssl.quorum', key, false);

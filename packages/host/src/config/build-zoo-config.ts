@@ -31,7 +31,7 @@ export function buildZooConfig(
   readSettings: ReadSettings,
   knownMyid?: number,
 ): ZooConfig {
-  const dataDir = resolve(settings.requiredText('dataDir', 'it names the folder that holds the data'));
+  const dataDir = resolve(settings.requiredText('dataDir', 'specify the data directory'));
   const dataLogDir = resolve(settings.text('dataLogDir') ?? dataDir);
   settings.choice('electionAlg', { 3: 3 }, 3);
   const servers = readServers(settings, readSettings);
@@ -76,7 +76,7 @@ export function buildZooConfig(
     throw settings.missing('clientPort', '');
   if (clientPort === null && secureClientPort === null)
     throw new ConfigError(
-      `${file ?? 'the configuration'}: neither clientPort nor secureClientPort is set: no client could connect`,
+      `${file ?? 'the configuration'}: neither clientPort nor secureClientPort is set, so clients cannot connect`,
     );
   warnAboutOthers(settings, secureClientPort !== null);
   return { ...config, warnings: settings.warnings };
@@ -89,15 +89,17 @@ function readServers(settings: SettingsReader, readSettings: ReadSettings): Serv
   const own = ['server.', 'group.', 'weight.'].flatMap((prefix) => settings.withPrefix(prefix));
   const dynamic = settings.text('dynamicConfigFile');
   if (dynamic !== null && own.length > 0)
-    throw new ConfigError(`${own[0]![1].place}: ${own[0]![0]} must stand in ${dynamic} (dynamicConfigFile)`);
+    throw new ConfigError(`${own[0]![1].place}: ${own[0]![0]} must be in ${dynamic} (dynamicConfigFile)`);
   const lines = dynamic === null ? own : [...readDynamic(readSettings(dynamic), dynamic)];
   const list = readServerList(lines, multiAddress);
   if (list.servers.length > 0 && list.voters.length === 0)
-    throw new ConfigError('the server lines name observers only: at least one participant is needed');
+    throw new ConfigError('the server lines list only observers: at least one participant is required');
   if (list.voters.length === 1 && standaloneEnabled && list.observers.length > 0)
-    throw new ConfigError('the server lines name one participant and observers: observers need an ensemble');
+    throw new ConfigError(
+      'the server lines list observers but only one participant: observers require an ensemble',
+    );
   if (!standaloneEnabled && list.voters.length === 0)
-    throw new ConfigError('standaloneEnabled=false needs server lines, and there are none');
+    throw new ConfigError('standaloneEnabled=false requires server lines, but there are none');
   return dynamic === null ? list : { ...list, version: versionIn(dynamic) };
 }
 
@@ -112,7 +114,7 @@ function* readDynamic(found: Map<string, Setting>, file: string): Generator<[str
     if (key.startsWith(HIDDEN))
       throw new ConfigError(`${setting.place}: a byte-order mark hides this line; ${SAVE_PLAIN}`);
     if (!/^(server|group|weight)\./.test(key))
-      throw new ConfigError(`${setting.place}: ${key} must not stand in ${file} (dynamicConfigFile)`);
+      throw new ConfigError(`${setting.place}: ${key} is not allowed in ${file} (dynamicConfigFile)`);
     yield [key, setting];
   }
 }
@@ -136,7 +138,7 @@ function readPortUnification(settings: SettingsReader): boolean {
   const key = 'client.portUnification';
   if (!settings.boolean(key, false)) return false;
   if (settings.text('ssl.keyStore.location') !== null) return true;
-  settings.warnIfSet(key, 'without ssl.keyStore.location clients cannot use TLS');
+  settings.warnIfSet(key, 'without ssl.keyStore.location, clients cannot use TLS');
   return false;
 }
 
@@ -161,7 +163,8 @@ function readListenAddress(
 ): ListenAddress | null {
   const port = settings.port(key);
   const address = settings.text(`${key}Address`);
-  if (port === null && address !== null) throw settings.wrong(`${key}Address`, `it needs ${key} to be set`);
+  if (port === null && address !== null)
+    throw settings.wrong(`${key}Address`, `it requires ${key} to be set`);
   return port === null ? null : { address: specificAddress(address), port };
 }
 
@@ -186,14 +189,14 @@ function readMetrics(settings: SettingsReader): MetricsConfig | null {
   if (provider === null || provider.endsWith('.DefaultMetricsProvider')) return null;
   if (provider.endsWith('.NullMetricsProvider')) return null;
   if (!provider.endsWith('.PrometheusMetricsProvider'))
-    throw settings.wrong('metricsProvider.className', `the full name ${PROMETHEUS} is allowed`);
+    throw settings.wrong('metricsProvider.className', `must be the full name ${PROMETHEUS}`);
   return { host, port };
 }
 
 function readStorage(settings: SettingsReader): StorageConfig {
   let snapRetainCount = settings.integer('autopurge.snapRetainCount', 3, { min: -(2 ** 31) });
   if (snapRetainCount < MIN_SNAP_RETAIN_COUNT) {
-    settings.warnings.push(`autopurge.snapRetainCount=${snapRetainCount} is too few: 3 are kept`);
+    settings.warnings.push(`autopurge.snapRetainCount=${snapRetainCount} is too low: using 3`);
     snapRetainCount = MIN_SNAP_RETAIN_COUNT;
   }
   const compression = settings.choice(
@@ -204,8 +207,7 @@ function readStorage(settings: SettingsReader): StorageConfig {
   if (compression !== '')
     settings.warnIfSet('snapshot.compression.method', 'snapshots are written uncompressed');
   const forceSync = settings.yesNo('forceSync', true);
-  if (!forceSync)
-    settings.warnIfSet('forceSync', 'a crash of this machine can lose writes that were acknowledged');
+  if (!forceSync) settings.warnIfSet('forceSync', 'a machine crash can lose acknowledged writes');
   return {
     preAllocBytes: settings.integer('preAllocSize', 65_536, { floor: 0, unit: 'KB' }) * 1024,
     txnLogSizeLimitBytes: settings.integer('txnLogSizeLimitInKb', 0, { floor: 0, unit: 'KB' }) * 1024,
@@ -226,7 +228,10 @@ function readPurgeInterval(settings: SettingsReader): number {
   if (!settings.has(key)) return 0;
   const [, digits, unit = 'h'] = /^([+-]?[0-9]+)(ms|[smhd])?$/i.exec(settings.text(key) ?? '') ?? [];
   if (digits === undefined)
-    throw settings.wrong(key, 'a whole number of hours, or one with ms, s, m, h or d, is allowed');
+    throw settings.wrong(
+      key,
+      'must be a whole number of hours, or a whole number followed by ms, s, m, h or d',
+    );
   return Math.max(0, Number(digits) * UNIT_MS[unit.toLowerCase()]!);
 }
 

@@ -129,7 +129,7 @@ function pemStore(settings: SettingsReader, store: Store): StoreContents | null 
   if (location === null) return null;
   const type = settings.text(`${store}.type`)?.toUpperCase() ?? null;
   if (type === null ? extname(location) !== '.pem' : type !== 'PEM')
-    throw settings.wrong(key, 'only PEM files can be read; convert it to a name that ends in .pem');
+    throw settings.wrong(key, 'only PEM files are supported; convert the file and give it a .pem extension');
   const path = resolve(location);
   let pem: string;
   try {
@@ -139,7 +139,7 @@ function pemStore(settings: SettingsReader, store: Store): StoreContents | null 
       cause,
     });
   }
-  if (!pem.includes('-----BEGIN ')) throw new ConfigError(`${key}=${path} holds no PEM`);
+  if (!pem.includes('-----BEGIN ')) throw new ConfigError(`${key}=${path} contains no PEM data`);
   return { certificates: pem, privateKey: pem };
 }
 

@@ -23,17 +23,20 @@ export function folderWarnings(content: string, name: string): string[] {
     const written = lines[property.line - 1]?.trim() ?? '';
     const mistake = mistakeIn(written, value);
     if (mistake === null) return [];
-    return `${name} line ${property.line}: ${written}: ${mistake.cause}, so the folder is ${resolve(value)}; ${mistake.fix}`;
+    return `${name} line ${property.line}: ${written}: ${mistake.cause}, so the directory is ${resolve(value)}; ${mistake.fix}`;
   });
 }
 
 function mistakeIn(written: string, value: string): { cause: string; fix: string } | null {
   // The fix changes the folder, and a server that has already run would leave its data behind.
-  const move = 'and move any data that it has got';
+  const move = 'and move any data already stored there';
   if (written.replace(MEANT_ESCAPES, '').includes('\\'))
-    return { cause: 'a backslash begins an escape', fix: `if that is wrong, write / instead, ${move}` };
+    return {
+      cause: 'a backslash starts an escape sequence',
+      fix: `if that is unintended, use / instead ${move}`,
+    };
   if (QUOTE.test(Buffer.from(value, 'latin1').toString()))
-    return { cause: 'quotes are part of the path', fix: `if that is wrong, remove them, ${move}` };
+    return { cause: 'quotes are part of the path', fix: `if that is unintended, remove them ${move}` };
   if (isAbsolute(value)) return null;
-  return { cause: 'the path is relative to the working directory', fix: 'write that path in full' };
+  return { cause: 'the path is relative to the working directory', fix: 'use an absolute path' };
 }

@@ -61,7 +61,7 @@ export function readEnsembleConfig(
       `peerType=${peerType} differs from server.${sid}, which takes precedence: ${own?.role}`,
     );
   if (settings.text('oraclePath') !== null)
-    throw settings.wrong('oraclePath', 'an oracle for two members is not available');
+    throw settings.wrong('oraclePath', 'the two-member oracle is not supported');
   const sasl = readQuorumSaslConfig(settings);
   const membership = membershipOf(list);
   const times = readTimes(settings);
@@ -79,12 +79,10 @@ function readBindAttempts(settings: SettingsReader): number {
 function ownSid({ servers }: ServerList, myid: number | null, file: string): number {
   const sids = servers.map((server) => server.sid).sort((a, b) => a - b);
   if (myid === null)
-    throw new ConfigError(
-      `${file} is missing: it must hold the number of this server's line, one of ${sids.join(', ')}`,
-    );
+    throw new ConfigError(`${file} is missing: it must contain this server's ID, one of ${sids.join(', ')}`);
   if (!sids.includes(myid))
     throw new ConfigError(
-      `${file} holds ${myid}, but there is no server.${myid} in the configuration: it lists ${sids.join(', ')}`,
+      `${file} contains ${myid}, but there is no server.${myid} in the configuration: it lists ${sids.join(', ')}`,
     );
   return myid;
 }
@@ -120,13 +118,16 @@ function readTimes(settings: SettingsReader): QuorumTimes {
   return {
     tickTimeMs: settings.integer('tickTime', 3000, { min: 1, unit: 'ms' }),
     initLimitTicks: readLimit(settings, 'initLimit', 'to join its leader'),
-    syncLimitTicks: readLimit(settings, 'syncLimit', 'to answer its leader'),
+    syncLimitTicks: readLimit(settings, 'syncLimit', 'to respond to its leader'),
   };
 }
 
 function readLimit(settings: SettingsReader, key: 'initLimit' | 'syncLimit', what: string): number {
   const ticks = settings.optionalInteger(key, { min: 1, unit: 'ticks' });
   if (ticks === null)
-    throw settings.missing(key, `an ensemble needs it, the number of ticks a member has ${what}`);
+    throw settings.missing(
+      key,
+      `an ensemble requires it; set it to the number of ticks a member has ${what}`,
+    );
   return ticks;
 }

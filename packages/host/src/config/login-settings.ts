@@ -25,11 +25,11 @@ export function readSaslConfig(settings: SettingsReader): SaslConfig | null {
   const keepsFailed = settings.boolean('allowSaslFailedClients', false);
   const isFips = settings.boolean('fips-mode', false);
   if (file === null) {
-    if (section !== null) throw settings.wrong('sasl.serverconfig', `it needs -D${JAAS_FILE}=FILE`);
+    if (section !== null) throw settings.wrong('sasl.serverconfig', `it requires -D${JAAS_FILE}=FILE`);
     return null;
   }
   if (isFips) {
-    settings.warnIfSet('fips-mode', 'it excludes DIGEST-MD5, so clients cannot log in with SASL');
+    settings.warnIfSet('fips-mode', 'it disables DIGEST-MD5, so clients cannot authenticate with SASL');
     return null;
   }
   const modules = readJaasFile(file).get(section ?? 'Server');
@@ -39,7 +39,7 @@ export function readSaslConfig(settings: SettingsReader): SaslConfig | null {
   }
   const passwords = usersOf(modules);
   if (passwords === null) {
-    settings.warnings.push(`${file}: Kerberos is not available; clients that log in with it are refused`);
+    settings.warnings.push(`${file}: Kerberos is not supported; clients that use it will be rejected`);
     return null;
   }
   if (superPassword !== null && passwords.has('super')) passwords.set('super', superPassword);
@@ -58,22 +58,24 @@ export function readQuorumSaslConfig(settings: SettingsReader): QuorumSaslConfig
   const ofUsers = settings.text('quorum.auth.server.saslLoginContext') ?? 'QuorumServer';
   const ofSelf = settings.text('quorum.auth.learner.saslLoginContext') ?? 'QuorumLearner';
   if (logsIn && !isEnabled)
-    throw settings.wrong('quorum.auth.learnerRequireSasl', 'it needs quorum.auth.enableSasl=true');
+    throw settings.wrong('quorum.auth.learnerRequireSasl', 'it requires quorum.auth.enableSasl=true');
   if (isRequired && !logsIn)
-    throw settings.wrong('quorum.auth.serverRequireSasl', 'it needs quorum.auth.learnerRequireSasl=true');
+    throw settings.wrong('quorum.auth.serverRequireSasl', 'it requires quorum.auth.learnerRequireSasl=true');
   if (!isEnabled) return null;
   const file = settings.text(JAAS_FILE);
-  if (file === null) throw settings.wrong('quorum.auth.enableSasl', `it needs -D${JAAS_FILE}=FILE`);
+  if (file === null) throw settings.wrong('quorum.auth.enableSasl', `it requires -D${JAAS_FILE}=FILE`);
   const sections = readJaasFile(file);
   const passwords = usersOf(sections.get(ofUsers) ?? []);
   const own = sections.get(ofSelf);
   if (passwords === null || (own !== undefined && usersOf(own) === null))
-    throw new ConfigError(`${file}: Kerberos is not available, so members cannot log in at each other`);
-  if (passwords.size === 0) throw new ConfigError(`${file}: the section ${ofUsers} names no user`);
+    throw new ConfigError(
+      `${file}: Kerberos is not supported, so members cannot authenticate with each other`,
+    );
+  if (passwords.size === 0) throw new ConfigError(`${file}: the ${ofUsers} section lists no users`);
   const options = own?.[0]?.options;
   const [name, password] = [options?.get('username'), options?.get('password')];
   if (name === undefined || password === undefined)
-    throw new ConfigError(`${file}: the section ${ofSelf} needs a username and a password`);
+    throw new ConfigError(`${file}: the ${ofSelf} section requires a username and password`);
   return { passwords, isRequired, user: logsIn ? { name, password } : null };
 }
 
@@ -99,11 +101,11 @@ export function readAuthProviders(settings: SettingsReader): {
   const named = new Set<string>();
   for (const [key, { value }] of settings.withPrefix('authProvider.')) {
     const name = /\.(SASL|Ensemble|X509|IP|Digest)AuthenticationProvider$/.exec(value)?.[1];
-    if (name === undefined) settings.warnIfSet(key, 'authentication plug-ins of the JVM cannot run here');
+    if (name === undefined) settings.warnIfSet(key, 'JVM authentication plugins are not supported');
     else named.add(name);
   }
   const names = settings.list('ensembleAuthName') ?? [];
-  if (!named.has('Ensemble')) settings.warnIfSet('ensembleAuthName', `it needs ${ENSEMBLE_PROVIDER}`);
+  if (!named.has('Ensemble')) settings.warnIfSet('ensembleAuthName', `it requires ${ENSEMBLE_PROVIDER}`);
   return { saslAclsEnabled: named.has('SASL'), ensembleNames: named.has('Ensemble') ? names : null };
 }
 
@@ -113,17 +115,18 @@ export function readEnforcedAuth(
   hasSaslProvider: boolean,
 ): { readonly enforceAuthEnabled: boolean; readonly enforceAuthSchemes: readonly string[] } {
   if (settings.boolean('sessionRequireClientSASLAuth', false)) {
-    if (!hasSaslProvider) throw settings.wrong('sessionRequireClientSASLAuth', `it needs ${SASL_PROVIDER}`);
+    if (!hasSaslProvider)
+      throw settings.wrong('sessionRequireClientSASLAuth', `it requires ${SASL_PROVIDER}`);
     return { enforceAuthEnabled: true, enforceAuthSchemes: ['sasl'] };
   }
   const enforceAuthEnabled = settings.boolean('enforce.auth.enabled', false);
   const enforceAuthSchemes = settings.list('enforce.auth.schemes') ?? [];
   if (enforceAuthEnabled && enforceAuthSchemes.length === 0)
-    throw new ConfigError('enforce.auth.enabled=true needs enforce.auth.schemes, and there are none');
+    throw new ConfigError('enforce.auth.enabled=true requires enforce.auth.schemes, but none are set');
   if (enforceAuthSchemes.includes('sasl') && !hasSaslProvider)
-    throw settings.wrong('enforce.auth.schemes', `sasl needs ${SASL_PROVIDER}`);
+    throw settings.wrong('enforce.auth.schemes', `sasl requires ${SASL_PROVIDER}`);
   const unknown = enforceAuthSchemes.find((scheme) => !['digest', 'ip', 'x509', 'sasl'].includes(scheme));
   if (unknown !== undefined)
-    throw settings.wrong('enforce.auth.schemes', `there is no authentication scheme "${unknown}"`);
+    throw settings.wrong('enforce.auth.schemes', `unknown authentication scheme "${unknown}"`);
   return { enforceAuthEnabled, enforceAuthSchemes };
 }

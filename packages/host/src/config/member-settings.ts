@@ -80,7 +80,7 @@ function readSuperDigest(settings: SettingsReader): string | null {
   const digest = settings.text(SUPER_DIGEST);
   if (digest === null) return null;
   if (!/^[^:]+:[^:]+$/.test(digest))
-    throw settings.wrong(SUPER_DIGEST, 'user:base64(sha1(user:password)) is allowed');
-  settings.warnings.push(`${SUPER_DIGEST} is set: whoever knows its password passes every ACL`);
+    throw settings.wrong(SUPER_DIGEST, 'must be user:base64(sha1(user:password))');
+  settings.warnings.push(`${SUPER_DIGEST} is set: anyone with its password can bypass all ACLs`);
   return digest;
 }

@@ -24,7 +24,7 @@ export function readMemberTls(settings: SettingsReader): MemberTls | null {
   const reload = settings.boolean('sslQuorumReloadCertFiles', false);
   if (!dials && !acceptsPlain) return null;
   if (!dials && settings.text('ssl.quorum.keyStore.location') === null) {
-    settings.warnIfSet('portUnification', 'without ssl.quorum.keyStore.location members cannot use TLS');
+    settings.warnIfSet('portUnification', 'without ssl.quorum.keyStore.location, members cannot use TLS');
     return null;
   }
   const keys = readTlsKeys(settings, 'ssl.quorum', dials ? 'sslQuorum' : 'portUnification', reload);

@@ -19,6 +19,6 @@ export function readMyid(dataDir: string): number | null {
     );
   const line = text.split(/\r?\n/)[0]!;
   if (/^[+-]?[0-9]{1,15}$/.test(line)) return Number(line);
-  const remedy = /^\s*[0-9]+\s*$/.test(line) ? ': remove the blanks' : '';
-  throw new ConfigError(`${file} holds "${line}", which is not a number${remedy}`);
+  const remedy = /^\s*[0-9]+\s*$/.test(line) ? ': remove the whitespace' : '';
+  throw new ConfigError(`${file} contains "${line}", which is not a number${remedy}`);
 }

@@ -45,7 +45,7 @@ export function readZooConfig(
   // Apache's script passes these variables to the JVM in this order, so JVMFLAGS has priority.
   for (const name of ['SERVER_JVMFLAGS', 'JVMFLAGS']) {
     for (const key of cutProperties(env[name] ?? ''))
-      warnings.push(`${name}: the value of ${key} ends at the first blank; put the option in quotes`);
+      warnings.push(`${name}: the value of ${key} ends at the first space; put the option in quotes`);
     for (const [key, value] of systemProperties(env[name] ?? ''))
       if (key.startsWith(PREFIX) || BARE_KNOBS.has(key) || key === JAAS_FILE)
         settings.set(withoutPrefix(key), { value: value.trim(), place: name });
@@ -54,7 +54,7 @@ export function readZooConfig(
     const plain = withoutPrefix(key);
     const flag = settings.get(plain);
     if (flag !== undefined && FLAG_WINS.has(plain))
-      warnings.push(`${setting.place}: ${plain} is set by ${flag.place} too, which takes precedence`);
+      warnings.push(`${setting.place}: ${plain} is also set by ${flag.place}, which takes precedence`);
     else settings.set(plain, setting);
   }
   const reader = new SettingsReader(settings);
@@ -109,9 +109,7 @@ function readPropertiesFile(
     const comment = comments.find((each) => each.place === place && each.isLikely);
     if (comment !== undefined) warnings.push(comment.message);
     else if (/[\u0080-\u00ff]/.test(written + value))
-      warnings.push(
-        `${place}: bytes outside ASCII are read as ISO 8859-1, as Java reads them; write \\uXXXX`,
-      );
+      warnings.push(`${place}: non-ASCII bytes are read as ISO 8859-1, as in Java; use \\uXXXX`);
     settings.set(key, { value: value.trim(), place });
   }
   warnings.push(...folderWarnings(file.text, name));

@@ -49,7 +49,7 @@ export function readServerList(lines: readonly [string, Setting][], multiAddress
     if (!key.startsWith('server.')) continue;
     const server = readServerLine(key, setting, multiAddress);
     if (servers.some(({ sid }) => sid === server.sid))
-      throw wrong(key, setting, `there is another line for server ${server.sid}`);
+      throw wrong(key, setting, `server ${server.sid} is defined twice`);
     servers.push(server);
   }
   const listed = new Set(servers.map((server) => server.sid));
@@ -65,7 +65,7 @@ export function readServerList(lines: readonly [string, Setting][], multiAddress
     const outside = voters.find((voter) => !groups.has(voter.sid));
     if (outside !== undefined)
       throw new ConfigError(
-        `server.${outside.sid} is in no group: with group lines every voter must be in one`,
+        `server.${outside.sid} is not in a group: when groups are defined, every voter must be in one`,
       );
   }
   return {
@@ -94,17 +94,17 @@ function readServerLine(key: string, setting: Setting, multiAddress: boolean): S
   const sid = readSid(key, setting);
   if (/^["']|["']$/.test(setting.value)) throw fail('quotes are part of the value; remove them');
   const [servers, plain = '', secure = '', ...more] = setting.value.split(';');
-  if (more.length > 0) throw fail(`${SHAPE} is allowed`);
+  if (more.length > 0) throw fail(`must be ${SHAPE}`);
   const parts = servers!.split('|').map((address) => {
     const fields = splitAddress(address.trim());
-    if (fields.length < 3 || fields.length > 4) throw fail(`${SHAPE} is allowed`);
+    if (fields.length < 3 || fields.length > 4) throw fail(`must be ${SHAPE}`);
     const quorum = readPort(fields[1]!);
     const election = readPort(fields[2]!);
-    if (quorum === null || election === null) throw fail('ports are whole numbers from 0 to 65535');
+    if (quorum === null || election === null) throw fail('ports must be integers from 0 to 65535');
     if (quorum === election) throw fail('the quorum port and the election port must differ');
     return { host: fields[0]!, quorum, election, role: fields[3]?.toLowerCase() };
   });
-  if (parts.length > 1 && !multiAddress) throw fail('several addresses need multiAddress.enabled=true');
+  if (parts.length > 1 && !multiAddress) throw fail('multiple addresses require multiAddress.enabled=true');
   const roles = new Set(parts.map((part) => part.role).filter((role) => role !== undefined));
   if (roles.size > 1) throw fail('all addresses of a server must have the same role');
   const role = [...roles][0] ?? 'participant';
@@ -119,14 +119,14 @@ function readClientAddress(text: string, fail: (why: string) => ConfigError): Ho
   if (text === '') return null;
   const fields = splitAddress(text.trim());
   const port = readPort(fields.at(-1) ?? '');
-  if (fields.length > 2 || port === null) throw fail('after ";" [host:]port is allowed');
+  if (fields.length > 2 || port === null) throw fail('";" must be followed by [host:]port');
   return { host: fields.length === 2 ? fields[0]! : '0.0.0.0', port };
 }
 
 function readGroup(key: string, setting: Setting, groups: Map<number, number>): void {
   const group = readSid(key, setting);
   for (const item of setting.value.split(':')) {
-    if (!/^[0-9]+$/.test(item.trim())) throw wrong(key, setting, 'server ids joined by ":" are allowed');
+    if (!/^[0-9]+$/.test(item.trim())) throw wrong(key, setting, 'must be server IDs separated by ":"');
     const sid = Number(item);
     if (groups.has(sid)) throw wrong(key, setting, `server ${sid} is in more than one group`);
     groups.set(sid, group);
@@ -134,7 +134,7 @@ function readGroup(key: string, setting: Setting, groups: Map<number, number>): 
 }
 
 function readWeight(key: string, setting: Setting): number {
-  if (!/^[0-9]+$/.test(setting.value)) throw wrong(key, setting, 'a whole number from 0 is allowed');
+  if (!/^[0-9]+$/.test(setting.value)) throw wrong(key, setting, 'must be a non-negative integer');
   return readSid(key, setting);
 }
 

@@ -75,7 +75,7 @@ export class SettingsReader {
       if (written === key || plainKey(written).toLowerCase() !== key.toLowerCase()) continue;
       return written.startsWith(HIDDEN)
         ? `a byte-order mark hides it at ${place}; ${SAVE_PLAIN}`
-        : `${place} has ${written}, and letter case counts`;
+        : `${place} has ${written}, but keys are case-sensitive`;
     }
     return null;
   }
@@ -93,9 +93,9 @@ export class SettingsReader {
     const number = javaInteger(key, setting.value);
     if (!(number >= min && number <= max)) {
       const what = unit === '' ? 'a whole number' : `a whole number (${unit})`;
-      throw this.wrong(key, `${what} from ${range.floor ?? min} to ${max} is allowed`);
+      throw this.wrong(key, `must be ${what} from ${range.floor ?? min} to ${max}`);
     }
-    if (number < floor) this.warnIfSet(key, `it counts as ${floor}${unit === '' ? '' : ` (${unit})`}`);
+    if (number < floor) this.warnIfSet(key, `it is treated as ${floor}${unit === '' ? '' : ` (${unit})`}`);
     return Math.max(floor, number);
   }
 
@@ -117,7 +117,7 @@ export class SettingsReader {
     if (setting === undefined) return fallback;
     const value = setting.value.toLowerCase();
     if (Object.hasOwn(choices, value)) return choices[value]!;
-    throw this.wrong(key, `${Object.keys(choices).join(' or ')} is allowed`);
+    throw this.wrong(key, `must be ${Object.keys(choices).join(' or ')}`);
   }
 
   /** Reads a comma-separated list. Trims each item and drops empty items. */
@@ -167,7 +167,7 @@ export class SettingsReader {
           `${place}: a byte-order mark hides ${plainKey(key)}, which has no effect; ${SAVE_PLAIN}`,
         );
       else {
-        const warning = `${place}: unknown key ${key} has no effect${meant === undefined ? '' : `; it is spelled ${meant}`}`;
+        const warning = `${place}: unknown key ${key} has no effect${meant === undefined ? '' : `; the correct spelling is ${meant}`}`;
         this.warnings.push(warning);
         this.unknownKeys.push({ place, warning });
       }

@@ -44,7 +44,7 @@ export function readTlsKeys(
   const keyStorePath = storePath(settings, keyStore);
   if (keyStorePath === null)
     throw new ConfigError(
-      `${needs} needs ${prefix}.keyStore.location: a file with the private key and its certificates`,
+      `${needs} requires ${prefix}.keyStore.location: a file with the private key and its certificates`,
     );
   const clientAuth = settings.choice(
     `${prefix}.clientAuth`,
@@ -54,10 +54,10 @@ export function readTlsKeys(
   const trustStorePath = storePath(settings, trustStore);
   if (trustStorePath === null && clientAuth !== 'none')
     throw new ConfigError(
-      `${prefix}.clientAuth=${clientAuth} needs ${prefix}.trustStore.location: a file with the certificates of those who sign ${prefix === 'ssl' ? 'clients' : 'members'}`,
+      `${prefix}.clientAuth=${clientAuth} requires ${prefix}.trustStore.location: a file with the CA certificates for ${prefix === 'ssl' ? 'clients' : 'members'}`,
     );
   for (const key of [`${prefix}.crl`, `${prefix}.ocsp`])
-    if (settings.boolean(key, false)) throw settings.wrong(key, 'revocation checks are not available');
+    if (settings.boolean(key, false)) throw settings.wrong(key, 'revocation checks are not supported');
   return {
     prefix,
     ...(storeNames && { storeNames }),
@@ -137,7 +137,7 @@ export function readVersions(
     settings.list(`${prefix}.enabledProtocols`) ?? (newest === 'TLSv1.3' ? ['TLSv1.2', newest] : [newest]);
   const versions = enabled.map((name) => VERSIONS[name.toLowerCase()]);
   if (versions.includes(undefined) || versions.length === 0)
-    throw settings.wrong(`${prefix}.enabledProtocols`, 'TLSv1.2 and TLSv1.3 are allowed');
+    throw settings.wrong(`${prefix}.enabledProtocols`, 'only TLSv1.2 and TLSv1.3 are supported');
   return {
     minVersion: versions.includes('TLSv1.2') ? 'TLSv1.2' : 'TLSv1.3',
     maxVersion: versions.includes('TLSv1.3') ? 'TLSv1.3' : 'TLSv1.2',

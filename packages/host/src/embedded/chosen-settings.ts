@@ -9,12 +9,12 @@ import { type Setting, SettingsReader } from '../config/settings.ts';
  * such as which `vivarium up` flag to use instead.
  */
 const DECIDED: readonly (readonly [key: RegExp, remedy: string])[] = [
-  [/^(dataDir|dataLogDir)$/, 'each member has its own folder; use --data'],
+  [/^(dataDir|dataLogDir)$/, 'each member has its own directory; use --data'],
   [/^clientPort$/, 'each member has its own port; use --client-port'],
   [/^clientPortAddress$/, 'members listen on 127.0.0.1 only'],
   [
     /^(server\..*|group\..*|weight\..*|dynamicConfigFile|standaloneEnabled|peerType)$/,
-    'the lines of the members are written by Vivarium; use --members, --observers and --quorum-port',
+    'Vivarium generates the server lines; use --members, --observers and --quorum-port',
   ],
 ];
 const PLACE = '--set';

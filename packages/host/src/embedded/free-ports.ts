@@ -36,5 +36,5 @@ export async function takeFreePort(
     }
     return port;
   }
-  throw new Error(`no port from ${from} upwards is free`);
+  throw new Error(`no free port at or above ${from}`);
 }

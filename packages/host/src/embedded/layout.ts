@@ -60,7 +60,7 @@ export async function layOut(
   checkSize(size);
   if (retained !== null && asked !== null && !isSame(sizeOf(retained), asked)) {
     throw new StartError(
-      `${dataDir} holds ${sizeText(sizeOf(retained))}; start it with ${flagsOf(sizeOf(retained))}, or choose another --data`,
+      `${dataDir} contains ${sizeText(sizeOf(retained))}; start it with ${flagsOf(sizeOf(retained))}, or choose another --data`,
     );
   }
   const members = await withPorts(retained ?? blank(size), anyPorts, chosen, innerFrom);
@@ -82,7 +82,7 @@ function checkSize({ voters, observers }: EnsembleSize): void {
   if (observers < 0 || observers > OBSERVERS_MAX)
     throw new StartError(`${observers} observers: must be a number from 0 to ${OBSERVERS_MAX}`);
   if (voters === 1 && observers > 0)
-    throw new StartError('one member is a standalone server, which takes no observers: use --observers 0');
+    throw new StartError('a single member runs standalone and cannot have observers: use --observers 0');
 }
 
 function sizeText({ voters, observers }: EnsembleSize): string {
@@ -182,7 +182,7 @@ async function exactPorts(
   const last = first + count - 1;
   if (last > LAST_PORT) throw new StartError(`${flag}: the last member would need port ${last}`);
   for (const port of ports) {
-    if (taken.has(port)) throw new StartError(`${flag}: port ${port} is a client port of the members`);
+    if (taken.has(port)) throw new StartError(`${flag}: port ${port} is already a member's client port`);
     if (!(await isFree(port))) throw portError(flag, null, port, { code: 'EADDRINUSE' });
     taken.add(port);
   }

@@ -108,7 +108,7 @@ export class ClientConnections {
       const connection = this.byId.get(id);
       if (connection === undefined || connection.send(writer)) outbox.recycle(writer);
       if (connection?.overflowing) {
-        this.options.logger.warn(`dropping ${describe(connection)}: it does not read its replies`);
+        this.options.logger.warn(`dropping ${describe(connection)}: it is not reading its replies`);
         this.dropped += 1;
         connection.socket.destroy();
       }

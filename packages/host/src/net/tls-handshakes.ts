@@ -37,7 +37,7 @@ export class TlsHandshakes {
     const { maxHandshakes, reload } = this.tls;
     if (maxHandshakes > 0 && this.underWay.size >= maxHandshakes) {
       counters.handshakesExceeded += 1;
-      logger.warn(`closing a connection from ${socket.remoteAddress}: too many TLS handshakes under way`);
+      logger.warn(`closing a connection from ${socket.remoteAddress}: too many TLS handshakes in progress`);
       socket.destroy();
       return;
     }

@@ -37,13 +37,13 @@ export class TlsFiles {
     const missing =
       own.privateKey === null ? 'private key' : own.certificates === null ? 'certificate' : null;
     if (missing !== null)
-      throw new ConfigError(`${keyStore}: ${keyStorePath} holds no ${missing}; it must have both`);
+      throw new ConfigError(`${keyStore}: ${keyStorePath} contains no ${missing}; it must have both`);
     const trusted =
       trustStorePath === null
         ? null
         : this.stores.read(trustStorePath, this.passwordOf('trustStore'), trustStore);
     if (trusted !== null && trusted.certificates === null)
-      throw new ConfigError(`${trustStore}: ${trustStorePath} holds no certificate`);
+      throw new ConfigError(`${trustStore}: ${trustStorePath} contains no certificate`);
     const options: SecureContextOptions = {
       key: own.privateKey as string,
       cert: own.certificates as string,
@@ -75,7 +75,7 @@ export class TlsFiles {
       logger.info(`using the renewed certificates in ${this.tls.keyStorePath}`);
       return options;
     } catch (error) {
-      logger.error(`${(error as Error).message}; the earlier certificates stay in use`);
+      logger.error(`${(error as Error).message}; still using the previous certificates`);
       return null;
     }
   }

@@ -126,6 +126,6 @@ function explained(error: NodeJS.ErrnoException, trustStorePath: string | null):
 function untrusted(code: string, trustStorePath: string | null): Error {
   if (code === 'CERT_HAS_EXPIRED') return new ReasonedError({ code: 'certificateExpired' });
   if (code === 'CERT_NOT_YET_VALID') return new ReasonedError({ code: 'certificateNotYetValid' });
-  const trustStore = trustStorePath ?? 'the list of Node.js';
+  const trustStore = trustStorePath ?? 'the Node.js trust store';
   return new ReasonedError({ code: 'certificateUntrusted', trustStore, error: code });
 }

@@ -152,7 +152,7 @@ export class LastingServer implements RunningServer {
   private replaceMember(change: Parameters<ReplaceMember>[0]): Promise<void> {
     return this.inTurn(async () => {
       const left = this.server;
-      if (this.leaving.signal.aborted || !left.view().serving) throw new Error('the server does not serve');
+      if (this.leaving.signal.aborted || !left.view().serving) throw new Error('the server is not serving');
       this.ports.waiting.hold();
       this.ports.adminContext = null;
       await left.stop();

@@ -249,7 +249,7 @@ export abstract class MemberServer {
   }
 
   private async end(): Promise<void> {
-    this.requests.end(new Error('the server stops'));
+    this.requests.end(new Error('the server is stopping'));
     this.stopPurging();
     this.clients.pauseAll();
     // Flush the log first, then send the replies for the writes that became durable. Writes that are not durable by
@@ -271,15 +271,13 @@ export abstract class MemberServer {
   private leave(reason: Reason, cause: string): void {
     if (this.diskFull !== null || this.stopping !== null) return;
     this.diskFull = reason;
-    this.parts.logger.error(
-      withApacheWords(`${cause}; no clients are served until there is free space`, reason),
-    );
+    this.parts.logger.error(withApacheWords(`${cause}; not serving clients until space is freed`, reason));
     this.closeLinks();
     this.closeStorage().then(() => this.resolveFailed(new DiskFullError(cause)));
   }
 
   protected fail(cause: Error, message: string): void {
-    this.parts.logger.error(`${message}; the server stops`);
+    this.parts.logger.error(`${message}; stopping the server`);
     this.parts.ports.close();
     this.clients.destroyAll();
     this.closeLinks();

@@ -42,7 +42,7 @@ export class ServerPorts {
    * then, calls throw.
    */
   replaceMember: ReplaceMember = async () => {
-    throw new Error('the server does not serve yet');
+    throw new Error('the server is not serving yet');
   };
   private readonly config: ZooConfig;
   private readonly logger: Logger;
@@ -91,13 +91,13 @@ export class ServerPorts {
       this.admin = await naming('admin.serverPort', at, () =>
         openAdminServer(admin, () => this.adminContext),
       );
-      this.logger.info(`the AdminServer answers on port ${this.admin.port} below ${admin.commandUrl}`);
+      this.logger.info(`the AdminServer is listening on port ${this.admin.port} at ${admin.commandUrl}`);
       if (admin.isUnasked)
         this.logger.warn(
-          `the AdminServer listens on ${admin.host} although admin.enableServer is not set; Apache 3.10 leaves it off. Set it to false, or to true to keep it`,
+          `the AdminServer is listening on ${admin.host} although admin.enableServer is not set; Apache 3.10 leaves it off. Set it to false, or to true to keep it`,
         );
     } catch (error) {
-      this.logger.warn(`no AdminServer: ${(error as Error).message}`);
+      this.logger.warn(`the AdminServer failed to start: ${(error as Error).message}`);
     }
   }
 

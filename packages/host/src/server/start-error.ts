@@ -30,10 +30,10 @@ export function operatorMessage(error: unknown): string | null {
 }
 
 const MEANINGS: Readonly<Record<string, string>> = {
-  EADDRINUSE: 'it is in use: stop the server that has it, or choose another',
-  EACCES: 'this user may not use it: choose one above 1023',
-  EADDRNOTAVAIL: 'this machine has no such address: correct it',
-  ENOTFOUND: 'its address is not known: correct it',
+  EADDRINUSE: 'it is in use: stop the server that is using it, or choose another port',
+  EACCES: 'permission denied: choose a port above 1023',
+  EADDRNOTAVAIL: 'this machine has no such address: check the configured address',
+  ENOTFOUND: 'the host name cannot be resolved: check its spelling',
 };
 
 /** Returns the error for a port that could not be opened. `key` is the setting that configures the port. */

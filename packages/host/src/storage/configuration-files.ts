@@ -77,8 +77,8 @@ export class ConfigurationFiles {
     } catch (error) {
       const { message } = error as Error;
       this.logger.error(
-        `the members of the ensemble have changed and cannot be written beside ${file}: ${message}; ` +
-          'until then, a restart uses the old members',
+        `the ensemble's membership has changed but cannot be saved next to ${file}: ${message}; ` +
+          'until it is saved, a restart will use the old membership',
       );
     }
   }

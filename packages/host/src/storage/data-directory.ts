@@ -69,7 +69,7 @@ function listOf(directory: string): string[] | null {
     const code = (error as NodeJS.ErrnoException).code;
     if (code === 'ENOENT') return null;
     if (code === 'ENOTDIR')
-      throw new StorageError(`${directory} is a file, not a directory: name another directory`);
+      throw new StorageError(`${directory} is a file, not a directory: specify another directory`);
     throw new DiskError('readDirectory', directory, error);
   }
 }
@@ -110,13 +110,13 @@ function checkSeparation({ snapshotDirectory, logDirectory }: StorageFolders): v
   const snapshot = listOf(logDirectory)?.find((name) => zxidOfSnapshot(name) !== null);
   if (snapshot !== undefined) {
     throw new StorageError(
-      `${logDirectory} holds snapshots (${snapshot}): check dataDir and dataLogDir in the configuration`,
+      `${logDirectory} contains snapshots (${snapshot}): check dataDir and dataLogDir in the configuration`,
     );
   }
   const log = listOf(snapshotDirectory)?.find((name) => zxidOfLog(name) !== null);
   if (log !== undefined) {
     throw new StorageError(
-      `${snapshotDirectory} holds transaction logs (${log}): move them to ${logDirectory}, or remove dataLogDir`,
+      `${snapshotDirectory} contains transaction logs (${log}): move them to ${logDirectory}, or remove dataLogDir`,
     );
   }
 }

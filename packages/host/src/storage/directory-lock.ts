@@ -19,7 +19,7 @@ export class DirectoryLock {
     });
     if (unlock !== null) return new DirectoryLock(unlock);
     throw new StorageError(
-      `${directory} is in use by another running server: stop that one, or name another directory`,
+      `${directory} is in use by another running server: stop that server or specify another directory`,
     );
   }
 }

@@ -314,7 +314,7 @@ export class LogStore {
   private async becomeCurrent(name: string): Promise<LogFile> {
     const file = await this.next;
     // Never overwrite a log. Recovery leaves no file with this name, so an existing one holds unknown records.
-    if (fs.existsSync(name)) throw Object.assign(new Error('the file exists already'), { code: 'EEXIST' });
+    if (fs.existsSync(name)) throw Object.assign(new Error('the file already exists'), { code: 'EEXIST' });
     await rename(path.join(this.options.logDirectory, NEXT_LOG_NAME), name);
     if (this.options.forceSync) await syncDirectory(this.options.logDirectory);
     this.next = this.prepareNext();

@@ -161,7 +161,7 @@ function withoutSnapshot(unread: readonly SkippedSnapshot[], first: Zxid): strin
     newest === undefined
       ? 'there are transactions but no snapshot to start from'
       : `none of the snapshots can be read (${newest.file.name}: ${newest.reason})`;
-  if (counterOf(first) !== 1) return `${cause}, and those before ${hex64(first)} are gone`;
+  if (counterOf(first) !== 1) return `${cause}, and the transactions before ${hex64(first)} are gone`;
   return `${cause}; restore one, or set snapshot.trust.empty=true to build the tree from the logs alone`;
 }
 
@@ -173,7 +173,7 @@ function notPassedThrough({ file, reason }: SkippedSnapshot, reached: Zxid): str
 function notesOn(unread: readonly SkippedSnapshot[], logs: readonly RecoveredLog[]): string[] {
   const notes = unread.map(({ file, reason }) => `${file.name} was skipped: ${reason}`);
   for (const { name, lostWrite, validBytes, stranded } of logs) {
-    const behind = stranded === undefined ? '' : `; complete records behind it: ${stranded.length}`;
+    const behind = stranded === undefined ? '' : `; complete records after it: ${stranded.length}`;
     if (lostWrite !== null) notes.push(`${name} ends at offset ${validBytes}: ${lostWrite}${behind}`);
   }
   return notes;
@@ -183,7 +183,7 @@ function noteOnLoss(stoppedAt: Zxid | null, reached: Zxid): string[] {
   if (stoppedAt === null || stoppedAt <= reached) return [];
   return [
     `the server had stopped at zxid ${hex64(stoppedAt)}, but its files reach only ${hex64(reached)}: ` +
-      'unless you have put older files back, transactions that may have been acknowledged are lost',
+      'unless you restored older files, transactions that may have been acknowledged are lost',
   ];
 }
 

@@ -75,7 +75,7 @@ describe('the AdminServer', () => {
     const lines = fixture.log.filter((line) => line.includes('AdminServer'));
     expect(lines).toHaveLength(1);
     expect(lines[0]).toContain(
-      `WARN no AdminServer: cannot open port ${port} on 127.0.0.1 (admin.serverPort): it is in use`,
+      `WARN the AdminServer failed to start: cannot open port ${port} on 127.0.0.1 (admin.serverPort): it is in use`,
     );
   });
 });

@@ -119,7 +119,7 @@ describe('restore of the AdminServer', () => {
       const answer = await restore(body);
       expect([answer.status, await answer.json()]).toEqual([500, { command: 'restore', error: null }]);
     }
-    expect(fixture.log.join('')).toMatch(/nothing was restored for a client of the AdminServer/);
+    expect(fixture.log.join('')).toMatch(/AdminServer restore request failed/);
     expect(fixture.server.sessions()).toHaveLength(1);
     expect(await nodes()).toEqual(['a', 'b']);
     expect(readdirSync(join(dataDir, 'version-2')).filter((name) => name.includes('restore'))).toEqual([]);

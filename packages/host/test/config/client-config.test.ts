@@ -66,16 +66,16 @@ describe('the configuration of a client', () => {
   it.each([
     [
       'zookeeper.client.secure=perhaps',
-      /^bad\.cfg line 1: client\.secure=perhaps: true or false is allowed$/,
+      /^bad\.cfg line 1: client\.secure=perhaps: must be true or false$/,
     ],
-    ['zookeeper.request.timeout=soon', /request\.timeout=soon: a whole number \(ms\)/],
-    ['zookeeper.ssl.keyStore.location=/k.jks', /only PEM files can be read; convert it/],
+    ['zookeeper.request.timeout=soon', /request\.timeout=soon: must be a whole number \(ms\)/],
+    ['zookeeper.ssl.keyStore.location=/k.jks', /only PEM files are supported; convert the file and give it/],
     [
       'zookeeper.ssl.trustStore.location=/absent.pem',
       /ssl\.trustStore\.location=\/absent\.pem cannot be read/,
     ],
-    [`zookeeper.ssl.keyStore.location=${written('empty.pem', '')}`, /holds no PEM/],
-    ['zookeeper.ssl.enabledProtocols=SSLv3', /TLSv1\.2 and TLSv1\.3 are allowed/],
+    [`zookeeper.ssl.keyStore.location=${written('empty.pem', '')}`, /contains no PEM data/],
+    ['zookeeper.ssl.enabledProtocols=SSLv3', /TLSv1\.2 and TLSv1\.3 are supported/],
   ])('refuses %s with an explanation', (line, sentence) => {
     const file = written(
       'bad.cfg',

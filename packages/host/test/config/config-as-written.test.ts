@@ -71,16 +71,16 @@ describe('a zoo.cfg as editors save it', () => {
 
   it('is refused or causes a warning, with the right spelling, if keys have another letter case', () => {
     expect(refusal(`datadir=${data}\n${ensemble}`)).toBe(
-      'dataDir is not set: zoo.cfg line 1 has datadir, and letter case counts',
+      'dataDir is not set: zoo.cfg line 1 has datadir, but keys are case-sensitive',
     );
     expect(refusal(`dataDir=${data}\nclientport=1\n`)).toBe(
-      'clientPort is not set: zoo.cfg line 2 has clientport, and letter case counts',
+      'clientPort is not set: zoo.cfg line 2 has clientport, but keys are case-sensitive',
     );
     expect(refusal(`dataDir=${data}\n${ensemble}`.replace('initLimit', 'initlimit'))).toBe(
-      'initLimit is not set: zoo.cfg line 3 has initlimit, and letter case counts',
+      'initLimit is not set: zoo.cfg line 3 has initlimit, but keys are case-sensitive',
     );
     expect(read(`dataDir=${data}\nclientPort=1\nticktime=2000\n`).warnings).toEqual([
-      'zoo.cfg line 3: unknown key ticktime has no effect; it is spelled tickTime',
+      'zoo.cfg line 3: unknown key ticktime has no effect; the correct spelling is tickTime',
     ]);
   });
 });
@@ -101,7 +101,7 @@ describe('myid', () => {
     expect(withMyid(`${BYTE_ORDER_MARK}1\n`)).toBe(
       `${data}/myid begins with a byte-order mark, which ZooKeeper cannot read: save it as UTF-8 without BOM`,
     );
-    expect(withMyid('1 \n')).toBe(`${data}/myid holds "1 ", which is not a number: remove the blanks`);
+    expect(withMyid('1 \n')).toBe(`${data}/myid contains "1 ", which is not a number: remove the whitespace`);
   });
 });
 
@@ -119,7 +119,7 @@ describe('numbers in zoo.cfg', () => {
 
   it('are decimal for keys that are no system properties', () => {
     expect(read(`${minimal}tickTime=02000\n`).member.tickTimeMs).toBe(2000);
-    expect(refusal(`${minimal}tickTime=0x7d0\n`)).toMatch('tickTime=0x7d0: a whole number (ms) from 1');
+    expect(refusal(`${minimal}tickTime=0x7d0\n`)).toMatch('tickTime=0x7d0: must be a whole number (ms) from 1');
   });
 
   it('disable a limit if they are negative', () => {
@@ -135,7 +135,7 @@ describe('numbers in zoo.cfg', () => {
     expect(config).toMatchObject({ maxClientCnxns: 0, maxCnxns: 0, listenBacklog: -1 });
     expect(config.warnings).toHaveLength(off.length);
     expect(config.warnings).toContain(
-      'zoo.cfg line 3: maxClientCnxns=-1: it counts as 0 (connections, 0 = no limit)',
+      'zoo.cfg line 3: maxClientCnxns=-1: it is treated as 0 (connections, 0 = no limit)',
     );
     expect(config.storage).toMatchObject({ purgeIntervalMs: 0, preAllocBytes: 0, txnLogSizeLimitBytes: 0 });
   });
@@ -144,8 +144,8 @@ describe('numbers in zoo.cfg', () => {
     const { member, warnings } = read(`${minimal}snapCount=1\nglobalOutstandingLimit=0\n`);
     expect(member).toMatchObject({ snapCount: 2, globalOutstandingLimit: 1 });
     expect(warnings).toEqual([
-      'zoo.cfg line 4: globalOutstandingLimit=0: it counts as 1 (requests)',
-      'zoo.cfg line 3: snapCount=1: it counts as 2 (transactions)',
+      'zoo.cfg line 4: globalOutstandingLimit=0: it is treated as 1 (requests)',
+      'zoo.cfg line 3: snapCount=1: it is treated as 2 (transactions)',
     ]);
   });
 
@@ -156,7 +156,7 @@ describe('numbers in zoo.cfg', () => {
       7_200_000, 1_800_000, 86_400_000,
     ]);
     expect(refusal(`${minimal}autopurge.purgeInterval=daily\n`)).toMatch(
-      'autopurge.purgeInterval=daily: a whole number of hours, or one with ms, s, m, h or d, is allowed',
+      'autopurge.purgeInterval=daily: must be a whole number of hours, or a whole number followed by ms, s, m, h or d',
     );
   });
 });
@@ -222,7 +222,7 @@ describe('JVM flags', () => {
     });
     expect(member).toMatchObject({ maxBufferBytes: 0x9fffff, containerCheckIntervalMs: 5000 });
     expect(warnings).toEqual([
-      'zoo.cfg line 3: jute.maxbuffer is set by SERVER_JVMFLAGS too, which takes precedence',
+      'zoo.cfg line 3: jute.maxbuffer is also set by SERVER_JVMFLAGS, which takes precedence',
     ]);
   });
 });

@@ -7,15 +7,15 @@ const warningsFor = (text: string): string[] =>
 
 describe.each(['dataDir', 'dataLogDir'])('%s in zoo.cfg', (key) => {
   it.each([
-    ['D:\\zookeeper\\data', 'a backslash begins an escape', 'D:zookeeperdata'],
-    ['/srv/zk\\data', 'a backslash begins an escape', '/srv/zkdata'],
+    ['D:\\zookeeper\\data', 'a backslash starts an escape sequence', 'D:zookeeperdata'],
+    ['/srv/zk\\data', 'a backslash starts an escape sequence', '/srv/zkdata'],
     ['"/srv/zk"', 'quotes are part of the path', '"/srv/zk"'],
     ["'/srv/zk'", 'quotes are part of the path', "'/srv/zk'"],
     ['../data', 'the path is relative to the working directory', '../data'],
   ])('gets a warning with the real folder for %s', (written, cause, folder) => {
     expect(warningsFor(`tickTime=2000\r\n${key} = ${written} \r\n`)).toEqual([
       expect.stringContaining(
-        `zoo.cfg line 2: ${key} = ${written}: ${cause}, so the folder is ${resolve(folder)};`,
+        `zoo.cfg line 2: ${key} = ${written}: ${cause}, so the directory is ${resolve(folder)};`,
       ),
     ]);
   });

@@ -72,7 +72,7 @@ describe('a JAAS file', () => {
 
   it('that is missing is refused', () => {
     expect(() => read({ 'java.security.auth.login.config': '/none/jaas.conf' })).toThrow(
-      'the logins in /none/jaas.conf cannot be read: ENOENT',
+      'the credentials in /none/jaas.conf cannot be read: ENOENT',
     );
   });
 
@@ -80,7 +80,7 @@ describe('a JAAS file', () => {
     const file = write('Server { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true; };');
     const { sasl, warnings } = read({ 'java.security.auth.login.config': file });
     expect(sasl).toBeNull();
-    expect(warnings).toEqual([`${file}: Kerberos is not available; clients that log in with it are refused`]);
+    expect(warnings).toEqual([`${file}: Kerberos is not supported; clients that use it will be rejected`]);
   });
 });
 
@@ -109,9 +109,9 @@ describe('logins between members', () => {
   });
 
   it.each([
-    ['no user', own, {}, 'the section QuorumServer names no user'],
-    ['no login', members.replace(own, ''), {}, 'the section QuorumLearner needs a username'],
-    ['Kerberos', members.replaceAll(DIGEST, 'Krb5LoginModule'), {}, 'Kerberos is not available'],
+    ['no user', own, {}, 'the QuorumServer section lists no users'],
+    ['no login', members.replace(own, ''), {}, 'the QuorumLearner section requires a username'],
+    ['Kerberos', members.replaceAll(DIGEST, 'Krb5LoginModule'), {}, 'Kerberos is not supported'],
     ['a step too far', members, { 'quorum.auth.serverRequireSasl': 'true' }, 'learnerRequireSasl=true'],
     [
       'nothing enabled',
@@ -143,8 +143,8 @@ describe('SASL keys', () => {
 
   it('are refused if they cannot take effect', () => {
     expect(() => read({ ...keys, 'sasl.serverconfig': 'Mine' })).toThrow('has no such section');
-    expect(() => read({ 'sasl.serverconfig': 'Mine' })).toThrow('it needs -Djava.security.auth.login.config');
-    expect(() => read({ sessionRequireClientSASLAuth: 'true' })).toThrow('it needs authProvider.sasl=');
+    expect(() => read({ 'sasl.serverconfig': 'Mine' })).toThrow('it requires -Djava.security.auth.login.config');
+    expect(() => read({ sessionRequireClientSASLAuth: 'true' })).toThrow('it requires authProvider.sasl=');
   });
 
   it('can require a login', () => {
@@ -158,6 +158,6 @@ describe('SASL keys', () => {
 
   it('have no effect in FIPS mode, which excludes MD5', () => {
     const { sasl, warnings } = read({ ...keys, 'fips-mode': 'true' });
-    expect([sasl, warnings.join()]).toEqual([null, expect.stringContaining('excludes DIGEST-MD5')]);
+    expect([sasl, warnings.join()]).toEqual([null, expect.stringContaining('disables DIGEST-MD5')]);
   });
 });

@@ -34,7 +34,7 @@ function refusal(text: string, env: Record<string, string> = {}): string {
 it('keeps clientPort without TLS if client.portUnification has no certificate', () => {
   const config = zooConfigFrom({ dataDir: '/data', clientPort: '2181', 'client.portUnification': 'true' });
   expect(config).toMatchObject({ tls: null, hasUnifiedPort: false });
-  expect(config.warnings.join()).toContain('without ssl.keyStore.location clients cannot use TLS');
+  expect(config.warnings.join()).toContain('without ssl.keyStore.location, clients cannot use TLS');
 });
 
 describe('the defaults of zoo.cfg', () => {
@@ -165,49 +165,49 @@ describe('JVM flags', () => {
     const flag = '-Dzookeeper.4lw.commands.whitelist=stat, ruok';
     expect(read(minimal, { JVMFLAGS: `"${flag}" -Xmx1g` }).warnings).toEqual([]);
     expect(read(minimal, { JVMFLAGS: flag }).warnings).toEqual([
-      'JVMFLAGS: the value of zookeeper.4lw.commands.whitelist ends at the first blank; put the option in quotes',
+      'JVMFLAGS: the value of zookeeper.4lw.commands.whitelist ends at the first space; put the option in quotes',
     ]);
   });
 
   it('are named in the error if a value is wrong', () => {
     expect(refusal(minimal, { SERVER_JVMFLAGS: '-Dzookeeper.snapCount=many' })).toBe(
-      'SERVER_JVMFLAGS: snapCount=many: a whole number (transactions) from 2 to 2147483647 is allowed',
+      'SERVER_JVMFLAGS: snapCount=many: must be a whole number (transactions) from 2 to 2147483647',
     );
   });
 });
 
 describe('errors in zoo.cfg name file, line, key, value and what is allowed', () => {
   it.each([
-    ['tickTime=abc', 'zoo.cfg line 3: tickTime=abc: a whole number (ms) from 1 to 2147483647 is allowed'],
+    ['tickTime=abc', 'zoo.cfg line 3: tickTime=abc: must be a whole number (ms) from 1 to 2147483647'],
     [
       'metricsProvider.className=PrometheusMetricsProvider',
-      'zoo.cfg line 3: metricsProvider.className=PrometheusMetricsProvider: the full name org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider is allowed',
+      'zoo.cfg line 3: metricsProvider.className=PrometheusMetricsProvider: must be the full name org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
     ],
-    ['tickTime=0', 'zoo.cfg line 3: tickTime=0: a whole number (ms) from 1 to 2147483647 is allowed'],
+    ['tickTime=0', 'zoo.cfg line 3: tickTime=0: must be a whole number (ms) from 1 to 2147483647'],
     [
       'tickTime=2000ms',
-      'zoo.cfg line 3: tickTime=2000ms: a whole number (ms) from 1 to 2147483647 is allowed',
+      'zoo.cfg line 3: tickTime=2000ms: must be a whole number (ms) from 1 to 2147483647',
     ],
     [
       'clientPort=65536',
-      'zoo.cfg line 3: clientPort=65536: a whole number (a port) from 0 to 65535 is allowed',
+      'zoo.cfg line 3: clientPort=65536: must be a whole number (a port) from 0 to 65535',
     ],
     [
       'maxClientCnxns=',
-      'zoo.cfg line 3: maxClientCnxns=: a whole number (connections, 0 = no limit) from 0 to 2147483647 is allowed',
+      'zoo.cfg line 3: maxClientCnxns=: must be a whole number (connections, 0 = no limit) from 0 to 2147483647',
     ],
-    ['extendedTypesEnabled=yes', 'zoo.cfg line 3: extendedTypesEnabled=yes: true or false is allowed'],
-    ['forceSync=true', 'zoo.cfg line 3: forceSync=true: yes or no is allowed'],
-    ['electionAlg=1', 'zoo.cfg line 3: electionAlg=1: 3 is allowed'],
-    ['peerType=boss', 'zoo.cfg line 3: peerType=boss: participant or observer is allowed'],
-    ['skipACL=true', 'zoo.cfg line 3: skipACL=true: yes or no is allowed'],
+    ['extendedTypesEnabled=yes', 'zoo.cfg line 3: extendedTypesEnabled=yes: must be true or false'],
+    ['forceSync=true', 'zoo.cfg line 3: forceSync=true: must be yes or no'],
+    ['electionAlg=1', 'zoo.cfg line 3: electionAlg=1: must be 3'],
+    ['peerType=boss', 'zoo.cfg line 3: peerType=boss: must be participant or observer'],
+    ['skipACL=true', 'zoo.cfg line 3: skipACL=true: must be yes or no'],
     [
       'secureClientPortAddress=::1',
-      'zoo.cfg line 3: secureClientPortAddress=::1: it needs secureClientPort to be set',
+      'zoo.cfg line 3: secureClientPortAddress=::1: it requires secureClientPort to be set',
     ],
     [
       'secureClientPort=2281',
-      'secureClientPort needs ssl.keyStore.location: a file with the private key and its certificates',
+      'secureClientPort requires ssl.keyStore.location: a file with the private key and its certificates',
     ],
     [
       'minSessionTimeout=90000',
@@ -215,17 +215,17 @@ describe('errors in zoo.cfg name file, line, key, value and what is allowed', ()
     ],
     [
       'DigestAuthenticationProvider.superDigest=hush',
-      'zoo.cfg line 3: DigestAuthenticationProvider.superDigest=(hidden): user:base64(sha1(user:password)) is allowed',
+      'zoo.cfg line 3: DigestAuthenticationProvider.superDigest=(hidden): must be user:base64(sha1(user:password))',
     ],
     [
       'server.1=localhost:2888',
-      'zoo.cfg line 3: server.1=localhost:2888: server.N=host:quorumPort:electionPort[:participant|observer][;[clientHost:]clientPort][;[clientHost:]secureClientPort] is allowed',
+      'zoo.cfg line 3: server.1=localhost:2888: must be server.N=host:quorumPort:electionPort[:participant|observer][;[clientHost:]clientPort][;[clientHost:]secureClientPort]',
     ],
     [
       'server.1=h:2888:2888',
       'zoo.cfg line 3: server.1=h:2888:2888: the quorum port and the election port must differ',
     ],
-    ['server.1=h:2888:x', 'zoo.cfg line 3: server.1=h:2888:x: ports are whole numbers from 0 to 65535'],
+    ['server.1=h:2888:x', 'zoo.cfg line 3: server.1=h:2888:x: ports must be integers from 0 to 65535'],
     ['server.a=h:2888:3888', 'zoo.cfg line 3: server.a=h:2888:3888: the key must end in a whole number'],
     [
       'server.1=h:2888:3888:king',
@@ -233,36 +233,36 @@ describe('errors in zoo.cfg name file, line, key, value and what is allowed', ()
     ],
     [
       'server.1=h:1:2|i:3:4',
-      'zoo.cfg line 3: server.1=h:1:2|i:3:4: several addresses need multiAddress.enabled=true',
+      'zoo.cfg line 3: server.1=h:1:2|i:3:4: multiple addresses require multiAddress.enabled=true',
     ],
     ['weight.1=1', 'zoo.cfg line 3: weight.1=1: there is no server.1'],
     ['server.1=h:2888:3888\ngroup.1=1:1', 'zoo.cfg line 4: group.1=1:1: server 1 is in more than one group'],
     [
       'server.1=h:2888:3888\ngroup.1=2',
-      'server.1 is in no group: with group lines every voter must be in one',
+      'server.1 is not in a group: when groups are defined, every voter must be in one',
     ],
     [
       'server.1=h:2888:3888:observer',
-      'the server lines name observers only: at least one participant is needed',
+      'the server lines list only observers: at least one participant is required',
     ],
-    ['standaloneEnabled=false', 'standaloneEnabled=false needs server lines, and there are none'],
+    ['standaloneEnabled=false', 'standaloneEnabled=false requires server lines, but there are none'],
     [
       'ssl.keyStore.location=/x\nclientPort=\\u12',
-      'zoo.cfg line 4 holds a \\u that is not followed by four hexadecimal digits',
+      'zoo.cfg line 4 contains a \\u that is not followed by four hexadecimal digits',
     ],
   ])('for %s', (line, message) => {
     expect(refusal(`${minimal}${line}\n`)).toBe(message);
   });
 
   it('for a missing dataDir, client port or file', () => {
-    expect(refusal('clientPort=2181')).toBe('dataDir is not set: it names the folder that holds the data');
+    expect(refusal('clientPort=2181')).toBe('dataDir is not set: specify the data directory');
     expect(refusal(`dataDir=${folder}`)).toMatch('neither clientPort nor secureClientPort is set');
     expect(() => readZooConfig(join(folder, 'none.cfg'), {})).toThrow(/cannot read .*none\.cfg: ENOENT/);
   });
 
   it('for a myid that is not a number', () => {
     writeFileSync(join(folder, 'myid'), 'one\n');
-    expect(refusal(minimal)).toBe(`${folder}/myid holds "one", which is not a number`);
+    expect(refusal(minimal)).toBe(`${folder}/myid contains "one", which is not a number`);
     rmSync(join(folder, 'myid'));
   });
 
@@ -270,9 +270,9 @@ describe('errors in zoo.cfg name file, line, key, value and what is allowed', ()
     const dynamic = join(folder, 'zoo.cfg.dynamic');
     writeFileSync(dynamic, 'server.1=h:2888:3888\nversion=1\n');
     expect(refusal(`${minimal}dynamicConfigFile=${dynamic}\nserver.1=h:2888:3888\n`)).toMatch(
-      /zoo\.cfg line 4: server\.1 must stand in/,
+      /zoo\.cfg line 4: server\.1 must be in/,
     );
-    expect(refusal(`${minimal}dynamicConfigFile=${dynamic}\n`)).toMatch(/line 2: version must not stand in/);
+    expect(refusal(`${minimal}dynamicConfigFile=${dynamic}\n`)).toMatch(/line 2: version is not allowed in/);
   });
 });
 
@@ -283,17 +283,14 @@ describe('warnings about zoo.cfg', () => {
   it.each([
     ['colour=blue', 'zoo.cfg line 3: unknown key colour has no effect'],
     ['zookeeper.colour=blue', 'zoo.cfg line 3: unknown key colour has no effect'],
-    [
-      'forceSync=no',
-      'zoo.cfg line 3: forceSync=no: a crash of this machine can lose writes that were acknowledged',
-    ],
+    ['forceSync=no', 'zoo.cfg line 3: forceSync=no: a machine crash can lose acknowledged writes'],
     [
       'DigestAuthenticationProvider.superDigest=super:abc',
-      'DigestAuthenticationProvider.superDigest is set: whoever knows its password passes every ACL',
+      'DigestAuthenticationProvider.superDigest is set: anyone with its password can bypass all ACLs',
     ],
     [
       'authProvider.1=com.example.OwnProvider',
-      'zoo.cfg line 3: authProvider.1=com.example.OwnProvider: authentication plug-ins of the JVM cannot run here',
+      'zoo.cfg line 3: authProvider.1=com.example.OwnProvider: JVM authentication plugins are not supported',
     ],
   ])('are given for %s', (line, warning) => {
     expect(warnings(line)).toEqual([warning]);
@@ -303,7 +300,7 @@ describe('warnings about zoo.cfg', () => {
     expect(warnings('snapCount=5\nsnapCount=6')[0]).toMatch(
       /line 4: snapCount is also set at zoo\.cfg line 3/,
     );
-    expect(warnings('metricsProvider.x=\u00c3\u00a9')[0]).toMatch(/line 3: bytes outside ASCII/);
+    expect(warnings('metricsProvider.x=\u00c3\u00a9')[0]).toMatch(/line 3: non-ASCII bytes/);
   });
 
   it('are not given for keys that only ensembles or a JVM need', () => {

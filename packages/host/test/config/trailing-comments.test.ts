@@ -55,12 +55,12 @@ it('only warns of a comment that Apache accepts as part of the value, and hides 
 
 it('blames no comment for a # inside a name, or for the mistake of another line', () => {
   expect(warningsOf('# a # b\ndataDir=zk#1\nclientPort=2181')).not.toContain(ADVICE);
-  expect(() => warningsOf('dataDir=d # data\nclientPort=x')).toThrow('clientPort=x: a whole number');
+  expect(() => warningsOf('dataDir=d # data\nclientPort=x')).toThrow('clientPort=x: must be a whole number');
 });
 
 it('keeps the reason for a refusal if the # may belong to the value', () => {
   const refused = () => warningsOf('dataDir=d\nclientPort=21#81');
-  expect(refused).toThrow('clientPort=21#81: a whole number');
+  expect(refused).toThrow('clientPort=21#81: must be a whole number');
   expect(refused).toThrow(ADVICE);
 });
 

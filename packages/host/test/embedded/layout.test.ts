@@ -66,7 +66,7 @@ describe('the layout of an embedded ensemble', () => {
     expect(new Set(ports(members)).size).toBe(6);
     expect(await layOut(folder, size, true)).toEqual(members);
     await expect(layOut(folder, size, true, { clientPort: quorumPort, quorumPort })).rejects.toThrow(
-      `--quorum-port: port ${quorumPort} is a client port of the members`,
+      `--quorum-port: port ${quorumPort} is already a member's client port`,
     );
   });
 
@@ -80,7 +80,7 @@ describe('the layout of an embedded ensemble', () => {
     [{ voters: 0, observers: 0 }, '0 members: must be a number from 1 to 9'],
     [{ voters: 10, observers: 0 }, '10 members: must be a number from 1 to 9'],
     [{ voters: 3, observers: 10 }, '10 observers: must be a number from 0 to 9'],
-    [{ voters: 1, observers: 1 }, 'takes no observers'],
+    [{ voters: 1, observers: 1 }, 'and cannot have observers'],
   ])('refuses the size %j', async (size, message) => {
     await expect(layOut(newFolder(), size, true)).rejects.toThrow(message);
   });

@@ -141,7 +141,7 @@ describe('the plain client port', () => {
     slow.write(`flood ${100 * 1024 * 1024}`);
     await member.next('clientGone');
     expect(log.join('')).toMatch(
-      /dropping the connection from 127\.0\.0\.1:\d+: it does not read its replies/,
+      /dropping the connection from 127\.0\.0\.1:\d+: it is not reading its replies/,
     );
     slow.destroy();
   });

@@ -170,7 +170,7 @@ describe('the TLS client port', () => {
     writeFileSync(store, pem.subarray(0, pem.length - 100));
     expect(await subjectSeen()).toBe('localhost');
     expect(await subjectSeen()).toBe('localhost');
-    expect(log.filter((line) => line.includes('the earlier certificates stay in use'))).toHaveLength(1);
+    expect(log.filter((line) => line.includes('the previous certificates'))).toHaveLength(1);
     writeFileSync(store, pem);
     expect(await subjectSeen()).toBe('renewed');
   });
@@ -222,7 +222,7 @@ describe('the TLS client port', () => {
       `ssl.keyStore.location: ${empty} is neither PEM nor PKCS#12 nor JKS`,
     );
     await expect(fixture({ keyStorePath: ours.trustStore })).rejects.toThrow(
-      /holds no private key; it must have both/,
+      /contains no private key; it must have both/,
     );
     await expect(fixture({ trustStorePath: '/nowhere.pem' })).rejects.toThrow(
       'ssl.trustStore.location: /nowhere.pem cannot be read: ENOENT',

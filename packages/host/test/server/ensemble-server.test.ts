@@ -154,12 +154,12 @@ describe('an ensemble with a wrong configuration', () => {
 
   it('refuses to start with a wrong myid or server line, in one sentence', async () => {
     ensemble = await EnsembleFixture.of('participant', 'participant', 'participant');
-    expect(await refusal(7, {})).toMatch(/myid holds 7, but there is no server\.7 .*: it lists 1, 2, 3$/);
+    expect(await refusal(7, {})).toMatch(/myid contains 7, but there is no server\.7 .*: it lists 1, 2, 3$/);
     expect(await refusal(1, { dataDir: join(ensemble.folder, 'none') })).toMatch(
-      /myid is missing: it must hold the number of this server's line, one of 1, 2, 3$/,
+      /myid is missing: it must contain this server's ID, one of 1, 2, 3$/,
     );
-    expect(await refusal(1, { initLimit: '0' })).toMatch(/initLimit=0: a whole number \(ticks\) from 1/);
-    expect(await refusal(1, { 'server.03': 'h:1:2' })).toMatch(/there is another line for server 3$/);
+    expect(await refusal(1, { initLimit: '0' })).toMatch(/initLimit=0: must be a whole number \(ticks\) from 1/);
+    expect(await refusal(1, { 'server.03': 'h:1:2' })).toMatch(/server 3 is defined twice$/);
     expect(await refusal(1, { 'server.4': 'h:2:2' })).toMatch(
       /quorum port and the election port must differ$/,
     );
@@ -167,12 +167,12 @@ describe('an ensemble with a wrong configuration', () => {
       /^server\.4 and server\.5 both use h:2: each needs its own ports$/,
     );
     expect(await refusal(1, { sslQuorum: 'true' })).toMatch(
-      /^sslQuorum needs ssl\.quorum\.keyStore\.location/,
+      /^sslQuorum requires ssl\.quorum\.keyStore\.location/,
     );
     const keyStore = join(ensemble.folder, 'absent.jks');
     const tls = { sslQuorum: 'true', 'ssl.quorum.keyStore.location': keyStore };
     expect(await refusal(1, tls)).toMatch(
-      /^ssl\.quorum\.clientAuth=need needs ssl\.quorum\.trustStore\.location/,
+      /^ssl\.quorum\.clientAuth=need requires ssl\.quorum\.trustStore\.location/,
     );
     expect(await refusal(1, { ...tls, 'ssl.quorum.clientAuth': 'none' })).toBe(
       `ssl.quorum.keyStore.location: ${keyStore} cannot be read: ENOENT`,

@@ -48,7 +48,7 @@ describe('a standalone server whose disk is full', () => {
     const refused = await RawClient.dial(port);
     await expect(refused.open()).rejects.toThrow('closed instead of a session');
     expect(fixture.log.join('')).toMatch(
-      /ERROR .*no space is left.*; no clients are served until there is free space/,
+      /ERROR .*no space is left.*; not serving clients until space is freed/,
     );
     expect(events).toContain('diskFailed');
 

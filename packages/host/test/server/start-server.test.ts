@@ -229,7 +229,7 @@ describe('a server that cannot start explains why in one sentence and writes not
     const server = await start();
     const message = await refusal({ dataDir: join(folder, 'other'), clientPort: String(server.clientPort) });
     expect(message).toBe(
-      `cannot open port ${server.clientPort} on 127.0.0.1 (clientPort): it is in use: stop the server that has it, or choose another`,
+      `cannot open port ${server.clientPort} on 127.0.0.1 (clientPort): it is in use: stop the server that is using it, or choose another port`,
     );
     expect(existsSync(join(folder, 'other'))).toBe(false);
   });

@@ -65,7 +65,7 @@ it('waits for its own name with electionPortBindRetry=0, and then joins', async 
 it('stops after as many attempts as electionPortBindRetry allows', async () => {
   const server = await ensemble.start(1, { ...lines, electionPortBindRetry: '4' });
   expect((await server.failed).message).toContain(
-    '(the election port of server.1): its address is not known',
+    '(the election port of server.1): the host name cannot be resolved: check its spelling',
   );
   expect(vi.mocked(dns.lookup).mock.calls.filter(([host]) => host === nameOf(1))).toHaveLength(4);
 });

@@ -64,17 +64,17 @@ describe('a data directory that is refused without being changed', () => {
     const base = temporaryDirectory();
     put(base, 'file');
     const file = path.join(base, 'file');
-    await expectRefusal(base, file, file, /file is a file, not a directory: name another directory/);
+    await expectRefusal(base, file, file, /file is a file, not a directory: specify another directory/);
   });
 
   test('contains logs where only snapshots belong, or the reverse', async () => {
     const base = temporaryDirectory();
     const [data, logs] = [path.join(base, 'data'), path.join(base, 'logs')];
     put(logs, 'version-2/snapshot.0');
-    await expectRefusal(base, data, logs, /holds snapshots \(snapshot.0\): check dataDir and dataLogDir/);
+    await expectRefusal(base, data, logs, /contains snapshots \(snapshot.0\): check dataDir and dataLogDir/);
     fs.rmSync(logs, { recursive: true });
     put(data, 'version-2/log.1');
-    await expectRefusal(base, data, logs, /holds transaction logs \(log.1\): move them to/);
+    await expectRefusal(base, data, logs, /contains transaction logs \(log.1\): move them to/);
   });
 
   test('cannot be written to', { tags: ['needs-linux'] }, async () => {

@@ -151,7 +151,7 @@ describe('recovery of damaged files', () => {
     const directory = await directoryWith(3, 3);
     for (const name of ['snapshot.0', 'log.1']) fs.rmSync(file(directory, name));
     const error = await refusal(directory);
-    expect(error.message).toMatch(/no snapshot to start from, and those before 0x4 are gone$/);
+    expect(error.message).toMatch(/no snapshot to start from, and the transactions before 0x4 are gone$/);
     expect(error.message).not.toContain('snapshot.trust.empty');
     const trusted = await refusal(directory, { trustEmptySnapshot: true });
     expect(trusted.message).toMatch(/log\.4, offset 16: the logs do not begin with the first transaction/);

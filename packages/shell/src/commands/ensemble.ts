@@ -95,7 +95,7 @@ async function changeOf(call: CommandCall): Promise<Reconfiguration> {
 
 /** Returns the lines of a configuration file that define the ensemble's members. */
 async function membersIn({ world }: CommandCall, path: string): Promise<string> {
-  if (world.readTextFile === null) throw new ShellError('There are no files here: use -members');
+  if (world.readTextFile === null) throw new ShellError('Files are not available here: use -members');
   let text: string;
   try {
     text = await world.readTextFile(path);
@@ -104,7 +104,7 @@ async function membersIn({ world }: CommandCall, path: string): Promise<string> 
   }
   const lines = text.split(/\r?\n/).map((line) => line.trim());
   const members = lines.filter((line) => /^(server|group|weight)\./.test(line));
-  if (members.length === 0) throw new ShellError(`Error processing ${path}: it names no server`);
+  if (members.length === 0) throw new ShellError(`Error processing ${path}: it lists no servers`);
   return members.join('\n');
 }
 
@@ -136,7 +136,7 @@ const handover: Command = {
     );
     if (!isDone) throw new ShellError('The leader did not change: no other voter took over in time');
     const ms = Math.ceil(gapMs);
-    call.world.out(`Another server leads. The longest time without an acknowledged write was ${ms} ms.`);
+    call.world.out(`Leadership was transferred. The longest gap between acknowledged writes was ${ms} ms.`);
     return { gapMs: ms };
   },
 };
@@ -145,13 +145,13 @@ function refusalOf(error: unknown, to: string | undefined): unknown {
   if (!(error instanceof ZooKeeperError)) return error;
   if (NOT_ASKABLE.has(error.code))
     return new ShellError(
-      "The leader cannot hand over: only Vivarium's members can. Stop the leader instead; the others elect a new one",
+      'Only members running Vivarium can transfer leadership. Stop the leader instead, and the other members will elect a new one',
     );
   if (error.code !== ErrorCode.newConfigNoQuorum) return asShellError(error, '/zookeeper/config');
   return new ShellError(
     to === undefined
       ? 'No other voter is in sync'
-      : `Server ${to} cannot take over: name another voter that is in sync and runs Vivarium`,
+      : `Server ${to} cannot take over: choose another voter that is in sync and runs Vivarium`,
   );
 }
 

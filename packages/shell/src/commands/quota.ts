@@ -142,12 +142,10 @@ async function writeLimit(call: CommandCall, path: string, field: QuotaField, li
  */
 async function checkQuotasExist({ world, zk, request }: CommandCall): Promise<void> {
   if (world.hasChroot)
-    throw new ShellError('Quotas are set without a chroot: connect to the root of the tree');
+    throw new ShellError('Quotas cannot be set through a chroot: connect to the root of the tree');
   // With a restrictive ACL on it, /zookeeper exists although `exists` fails.
   if ((await zk.exists('/zookeeper', request).catch(() => undefined)) === null)
-    throw new ShellError(
-      'This server has no /zookeeper and so no quotas: ClickHouse Keeper does not support them',
-    );
+    throw new ShellError('This server has no /zookeeper znode: ClickHouse Keeper does not support quotas');
 }
 
 function warn(call: CommandCall, limits: QuotaValues, counts: QuotaValues): void {

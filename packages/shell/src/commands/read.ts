@@ -29,7 +29,7 @@ const get: Command = {
     const { output } = call.world;
     if (output === undefined) for (const line of lines) call.world.out(line);
     else if (call.has('x') || call.has('b'))
-      throw new ShellError('get takes neither -b nor -x with --output');
+      throw new ShellError('get: -b and -x cannot be combined with --output');
     else output(data ?? new Uint8Array());
     if (call.has('s')) printStat(call.world, stat);
     return { path, data: data === null ? null : lines.join('\n'), stat: statJson(stat) };

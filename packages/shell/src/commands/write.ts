@@ -102,7 +102,7 @@ const set: Command = {
     const path = call.path();
     const { input } = call.world;
     if (input !== undefined && (call.words.length > 2 || call.has('b')))
-      throw new ShellError('set takes neither a data argument nor -b if its value comes from --input');
+      throw new ShellError('set: a data argument and -b cannot be combined with --input');
     const stat = await call.writer.setData(path, input ?? dataToSet(call), version);
     if (call.has('s')) printStat(call.world, stat);
     return { path, stat: statJson(stat) };

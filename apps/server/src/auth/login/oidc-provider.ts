@@ -114,7 +114,7 @@ export class OidcProvider {
 
   async #configuration(): Promise<Configuration> {
     const { declared } = this;
-    if (declared === null) throw new Error('the configuration names no OpenID provider');
+    if (declared === null) throw new Error('no OpenID provider is configured');
     const { issuer, clientId } = declared;
     const key = `${issuer.href} ${clientId}`;
     const cached = this.#discovered;

@@ -68,9 +68,7 @@ function pairIn({ cert, key }: CertificateFiles): Pair {
   const certificate = parsed('cert', cert, 'certificate', () => new X509Certificate(pair.cert));
   const secret = parsed('key', key, 'private key without a password', () => createPrivateKey(pair.key));
   if (!certificate.checkPrivateKey(secret))
-    throw new StartError(
-      `server.tls: the private key in ${key} does not belong to the certificate in ${cert}`,
-    );
+    throw new StartError(`server.tls: the private key in ${key} does not match the certificate in ${cert}`);
   return pair;
 }
 
@@ -87,6 +85,6 @@ function parsed<T>(name: string, path: string, what: string, parse: () => T): T 
   try {
     return parse();
   } catch (cause) {
-    throw new StartError(`server.tls.${name}: ${path} holds no ${what} in PEM format`, { cause });
+    throw new StartError(`server.tls.${name}: ${path} contains no ${what} in PEM format`, { cause });
   }
 }

@@ -36,12 +36,12 @@ export function ensembleFamilies({ members, standing, client }: EnsembleView, el
   const isLeaderUnseen = standing.verdict.kind === 'leaderUnseen';
   const isServing = hasQuorum(standing.verdict);
   return [
-    gauge('up', 'Whether the member answers.', (member) =>
+    gauge('up', 'Whether the member is responding.', (member) =>
       isAnswering(member) ? 1 : isSilent(member) ? 0 : null,
     ),
     gauge(
       'observed',
-      'Whether the member is known to be up or down; 0 if it is not reachable from here.',
+      'Whether the member is known to be up or down; 0 if it is not reachable from Vivarium.',
       (member) => Number(!isInDoubt(member)),
     ),
     gauge('leader', 'Whether the member is the leader.', ({ condition, mode, isShared }) =>
@@ -49,12 +49,10 @@ export function ensembleFamilies({ members, standing, client }: EnsembleView, el
         ? null
         : Number(mode === 'leader'),
     ),
-    gauge('epoch', 'The epoch that the member is in.', (member) =>
-      isAnswering(member) ? member.epoch : null,
-    ),
+    gauge('epoch', 'Current epoch of the member.', (member) => (isAnswering(member) ? member.epoch : null)),
     gauge(
       'lag_txns',
-      'Committed transactions by which the member is behind the leader.',
+      'Number of committed transactions that the member lags behind the leader.',
       fresh(({ lagTxns }) => lagTxns),
     ),
     gauge(
@@ -64,32 +62,36 @@ export function ensembleFamilies({ members, standing, client }: EnsembleView, el
     ),
     gauge(
       'outstanding_requests',
-      'Requests that the member has not answered yet.',
+      'Outstanding requests on the member.',
       fresh(({ outstanding }) => outstanding),
     ),
     gauge(
       'znodes',
-      'Znodes in the tree of the member.',
+      'Number of znodes on the member.',
       fresh(({ nodeCount }) => nodeCount),
     ),
     gauge(
       'latency_avg_ms',
-      'Average latency that the member reports.',
+      'Average latency reported by the member.',
       fresh(({ latencyMs }) => latencyMs?.avg ?? null),
     ),
     gauge(
       'latency_max_ms',
-      'Longest latency that the member reports.',
+      'Maximum latency reported by the member.',
       fresh(({ latencyMs }) => latencyMs?.max ?? null),
     ),
     versionFamily(members),
     single(
       'quorum',
-      'Whether the ensemble has a leader that serves requests.',
+      'Whether the ensemble has a leader that is serving requests.',
       isServing === null ? null : Number(isServing),
     ),
-    single('ensemble_observed', 'Whether it is known if the ensemble serves.', Number(isServing !== null)),
-    single('ensemble_epoch', 'The highest epoch that was established.', standing.epoch),
+    single(
+      'ensemble_observed',
+      'Whether the serving status of the ensemble is known.',
+      Number(isServing !== null),
+    ),
+    single('ensemble_epoch', 'Highest established epoch.', standing.epoch),
     single(
       'writes_blocked',
       'Whether the ensemble is currently unable to acknowledge writes.',
@@ -115,7 +117,7 @@ function versionFamily(members: readonly MemberView[]): Family {
   return {
     name: 'vivarium_member_version_info',
     type: 'gauge',
-    text: 'The version that the member reports, in the label version.',
+    text: 'Version reported by the member, in the version label.',
     samples: members.flatMap((member) => {
       const version = versionOf(member);
       return version === null

@@ -29,7 +29,7 @@ export function healthFamilies(
     ),
   );
   return [
-    gauge('healthy', 'Whether the checks that could run have passed; absent while that is unknown.', [
+    gauge('healthy', 'Whether all checks that could run passed; absent if unknown.', [
       { value: isKnown ? Number(verdict.state === 'healthy') : null },
     ]),
     gauge(
@@ -37,13 +37,13 @@ export function healthFamilies(
       'Findings that are neither muted nor symptoms, by level.',
       (['now', 'soon', 'advice'] as const).map((level) => ({ labels: { level }, value: verdict[level] })),
     ),
-    gauge('finding', 'Findings of a rule about a subject.', counted(all)),
+    gauge('finding', 'Findings by rule and subject.', counted(all)),
     gauge(
       'symptom',
-      'Those of vivarium_finding that a finding of the rule in the label cause explains.',
+      'Findings in vivarium_finding that are explained by the rule in the cause label.',
       counted(symptoms),
     ),
-    gauge('rule_unchecked', 'Whether a rule could not be checked, wholly or in part.', [
+    gauge('rule_unchecked', 'Whether a rule was partly or entirely unchecked.', [
       ...[...new Set([...passed, ...findings].map(({ rule }) => rule))]
         .filter((rule) => !unchecked.some((each) => each.rule === rule))
         .map((rule) => ({ labels: { rule }, value: 0 })),

@@ -33,7 +33,7 @@ export function startupFamily(current: (typeof STARTUP_STATES)[number]): Family 
   return {
     name: 'vivarium_ensemble_startup',
     type: 'gauge',
-    text: 'Whether the monitoring of the ensemble is in this state.',
+    text: 'Whether monitoring of the ensemble is in this state.',
     samples: STARTUP_STATES.map((state) => ({ labels: { state }, value: Number(state === current) })),
   };
 }
@@ -75,7 +75,7 @@ export function dashboardFamilies({
     {
       name: 'vivarium_tap_lag_seconds',
       type: 'gauge',
-      text: 'Time by which the copy of the tree is behind the leader, while the tap is connected.',
+      text: 'How far the local copy of the tree lags behind the leader while the tap is connected.',
       samples: [{ value: lag === null ? null : Math.round(lag.ms) / 1_000 }],
     },
     ...requests.families(),
@@ -96,7 +96,7 @@ function backupFamilies({ lastVerifiedAtMs, health }: NonNullable<MetricsDeps['b
     ),
     ...time(
       'transactions',
-      'Time up to which the transactions are in the place of the backups.',
+      'Time up to which transactions have been copied to backup storage.',
       health?.transactions?.copiedAtMs,
     ),
   ];

@@ -32,7 +32,7 @@ export class RequestMeter {
       {
         name: 'vivarium_http_requests_total',
         type: 'counter',
-        text: 'Requests answered, by route.',
+        text: 'Requests served, by route.',
         samples: all.map(({ labels, count }) => ({ labels, value: count })),
       },
       {

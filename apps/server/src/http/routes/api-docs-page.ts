@@ -48,8 +48,8 @@ export function apiDocsPage({ info, paths }: ApiDocument, nonce: string): string
   return `<!doctype html><html lang="en"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1"><title>API · Vivarium</title>
 <style nonce="${nonce}">${STYLE}</style></head><body><main><h1>Vivarium API</h1>
-<p>Version ${inert(info.version)}. The same as <a href="openapi.json">OpenAPI document</a>. To ask about one ensemble of several, write <code>/api/c/NAME/…</code> instead of <code>/api/…</code>.</p>
-<p>Scripts send a token of <code>vivarium token add</code>:</p>
+<p>Version ${inert(info.version)}. Also available as an <a href="openapi.json">OpenAPI document</a>. To select an ensemble, use <code>/api/c/NAME/…</code> instead of <code>/api/…</code>.</p>
+<p>Scripts authenticate with a token from <code>vivarium token add</code>:</p>
 <pre>curl -H "Authorization: Bearer $TOKEN" https://HOST/api/tree/children?path=/</pre>
 <nav aria-label="Groups">${names.map((name) => `<a href="#${inert(name)}">${inert(name)}</a>`).join('')}</nav>
 ${names.map((name) => `<h2 id="${inert(name)}">${inert(name)}</h2>${groups.get(name)?.join('\n') ?? ''}`).join('\n')}
@@ -68,11 +68,11 @@ function rowOf(method: string, path: string, operation: Operation): string {
     ...Object.entries(responses)
       .filter(([status]) => status !== 'default')
       .map(([status, { content, description = '' }]) => [
-        `Answer ${status}`,
+        `Response ${status}`,
         content === undefined ? description : contentText(content),
       ]),
   ].filter(([, text]) => text !== '');
-  return `<details><summary><span class="method">${method.toUpperCase()}</span><code>${inert(path)}</code><span class="right">${right === 'open' ? 'without signing in' : inert(right)}</span></summary>
+  return `<details><summary><span class="method">${method.toUpperCase()}</span><code>${inert(path)}</code><span class="right">${right === 'open' ? 'no sign-in required' : inert(right)}</span></summary>
 <dl>${facts.map(([name = '', text = '']) => `<dt>${name}</dt><dd><pre>${inert(text)}</pre></dd>`).join('')}</dl></details>`;
 }
 

@@ -44,7 +44,7 @@ export const childrenRoutes = (deps: ChildrenRouteDeps): Routes =>
       if ((rule !== undefined) === isSelection)
         throw apiError('BAD_REQUEST', { about: 'body must have either rule or selection' });
       if (rule !== undefined && applicationsToo === true)
-        throw apiError('BAD_REQUEST', { about: 'applicationsToo needs a selection, not a rule' });
+        throw apiError('BAD_REQUEST', { about: 'applicationsToo requires a selection, not a rule' });
       return startJob(deps, request, 'cleanupPlan', request.body, path, {
         query: isSelection ? SELECTION_QUERY : null,
       });

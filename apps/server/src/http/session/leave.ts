@@ -20,7 +20,7 @@ export async function signOutUser(deps: LeaveDeps, request: FastifyRequest): Pro
   const page = new URL(`${addressOf(deps)}/sign-in?after=leave`);
   if (idToken === undefined) return page.href;
   const atProvider = await deps.login.provider.endUrl(idToken, page).catch((error: Error) => {
-    deps.log(`the provider cannot end its session: ${error.message}`);
+    deps.log(`could not end the session at the provider: ${error.message}`);
     return null;
   });
   return (atProvider ?? page).href;

@@ -64,7 +64,7 @@ const ENGLISH = new Map<string, PageTexts>([
     {
       title: 'No session',
       message: 'This browser is not signed in to Vivarium.',
-      next: 'Open the address that <code>vivarium up</code> printed in its terminal, or in its container’s log (<code>docker logs</code>). It works once, within 12 hours. If you have just opened it, a new one is printed there.',
+      next: 'Open the link that <code>vivarium up</code> printed in its terminal or container log (<code>docker logs</code>). The link works once and expires after 12 hours. If you just opened it, a new one has been printed there.',
     },
   ],
   [
@@ -79,15 +79,16 @@ const ENGLISH = new Map<string, PageTexts>([
     'OTHER_HOST',
     {
       title: 'Use another address',
-      message: 'This server is at <a href="{about}">{about}</a>, and the request names another host.',
-      next: 'If that is what you opened, a proxy is not forwarding the Host header. In nginx it needs <code>proxy_set_header Host $http_host;</code>, in Apache <code>ProxyPreserveHost On</code>.',
+      message: 'This server is at <a href="{about}">{about}</a>, but the request uses a different host name.',
+      next: 'If you opened that address, a proxy is not forwarding the Host header. Set <code>proxy_set_header Host $http_host;</code> in nginx or <code>ProxyPreserveHost On</code> in Apache.',
     },
   ],
   [
     'OTHER_ORIGIN',
     {
       title: 'Use another address',
-      message: 'This server is at <a href="{about}">{about}</a>, and the browser uses another protocol.',
+      message:
+        'This server is at <a href="{about}">{about}</a>, but your browser is using a different protocol.',
       next: 'Sign in at that address. If it is wrong, correct <code>publicUrl</code> or <code>VIVARIUM_SERVER_PUBLIC_URL</code>.',
     },
   ],
@@ -95,15 +96,15 @@ const ENGLISH = new Map<string, PageTexts>([
     'OPERATIONTIMEOUT',
     {
       title: 'Vivarium is busy',
-      message: 'The server did not answer in time.',
-      next: `This page loads again in ${AGAIN_S} seconds.`,
+      message: 'The server did not respond in time.',
+      next: `This page will reload in ${AGAIN_S} seconds.`,
     },
   ],
   [
     'NOT_FOUND',
     {
-      title: 'Nothing here',
-      message: 'There is nothing at this address.',
+      title: 'Page not found',
+      message: 'Nothing was found at this URL.',
       next: '<a href="{path}">Open Vivarium</a>',
     },
   ],

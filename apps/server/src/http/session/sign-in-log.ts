@@ -35,6 +35,6 @@ export async function recordSignIn(
     const seq = await audit.beginGuard({ ...entry, from: ip, connection: '' });
     await audit.end([[seq, outcome]]);
   } catch (error) {
-    log(`${entry.op} of ${entry.who} is not in the audit log: ${(error as Error).message}`);
+    log(`${entry.op} by ${entry.who} could not be written to the audit log: ${(error as Error).message}`);
   }
 }

@@ -103,7 +103,9 @@ export const oidcRoutes =
               to,
             );
           if (person.areGroupsOmitted)
-            deps.log(`${declared.issuer.href} left out the groups of ${person.id}: there are too many`);
+            deps.log(
+              `${declared.issuer.href} omitted the groups for ${person.id} because there are too many`,
+            );
           const isWelcome = () => provider.declared?.issuer.href === declared.issuer.href;
           const entry = deps.secrets.open({
             principal: { who: person.id, rights: [], person, isWelcome },

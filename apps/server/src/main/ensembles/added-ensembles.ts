@@ -71,7 +71,7 @@ export class AddedEnsembles {
     this.#given = this.#server.ensembles.map(({ name }) => name);
     for (const { name, title } of this.#entries)
       if (this.#given.includes(name))
-        this.#page.print(`The command line replaces the saved connection "${title}" in this run`);
+        this.#page.print(`The command line overrides the saved connection "${title}" for this run`);
     this.#retrying = setInterval(() => void this.#openMissing(), RETRY_MS).unref();
     return this.#openMissing();
   }
@@ -231,7 +231,7 @@ export class AddedEnsembles {
   async #open(stored: StoredConnection, caller: TunnelCaller): Promise<void> {
     const { name } = stored;
     const description = await describeSaved(stored, [this.#server.port]);
-    if (description === null) throw new ConfigError(`${stored.connect} has no address that may be used`);
+    if (description === null) throw new ConfigError(`${stored.connect} has no allowed address`);
     const warning = tagWarning(stored.tag);
     if (warning !== null) this.#page.print(`Warning: ${stored.title}: ${warning}`);
     const external = await declaredEnsemble({ ...description, name: recordsNameOf(stored) }, caller);

@@ -70,7 +70,7 @@ async function proxyOption(
   if (options?.proxy === undefined) return {};
   const proxy = proxyAddress(options.proxy);
   const checked = await checkedAddress(proxy.host, proxy.port, ownPorts);
-  if (checked === null) throw new ConfigError(`proxy: ${proxy.host} has no address that may be used`);
+  if (checked === null) throw new ConfigError(`proxy: ${proxy.host} has no allowed address`);
   // Keep "localhost", because a tunnel may listen on only one of its two addresses.
   const host = proxy.host === 'localhost' ? proxy.host : checked.address;
   return { proxy: { ...proxy, host, password: () => proxyPassword } };

@@ -11,7 +11,7 @@ export async function readPasted(text: string, isTls: boolean): Promise<PastedCo
     const pasted = await readPastedConnection(text, isTls);
     if (pasted.connect === null) return pasted;
     const parsed = parseConnectString(pasted.connect);
-    if (parsed.hosts.length > HOSTS_MAX) return `the text names more than ${HOSTS_MAX} servers`;
+    if (parsed.hosts.length > HOSTS_MAX) return `the text lists more than ${HOSTS_MAX} servers`;
     const hosts = parsed.hosts.filter(({ host }) => !WILDCARD.test(host));
     const unnamed = parsed.hosts
       .filter((server) => !hosts.includes(server))

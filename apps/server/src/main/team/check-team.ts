@@ -55,10 +55,10 @@ export async function checkTeam(
   const compared = await Promise.all(team.ensembles.map((each) => compareWithTree(each, connects)));
   const unmatched = compared.flatMap((paths) => paths ?? []);
   for (const warning of unmatched) warn?.(warning);
-  const why = connects ? ', because it cannot be read from here' : '';
+  const why = connects ? ' because it cannot be read from this machine' : '';
   const guards = team.ensembles.flatMap((each, index) => [
     ...guardLines(team, each),
-    ...(compared[index] === null ? [`  Its paths were not compared with the tree${why}.`] : []),
+    ...(compared[index] === null ? [`  Its paths were not checked against the tree${why}.`] : []),
   ]);
   return { team, missing, warnings: [...warnings, ...unmatched], guards };
 }

@@ -34,7 +34,10 @@ export async function explainAccess(
   const ensemble = question.ensemble ?? team.ensembles[0]?.name ?? '';
   const names = team.ensembles.map(({ name }) => name);
   if (!names.includes(ensemble))
-    return { lines: [`There is no ensemble ${ensemble}, only ${names.join(', ')}`], isAllowed: false };
+    return {
+      lines: [`Unknown ensemble ${ensemble}. Available ensembles: ${names.join(', ')}`],
+      isAllowed: false,
+    };
   const groups = person.groups.length === 0 ? 'no known groups' : `groups ${person.groups.join(', ')}`;
   const who = `${person.id}, ${groups}`;
   if (right === undefined) return { lines: [who, ...rightsOf(team, person)], isAllowed: true };
@@ -79,16 +82,16 @@ function rightsOf(team: DeclaredTeam, person: Person): string[] {
 function textOf(step: AccessStep, ensemble: string, right: string): string {
   switch (step.kind) {
     case 'name':
-      return step.name === null ? 'no line names this person or their groups' : `named as ${step.name}`;
+      return step.name === null ? 'no rule matches this user or their groups' : `matched as ${step.name}`;
     case 'line':
       return step.line === null
-        ? `no line gives a role in ${ensemble}`
+        ? `no rule grants a role in ${ensemble}`
         : `${step.role} in ${ensemble} by line ${step.line}`;
     case 'role':
-      return `needs the role ${step.role}${right === 'backup' ? ', and backups: true in its line' : ''}`;
+      return `requires the ${step.role} role${right === 'backup' ? ' and backups: true in the same rule' : ''}`;
     case 'path':
       return step.below.length === 0
-        ? 'below names no path'
+        ? 'below lists no paths'
         : `writes are limited to ${step.below.join(', ')}`;
   }
 }

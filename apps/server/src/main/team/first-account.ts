@@ -15,7 +15,7 @@ export function readFirstAccount(source: TeamSource): FirstAccount | null {
   const name = accountName(admin.name);
   if (name === null)
     throw new ConfigError(
-      'VIVARIUM_ADMIN_USER: write up to 63 of a-z 0-9 . _ @ + -, the first a letter or digit',
+      'VIVARIUM_ADMIN_USER: must be up to 63 characters (a-z 0-9 . _ @ + -) and start with a letter or digit',
     );
   const [place, secret] =
     'passwordFile' in admin

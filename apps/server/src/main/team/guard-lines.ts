@@ -17,20 +17,18 @@ export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble): stri
   });
   const approver = writes.approver === 'person' ? 'a second person' : 'a second person or a token';
   const rows = {
-    'Safe mode': least === null ? `${mode}, unless the page chooses another` : `${mode} (${least.setting})`,
+    'Safe mode': least === null ? `${mode}, unless changed in the dashboard` : `${mode} (${least.setting})`,
     Chroot: chroot ?? 'none',
     Protected: listed([ALWAYS_PROTECTED, ...writes.protect]),
-    Masked:
-      [listed(mask), maskSecrets ? 'the secrets of applications' : ''].filter(Boolean).join(', ') ||
-      'nothing',
+    Masked: [listed(mask), maskSecrets ? 'application secrets' : ''].filter(Boolean).join(', ') || 'nothing',
     Reason: writes.isReasonRequired ? 'required' : 'optional',
     Approval: writes.approval === 'none' ? 'none' : `by ${approver}, for subtrees`,
     Writers: writersOf(team, ensemble).join('; ') || 'nobody',
-    TLS: tls === null ? 'off' : tls.checkName ? 'on' : 'on, with any name in the certificate',
+    TLS: tls === null ? 'off' : tls.checkName ? 'on' : 'on, without checking the certificate name',
     Backups: encryptionOf(backups),
   };
   return [
-    `Guards of ${name}:`,
+    `Safeguards for ${name}:`,
     ...Object.entries(rows).map(([head, text]) => `  ${head.padEnd(10)} ${text}`),
   ];
 }
@@ -51,10 +49,10 @@ function writersOf(team: DeclaredTeam, { name, chroot = '/' }: DeclaredEnsemble)
       const where = paths.length === 0 ? 'nowhere' : `below ${listed(paths)}`;
       return `${line.to.join(', ')} ${isLimited(line) ? where : 'everywhere'}`;
     });
-  return local || oidc || proxy ? writers : ['whoever opens the printed address', ...writers];
+  return local || oidc || proxy ? writers : ['anyone who opens the printed link', ...writers];
 }
 
 function encryptionOf(backups: DeclaredBackups | undefined): string {
-  if (backups?.isKeyMissing) return 'stopped, because the key is empty';
+  if (backups?.isKeyMissing) return 'stopped because the key is empty';
   return backups?.encryptTo?.length ? 'encrypted' : 'not encrypted';
 }

@@ -78,7 +78,10 @@ export class RunningTeam {
       try {
         const { needsRestart } = await this.#settings.reload((team) => this.#ensembles.check(team));
         await this.#ensembles.follow(this.#settings.current());
-        this.#logEvent('reloaded', needsRestart ? { note: 'the section server: needs a restart' } : {});
+        this.#logEvent(
+          'reloaded',
+          needsRestart ? { note: 'changes to the server: section require a restart' } : {},
+        );
       } catch (error) {
         this.#logEvent('reload-refused', { fault: (error as Error).message });
       }

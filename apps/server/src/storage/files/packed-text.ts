@@ -10,7 +10,7 @@ export const HEAD_BYTES = 10;
 export const NOT_TEXT = {
   txnLog: 'it is a transaction log, not a text log; check it with "vivarium open"',
   snapshot: 'it is a snapshot, not a text log; check it with "vivarium open"',
-  archive: 'it is packed, but not with gzip; unpack it first',
+  archive: 'it is compressed in a format other than gzip; extract it first',
   damagedGzip: 'the gzip file is damaged or incomplete',
 } as const;
 

@@ -31,6 +31,6 @@ export async function refuseNewer(dataDir: string): Promise<void> {
 
 function throwNewerFormat(path: string): never {
   throw new StartError(
-    `${path} ${FILE_PROBLEM_TEXTS.newer.is}. Nothing was changed: start the newer one, or choose another folder with --data`,
+    `${path} ${FILE_PROBLEM_TEXTS.newer.is}. Nothing was changed: use the newer version, or choose another directory with --data`,
   );
 }

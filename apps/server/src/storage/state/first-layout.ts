@@ -57,7 +57,7 @@ export async function moveFirstLayout(
   for (const kind of KINDS) await rmdir(join(dataDir, kind)).catch(nullIfSystemError);
   if (unassigned > 0)
     log(
-      `${unassigned} files of earlier undo records, jobs and uploads name no ensemble; they are in ${join(dataDir, UNASSIGNED)}`,
+      `${unassigned} older undo, job and upload files could not be matched to an ensemble; they are in ${join(dataDir, UNASSIGNED)}`,
     );
 }
 

@@ -167,8 +167,8 @@ async function isTouched(file: string, silentMs: number): Promise<boolean> {
 
 function inUse(dataDir: string, holder: Holder | null): StartError {
   const who = holder === null ? 'another process' : `process ${holder.pid}`;
-  const where = typeof holder?.url === 'string' ? `, whose page is at ${holder.url}` : '';
+  const where = typeof holder?.url === 'string' ? `, whose dashboard is at ${holder.url}` : '';
   return new StartError(
-    `${dataDir} is in use by ${who}${where}. Stop that Vivarium first, or choose another folder with --data`,
+    `${dataDir} is in use by ${who}${where}. Stop that Vivarium first, or choose another directory with --data`,
   );
 }

@@ -333,9 +333,9 @@ function fitBetween(a: TreeFingerprint, b: TreeFingerprint): TreeMatch {
 function noteOf(name: string, like: KnownEnsemble, fit: TreeMatch): string {
   const why =
     fit === 'other'
-      ? `The servers of "${like.name}" now hold a different tree`
-      : `The tree is that of "${like.name}", but on other servers`;
-  return `${why}: this ensemble is kept as "${name}", with the same protections. If it is the same one, start with --name ${like.name}`;
+      ? `The servers for "${like.name}" now have a different tree`
+      : `The tree matches "${like.name}" but is on different servers`;
+  return `${why}: this ensemble is saved as "${name}", with the same protections. If it is the same ensemble, start with --name ${like.name}`;
 }
 
 /** Returns the servers of a connect string, normalising the different names of localhost to one. */

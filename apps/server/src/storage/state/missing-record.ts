@@ -31,7 +31,7 @@ export function missingFrom(
       const dir = ensembleFolder(dataDir, name);
       const roots = foldersIn(join(dir, 'roots')).map((root) => join(dir, 'roots', root));
       const holds = (folder: string): boolean => existsSync(join(folder, kind, file));
-      const about = name === state.name ? `${describe(name)}, with another chroot` : describe(name);
+      const about = name === state.name ? `${describe(name)}, with a different chroot` : describe(name);
       if ([dir, ...roots].filter((folder) => folder !== state.recordsDir).some(holds))
         return apiError('OTHER_ENSEMBLE', { about });
     }

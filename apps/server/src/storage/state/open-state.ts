@@ -62,7 +62,7 @@ export async function openConnectedState(
 ): Promise<OpenedState> {
   if (name !== undefined && (name === EMBEDDED_NAME || !NAME.test(name)))
     throw new StartError(
-      `--name ${name}: up to 63 of the characters a-z 0-9 . _ - are allowed, the first a letter or digit, and not "${EMBEDDED_NAME}"`,
+      `--name ${name}: must be up to 63 characters (a-z 0-9 . _ -), start with a letter or digit, and not be "${EMBEDDED_NAME}"`,
     );
   const knownEnsembles = await openKnown(options);
   const hosts = clients.addresses;

@@ -28,7 +28,7 @@ export interface EntryStoreDeps extends ReadQueueDeps {
 
 export class IndexFullError extends Error {
   constructor() {
-    super('the index of the tree has reached its memory limit');
+    super('the tree index has reached its memory limit');
   }
 }
 

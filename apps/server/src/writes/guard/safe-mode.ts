@@ -13,7 +13,7 @@ import { type Requester, UnlockTracker } from './unlocks.ts';
 
 /** Advice on LOCKED for somebody who may not unlock. Another person's unlock would not count for them. */
 const WITHOUT_UNLOCK =
-  'Ask an operator or admin to make the change. Editors can write once vivarium.yaml has "writes: { mode: review }" for this ensemble and nobody has chosen the safe mode Locked.';
+  'Ask an operator or admin to make the change. Editors can write once vivarium.yaml has "writes: { mode: review }" for this ensemble and safe mode is not set to Locked.';
 
 export interface SafeModeOptions {
   /** File that stores the safe mode and the protected paths that users chose for this ensemble. */

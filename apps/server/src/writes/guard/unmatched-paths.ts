@@ -106,7 +106,7 @@ export class UnmatchedPaths {
       if (paths === this.#paths && !this.#isClosed) this.#report(unmatchedPaths);
     } catch (error) {
       if (error instanceof ZooKeeperError || error instanceof FaultError) this.#compareIn(RETRY_MS);
-      else log(`the guarded paths were not compared with the tree: ${(error as Error).stack}`);
+      else log(`could not check masks and protected paths against the tree: ${(error as Error).stack}`);
     }
   }
 

@@ -13,7 +13,7 @@ export function checkSelection({ path, paths, selection, marks }: Scope): boolea
   if (paths && selection)
     throw apiError('BAD_REQUEST', { about: 'body must not have both paths and selection' });
   if (paths?.some((each) => each === path || !isWithin(each, path)))
-    throw apiError('BAD_REQUEST', { about: 'all paths must lie below path' });
+    throw apiError('BAD_REQUEST', { about: 'all paths must be descendants of path' });
   return (paths ?? selection) !== undefined;
 }
 

@@ -29,9 +29,9 @@ const TEXT_MAX = 1_048_576;
 
 /** Commands that the web shell refuses, with the message for each. The page manages the connection itself. */
 const UNAVAILABLE: ReadonlyMap<string, string> = new Map([
-  ['connect', 'connect works at a terminal only: here the page chooses the connection.'],
-  ['close', 'close works at a terminal only: this session ends with its page.'],
-  ['quit', 'quit works at a terminal only: leave the page instead.'],
+  ['connect', 'connect is available only in a terminal. The dashboard chooses the connection here.'],
+  ['close', 'close is available only in a terminal. This session ends when you leave the page.'],
+  ['quit', 'quit is available only in a terminal. Leave the page instead.'],
 ]);
 
 const isSame = (current: Plan, previous: Plan | null): boolean =>
@@ -182,7 +182,7 @@ export class ShellSession {
   }
 
   async close(): Promise<void> {
-    this.#running?.abort(new Error('the page is gone'));
+    this.#running?.abort(new Error('the page was closed'));
     this.#onLine?.();
     await this.#shell.close();
   }

@@ -31,9 +31,9 @@ it('vivarium access explain says step by step why a write is refused, and who ca
   expect(lines).toEqual([
     'user:mira, groups payments',
     'edit in pay at /locks: no',
-    '  yes  named as group:payments',
+    '  yes  matched as group:payments',
     '  yes  editor in pay by line 8',
-    '  yes  needs the role editor',
+    '  yes  requires the editor role',
     '  no   writes are limited to /config',
     'Who can: local:ada (admin)',
   ]);

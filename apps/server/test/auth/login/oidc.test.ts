@@ -103,13 +103,13 @@ describe('signing in at an OpenID provider', () => {
   });
 
   it.each([
-    ['state', 'began in another browser, or more than 10 minutes ago. Sign in again'],
-    ['nonce', 'belongs to another sign-in. Sign in again'],
-    ['expired', 'has expired. Compare the clocks'],
-    ['key', 'signed with a key that it does not publish. Try again'],
+    ['state', 'was started in another browser or more than 10 minutes ago. Sign in again'],
+    ['nonce', 'belongs to a different sign-in. Sign in again'],
+    ['expired', 'has expired. Check that the clocks'],
+    ['key', 'signed the token with an unpublished key. Try again'],
     ['HS256', 'with HS256, which Vivarium does not support. Ask its administrators to use RS256'],
     ['HS512', 'with HS512, which Vivarium does not support. Ask its administrators to use RS256'],
-    ['denied', 'Example SSO refused: access_denied. Ask the people who run it'],
+    ['denied', 'Example SSO rejected the sign-in: access_denied. Ask its administrators'],
   ] as const)('with a wrong answer (%s) names the cause and the next step', async (fault, text) => {
     provider.fault = fault;
     const refused = await signIn();
@@ -231,7 +231,7 @@ describe('a token of Entra ID', () => {
     const refused = await signIn();
     expect([refused.status, refused.text]).toEqual([
       401,
-      expect.stringContaining(`no usable value for userClaim: ${claim}`),
+      expect.stringContaining(`did not send a usable value for userClaim: ${claim}`),
     ]);
   });
 

@@ -59,7 +59,7 @@ describe('wrong passwords', () => {
     for (let tries = 0; tries < 6; tries += 1) answers.push(await wrong());
     expect(answers.map(({ status }) => status)).toEqual([401, 401, 401, 401, 401, 429]);
     expect(answers[2]?.text).toContain(
-      'Name or password is wrong. After 2 more tries there is a pause of 1 minute.',
+      'Incorrect name or password. After 2 more failed attempts, you will have to wait 1 minute.',
     );
     expect(answers[4]?.text).toContain('data-pause="60"');
     const audit = await send(`${base}/sign-in`);

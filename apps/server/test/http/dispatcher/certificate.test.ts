@@ -48,7 +48,7 @@ it('a renewed certificate is used once both of its files are there', async () =>
     expect(await shown()).toBe('old');
     install('new', ['cert']);
     await vi.waitFor(() => expect(reports).toHaveLength(1), { timeout: 60_000 });
-    expect(reports[0]).toContain('does not belong to the certificate');
+    expect(reports[0]).toContain('does not match the certificate');
     expect(await shown()).toBe('old');
     install('new');
     await vi.waitFor(() => expect(reports).toHaveLength(2), { timeout: 60_000 });
@@ -62,7 +62,7 @@ it('a renewed certificate is used once both of its files are there', async () =>
 it('an unusable certificate names its key in the configuration', () => {
   install('old');
   copyFileSync(files.cert, files.key);
-  expect(() => new Certificate(files)).toThrow(/^server\.tls\.key: .* holds no private key/);
+  expect(() => new Certificate(files)).toThrow(/^server\.tls\.key: .* contains no private key/);
   rmSync(files.cert);
   expect(() => new Certificate(files)).toThrow(/^server\.tls\.cert: .* cannot be read: ENOENT$/);
 });

@@ -153,7 +153,7 @@ it('the shell completes commands, options and paths', async () => {
 it('the shell explains commands that need a terminal, and cuts very long output', async () => {
   const left = await run(null, 'quit');
   expect(left).toMatchObject({ terminalOnly: 'quit', exitCode: 1, code: null });
-  expect(said(left)).toEqual(['quit works at a terminal only: leave the page instead.']);
+  expect(said(left)).toEqual(['quit is available only in a terminal. Leave the page instead.']);
   // Create the nodes with a separate client, because the page is rate-limited to 50 writes a second.
   const client = new ZooKeeper(dashboard.member);
   await client.connect();

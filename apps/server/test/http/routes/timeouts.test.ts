@@ -88,7 +88,7 @@ describe('request time limit', () => {
 
   it('is not blamed on a member', async () => {
     const { meaning } = (await request('GET', '/api/words?member=1&word=ruok')).json<Fault>();
-    expect(meaning).toBe('Vivarium did not finish this request within its own time limit.');
+    expect(meaning).toBe('This request exceeded Vivarium’s own time limit.');
   });
 
   it('is never longer than the time limit of the connection', () => {

@@ -9,7 +9,7 @@ it('a page that a busy server could not send in time loads again by itself', asy
   app.get('/unknown', (request, reply) => showRefusal(request, reply, apiError('NOT_FOUND')));
   const busy = await app.inject('/busy');
   expect([busy.statusCode, busy.headers.refresh]).toEqual([503, '5']);
-  expect(busy.body).toContain('This page loads again in 5 seconds.');
+  expect(busy.body).toContain('This page will reload in 5 seconds.');
   expect((await app.inject('/unknown')).headers.refresh).toBeUndefined();
   await app.close();
 });

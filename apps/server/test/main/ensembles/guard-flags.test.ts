@@ -121,7 +121,7 @@ it('names each variable that "up" does not read, except the secrets of its file'
     vi.stubEnv(`VIVARIUM_${name}`, value);
   const desktop = await Desktop.start({ connectConfig: { file, ensemble: null } });
   expect((await desktop.ask<GuardView>('/guard')).configWarnings).toEqual([
-    'VIVARIUM_PROXY_PASWORD: no setting has this name: the nearest is VIVARIUM_PROXY_PASSWORD',
+    'VIVARIUM_PROXY_PASWORD: unknown setting; the closest match is VIVARIUM_PROXY_PASSWORD',
     expect.stringContaining('VIVARIUM_SERVER_LISTEN: has no effect on "vivarium up"'),
   ]);
 });

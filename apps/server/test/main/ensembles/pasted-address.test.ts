@@ -49,11 +49,11 @@ it.each([
 ])('the Connect form and --connect read %j as %s', expectRead);
 
 it.each([
-  ['zookeeper://zk1:2181|zookeeper://zk2:2181', 'several registries'],
+  ['zookeeper://zk1:2181|zookeeper://zk2:2181', 'multiple Dubbo registries'],
   ['jdbc:hive2://hive1:10000/default', 'jdbc:hive2:// is not a ZooKeeper address'],
   ['address: nacos://nacos1:8848', 'nacos:// is not a ZooKeeper address'],
   ['`zk1`,`zk2`', 'quotation mark'],
-  ['our registry is zookeeper://zk1:2181', 'other text before the address'],
+  ['our registry is zookeeper://zk1:2181', 'unexpected text before the address'],
 ])('the Connect form names the real fault of %s', async (text, cause) => {
   expect(await readPasted(text, false)).toContain(cause);
 });

@@ -112,7 +112,7 @@ it('warns about a mistyped --protect and an alert rule for another ensemble', as
     const guard = await send(`http://127.0.0.1:${dashboard.port}/api/guard`, { headers: { cookie } });
     expect(guard.json<GuardView>().prefixes).toContain('/x');
     expect(printed.filter((line) => line.startsWith('Warning'))).toEqual([
-      'Warning: --protect: "/x/*" is not a pattern, and a path includes all below it: write /x. Until then, all of that is protected',
+      'Warning: --protect: "/x/*" is not treated as a pattern; a path already includes its whole subtree: use /x. Until then, all of those paths are protected',
       'Warning: alerts.rules[0].on: no-leader is disabled here because it applies only to plain: add mine',
     ]);
   } finally {

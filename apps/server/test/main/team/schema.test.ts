@@ -90,7 +90,7 @@ describe('the schema for editors', () => {
       mapping.zzzzzzzz = 1;
       expect(isValid(content)).toBe(false);
       const message = await read(content).catch((error: Error) => error.message);
-      const known = /no key "zzzzzzzz": there are (.+)$/.exec(String(message))?.[1]?.split(', ');
+      const known = /unknown key "zzzzzzzz": valid keys are (.+)$/.exec(String(message))?.[1]?.split(', ');
       expect(known?.toSorted(), String(message)).toEqual([...new Set(allowedAt(path))].toSorted());
     },
   );

@@ -97,7 +97,7 @@ describe('a server for a team', () => {
     expect(events).toMatchObject([
       {
         event: 'reload-refused',
-        fault: `${file}:4:5: ensembles[0]: there is no key "conect": write connect`,
+        fault: `${file}:4:5: ensembles[0]: unknown key "conect": did you mean connect?`,
       },
     ]);
     expect(await metrics()).toMatch(/^vivarium_config_ok 0$/m);

@@ -62,7 +62,7 @@ describe('the leader of an ensemble that runs elsewhere', () => {
     await shell.run(`handover ${next}`);
     await shell.run('handover 9');
     await shell.close();
-    expect(lines.join('\n')).toMatch(/Another server leads\. The longest time .* was \d+ ms\./);
+    expect(lines.join('\n')).toMatch(/Leadership was transferred\. The longest gap between .* was \d+ ms\./);
     expect(lines.join('\n')).toContain('Server 9 cannot take over');
     await page.until(() => leaderNow() === 4 - next);
   });

@@ -154,7 +154,9 @@ it('returns a session to the given member before a typed login is sent', async (
   const shell = clients.openShell();
   onTestFinished(() => shell.close());
   await shell.connect();
-  await expect(shell.addAuth('digest', LOGIN)).rejects.toThrow('may not get a login');
+  await expect(shell.addAuth('digest', LOGIN)).rejects.toThrow(
+    'not allowed to send credentials to discovered members',
+  );
   await heal();
   await shell.addAuth('digest', LOGIN);
   expect([...receivers]).toEqual([portOf(1)]);

@@ -354,7 +354,7 @@ const CASES: readonly (readonly [string, readonly string[], ...Partial<LogProble
   [
     'a port of ours in use',
     [
-      'vivarium server: cannot open port 2181 on 127.0.0.1 (clientPort): it is in use: stop the server that has it',
+      'vivarium server: cannot open port 2181 on 127.0.0.1 (clientPort): it is in use: stop the server that is using it',
     ],
     { kind: 'cannot-listen', port: 2181, cause: 'in-use' },
   ],

@@ -83,7 +83,7 @@ describe('JsonFile', () => {
     await writeFile(path, NEWER);
     const file = new JsonFile(path, FORMAT);
     expect(await file.read()).toBeNull();
-    await expect(file.write({ n: 2 })).rejects.toThrow(`${path} was written by a newer Vivarium`);
+    await expect(file.write({ n: 2 })).rejects.toThrow(`${path} was written by a newer version of Vivarium`);
     await file.save({ n: 2 });
     expect([await readFile(path, 'utf8'), problems]).toEqual([NEWER, ['newer']]);
   });
@@ -140,7 +140,7 @@ it.each([
   ['', 'is damaged'],
   ['{"version":1,"entries":[{"n":', 'is damaged'],
   ['{"version":1,"entries":[{}]}', 'is damaged'],
-  ['{"version":2,"entries":[]}', 'was written by a newer Vivarium'],
+  ['{"version":2,"entries":[]}', 'was written by a newer version of Vivarium'],
 ])('a shared list with the content %j can be neither read nor changed', async (text, message) => {
   const { path, problems } = await storedFolder();
   await writeFile(path, text);

@@ -57,7 +57,7 @@ describe('second dashboard on a data folder', () => {
     const [{ pid }, url] = await startExternal('--members', '1', '--no-demo');
     const before = await filesIn(dataDir);
     expect(Object.keys(before)).toContain(join(dataDir, 'ensemble.json'));
-    const inUse = `${dataDir} is in use by process ${pid}, whose page is at ${url}.`;
+    const inUse = `${dataDir} is in use by process ${pid}, whose dashboard is at ${url}.`;
     for (const options of [{}, { connect: '127.0.0.1:1' }])
       await expect(startDashboard({ port: 0, dataDir, ...options })).rejects.toThrow(inUse);
     expect(await filesIn(dataDir)).toEqual(before);

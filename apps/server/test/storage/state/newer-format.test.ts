@@ -39,7 +39,7 @@ describe('data folder of a newer release', () => {
     const file = await write(name, text);
     for (const connect of [{}, { connect: '127.0.0.1:1' }])
       await expect(startDashboard({ port: 0, dataDir, ...connect })).rejects.toThrow(
-        `${file} was written by a newer Vivarium`,
+        `${file} was written by a newer version of Vivarium`,
       );
     expect(await readFile(file, 'utf8')).toBe(text);
   });

@@ -57,8 +57,11 @@ async function deleteTree(path: string, duringJob = onRequest): Promise<JobView>
   return asker.run('/api/bulk/delete', { plan: id, digest, typedName: path.slice(1) });
 }
 
-function mostReads(pattern: RegExp): number {
-  return Math.max(...[...reads].filter(([path]) => pattern.test(path)).map(([, count]) => count));
+/** Returns the matching znodes that were read more than `limit` times, with their counts. */
+function readsAbove(limit: number, pattern: RegExp): [string, number][] {
+  const matching = [...reads].filter(([path]) => pattern.test(path));
+  expect(matching.length).toBeGreaterThanOrEqual(FOLDERS * LEAVES);
+  return matching.filter(([, count]) => count > limit);
 }
 
 it.each([10, 2_000])('reads each znode of %i bytes at most twice, and can undo the delete', async (bytes) => {
@@ -67,7 +70,7 @@ it.each([10, 2_000])('reads each znode of %i bytes at most twice, and can undo t
   const before = await readTree(other, top);
   const job = await deleteTree(top);
   expect(countOf(job, 'deleted')).toBe(1 + FOLDERS + FOLDERS * LEAVES);
-  expect([1, 2]).toContain(mostReads(/^\/quiet\d+\/f/));
+  expect(readsAbove(2, /^\/quiet\d+\/f/)).toEqual([]);
   const undo = (await asker.post('/api/undo', { id: job.id })).json<UndoResult>();
   expect((await asker.until(undo.job ?? '')).fault).toBeNull();
   expect(await readTree(other, top)).toEqual(before);
@@ -80,7 +83,7 @@ it('reads a leaf only once more if another client writes during the delete', asy
     beforeNth(OpCode.delete, 1, () => other.create('/elsewhere')),
   );
   expect(job.fault).toBeNull();
-  expect([2, 3]).toContain(mostReads(/^\/busy\/f\d\/n/));
+  expect(readsAbove(3, /^\/busy\/f\d\/n/)).toEqual([]);
 });
 
 const CHANGES: Record<string, (path: string) => Promise<unknown>> = {

@@ -251,14 +251,14 @@ describe('files of other tools', () => {
     ['PK\x03\x04 and so on', 'ZIP'],
     ['{"format":"vivarium-znodes","version":9}\n', 'VERSION 1'],
   ])('are refused with a reason: %j', async (text, about) => {
-    const meaning = expect.not.stringContaining('not in a format');
+    const meaning = expect.not.stringContaining('cannot import this file format');
     expect(await refusal(text)).toMatchObject({ code: 'BAD_UPLOAD', about, meaning });
   });
 
   it.each([
-    ['a:\n\tb: 1\n', 'A tab indents line 2'],
-    ['```yaml\na: 1\n```\n', 'Line 1 is a Markdown fence'],
-    ['a:\n\u00a0\u00a0b: 1\n', 'Line 2 has a special space'],
+    ['a:\n\tb: 1\n', 'Line 2 is indented with a tab'],
+    ['```yaml\na: 1\n```\n', 'Line 1 is a Markdown code fence'],
+    ['a:\n\u00a0\u00a0b: 1\n', 'Line 2 contains a special space'],
     ['', 'it is empty'],
   ])('are refused with the cause in words: %j', async (text, cause) => {
     expect(await refusal(text)).toMatchObject({ meaning: expect.stringContaining(cause) });

@@ -25,6 +25,7 @@ it.each([1, 2, 3, 4, 5, 6, 7].flatMap((bits) => [false, true].map((isInDoubt) =>
     await emptied.learn(
       PATHS.map((path) => ({ op: 'delete', path, expects: {} })),
       maker,
+      new Map(),
     );
     const writes = emptied.withParents(PATHS.map((path) => deleteWrite(path, node, true)));
     const steps = writes
