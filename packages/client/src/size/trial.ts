@@ -33,7 +33,9 @@ export async function tryOwnServer(client: ZooKeeper, bytes: number): Promise<Tr
   const server = client[LINK].server();
   const attempt = async (): Promise<boolean> => {
     const side = client.sibling(server);
-    if (await connects(side)) return isAnswered(side, bytes).finally(() => release(side));
+    // Closing a session is a write, so finish it before the caller goes on.
+    const end = () => (side.state.name === 'connected' ? side.close() : release(side));
+    if (await connects(side)) return isAnswered(side, bytes).finally(end);
     void side.close();
     // The servers may allow no further connection. If they do not answer at all, this throws.
     await client.sync('/');

@@ -19,7 +19,7 @@ import { UndoFull, type UndoLedger } from '../undo/undo-ledger.ts';
 import { stepsToCache } from './checked-nodes.ts';
 import { changedObstacle, type Obstacle } from './evaluate-step.ts';
 import { StepResults } from './outcome.ts';
-import { StepBatch } from './step-batch.ts';
+import { STEPS_MAX, StepBatch } from './step-batch.ts';
 import { StepRunner } from './step-runner.ts';
 import { TreeMaker } from './tree-maker.ts';
 
@@ -184,6 +184,7 @@ class Run {
     }
     const spared = this.#spared;
     const isChecked = steps.length > 1 && spared !== 'all' && !this.#options.isUnseen;
+    if (isChecked && steps.length > STEPS_MAX) await this.#maker.testMultiSize();
     if (isChecked && !(await this.#isIntact(steps, stepsToCache(steps)))) {
       for (const { path } of steps) this.#runner.checked.delete(path);
       return;

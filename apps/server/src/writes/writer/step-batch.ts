@@ -2,7 +2,7 @@ import type { WriteStep } from '../plans/step.ts';
 import { WRITES_AT_ONCE } from './job-writes.ts';
 
 /** Most steps in a batch. Another client's write may have to wait for all of them. */
-const STEPS_MAX = 256;
+export const STEPS_MAX = 256;
 /** A batch takes more than `WRITES_AT_ONCE` steps only while their paths and values are smaller than this. */
 const BYTES_MAX = 262_144;
 /** Batches double in size after this many steps, so that a job which is cancelled at once has written little. */

@@ -1,5 +1,5 @@
 import { inParallel } from '@vivarium/base';
-import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { fitsRequest, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { AclView, WritingJob } from '@vivarium/contract';
 import { ErrorCode, Perms, type Stat } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
@@ -21,8 +21,10 @@ import {
 import type { ChangeStep, CounterStep, CreateStep, ParentFacts, WriteStep } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import { type JobWrite, WRITES_AT_ONCE, writeAll } from './job-writes.ts';
+import { largestMulti } from './joined-writes.ts';
 import { OtherWrites } from './other-writes.ts';
 import { raiseCounters } from './raise-counters.ts';
+import { STEPS_MAX } from './step-batch.ts';
 import { type AclTarget, aclWrite, createWrite } from './step-writes.ts';
 import type { JobWritten } from './write-tracker.ts';
 
@@ -108,6 +110,12 @@ export class TreeMaker {
   async learnIdentities(steps: readonly WriteStep[]): Promise<void> {
     if (steps.some((step) => hasAuth(comparedEntries(step))))
       this.#us ??= await this.#job.withRetry(() => this.#context.identity.identities());
+  }
+
+  /** Tests whether the server accepts multis. The test opens a session, which would later count as another write. */
+  async testMultiSize(): Promise<void> {
+    const bytes = largestMulti(STEPS_MAX, this.#context.chroot);
+    await this.#job.withRetry(() => fitsRequest(this.client(), bytes));
   }
 
   /** Waits until reads see every acknowledged write, and returns the mark of `OtherWrites`. */
