@@ -127,7 +127,7 @@ test('a local account is invited by a link, signs in, and loses its page when it
   await page.getByLabel('Password').fill(PASSWORD);
   await page.getByRole('button', { name: 'Sign in', exact: true }).click();
   await isLive(page);
-  expect(await account('remove', 'bob')).toBe('bob is removed\n');
+  expect(await account('remove', 'bob')).toBe('Removed bob\n');
   await expect(
     page.getByText('You have been signed out. Your unsaved edits are still in this tab.'),
   ).toBeVisible();

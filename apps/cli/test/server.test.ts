@@ -148,7 +148,9 @@ describe('zkServer.sh', () => {
     expect(ended).toMatchObject({ code: 1, stdout: 'Starting zookeeper ... FAILED TO START\n' });
     const output = join(folder, 'logs', 'zookeeper-keeper-server-cage.out');
     expect(ended.stderr).toContain(output);
-    expect(readFileSync(output, 'utf8')).toContain('zoo.cfg line 6: tickTime=soon: must be a whole number (ms)');
+    expect(readFileSync(output, 'utf8')).toContain(
+      'zoo.cfg line 6: tickTime=soon: must be a whole number (ms)',
+    );
     expect(existsSync(pidFile())).toBe(false);
   });
 
@@ -162,7 +164,9 @@ describe('zkServer.sh', () => {
     mkdirSync(join(folder, 'data'), { recursive: true });
     writeFileSync(join(folder, 'data', 'myid'), '7\n');
     const wrong = await run(zkServer, ['status', config], env());
-    expect(wrong.stderr).toMatch(/^Fault: .*myid contains 7, but there is no server\.7 in the configuration/m);
+    expect(wrong.stderr).toMatch(
+      /^Fault: .*myid contains 7, but there is no server\.7 in the configuration/m,
+    );
   });
 
   it('finds a configuration name without a path in ZOOCFGDIR', async () => {

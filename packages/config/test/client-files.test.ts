@@ -230,7 +230,9 @@ describe('files of other programs', () => {
   it('uses the JAAS section that a flag names', async () => {
     const flags = '-Xmx1g -Dzookeeper.log.dir=/logs -Dzookeeper.sasl.clientconfig=Zk';
     expect(await read(DIGEST.replace('Client', 'Zk'), false, flags)).toMatchObject({ username: 'app' });
-    await expect(read(DIGEST, false, flags)).rejects.toThrow('has no section "Zk"; available sections: Client');
+    await expect(read(DIGEST, false, flags)).rejects.toThrow(
+      'has no section "Zk"; available sections: Client',
+    );
   });
 
   it.each([

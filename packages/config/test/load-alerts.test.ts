@@ -97,10 +97,7 @@ alerts:
     ['version: 1', /^1:1: the "alerts:" section is missing/],
     ['alerts: { to: [{ mail: a@b.c }] }', /^1:18: alerts\.to\[0\]: unknown key "mail"/],
     ['alerts: { to: [{}] }', /^1:16: alerts\.to\[0\]: specify one of webhook, slack, alertmanager/],
-    [
-      'alerts: { to: [{ webhook: ftp://x }] }',
-      /^1:27: alerts\.to\[0\]\.webhook: "ftp:\/\/x" must be a URL/,
-    ],
+    ['alerts: { to: [{ webhook: ftp://x }] }', /^1:27: alerts\.to\[0\]\.webhook: "ftp:\/\/x" must be a URL/],
     ['alerts: { to: [{ slack: https://hooks }] }', /^1:25: alerts\.to\[0\]\.slack: secrets do not belong/],
     [
       'alerts:\n  rules: [{ when: no-leadr }]',

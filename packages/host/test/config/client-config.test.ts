@@ -64,10 +64,7 @@ describe('the configuration of a client', () => {
   });
 
   it.each([
-    [
-      'zookeeper.client.secure=perhaps',
-      /^bad\.cfg line 1: client\.secure=perhaps: must be true or false$/,
-    ],
+    ['zookeeper.client.secure=perhaps', /^bad\.cfg line 1: client\.secure=perhaps: must be true or false$/],
     ['zookeeper.request.timeout=soon', /request\.timeout=soon: must be a whole number \(ms\)/],
     ['zookeeper.ssl.keyStore.location=/k.jks', /only PEM files are supported; convert the file and give it/],
     [

@@ -119,7 +119,9 @@ describe('numbers in zoo.cfg', () => {
 
   it('are decimal for keys that are no system properties', () => {
     expect(read(`${minimal}tickTime=02000\n`).member.tickTimeMs).toBe(2000);
-    expect(refusal(`${minimal}tickTime=0x7d0\n`)).toMatch('tickTime=0x7d0: must be a whole number (ms) from 1');
+    expect(refusal(`${minimal}tickTime=0x7d0\n`)).toMatch(
+      'tickTime=0x7d0: must be a whole number (ms) from 1',
+    );
   });
 
   it('disable a limit if they are negative', () => {

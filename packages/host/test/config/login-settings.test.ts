@@ -143,7 +143,9 @@ describe('SASL keys', () => {
 
   it('are refused if they cannot take effect', () => {
     expect(() => read({ ...keys, 'sasl.serverconfig': 'Mine' })).toThrow('has no such section');
-    expect(() => read({ 'sasl.serverconfig': 'Mine' })).toThrow('it requires -Djava.security.auth.login.config');
+    expect(() => read({ 'sasl.serverconfig': 'Mine' })).toThrow(
+      'it requires -Djava.security.auth.login.config',
+    );
     expect(() => read({ sessionRequireClientSASLAuth: 'true' })).toThrow('it requires authProvider.sasl=');
   });
 

@@ -184,14 +184,8 @@ describe('errors in zoo.cfg name file, line, key, value and what is allowed', ()
       'zoo.cfg line 3: metricsProvider.className=PrometheusMetricsProvider: must be the full name org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
     ],
     ['tickTime=0', 'zoo.cfg line 3: tickTime=0: must be a whole number (ms) from 1 to 2147483647'],
-    [
-      'tickTime=2000ms',
-      'zoo.cfg line 3: tickTime=2000ms: must be a whole number (ms) from 1 to 2147483647',
-    ],
-    [
-      'clientPort=65536',
-      'zoo.cfg line 3: clientPort=65536: must be a whole number (a port) from 0 to 65535',
-    ],
+    ['tickTime=2000ms', 'zoo.cfg line 3: tickTime=2000ms: must be a whole number (ms) from 1 to 2147483647'],
+    ['clientPort=65536', 'zoo.cfg line 3: clientPort=65536: must be a whole number (a port) from 0 to 65535'],
     [
       'maxClientCnxns=',
       'zoo.cfg line 3: maxClientCnxns=: must be a whole number (connections, 0 = no limit) from 0 to 2147483647',

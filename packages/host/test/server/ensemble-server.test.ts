@@ -158,7 +158,9 @@ describe('an ensemble with a wrong configuration', () => {
     expect(await refusal(1, { dataDir: join(ensemble.folder, 'none') })).toMatch(
       /myid is missing: it must contain this server's ID, one of 1, 2, 3$/,
     );
-    expect(await refusal(1, { initLimit: '0' })).toMatch(/initLimit=0: must be a whole number \(ticks\) from 1/);
+    expect(await refusal(1, { initLimit: '0' })).toMatch(
+      /initLimit=0: must be a whole number \(ticks\) from 1/,
+    );
     expect(await refusal(1, { 'server.03': 'h:1:2' })).toMatch(/server 3 is defined twice$/);
     expect(await refusal(1, { 'server.4': 'h:2:2' })).toMatch(
       /quorum port and the election port must differ$/,
