@@ -259,7 +259,7 @@ describe('files of other tools', () => {
     ['a:\n\tb: 1\n', 'Line 2 is indented with a tab'],
     ['```yaml\na: 1\n```\n', 'Line 1 is a Markdown code fence'],
     ['a:\n\u00a0\u00a0b: 1\n', 'Line 2 contains a special space'],
-    ['', 'it is empty'],
+    ['', 'It is empty'],
   ])('are refused with the cause in words: %j', async (text, cause) => {
     expect(await refusal(text)).toMatchObject({ meaning: expect.stringContaining(cause) });
   });
