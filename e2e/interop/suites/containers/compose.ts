@@ -63,7 +63,7 @@ export async function checkCompose(report: SuiteReport, engine: Engine, browser:
     await expect(again.getByRole('main')).toContainText('/flag');
     await again.close();
     await page.reload();
-    await expect(page.getByRole('main')).toContainText('container’s log');
+    await expect(page.getByRole('main')).toContainText('container log');
   });
   await page.close();
 }

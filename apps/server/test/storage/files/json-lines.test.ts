@@ -78,7 +78,7 @@ describe('JsonLines', () => {
     const file = new JsonLines(path, WITH_HEADER);
     expect(await file.read()).toEqual([]);
     for (const write of [() => file.append([{ n: 2 }]), () => file.replace([]), () => file.compact(() => [])])
-      await expect(write()).rejects.toThrow('newer Vivarium');
+      await expect(write()).rejects.toThrow('newer version of Vivarium');
     expect([await readFile(path, 'utf8'), problems]).toEqual([text, ['newer']]);
   });
 
