@@ -30,14 +30,14 @@ it('applies the limits on addresses to the hosts that an ensemble names', async 
   expect(await resolver.allows({ host: '198.51.100.1', port: 2181 })).toBe(false);
   expect(await resolver.allows({ host: '240.0.0.1', port: 2181 })).toBe(false);
   expect(await resolver.allows({ host: '127.0.0.1', port: 8080 })).toBe(false);
-  await expect(resolver.forStatus('reserved')).rejects.toThrow('no allowed address');
+  await expect(resolver.forStatus('reserved')).rejects.toThrow('does not resolve to an allowed address');
 });
 
 it("keeps found members within a team's networks, also when their names move", async () => {
   const names: Record<string, string> = { zk: '203.0.113.1', found: '198.51.100.1' };
   const resolver = new MemberResolver(GIVEN, [], async (host) => at(names[host] ?? host), ['192.0.2.0/24']);
   const allows = (host: string) => resolver.allows({ host, port: 2181 });
-  await expect(resolver.forSessions('found')).rejects.toThrow('no allowed address');
+  await expect(resolver.forSessions('found')).rejects.toThrow('does not resolve to an allowed address');
   expect(await Promise.all(['zk', '203.0.113.1', '192.0.2.1'].map(allows))).toEqual([true, true, true]);
   expect(await Promise.all(['found', '198.51.100.1'].map(allows))).toEqual([false, false]);
   names.found = '192.0.2.2';
