@@ -15,7 +15,7 @@ const SETUP = { kind: NEWEST_KIND, whitelist: '*' } as const;
 /** Each drill, and the cause that the verdict must name. The short form runs the first. */
 const DRILLS = Object.entries({
   'torn-log': /cannot start.*log\.100001000 has a truncated header/,
-  'epoch-files': /cannot start.*currentEpoch says 0/,
+  'epoch-files': /cannot start.*currentEpoch contains 0/,
   'ephemeral-fall': /jute\.maxbuffer/,
 }).slice(0, isRelease ? undefined : 1);
 

@@ -41,7 +41,7 @@ export const UPGRADE: Exercise = {
       await scene.until('the writer goes on', () => writer.tree.size > written + 5);
       const { address } = await scene.leader();
       await expect(heading).toContainText(new RegExp(`${member.address} (is|went) down`));
-      await expect(heading).toContainText(new RegExp(`${address} (leads|became leader)`));
+      await expect(heading).toContainText(new RegExp(`${address} (is the leader|became leader)`));
       member.kind = NEWEST_KIND;
       await scene.start([member]);
       await expect(lane).toHaveAttribute('data-state', 'follower');
