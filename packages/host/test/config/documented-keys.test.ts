@@ -101,7 +101,7 @@ function rowsUnder(heading: string): string[][] {
 const codeIn = (cell = ''): string[] => [...cell.matchAll(/`([^`]+)`/g)].map((match) => match[1] as string);
 
 const settings = record(complete);
-const honoured = rowsUnder('Honoured');
+const honoured = rowsUnder('Supported');
 const passedOver = rowsUnder('Ignored');
 const refused = rowsUnder('Refused');
 const keysOf = (rows: readonly string[][]): string[] => rows.flatMap(([cell]) => codeIn(cell));
