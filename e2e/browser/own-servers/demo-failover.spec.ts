@@ -36,7 +36,7 @@ async function failOver(page: Page, demo: Vivarium, lookAround = async () => {})
 
   await expect(page.getByTestId('shows')).toHaveText('Live');
   await expect(lane.getByRole('listitem')).toHaveText(['Leader', 'Down']);
-  const winner = await found(heading, /zk-\d(?= leads)/);
+  const winner = await found(heading, /zk-\d(?= is the leader)/);
   expect(await demo.ask('srvr', demo.members[Number(winner.at(-1)) - 1])).toContain('Mode: leader');
   await expect(page.getByTestId('ring').locator('g[data-kind=leader]')).toContainText(winner);
   await expect(page.getByTestId('election-ms')).toContainText(new RegExp(`^${winner} won.* highest`));

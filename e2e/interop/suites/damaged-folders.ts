@@ -167,7 +167,7 @@ async function repairs(
   if (digest !== undefined && !printed.includes('may not be exact'))
     assert.equal(treeDigest(tree), digest, `the copy is not the tree that Apache had\n${printed}`);
   const listed = [...printed.matchAll(/^(0x\w+) {2}/gm)].map(([, zxid]) => Number(zxid));
-  const stranded = Number(/keeps the (\d+) complete/.exec(printed)?.[1] ?? 0);
+  const stranded = Number(/The (\d+) complete/.exec(printed)?.[1] ?? 0);
   assert.deepEqual(
     listed.slice(stranded).filter((zxid) => zxid <= last),
     [],

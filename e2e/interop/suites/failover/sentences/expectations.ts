@@ -55,7 +55,7 @@ export async function readPresent(told: Case, truth: Truth): Promise<void> {
       (sid) =>
         `${nameOf(sid)}${AND_OTHERS} ${endsProcess(how) ? '(is|are) down' : '(is|are) not responding'}`,
     ),
-    leader === undefined ? 'Clients cannot read or write' : `${nameOf(leader.sid)}\\S* leads`,
+    leader === undefined ? 'Clients cannot read or write' : `${nameOf(leader.sid)}\\S* is the leader`,
   );
   await visitor.read('Failover', visitor.heading, heading);
   await visitor.open('/ensemble');
@@ -148,9 +148,9 @@ export async function readAftermath(told: Case, isEndHidden: boolean): Promise<v
   const findings = visitor.page
     .locator('main [data-rule]')
     .filter({ hasText: /elections in 10 minutes|is down/ });
-  const cause = says(`^$|The (leader (went down|stopped responding)|quorum was lost) `);
+  const cause = says(`^$|(The leader (went down|stopped responding)|Quorum was lost) `);
   await visitor.read('Health', findings, (text) =>
-    /disk|packets|is down/.test(text) ? ['is not what was seen'] : cause(text),
+    /disk|packet|is down/.test(text) ? ['is not what was seen'] : cause(text),
   );
   await visitor.open('/failover');
 }

@@ -7,7 +7,7 @@ const READ_AGAIN_MS = 500;
 /** A browser that is short of CPU can spend the whole lag on one read. */
 const READS_MIN = 5;
 const UNKNOWN =
-  /not observed|status (is )?unknown|monitoring gap|not (yet )?known|Unknown: |(tolerance|leader) is unknown|reach(able|ed) from here/i;
+  /not observed|status (is )?unknown|unknown status|monitoring gap|not (yet )?known|Unknown: |(tolerance|leader) is unknown|reach(able|ed) from here/i;
 
 /** Returns what a text lacks or says wrongly; nothing if it is right. */
 export type Check = (text: string) => readonly string[];
