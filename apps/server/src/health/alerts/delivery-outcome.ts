@@ -5,6 +5,7 @@ export function deliveryOutcome(reason: DeliveryReason | null): Pick<AlertDelive
   return reason === null ? { cause: null } : { cause: englishText(reason), reason };
 }
 
+/** Scripts may match on these `cause` strings, so keep their wording. */
 function englishText(reason: DeliveryReason): string {
   switch (reason.code) {
     case 'rejected':
@@ -12,21 +13,21 @@ function englishText(reason: DeliveryReason): string {
     case 'redirected':
       return `HTTP ${reason.status}: redirects are not followed`;
     case 'refused':
-      return `rejected: ${reason.answer}`;
+      return `refused: ${reason.answer}`;
     case 'busy':
       return `the service is busy: ${reason.answer}`;
     case 'strangeAnswer':
-      return 'the response is not from a chat bot';
+      return 'the answer is not that of a chat bot';
     case 'throttled':
       return `the bot's rate limit allows the next message in ${reason.seconds} s`;
     case 'timedOut':
-      return `no response within ${reason.seconds} s`;
+      return `no answer within ${reason.seconds} s`;
     case 'stopped':
       return 'Vivarium was stopped';
     case 'noConnection':
-      return 'could not connect';
+      return 'no connection';
     case 'queueFull':
-      return 'too many messages are queued';
+      return 'too many messages are waiting';
     case 'destinationRemoved':
       return 'the destination was removed';
     case 'badAddress':
