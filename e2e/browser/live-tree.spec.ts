@@ -104,7 +104,7 @@ test('children can be sorted newest first with the observer tap, and the address
       .evaluateAll((rows) => rows.map((row) => row.dataset.path));
   await expect.poll(names).toEqual(['/sorted/a', '/sorted/b', '/sorted/c']);
   await page.getByRole('button', { name: 'Tree view options' }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'Newest first' }).click();
+  await page.getByRole('menuitemcheckbox', { name: 'Recently created first' }).click();
   await expect.poll(names).toEqual(['/sorted/c', '/sorted/a', '/sorted/b']);
   await other.create('/sorted/aa');
   await expect.poll(names).toEqual(['/sorted/aa', '/sorted/c', '/sorted/a', '/sorted/b']);

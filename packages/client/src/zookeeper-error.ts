@@ -130,7 +130,7 @@ const EXPLANATIONS: Readonly<Record<number, readonly [string, string, string]>> 
   [ErrorCode.reconfigDisabled]: [
     'RECONFIGDISABLED',
     'ReconfigDisabled',
-    'Reconfiguration is disabled. Set reconfigEnabled=true on every server.',
+    'Reconfiguration is disabled. It requires reconfigEnabled=true on every server.',
   ],
   [ErrorCode.sessionClosedRequireSaslAuth]: [
     'SESSIONCLOSEDREQUIRESASLAUTH',

@@ -6,7 +6,7 @@ import { localizeCommon } from '../health/engine/localize.ts';
 
 const APACHE_NOTES = [
   localizeCommon((t) => t.report.procedure('restore')).en,
-  'Copy this directory to every member, and do not start any member on its old files. A member that is still serving may have newer writes.',
+  'Every member needs a copy of this directory. Do not start any member on its old files. A member that is still serving may have newer writes.',
   'On a new machine, write the server ID to the myid file before starting the member. A standalone server does not need one.',
   'If a member logs that a client "has seen zxid" above its own, restore again with a higher --epoch.',
   '/zookeeper/config may be empty on the first leader. Each member still reads its peers from its own configuration.',

@@ -140,7 +140,7 @@ it('applies the rules that disable a provider', async () => {
   const tree = registry(['', ''], ['']).add(override);
   expect(await findings(tree)).toEqual([]);
   expect(await findings(tree.add('/dubbo/config/dubbo/S::.configurators', { text }))).toEqual([
-    expect.stringContaining('Enable at least one provider. Check p0:20880'),
+    expect.stringContaining('one enabled provider. Check Dubbo Admin and the configuration of p0:20880'),
   ]);
 });
 

@@ -38,5 +38,8 @@ function mistakeIn(written: string, value: string): { cause: string; fix: string
   if (QUOTE.test(Buffer.from(value, 'latin1').toString()))
     return { cause: 'quotes are part of the path', fix: `if that is unintended, remove them ${move}` };
   if (isAbsolute(value)) return null;
-  return { cause: 'the path is relative to the working directory', fix: 'use an absolute path' };
+  return {
+    cause: 'the path is relative to the working directory',
+    fix: 'specify that same directory as an absolute path',
+  };
 }

@@ -23,7 +23,7 @@ export const en = {
   events: 'Recent events',
   'events.loading': 'Loading…',
   'events.none': 'No events recorded for this member.',
-  'events.older': 'No recent events. See the Activity page for older ones.',
+  'events.older': 'None of the latest events involve this member. See the Activity page for older ones.',
   'charts.waiting': 'Waiting for metrics…',
   'column.hour': 'Last hour',
   'column.minutes': ({ n }) => `Last ${n} min`,

@@ -35,7 +35,7 @@ export const en = {
   'tree.menu': 'Tree view options',
   'tree.collapse': 'Collapse all',
   'tree.sort.name': 'Sort by name',
-  'tree.sort.newest': 'Newest first',
+  'tree.sort.newest': 'Recently created first',
   'tree.sort.oldest': 'Oldest first',
   'tree.sort.changed': 'Recently changed first',
   'tree.expandAll': 'Expand subtree',

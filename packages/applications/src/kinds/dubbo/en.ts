@@ -41,7 +41,7 @@ const noProvider: Adviser['noProvider'] = ({ units }) => {
       text,
       evidence: `All providers of ${service} are disabled, including ${disabled}.`,
       consequence: FAILS,
-      fix: `Enable at least one provider. Check ${disabled} in Dubbo Admin and in its own configuration.`,
+      fix: `Calls need at least one enabled provider. Check Dubbo Admin and the configuration of ${disabled} to see why it is disabled.`,
     };
   if (offered === null)
     return {

@@ -83,7 +83,7 @@ const texts: ApplicationMessages<HelixZnode> = {
         : {
             text: 'the cluster is in maintenance mode',
             consequence: 'Lost replicas are not being replaced, and new partitions are not being assigned.',
-            fix: 'See the znode for the reason. The controller enters this mode automatically when too many participants are offline. Once they are back, exit it with the disableMaintenanceMode command in the Helix REST API.',
+            fix: 'See the znode for the reason. The controller enters this mode automatically when too many participants are offline. Once they are back, the disableMaintenanceMode command in the Helix REST API can end this mode.',
           },
   },
   znodes: {

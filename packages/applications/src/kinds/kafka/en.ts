@@ -196,7 +196,8 @@ const texts: ApplicationMessages<KafkaZnode> = {
     }),
     migration: () => ({
       is: 'the progress of a KRaft migration. Written by the KRaft controller.',
-      ifDeleted: 'A running migration loses its position. Delete this znode only during or after a rollback.',
+      ifDeleted:
+        'A running migration loses its position. Delete this znode only as a step in a rollback, or after one.',
     }),
   },
   oldTree:

@@ -18,7 +18,7 @@ export const enTexts = {
     source: 'collection znodes',
     consequence:
       'Cores that are already loaded keep working, but they will fail to load after a restart or reload.',
-    fix: 'Upload the configset so that it exists under the "configs" znode. Until then, do not restart any node or reload these collections.',
+    fix: 'Do not restart any node or reload these collections until their configset is back under the "configs" znode.',
   }),
 };
 

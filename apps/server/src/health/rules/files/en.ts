@@ -12,7 +12,7 @@ export const en = {
     fix: 'Take a backup now with "vivarium backup", then find out what deleted the files.',
   }),
   undecided: (name: string) =>
-    `${name} has either a small preAllocSize or no transaction log. Run "ls version-2/log.*" in its dataDir. If no files are listed, do not restart the member, and take a backup now.`,
+    `${name} has either a small preAllocSize or no transaction log. Do not restart it unless "ls version-2/log.*" in its dataDir lists a file. If no files are listed, take a backup now.`,
   doubt: (name: string, size: number): FindingText => ({
     text: `Do not restart ${name} yet: its transaction logs may have been deleted`,
     evidence: `Its data directory holds ${bytes(size)}. That is either smaller than its tree or the size that would remain if entire 64 MiB logs were deleted.`,

@@ -80,7 +80,7 @@ const WARNINGS = {
   'purge-off': [
     'that autopurge is disabled',
     'Snapshots and transaction logs will fill the disk unless something else deletes them.',
-    'Unless another job deletes old files, set autopurge.purgeInterval=1 in zoo.cfg. Never delete transaction logs manually. Before 3.6, a purge can delete the last valid snapshot, so check the files with "vivarium open" first.',
+    'Unless another job deletes old files, zoo.cfg needs autopurge.purgeInterval=1. On versions before 3.6, check the files with "vivarium open" before you enable it, because a purge can delete the last valid snapshot. Never delete transaction logs manually.',
   ],
 } as const;
 export type Warning = keyof typeof WARNINGS;
@@ -211,7 +211,7 @@ export const en = {
       ...quoted(v, rate),
       consequence:
         'That client can never connect. The length in the log entry is not an actual request size.',
-      fix: "Use secureClientPort in the client's connect string. If the members do not have one, disable TLS in the client.",
+      fix: "Use secureClientPort in the client's connect string. If the members do not have one, the client cannot use TLS.",
     }),
   },
   memberFault: {

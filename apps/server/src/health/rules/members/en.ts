@@ -10,7 +10,7 @@ const CHECK_DNS =
 const KEEP_DOWN =
   'If any member has lost its files, do not start any member until you have compared their data directories.';
 const SPLIT =
-  'Check that all members have the same server lines and that the connect string does not mix two ensembles. Do not restart or merge them yet: only one tree can be kept.';
+  'Check whether the connect string mixes two ensembles. If it does not, check that all members have the same server lines. Do not restart or merge them yet: only one tree can be kept.';
 const noAnswer = ({ silent, why }: SilenceDetails): string =>
   `No response from ${silent}${why.length === 0 ? '' : ` (${why.join('; ')})`}.`;
 
@@ -308,7 +308,7 @@ export const en = {
       source: drifts.some((each) => each.name === 'heap') ? 'conf, envi' : 'conf',
       consequence:
         'Timeouts and limits change when a client moves to this member or when it becomes the leader.',
-      fix: `Find out which value is intended and use it on all members. If ${name} has the higher limit, its clients may depend on it.`,
+      fix: `All members should use the same value. Find out which one is intended before you change it. If ${name} has the higher limit, its clients may depend on it.`,
     }),
   },
   badVersion: {

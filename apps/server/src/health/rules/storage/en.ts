@@ -85,7 +85,7 @@ export const en = {
       source: 'zxid and znodes, compared on reconnect',
       consequence:
         'Earlier znodes may be gone. Clients that saw a newer zxid will be rejected until they restart.',
-      fix: 'Check whether the servers started without their volume or with a different data directory. The previous tree may still be on the original volume or in a backup, but it will not include anything written from now on. If the change was intended, accept the new tree in the banner. To see which directories a server uses, run:',
+      fix: 'Check whether the servers started without their volume or with a different data directory. The previous tree may still be on the original volume, in the original directory, or in a backup, but it will not include anything written from now on. If the change was intended, accept the new tree in the banner. To see which directories a server uses, run:',
     }),
   },
   dataDiffers: {
@@ -158,7 +158,7 @@ export const en = {
       source: 'dirs, mntr',
       consequence:
         'Without purging, the disk will fill up and the member will stop. The member does not report its free disk space.',
-      fix: 'Unless another job deletes old files, set autopurge.purgeInterval=1 in zoo.cfg. Never delete transaction logs manually. Before 3.6, a purge can delete the last valid snapshot, so check the files with "vivarium open" first.',
+      fix: 'Unless another job deletes old files, zoo.cfg needs autopurge.purgeInterval=1. On versions before 3.6, check the files with "vivarium open" before you enable it, because a purge can delete the last valid snapshot. Never delete transaction logs manually.',
     }),
   },
   temporaryFolder: {
@@ -168,7 +168,7 @@ export const en = {
       evidence: `${lines}.`,
       source: 'conf',
       consequence: 'A reboot or cleanup job could delete the data.',
-      fix: 'Use a directory that persists across reboots. If you point a server at a new directory, it starts without its data unless you copy the files there while it is stopped.',
+      fix: 'The data belongs in a directory that persists across reboots, but do not just change the path. A server pointed at a new directory starts without its data unless you copy the files there while it is stopped.',
     }),
   },
   smallHeap: {
@@ -184,7 +184,7 @@ export const en = {
       evidence: `${plural(v.znodes, 'znode')} hold ${bytes(v.data)}; the heap is limited to ${bytes(v.heap)}.`,
       source: 'mntr, envi',
       consequence: 'Garbage collection takes longer, and the member may run out of memory.',
-      fix: 'Set the heap (-Xmx) to at least three times the size of the tree. If a subtree keeps growing, a larger heap only buys time.',
+      fix: 'Check that the heap (-Xmx) is at least three times the size of the tree. If a subtree keeps growing, a larger heap only buys time.',
     }),
   },
 };

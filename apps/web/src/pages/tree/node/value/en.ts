@@ -111,7 +111,7 @@ export const en = {
   'column.bytes': 'Bytes',
   'fields.cut': ({ n }) => `Only the first ${n} fields are shown.`,
   'fields.guessed':
-    'Fields are read-only. Protobuf does not store field names or exact types, so the types are inferred.',
+    'Fields are read-only. Protobuf does not store field names or exact types, so the types shown are guesses.',
   'fields.named': 'Fields are read-only. Field names come from a built-in schema selected by path.',
 } satisfies Catalogue;
 
