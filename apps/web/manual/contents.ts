@@ -31,7 +31,7 @@ const CHAPTERS = [
     zh: '发现并解决问题',
     topics: ['health', 'applications', 'fixes', 'alerts', 'tree-index', 'data-folders'],
   },
-  { en: 'Protect the data', zh: '保护数据', topics: ['backups', 'restore'] },
+  { en: 'Protect the data', zh: '保护数据', topics: ['backups', 'restore', 'migration'] },
   { en: 'Share the dashboard', zh: '团队共用', topics: ['team', 'variables', 'kubernetes', 'security'] },
   { en: 'Run Vivarium’s server', zh: '运行 Vivarium 的服务端', topics: ['server', 'operations'] },
   {
