@@ -5,6 +5,7 @@ import { type CheckOptions, type CheckResult, checkDrill, soak, WAYS, type Way }
 import type { Drill } from './drill.ts';
 import { type Exercise, runExercise } from './procedures/exercise.ts';
 import { MEMBER_CHANGES } from './procedures/membership.ts';
+import { MIGRATION } from './procedures/migration.ts';
 import { PROCEDURES } from './procedures/procedures.ts';
 import { UPGRADE } from './procedures/upgrade.ts';
 import type { Setup } from './scene.ts';
@@ -17,7 +18,7 @@ const HELP = `Stages ZooKeeper incidents on loopback addresses (Linux).
   list             the drills, each with the rule that must report it
   stage NAME       starts one, and prints its connection flags and logs
   check [NAME…]    runs "vivarium doctor" against each and prints a table; all drills if none is named
-  follow [NAME…]   carries out the manual's procedures, changes of the members by restarts, and an upgrade
+  follow [NAME…]   carries out the manual's procedures, member changes by restarts, a migration and an upgrade
   soak NAME        watches healthy, ordinary, demo or kafka; fails at any finding of level now or soon,
                    and with ordinary also at any pending problem
   recipes          runs the recipes of kazoo and Curator beside private znodes; fails unless all is healthy
@@ -98,7 +99,7 @@ async function check(drills: readonly Drill[], options: CheckOptions, atOnce: nu
 }
 
 function exercisesNamed(names: readonly string[]): Exercise[] {
-  const all = [...PROCEDURES, ...MEMBER_CHANGES, UPGRADE];
+  const all = [...PROCEDURES, ...MEMBER_CHANGES, MIGRATION, UPGRADE];
   const known = all.map(({ name }) => name);
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) throw new Error(`follow ${unknown}: must be one of ${known.join(', ')}`);
