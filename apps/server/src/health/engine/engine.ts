@@ -40,13 +40,14 @@ export class HealthEngine {
   readonly #listeners = new Set<StepListener>();
   readonly #timer: ReturnType<typeof setInterval>;
   readonly #summaryOf = memoizedLast(
-    (results: readonly RuleResult[], isUnreachable: boolean, _activeMutes: object): HealthSummary => {
+    (results: readonly RuleResult[], isUnreachable: boolean, ..._otherInputs: unknown[]): HealthSummary => {
       const { mutes } = this.#options;
       return healthOf({ results, muteOf: mutes.of, isMuted: mutes.covers, isUnreachable });
     },
   );
   #resolved: ResolvedLog;
   #published = '';
+  #whitelistLine = '';
   #results: readonly RuleResult[] = [];
   #summary: HealthSummary | null = null;
   #view: HealthView;
@@ -154,9 +155,13 @@ export class HealthEngine {
     if (this.#isClosed) return this.#view;
     const { deps, mutes, wallMs } = this.#options;
     const checkedAtMs = wallMs();
+    // The gaps of blocked commands look this line up when they are used, so no reading shows that it has changed.
+    const { line } = deps.source.sessions.fourLetter.whitelist();
+    if (line !== this.#whitelistLine) this.#checks.expireAll();
+    this.#whitelistLine = line;
     const results = this.#checks.step(this.#facts.latest, checkedAtMs, mutes.ofUnit);
     const isUnreachable = deps.source.status.viewModel.current.verdict.kind === 'unreachable';
-    const health = this.#summaryOf(results, isUnreachable, mutes.active);
+    const health = this.#summaryOf(results, isUnreachable, mutes.active, line);
     const hasChanged = health !== this.#summary;
     this.#results = results;
     this.#summary = health;
