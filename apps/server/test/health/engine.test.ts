@@ -113,6 +113,28 @@ describe('a collector', () => {
     expect([await pass(120, 'rest'), await pass(30, 'watched')]).toEqual([{ value: 2 }, { value: 5 }]);
   });
 
+  it('is read at every step from the start if it only samples other facts', async () => {
+    const source: Collector<number> = {
+      name: 'source',
+      cost: 'none',
+      open: () => ({ everyMs: 0, read: () => ({ value: 1 }) }),
+    };
+    const sampler: Collector<number> = {
+      name: 'sampler',
+      cost: 'reads',
+      open(_, follow) {
+        follow(source);
+        return { everyMs: 0, read: ({ nowMs }) => ({ value: nowMs }) };
+      },
+    };
+    let nowMs = 0;
+    const store = new FactStore([sampler], {} as CollectorDeps, () => nowMs);
+    for (; nowMs < 5_000; nowMs += 1_000) {
+      await store.readDue('rest');
+      expect(store.latest(sampler)).toEqual({ value: nowMs });
+    }
+  });
+
   it('keeps its reading over three failed intervals, and then says why it has none', async () => {
     let reads = 0;
     const pass = open(async () => (++reads === 1 ? { value: 1 } : Promise.reject(new Error('no luck'))));

@@ -123,7 +123,9 @@ export class FactStore {
     const { collector, reader, current, startedAtMs, failures, reading, readAtMs } = each;
     // At rest a command can wait a minute for its turn, which is too long for somebody who has opened a page.
     if (current !== null) return collector.cost === 'commands' && current.pace === 'rest' && pace !== 'rest';
-    if (pace === 'rest' && collector.cost !== 'none' && this.#isQuiet(each, nowMs)) return false;
+    // A reader that runs at every step only samples other facts, and paces its own requests.
+    const isCostly = collector.cost !== 'none' && reader.everyMs !== 0;
+    if (pace === 'rest' && isCostly && this.#isQuiet(each, nowMs)) return false;
     if (readAtMs !== null && Math.abs(nowMs - readAtMs) < (reading.pauseMs ?? 0)) return false;
     const everyMs = intervalOf(reader, pace);
     const waitMs = failures === 0 ? everyMs : Math.min(everyMs, RETRY_MS * 2 ** (failures - 1));

@@ -44,7 +44,7 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
       if (action.kind === 'write' && action.op === 'setACL') changes += 1;
     });
     return {
-      everyMs: 1_000,
+      everyMs: 0,
       close() {
         stopEvents();
         stopAudit();
