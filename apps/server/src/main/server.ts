@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { mkdir } from 'node:fs/promises';
 import { CloseStack } from '@vivarium/base';
 import type { DeclaredAlerts } from '@vivarium/config';
@@ -66,7 +67,7 @@ export class DashboardServer {
   readonly #queue = new SerialQueue();
   /** Number of ensembles in `#queue` that have not started yet. */
   #queuedStarts = 0;
-  #isStopping = false;
+  readonly #stopping = new AbortController();
 
   private constructor(
     options: DashboardServerOptions,
@@ -78,6 +79,8 @@ export class DashboardServer {
     this.shared = shared;
     this.#dispatcher = dispatcher;
     this.#stack = stack;
+    // Each starting ensemble may listen.
+    setMaxListeners(0, this.#stopping.signal);
     this.#guardFlags = options.guardFlags ?? {};
     stack.defer(() => this.#removeAll());
     this.added = canAdd ? stack.use(new AddedEnsembles(this, { alerts, dataDir, print, log })) : null;
@@ -150,7 +153,12 @@ export class DashboardServer {
   }
 
   get isStopping(): boolean {
-    return this.#isStopping;
+    return this.#stopping.signal.aborted;
+  }
+
+  /** Aborts when the server begins to stop. */
+  get stopSignal(): AbortSignal {
+    return this.#stopping.signal;
   }
 
   /** The names of all ensembles in the order of their configuration, which does not depend on which of them run. */
@@ -181,7 +189,7 @@ export class DashboardServer {
   add(options: EnsembleOptions): Promise<ServedEnsemble> {
     this.#queuedStarts += 1;
     const started = this.#queue.run(async () => {
-      if (this.#isStopping) throw new Error('the server is closed');
+      if (this.isStopping) throw new Error('the server is closed');
       return this.#add(options);
     });
     return started.finally(() => {
@@ -191,7 +199,7 @@ export class DashboardServer {
 
   /** Rejects the starts that are still waiting, so that a shutdown need not wait for them. */
   cancelStarts(): void {
-    this.#isStopping = true;
+    this.#stopping.abort();
   }
 
   /** Notes whether the last start of an ensemble of the configuration has failed. */
@@ -217,7 +225,7 @@ export class DashboardServer {
   /** Replaces the served ensemble `name` with the one in `options`. Rejects once the server is closed. */
   replace(name: string, options: EnsembleOptions): Promise<ServedEnsemble> {
     return this.#queue.run(async () => {
-      if (this.#isStopping) throw new Error('the server is closed');
+      if (this.isStopping) throw new Error('the server is closed');
       this.#dispatcher.remove(name);
       await this.#running.get(name)?.close();
       return this.#add(options).catch((error: unknown) => {

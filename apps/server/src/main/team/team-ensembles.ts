@@ -46,7 +46,9 @@ export class TeamEnsembles {
     server.setFailed(name, false);
     try {
       const limits = { ownPorts: [server.port], networks: team.server.reach };
-      const external = withoutMode(await declaredEnsemble({ ...ensemble, ...limits }));
+      const external = withoutMode(
+        await declaredEnsemble({ ...ensemble, ...limits }, 'unattended', server.stopSignal),
+      );
       if (server.isStopping) return;
       await openConnected(server, external, {
         dataDir,
