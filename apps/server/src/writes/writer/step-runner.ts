@@ -160,11 +160,11 @@ export class StepRunner {
    * Returns a znode as the check of its subtree has read it. The last check before the delete notices any change of a
    * leaf, but not of a parent's sequence counter, so a parent is read again once somebody else has written.
    */
-  #takeChecked({ op, path }: WriteStep, mark: number): CheckedNode | undefined {
-    const checked = this.checked.get(path);
-    this.checked.delete(path);
-    if (op !== 'delete' || checked === undefined) return undefined;
-    return checked.mark === mark || checked.node.stat.numChildren === 0 ? checked : undefined;
+  #takeChecked(step: WriteStep, mark: number): CheckedNode | undefined {
+    const checked = this.checked.get(step.path);
+    this.checked.delete(step.path);
+    if (step.op !== 'delete' || checked === undefined) return undefined;
+    return checked.mark === mark || step.expects.numChildren === 0 ? checked : undefined;
   }
 
   /** Writes what is due of a judged batch. Changes come first, because a new ACL may permit the creates. */
