@@ -1,6 +1,7 @@
 import { setImmediate as pause } from 'node:timers/promises';
 import type { OwnerLookup, OwningApplication } from '@vivarium/applications';
 import { inParallel } from '@vivarium/base';
+import { OPEN_ACL } from '@vivarium/client';
 import { type CleanupRule, type CountName, JOB_NODES_MAX, KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf, type Stat } from '@vivarium/jute';
 import { apiError, asFaultError } from '../../base/faults.ts';
@@ -23,7 +24,7 @@ const IN_FLIGHT = 16;
 /** Number of znodes elsewhere in the tree that are read to date changes of children. */
 const SAMPLE_NODES = 2_000;
 
-export type CleanupCandidate = Pick<SubtreeNode, 'path' | 'stat' | 'made'>;
+export type CleanupCandidate = Pick<SubtreeNode, 'path' | 'stat' | 'made' | 'storedAcl'>;
 
 /** The common part of the two ways to choose znodes. */
 interface Survey {
@@ -170,7 +171,10 @@ async function selectedStats(
 
 async function bySelection(survey: Survey, applicationsToo: boolean): Promise<CleanupCandidate[][]> {
   const { job, owners, notes, keep } = survey;
-  const selection = await readSelection(job, survey.context, job.spec.body, { deletes: true });
+  const selection = await readSelection(job, survey.context, job.spec.body, {
+    deletes: true,
+    aclFirst: true,
+  });
   for (const [why, path] of selection.skipped) keep(why, path);
   const children = await selectedStats(survey, selection);
   job.expect(children.length);
@@ -209,26 +213,28 @@ async function bySelection(survey: Survey, applicationsToo: boolean): Promise<Cl
 /** Returns a selected child after its descendants, or the name of the count that says why all of them stay. */
 async function subtreeOf(
   survey: Survey,
-  { isChecked, hasChanged }: CurrentSelection,
+  { isChecked, hasChanged, openPaths }: CurrentSelection,
   top: string,
   listed: Stat,
 ): Promise<CleanupCandidate[] | CountName<'cleanupPlan'>> {
   const { job, context, isProtected } = survey;
   if (isProtected(top)) return 'protected';
-  if (listed.numChildren === 0 && isChecked({ op: 'delete', path: top }))
-    return [{ path: top, stat: listed, made: await context.kindOf(top, listed) }];
+  if (listed.numChildren === 0 && isChecked({ op: 'delete', path: top })) {
+    const storedAcl = openPaths.has(top) ? OPEN_ACL : undefined;
+    return [{ path: top, stat: listed, made: await context.kindOf(top, listed), storedAcl }];
+  }
   const candidates: CleanupCandidate[] = [];
   let why: CountName<'cleanupPlan'> | null = null;
   try {
-    for await (const chunk of readSubtree(job, context, top, STATS_ONLY)) {
-      for (const { path, stat, made, fault } of chunk) {
+    for await (const chunk of readSubtree(job, context, top, { ...STATS_ONLY, aclFirst: true })) {
+      for (const { path, stat, made, fault, storedAcl } of chunk) {
         if (!isChecked({ op: 'delete', path })) continue;
         if (fault !== null) why ??= 'hidden';
         else if (made.kind === 'ephemeral' && !job.spec.body.inUseToo) why ??= 'inUse';
         else if (isProtected(path)) why ??= 'protected';
         else if (path === top && mismatchCode(everythingOf(listed), stat) !== null) why ??= 'changedSince';
         else if (hasChanged(path, stat)) why ??= 'changedSince';
-        candidates.push({ path, stat, made });
+        candidates.push({ path, stat, made, storedAcl });
       }
       if (why !== null) return why;
     }

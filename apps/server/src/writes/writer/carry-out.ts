@@ -181,10 +181,10 @@ class Run {
       await this.#finishCreates();
       this.#isDeleting = true;
       this.#spared = await this.#chooseSpared();
+      if (this.#steps.plan.summary.znodes > STEPS_MAX) await this.#maker.testMultiSize();
     }
     const spared = this.#spared;
     const isChecked = steps.length > 1 && spared !== 'all' && !this.#options.isUnseen;
-    if (isChecked && steps.length > STEPS_MAX) await this.#maker.testMultiSize();
     if (isChecked && !(await this.#isIntact(steps, stepsToCache(steps)))) {
       for (const { path } of steps) this.#runner.checked.delete(path);
       return;

@@ -1,6 +1,6 @@
 import { ZooKeeper } from '@vivarium/client';
-import type { JobView, UndoResult } from '@vivarium/contract';
-import { OpCode } from '@vivarium/jute';
+import type { JobView, ListingView, UndoResult } from '@vivarium/contract';
+import { nameOf, OpCode } from '@vivarium/jute';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { readsIn } from '../../../../../e2e/bench/watching/tally.ts';
 import { Asker, countOf } from '../../asker.ts';
@@ -11,6 +11,8 @@ import { entriesOf, OPEN, readTree } from '../plans/trees.ts';
 const FOLDERS = 4;
 /** Enough for both single deletes and multis. */
 const LEAVES = 100;
+/** The plan of a selection inspects this many children of each folder, to find the application that owns it. */
+const SAMPLED_CHILDREN = 3;
 
 let page: TestDashboard;
 let asker: Asker;
@@ -63,6 +65,34 @@ function readsAbove(limit: number, pattern: RegExp): [string, number][] {
   expect(matching.length).toBeGreaterThanOrEqual(FOLDERS * LEAVES);
   return matching.filter(([, count]) => count > limit);
 }
+
+it.each([
+  ['leaves', '/rows1'],
+  ['folders', '/rows2'],
+])('reads each leaf at most twice if %s are selected in a table', async (rows, top) => {
+  await createTree(top);
+  if (rows === 'leaves') {
+    const multi = other.multi();
+    for (let leaf = LEAVES; leaf < FOLDERS * LEAVES; leaf += 1) multi.create(`${top}/f0/n${leaf}`, 'leaf');
+    await multi.commit();
+  }
+  const path = rows === 'leaves' ? `${top}/f0` : top;
+  const before = await readTree(other, top);
+  const list = async (query = '') =>
+    (await asker.get(`/api/children/listing?path=${path}${query}`)).json<ListingView>();
+  const { id: listing } = await list();
+  await expect.poll(async () => (await list(`&id=${listing}`)).state, { timeout: 60_000 }).toBe('ready');
+  reads.clear();
+  const selection = { listing, names: [], all: {} };
+  const plan = await asker.run('/api/bulk/cleanup-plan', { path, selection });
+  const job = await asker.run('/api/bulk/cleanup', { plan: plan.id, typedName: nameOf(path) });
+  const samples = SAMPLED_CHILDREN * (rows === 'leaves' ? 1 : FOLDERS);
+  expect(readsAbove(2, /^\/rows\d\/f\d\/n/).length).toBeLessThanOrEqual(samples);
+  expect((await other.getChildren(path)).children).toEqual([]);
+  const undo = (await asker.post('/api/undo', { id: job.id })).json<UndoResult>();
+  expect((await asker.until(undo.job ?? '')).fault).toBeNull();
+  expect(await readTree(other, top)).toEqual(before);
+});
 
 it.each([10, 2_000])('reads each znode of %i bytes at most twice, and can undo the delete', async (bytes) => {
   const top = `/quiet${bytes}`;
