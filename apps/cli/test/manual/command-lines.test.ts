@@ -21,8 +21,10 @@ function mistakesIn(command: string): string[] {
   // The commands of zkCli.sh have options of their own, which follow those of `vivarium cli`.
   const own =
     name === 'cli' ? (/^(?: +-\S+(?: +(?![a-zA-Z]+(?: |$))[^-\s]\S*)?)*/.exec(rest)?.[0] ?? '') : rest;
+  // Only the syntax counts, because a description may use a word that is not a verb of the command.
+  const isKnownVerb = new RegExp(`vivarium ${name}( |.*[{|])${verb}\\b`).test(help);
   return [
-    ...(help.includes(verb) ? [] : [verb]),
+    ...(verb === '' || isKnownVerb ? [] : [verb]),
     ...flagsIn(own).filter((flag) => !flagsOf(name).includes(flag)),
   ];
 }
