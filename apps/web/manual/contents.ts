@@ -7,7 +7,7 @@ export interface Chapter {
 
 const CHAPTERS = [
   {
-    en: 'Begin',
+    en: 'Get started',
     zh: '上手',
     topics: [
       'first-steps',
