@@ -17,7 +17,9 @@ export class TeamProcess {
 
   constructor(connectStrings: readonly string[], checkout = ROOT) {
     const file = join(freshDirectory(`team-of-${connectStrings.length}`), 'vivarium.yaml');
-    const entries = connectStrings.map((text, at) => `  - { name: ensemble-${at}, connect: "${text}", watch: { adminPort: 0 } }\n`);
+    const entries = connectStrings.map(
+      (text, at) => `  - { name: ensemble-${at}, connect: "${text}", watch: { adminPort: 0 } }\n`,
+    );
     writeFileSync(file, `version: 1\nserver: { listen: 127.0.0.1:0 }\nensembles:\n${entries.join('')}`);
     const launcher = join(checkout, 'apps/cli/bin/vivarium.js');
     this.#size = connectStrings.length;

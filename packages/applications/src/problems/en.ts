@@ -74,7 +74,7 @@ export const en = {
   },
   noLeader: {
     text: (role: string) => `there is no ${role}`,
-    evidence: (path: string) => `${path} does not show an active process.`,
+    evidence: (path: string) => `${path} does not show that any process is active.`,
     consequence: 'Tasks that depend on it are not being performed.',
     fix: 'Check that a candidate is running, and check its log.',
   },

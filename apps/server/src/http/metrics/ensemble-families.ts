@@ -18,6 +18,13 @@ const fresh =
   (member: MemberView): T | null =>
     isAnswering(member) && member.cause === null ? of(member) : null;
 
+const single = (name: string, text: string, value: number | null): Family => ({
+  name: `vivarium_${name}`,
+  type: 'gauge',
+  text,
+  samples: [{ value }],
+});
+
 /** Returns Prometheus metrics for the ensemble state that the page shows. Unknown values are omitted. */
 export function ensembleFamilies({ members, standing, client }: EnsembleView, elections: number): Family[] {
   const gauge = (name: string, text: string, of: (member: MemberView) => number | null): Family => ({
@@ -25,12 +32,6 @@ export function ensembleFamilies({ members, standing, client }: EnsembleView, el
     type: 'gauge',
     text,
     samples: members.map((member) => ({ labels: labelsOf(member), value: of(member) })),
-  });
-  const single = (name: string, text: string, value: number | null): Family => ({
-    name: `vivarium_${name}`,
-    type: 'gauge',
-    text,
-    samples: [{ value }],
   });
   // A leader with leaderServes=no answers like a member that is electing.
   const isLeaderUnseen = standing.verdict.kind === 'leaderUnseen';

@@ -31,7 +31,7 @@ export const en: ApplicationMessages<ElasticJobZnode> = {
         consequence: `${units.length > 1 ? 'These jobs are' : `${name} is`} not running.`,
         fix:
           disabled === undefined
-            ? `Check that the application that contains ${name} is running. You can see the job’s state in the ElasticJob console.`
+            ? `Check that the application that contains ${name} is running. The ElasticJob console shows the job’s state.`
             : `Server ${disabled} is disabled for ${name}. If this is not intended, enable it in the ElasticJob console or set ${path}/servers/${disabled} to ENABLED.`,
       };
     },

@@ -56,7 +56,7 @@ export const en: ApplicationMessages<HdfsZnode> = {
     lock: () => ({
       is: "the lock held by the active NameNode's failover controller. The holder is active only if it is also named in the breadcrumb.",
       ifDeleted:
-        'An election starts. If another NameNode wins, it fences the active one, which may kill that process.',
+        'An election starts. If another NameNode wins, it fences the active one, which may kill the fenced NameNode.',
     }),
     breadcrumb: () => ({
       is: 'the name of the last active NameNode, which the next one must fence.',
