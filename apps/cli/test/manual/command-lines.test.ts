@@ -16,7 +16,7 @@ function mistakesIn(command: string): string[] {
   const help = COMMANDS[name]?.help;
   if (help === undefined) return [name];
   const [, verb = ''] = ['account', 'token', 'access', 'server'].includes(name)
-    ? (/^ ([a-z-]+)/.exec(rest) ?? [])
+    ? (/^ ([a-z][a-z-]*)/.exec(rest) ?? [])
     : [];
   // The commands of zkCli.sh have options of their own, which follow those of `vivarium cli`.
   const own =

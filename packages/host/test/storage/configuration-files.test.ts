@@ -96,7 +96,7 @@ it('logs that a configuration cannot be written, and continues', async () => {
   rmSync(join(folder, 'conf'), { recursive: true });
   const text = `${own}\n${other}\nversion=5`;
   await files.store({ type: 'storeConfiguration', name: 'committed', text, version: 5 });
-  expect(log.join()).toContain('cannot be written');
+  expect(log.join()).toContain('cannot be saved');
 });
 
 it('finds the dynamic file again if its path has backslashes and letters outside ASCII, as on Windows', async () => {

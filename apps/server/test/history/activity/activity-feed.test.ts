@@ -4,7 +4,7 @@ import { ACTIVITY_PAGE, type ActivityEntry, type ActivityQuery, activityPage } f
 import type { Stat } from '@vivarium/jute';
 import { type IndexedOpName, RowFlag, TxnIndex } from '@vivarium/observe';
 import fc from 'fast-check';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
 import { matchesSchema } from '../../../src/base/matches-schema.ts';
 import { ActivityReader } from '../../../src/history/activity/activity-reader.ts';
@@ -418,6 +418,9 @@ describe('the owner of a deleted znode', () => {
 describe('the latest events', () => {
   /** Fills the log, and returns a function that counts how often a call reads the time of an event. */
   async function filled(events: number) {
+    // The log's timer writes the events to its file, which would count as reading them.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
     const { log, reader } = await recording('watch');
     for (let n = 0; n < events; n += 3) {
       log.add(left(null), n * 1_000);
