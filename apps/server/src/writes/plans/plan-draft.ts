@@ -1,7 +1,7 @@
 import { type JobKind, type PlanCount, UNDO_WARNINGS } from '@vivarium/contract';
+import { limitHeapGrowth } from '../../base/heap-growth.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { limitHeapGrowth } from './heap-growth.ts';
 import type { ExpectedStat, LeftOut, PlannedStep } from './step.ts';
 import { type ReplacedContent, UndoSize } from './undo-size.ts';
 
