@@ -23,6 +23,7 @@ function outageOf(size: number, domain: string) {
   });
   const standing = { verdict: { kind: 'unreachable' }, reasons: [] };
   const facts: Record<string, unknown> = { status: statusOf(members, { standing }), 'server logs': [] };
+  facts['status counters'] = facts.status;
   const latest = (({ name }) =>
     name in facts ? { value: facts[name] } : { gaps: unansweredGaps(name, members) }) as FactLookup;
   const results = new CheckRunner(

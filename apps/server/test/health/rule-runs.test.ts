@@ -13,7 +13,7 @@ import { backups } from '../../src/health/facts/backups.ts';
 import { certificates } from '../../src/health/facts/certificates.ts';
 import { memberStops } from '../../src/health/facts/member-stops.ts';
 import { serverLogs } from '../../src/health/facts/server-logs.ts';
-import { status } from '../../src/health/facts/status.ts';
+import { status, statusWithCounters } from '../../src/health/facts/status.ts';
 import { RULES } from '../../src/health/rules/all-rules.ts';
 import { ComparedRunner } from './compared-runner.ts';
 import { member, settingOf, statusOf } from './rule-bench.ts';
@@ -81,6 +81,23 @@ it('runs a rule in every step while it reads the exact time or calls a fact that
     (call) => ({ isUnused: call() }),
   );
   expect(calling).toHaveLength(20);
+});
+
+it("keeps the status of a busy ensemble until a member's state changes", async () => {
+  let view = statusOf();
+  const viewModel = { current: view.standing, view: () => view };
+  const deps = {
+    source: { status: { viewModel, subscribe: () => () => undefined }, writer: { clients: {} } },
+  };
+  const facts = new FactStore([status], deps as unknown as CollectorDeps, () => 0);
+  const readingWith = async (fields: object) => {
+    view = statusOf([member(1, fields), member(2), member(3)]);
+    await facts.readDue('rest');
+    return facts.latest(status);
+  };
+  const first = await readingWith({ zxid: '0x1', polledAtMs: 1, received: 5 });
+  expect(await readingWith({ zxid: '0x2', polledAtMs: 2, received: 9 })).toBe(first);
+  expect((await readingWith({ mode: 'looking' })).value?.members[0]?.mode).toBe('looking');
 });
 
 /** Mostly the usual second, and sometimes a stalled process or a clock that was set back. */
@@ -175,7 +192,8 @@ it('gives the results of running every rule in every step, for the real rules an
         if (isElection) failovers = [...failovers, { ...election, startedAtMs: nowMs, endedAtMs: nowMs }];
         else stops = [...stops, nowMs];
         const members = next.map((more, index) => member(index + 1, { version: '3.9.6', ...more }));
-        readings.set(status, { value: statusOf(members, { failovers }) });
+        const reading = { value: statusOf(members, { failovers }) };
+        readings.set(status, reading).set(statusWithCounters, reading);
         readings.set(memberStops, { value: new Map([[2, stops]]) });
       }
       const failed = checks.step(latest, nowMs).flatMap(({ gaps }) => gaps);

@@ -1,11 +1,12 @@
 import { dial } from '@vivarium/client';
-import { hostOf, type MemberView } from '@vivarium/contract';
+import { hostOf } from '@vivarium/contract';
 import { readConfiguration } from '@vivarium/observe';
 import { DAY_MS } from '@vivarium/timeline';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { configOf } from '../../source/ensemble/members/read-config.ts';
 import type { Collector } from '../engine/collector.ts';
 import { conf } from './commands.ts';
+import type { MemberState } from './member-state.ts';
 import { apacheRelease } from './releases.ts';
 import { isServing } from './status.ts';
 
@@ -35,7 +36,7 @@ export function serverLines(settings: ReadonlyMap<string, string>): ReadonlyMap<
 }
 
 /** Whether a member is a voter that runs Apache's server. Our own members report such faults themselves. */
-export function isApacheVoter({ role, version, mode }: MemberView): boolean {
+export function isApacheVoter({ role, version, mode }: MemberState): boolean {
   return (
     role !== 'observer' && mode !== 'observer' && mode !== 'standalone' && apacheRelease(version) !== null
   );

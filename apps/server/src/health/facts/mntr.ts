@@ -29,9 +29,10 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
         const answers = members.map((member) => ({ member, answer: status.mntr(member.id) }));
         const value = answers.flatMap(({ member, answer }) => {
           if (answer?.outcome !== 'text' || !isServing(member)) return [];
-          return [{ ...parsed(answer, member, nowMs), member }];
+          const { id, name, address } = member;
+          return [{ ...parsed(answer, member, nowMs), member: { id, name, address } }];
         });
-        const others = answers.filter(({ member }) => !value.some((each) => each.member === member));
+        const others = answers.filter(({ member }) => !value.some((each) => each.member.id === member.id));
         const refusing = others.flatMap(({ member, answer }) =>
           answer?.outcome === 'not-whitelisted' ? member : [],
         );

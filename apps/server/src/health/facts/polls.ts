@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks';
-import type { MemberView } from '@vivarium/contract';
 import type { MemberStatus, TimelineEvent } from '@vivarium/timeline';
 import type { Collector } from '../engine/collector.ts';
+import { type MemberState, withoutCounters } from './member-state.ts';
 
 /** How long polls are kept, ms. */
 export const POLLS_RETENTION_MS = 120_000;
@@ -17,7 +17,7 @@ export interface Poll {
 }
 
 export interface MemberPolls {
-  readonly member: MemberView;
+  readonly member: MemberState;
   /** Oldest first. They begin again after any failure but a timeout. */
   readonly polls: readonly Poll[];
 }
@@ -57,7 +57,12 @@ export const polls: Collector<readonly MemberPolls[]> = {
       read() {
         busyInLast(0);
         const outside = status.viewModel.view().members.filter(({ embedded }) => !embedded);
-        return { value: outside.map((member) => ({ member, polls: byAddress.get(member.address) ?? [] })) };
+        return {
+          value: outside.map((member) => ({
+            member: withoutCounters(member),
+            polls: byAddress.get(member.address) ?? [],
+          })),
+        };
       },
     };
   },

@@ -5,12 +5,13 @@ import { membersOfLogs } from '../../source/server-logs/log-identity.ts';
 import type { LoggedProblem } from '../../source/server-logs/member-log.ts';
 import type { Collector, MissingData } from '../engine/collector.ts';
 import { localizeCommon } from '../engine/localize.ts';
+import type { MemberState } from './member-state.ts';
 import { isServing } from './status.ts';
 
 export interface MemberLogFact extends Partial<Omit<FollowedReport, 'problems'>> {
   readonly path: string;
   /** Null if the lines do not show which member wrote them. */
-  readonly member: MemberView | null;
+  readonly member: (MemberState & Partial<Pick<MemberView, 'zxid'>>) | null;
   readonly problems: readonly LoggedProblem[];
   /** Set for pasted lines, which are explained whatever their age and the state of the members. */
   readonly isPasted?: boolean;

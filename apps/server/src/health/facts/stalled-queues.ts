@@ -1,5 +1,5 @@
 import type { Collector } from '../engine/collector.ts';
-import { acceptsWrites, isServing, status } from './status.ts';
+import { acceptsWrites, isServing, statusWithCounters } from './status.ts';
 
 /** A member's waiting requests since the last commit of the ensemble, or since their number last fell. */
 export interface StalledQueue {
@@ -15,7 +15,7 @@ export const stalledQueues: Collector<readonly StalledQueue[]> = {
   name: 'stalled queues',
   cost: 'none',
   open(_, follow) {
-    const statusNow = follow(status);
+    const statusNow = follow(statusWithCounters);
     let zxids = '';
     let queues: readonly StalledQueue[] = [];
     return {

@@ -1,11 +1,12 @@
-import type { FailoverSummary, MemberView } from '@vivarium/contract';
+import type { FailoverSummary } from '@vivarium/contract';
 import { HOUR_MS, seenCause } from '@vivarium/timeline';
 import { STALL_MS } from '../../source/server-logs/log-event.ts';
 import type { Collector } from '../engine/collector.ts';
 import type { MemberIdentity } from '../engine/subjects.ts';
+import type { MemberState } from './member-state.ts';
 import { type Metrics, metric, mntr, summaryMetric } from './mntr.ts';
 import { type Poll, polls } from './polls.ts';
-import { status } from './status.ts';
+import { statusWithCounters } from './status.ts';
 
 /** How long a stall is reported after it was noticed, ms. */
 const RETENTION_MS = 600_000;
@@ -44,10 +45,10 @@ export const stalls: Collector<readonly Stall[]> = {
   name: 'stalls',
   cost: 'none',
   open(_, follow) {
-    const [metrics, polled, judged] = [follow(mntr), follow(polls), follow(status)];
+    const [metrics, polled, judged] = [follow(mntr), follow(polls), follow(statusWithCounters)];
     const earlier = new Map<string, readonly MemberDurations[]>();
     let noticed: readonly ObservedStall[] = [];
-    const note = (member: MemberView, kind: Stall['kind'], figures: MemberDurations | null): void => {
+    const note = (member: MemberState, kind: Stall['kind'], figures: MemberDurations | null): void => {
       if (figures === null) return;
       const key = `${kind} ${member.address}`;
       const readings = earlier.get(key) ?? [];
@@ -56,13 +57,15 @@ export const stalls: Collector<readonly Stall[]> = {
       earlier.set(key, [...older, figures].slice(-RETAINED_READINGS_MAX));
       if (stall !== null) noticed = [...noticed, { member, kind, atMs: figures.atMs, ...stall }];
     };
+    const uptimeOf = ({ id }: MemberState) =>
+      judged().value?.members.find((each) => each.id === id)?.uptimeMs;
     return {
       everyMs: 0,
       read({ nowMs }) {
         // The answers at a shared address come from several servers.
         const members = (polled().value ?? []).filter(({ member }) => !member.isShared);
         for (const { member, polls: recent } of members) {
-          note(member, 'request', latencyOf(member, recent.at(-1)));
+          note(member, 'request', latencyOf(uptimeOf(member), recent.at(-1)));
           const answer = metrics().value?.find((each) => each.member.id === member.id);
           if (answer === undefined) continue;
           note(member, 'fsync', figuresOf('fsynctime', answer.value, answer.atMs));
@@ -99,7 +102,7 @@ export function stallOf(
 }
 
 /** Returns the longest stall of each kind; one of unknown age only if there is no other. */
-function worstOf(member: MemberView, noticed: readonly ObservedStall[], nowMs: number): Stall[] {
+function worstOf(member: MemberState, noticed: readonly ObservedStall[], nowMs: number): Stall[] {
   const own = noticed
     .filter((each) => each.member.address === member.address)
     .toSorted((a, b) => Number(a.afterMs !== null) - Number(b.afterMs !== null) || a.ms - b.ms);
@@ -167,7 +170,7 @@ function figuresOf(name: string, metrics: Metrics, atMs: number): MemberDuration
   return { atMs, maxMs, total: { ms, count }, spanMs };
 }
 
-function latencyOf({ uptimeMs }: MemberView, poll: Poll | undefined): MemberDurations | null {
+function latencyOf(uptimeMs: number | null | undefined, poll: Poll | undefined): MemberDurations | null {
   if (!poll?.status) return null;
   return { atMs: poll.atMs, maxMs: poll.status.latencyMs.max, total: null, spanMs: uptimeMs ?? null };
 }

@@ -10,8 +10,11 @@ import { hasQuorum, isAnswering, isMute, isSilent, isVoter, servesClients } from
 import type { Collector, MissingData } from '../engine/collector.ts';
 import { localizeCommon } from '../engine/localize.ts';
 import { namesOf } from '../engine/subjects.ts';
+import { type MemberState, withoutCounters } from './member-state.ts';
 
-export interface StatusFact extends Pick<EnsembleView, 'members' | 'standing' | 'failovers' | 'client'> {
+export interface StatusFact<Member = MemberState>
+  extends Pick<EnsembleView, 'standing' | 'failovers' | 'client'> {
+  readonly members: readonly Member[];
   /** Whether this process starts the members, and they have not served yet. */
   readonly isStarting: boolean;
   /** Set if kubectl reaches the members. */
@@ -21,9 +24,9 @@ export interface StatusFact extends Pick<EnsembleView, 'members' | 'standing' | 
 /** Time for the first election of members that this process starts, ms. */
 const START_MS = 60_000;
 
-/** The state of the members, from the status poll, the probe and the tap. */
-export const status: Collector<StatusFact> = {
-  name: 'status',
+/** The state and the counters of the members, from the status poll, the probe and the tap. It changes with each answer. */
+export const statusWithCounters: Collector<StatusFact<MemberView>> = {
+  name: 'status counters',
   cost: 'none',
   open({ source }) {
     const { viewModel } = source.status;
@@ -50,32 +53,50 @@ export const status: Collector<StatusFact> = {
   },
 };
 
+/** The state of the members. It stays the same while they keep serving, so prefer it to `statusWithCounters`. */
+export const status: Collector<StatusFact> = {
+  name: 'status',
+  cost: 'none',
+  open(_, follow) {
+    const detailed = follow(statusWithCounters);
+    return {
+      everyMs: Number.POSITIVE_INFINITY,
+      read() {
+        const { value, gaps = [] } = detailed();
+        return value === undefined
+          ? { gaps }
+          : { value: { ...value, members: value.members.map(withoutCounters) } };
+      },
+    };
+  },
+};
+
 export function acceptsWrites({ kind }: Pick<VerdictView, 'kind'>): boolean {
   return kind === 'split' || hasQuorum({ kind }) === true;
 }
 
 /** Whether advice about zoo.cfg and zkServer.sh applies. Keeper has neither, nor have the members that Vivarium starts. */
-export function hasZooCfg(members: readonly MemberView[]): boolean {
+export function hasZooCfg(members: readonly MemberState[]): boolean {
   return keeperReleaseOf(members) === null && !members.some(({ embedded }) => embedded);
 }
 
 /** Whether the first answer of a member, or its absence, is still to come. */
-export function isAwaited(member: MemberView): boolean {
+export function isAwaited(member: MemberState): boolean {
   return member.condition.reason === 'notAsked';
 }
 
 /** Whether the last poll of a member failed because its host name did not resolve. */
-export function isUnresolved({ reason }: MemberView): boolean {
+export function isUnresolved({ reason }: MemberState): boolean {
   return reason?.code === 'connectionFailed' && /\b(ENOTFOUND|EAI_AGAIN)\b/.test(reason.error);
 }
 
 /** Whether a member serves, and its figures are current. The probe can show the first while `srvr` is blocked. */
-export function isServing(member: MemberView): boolean {
+export function isServing(member: MemberState): boolean {
   return servesClients(member) && member.cause === null;
 }
 
 /** Whether a member serves, and has begun to after `atMs` because it is new or was out. It may then have a new zoo.cfg. */
-export function hasStartedSince(member: MemberView, atMs: number): boolean {
+export function hasStartedSince(member: MemberState, atMs: number): boolean {
   const { changes = [] } = member;
   const lastOut = changes.findLastIndex(({ state, reason }) => isMute(state) && reason !== 'late');
   const start = changes.slice(lastOut + 1).find(({ state }) => state === 'serving' || state === 'standalone');
@@ -83,7 +104,7 @@ export function hasStartedSince(member: MemberView, atMs: number): boolean {
 }
 
 /** Whether a member is not polled, and no other data source shows its state. */
-export function isUnseen({ condition }: MemberView): boolean {
+export function isUnseen({ condition }: MemberState): boolean {
   return condition.reason === 'notPolled';
 }
 
@@ -98,7 +119,7 @@ export function missedUnseen({ members, standing: { verdict } }: StatusFact): nu
 /** Returns the gaps for members that gave no answer to a command, or are not polled; none if there are no members. */
 export function unansweredGaps(
   word: string,
-  members: readonly Pick<MemberView, 'name' | 'isPolled'>[],
+  members: readonly Pick<MemberState, 'name' | 'isPolled'>[],
 ): MissingData[] {
   return [true, false].flatMap((isRequested) => {
     const some = members.filter(({ isPolled }) => (isPolled !== false) === isRequested);
@@ -118,7 +139,7 @@ export function unansweredGaps(
 }
 
 /** Returns the gap for members whose answer lacks a figure, such as `zk_sum_fsynctime`. */
-export function notReported(what: string, members: readonly Pick<MemberView, 'name'>[]): MissingData[] {
+export function notReported(what: string, members: readonly Pick<MemberState, 'name'>[]): MissingData[] {
   if (members.length === 0) return [];
   const reason = localizeCommon((t) => t.notReported(what, namesOf(members)));
   return [{ code: 'notReported', about: what, reason, members: members.map(({ name }) => name) }];

@@ -1,6 +1,7 @@
-import type { FixStep, MemberView, QuorumMargins } from '@vivarium/contract';
+import type { FixStep, QuorumMargins } from '@vivarium/contract';
 import { neededOf } from '@vivarium/timeline';
 import type { MemberIdentity } from '../engine/subjects.ts';
+import type { MemberState } from '../facts/member-state.ts';
 import { hasZooCfg } from '../facts/status.ts';
 import { localize } from './localize.ts';
 import { inRestartOrder, isHead, isWorking, type MembershipContext, votes } from './membership-context.ts';
@@ -18,8 +19,8 @@ export interface MembershipChange {
 /** The parts that the servers play in a change of the members. At most one leaves, and at most one joins. */
 export interface Turnover {
   /** In the order of their restarts. */
-  readonly staying: readonly MemberView[];
-  readonly leaving: readonly MemberView[];
+  readonly staying: readonly MemberState[];
+  readonly leaving: readonly MemberState[];
   readonly joining: readonly MemberIdentity[];
   readonly edits: readonly FixStep[];
   /** Whether the leaving member keeps voting while the others restart. */
@@ -29,7 +30,7 @@ export interface Turnover {
 }
 
 /** Whether each member's line in zoo.cfg is known, and all votes count the same. */
-export function hasPlainLines(members: readonly MemberView[]): boolean {
+export function hasPlainLines(members: readonly MemberState[]): boolean {
   return (
     members.length > 0 &&
     hasZooCfg(members) &&
@@ -45,7 +46,7 @@ export function turnoverOf(
   const listed = members.filter((each) => each.server !== null);
   const holders = listed.filter((each) => each.server === server);
   const key = `server.${server}`;
-  const isSuccessor = (each: MemberView) =>
+  const isSuccessor = (each: MemberState) =>
     isWorking(each) &&
     confs
       .find(({ member }) => member.address === each.address)

@@ -77,6 +77,7 @@ function run(
   for (let ms = 0; ms <= lastsMs; ms += 5 * S) {
     const moment = at(ms);
     const facts = factsOf(moment);
+    facts['status counters'] = facts.status;
     const latest = <T>({ name }: Collector<T>): Reading<T> =>
       facts[name] === undefined ? unknown : { value: facts[name] as T };
     const findings = (moment.muted ?? []).map((id) => ({ id, mute: {} }) as Finding);

@@ -2,10 +2,11 @@ import { expect, it } from 'vitest';
 import type { CollectorDeps, Follow } from '../../../src/health/engine/collector.ts';
 import { mntr } from '../../../src/health/facts/mntr.ts';
 import { stalls } from '../../../src/health/facts/stalls.ts';
+import { statusWithCounters } from '../../../src/health/facts/status.ts';
 import { memberPauses } from '../../../src/health/rules/members/member-pauses.ts';
 import { slowDisk } from '../../../src/health/rules/members/slow-disk.ts';
 import { slowRequests } from '../../../src/health/rules/members/slow-requests.ts';
-import { answersOf, judge, member, metricsOf, readOnce } from '../rule-bench.ts';
+import { answersOf, judge, member, metricsOf, readOnce, statusOf } from '../rule-bench.ts';
 
 const [MINUTE, MONTH] = [60_000, 2_600_000_000];
 const STEP_MS = 24_000;
@@ -14,7 +15,10 @@ type Totals = readonly [count: number, sumMs: number, maxMs: number];
 /** Returns the findings after a member has reported these figures, one in each step. */
 async function findingsOf(name: string, uptime: number, steps: readonly Totals[], elections = 1) {
   let facts = { mntr: [] as unknown[], polls: [] as unknown[] };
-  const follow = (collector: unknown) => () => ({ value: collector === mntr ? facts.mntr : facts.polls });
+  const follow = (collector: unknown) => () => {
+    if (collector === statusWithCounters) return { value: statusOf([member(1, { uptimeMs: uptime })]) };
+    return { value: collector === mntr ? facts.mntr : facts.polls };
+  };
   const reader = stalls.open({} as CollectorDeps, follow as Follow);
   let value: unknown;
   for (const [step, [count, sumMs, maxMs]] of steps.entries()) {
@@ -27,7 +31,7 @@ async function findingsOf(name: string, uptime: number, steps: readonly Totals[]
     };
     facts = {
       mntr: [answersOf(1, { [atMs]: metricsOf({ ...figures, uptime, looking_count: elections }) })],
-      polls: [{ member: member(1, { uptimeMs: uptime }), polls: [{ atMs, waitedMs: 1, status }] }],
+      polls: [{ member: member(1), polls: [{ atMs, waitedMs: 1, status }] }],
     };
     ({ value } = await readOnce(reader, { nowMs: atMs, pace: 'rest' }));
   }

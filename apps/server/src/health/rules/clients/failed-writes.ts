@@ -4,7 +4,7 @@ import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
 import { emptyTxns, ORDINARY_PER_CONNECTION } from '../../facts/empty-txns.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { processNames } from '../../facts/process-names.ts';
-import { notReported, status } from '../../facts/status.ts';
+import { notReported, statusWithCounters } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
 import { writeErrors } from '../../facts/write-errors.ts';
 import { writeRate } from '../../facts/write-rate.ts';
@@ -25,7 +25,7 @@ export const failedWrites = defineRule({
   hasSpikes: true,
   pendingMs: STORM_MS,
   command: 'echo cons | nc HOST PORT',
-  needs: { status },
+  needs: { status: statusWithCounters },
   uses: { traffic, mntr, processNames, writeErrors, emptyTxns, writeRate },
   check(
     {

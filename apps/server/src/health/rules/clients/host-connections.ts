@@ -8,7 +8,7 @@ import { conf, cons } from '../../facts/commands.ts';
 import { counterIncrease } from '../../facts/member-history.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
-import { isServing, notReported, status } from '../../facts/status.ts';
+import { isServing, notReported, statusWithCounters } from '../../facts/status.ts';
 import { aboutWriters, type LogFacts, sortedUnique } from '../logs/logged.ts';
 import { portOf, processesOf } from './busy-hosts.ts';
 import { localize } from './localize.ts';
@@ -23,7 +23,7 @@ export const hostConnections = defineRule({
   title: localize((t) => t.hostConnections.title),
   when: 'a host uses at least this percentage of `maxClientCnxns` on one member, or a member keeps rejecting connections',
   limit: 80,
-  needs: { status },
+  needs: { status: statusWithCounters },
   uses: { cons, conf, mntr, serverLogs },
   check({ status, serverLogs = null, cons: lists = [], conf: configs = [], mntr = [] }, context) {
     const { limit: percent, gapsOf } = context;

@@ -1,6 +1,6 @@
-import type { MemberView } from '@vivarium/contract';
 import { isDropped, isSilent } from '@vivarium/timeline';
 import type { RuleClock } from '../../engine/rule.ts';
+import type { MemberState } from '../../facts/member-state.ts';
 import type { StatusFact } from '../../facts/status.ts';
 import { hasLogs, isRecent, type LogFacts, type LogFindingInput, loggedProblems } from '../logs/logged.ts';
 
@@ -27,7 +27,7 @@ export function locksUsOut({ member }: ConnectionRefusal): boolean {
  * connection, so a member that Vivarium has lost has more probably stopped.
  */
 export function mayBeAtLimit(
-  member: MemberView,
+  member: MemberState,
   { client }: StatusFact,
   logs: LogFacts['serverLogs'] | undefined,
 ): boolean {

@@ -1,4 +1,3 @@
-import type { MemberView } from '@vivarium/contract';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
 import type { Repeat } from '../../../source/server-logs/member-errors.ts';
 import type { LoggedProblem } from '../../../source/server-logs/member-log.ts';
@@ -10,6 +9,7 @@ import {
 } from '../../../source/server-logs/recurrence.ts';
 import type { FindingDraft, RuleClock, RuleOutcome } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
+import type { MemberState } from '../../facts/member-state.ts';
 import type { MemberLogFact } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, type StatusFact } from '../../facts/status.ts';
 import type { LogLocation } from './en.ts';
@@ -32,7 +32,7 @@ export interface LogFacts {
 export interface LogFindingInput<K extends Kind>
   extends Pick<LoggedProblem, 'count' | 'recentAtMs' | 'isOver'> {
   readonly event: Extract<LogProblem, { kind: K }>;
-  readonly member: MemberView | null;
+  readonly member: MemberLogFact['member'];
   readonly isPasted: boolean;
   readonly about: FindingTarget;
   readonly where: LogLocation;
@@ -42,7 +42,7 @@ export interface LogFindingInput<K extends Kind>
 export function aboutLog(
   { members }: LogFacts['status'],
   path: string,
-  member: MemberView | null,
+  member: MemberState | null,
 ): FindingTarget {
   return member === null ? { ...aboutEnsemble(members), key: path } : aboutMember(member);
 }
@@ -173,7 +173,7 @@ export function sortedUnique(texts: readonly string[]): string[] {
 }
 
 /** Whether the log of each of these members is read. */
-export function hasLogs(logs: LogFacts['serverLogs'] | undefined, members: readonly MemberView[]): boolean {
+export function hasLogs(logs: LogFacts['serverLogs'] | undefined, members: readonly MemberState[]): boolean {
   return members.every(({ id }) => logs?.some(({ member }) => member?.id === id));
 }
 

@@ -1,7 +1,7 @@
-import type { MemberView } from '@vivarium/contract';
 import { isSilent } from '@vivarium/timeline';
 import { defineRule, type FindingDraft, type RuleClock } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
+import type { MemberState } from '../../facts/member-state.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
@@ -20,12 +20,12 @@ const DIALLED_MS = 90_000;
 /** Attempts this soon after the start of an election may be for a member that had just stopped. */
 const ELECTION_MS = 10_000;
 
-const isElecting = (member: MemberView): boolean => !isSilent(member) && !isServing(member);
+const isElecting = (member: MemberState): boolean => !isSilent(member) && !isServing(member);
 
 /** Returns the entries in which serving members keep failing to connect to a member that is electing. */
 export function failedDialsTo(
   facts: LogFacts,
-  target: MemberView,
+  target: MemberState,
   clock: RuleClock,
 ): LogFindingInput<'peer-unreachable'>[] {
   const id = target.server ?? newestLogOf(facts.serverLogs, target.id)?.identity?.serverId;
@@ -43,7 +43,7 @@ export function failedDialsTo(
 
 function unreachedBy(
   all: readonly LogFindingInput<'peer-unreachable'>[],
-  target: MemberView,
+  target: MemberState,
 ): FindingDraft[] {
   const name = sortedUnique(all.map(({ where }) => where.name)).join(', ');
   return all.slice(-1).map(({ where, event: { address, cause } }) => ({

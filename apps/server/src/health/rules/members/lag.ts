@@ -2,7 +2,7 @@ import { localizeCommon } from '../../engine/localize.ts';
 import { measured } from '../../engine/measured.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
-import { isServing, status, unansweredGaps } from '../../facts/status.ts';
+import { isServing, statusWithCounters, unansweredGaps } from '../../facts/status.ts';
 import { writeRate } from '../../facts/write-rate.ts';
 import { localize } from './localize.ts';
 
@@ -18,7 +18,7 @@ export const lag = defineRule({
   hasSpikes: true,
   pendingMs: 30_000,
   command: 'iostat -x 1 5',
-  needs: { status },
+  needs: { status: statusWithCounters },
   uses: { writeRate },
   check({ status: { members, standing }, writeRate: writesPerSecond = 0 }, { limit }) {
     if (members.length < 2) return { isUnused: true };

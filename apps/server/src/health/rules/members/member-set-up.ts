@@ -1,5 +1,5 @@
 import { reasonText } from '@vivarium/base';
-import type { MemberView, ReasonView } from '@vivarium/contract';
+import type { ReasonView } from '@vivarium/contract';
 import { readConfiguration, setUpFaults, type ToldList } from '@vivarium/observe';
 import { hasServerLines } from '../../../source/ensemble/members/server-lines.ts';
 import { SERVER_LINES } from '../../engine/diagnostic-command.ts';
@@ -7,6 +7,7 @@ import { defineRule, type FindingDraft, type RuleOutcome } from '../../engine/ru
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import type { MemberAnswer } from '../../facts/member-history.ts';
+import type { MemberState } from '../../facts/member-state.ts';
 import { type ServedSettings, servedSettings } from '../../facts/served-settings.ts';
 import { hasStartedSince, isServing, status, unansweredGaps } from '../../facts/status.ts';
 import { localize } from './localize.ts';
@@ -76,7 +77,7 @@ export const memberSetUp = defineRule({
  * Static lists have the version 0.
  */
 function listsOf(
-  members: readonly MemberView[],
+  members: readonly MemberState[],
   confs: readonly MemberAnswer<ReadonlyMap<string, string>>[],
   served: readonly ServedSettings[],
 ): ToldList[] {

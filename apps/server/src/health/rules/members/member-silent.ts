@@ -1,5 +1,5 @@
 import { plain, reasonText } from '@vivarium/base';
-import { hostOf, type MemberView } from '@vivarium/contract';
+import { hostOf } from '@vivarium/contract';
 import {
   isAnswering,
   isSilent,
@@ -12,6 +12,7 @@ import {
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
+import type { MemberState } from '../../facts/member-state.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import {
   isAwaited,
@@ -55,7 +56,7 @@ export const memberSilent = defineRule({
   },
 });
 
-function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): FindingDraft {
+function silence(member: MemberState, fact: StatusFact, isLimitLikely: boolean): FindingDraft {
   const { standing } = fact;
   const { name, reason } = member;
   const losable = marginOf(standing.verdict);
@@ -84,7 +85,7 @@ function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): 
 }
 
 /** Whether the others have not lost a voter: they all follow, so it must lead, or their leader misses nobody. */
-function isCountedByOthers(member: MemberView, fact: StatusFact): boolean {
+function isCountedByOthers(member: MemberState, fact: StatusFact): boolean {
   // Followers notice a dead leader only after syncLimit ticks. Until then the verdict is uncertain.
   if (!isVoter(member) || 'isUncertain' in fact.standing.verdict) return false;
   if (fact.standing.verdict.kind !== 'leaderUnseen') return member.condition.reason === 'countedByLeader';

@@ -1,5 +1,4 @@
 import { reasonText } from '@vivarium/base';
-import type { MemberView } from '@vivarium/contract';
 import {
   isDownUnlessRestarted,
   isPartlySeen,
@@ -11,6 +10,7 @@ import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
+import type { MemberState } from '../../facts/member-state.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { acceptsWrites, isUnresolved, type StatusFact, status } from '../../facts/status.ts';
 import { mayBeAtLimit } from '../clients/own-host.ts';
@@ -78,7 +78,7 @@ function textsOf({ members, standing: { verdict } }: StatusFact): FindingDraft['
 }
 
 /** Returns one reason of each kind for which polls fail. */
-function reasonsOf(members: readonly MemberView[]): NonNullable<MemberView['reason']>[] {
+function reasonsOf(members: readonly MemberState[]): NonNullable<MemberState['reason']>[] {
   const all = members.flatMap(({ reason }) => (reason === null || isStoppedOnRequest(reason) ? [] : reason));
   return all.filter((reason) => all.find(({ code }) => code === reason.code) === reason);
 }

@@ -1,7 +1,7 @@
 import { measured } from '../../engine/measured.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
-import { isServing, status, unansweredGaps } from '../../facts/status.ts';
+import { isServing, statusWithCounters, unansweredGaps } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 
 export const outstanding = defineRule({
@@ -13,7 +13,7 @@ export const outstanding = defineRule({
   hasSpikes: true,
   pendingMs: 30_000,
   command: 'echo cons | nc HOST PORT',
-  needs: { status },
+  needs: { status: statusWithCounters },
   check({ status: { members } }, { limit }) {
     const serving = members.filter(isServing);
     const findings = serving.flatMap((member): FindingDraft[] => {

@@ -1,4 +1,3 @@
-import type { MemberView } from '@vivarium/contract';
 import { isSilent } from '@vivarium/timeline';
 import type { LeaderLoss } from '../../../source/server-logs/joins.ts';
 import type { MissingData } from '../../engine/collector.ts';
@@ -8,6 +7,7 @@ import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { type JoinAttempts, joinAttempts } from '../../facts/join-attempts.ts';
 import { counterIncrease, type MemberAnswer } from '../../facts/member-history.ts';
+import type { MemberState } from '../../facts/member-state.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, status } from '../../facts/status.ts';
@@ -109,7 +109,7 @@ function failureOf({ stage, isTimeout, tookMs }: LeaderLoss, limitMs: number | n
 }
 
 function counted(
-  member: MemberView,
+  member: MemberState,
   attempts: JoinAttempts | null | undefined,
   limitMs: number | null,
 ): FindingDraft[] {
@@ -124,7 +124,7 @@ function counted(
 
 /** Only losses since the leader's start count, because each election makes all members lose their leader. */
 function dropped(
-  member: MemberView,
+  member: MemberState,
   log: MemberLogFact | undefined,
   own: MemberAnswer<Metrics> | undefined,
   ledMs: number,

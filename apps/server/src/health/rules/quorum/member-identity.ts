@@ -1,9 +1,10 @@
-import { hostOf, type MemberView } from '@vivarium/contract';
+import { hostOf } from '@vivarium/contract';
 import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { type ElectionServerLine, isWildcard, serverLines } from '../../facts/election-ports.ts';
+import type { MemberState } from '../../facts/member-state.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
@@ -46,10 +47,10 @@ export const memberIdentity = defineRule({
 });
 
 function wrongLine(
-  { id, name, address }: MemberView,
+  { id, name, address }: MemberState,
   sid: number,
   lines: readonly ElectionServerLine[],
-  members: readonly MemberView[],
+  members: readonly MemberState[],
 ): FindingDraft['texts'] | null {
   const own = lines.find((line) => line.sid === sid);
   if (own === undefined) return null;

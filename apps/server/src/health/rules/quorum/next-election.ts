@@ -7,7 +7,7 @@ import { defineRule, type FindingDraft, type RuleClock } from '../../engine/rule
 import { aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type ElectionPort, electionPorts, isApacheVoter, isLoopback } from '../../facts/election-ports.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
-import { isServing, status } from '../../facts/status.ts';
+import { isServing, statusWithCounters } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 
 const RECENT_MS = 600_000;
@@ -21,7 +21,7 @@ export const nextElection = defineRule({
   title: localize((t) => t.nextElection.title),
   when: 'a voter is serving requests, but its peers cannot connect to its election port, or it could not open its quorum port',
   pendingMs: 5_000,
-  needs: { status, electionPorts },
+  needs: { status: statusWithCounters, electionPorts },
   uses: { serverLogs },
   check({ status: { members }, electionPorts: ports, serverLogs: logs }, clock) {
     const voters = members.filter((each) => isServing(each) && isApacheVoter(each));

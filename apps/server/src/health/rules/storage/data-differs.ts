@@ -1,4 +1,3 @@
-import type { MemberView } from '@vivarium/contract';
 import type { MissingData } from '../../engine/collector.ts';
 import { OPEN_FILES } from '../../engine/diagnostic-command.ts';
 import { localizeCommon } from '../../engine/localize.ts';
@@ -6,6 +5,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
 import { hash } from '../../facts/commands.ts';
 import { type Differences, differences } from '../../facts/differences.ts';
+import type { MemberState } from '../../facts/member-state.ts';
 import { isServing, status, unansweredGaps } from '../../facts/status.ts';
 import { localize } from './localize.ts';
 
@@ -50,7 +50,7 @@ export const dataDiffers = defineRule({
 
 function findingsOf(
   { signs, comparison, isComparing }: Differences,
-  members: readonly MemberView[],
+  members: readonly MemberState[],
 ): FindingDraft[] {
   const all = comparison?.differences ?? [];
   const isCleared =

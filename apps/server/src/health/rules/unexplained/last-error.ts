@@ -1,11 +1,11 @@
 import { grouped } from '@vivarium/base';
-import type { MemberView } from '@vivarium/contract';
 import { isOneOfUnknown, isSilent } from '@vivarium/timeline';
 import type { Complaint } from '../../../source/server-logs/member-errors.ts';
 import type { MissingData } from '../../engine/collector.ts';
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
+import type { MemberState } from '../../facts/member-state.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, isUnseen, status, unansweredGaps } from '../../facts/status.ts';
 import { locksUsOut, loggedRefusals } from '../clients/own-host.ts';
@@ -44,7 +44,7 @@ export const lastError = defineRule({
     const errors: LoggedError[] = [];
     // The gap stays beside a finding. If it began with the recovery, it would keep the finding as unconfirmed.
     const gaps = unansweredGaps('srvr', unseen);
-    const killed: MemberView[] = [];
+    const killed: MemberState[] = [];
     const atLimit = loggedRefusals(facts, clock).filter(locksUsOut);
     for (const member of out) {
       const log = newestLogOf(logs, member.id);
@@ -96,7 +96,7 @@ interface LoggedError {
 }
 
 /** If as many logs show one cause as members lack a log, it does not matter who wrote which. */
-function sharedBy(members: readonly MemberView[], errors: readonly LoggedError[]): readonly LoggedError[] {
+function sharedBy(members: readonly MemberState[], errors: readonly LoggedError[]): readonly LoggedError[] {
   const meanings = new Set(errors.map(({ complaint }) => complaint.meaning));
   if (errors.length < 2 || errors.length !== members.length || meanings.size > 1 || meanings.has(null))
     return errors;
@@ -128,7 +128,7 @@ function errorIn(log: MemberLogFact): LoggedError | null {
 function findingOf(
   key: string,
   group: readonly LoggedError[],
-  members: readonly MemberView[],
+  members: readonly MemberState[],
 ): FindingDraft[] {
   const writers = group.flatMap(({ log }) => log.member ?? []);
   const [only, ...others] = writers;
@@ -165,13 +165,13 @@ function findingOf(
 }
 
 /** A stale log may be a copy that was made before a restart, so its fatal entry is only quoted. */
-function oldErrorOf({ name }: MemberView, { quote }: Complaint): MissingData {
+function oldErrorOf({ name }: MemberState, { quote }: Complaint): MissingData {
   const reason = localize((t) => t.oldError(name, quote.replaceAll('\n', ' ')));
   return { code: 'oldError', about: name, reason, members: [name] };
 }
 
 function gapOf(
-  member: MemberView,
+  member: MemberState,
   log: MemberLogFact | undefined,
   logs: readonly MemberLogFact[],
 ): MissingData {
