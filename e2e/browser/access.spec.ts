@@ -26,7 +26,7 @@ test('a node that may not be read shows its ACL, and opens after authenticating 
   await expect(refused.getByRole('alert')).toContainText('What to do:');
   await expect(refused.getByRole('table').first()).toContainText('gardener');
   await expect(refused.getByTestId('acl-mine')).toContainText(
-    'Permissions of Vivarium’s ZooKeeper session under this ACL: admin.',
+    'This ACL grants Vivarium’s ZooKeeper session these permissions: admin.',
   );
 
   await refused.getByRole('button', { name: 'Authenticate as…' }).click();

@@ -134,7 +134,7 @@ it('says what a copy loses before it can be sent, and sends one request for a do
     ['countersLost', 1],
   ]);
   expect(document.body.textContent).toContain(
-    '1 parent of ephemeral or sequential znodes may be a container',
+    '1 znode may be a container because it has ephemeral or sequential children',
   );
   expect(document.body.textContent).toContain('Sequence numbering will not be restored for 1 parent');
   await doubleClick('Copy');

@@ -95,7 +95,7 @@ async function connectAndEdit(page: Page, url: string): Promise<void> {
 
   await openPage(page, 'Settings');
   await expect(page.getByTestId('unseen-observer-tap')).toContainText(
-    'The leader sends it a full copy of the tree',
+    'The leader sends the tap a full copy of the tree',
   );
   await Promise.all([page.waitForEvent('load'), press(page, 'Turn on the tap')]);
   await expect(page.getByTestId('data-source-observer-tap')).toHaveAttribute('data-state', 'on');

@@ -7,10 +7,10 @@ export const en = {
   }),
   other: (name: string) => ({
     is: 'one of its znodes.',
-    ifDeleted: `Vivarium does not know how ${name} behaves without this znode, so it is treated as in use.`,
+    ifDeleted: `Vivarium does not know how ${name} behaves without this znode, so the znode is treated as in use.`,
   }),
   ifChanged: (name: string) =>
-    `${name} reads this value. It may apply a change immediately, overwrite it, or fail because of it.`,
+    `${name} reads this value. If you change it, ${name} may apply the change immediately, overwrite it, or fail.`,
   ifAclChanged: (name: string) =>
     `${name} loses access to this znode if the new ACL does not include its identity.`,
   inside: (name: string, root: string) => `${name}: its znodes are under ${root}.`,

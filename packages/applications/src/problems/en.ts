@@ -63,19 +63,19 @@ export const en = {
     evidence: (names: string | null) =>
       `${names === null ? 'Its znodes exist, but no process holds a session for them.' : `Offline: ${names}.`}`,
     consequence: 'The application is down or cannot reach ZooKeeper.',
-    fix: 'Check that it is running. If it has stopped, check its log for the cause.',
-    retired: 'If it was retired, click Forget on the Applications page.',
+    fix: 'Check that the application is running. If it has stopped, check its log for the cause.',
+    retired: 'If the application was retired, click Forget on the Applications page.',
   },
   unused: {
     text: (noun: Noun) =>
       `no ${noun[0]} has ever registered in this tree, so its data may be lost or stored elsewhere`,
     evidence: (age: string) => `Its znodes were created ${age} ago, and nothing has registered since.`,
-    fix: 'If it has run before, check whether ZooKeeper started with an empty data directory or whether the connect string or chroot has changed.',
+    fix: 'If the application has run before, check whether ZooKeeper started with an empty data directory or whether the connect string or chroot has changed.',
   },
   noLeader: {
     text: (role: string) => `there is no ${role}`,
     evidence: (path: string) => `${path} does not show that any process is active.`,
-    consequence: 'Tasks that depend on it are not being performed.',
+    consequence: 'Tasks that depend on this role are not being performed.',
     fix: 'Check that a candidate is running, and check its log.',
   },
   leaderChanges: {
@@ -124,7 +124,7 @@ export const en = {
     text: 'automatic failover is disabled',
     evidence: (path: string) => `This is recorded in ${path}.`,
     consequence: 'If a process fails, no other process will take over.',
-    fix: 'Enable it again when maintenance is complete.',
+    fix: 'Enable automatic failover again when maintenance is complete.',
   },
 
   change: {

@@ -98,7 +98,7 @@ it('asks HBase about an unlisted peer, and only if no running server has a queue
   expect(await queueOf(SERVER)).toEqual([]);
   const [problem] = await queueOf('rs-9,16020,1');
   expect(problem?.texts.en.evidence).toContain('peer old is not listed');
-  expect(problem?.texts.en.fix).toMatch(/^Check in HBase/);
+  expect(problem?.texts.en.fix).toMatch(/^HBase can store peers in files.*so check in HBase/);
 });
 
 it('reports a region that HBase 1 keeps in transition for long', async () => {

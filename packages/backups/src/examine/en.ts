@@ -104,7 +104,7 @@ export const en = {
   digest: {
     rest: (file: string) => `it does not match the digest in ${file}`,
     consequence:
-      'Transactions may be missing at the end of an epoch, or the files may come from two different members. ZooKeeper only logs a digest mismatch, and it may be a false alarm.',
+      'Transactions may be missing at the end of an epoch, or the files may come from two different members. ZooKeeper logs a digest mismatch but takes no action, and the mismatch may be a false alarm.',
   },
   differs: {
     lead: (copy: string, other: string) => `${copy} and ${other} disagree:`,
@@ -116,7 +116,7 @@ export const en = {
     rest: (copy: string, zxid: number) =>
       `the transactions on ${copy} after ${hex(zxid)} are missing from the other copy`,
     consequence:
-      'The member will discard them when it joins. This is harmless only if they were never acknowledged, for example after a leader crash.',
+      'The member will discard these transactions when it joins. This is harmless only if they were never acknowledged, for example after a leader crash.',
   },
   refusal: {
     lead: (copy: string) => `Vivarium's server cannot start from ${copy}:`,
@@ -130,8 +130,8 @@ export const en = {
     rest: (file: string, records: number) =>
       `${file} contains ${plural(records, 'complete transaction', 'complete transactions')}`,
     consequence:
-      'They came after a damaged part of a log. If the damage was caused by a power failure, they were never acknowledged; if it was caused by a disk failure, they may have been. Delete the file when you no longer need them.',
-    consequencePassed: 'A leader has since resent them, so you can delete the file.',
+      'These transactions came after a damaged part of a log. If the damage was caused by a power failure, they were never acknowledged; if it was caused by a disk failure, they may have been. Delete the file when you no longer need them.',
+    consequencePassed: 'A leader has since resent these transactions, so you can delete the file.',
   },
   rows: {
     file: 'File',
@@ -228,7 +228,7 @@ export const en = {
     repairWhy: (copy: string) =>
       `None of the intact copies contains everything that can still be read from ${copy}.`,
     sessionWhy: (size: number) =>
-      `The repair closes the session that has too many ephemeral znodes so that the ensemble does not fail again. To avoid changing any files, set -Djute.maxbuffer=${size} permanently on every member instead.`,
+      `To prevent the ensemble from failing again, the repair closes the session that has too many ephemeral znodes. To avoid changing any files, set -Djute.maxbuffer=${size} permanently on every member instead.`,
     restore: 'A backup is needed.',
     restoreWhy:
       'A tree cannot be built from these files: no snapshot can be loaded, and the logs do not go back to the first transaction.',
@@ -248,7 +248,7 @@ export const en = {
     forked: (copy: string, zxid: number) =>
       `Do not start ${copy} yet: it has transactions after ${hex(zxid)} that are not in the newest copy. If another member has lost its files, these may be acknowledged writes, and starting this member would discard them.`,
     twoTrees: (names: Names) =>
-      `Do not start ${list(names)} from these files, and do not delete them. The copies differ, and if the majority of members lost their disks, the majority is wrong.`,
+      `Do not start ${list(names)} from these files, and do not delete the files. The copies differ, and if the majority of members lost their disks, the majority is wrong.`,
     open: 'Open the directory that contains this log.',
     stray: (copy: string, file: string) => `On ${copy}, ${file} does not belong in version-2.`,
     look: 'Review the data on the Tree page and compare it with what your applications expect.',

@@ -79,7 +79,7 @@ export const en = {
         'Damaged manifest',
         'Check the storage, and replace manifest.json with an intact copy. If you have no copy, delete the backup from storage once you have a newer one.',
       ],
-      newer: ['Newer manifest', 'Use the newer version of Vivarium that created it.'],
+      newer: ['Newer manifest', 'Use the newer version of Vivarium that created the backup.'],
       archived: ['Archived manifest', 'Restore manifest.json in S3 if you need the backup.'],
       unreadable: ['Unreadable manifest', 'Check the storage and its permissions.'],
     }[why] as [string, string];
@@ -99,7 +99,7 @@ export const en = {
   ],
   notCopied: (cause: string): Problem => ['Not copied', `The transactions cannot be copied. ${cause}`],
   noBase:
-    'Copying requires a backup from the tap with no gap in the transactions after it, and there is none yet.',
+    'Copying requires a backup from the tap with no gap in the transactions after it, and no such backup exists yet.',
   tapUnconfirmed: 'The tap is lagging, or no member has confirmed that the tap has every transaction.',
   transactionsLost: (zxid: string, cause: string): Problem => [
     'Transactions unusable',

@@ -25,7 +25,7 @@ export const en = {
   exportTree: (name: string) =>
     `Back up the tree from ${name}. Work in a new, empty directory, and add your authentication and TLS options to each command that uses --connect.`,
   exported:
-    'The backup is verified. If it is incomplete, repeat it with credentials that can read every znode.',
+    'The backup is verified. If it is incomplete, take another backup with credentials that can read every znode.',
   unknownLines:
     'Vivarium cannot match the server lines in zoo.cfg to members. Connect to each member using the hostname in its server line, or allow the "conf" command.',
   lastVoter: 'No voter would be left to replicate the tree. Add another member first.',
@@ -40,18 +40,18 @@ export const en = {
     `Compare the tree backed up from ${names} with the live tree on ${serving}.`,
   compareFiles: (names: string) =>
     `Check whether the files on ${names} contain writes that the ensemble is missing. Run this on that member's data directories or a copy of them.`,
-  isEqual: 'Nothing is missing. If anything is, stop here and keep the backup.',
+  isEqual: 'Nothing is missing. If anything is missing, stop here and keep the backup.',
   isExplained:
-    'The output lists nothing, or only znodes that your clients have "changed" since. If it lists anything else, stop here and keep the backup and the files.',
+    'The output lists nothing, or only znodes that your clients have "changed" in the meantime. If it lists anything else, stop here and keep the backup and the files.',
   again: 'Run "vivarium doctor" again.',
   postponed: {
     split:
-      'This change must wait until the servers form one ensemble. Do not restart any of them to apply it.',
+      'This change must wait until the servers form one ensemble. Do not restart any server to apply the change.',
     missing: (names: string) =>
       `This change must wait until all members are serving requests. Recover ${names} first, and do not stop any other member. If no finding explains the cause, add the server logs:`,
     unsafe: (names: string) =>
-      `This change must wait until the data on ${names} is safe. Do not restart any member to apply it.`,
+      `This change must wait until the data on ${names} is safe. Do not restart any member to apply the change.`,
     unseen:
-      'Vivarium cannot see all members, so it cannot tell whether one is safe to stop. Run it from a machine that can reach them all:',
+      'Vivarium cannot see all members, so it cannot tell whether one is safe to stop. Run Vivarium from a machine that can reach every member:',
   },
 };

@@ -12,7 +12,7 @@ export const en = {
   'last.snapshot': ({ name, zxid }) => `${name} as of its snapshot, zxid ${zxid}`,
   damage: ({ file, byte }) =>
     `${file} is unreadable from byte ${formatInteger(byte)} onward, or its history has a gap there. Later transactions are not included in this tree.`,
-  skipped: ({ file }) => `${file} is newer but cannot be loaded, and the logs end before it.`,
+  skipped: ({ file }) => `${file} is newer but cannot be loaded, and the logs end before that snapshot.`,
   fuzzy:
     'Not a point-in-time state: the tree may have been changing during the snapshot, and no log is available to complete it. This tree may include some later changes but not others.',
   seeFiles: 'Show the verdict',
@@ -23,7 +23,7 @@ export const en = {
   bytes: ({ done, total }) => `${done} of about ${total}`,
   txns: ({ n }) => plural(n, 'transaction', 'transactions'),
   failed: ({ name, why }) =>
-    `Could not read the files in ${name}: ${why}. Check the disk, then open them again.`,
+    `Could not read the files in ${name}: ${why}. Check the disk, then open the files again.`,
   noTree: ({ name }) => `${name} has no tree`,
   'noTree.why':
     'No snapshot can be loaded, and the logs do not start at the first transaction. The Activity page lists the readable transactions.',

@@ -145,7 +145,7 @@ export const en = {
   'cause.disconnected':
     'The members no longer list this client. They did not report whether its session expired or was closed.',
   'cause.expiredLater':
-    'The session expired between two polls. Either the expiry removed the znode, or a client deleted it shortly before.',
+    'The session expired between two polls. Either the znode was removed when the session expired, or a client deleted it shortly before that.',
   effect: 'Effect',
   zookeeper: 'ZooKeeper at the time',
   'author.unknown':

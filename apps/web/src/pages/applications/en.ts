@@ -8,7 +8,8 @@ export const en = {
   reading: 'Reading…',
   unreadable: 'Could not load applications.',
   absent: ({ id }) => `Application ${id} was not found.`,
-  'absent.why': 'Its znodes do not exist in this tree, or Vivarium does not have permission to read them.',
+  'absent.why':
+    'The application’s znodes do not exist in this tree, or Vivarium does not have permission to read them.',
   partial: 'The scan reached its read limit and may have missed some applications.',
   'kafka.none': 'No Kafka cluster found.',
   'kafka.noneAt': ({ root }) => `No Kafka cluster found at ${root}.`,
@@ -59,7 +60,7 @@ export const en = {
   unread: 'Incomplete.',
   simulated: ({ name }) => `Simulated by the demo: ${name} is not actually running.`,
   probable: ({ name }) => `This is probably ${name}. Other software could create the same znodes.`,
-  forgotten: 'No findings will be raised until one of its processes is live again.',
+  forgotten: 'No findings will be raised until one of the application’s processes is live again.',
   forget: 'Forget',
   'forget.open': 'Forget…',
   'forget.title': ({ name, root }) => `Forget ${name} at ${root}?`,

@@ -90,7 +90,7 @@ export const en = {
   'change.accept': 'Accept the new tree…',
   'change.title': 'Accept the new tree',
   'change.effect':
-    'Backups of the new tree will no longer be flagged and can be restored without a warning. Backups of the previous tree will expire under the retention policy, some as soon as the next backup. Pin any that you want to keep first.',
+    'Backups of the new tree will no longer be flagged and can be restored without a warning. Backups of the previous tree will expire under the retention policy, some as soon as the next backup. Before you continue, pin any backups that you want to keep.',
   'change.submit': 'Accept tree',
   holds: ({ names }) => `Contains metadata for ${names}.`,
   'holds.why':
@@ -107,7 +107,7 @@ export const en = {
   delete: 'Delete…',
   'delete.pinned': 'Unpin it first.',
   'delete.title': ({ time }) => `Delete the backup from ${time}`,
-  'delete.effect': 'Its files will be removed from storage. This cannot be undone.',
+  'delete.effect': 'The backup’s files will be removed from storage. This cannot be undone.',
   'delete.only': 'This is the only verified backup.',
   'delete.onlyWhy': 'Create another backup first.',
   'delete.submit': 'Delete backup',
@@ -183,7 +183,7 @@ export const en = {
   'usable.no': 'not available',
   'usable.maybe': 'not known yet',
   'about.tap': 'Vivarium’s own copy of the tree. Always exact.',
-  'about.admin': 'A member’s snapshot. Exact unless writes occur while it is taken.',
+  'about.admin': 'A member’s snapshot. It is exact unless writes occur while the snapshot is being taken.',
   'about.walk':
     'Reads znodes one at a time while writes continue, so the result is not a point-in-time snapshot.',
 } satisfies Catalogue;

@@ -42,7 +42,7 @@ export const en = {
   'reason.uncertain': 'The members whose status is unknown may have their own leader and quorum.',
   'reason.unobserved': 'The ensemble may still be serving clients. The values below are the last known ones.',
   'reason.mayLead': ({ name }) =>
-    `${name} is responding but not serving clients. Either it is the leader with leaderServes=no, or it is still joining.`,
+    `${name} is responding but not serving clients. Either it is the leader with leaderServes=no, or it is still joining the ensemble.`,
   'reason.stray': ({ name }) =>
     `${name} could not be matched to a server line, so it is not counted as a voter.`,
   'margin.unknown': 'Fault tolerance is unknown because Vivarium cannot see all voters.',
@@ -69,7 +69,7 @@ export const en = {
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
     `The configurations disagree about server ${sid}: ${theirs} on ${by}, but ${ours} on ${seers}.`,
   'reason.uncounted': ({ names }) =>
-    `Another member’s configuration lists ${names}, but the leader’s does not. Vivarium polls only the servers that the leader lists.`,
+    `Another member’s configuration lists ${names}, but the leader’s configuration does not. Vivarium polls only the servers that the leader lists.`,
   uncounted: 'not listed by leader',
   'reason.noLine': 'no server line',
   'reason.memberRefused': ({ seers, at, why }) =>

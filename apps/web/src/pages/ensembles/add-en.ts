@@ -105,7 +105,7 @@ export const en = {
   remove: 'Remove',
   removeIt: ({ name }) => `Remove ${name}`,
   removeNote:
-    'Vivarium will disconnect and delete the connection details. The ensemble itself will not be affected, and Vivarium’s records of it will remain in the data directory.',
+    'Vivarium will disconnect and delete the connection details. The ensemble itself will not be affected, and its records will remain in Vivarium’s data directory.',
   cancel: 'Cancel',
 } satisfies Catalogue;
 

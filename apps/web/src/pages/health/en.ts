@@ -98,8 +98,8 @@ export const en = {
   'explain.tooLong': ({ n }) =>
     `The text exceeds ${formatInteger(n)} characters. Keep only the lines around the error.`,
   'explain.none': ({ n }) =>
-    `No known cause found in ${plural(n, 'log entry', 'log entries')}. This does not mean that the server is healthy. Paste its WARN and ERROR lines with their stack traces.`,
-  'explain.over': 'Later lines show that the server recovered from this.',
+    `No known cause found in ${plural(n, 'log entry', 'log entries')}. This does not mean that the server is healthy. Paste the server’s WARN and ERROR lines with their stack traces.`,
+  'explain.over': 'Later lines show that the server recovered from this problem.',
   'explain.open': 'Explain log lines…',
 
   list: 'List to show',

@@ -127,7 +127,7 @@ export const en = {
   closeFollowsUnsure: ({ ephemerals }) =>
     `${plural(ephemerals, 'ephemeral znode', 'ephemeral znodes')} will be deleted, and an unknown number of other sessions will be notified. The client will get SESSIONEXPIRED and must open a new session. This cannot be undone.`,
   closeUnknown:
-    'Any ephemeral znodes owned by this session will be deleted; their number is unknown. The client will get SESSIONEXPIRED and must open a new session. This cannot be undone.',
+    'Any ephemeral znodes owned by this session will be deleted, but Vivarium cannot tell how many there are. The client will get SESSIONEXPIRED and must open a new session. This cannot be undone.',
   closeOwn: 'This is Vivarium’s own session. The dashboard will immediately open a new one.',
   closed: ({ alias }) => `Closed ${alias}`,
   closedVanished: ({ alias, n }) =>

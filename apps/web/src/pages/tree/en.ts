@@ -186,7 +186,7 @@ export const en = {
   'acl.auth': 'ZooKeeper replaces the “auth” scheme with the identities of Vivarium’s ZooKeeper session.',
   'acl.masked':
     'This ACL is read-only because ZooKeeper hides its password digests from the dashboard. Saving the ACL without the real digests would lock those users out.',
-  'acl.mine': ({ may }) => `Permissions of Vivarium’s ZooKeeper session under this ACL: ${may}.`,
+  'acl.mine': ({ may }) => `This ACL grants Vivarium’s ZooKeeper session these permissions: ${may}.`,
   'acl.mineNothing': 'This ACL does not grant the dashboard any permissions.',
   'acl.who': ({ who }) => `The dashboard is authenticated as ${who}.`,
   'acl.below': 'Also set this ACL on all descendants (background job)',
@@ -212,7 +212,7 @@ export const en = {
   'quota.above': ({ path }) =>
     `The quota is set on the ancestor ${path}. ZooKeeper does not allow another quota below it.`,
   'quota.note':
-    'With enforceQuota=true, members reject writes that exceed a hard limit and log a warning for writes that exceed a soft limit. Without that setting, ZooKeeper 3.7 and later do neither.',
+    'With enforceQuota=true, members reject writes that exceed a hard limit and log a warning for writes that exceed a soft limit. Without that setting, ZooKeeper 3.7 and later neither reject nor log these writes.',
   'quota.nodes': 'Znodes',
   'quota.bytes': 'Data size',
   'quota.soft': ({ n }) => `soft limit ${n}`,

@@ -20,7 +20,7 @@ export const en = {
   none: 'No watches are listed.',
   unasked: 'Watches are listed only on request. Choose how to list them:',
   costly:
-    'Listing watches queries every member for all of its watches (wchc). This can briefly stall a member that has a large number of them.',
+    'Listing watches queries every member for all of its watches (wchc). This can briefly stall a member that has many watches.',
   list: 'List watches',
   'by.path': 'By path',
   'by.session': 'By session',

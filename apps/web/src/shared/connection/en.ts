@@ -110,12 +110,12 @@ export const en = {
     'Metrics: disk sync time, data size, watches, and open files. Load: reads and writes by path (ZooKeeper 3.6 and later).',
   'adds.watchCounts': 'Watches: watch counts.',
   'adds.watchers':
-    'Which sessions are watching a znode. Listing watches can briefly stall a member that has a large number of them.',
+    'Which sessions are watching a znode. Listing watches can briefly stall a member that has many watches.',
   'adds.checks': 'Health: checks of each member’s settings, heap, data directories, and digests.',
   'sight.commands.allow': ({ where }) =>
     `Set this in ${where} on each member, keeping any other commands that are already listed. The change takes effect the next time the member starts. Create a backup before restarting a member.`,
   'sight.commands.costly':
-    'To see which sessions are watching a znode, also add wchc. It can briefly stall a member that has a large number of watches.',
+    'To see which sessions are watching a znode, also add wchc. This command can briefly stall a member that has a large number of watches.',
   'sight.observer-tap': 'Individual transactions',
   'sight.observer-tap.which': 'Who wrote what, and past states of the tree.',
   'sight.election-probe': 'Votes',
@@ -132,9 +132,10 @@ export const en = {
   'coverage.comparison of members': 'Member comparison',
   'coverage.server logs': 'Server logs',
   'sight.checks': 'Health checks that could not run',
-  'sight.checks.line': 'To enable them, add this line to zoo.cfg. It takes effect after a restart:',
-  'sight.checks.logField': 'To enable them, add the log files to this connection:',
-  'sight.checks.flag': 'To enable them, start Vivarium with this option:',
+  'sight.checks.line':
+    'To enable these checks, add this line to zoo.cfg. The change takes effect after a restart:',
+  'sight.checks.logField': 'To enable these checks, add the log files to this connection:',
+  'sight.checks.flag': 'To enable these checks, start Vivarium with this option:',
 } satisfies Catalogue;
 
 export const useConnectionTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

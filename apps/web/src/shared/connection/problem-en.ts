@@ -52,7 +52,7 @@ export const en = {
   'fix.handshake': 'If the server requires a client certificate, set tls.cert and tls.key.',
   ownFiles: ({ about }) => `This connection’s certificate, key, or password cannot be used. ${about}`,
   'fix.ownFiles':
-    'Fix the certificate, key, or password file referenced in the connection’s config file. Vivarium will reload it automatically.',
+    'Fix the certificate, key, or password file referenced in the connection’s config file. Vivarium will reload the file automatically.',
   wantsTls: ({ server }) => `${server} requires TLS, but this connection does not use it.`,
   'fix.wantsTls': 'Turn on TLS in the connection’s form or config file, or connect to a port without TLS.',
   closed: ({ server }) => `${server} closed the connection without responding.`,
@@ -81,7 +81,7 @@ export const en = {
   kerberosKeytab: ({ about }) => `The keytab has no valid key for the principal: ${about}`,
   'fix.kerberosKeytab': 'Compare the principal with the output of "klist -k", or export the keytab again.',
   kerberosPrincipal: ({ about }) => `The KDC rejected the principal: ${about}`,
-  'fix.kerberosPrincipal': 'Check that the principal’s name and realm are correct and that it is not locked.',
+  'fix.kerberosPrincipal': 'Check that the name and realm are correct and that the principal is not locked.',
   kerberosService: ({ server, about }) => `The KDC does not recognize the principal for ${server}: ${about}`,
   'fix.kerberosService':
     'Set --service-principal or kerberos.servicePrincipal to the principal in the server’s JAAS file.',

@@ -3,7 +3,7 @@ import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   'cost.tap':
-    'The tap connects to the leader’s quorum port. The leader sends it a full copy of the tree, at most once every 10 minutes, and Vivarium keeps that copy in memory.',
+    'The tap connects to the leader’s quorum port. The leader sends the tap a full copy of the tree, at most once every 10 minutes, and Vivarium keeps that copy in memory.',
   'cost.probe':
     'The probe queries each election port for its vote every 500 ms, or every 20 ms during an election. It does not affect the vote.',
   'cost.trustFoundMembers':
@@ -15,7 +15,7 @@ export const en = {
   'withheld.use': 'Use these members…',
   'withheld.title': 'Send the saved credentials?',
   'withheld.note': ({ addresses }) =>
-    `They will be sent to ${addresses} and to any members that Vivarium discovers later.`,
+    `The credentials will be sent to ${addresses} and to any members that Vivarium discovers later.`,
   'withheld.send': 'Send and save',
   'on.tap': 'Turn on the tap',
   'off.tap': 'Turn off the tap',
@@ -24,7 +24,7 @@ export const en = {
   byFlag: ({ source }) =>
     `This connection cannot be changed from the dashboard. Set watch.${source} in its configuration or add --${source} to vivarium up.`,
   noTapInChroot: 'The tap sees the whole tree, so it requires a connection without a chroot.',
-  reconnects: 'Changing this will reconnect and stop any running jobs.',
+  reconnects: 'If you change this setting, Vivarium will reconnect and stop any running jobs.',
   connect: 'Connect',
   disconnect: 'Disconnect',
   open: 'Open',

@@ -5,11 +5,11 @@ export const en = {
   effect:
     'Their modes and metrics are unknown, and connection and watch lists come from only one server at a time.',
   standalone:
-    'They are running in standalone mode, so each has its own tree, and a client could see any one of them.',
+    'These servers are running in standalone mode, so each has its own tree, and a client could see any one of them.',
   fix: 'To see each server, list their individual addresses: host1:2181,host2:2181,host3:2181.',
   'others.title': 'Enter the addresses of the other members.',
   'others.why': ({ name }) =>
-    `They may be serving requests, but ${name} cannot list them while it is not serving.`,
+    `The other members may be serving requests, but ${name} cannot list them until it is serving requests itself.`,
   'others.field': 'Other members',
   'others.add': 'Add…',
 } satisfies Catalogue;

@@ -272,7 +272,7 @@ export const en = {
   'clients.unsettled': 'The client count had not stabilized when monitoring of this outage ended',
   'clients.back': ({ counts }) => `About as many clients as before: ${counts}`,
   'clients.gone': ({ n }) =>
-    `${plural(n, 'connection', 'connections')} opened shortly before the outage ${Number(n) === 1 ? 'is' : 'are'} gone and may have been a short-lived job or ${Number(n) === 1 ? 'a new client' : 'new clients'}`,
+    `${plural(n, 'connection that was', 'connections that were')} opened shortly before the outage did not return and may have belonged to a short-lived job or to ${Number(n) === 1 ? 'a new client' : 'new clients'}`,
   'clients.doubt.recent': ({ n }) =>
     `${plural(n, 'recent connection', 'recent connections')} did not return: either a job ended or clients are stranded.`,
   'clients.doubt.late': 'The client count recovered late, so some clients may still be missing.',
@@ -329,7 +329,7 @@ export const en = {
   'mark.voteSent': ({ member, to, vote, round }) =>
     `${member} sends its vote ${vote} to ${to} in election round ${round}`,
   'mark.voteReceived': ({ member, from, vote, decided }) =>
-    `${member} receives ${from}’s vote ${vote}. Result on ${member}: ${decided}`,
+    `${member} receives the vote ${vote} from ${from}. Outcome: ${decided}`,
   'mark.voteSeen': ({ member, state, vote, round }) =>
     `${member} reports that it is ${state}, with vote ${vote} in election round ${round}`,
   'mark.firstCommit': ({ member, zxid }) =>

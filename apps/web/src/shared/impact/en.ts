@@ -6,7 +6,7 @@ export const en = {
   open: ({ name }) => `Open ${name}`,
   pending: 'Checking whether an application uses this…',
   failed: 'Vivarium could not determine whether an application uses this.',
-  'failed.why': 'It will be treated as in use.',
+  'failed.why': 'Vivarium will assume that it is in use.',
   below: ({ name, root }) => `This includes ${name} at ${root}.`,
   more: ({ n, names }) =>
     `This has ${plural(n, 'more effect', 'more effects')} on applications${names ? `: ${names}` : ''}.`,

@@ -66,14 +66,15 @@ export const en = {
   'state.undoing': 'being undone',
   'state.undone': 'undone',
   'state.partlyUndone': 'partly undone',
-  'says.waiting': 'The ensemble is not responding. The job will continue when it is back.',
+  'says.waiting':
+    'The ensemble is not responding. The job will continue when the ensemble is available again.',
   'says.holdsBack.latency':
     'The job has slowed down because the member is responding more slowly than usual. It will speed up when the member recovers.',
   'says.holdsBack.limit': 'The job has slowed down to stay within watch.maxReadsPerSecond.',
   'says.interrupted': 'Vivarium stopped while this job was running.',
   upTo: 'up to',
   'says.atMost':
-    'Its last writes may not have reached the ensemble. Undo will revert only the changes that were applied.',
+    'The job’s last writes may not have reached the ensemble. Undo will revert only the changes that were applied.',
   'says.partial': ({ n }) =>
     `The job could not process ${plural(n, 'znode', 'znodes')}. See the list for details.`,
   'says.halfMoved':
@@ -98,7 +99,7 @@ export const en = {
   left: ({ s }) => `about ${s} s left`,
   took: ({ s }) => `took ${s} s`,
   'says.held':
-    'A second person must approve this job within 30 minutes. Znodes that change in the meantime will be skipped. For a delete or move, any such change means that nothing will be deleted.',
+    'A second person must approve this job within 30 minutes. Znodes that change in the meantime will be skipped. For a delete or move, nothing will be deleted if any znode has changed.',
   plan: 'Plan',
   'plan.effect': 'Effect',
   'plan.source': 'Source',
@@ -117,9 +118,9 @@ export const en = {
   'plan.none': 'none given',
   'plan.expires': 'Expires',
   'plan.local': ({ time }) => `${time} local time`,
-  'does.cleanup': 'Deletes the znodes listed in the preview, unless they have changed since.',
+  'does.cleanup': 'Deletes the znodes listed in the preview, unless they have changed since the preview.',
   'does.cleanupForGood':
-    'Deletes the znodes listed in the preview, unless they have changed since. This cannot be undone.',
+    'Deletes the znodes listed in the preview, unless they have changed since the preview. This cannot be undone.',
   'does.delete': 'Deletes the target and all its descendants.',
   'does.deleteForGood': 'Deletes the target and all its descendants. This cannot be undone.',
   'does.copy': 'Copies the source and all its descendants. Does not overwrite anything.',
@@ -136,7 +137,7 @@ export const en = {
   'does.replace': 'Replaces text in the values listed in the plan.',
   'does.edit': 'Sets the values listed in the plan in a single transaction.',
   'does.subset': 'This applies only to the znodes listed in the plan. The requester excluded the others.',
-  'does.undo': 'Reverts earlier writes. Skips znodes that have changed since.',
+  'does.undo': 'Reverts earlier writes. Skips znodes that have changed since those writes.',
   approve: 'Approve',
   'approve.open': 'Approve…',
   'approve.title': 'Approve this job?',
@@ -193,7 +194,7 @@ export const en = {
   'delete.start': ({ n }) => `Delete ${plural(n, 'znode', 'znodes')}`,
   'delete.chosenEphemerals': ({ n }) =>
     `Delete ${plural(n, 'ephemeral znode owned by a live session', 'ephemeral znodes owned by live sessions')}. Undo does not restore ephemeral znodes.`,
-  'delete.version': ({ version }) => `It will be deleted only if it is still at version ${version}.`,
+  'delete.version': ({ version }) => `The znode will be deleted only if it is still at version ${version}.`,
   'delete.nothing': 'There is nothing to delete.',
   'title.delete': ({ path }) => `Delete ${path}`,
   'title.rename': ({ path }) => `Rename ${path}`,

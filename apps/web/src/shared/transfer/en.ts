@@ -46,7 +46,7 @@ export const en = {
   'read.format': 'Read as',
   'read.choose': 'Choose a format…',
   'read.twoForms':
-    'This file matches two formats. Choose the one it was written in. For example, /app/dn=cn=admin means:',
+    'This file matches two formats. Choose the format that the file was written in. For example, /app/dn=cn=admin means:',
   'read.zkui': 'zkui: znode /app/dn/cn has the value admin',
   'read.other': ({ format }) => `${format}: znode /app/dn has the value cn=admin`,
   'read.names': ({ encoding }) =>

@@ -5,9 +5,9 @@ import { createTexts } from '../i18n/texts.ts';
 export const en = {
   title: 'Undo this change?',
   writes: ({ n }) =>
-    `Undoing this requires ${plural(n, 'write', 'writes')}. Znodes that have changed since will be skipped.`,
+    `Undoing this requires ${plural(n, 'write', 'writes')}. Znodes that have been modified since the original change will be skipped.`,
   transaction: ({ n }) =>
-    `Undoing this requires ${plural(n, 'write', 'writes')} in one transaction. If any of these znodes has changed since, nothing will be undone.`,
+    `Undoing this requires ${plural(n, 'write', 'writes')} in one transaction. If any of these znodes has been modified since the original change, nothing will be undone.`,
   more: ({ n }) => `Only the first ${formatInteger(n)} are listed.`,
   steps: 'Undo steps',
   op: 'Write',
@@ -21,7 +21,7 @@ export const en = {
   restoredParents: 'The undo will also restore these parents, which no longer exist:',
   lostParents: 'The undo will also create these missing parents without data. Check their ACLs afterward:',
   'loss.containers': ({ n }) =>
-    `${plural(n, 'parent', 'parents')} of ephemeral or sequential znodes may be ${Number(n) === 1 ? 'a container' : 'containers'}.`,
+    `${plural(n, 'znode', 'znodes')} may be ${Number(n) === 1 ? 'a container because it has' : 'containers because they have'} ephemeral or sequential children.`,
   'loss.kinds':
     'The copies are persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), container and TTL znodes keep their type.',
   'loss.kinds.undo':
@@ -33,7 +33,7 @@ export const en = {
   'loss.counters.result': ({ n, max }) =>
     `Sequence numbering was not restored for ${plural(n, 'parent', 'parents')} because the counter would have had to increase by more than ${formatInteger(max)}.`,
   'loss.counters.effect':
-    'New sequential znodes there will reuse old numbers, so they will sort first or fail with NodeExists. Check that the application can tolerate this before it writes there.',
+    'New sequential znodes there will reuse old numbers, so they will sort first or fail with NodeExists. Before the application writes there, check that it can tolerate reused numbers.',
   'values.reading': 'Loading values…',
   'values.before': 'Before',
   'values.after': 'After',

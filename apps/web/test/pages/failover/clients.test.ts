@@ -54,11 +54,11 @@ it.each<[string, Partial<ClientRecoveryView>]>([
     { verdict: 'unknown' },
   ],
   [
-    '7 connections opened shortly before the outage are gone and may have been a short-lived job or new clients. The number of other clients is about the same as before: 30 connections before, 31 after.',
+    '7 connections that were opened shortly before the outage did not return and may have belonged to a short-lived job or to new clients. The number of other clients is about the same as before: 30 connections before, 31 after.',
     { verdict: 'back', after: 31, transient: 7 },
   ],
   [
-    '2 connections opened shortly before the outage are gone and may have been a short-lived job or new clients.',
+    '2 connections that were opened shortly before the outage did not return and may have belonged to a short-lived job or to new clients.',
     { verdict: 'back', before: 0, after: 0, transient: 2 },
   ],
   [

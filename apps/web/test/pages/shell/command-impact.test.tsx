@@ -65,7 +65,7 @@ it('holds a shell command that harms an application, and those after it, until i
 
 it('holds a shell command if the meaning of its znode is unknown', async () => {
   expect(await type(null, 'delete /a')).toEqual([]);
-  expect(screen.getByTestId('meaning-note').textContent).toContain('It will be treated as in use.');
+  expect(screen.getByTestId('meaning-note').textContent).toContain('Vivarium will assume that it is in use.');
 });
 
 it('runs a shell command at once if the application creates the znode again, and shows its meaning', async () => {

@@ -45,7 +45,7 @@ const texts: ApplicationMessages<BookkeeperZnode> = {
     failoverOff: () => ({
       text: 'AutoRecovery is disabled',
       consequence: 'Ledgers from a failed bookie will not be copied to other bookies.',
-      fix: 'Enable it again when maintenance is complete. List the ledgers awaiting recovery:',
+      fix: 'Enable AutoRecovery again when maintenance is complete. List the ledgers awaiting recovery:',
       copy: LIST_UNDER_REPLICATED,
     }),
   },
@@ -71,7 +71,7 @@ const texts: ApplicationMessages<BookkeeperZnode> = {
       ifDeleted: 'The cookies no longer match, and the bookies fail to start.',
     }),
     layout: () => ({
-      is: 'the name of the layout used to store ledgers here.',
+      is: 'the name of the ledger storage layout.',
       ifDeleted: 'A process with different settings may choose another layout and then find no ledgers.',
     }),
     ids: () => ({
@@ -88,18 +88,18 @@ const texts: ApplicationMessages<BookkeeperZnode> = {
     }),
     recovery: () => ({
       is: 'the AutoRecovery state: its election, locks, and settings.',
-      ifDeleted: 'Recovery may stop until its processes are restarted.',
+      ifDeleted: 'Recovery may stop until the AutoRecovery processes are restarted.',
     }),
     flatLedger: ledger,
     ledger,
     longLedger: ledger,
     folder: () => ({
-      is: 'a parent znode for ledgers. It is normal for one to contain up to 10,000 old ledgers.',
+      is: 'a parent znode for ledgers. It is normal for this znode to contain up to 10,000 old ledgers.',
       ifDeleted: `These ledgers can no longer be opened. ${ERASED}`,
     }),
   },
   oldTree:
-    'An older tree is missing any ledgers created since then, and bookies delete the data of ledgers that are not in the tree. Stop all bookies first, and keep a copy of their disks.',
+    'An older tree is missing any ledgers that were created later, and bookies delete the data of ledgers that are not in the tree. Stop all bookies first, and keep a copy of their disks.',
 };
 
 export const en = {

@@ -71,7 +71,7 @@ const texts: ApplicationMessages<ClickHouseZnode> = {
       active: ({ replica }) => ({
         is: `the marker showing that replica ${replica} is connected.`,
         ifDeleted:
-          'Other replicas consider it inactive and stop fetching parts from it until it is restarted.',
+          'Other replicas consider this replica inactive and stop fetching parts from it until it is restarted.',
       }),
       queue: ({ replica }) => ({
         is: `pending fetches, merges, and mutations for replica ${replica}.`,
@@ -112,7 +112,8 @@ const texts: ApplicationMessages<ClickHouseZnode> = {
     }),
     ddl: () => ({
       is: 'ON CLUSTER statements and their results. ClickHouse removes old ones automatically.',
-      ifDeleted: 'Servers that have not run these statements yet never will, so their tables diverge.',
+      ifDeleted:
+        'Servers that have not run these statements yet will never run them, so their tables diverge.',
     }),
     databases: () => ({
       is: 'the table definitions and log for Replicated databases.',
@@ -128,7 +129,7 @@ const texts: ApplicationMessages<ClickHouseZnode> = {
     }),
   },
   oldTree:
-    'An older tree does not list parts that were written or merged since then, so tables may become read-only or detach data. If only the metadata was lost, it is safer to rebuild it from the data on the servers with SYSTEM RESTORE REPLICA.',
+    'An older tree does not list parts that were written or merged later, so tables may become read-only or detach data. If only the metadata was lost, it is safer to rebuild it from the data on the servers with SYSTEM RESTORE REPLICA.',
 };
 
 export const en = {

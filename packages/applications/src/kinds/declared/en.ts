@@ -25,16 +25,16 @@ const znodes: Record<'root' | 'leader' | 'election' | 'members' | 'queue', Meani
     ifDeleted: 'The application loses everything that it stores in ZooKeeper.',
   },
   leader: {
-    is: 'the znode held by its leader.',
+    is: 'the znode held by the application’s leader.',
     ifDeleted: 'Another process may become leader while the current leader is still active.',
   },
   election: {
-    is: 'part of its leader election, in which the lowest sequence number wins.',
+    is: 'part of the application’s leader election, in which the lowest sequence number wins.',
     ifDeleted:
       'Candidates lose their place, and another one may become leader while the current leader is still active.',
   },
   members: {
-    is: 'part of its list of running members.',
+    is: 'part of the application’s list of running members.',
     ifDeleted: 'Members appear to have left even though they are still running.',
   },
   queue: { is: 'part of a work queue.', ifDeleted: 'The queued work is lost.' },

@@ -52,12 +52,12 @@ const texts: ApplicationMessages<DruidZnode> = {
   },
   znodes: {
     root: () => ({
-      is: 'its live servers and leader elections. Its persistent state is in the metadata database.',
+      is: 'the cluster’s live servers and leader elections. Persistent state is stored in the metadata database.',
       ifDeleted: 'Queries and tasks may fail until all services are restarted.',
     }),
     server: ({ role, server }) => ({
       is: `the registration of ${server} as ${role}.`,
-      ifDeleted: 'The other services consider it offline until it announces itself again.',
+      ifDeleted: 'The other services consider this server offline until it announces itself again.',
     }),
     coordinators: election('coordinator'),
     overlords: election('overlord'),
@@ -67,7 +67,7 @@ const texts: ApplicationMessages<DruidZnode> = {
     }),
     segments: () => ({
       is: 'the segments that each server serves.',
-      ifDeleted: 'Brokers that use this list miss these segments, so results may be incomplete.',
+      ifDeleted: 'Brokers that use this list do not see these segments, so results may be incomplete.',
     }),
     loadQueue: () => ({
       is: 'requests to load and drop segments. Written by the coordinator.',

@@ -55,13 +55,13 @@ const noProvider: Adviser['noProvider'] = ({ units }) => {
     text: `consumers of ${first.name} request ${asked}, but only ${other} is available${more}`,
     evidence: `No provider matches the version and group requested by ${consumers}.`,
     consequence: FAILS,
-    fix: `Check that a provider of ${asked} is running. Alternatively, if the available one is compatible, set ${setting} on the reference in ${consumers}.`,
+    fix: `Check that a provider of ${asked} is running. Alternatively, if the available provider is compatible, set ${setting} on the reference in ${consumers}.`,
   };
 };
 
 const instance = ({ application }: Names) => ({
   is: `a running instance of the ${application} application. Written by that instance.`,
-  ifDeleted: `Consumers that use application-level discovery stop calling it. ${RETURNS}`,
+  ifDeleted: `Consumers that use application-level discovery stop calling this instance. ${RETURNS}`,
 });
 const rules = ({ service = '' }: Names) => ({
   is: `rules that override settings or route calls for ${decoded(service)}.`,
@@ -125,7 +125,7 @@ export const en: ApplicationMessages<DubboZnode> = {
     config: () => ({
       is: 'shared settings and rules, usually written by Dubbo Admin.',
       ifDeleted:
-        'Rules stop applying immediately, and processes start without these settings. They are not recreated automatically.',
+        'Rules stop applying immediately, and processes start without these settings. The rules and settings are not recreated automatically.',
     }),
     instance,
     groupInstance: instance,
@@ -135,7 +135,7 @@ export const en: ApplicationMessages<DubboZnode> = {
     }),
     provider: ({ service = '' }) => ({
       is: `a provider of ${decoded(service)}. The znode name is its URL.`,
-      ifDeleted: `Consumers that use interface-level discovery stop calling it. ${RETURNS}`,
+      ifDeleted: `Consumers that use interface-level discovery stop calling this provider. ${RETURNS}`,
     }),
     consumers: ({ service = '' }) => ({
       is: `a record of the consumers of ${decoded(service)}.`,
@@ -145,7 +145,7 @@ export const en: ApplicationMessages<DubboZnode> = {
     routers: rules,
     service: ({ service = '' }) => ({
       is: `the registrations for ${decoded(service)}.`,
-      ifDeleted: `Consumers lose the providers under this znode, and its rules are lost. ${RETURNS}`,
+      ifDeleted: `Consumers lose the providers under this znode, and any rules stored here are lost. ${RETURNS}`,
     }),
   },
 };

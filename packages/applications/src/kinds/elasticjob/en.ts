@@ -43,7 +43,7 @@ export const en: ApplicationMessages<ElasticJobZnode> = {
     }),
     job: ({ job }) => ({
       is: `the ${job} job. The value is its class name.`,
-      ifDeleted: `Its configuration is lost. ${STOPS}`,
+      ifDeleted: `The job’s configuration is lost. ${STOPS}`,
       ifChanged: 'An instance whose class does not match this value fails to start.',
     }),
     config: ({ job }) => ({
@@ -55,7 +55,7 @@ export const en: ApplicationMessages<ElasticJobZnode> = {
     instances: ({ job }) => ({ is: `the registrations of running ${job} instances.`, ifDeleted: STOPS }),
     server: ({ job, server }) => ({
       is: `whether ${server} is allowed to run the ${job} job.`,
-      ifDeleted: `Instances on ${server} get no shards until they restart. If no instance is running there, the znode is a leftover.`,
+      ifDeleted: `Instances on ${server} get no shards until they restart. If no instance is running there, the znode is no longer in use.`,
       ifChanged: 'DISABLED removes this server’s shards, and ENABLED lets it run the job again.',
     }),
     leader: ({ job }) => ({

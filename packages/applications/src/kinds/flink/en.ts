@@ -20,7 +20,7 @@ function ifUnrecoverable(units: readonly Unit[] = []): string {
   const [job] = units;
   if (job === undefined) return '';
   const file = typeof job.cells?.file === 'string' ? ` (for ${job.name}, this is ${job.cells.file})` : '';
-  return ` If it exits with "Could not recover job", that job's stored file is missing${file}. The job cannot be recovered without it. Keep the job's znodes, because they identify its last checkpoint.`;
+  return ` If it exits with "Could not recover job", that job's stored file is missing${file}. The job cannot be recovered without that file. Keep the job's znodes, because they identify its last checkpoint.`;
 }
 
 const plan = ({ job }: Names) => ({
@@ -77,7 +77,7 @@ export const en: ApplicationMessages<FlinkZnode> = {
     }),
     unitsDown: ({ units }) => ({
       consequence: 'These jobs are stored, but no JobManager is running them.',
-      fix: `Search the leading JobManager’s log for ${units[0].name}. It may still be restoring the job or may be failing to clean up after it.`,
+      fix: `Search the leading JobManager’s log for ${units[0].name}. The JobManager may still be restoring the job or may be failing to clean up after it.`,
     }),
   },
   znodes: {
@@ -97,7 +97,7 @@ export const en: ApplicationMessages<FlinkZnode> = {
     root: () => ({
       is: 'the jobs, checkpoints, and leader of one cluster.',
       ifDeleted:
-        'Jobs cannot be recovered. Each one must be resubmitted from a savepoint or retained checkpoint.',
+        'Jobs cannot be recovered. Each job must be resubmitted from a savepoint or retained checkpoint.',
     }),
   },
   oldTree:

@@ -96,7 +96,7 @@ export const en: ApplicationMessages<HBaseZnode> = {
       if (cells.state === 'removed')
         return {
           consequence: 'HBase keeps the WALs for these queues in oldWALs, where they fill up the disks.',
-          fix: 'Check in HBase whether the peer exists, because HBase can also store peers in files. If it exists, these queues contain edits that it still needs.',
+          fix: 'HBase can store peers in files instead of ZooKeeper, so check in HBase whether the peer still exists. If it does, these queues contain edits that have not been replicated to it yet.',
           copy: LIST_PEERS,
         };
       return {
@@ -113,7 +113,7 @@ export const en: ApplicationMessages<HBaseZnode> = {
     running: () => ({
       is: 'the marker showing that the cluster is up.',
       ifDeleted:
-        'All region servers close their regions and stop within seconds. Restoring the znode does not restart them.',
+        'All region servers close their regions and stop within seconds. Restoring the znode does not restart the servers.',
     }),
     master: () => ({
       is: 'the address of the active master.',
@@ -129,12 +129,12 @@ export const en: ApplicationMessages<HBaseZnode> = {
     }),
     regionServers: () => ({
       is: 'the list of running region servers.',
-      ifDeleted: 'The master declares all region servers dead, and they stop.',
+      ifDeleted: 'The master declares all region servers dead, and the servers stop.',
     }),
     meta: () => ({
       is: 'the location of hbase:meta, the table that lists all regions.',
       ifDeleted:
-        'Clients that look it up in ZooKeeper cannot find any tables until the master writes it again.',
+        'Clients that look up hbase:meta in ZooKeeper cannot find any tables until the master recreates this znode.',
     }),
     id: () => ({
       is: 'the cluster ID.',
@@ -169,7 +169,7 @@ export const en: ApplicationMessages<HBaseZnode> = {
     }),
     queues: () => ({ is: 'queues of WALs that have not been replicated yet.', ifDeleted: EDITS_LOST }),
     replication: () => ({
-      is: 'the state of replication to other clusters. HBase cannot rebuild it.',
+      is: 'the state of replication to other clusters. HBase cannot rebuild this state.',
       ifDeleted: `Replication stops. ${EDITS_LOST}`,
     }),
     tokenKeys: () => ({

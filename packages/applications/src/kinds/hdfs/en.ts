@@ -56,10 +56,10 @@ export const en: ApplicationMessages<HdfsZnode> = {
     lock: () => ({
       is: "the lock held by the active NameNode's failover controller. The holder is active only if it is also named in the breadcrumb.",
       ifDeleted:
-        'An election starts. If another NameNode wins, it fences the active one, which may kill the fenced NameNode.',
+        'An election starts. If another NameNode wins, it fences the active NameNode, which may be killed as a result.',
     }),
     breadcrumb: () => ({
-      is: 'the name of the last active NameNode, which the next one must fence.',
+      is: 'the name of the last active NameNode, which its successor must fence.',
       ifDeleted:
         'The next NameNode becomes active without fencing. Delete this znode only if you are certain that the NameNode it names is stopped. Otherwise, two NameNodes may be active at once.',
       ifChanged: 'The next NameNode fences the wrong server or cannot become active.',
@@ -70,5 +70,5 @@ export const en: ApplicationMessages<HdfsZnode> = {
     }),
   },
   oldTree:
-    'An older tree may record the wrong NameNode as the last active one, causing it to be fenced. First run hdfs haadmin -getAllServiceState to see which one is active.',
+    'An older tree may record the wrong NameNode as the last active one, so the wrong NameNode may be fenced. Before you restore, run hdfs haadmin -getAllServiceState to see which NameNode is active.',
 };

@@ -83,7 +83,7 @@ const texts: ApplicationMessages<HelixZnode> = {
         : {
             text: 'the cluster is in maintenance mode',
             consequence: 'Lost replicas are not being replaced, and new partitions are not being assigned.',
-            fix: 'See the znode for the reason. The controller enters this mode automatically when too many participants are offline. Once they are back, the disableMaintenanceMode command in the Helix REST API can end this mode.',
+            fix: 'See the znode for the reason. The controller enters this mode automatically when too many participants are offline. Once those participants are back online, the disableMaintenanceMode command in the Helix REST API can end this mode.',
           },
   },
   znodes: {
@@ -95,16 +95,17 @@ const texts: ApplicationMessages<HelixZnode> = {
       is: `the intended placement of partitions for ${resource}.`,
       ifDeleted:
         'The controller drops all of this resource’s partitions, and participants may delete their data.',
-      ifChanged: 'The controller immediately moves or drops replicas to match it.',
+      ifChanged: 'The controller immediately moves or drops replicas to match the new value.',
     }),
     view: ({ resource }) => ({
       is: `the current placement of partitions for ${resource}. Written by the controller.`,
-      ifDeleted: 'Clients cannot find any replicas of this resource until the controller writes it again.',
+      ifDeleted:
+        'Clients cannot find any replicas of this resource until the controller recreates this znode.',
     }),
     live: ({ instance }) => ({
       is: `the registration for participant ${instance}. It exists as long as the participant’s session is alive.`,
       ifDeleted:
-        'The controller reassigns the participant’s roles, even though it may still be performing them.',
+        'The controller reassigns the participant’s roles, even though the participant may still be performing them.',
     }),
     instance: ({ instance }) => ({
       is: `the states and messages for participant ${instance}.`,
@@ -135,11 +136,11 @@ const texts: ApplicationMessages<HelixZnode> = {
     }),
     stateModels: () => ({
       is: 'the states and transitions that replicas can have.',
-      ifDeleted: 'The controller cannot manage the resources that use them.',
+      ifDeleted: 'The controller cannot manage the resources that use these state models.',
     }),
     store: () => ({
       is: 'data stored by the application that uses Helix, such as Pinot’s tables, schemas, and segments.',
-      ifDeleted: 'That application loses this data.',
+      ifDeleted: 'The application loses this data.',
     }),
     folder: () => ({
       is: 'part of the cluster’s structure. It is required even if it is empty.',

@@ -56,7 +56,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
       fix:
         model.unusedSinceMs === undefined
           ? 'Check that the brokers are running. If they are, check server.log to see why they cannot register.'
-          : 'A broker with older data exits because the cluster ID does not match. Keep its meta.properties file, because this tree has none of its topics.',
+          : 'A broker with older data exits because the cluster ID does not match. Keep the broker’s meta.properties file, because this tree contains none of the broker’s topics.',
     }),
     noLeader: () => ({
       consequence: 'Partitions cannot get new leaders, and topics cannot be created or deleted.',
@@ -90,7 +90,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
     copiesMissing: ({ units, gone }) => ({
       text: `${plural(units.length, 'partition has', 'partitions have')} out-of-sync replicas`,
       consequence:
-        'If another broker fails, these partitions may become unavailable. They are already rejecting writes if their ISR is smaller than min.insync.replicas in server.properties.',
+        'If another broker fails, these partitions may become unavailable. Any partition whose ISR is smaller than min.insync.replicas in server.properties is already rejecting writes.',
       fix:
         gone.length === 0
           ? 'Check the brokers that are missing from the ISR:'
@@ -122,7 +122,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
     }),
     brokers: () => ({
       is: 'the list of live brokers.',
-      ifDeleted: 'The controller considers all brokers dead. They must be restarted.',
+      ifDeleted: 'The controller considers all brokers dead, and the brokers must be restarted.',
     }),
     topics: () => ({
       is: 'the list of topics.',
@@ -130,7 +130,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
     }),
     topic: ({ topic }) => ({
       is: `topic ${topic}, including the brokers assigned to each partition.`,
-      ifDeleted: 'The controller loses track of the topic, but the brokers do not delete its records.',
+      ifDeleted: 'The controller loses track of the topic, but the topic’s records remain on the brokers.',
       ifChanged:
         'The controller does not move replicas when this value is edited. Use kafka-reassign-partitions.sh instead.',
     }),
@@ -143,7 +143,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
     controller: () => ({
       is: 'the current controller.',
       ifDeleted:
-        'The brokers elect a new controller, which reloads all metadata. During a KRaft migration, this takes control of the cluster away from the KRaft controllers; a rollback requires removing them first.',
+        'The brokers elect a new controller, which reloads all metadata. During a KRaft migration, this takes control of the cluster away from the KRaft controllers; a rollback requires removing those controllers first.',
     }),
     epoch: () => ({
       is: 'the controller epoch. Each new controller increments it.',
@@ -182,7 +182,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
     }),
     token: () => ({
       is: 'a delegation token.',
-      ifDeleted: 'Clients cannot authenticate with it on any broker that restarts afterward.',
+      ifDeleted: 'Clients cannot authenticate with this token on any broker that restarts afterward.',
     }),
     acls: () => ACLS,
     prefixedAcls: () => ACLS,
@@ -201,7 +201,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
     }),
   },
   oldTree:
-    'An older tree is missing any topics, partition reassignments, configuration changes, and ACLs added since then. Controller and leader epochs go backward, and producer IDs may be issued twice. Stop all brokers first, and compare the topics with the brokers’ log directories before you start them again.',
+    'An older tree is missing any topics, partition reassignments, configuration changes, and ACLs that were added later. Controller and leader epochs go backward, and producer IDs may be issued twice. Stop all brokers first, and compare the topics with the brokers’ log directories before you start the brokers again.',
 };
 
 export const en = {

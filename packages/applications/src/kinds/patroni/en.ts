@@ -29,7 +29,7 @@ export const enTexts = {
       ? `The cluster still lists ${name}, but it has no session.`
       : `Patroni is running on ${name}, but PostgreSQL is not.`,
     source,
-    consequence: 'It cannot take over if the leader fails.',
+    consequence: 'This replica cannot take over if the leader fails.',
     fix: isGone
       ? `Check that Patroni is running on ${name}. If the member was removed intentionally, the cluster drops it after member_slots_ttl (30 minutes by default).`
       : `Check the Patroni and PostgreSQL logs on ${name} to see why PostgreSQL is not starting.`,
@@ -96,11 +96,11 @@ export const en: ApplicationMessages<PatroniZnode> = {
     leaderChanges: () => ({
       consequence:
         'Each leader change closes connections to the primary and may lose unreplicated transactions.',
-      fix: 'Check the Patroni logs on the previous leaders. If they lost their sessions, check their load and network, or increase ttl.',
+      fix: 'Check the Patroni logs on the previous leaders. If those members lost their sessions, check their load and network, or increase ttl.',
     }),
     backlog: ({ backlog: { name }, root }) => ({
       text: `replica ${name} is falling behind`,
-      consequence: `Queries on ${name} return stale data, and it will not be promoted while its lag exceeds maximum_lag_on_failover.`,
+      consequence: `Queries on ${name} return stale data, and this replica will not be promoted while its lag exceeds maximum_lag_on_failover.`,
       fix: `Check the PostgreSQL log on ${name}, its disk, and its connection to the leader.`,
       copy: patronictl('list', root),
     }),
@@ -134,25 +134,25 @@ export const en: ApplicationMessages<PatroniZnode> = {
     initialize: () => ({
       is: 'the database system identifier. It is empty while the database is being created.',
       ifDeleted:
-        'A running leader writes it again. Without a leader, a member with an empty data directory may create a new, empty database.',
+        'A running leader recreates this znode. Without a leader, a member with an empty data directory may create a new, empty database.',
       ifChanged: 'Patroni exits on every member whose database has a different identifier.',
     }),
     config: () => ({
       is: 'the configuration shared by all members.',
-      ifDeleted: 'A running leader rewrites it from its own copy of the configuration.',
+      ifDeleted: 'A running leader recreates this znode from its own copy of the configuration.',
       ifChanged:
         'All members apply the configuration in their next cycle. Use patronictl edit-config instead if you can.',
     }),
     sync: () => ({
       is: 'the leader and its synchronous standbys, which are the only members eligible for promotion.',
       ifDeleted:
-        'Until the leader writes it again, a replica that is missing committed transactions may be promoted.',
+        'Until the leader recreates this znode, a replica that is missing committed transactions may be promoted.',
       ifChanged: 'Any replica listed here may be promoted, even if it is missing committed transactions.',
     }),
     status: () => ({
       is: 'the leader’s last WAL position and the positions of its slots.',
       ifDeleted:
-        'Until the leader writes it again, a replica may be promoted no matter how far behind it is.',
+        'Until the leader recreates this znode, a replica may be promoted no matter how far behind it is.',
     }),
     failover: () => ({
       is: 'a requested failover or switchover.',
@@ -160,9 +160,9 @@ export const en: ApplicationMessages<PatroniZnode> = {
     }),
     history: () => ({
       is: 'the list of past promotions.',
-      ifDeleted: 'The leader rebuilds it from PostgreSQL’s timeline history.',
+      ifDeleted: 'The leader rebuilds this list from PostgreSQL’s timeline history.',
     }),
   },
   oldTree:
-    'An older tree may list a synchronous standby that has since fallen behind, and promoting that standby loses transactions. It also brings back older settings. First run patronictl list and note which member is the leader.',
+    'An older tree restores older settings and may list a synchronous standby that has since fallen behind. Promoting that standby would lose transactions. Before you restore, run patronictl list and note which member is the leader.',
 };

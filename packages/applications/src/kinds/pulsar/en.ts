@@ -68,7 +68,7 @@ export const en: ApplicationMessages<PulsarZnode> = {
     topic: ({ tenant, namespace, topic }) => ({
       is: `the ledger list for topic ${tenant}/${namespace}/${topic}.`,
       ifDeleted:
-        'Its messages become unreadable, and its ledgers remain on the bookies. Use pulsar-admin topics delete instead.',
+        'The topic’s messages become unreadable, and its ledgers remain on the bookies. Use pulsar-admin topics delete instead.',
     }),
     topics: () => ({
       is: 'topic ledgers and subscriptions.',
@@ -84,9 +84,9 @@ export const en: ApplicationMessages<PulsarZnode> = {
     }),
     policies: () => ({
       is: 'tenants, namespaces, partitioned topics and their policies.',
-      ifDeleted: 'Their topics become unreachable or lose their retention settings and permissions.',
+      ifDeleted: 'The affected topics become unreachable or lose their retention settings and permissions.',
     }),
   },
   oldTree:
-    'An older tree is missing any topics and ledgers created since then, so their messages become unreadable, and subscriptions may point to deleted ledgers. Stop all brokers and bookies first.',
+    'An older tree is missing any topics and ledgers that were created later, so their messages become unreadable, and subscriptions may point to deleted ledgers. Stop all brokers and bookies first.',
 };

@@ -61,7 +61,7 @@ export const en: ApplicationMessages<SolrZnode> = {
     unitsDown: (problem) => {
       const { nodes, areNewest } = neededNodes(problem);
       const awaited = areNewest
-        ? `Check that the nodes with the newest data (${listed(nodes)}) are running. After leaderVoteWait (3 minutes by default), a replica with older data may become the leader, and any updates that it missed will be lost. FORCELEADER can also lose them.`
+        ? `Check that the nodes with the newest data (${listed(nodes)}) are running. After leaderVoteWait (3 minutes by default), a replica with older data may become the leader, and any updates that it missed will be lost. Using FORCELEADER can also cause these updates to be lost.`
         : `Check that these nodes are running: ${listed(nodes)}.`;
       const search =
         'None of the nodes that host these shards is stopped. Check their logs for cores that failed to load or recover. If a shard has no replicas, its data can be recovered only from a Solr backup.';
@@ -82,7 +82,7 @@ export const en: ApplicationMessages<SolrZnode> = {
     }),
     backlog: () => ({
       consequence: 'Replicas are slow to become active, and Collections API calls time out.',
-      fix: "Check the overseer's log to see which entry it is processing. Do not delete queue entries.",
+      fix: "Check the overseer's log to see which entry the overseer is processing. Do not delete queue entries.",
     }),
   },
   znodes: {
@@ -98,7 +98,7 @@ export const en: ApplicationMessages<SolrZnode> = {
     state: ({ collection }) => ({
       is: `the state of collection ${collection}: its shards and replicas.`,
       ifDeleted:
-        'The collection disappears from Solr, which cannot rebuild this znode. On their next startup, nodes unload its cores and may delete their data.',
+        'The collection disappears from Solr, which cannot rebuild this znode. On their next startup, nodes unload the collection’s cores and may delete their data.',
       ifChanged:
         'All nodes and clients immediately route requests using the new value. On its next startup, a node may delete any core that is not listed.',
     }),
@@ -108,10 +108,10 @@ export const en: ApplicationMessages<SolrZnode> = {
         'The replica has no recorded state until its node publishes one, for example after a restart.',
     }),
     terms: ({ collection }) => ({
-      is: `the record of which replicas of ${collection} have all updates. A replica with a lower number has missed some.`,
+      is: `the shard terms for ${collection}, which track which replicas are up to date. A replica with a lower term has missed updates.`,
       ifDeleted: 'A replica that has missed updates may become the leader, and those updates are then lost.',
       ifChanged:
-        'A replica whose number was increased may become the leader, and any updates that it missed are then lost.',
+        'A replica whose term was increased may become the leader, and any updates that it missed are then lost.',
     }),
     shardLeader: ({ collection, shard }) => ({
       is: `the leader registration for ${shard} of ${collection}.`,
@@ -129,7 +129,7 @@ export const en: ApplicationMessages<SolrZnode> = {
     collection: ({ collection }) => ({
       is: `collection ${collection}.`,
       ifDeleted:
-        "The collection disappears from Solr. On their next startup, nodes unload its cores and may delete their data. Solr's own command deletes the collection and all of its documents.",
+        "The collection disappears from Solr. On their next startup, nodes unload the collection’s cores and may delete their data. Solr's own command deletes the collection and all of its documents.",
     }),
     collections: () => ({
       is: 'all collections.',
@@ -138,18 +138,19 @@ export const en: ApplicationMessages<SolrZnode> = {
     }),
     sharedState: () => ({
       is: 'the state of all collections that have no state.json. Solr 9 does not use it.',
-      ifDeleted: 'The collections that it lists disappear from Solr, and nodes may delete their cores.',
+      ifDeleted:
+        'The collections listed in this znode disappear from Solr, and nodes may delete their cores.',
     }),
     config: ({ config }) => ({
       is: `configset ${config}.`,
       ifDeleted:
-        "Collections that use it fail to load after a restart or reload. Solr's own command does not delete a configset that is in use.",
+        "Collections that use this configset fail to load after a restart or reload. Solr's own command does not delete a configset that is in use.",
     }),
     configFile: ({ config }) => ({
       is: `part of configset ${config}.`,
       ifDeleted: 'Collections that need this file fail to load after a restart or reload.',
       ifChanged:
-        'Collections pick up the change when they are reloaded. If it contains an error, their cores fail to load.',
+        'Collections pick up the change when they are reloaded. If the file contains an error, their cores fail to load.',
     }),
     aliases: () => ({
       is: 'the collection aliases.',
@@ -178,5 +179,5 @@ export const en: ApplicationMessages<SolrZnode> = {
     }),
   },
   oldTree:
-    'An older tree is missing any collections, shard splits, and replicas created since then, and Solr may delete cores that are not in the tree. Stop all Solr nodes first, and keep a copy of their cores.',
+    'An older tree is missing any collections, shard splits, and replicas that were created later, and Solr may delete cores that are not in the tree. Stop all Solr nodes first, and keep a copy of their cores.',
 };

@@ -78,11 +78,11 @@ const texts: ApplicationMessages<StormZnode> = {
     assignment: ({ id }) => ({
       is: `the supervisors and ports assigned to topology ${id}. Written by Nimbus.`,
       ifDeleted:
-        'Its workers may be stopped and rescheduled, either immediately or when another Nimbus takes over.',
+        'The topology’s workers may be stopped and rescheduled, either immediately or when another Nimbus takes over.',
     }),
     supervisor: ({ id }) => ({
       is: `the heartbeat of supervisor ${id}.`,
-      ifDeleted: 'The supervisor recreates it with its next heartbeat.',
+      ifDeleted: 'The supervisor recreates this znode with its next heartbeat.',
     }),
     nimbus: ({ host }) => ({
       is: `the registration for the Nimbus on ${host}.`,
@@ -93,13 +93,13 @@ const texts: ApplicationMessages<StormZnode> = {
       ifDeleted: 'The leader may change, and there may briefly be two leaders.',
     }),
     blobs: () => ({
-      is: 'which version of each topology’s code and configuration each Nimbus has.',
+      is: 'the versions of topology code and configuration stored on each Nimbus.',
       ifDeleted:
         'A Nimbus may consider its copy outdated and delete it. Without that copy, no Nimbus can become leader.',
     }),
     heartbeats: ({ id }) => ({
       is: `worker heartbeats for ${id}. Nimbus removes them after the topology is removed.`,
-      ifDeleted: 'Nimbus may consider running workers dead and reassign them.',
+      ifDeleted: 'Nimbus may treat live workers as dead and reassign their tasks.',
     }),
     error: ({ id, component }) => ({
       is: `an error from component ${component} of ${id}, shown in the Storm UI.`,
@@ -116,7 +116,7 @@ const texts: ApplicationMessages<StormZnode> = {
     }),
   },
   oldTree:
-    'An older tree is missing any topologies submitted since then, and Nimbus deletes their code. If it lists a topology that has since been killed, no Nimbus can become leader. Stop Nimbus first, and keep a copy of its storm.local.dir.',
+    'An older tree is missing any topologies that were submitted later, and Nimbus deletes their code. If the tree lists a topology that has since been killed, no Nimbus can become leader. Stop Nimbus first, and keep a copy of its storm.local.dir.',
 };
 
 export const en = {

@@ -5,7 +5,7 @@ import { STATES } from './commands.ts';
 import type { YarnZnode } from './znodes.ts';
 
 const WHY_NOT_ACTIVE =
-  'search its log for "Exception handling the winning of election". An error in the queue configuration or a stored application that cannot be recovered can prevent it from becoming active.';
+  'search its log for "Exception handling the winning of election". A queue configuration error or an unrecoverable stored application can prevent a ResourceManager from becoming active.';
 
 function nobodyActive({ model }: RuleInput): Advice {
   const { last } = contendersIn(model);
@@ -52,7 +52,8 @@ export const en: ApplicationMessages<YarnZnode> = {
     }),
     breadcrumb: () => ({
       is: 'the name of the ResourceManager that won the last election.',
-      ifDeleted: 'The next winner writes it again. Until then, ZooKeeper does not show which one is active.',
+      ifDeleted:
+        'The next election winner recreates this znode. Until then, ZooKeeper does not show which ResourceManager is active.',
     }),
     root: () => ({
       is: 'the active ResourceManager election for one cluster.',

@@ -18,7 +18,7 @@ export const en = {
     text: `${name}: no processes are running under ${count(n)} root paths`,
     evidence: `Vivarium has never seen them running. They include ${roots.join(', ')}.`,
     source: 'znodes under these root paths',
-    consequence: 'They are either down or were shut down and left their znodes behind.',
+    consequence: 'These applications are down, or they were retired and left their znodes behind.',
     fix: 'If you expect one of them to be running, check its log for the cause. For the others, mute this finding or click Forget on the Applications page.',
   }),
   denied: (n: number, paths: readonly string[]) =>
@@ -40,7 +40,7 @@ export const en = {
     title: 'Locks are released',
     found: (v: { path: string; name: string; waiting: number }): FindingText => ({
       text: `The lock ${v.path} is not being released`,
-      evidence: `${v.name} has held it for more than 5 minutes. Before that, it changed owners regularly.`,
+      evidence: `${v.name} has held it for more than 5 minutes. Before that, the lock changed owners regularly.`,
       source: 'lock znode’s children',
       consequence: `${plural(v.waiting, 'client is', 'clients are')} waiting.`,
       fix: 'Check the lock holder’s log or take a thread dump to see why it is not releasing the lock.',
@@ -56,7 +56,7 @@ export const en = {
       text: `A session is waiting behind its own lock at ${v.path}`,
       evidence: `The session that holds the lock as ${v.name} has requested it again. The holder’s znode is more than 5 minutes old.`,
       source: 'lock znode’s children',
-      consequence: `${plural(v.waiting, 'client is', 'clients are')} waiting. If the same thread asked twice, the lock will never be released.`,
+      consequence: `${plural(v.waiting, 'client is', 'clients are')} waiting. If the same thread made both requests, the lock will never be released.`,
       fix: 'Take a thread dump of the holder and check whether it is acquiring a non-reentrant lock twice.',
     }),
   },

@@ -26,7 +26,7 @@ const SILENCE: Record<SilentSessionState, { evidence: string; fix: string }> = {
   },
   unknown: {
     evidence: '',
-    fix: 'Check whether the process was stopped, crashed, paused, or lost network connectivity.',
+    fix: 'Check whether the process was stopped or paused, crashed, or lost network connectivity.',
   },
 };
 
@@ -39,7 +39,7 @@ const LEAK =
   'Look for an application that opens clients without closing them, or a proxy that puts many clients behind one address.';
 
 const FAILED_WRITES =
-  'Every member logs failed writes just like successful ones, so they use disk space and delay other writes.';
+  'Every member logs failed writes just like successful ones, so the failures use disk space and delay other writes.';
 
 export const en = {
   ...limitsEn,
@@ -69,7 +69,7 @@ export const en = {
       evidence: `Affected clients: ${truncatedNames(hosts, 'en')}. None has sent a heartbeat for two-thirds of its session timeout.`,
       source: 'dump on the leader',
       consequence: 'Their sessions will expire unless heartbeats resume.',
-      fix: 'Check what they have in common, such as a deployment, machine, or network.',
+      fix: 'Check what these clients have in common, such as a deployment, machine, or network.',
     }),
   },
   hostConnections: {
@@ -109,7 +109,7 @@ export const en = {
         v.refused > 0
           ? `${v.name} is rejecting connections`
           : `A host may have reached its connection limit on ${v.name}`,
-      evidence: `It has ${plural(v.connections, 'connection')}${v.refused > 0 ? ` and recently rejected ${count(v.refused)}` : ''}. ${v.isBlocked ? 'By default, maxClientCnxns allows 60 per host. The client hosts are unknown because cons is blocked.' : 'No host is currently at maxClientCnxns, so either one reached it briefly, or maxCnxns or connection throttling is the cause.'}`,
+      evidence: `It has ${plural(v.connections, 'connection')}${v.refused > 0 ? ` and recently rejected ${count(v.refused)}` : ''}. ${v.isBlocked ? 'By default, maxClientCnxns allows 60 per host. The client hosts are unknown because cons is blocked.' : 'No host is currently at maxClientCnxns, so the cause is a host that reached the limit briefly, the maxCnxns limit, or connection throttling.'}`,
       source: v.refused > 0 ? 'srvr and mntr' : 'srvr',
       consequence: 'Rejected clients cannot use ZooKeeper unless another member accepts them.',
       fix: 'Search the member\'s log for "Too many connections from", or list the connections on its machine.',
@@ -118,7 +118,7 @@ export const en = {
   sessionExpired: {
     title: 'No expired sessions',
     recurring:
-      'This client’s sessions keep expiring. Make sure that it reuses one session or closes each one, and check it for crashes, long pauses, or a timeout that is too short.',
+      'This client’s sessions keep expiring. Make sure that it reuses one session or closes each one. Check whether the client is crashing or pausing and whether its timeout is too short.',
     awaited: 'A session has stopped sending heartbeats and is about to expire.',
     found: (v: {
       host: string;
@@ -145,7 +145,7 @@ export const en = {
       evidence: `Affected hosts: ${truncatedNames(v.hosts, 'en')}.${v.processes.length === 0 ? '' : ` They were running ${truncatedNames(v.processes, 'en')}.`}${v.open === 0 ? '' : ` ${count(v.open)} stayed connected without sending heartbeats, which suggests a pause or a network outage.`}`,
       source: v.isLogged ? 'server log' : 'dump on the leader and the latest cons',
       consequence: 'Their clients lost their watches and ephemeral znodes.',
-      fix: 'Check what they have in common, such as a deployment, machine, or network. A killed process does not close its session, so the session expires.',
+      fix: 'Check what these clients have in common, such as a deployment, machine, or network. A killed process does not close its session, so the session expires.',
     }),
     late: (v: {
       host: string;
@@ -164,8 +164,8 @@ export const en = {
       text: `${v.path} keeps disappearing and being recreated by a new session`,
       evidence: `This ephemeral znode had ${count(v.n)} owners within ${span(v.spanMs, 'en')}.${v.others.length === 0 ? '' : ` The owners of ${truncatedNames(v.others, 'en')} also keep changing.`} The tree does not show their hosts or whether their sessions expired.`,
       source: 'watch events and ephemeralOwner',
-      consequence: 'While it is missing, other clients consider its owner dead.',
-      fix: 'Check the application that creates it for restarts, long pauses, or network problems. If it is the lock for a recurring job, mute this finding.',
+      consequence: 'While the znode is missing, other clients consider its owner dead.',
+      fix: 'Check whether the application that creates this znode is restarting, pausing, or having network problems. If the znode is the lock for a recurring job, mute this finding.',
     }),
     unclosed: (n: number): FindingText => ({
       text: 'Sessions keep expiring even though their clients did not disconnect',
@@ -199,8 +199,8 @@ export const en = {
       evidence: `Session ${v.alias} owns ${plural(v.n, 'ephemeral znode')} under ${v.path}. Their paths total ${bytes(v.size)}, which is ${count((100 * v.size) / v.limit)}% of jute.maxbuffer (${bytes(v.limit)}${v.isAssumed ? ' by default' : ''}).`,
       source: 'dump',
       consequence:
-        'When the session ends, a single transaction lists all of these paths. If it is too large (by default, more than twice jute.maxbuffer), the members cannot replicate it or start up again.',
-      fix: 'Do not stop this client yet. Find out why it holds so many ephemeral znodes and whether it can release them while running. Check whether jute.maxbuffer is higher on every member than the value assumed here.',
+        'When the session ends, a single transaction lists all of these paths. If that transaction is too large (by default, more than twice jute.maxbuffer), the members cannot replicate it or start up again.',
+      fix: 'Do not stop this client yet. Find out why it holds so many ephemeral znodes and whether it can release them while running. Check whether every member has a higher jute.maxbuffer than the value assumed here.',
     }),
   },
   staleOwner: {
@@ -339,7 +339,7 @@ export const en = {
       evidence: `Sessions ${v.paths.length === 0 ? 'reconnected' : 'lost a connection'} ${count(v.count)} times in ${span(v.spanMs, 'en')}.`,
       source: v.paths.length === 0 ? 'mntr: connection_revalidate_count' : v.paths.join(', '),
       consequence:
-        'Each time, their pending requests fail with ConnectionLoss, and they may give up locks and roles.',
+        'Each time, pending requests fail with ConnectionLoss, and the clients may give up locks and roles.',
       fix: 'Check whether a proxy, load balancer, or firewall between the clients and members is restarting or limiting connection lifetime. Otherwise, look for pauses on the clients or members.',
     }),
   },

@@ -12,7 +12,7 @@ const MEANINGS: Record<RefusalCounterName, LimitText> = {
   },
   unsuccessful_handshake: {
     text: 'TLS handshakes are failing',
-    consequence: 'Those clients cannot connect. This is harmless if they are only port checks.',
+    consequence: 'Those clients cannot connect. This is harmless if the connections are only port checks.',
     fix: 'Check the certificates and trust stores on both sides, and whether a non-TLS client is using the TLS port.',
   },
   tls_handshake_exceeded: {
@@ -22,16 +22,16 @@ const MEANINGS: Record<RefusalCounterName, LimitText> = {
   },
   large_requests_rejected: {
     text: 'Large requests are being rejected',
-    consequence: 'The clients that send them are disconnected.',
+    consequence: 'Clients that send these requests are disconnected.',
     fix: 'Find the clients that write large values, and check zookeeper.largeRequestThreshold and zookeeper.largeRequestMaxBytes.',
   },
   throttled_ops: {
     text: 'Requests are being rejected after waiting too long',
-    consequence: 'The clients that sent them get ThrottledOp.',
+    consequence: 'Clients that sent these requests get ThrottledOp.',
     fix: 'Find the busiest clients on the Load page, and check zookeeper.throttled_op_wait_time.',
   },
   stale_requests_dropped: {
-    text: 'Requests that their clients have abandoned are being dropped',
+    text: 'Requests abandoned by their clients are being dropped',
     consequence: 'Those requests were not executed.',
     fix: 'Check whether the member is overloaded or its disk is slow.',
   },
@@ -42,7 +42,7 @@ const MEANINGS: Record<RefusalCounterName, LimitText> = {
   },
   sessionless_connections_expired: {
     text: 'Connections are staying open without requesting a session',
-    consequence: 'They count toward maxClientCnxns until the member closes them.',
+    consequence: 'These connections count toward maxClientCnxns until the member closes them.',
     fix: 'Look for a port scanner or a health check that does not close its connection.',
   },
   snapshot_rate_limited_count: {

@@ -18,7 +18,7 @@ export const en = {
     evidence: `Its data directory holds ${bytes(size)}. That is either smaller than its tree or the size that would remain if entire 64 MiB logs were deleted.`,
     source: 'dirs, mntr',
     consequence:
-      'Without the logs, a restart would lose any writes since the last snapshot that no other member has.',
+      'Without the logs, a restart would lose any writes made since the last snapshot, unless another member has them.',
     fix: 'Run this command in dataDir. If no files are listed, take a backup now with "vivarium backup". If a file is listed, mute this finding.',
   }),
 };

@@ -64,13 +64,13 @@ const WARNINGS = {
   ],
   'session-expired': [
     'an expired session',
-    'Its ephemeral znodes were deleted, so the client lost its locks and roles.',
+    'The session’s ephemeral znodes were deleted, so the client lost its locks and roles.',
     'This is normal after a client crash. Otherwise, check the client for pauses or network problems.',
   ],
   'tls-failed': [
     'a failed TLS handshake',
     'That client or member cannot connect.',
-    'Check that it uses TLS on this port and that each side trusts the other’s certificate.',
+    'Check that the client or member uses TLS on this port and that each side trusts the other’s certificate.',
   ],
   'wrong-protocol': [
     'a connection using the wrong protocol',
@@ -80,7 +80,7 @@ const WARNINGS = {
   'purge-off': [
     'that autopurge is disabled',
     'Snapshots and transaction logs will fill the disk unless something else deletes them.',
-    'Unless another job deletes old files, zoo.cfg needs autopurge.purgeInterval=1. On versions before 3.6, check the files with "vivarium open" before you enable it, because a purge can delete the last valid snapshot. Never delete transaction logs manually.',
+    'Unless another job deletes old files, zoo.cfg needs autopurge.purgeInterval=1. On versions before 3.6, check the files with "vivarium open" before you enable autopurge, because a purge can delete the last valid snapshot. Never delete transaction logs manually.',
   ],
 } as const;
 export type Warning = keyof typeof WARNINGS;
@@ -215,7 +215,7 @@ export const en = {
     }),
   },
   memberFault: {
-    title: 'Members have disk space, memory and ports',
+    title: 'Members have enough disk space and memory and can open their ports',
     diskFull: (v: LogLocation): FindingText => ({
       text: `${v.name} ran out of disk space`,
       ...quoted(v),

@@ -20,7 +20,7 @@ export interface SilenceDetails {
 }
 
 const CHECK_DISK =
-  'Check whether dataLogDir shares a disk with snapshots or other programs; it performs best on a dedicated disk. To see how busy the disk is, run this on that host:';
+  'Check whether dataLogDir shares a disk with snapshots or other programs. The transaction log performs best on a dedicated disk. To see how busy the disk is, run this on that host:';
 const CHECK_DISKS =
   'The usual cause is a slow disk on this member or on most voters. Other causes are overload and leader pauses. Run this on each host:';
 const PAUSED = {
@@ -172,7 +172,7 @@ export const en = {
     unresolved: (host: string) => ({ evidence: `DNS returned no address for ${host}.`, fix: CHECK_DNS }),
     missing: (n: number, names: string): FindingText => ({
       text: `${plural(n, 'follower is', 'followers are')} not in sync with the leader`,
-      evidence: `The leader does not report which. Members with unknown status: ${names}.`,
+      evidence: `The leader does not report which followers are affected. Members with unknown status: ${names}.`,
       source: 'zk_synced_followers in mntr',
       consequence: 'The ensemble can tolerate fewer voter failures before writes stop.',
       fix: 'From a machine that can reach these members, check that they are running.',
@@ -185,7 +185,7 @@ export const en = {
       evidence: 'It is not accepting writes, even though the other members have a leader.',
       source: 'srvr',
       consequence: 'Its clients must use other members, and it does not count toward the quorum.',
-      fix: `Check the end of its log and the leader’s log${hasLog ? '' : ', or pass them with --server-log'}. They show whether it cannot connect, cannot read a transaction, or is receiving a snapshot.`,
+      fix: `Check the end of its log and the leader’s log${hasLog ? '' : ', or pass them with --server-log'}. The logs show whether the member cannot connect, cannot read a transaction, or is receiving a snapshot.`,
     }),
   },
   noSession: {
@@ -231,7 +231,7 @@ export const en = {
       text: `${what} ${v.name} ${v.isEstimate ? 'may have taken about' : 'took'} ${count(v.ms)} ms${v.withinMs === null ? ' at an unknown time' : ''}`,
       evidence: [
         v.withinMs === null
-          ? 'This is the longest that the member has recorded, and it may have happened long ago. Check its log or keep monitoring to see whether it recurs.'
+          ? 'This is the longest delay that the member has recorded, and it may have happened long ago. Check its log or keep monitoring to see whether it recurs.'
           : `It happened within the last ${span(v.withinMs, 'en')}.`,
         ...(v.isEstimate
           ? ['The estimate is based on a cumulative total, so it may represent many shorter delays.']
@@ -377,7 +377,8 @@ export const en = {
       text: `${v.name} is using ${count(v.percent)}% of its file descriptors`,
       evidence: `${count(v.open)} of ${count(v.most)} are open.`,
       source: 'mntr',
-      consequence: 'If it runs out, it cannot accept clients or create a new transaction log.',
+      consequence:
+        'If the member runs out of file descriptors, it cannot accept clients or create a new transaction log.',
       fix: `Look for leaked connections on the Sessions page. If there are none, raise the open file limit (ulimit -n, or LimitNOFILE in systemd) to at least ${2 * v.most}.`,
     }),
   },
@@ -406,13 +407,13 @@ export const en = {
       source: 'server list of each member',
       consequence:
         'Members may calculate the quorum differently, so an election could fail or split the ensemble.',
-      fix: 'Compare the server lines on all members and find out which list is intended. If a member has served in a different quorum, it has writes that will be lost when it joins this one.',
+      fix: 'Compare the server lines on all members and find out which list is intended. If a member has served in a different quorum, it has writes that will be lost when it joins this quorum.',
     }),
     sidTwice: (sid: number, seers: string): FindingText => ({
       text: `Two servers are using ID ${sid}`,
       evidence: `Reported by ${seers}.`,
       source: 'configuration of each member',
-      consequence: 'They keep displacing each other and count as only one voter.',
+      consequence: 'These servers keep displacing each other and count as only one voter.',
       fix: 'Compare each server’s myid file with its own server.N line. A cloned disk or image keeps the ID of the original.',
     }),
     refused: (at: string, seers: string, why: string): FindingText => ({

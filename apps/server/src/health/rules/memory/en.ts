@@ -31,7 +31,7 @@ export const en = {
     consequence:
       'A full heap causes long pauses and eventually an out-of-memory error. The member’s clients then move to the next member.',
     fix: v.isOfWatches
-      ? 'Look for a client that watches paths that never change or never exist, because those watches remain until it disconnects. The wchc command lists watches by session but is expensive with this many.'
+      ? 'Look for a client that watches paths that never change or never exist, because those watches remain until it disconnects. The wchc command lists watches by session but is expensive with this many watches.'
       : 'Look for the largest subtrees and for znodes that are no longer needed. Compare the heap size with the machine’s memory.',
   }),
 };

@@ -40,7 +40,7 @@ const FAILURES: Readonly<Record<JoinFailure, readonly [string, string]>> = {
 const ELECTION =
   'The ensemble is working for now, but if the leader fails, the remaining members may be unable to elect a new one.';
 const LISTENER =
-  'On that host, check which address ZooKeeper is listening on. It binds to whatever the hostname in its own server.N line resolves to locally, which is often 127.0.1.1 from /etc/hosts.';
+  'On that host, check which address ZooKeeper is listening on. ZooKeeper binds to whatever the hostname in its own server.N line resolves to locally, which is often 127.0.1.1 from /etc/hosts.';
 const WHO = 'Votes go to the wrong server, so an election may fail.';
 const COMPARE = 'Compare the myid files and server.N lines on all members.';
 
@@ -89,7 +89,7 @@ export const en = {
       text: `${v.name} keeps disconnecting from the leader and rejoining`,
       evidence: `This happened ${plural(v.times, 'time')} within 10 min under the same leader.${v.line === null ? '' : ` ${v.line}`}`,
       source: v.line === null ? 'mntr (looking_count)' : v.path,
-      consequence: 'Each time, its clients are disconnected and the quorum loses a member.',
+      consequence: 'Each time, the member’s clients are disconnected and the quorum loses a member.',
       fix: 'The leader drops a member that does not respond within syncLimit × tickTime. Check this member for pauses or a slow disk, and check its network connection to the leader.',
     }),
   },
@@ -142,7 +142,7 @@ export const en = {
       text: `Multiple members have myid ${sid}`,
       evidence: `${names} each identify as server ${sid}.`,
       source: 'conf, the members’ logs',
-      consequence: 'They keep displacing each other and count as only one voter.',
+      consequence: 'These members keep displacing each other and count as only one voter.',
       fix: `${COMPARE} A cloned disk or image keeps the myid of the original.`,
     }),
     sameAddress: (v: { name: string; sid: number; twin: number; at: string }): FindingText => ({

@@ -85,7 +85,7 @@ export const en = {
       source: 'zxid and znodes, compared on reconnect',
       consequence:
         'Earlier znodes may be gone. Clients that saw a newer zxid will be rejected until they restart.',
-      fix: 'Check whether the servers started without their volume or with a different data directory. The previous tree may still be on the original volume, in the original directory, or in a backup, but it will not include anything written from now on. If the change was intended, accept the new tree in the banner. To see which directories a server uses, run:',
+      fix: 'Check whether the servers started without their volume or with a different data directory. The previous tree may still be on the original volume, in the original directory, or in a backup, but that tree will not include anything written from now on. If the change was intended, accept the new tree in the banner. To see which directories a server uses, run:',
     }),
   },
   dataDiffers: {
@@ -140,7 +140,7 @@ export const en = {
       source: 'srvr (low 32 bits of the zxid)',
       consequence:
         'At rollover, the leader forces an election, which interrupts writes and makes all clients reconnect.',
-      fix: 'The counter resets to 0 after each election. Consider planning an election for a quiet period when all members are serving requests, which is less disruptive than a forced one.',
+      fix: 'The counter resets to 0 after each election. Consider planning an election for a quiet period when all members are serving requests. A planned election is less disruptive than a forced one.',
     }),
   },
   noPurge: {
@@ -158,7 +158,7 @@ export const en = {
       source: 'dirs, mntr',
       consequence:
         'Without purging, the disk will fill up and the member will stop. The member does not report its free disk space.',
-      fix: 'Unless another job deletes old files, zoo.cfg needs autopurge.purgeInterval=1. On versions before 3.6, check the files with "vivarium open" before you enable it, because a purge can delete the last valid snapshot. Never delete transaction logs manually.',
+      fix: 'Unless another job deletes old files, zoo.cfg needs autopurge.purgeInterval=1. On versions before 3.6, check the files with "vivarium open" before you enable autopurge, because a purge can delete the last valid snapshot. Never delete transaction logs manually.',
     }),
   },
   temporaryFolder: {

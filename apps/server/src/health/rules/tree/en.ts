@@ -21,20 +21,20 @@ const COUNTERS: Record<StatCounterName, { name: string; consequence: string; fix
   version: {
     name: 'data version',
     consequence:
-      'After it overflows, the version becomes negative, which breaks clients that compare versions.',
-    fix: 'Find the clients that write to it and check whether they can use another path. Do not recreate the znode while they are running or still have its versions stored.',
+      'After an overflow, the version becomes negative, which breaks clients that compare versions.',
+    fix: 'Find the clients that write to this znode and check whether they can use another path. Do not recreate the znode while they are running or still have its versions stored.',
   },
   aversion: {
     name: 'ACL version',
     consequence:
-      'After it overflows, the version becomes negative, which breaks clients that compare versions.',
+      'After an overflow, the version becomes negative, which breaks clients that compare versions.',
     fix: 'Find the client that keeps setting the ACL.',
   },
   sequence: {
     name: 'sequence number',
     consequence:
-      'Once it runs out, new sequential children no longer get increasing numbers, which breaks locks and queues.',
-    fix: 'Find the clients that use it and check whether they can use another path. Do not recreate the znode while they are running or still use the numbers as IDs or fencing tokens, because numbering would restart at 0.',
+      'Once the counter runs out, new sequential children no longer get increasing numbers, which breaks locks and queues.',
+    fix: 'Find the clients that use this counter and check whether they can use another path. Do not recreate the znode while they are running or still use the numbers as IDs or fencing tokens, because numbering would restart at 0.',
   },
 };
 
@@ -131,7 +131,7 @@ export const en = {
       ].join(' '),
       source: 'Stat of the znode and a sample of its children',
       consequence:
-        'They use memory and slow down snapshots and restarts. Once their names exceed jute.maxbuffer, clients cannot list them.',
+        'These children use memory and slow down snapshots and restarts. Once their names exceed jute.maxbuffer, clients cannot list them.',
       fix: v.isWaste
         ? 'Preview a cleanup to see which znodes are unused. Check whether their sequence numbers are used as IDs or fencing tokens, and whether the application can create lock parents as container znodes.'
         : `${v.owner === null ? 'They may be in use' : `The znode ${belongs(v.owner)}, so they may be in use`}. Find the client that creates them and check whether it should be removing them.`,
@@ -144,7 +144,7 @@ export const en = {
       evidence: `Anyone can modify ${count(v.open)} of the ${plural(v.walked, 'znode')} checked (ACL world:anyone), including ${count(v.n)} in this subtree.`,
       source: 'getAcl',
       consequence: 'Anyone who can reach the client port can modify or delete data without authenticating.',
-      fix: 'Check who can reach the client port and which applications authenticate. A stricter ACL would lock out those that do not. Note that ACLs are not inherited.',
+      fix: 'Check who can reach the client port and which applications authenticate. A stricter ACL would lock out applications that do not authenticate. Note that ACLs are not inherited.',
     }),
   },
 };

@@ -17,7 +17,7 @@ const MEANINGS: Meanings = {
   ],
   permission: [
     'it does not have permission to access a file or directory',
-    'Compare the owner of the path in the log entry with the user that runs ZooKeeper. Running it as root leaves files that other users cannot access. In Kubernetes, check fsGroup.',
+    'Compare the owner of the path in the log entry with the user that runs ZooKeeper. Running ZooKeeper as root leaves files that other users cannot access. In Kubernetes, check fsGroup.',
   ],
   'disk-error': [
     'its disk is reporting errors',
@@ -61,11 +61,11 @@ const MEANINGS: Meanings = {
   ],
   'server-line': [
     'a server.N line is invalid',
-    'Check the line quoted in the log entry, including for a trailing space or comment. The format is host:quorumPort:electionPort, optionally followed by ;clientPort in 3.5 and later.',
+    'Check the line quoted in the log entry for errors, including a trailing space or comment. The format is host:quorumPort:electionPort, optionally followed by ;clientPort in 3.5 and later.',
   ],
   'dynamic-file': [
     'zoo.cfg conflicts with the dynamic configuration file',
-    'If zoo.cfg sets dynamicConfigFile, the server, group, and weight lines must appear only in that file, and it must contain nothing else.',
+    'If zoo.cfg sets dynamicConfigFile, the server, group, and weight lines must appear only in the dynamic configuration file, which must contain nothing else.',
   ],
   'own-name': [
     'it cannot resolve its own hostname',

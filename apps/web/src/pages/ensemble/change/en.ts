@@ -55,7 +55,7 @@ export const en = {
     'This ensemble does not have reconfigEnabled=true, so changing its membership requires restarts. Keep this page open until you finish the last step.',
   'hand.planning': 'Planning the steps…',
   'hand.outdated':
-    'The ensemble has changed since these steps were planned. If you have not started them yet, plan again.',
+    'The ensemble has changed since these steps were planned. If you have not started the steps yet, plan the change again.',
   'hand.replan': 'Plan again',
   'hand.server': ({ id }) => `Server ${id}`,
   'hand.extraVoter': ({ id }) =>

@@ -23,9 +23,9 @@ export const en = {
   noMatch: ({ n }) => `No matches among ${plural(n, 'child', 'children')}.`,
   clearFilters: 'Clear filters',
   undated: ({ n }) =>
-    `Excluded: ${plural(n, 'child', 'children')} whose own children changed at an unknown time.`,
+    `${plural(n, 'child is', 'children are')} excluded because ${Number(n) === 1 ? 'its' : 'their'} own children changed at an unknown time.`,
   unsearched: ({ n }) =>
-    `Not searched: ${plural(n, 'value', 'values')} (masked, unreadable, or too large without the tap).`,
+    `${plural(n, 'value was', 'values were')} not searched because ${Number(n) === 1 ? 'it is' : 'they are'} masked, unreadable, or too large to read without the tap.`,
   'filter.label': 'Find children',
   'filter.text': 'Filter this table',
   'filter.hint':
@@ -93,7 +93,7 @@ export const en = {
   leftOut: ({ n }) =>
     `${plural(n, 'match is', 'matches are')} not selected because ephemeral znodes belong to live sessions.`,
   'rule.about': ({ path }) =>
-    `Finds leftover lock znodes under ${path}. A leftover is empty, used to have children, and is one of at least 100 znodes with similar names. Znodes of known applications are kept.`,
+    `Finds leftover lock znodes under ${path}. A znode counts as a leftover if it is empty, used to have children, and is one of at least 100 znodes with similar names. Znodes of known applications are kept.`,
   'rule.aboutWide': ({ path }) =>
     `Finds all znodes under ${path} that have no children and have not changed for the specified time. Znodes of known applications are kept.`,
   'rule.anyChildless': 'Include all znodes without children',
@@ -123,7 +123,7 @@ export const en = {
   'application.known': ({ name, path }) =>
     `${name} stores its state ${path === '/' ? 'here' : `under ${path}`}.`,
   'application.maybe': ({ name, path }) =>
-    `${name} stores its state directly under ${path}, so other znodes there may also belong to it.`,
+    `${name} stores its state directly under ${path}, so other znodes there may also belong to that application.`,
   'application.unknown': ({ path }) =>
     `Vivarium could not read enough of ${path} to determine whether an application uses it.`,
   'application.advice':

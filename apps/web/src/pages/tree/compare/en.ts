@@ -35,7 +35,7 @@ export const en = {
   'counter.both': ({ here, there }) => `${here} here, ${there} there`,
   'counter.higher': 'A counter cannot be lowered.',
   'counter.container':
-    'A counter of 0 is raised only if the tap confirms that the znode is not a container. Raising it on a container would cause the server to delete the znode.',
+    'A counter of 0 is raised only if the tap confirms that the znode is not a container. Raising a container’s counter would cause the server to delete the znode.',
   'kind.note':
     'The znode types differ (persistent, ephemeral, container, or TTL). A write cannot change the type.',
   gone: 'This znode no longer exists on either side.',

@@ -16,7 +16,7 @@ export const en = {
     'Changes under different protected paths cannot be saved in one transaction. Deselect some and save one path at a time.',
   masked: 'A masked value must be saved on its own.',
   denied:
-    'The ACL does not give Vivarium permission to write this znode. If ZooKeeper rejects it, nothing will be saved.',
+    'The ACL does not give Vivarium permission to write this znode. If ZooKeeper rejects the write, nothing will be saved.',
   needsEditor:
     'This change was made in an earlier version of Vivarium. Open its znode once, then save again.',
   rejected: 'Nothing was changed. Your edits have been kept.',
@@ -27,7 +27,8 @@ export const en = {
   unconfirmed: ({ reason }) => `Not confirmed: ${reason}`,
   'waiting.approval':
     'Nothing has been changed yet. A second person must approve this save within 30 minutes.',
-  'waiting.ensemble': 'The ensemble is not responding. The save will continue when it is back.',
+  'waiting.ensemble':
+    'The ensemble is not responding. The save will continue when the ensemble is available again.',
   withdraw: 'Cancel this save',
 } satisfies Catalogue;
 

@@ -43,7 +43,7 @@ export const en = {
     n === 0 ? 'No matching names or values' : `${plural(n, 'match', 'matches')} in names and values`,
   'values.atLeast': ({ n }) => `At least ${plural(n, 'match', 'matches')}`,
   'values.hidden': ({ n }) =>
-    `Not searched: ${plural(n, 'znode', 'znodes')} that Vivarium does not have permission to read.`,
+    `${plural(n, 'znode was', 'znodes were')} not searched because Vivarium does not have permission to read ${Number(n) === 1 ? 'it' : 'them'}.`,
   onlyIn: ({ path }) => `Only in ${path}`,
   advanced: 'Advanced search',
   listed: ({ n }) => plural(n, 'znode', 'znodes'),

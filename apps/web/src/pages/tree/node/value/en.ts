@@ -46,7 +46,7 @@ export const en = {
   integer: ({ bits, little }) =>
     `as a signed ${bits}-bit integer, big-endian as in Java (little-endian: ${little})`,
   'charset.ask': ({ name }) =>
-    `The data is not UTF-8, and ${name} is only a guess. To edit it, choose the encoding that displays correctly.`,
+    `The data is not UTF-8, and ${name} is only a guess. To edit the data, choose the encoding that displays correctly.`,
   'charset.use': ({ name, sample }) => `${name}: ${sample}`,
   'problem.syntax': ({ name, line, column, detail }) =>
     `The text is not valid ${name}: line ${line}, column ${column}.${detail ? ` ${detail}.` : ''}`,
