@@ -1,7 +1,7 @@
 export { fixAcl } from '@vivarium/engine';
 export { CANARY_PATH, Canary, type CanaryOptions } from './canary.ts';
 export type { OwnConnection } from './client-census.ts';
-export { type Clock, systemClock } from './clock.ts';
+export { type Clock, repeat, systemClock } from './clock.ts';
 export { configuredMembers, EVERYWHERE, readConfiguration } from './configured-members.ts';
 export { type Discovery, discoverEnsemble, reachableMembers } from './discover-ensemble.ts';
 export {

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { BlindSpot, LoadQuery, LoadView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
-import { type Answer, parseMntr } from '@vivarium/observe';
+import { type Answer, parseMntr, repeat } from '@vivarium/observe';
 import { HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
 import { ExpiringCache } from '../../base/expiring-cache.ts';
 import type { ListReader } from '../../source/four-letter/ask-members.ts';
@@ -45,7 +45,7 @@ export class LoadMeter {
   readonly #writes = new ClientWrites();
   readonly #used = new WeakSet<Answer>();
   readonly #asked: ExpiringCache<void>;
-  readonly #timer: ReturnType<typeof setInterval>;
+  readonly #stopSteps: () => void;
   readonly #unlisten: () => void;
   #blind: Record<'cons' | 'mntr', readonly BlindSpot[]> = { cons: [], mntr: [] };
   #consAtMs = Number.NEGATIVE_INFINITY;
@@ -69,7 +69,7 @@ export class LoadMeter {
         if (this.#writesFromMs !== null) this.#writes.count(txn);
       },
     });
-    this.#timer = setInterval(() => this.#step(), STEP_MS);
+    this.#stopSteps = repeat(STEP_MS, () => this.#step());
   }
 
   /** Set `withIds` to include the real session ids, for users with the right to end sessions. */
@@ -96,7 +96,7 @@ export class LoadMeter {
   }
 
   close(): void {
-    clearInterval(this.#timer);
+    this.#stopSteps();
     this.#unlisten();
   }
 

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { HealthState, HealthView, MuteBody } from '@vivarium/contract';
+import { repeat } from '@vivarium/observe';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { memoizedLast } from '../../base/memoized.ts';
@@ -38,7 +39,7 @@ export class HealthEngine {
   readonly #facts: FactStore;
   readonly #checks: CheckRunner;
   readonly #listeners = new Set<StepListener>();
-  readonly #timer: ReturnType<typeof setInterval>;
+  readonly #stopSteps: () => void;
   readonly #summaryOf = memoizedLast(
     (results: readonly RuleResult[], isUnreachable: boolean, ..._otherInputs: unknown[]): HealthSummary => {
       const { mutes } = this.#options;
@@ -63,7 +64,7 @@ export class HealthEngine {
     this.#checks = new CheckRunner(settings, checkUpMs / 2);
     this.#resolved = new ResolvedLog(wallMs());
     this.#view = this.evaluate();
-    this.#timer = setInterval(() => this.#step(), STEP_MS);
+    this.#stopSteps = repeat(STEP_MS, () => this.#step());
   }
 
   get view(): HealthView {
@@ -180,7 +181,7 @@ export class HealthEngine {
 
   close(): void {
     this.#isClosed = true;
-    clearInterval(this.#timer);
+    this.#stopSteps();
     this.#facts.close();
   }
 

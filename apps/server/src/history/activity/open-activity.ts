@@ -10,7 +10,7 @@ import type {
   LatestQuery,
   WritesQuery,
 } from '@vivarium/contract';
-import { TxnIndex } from '@vivarium/observe';
+import { repeat, TxnIndex } from '@vivarium/observe';
 import type { HistoryMaskRules } from '../../auth/access/masks.ts';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import { pastOf } from '../../source/ensemble/past/ensemble-past.ts';
@@ -117,9 +117,9 @@ function recordChanges(deps: ActivityDeps, log: EventLog, stack: CloseStack): Ch
     past: () => pastOf(status.viewModel.current),
     hasWatches: () => status.viewModel.view().treeMeans === 'recursive watch',
   });
-  const timer = setInterval(() => recorder.step(wallMs()), 1_000);
+  const stopSteps = repeat(1_000, () => recorder.step(wallMs()));
   stack.defer(() => {
-    clearInterval(timer);
+    stopSteps();
     recorder.flush();
   });
   stack.defer(applications.onChange((changes) => recorder.add(changes)));

@@ -1,5 +1,6 @@
 import type { AlertView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
+import { repeat } from '@vivarium/observe';
 import { putNewest } from '../../base/put-newest.ts';
 import type { End, SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { SessionSources } from '../../source/sessions/session-sources.ts';
@@ -91,15 +92,15 @@ export function watchEvents(
     sessionEnds.onCause((session, how) => logEnd('sessionCause', session, how)),
   ];
   let marked: { readonly zxid: string; readonly atMs: number } | null = null;
-  const timer = setInterval(() => {
+  const stopChecks = repeat(CHECK_MS, () => {
     const zxid = viewModel.txnBuckets(1)[0]?.zxid ?? null;
     if (transactions.history !== null || zxid === null || zxid === marked?.zxid) return;
     if (marked !== null && hub.nowMs - marked.atMs < MARK_MS) return;
     marked = { zxid, atMs: hub.nowMs };
     log.add({ kind: 'zxid', zxid: Number(zxid) });
-  }, CHECK_MS);
+  });
   return () => {
-    clearInterval(timer);
+    stopChecks();
     for (const end of ends) end();
   };
 }

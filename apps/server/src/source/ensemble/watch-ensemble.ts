@@ -1,5 +1,6 @@
 import type { Identity } from '@vivarium/client';
 import type { Ask } from '@vivarium/observe';
+import { repeat } from '@vivarium/observe';
 import type { StreamHub } from '../../stream/hub.ts';
 import { MASKS_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
 import { preferReplica } from '../../tree/replica-tree.ts';
@@ -77,7 +78,7 @@ export async function watchEnsemble(
     quorumObserver.update(view);
     due ??= setTimeout(publish, PUBLISH_MS).unref();
   });
-  const publishing = setInterval(publish, IDLE_PUBLISH_MS);
+  const stopPublishing = repeat(IDLE_PUBLISH_MS, publish);
   const stopFilling = fillTxnBuckets(
     hub,
     viewModel,
@@ -145,7 +146,7 @@ export async function watchEnsemble(
       report: (event) => (ensemble === undefined ? observer.accept(event) : ensemble.publish(event)),
     },
     async close() {
-      clearInterval(publishing);
+      stopPublishing();
       clearTimeout(due);
       stopFilling();
       stop();
