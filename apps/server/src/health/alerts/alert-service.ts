@@ -17,7 +17,7 @@ import { alertOf, listsNoApproval, NO_APPROVAL } from '../rule-settings.ts';
 import { AlertChannel } from './channel.ts';
 import { deliveryOutcome } from './delivery-outcome.ts';
 import { localize } from './localize.ts';
-import { isSameDestination, matchDestinations } from './match-destinations.ts';
+import { hasSameAddress, isSameDestination, matchDestinations } from './match-destinations.ts';
 import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
 import { type AlertChange, Notifier } from './notifier.ts';
 import type { AlertsFile, StoredAlerts } from './stored-alerts.ts';
@@ -121,11 +121,33 @@ export class AlertService implements Alerts {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Applies a reloaded configuration. Unchanged destinations keep their queues, and edited ones inherit them. */
+  /** Applies a reloaded configuration. A new address receives the alerts that are already firing. */
   reconfigure(declared: DeclaredAlerts | null, settings: readonly RuleSetting[]): void {
+    const before = this.#channels.map(({ destination }) => destination);
     this.#deps = { ...this.#deps, declared, settings };
+    this.#replaceChannels(declared?.to ?? []);
+    const added = this.#channels.flatMap(({ destination }, to) =>
+      before.some((old) => hasSameAddress(old, destination)) ? [] : to,
+    );
+    for (const { alert } of this.#notifier.firing) {
+      const unaware = added.filter((to) => !this.#isWaiting(alert, to));
+      if (unaware.length > 0) this.#notify(alert, unaware);
+    }
+    if (added.length > 0) this.#save();
+  }
+
+  #isWaiting({ rule, about }: AlertView, destination: number): boolean {
+    return this.#messages.some(
+      ({ alert, deliveries }) =>
+        alert.rule === rule &&
+        alert.about === about &&
+        deliveries.some(({ to, state }) => to === destination && state === 'waiting'),
+    );
+  }
+
+  /** Unchanged destinations keep their queues, and edited ones inherit them. */
+  #replaceChannels(destinations: readonly DeclaredDestination[]): void {
     const before = this.#channels;
-    const destinations = declared?.to ?? [];
     const moves = matchDestinations(
       before.map(({ destination }) => destination),
       destinations,

@@ -44,7 +44,15 @@ it('changes rules and destinations without a restart, and neither loses nor repe
   expect(await read()).toMatchObject({ firing: [{ sinceMs: firing[0]?.sinceMs }], destinations: [{}] });
   expect(served.events.map(({ event }) => event)).toEqual(['reloaded', 'reloaded']);
 
+  await served.reload(declared(['a', 'added'], [NO_LEADER]));
+  await served.reload(declared(['a', 'added'], [NO_LEADER, '{ when: fsync, limit: 300 }']));
   await served.member.start();
-  await receiver.message(2);
-  expect(received().sort()).toEqual(['POST /a firing', 'POST /a resolved', 'POST /b firing']);
+  await vi.waitUntil(() => received().filter((each) => each.endsWith('resolved')).length === 2, 50_000);
+  expect(received().sort()).toEqual([
+    'POST /a firing',
+    'POST /a resolved',
+    'POST /added firing',
+    'POST /added resolved',
+    'POST /b firing',
+  ]);
 }, 60_000);
