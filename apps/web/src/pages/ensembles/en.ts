@@ -19,6 +19,8 @@ export const en = {
   unchecked: ({ n }) => `; ${plural(n, 'check', 'checks')} could not run`,
   'head.none': 'No ensembles to show',
   'head.reading': 'Loading ensembles…',
+  noProblems: ({ n, all, members }) =>
+    `No problems found in ${formatInteger(n)} of ${plural(all, 'ensemble', 'ensembles')}, ${plural(members, 'member', 'members')} in total`,
   well: ({ n, all, members }) =>
     `${formatInteger(n)} of ${plural(all, 'ensemble', 'ensembles')} ${Number(n) === 1 ? 'is' : 'are'} healthy, ${plural(members, 'member', 'members')} in total`,
 

@@ -6,12 +6,12 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { useListTexts } from './en.ts';
 import css from './ensembles.module.css';
 
-/** A card is also `well` while its first checks run, if many cannot run, or while the finding of a silent member is muted. */
-const isHealthy = ({ state, health, members }: EnsembleCard): boolean =>
-  state === 'well' &&
-  health?.state === 'healthy' &&
-  health.isPartial !== true &&
-  members.every(({ isDown }) => isDown === false);
+/** A card is also `well` while its first checks run, or while the finding of a silent member is muted. */
+const hasNoProblem = ({ state, health, members }: EnsembleCard): boolean =>
+  state === 'well' && health?.state === 'healthy' && members.every(({ isDown }) => isDown === false);
+
+/** An ensemble is not known to be healthy if many of its checks cannot run. */
+const isHealthy = (card: EnsembleCard): boolean => hasNoProblem(card) && card.health?.isPartial !== true;
 
 /** Page heading with the most severe problem of any ensemble, and that problem's duration. Ignores the filters. */
 export function ListHeading({
@@ -29,6 +29,7 @@ export function ListHeading({
   const members = cards.reduce((sum, each) => sum + each.members.length, 0);
   const unchecked = cards.reduce((sum, { health }) => sum + (health?.unchecked ?? 0), 0);
   const healthy = cards.filter(isHealthy).length;
+  const withoutProblem = cards.filter(hasNoProblem).length;
   const calm =
     list === undefined
       ? t('head.reading')
@@ -64,7 +65,11 @@ export function ListHeading({
       </h1>
       {cards.length === 0 ? null : (
         <span className="caption">
-          {t('well', { n: healthy, all: cards.length, members })}
+          {t(withoutProblem > healthy ? 'noProblems' : 'well', {
+            n: withoutProblem,
+            all: cards.length,
+            members,
+          })}
           {unchecked === 0 ? null : t('unchecked', { n: unchecked })}
         </span>
       )}

@@ -17,6 +17,8 @@ export const zh: Record<keyof typeof en, Message> = {
   unchecked: ({ n }) => `；${formatInteger(n)} 项无法检查`,
   'head.none': '没有可显示的集群',
   'head.reading': '正在读取集群…',
+  noProblems: ({ n, all, members }) =>
+    `${formatInteger(all)} 个集群中 ${formatInteger(n)} 个未发现问题，共 ${formatInteger(members)} 个成员`,
   well: ({ n, all, members }) =>
     `${formatInteger(all)} 个集群中 ${formatInteger(n)} 个正常，共 ${formatInteger(members)} 个成员`,
 
