@@ -66,8 +66,9 @@ podSecurityContext:
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile: { type: RuntimeDefault }
 
+# Enough for 25 small ensembles; see "Size the server" in the team guide.
 resources:
-  requests: { cpu: 100m, memory: 256Mi }
+  requests: { cpu: 225m, memory: 512Mi }
 
 podAnnotations: {}
 podLabels: {}
