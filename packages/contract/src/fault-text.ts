@@ -326,7 +326,7 @@ export const FAULT_TEXTS = {
   },
   START_FAILED: {
     meaning: 'This ensemble’s dashboard failed to start.',
-    next: 'Fix the error shown in Vivarium’s output, then save the ensemble’s settings again.',
+    next: 'Fix the error shown in Vivarium’s output, then reload the configuration or save the ensemble’s settings again.',
   },
   STARTING: { meaning: 'Vivarium is starting this ensemble’s dashboard.', next: 'Wait a few seconds.' },
   PARTLY_DONE: {

@@ -162,7 +162,7 @@ export const en = {
   writes: 'Writes',
   otherWrites: ({ n }) => `${plural(n, 'write', 'writes')} to other paths`,
   moreWrites: 'Next 200 writes',
-  hiddenPaths: 'Znodes that Vivarium has no permission to read',
+  hiddenPaths: 'Znodes that Vivarium does not have permission to read',
   'verb.create': 'created',
   'verb.setData': 'changed',
   'verb.delete': 'deleted',

@@ -240,7 +240,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   LISTING_GONE: { meaning: '子节点列表已过期。', next: '请重新选择子节点。' },
   START_FAILED: {
     meaning: '此集群的面板未能启动。',
-    next: '原因见 Vivarium 的输出。排除后请重新保存该集群的设置。',
+    next: '原因见 Vivarium 的输出。排除后请重新加载配置，或重新保存该集群的设置。',
   },
   STARTING: { meaning: 'Vivarium 正在启动此集群的面板。', next: '请稍等几秒。' },
   PARTLY_DONE: { meaning: '任务只完成了一部分写入。', next: '结果中列出了每个未处理的节点及其原因。' },

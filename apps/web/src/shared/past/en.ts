@@ -32,7 +32,7 @@ export const en = {
   'noTap.audit': 'Open Changes',
   fuzzy: 'not exact: a snapshot was being written, so the tree includes some later changes',
   'live@files': 'Back to the last state',
-  'early.title@files': ({ day, time }) => `The files contain no tree before ${day} at ${time}`,
+  'early.title@files': ({ day, time }) => `The files contain no data from before ${day} at ${time}`,
   'early.none@files': 'The files contain no earlier tree',
   'gap.title@files': 'The files do not cover that time',
   'gap.why@files': 'The transactions from that period are missing from the logs or corrupt.',

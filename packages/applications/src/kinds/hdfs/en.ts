@@ -24,7 +24,7 @@ function nobodyActive({ model, root }: RuleInput): Advice {
       winner === undefined
         ? `No failover controller holds the lock. ${last} was the last active NameNode.`
         : `${winner} holds the lock but has not fenced ${last}, the last active NameNode.`,
-    fix: `Check that NameNode ${last} and its failover controller (zkfc) are running. Another NameNode can take over only after fencing this one, so if it stays down, look for fencing errors in the other controller's log and check dfs.ha.fencing.methods. List the states:`,
+    fix: `Check that NameNode ${last} and its failover controller (zkfc) are running. Another NameNode must fence ${last} before it can take over. If ${last} stays down, look for fencing errors in the other controller's log and check dfs.ha.fencing.methods. To list the NameNode states, run:`,
   };
 }
 

@@ -16,7 +16,7 @@ export const en = {
   shrunkIsr: 'Kafka replicas are in sync',
   leftovers: (name: string, n: number, roots: readonly string[]): FindingText => ({
     text: `${name}: no processes are running under ${count(n)} root paths`,
-    evidence: `Vivarium has never seen them running. They include ${roots.join(', ')}.`,
+    evidence: `Vivarium has never seen a process running under these paths, which include ${roots.join(', ')}.`,
     source: 'znodes under these root paths',
     consequence: 'These applications are down, or they were retired and left their znodes behind.',
     fix: 'If you expect one of them to be running, check its log for the cause. For the others, mute this finding or click Forget on the Applications page.',

@@ -351,7 +351,7 @@ export const en = {
       evidence: `${plural(v.count, 'request')} to ${v.names} in ${span(v.spanMs, 'en')} failed to open or resume a session.`,
       source: 'mntr: connection_request_count',
       consequence: 'These clients cannot use ZooKeeper.',
-      fix: `This usually means that the clients have seen a newer zxid than the member has, because data was lost or restored. To identify them, search the member's log${logHint(v)} for "Refusing session". Check for missing data first: restarted clients would connect and use the older tree.`,
+      fix: `This usually means that the clients have seen a newer zxid than the member has, because data was lost or restored. To identify the clients, search the member's log${logHint(v)} for "Refusing session". Check for missing data before any client is restarted, because a restarted client would connect and use the older tree.`,
     }),
   },
 };

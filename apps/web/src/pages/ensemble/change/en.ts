@@ -59,7 +59,7 @@ export const en = {
   'hand.replan': 'Plan again',
   'hand.server': ({ id }) => `Server ${id}`,
   'hand.extraVoter': ({ id }) =>
-    `Vivarium cannot confirm that server ${id} is in sync. Before each restart, check on its host that it is serving requests.`,
+    `Vivarium cannot confirm that server ${id} is in sync. Before each restart, log in to its host and check that the server is serving requests.`,
   'hand.next': '(restart this one next)',
   'hand.since': 'Track restarts',
   'hand.begin':
