@@ -8,7 +8,7 @@ test('the manual opens from the palette, and has navigation, translations and a 
   await vivarium.open(page, '/c/local/ensemble');
   await expect(page.getByTestId('verdict')).toContainText('Quorum held');
   await page.keyboard.press('Control+k');
-  await page.getByRole('combobox').fill('help');
+  await page.getByRole('combobox', { name: 'Znode, session, page, or command' }).fill('help');
   const opened = page.context().waitForEvent('page');
   await page.getByRole('option', { name: 'Help: open the manual' }).click();
   const manual = await opened;
