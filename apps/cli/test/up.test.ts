@@ -191,7 +191,7 @@ it('vivarium up explains options that npm kept, instead of starting without them
   expect((await run(launcher, ['up', '9000'], separate)).stderr).toContain('npm start -- --port 9000\n');
   const several = { ...separate, npm_config_demo: '' };
   expect((await run(launcher, ['up', '9000'], several)).stderr).toMatch(
-    /--no-demo for .* npm start -- \[options\]/,
+    /npm consumed .*--no-demo\. .* npm start -- \[options\]/,
   );
 });
 

@@ -204,6 +204,6 @@ it('refuses unknown members and a size that differs from that of the directory',
   await expect(watched.ensemble.kill(7)).rejects.toThrow('there is no member 7');
   await watched.ensemble.stop();
   await expect(startEnsemble(folder, THREE)).rejects.toThrow(
-    /holds one standalone member; start it with --members 1 --observers 0, or choose another --data/,
+    /contains one standalone member; start it with --members 1 --observers 0, or choose another --data/,
   );
 });

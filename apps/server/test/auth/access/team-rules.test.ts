@@ -97,7 +97,7 @@ it('tells an editor of a locked ensemble who can write and which key lets editor
     expect(next).not.toMatch(/unlock/i);
   }
   const { next, needs } = (await create(otto, 'pay', '/others')).json<Fault>();
-  expect([next.startsWith('Unlock it'), needs]).toEqual([true, undefined]);
+  expect([next.startsWith('Type its name to unlock it'), needs]).toEqual([true, undefined]);
 
   const { ensembles } = team.current();
   const opened = declared('pay', { tag: 'PROD', writes: { ...WRITES, mode: 'review' } });
