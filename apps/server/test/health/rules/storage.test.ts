@@ -78,8 +78,9 @@ describe('data-differs', () => {
           15000: metricsOf({ digest_mismatches_count: n }),
         }),
       );
-    expect(mismatchSign(counted(0, 297, 297), status.members)?.odd).toMatchObject([{ id: 1 }]);
-    expect(mismatchSign(counted(0, 1, 1), status.members)).toBeNull();
+    const serving = [member(1), member(2), member(3)];
+    expect(mismatchSign(counted(0, 297, 297), serving)?.odd).toMatchObject([{ id: 1 }]);
+    expect(mismatchSign(counted(0, 1, 1), serving)).toBeNull();
   });
 
   it('believes different znode counts only after a second poll', () => {
