@@ -50,10 +50,18 @@ export function conditionOf(fields: Partial<MemberView>): Omit<MemberView['condi
     : { state: 'serving', reason: 'answers' };
 }
 
-export function statusOf(members = [member(1), member(2), member(3)], more: object = {}): StatusFact {
+export function statusOf(
+  members = [member(1), member(2), member(3)],
+  more: object = {},
+): StatusFact<MemberView> {
   const verdict = { kind: 'led', leader: 1, inStep: 3, voters: 3, needed: 2 };
   const usual = { failovers: [], client: { state: 'connected' }, isStarting: false };
-  return { members, standing: { verdict, reasons: [] }, ...usual, ...more } as unknown as StatusFact;
+  return {
+    members,
+    standing: { verdict, reasons: [] },
+    ...usual,
+    ...more,
+  } as unknown as StatusFact<MemberView>;
 }
 
 /** Returns a member's answers to a command, given by their times in ms. */
