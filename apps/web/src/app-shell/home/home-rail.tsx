@@ -1,3 +1,4 @@
+import { shownState } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { lastOpened } from '../../shared/ensembles/last-opened.ts';
 import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
@@ -22,15 +23,15 @@ export function HomeRail() {
           <span className={`label ${css.title}`} aria-hidden="true">
             {tEnsembles('opened')}
           </span>
-          {opened.map(({ name, title, state }) => (
+          {opened.map((card) => (
             <a
-              key={name}
-              href={pageAddress(`/c/${encodeURIComponent(name)}`)}
+              key={card.name}
+              href={pageAddress(`/c/${encodeURIComponent(card.name)}`)}
               className={css.entry}
-              title={title}
+              title={card.title}
             >
-              <StateIcon state={state} size={16} />
-              <span className={`${css.name} ${css.long}`}>{title}</span>
+              <StateIcon state={shownState(card)} size={16} />
+              <span className={`${css.name} ${css.long}`}>{card.title}</span>
             </a>
           ))}
         </div>

@@ -2,7 +2,7 @@ import { useLocation } from '@tanstack/react-router';
 import type { EnsembleCard } from '@vivarium/contract';
 import { Layers, Plus, Search } from 'lucide-react';
 import { type MouseEvent, useState } from 'react';
-import { shortText } from '../../shared/ensembles/card-sentence.ts';
+import { shortText, shownState } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { Tag } from '../../shared/ensembles/tag.tsx';
@@ -107,7 +107,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
                   </>
                 ) : (
                   <>
-                    <StateIcon state={card.state} />
+                    <StateIcon state={shownState(card)} />
                     <span className={css.name}>{card.title}</span>
                     <span
                       className={css.note}

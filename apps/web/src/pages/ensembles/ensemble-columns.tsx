@@ -1,6 +1,12 @@
 import type { EnsembleCard } from '@vivarium/contract';
 import { isPartlySeen } from '@vivarium/timeline';
-import { formatRoughDuration, sinceWhen, stateText, whyText } from '../../shared/ensembles/card-sentence.ts';
+import {
+  formatRoughDuration,
+  shownState,
+  sinceWhen,
+  stateText,
+  whyText,
+} from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { Tag } from '../../shared/ensembles/tag.tsx';
@@ -32,7 +38,7 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
     card.tag !== null && <Tag tag={card.tag} isPlain={card.state === 'well'} />;
   const name = (card: EnsembleCard) => (
     <a className={css.name} href={addressOf(card)} title={card.title} tabIndex={-1}>
-      <StateIcon state={card.state} />
+      <StateIcon state={shownState(card)} />
       <span className="cut">{card.title}</span>
       {isPhone && tag(card)}
     </a>

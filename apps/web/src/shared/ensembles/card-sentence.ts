@@ -40,10 +40,16 @@ function namesIn(
 
 const silentIn = (card: EnsembleCard): string[] => namesIn(card, ({ isDown }) => isDown === true);
 
+/** Returns the state for an ensemble's icon. One without a finding is not shown as well until its checks have settled. */
+export function shownState({ state, health }: EnsembleCard): EnsembleCard['state'] | 'checking' {
+  return state === 'well' && health?.state === 'checking' ? 'checking' : state;
+}
+
 /** Returns the state of an ensemble in a few words. If much could not be checked, it says so first. */
 export function stateText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize): string {
   const { state, health } = card;
   const text = statusText(card, t, local);
+  if (shownState(card) === 'checking') return t('state.checking', { text });
   if (state !== 'well' || health?.state !== 'healthy' || health.isPartial !== true) return text;
   return t('state.partial', {
     text,

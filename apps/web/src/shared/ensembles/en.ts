@@ -51,6 +51,7 @@ export const en = {
   'state.observers': ({ text, n }) => `${text}, ${plural(n, 'observer', 'observers')}`,
   'state.partial': ({ text, n, all }) =>
     `No problems found in ${n} of ${plural(all, 'check', 'checks')}. ${text}`,
+  'state.checking': ({ text }) => `Checks in progress. ${text}`,
   'state.standalone': 'Standalone, no failover',
   'state.split': 'These servers do not form one ensemble',
   'state.silent': ({ names }) => `No response from ${names}`,

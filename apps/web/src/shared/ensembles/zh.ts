@@ -44,6 +44,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'state.unlisted': '多数派正常，其他成员未知',
   'state.led': ({ n, all }) => `${n}/${all} 个投票成员已同步`,
   'state.observers': ({ text, n }) => `${text}，${n} 个 observer`,
+  'state.checking': ({ text }) => `正在检查。${text}`,
   'state.partial': ({ text, n, all }) => `${all} 项检查中，已完成的 ${n} 项未发现问题。${text}`,
   'state.standalone': '单机运行，无法故障切换',
   'state.split': '这些服务器不属于同一个集群',

@@ -1,6 +1,7 @@
 import type { EnsembleCard } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { filtered } from '../../../src/pages/ensembles/list-filter.ts';
+import { shownState } from '../../../src/shared/ensembles/card-sentence.ts';
 import { worstFirst } from '../../../src/shared/ensembles/use-ensembles.ts';
 
 const card = (name: string, state: EnsembleCard['state'], sinceMs: number, tag: string | null = null) =>
@@ -50,4 +51,14 @@ describe('the list of all ensembles', () => {
     expect(found({ tag: 'none', q: 'zk1 kafka' })).toBe('late soon early bare');
     expect([found({ use: 'solr' }), found({ use: 'kafka', q: 'DEV-zk' })]).toEqual(['', 'dev']);
   });
+});
+
+it('shows no check mark for an ensemble whose checks have not settled', () => {
+  const shown = (state: EnsembleCard['state'], health: string) =>
+    shownState({ ...card('prod', state, 0), health: { state: health } } as EnsembleCard);
+  expect([shown('well', 'checking'), shown('well', 'healthy'), shown('noQuorum', 'checking')]).toEqual([
+    'checking',
+    'well',
+    'noQuorum',
+  ]);
 });
