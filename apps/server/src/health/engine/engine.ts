@@ -1,6 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { HealthState, HealthView, MuteBody } from '@vivarium/contract';
-import { repeat } from '@vivarium/observe';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { memoizedLast } from '../../base/memoized.ts';
@@ -39,7 +38,7 @@ export class HealthEngine {
   readonly #facts: FactStore;
   readonly #checks: CheckRunner;
   readonly #listeners = new Set<StepListener>();
-  readonly #stopSteps: () => void;
+  readonly #timer: ReturnType<typeof setInterval>;
   readonly #summaryOf = memoizedLast(
     (results: readonly RuleResult[], isUnreachable: boolean, ..._otherInputs: unknown[]): HealthSummary => {
       const { mutes } = this.#options;
@@ -64,7 +63,8 @@ export class HealthEngine {
     this.#checks = new CheckRunner(settings, checkUpMs / 2);
     this.#resolved = new ResolvedLog(wallMs());
     this.#view = this.evaluate();
-    this.#stopSteps = repeat(STEP_MS, () => this.#step());
+    // An aligned timer can tick after 999 ms, which would put off a read or a finding until the next step.
+    this.#timer = setInterval(() => this.#step(), STEP_MS);
   }
 
   get view(): HealthView {
@@ -181,7 +181,7 @@ export class HealthEngine {
 
   close(): void {
     this.#isClosed = true;
-    this.#stopSteps();
+    clearInterval(this.#timer);
     this.#facts.close();
   }
 
