@@ -66,8 +66,9 @@ export async function openHealth(
   );
   const applyAlertSettings = (next: DeclaredAlerts | null): void => {
     const nextSettings = settingsOf(next);
-    alerts.reconfigure(next, nextSettings);
+    // Alerts that the new settings turn off must end before a new destination hears of them.
     health.reconfigure(nextSettings);
+    alerts.reconfigure(next, nextSettings);
   };
   return { health, alerts, applyAlertSettings };
 }

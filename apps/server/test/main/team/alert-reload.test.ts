@@ -1,5 +1,5 @@
 // @module-tag ci
-import type { AlertsView } from '@vivarium/contract';
+import type { AlertsView, HealthView } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Receiver } from '../../health/alerts/receiver.ts';
 import { create, type ServedFile, serveFile } from './team-server.ts';
@@ -56,3 +56,32 @@ it('changes rules and destinations without a restart, and neither loses nor repe
     'POST /b firing',
   ]);
 }, 60_000);
+
+it.each([
+  ['ends with the same reload', ['{ when: fsync, limit: 200 }'], false],
+  ['is muted', [NO_LEADER], true],
+])(
+  'does not send an alert to a new destination if it %s',
+  async (_, rules, isMuted) => {
+    await served.reload(declared(['a'], [NO_LEADER]));
+    const before = receiver.received.length;
+    await served.member.stop();
+    await receiver.message(before);
+    const root = served.as('root');
+    const { findings } = (await root.get('/api/c/prod/health')).json<HealthView>();
+    const id = findings.find(({ rule }) => rule === 'no-leader')?.id;
+    if (isMuted) {
+      const mute = { id, reason: 'maintenance', forMs: 3_600_000 };
+      expect((await root.post('/api/c/prod/health/mute', mute)).status).toBe(200);
+    }
+
+    await served.reload(declared(['a', 'late'], rules));
+    await served.member.start();
+    await vi.waitUntil(() => received().slice(before).includes('POST /a resolved'), 50_000);
+    await vi.waitUntil(async () =>
+      (await read()).messages.every(({ deliveries }) => deliveries.every(({ state }) => state !== 'waiting')),
+    );
+    expect(received().slice(before)).not.toContain('POST /late firing');
+  },
+  60_000,
+);
