@@ -9,7 +9,7 @@ Ephemeral znodes are ignored. Znodes that clients may have written or deleted si
   --connect-config FILE        read servers, TLS and credentials from a YAML file. The other "Existing servers"
                                options in "vivarium up --help" also apply
   --exact                      assume no later client writes, so every difference is a missing write
-  --with FOLDER                compare with a directory from "vivarium restore --to" instead of an ensemble
+  --with DIR                   compare with a directory from "vivarium restore --to" instead of an ensemble
 
 Exit codes: 0 nothing is missing; 1 something is missing or could not be compared; 2 invalid arguments;
 3 inconclusive because znodes have changed.
