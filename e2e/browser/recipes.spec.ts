@@ -47,7 +47,7 @@ test('several clients that watch one node are shown as a thundering herd @releas
       mode: 'ephemeral',
     });
   await vivarium.open(page, recipes('locks', '/crowded/locks'));
-  await expect(page.getByTestId('recipe')).toContainText('2 clients watch __WRIT__0000');
+  await expect(page.getByTestId('recipe')).toContainText('2 clients are watching __WRIT__0000');
 });
 
 test('the recipes page says that it found nothing, and shows a given node as a chosen recipe @release', async ({
