@@ -133,7 +133,7 @@ test('a value is loaded from a file and saved as one, byte for byte @release', a
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Name').fill('packed');
   await load(dialog, 'c.gz', packed);
-  await expect(dialog).toContainText(`the file c.gz, ${packed.length} bytes`);
+  await expect(dialog).toContainText(`from file c.gz (${packed.length} bytes)`);
   await button(dialog, 'Create').click();
   await expect(row(page, '/config.xml/packed')).toBeVisible();
   expect(await stored(other, '/config.xml/packed')).toEqual(packed);
