@@ -55,7 +55,7 @@ describe('Java properties syntax', () => {
           try {
             parseProperties(text);
           } catch (error) {
-            expect(String(error)).toMatch(/line \d+ holds/);
+            expect(String(error)).toMatch(/line \d+ contains/);
           }
         },
       ),
