@@ -115,6 +115,22 @@ describe("the clients after a follower's outage", () => {
     expect(polled.recovery).toMatchObject({ before: 100, after: 80 });
   });
 
+  it.each([6, 12, 18, 30, 42, 60])('are never counted as none if they connected %i s before', (seconds) => {
+    const outages: Counts[] = [
+      [null, 0, 0],
+      [null, 7, 7],
+      [null, 11, 10],
+      [null, null, null],
+    ];
+    for (const during of outages) {
+      const polled = new Polled().has([0, 0, 0], 6).has([7, 7, 7], seconds + 6);
+      for (let poll = 0; poll < 10; poll += 1) {
+        const { before = 0, transient = 0 } = polled.has(during, 6).recovery ?? {};
+        expect(before + transient, `poll ${poll} with ${during}`).toBe(21);
+      }
+    }
+  });
+
   it('may differ by a cron job, unless there are only a few', () => {
     const noisy = calm().has([41, 30, 30], 6).has([41, 31, 30], 60).has([null, 50, 50], 42);
     expect(noisy.recovery).toMatchObject({ verdict: 'back', before: 102, after: 100 });

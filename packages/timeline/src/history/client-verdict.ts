@@ -33,7 +33,8 @@ export function compareClients(previous: ClientRecovery, input: VerdictInput): C
   const steady = levelBefore(previous, input);
   const settledMs = changedMs + RECONNECT_MS;
   const latest = totals.at(-1)?.count ?? null;
-  const plain = { before: steady, fluctuation, transient: 0, unconfirmed: 0, backMs: null };
+  const all = withRecent(steady, baseline);
+  const plain = { before: all, fluctuation, transient: 0, unconfirmed: 0, backMs: null };
   if (latest === null) {
     const isOverdue = previous.verdict === 'counting' && nowMs >= settledMs;
     return isOverdue ? { ...plain, verdict: 'unknown', after: null } : null;
@@ -54,9 +55,8 @@ export function compareClients(previous: ClientRecovery, input: VerdictInput): C
   if (baseline.isUnreliable) return { ...plain, verdict: 'unknown', after };
 
   // Connections that opened just before the outage were a job if all of them are gone, and otherwise are new clients.
-  const recent = baseline.latest - steady > fluctuation ? baseline.latest - steady : 0;
-  const before = after > steady + fluctuation ? steady + recent : steady;
-  const compared = { ...plain, before, after, transient: steady + recent - before };
+  const before = after > steady + fluctuation ? all : steady;
+  const compared = { ...plain, before, after, transient: all - before };
   if (after < before - fluctuation) {
     const unconfirmed = latest - after > Math.max(fluctuation, 1) ? latest - after : 0;
     return { ...compared, verdict: 'missing', unconfirmed };
@@ -66,6 +66,11 @@ export function compareClients(previous: ClientRecovery, input: VerdictInput): C
   return after > before + fluctuation
     ? { ...compared, verdict: 'more' }
     : { ...compared, verdict: 'back', backMs };
+}
+
+/** Adds the connections that opened just before an outage to a steady level, unless they are only fluctuation. */
+export function withRecent(steady: number, { latest, fluctuation }: ClientBaseline): number {
+  return latest - steady > fluctuation ? latest : steady;
 }
 
 /** Lasting connections count if they vanished with the outage. If they returned and ended later, they were a job. */

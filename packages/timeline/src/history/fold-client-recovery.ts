@@ -7,7 +7,7 @@ import { MINUTE_MS } from '../model/time-units.ts';
 import { LATE_MS } from '../model/waiting-times.ts';
 import { hasNoClients, mayLackMembers } from './client-counts.ts';
 import { completeTotals, withTotal } from './client-levels.ts';
-import { compareClients } from './client-verdict.ts';
+import { compareClients, withRecent } from './client-verdict.ts';
 import { baselineFor, type Outage } from './outage-baseline.ts';
 
 /** Clients are observed for this long after a member's last change: three of the longest default session timeouts, ms. */
@@ -93,18 +93,14 @@ function withOutage(history: ClientHistory, outage: Outage): ClientHistory {
   return { ...history, recoveries: [...recoveries, begun].slice(-RECOVERIES_KEPT), observation };
 }
 
-function newRecovery(
-  { steady, fluctuation }: ClientBaseline,
-  sinceMs: number,
-  nowMs: number,
-): ClientRecovery {
+function newRecovery(baseline: ClientBaseline, sinceMs: number, nowMs: number): ClientRecovery {
   return {
     sinceMs,
     members: [],
     verdict: 'counting',
-    before: steady,
+    before: withRecent(baseline.steady, baseline),
     after: null,
-    fluctuation,
+    fluctuation: baseline.fluctuation,
     transient: 0,
     unconfirmed: 0,
     hasSilentMember: false,

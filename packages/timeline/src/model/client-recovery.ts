@@ -16,7 +16,7 @@ export interface ClientRecovery {
   /** Names of the members that were down or did not answer. */
   readonly members: string[];
   readonly verdict: ClientVerdict;
-  /** The steady level before the outage. */
+  /** The steady level before the outage. It includes recent connections unless they count as `transient`. */
   readonly before: number;
   /** The steady level after it, or the latest total while counting; null until there is one. */
   readonly after: number | null;
