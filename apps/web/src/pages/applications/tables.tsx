@@ -165,7 +165,6 @@ function BacklogsPane({ details: { backlogs }, rows, columns }: PaneProps<Backlo
     <Pane
       title={t('backlogs')}
       caption={total > BACKLOG_LINES ? t('backlogs.count', { n: total, problems }) : null}
-      className={css.backlogs}
     >
       <Lines hold={rows.hold} rows={Math.min(total, BACKLOG_LINES)}>
         <LongTable

@@ -8,9 +8,9 @@ import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import { pendingAction } from '../actions/pending-action.ts';
 import { MenuButton } from '../actions/znode-menu.tsx';
 import { useNodeTexts } from '../en.ts';
-import css from '../sheet/sheet.module.css';
 import { selectionStore, useSelection } from './selected.ts';
 import { bytesOf, EMPTY_SELECTION, scopeOfSelection } from './selection.ts';
+import css from './selection-bar.module.css';
 import { useSelectionCount } from './use-selection-count.ts';
 
 /** Counts the selected znodes, and offers their actions. */
