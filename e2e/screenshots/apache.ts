@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { vivariumCommand } from '../harness/index.ts';
 import { freshDirectory } from '../harness/work-directory.ts';
+import { requirePackages, USUAL_PACKAGES } from '../interop/debian-packages.ts';
 import { connectClients } from '../interop/suites/failover/clients.ts';
 import { Cluster } from '../interop/suites/failover/cluster.ts';
 import { commandOver, upOver } from '../interop/suites/failover/dashboard.ts';
@@ -15,6 +16,7 @@ type Capture = (page: Page, name: string, heading: RegExp) => Promise<void>;
 
 /** Restarts three stock members of Apache's in turn, and prints the outputs of `status` that the guide quotes. Needs root. */
 export async function takeOnApache(page: Page, capture: Capture): Promise<void> {
+  await requirePackages(USUAL_PACKAGES);
   const cluster = await Cluster.start({ ...VMS, isIdle: true });
   await cluster.untilSettled();
   await connectClients(
