@@ -10,6 +10,8 @@ import { VMS } from '../interop/suites/failover/set-ups.ts';
 import { WAYS } from '../interop/suites/failover/ways.ts';
 
 const REST_MS = 5_000;
+/** Time after which the charts of Ensemble have enough points. */
+const RECORDED_MS = 150_000;
 const CLIENTS = 48;
 
 type Capture = (page: Page, name: string, heading: RegExp) => Promise<void>;
@@ -38,9 +40,12 @@ export async function takeOnApache(page: Page, capture: Capture): Promise<void> 
       await cluster.repair();
       await cluster.untilSettled();
     }
+    await page.getByText('About as many clients as before').first().waitFor({ timeout: RECORDED_MS });
     await capture(page, 'rolling-restart', /became leader/);
     await printStatus();
+    await delay(RECORDED_MS);
     await cluster.stop(cluster.followers[0]!);
+    await delay(REST_MS);
     await page.goto(`${vivarium.origin}/c/local/ensemble`);
     await capture(page, 'ensemble', /./);
     await printStatus();
