@@ -138,3 +138,25 @@ describe("the clients after a follower's outage", () => {
     expect(few.recovery).toMatchObject({ verdict: 'missing', before: 3, after: 2 });
   });
 });
+
+it.each([0, 1, 2, 3])(
+  'sees one outage if a frozen leader resumes and answers %i polls as leader',
+  (polls) => {
+    const watched = new Watched(THREE, [1, 2, 3]);
+    const lasts = (rounds: number, epoch: number, clients: number, third: () => void): void => {
+      for (let round = 0; round < rounds; round += 1) {
+        watched.says(1, 'follower', zxidIn(epoch), { clients });
+        watched.says(2, epoch === 1 ? 'follower' : 'leader', zxidIn(epoch), { clients });
+        third();
+        watched.wait(1_850);
+      }
+    };
+    const leads = () => watched.says(3, 'leader', zxidIn(1), { clients: 10 });
+    lasts(45, 1, 10, leads);
+    lasts(35, 2, 15, () => watched.fails(3, 'timeout'));
+    lasts(polls, 2, 15, leads);
+    lasts(1, 2, 15, () => watched.fails(3, 'not-serving'));
+    lasts(20, 2, 15, () => watched.says(3, 'follower', zxidIn(2), { clients: 0 }));
+    expect(watched.view.clients?.recoveries).toMatchObject([{ verdict: 'back', before: 30, after: 30 }]);
+  },
+);

@@ -26,7 +26,7 @@ export function foldClientCounts(before: EnsembleView, after: EnsembleView, even
 function nextCount(member: MemberView, event: TimedEvent): ClientCount | null {
   const { id, condition, isShared, clientCounts } = member;
   // A former leader that resumes still counts the connections that its clients have given up.
-  if (condition.reason === 'earlierEpoch' && member.mode === 'leader') return null;
+  if (isFormerLeader(member)) return null;
   if (servesClients(member) && condition.state !== 'silent' && isShared !== true) {
     const count = event.type === 'statusPolled' && event.member === id ? event.status.clients : undefined;
     return count === undefined ? null : { sinceMs: event.wallMs, count };
@@ -35,6 +35,11 @@ function nextCount(member: MemberView, event: TimedEvent): ClientCount | null {
   if (last === undefined && !hasNoClients(member)) return null;
   const sinceMs = Math.max(last?.sinceMs ?? 0, condition.sinceMs ?? event.wallMs);
   return { sinceMs, count: hasNoClients(member) ? 0 : null };
+}
+
+/** Whether a member still says that it leads after another has taken over, as a frozen leader does when it resumes. */
+export function isFormerLeader({ condition, mode }: MemberView): boolean {
+  return condition.reason === 'earlierEpoch' && mode === 'leader';
 }
 
 /** A member closes all connections when it stops serving, and one that is out has nothing to offer its clients. */

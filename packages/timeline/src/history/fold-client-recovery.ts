@@ -5,7 +5,7 @@ import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
 import type { TimedEvent } from '../model/event-times.ts';
 import { MINUTE_MS } from '../model/time-units.ts';
 import { LATE_MS } from '../model/waiting-times.ts';
-import { hasNoClients, mayLackMembers } from './client-counts.ts';
+import { hasNoClients, isFormerLeader, mayLackMembers } from './client-counts.ts';
 import { completeTotals, withTotal } from './client-levels.ts';
 import { compareClients, withRecent } from './client-verdict.ts';
 import { baselineFor, type Outage } from './outage-baseline.ts';
@@ -31,7 +31,9 @@ export function foldClientRecovery(
   const members = view.members.filter(({ server }) => server !== null);
   const absent = members.filter((member) => isAbsent(member, nowMs));
   const lost = absent.filter(({ id }) => known.serving.includes(id));
-  const returned = members.filter((member) => isServing(member) && !known.serving.includes(member.id));
+  const returned = members.filter(
+    (member) => isServing(member) && !isFormerLeader(member) && !known.serving.includes(member.id),
+  );
   const counts = members
     .filter(({ clientCounts }) => clientCounts !== undefined)
     .map((member) => (absent.includes(member) ? 0 : clientCountOf(member)));
