@@ -95,7 +95,7 @@ async function visit(
     await expect(row(page, '/seen')).toHaveCount(0);
   });
   await report.check('links and a reload stay below the path', async () => {
-    for (const area of ['ensemble', 'audit', 'metrics', 'sessions']) {
+    for (const area of ['ensemble', 'activity', 'metrics', 'sessions']) {
       await page.locator(`nav a[href^="/zk/c/one/${area}"]`).first().click();
       await page.waitForURL(`${base}c/one/${area}**`);
       await expect(page.getByRole('main')).toBeVisible();

@@ -241,7 +241,7 @@ async function runJobAfterFailover(stage: Stage): Promise<void> {
     members.set,
     Array.from({ length: 20 }, () => members.set.pods),
   );
-  await visitor.read('Clients', visitor.page.getByTestId('client-total'), says(' 50$'));
+  await visitor.read('Clients', visitor.page.getByTestId('client-total'), says('42 → 30 50 now$'));
   for (let second = 0; second < 12; second++) {
     visitor.grade('What happened', await summary.innerText(), says(missing));
     visitor.grade('Failover', await visitor.heading.innerText(), says(missing));
