@@ -78,3 +78,13 @@ it('shows the values and the audit record of the open write, and undoes it from 
   await click(undoIn(within(screen.getByLabelText('Undo this change?'))));
   expect(bench.posts).toMatchObject([['/undo', { id: 'w1' }]]);
 });
+
+it('keeps the keys of the table working after a click on the text of a row', async () => {
+  const bench = await open(record(2), record(1));
+  await bench.go('activity?kind=write&last=all');
+  const link = row(2).getByRole('link');
+  link.focus();
+  await click(link);
+  fireEvent.keyDown(document.activeElement as Element, { key: 'ArrowDown' });
+  expect(document.querySelector('[data-cursor="true"]')?.getAttribute('data-seq')).toBe('1');
+});

@@ -113,11 +113,11 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
       // React also passes on the clicks in a dialog that a cell has opened.
       if (!(target instanceof Element) || !currentTarget.contains(target)) return;
       const selects = (shiftKey || ctrlKey || metaKey) && target.closest('[data-selects]') !== null;
-      if (
-        !selects &&
-        currentTarget.contains(target.closest('a, button, summary, dialog, textarea, [type=text]'))
-      ) {
-        put(at);
+      const control = target.closest('a, button, summary, dialog, textarea, [type=text]');
+      if (!selects && currentTarget.contains(control)) {
+        // A link outside the tab order stands for its row. If it kept the focus, the table's keys would stop working.
+        if (control?.matches('a[tabindex="-1"]')) focusAt(at);
+        else put(at);
         return;
       }
       // Ignore a click that selects text, so that ids and addresses can be copied.
