@@ -115,7 +115,21 @@ export async function evaluateDeletes(
     lost.set(path, cause);
     if (deleted.has(path)) warnings.set(path, [...(warnings.get(path) ?? []), 'undoNeedsParent']);
   }
+  if (checks.hasQuotas) inheritQuotaWarnings(all, deleted, warnings);
   return { aclOf, warnings, lost };
+}
+
+/** An empty znode passes any byte quota, but cannot return if the quota rejects its parent. Children come first. */
+function inheritQuotaWarnings(
+  all: readonly NodeToDelete[],
+  deleted: ReadonlySet<string>,
+  warnings: Map<string, PlanWarning[]>,
+): void {
+  for (const { path, made } of all.toReversed()) {
+    const parent = parentOf(path);
+    const isAtRisk = deleted.has(parent) && warnings.get(parent)?.includes('undoOverQuota') === true;
+    if (isAtRisk && made.kind !== 'ephemeral' && !warnings.has(path)) warnings.set(path, ['undoOverQuota']);
+  }
 }
 
 async function readAcls(job: Retrier, sources: Sources, nodes: readonly NodeToDelete[]): Promise<AclOf> {

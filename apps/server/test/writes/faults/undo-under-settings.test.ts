@@ -287,3 +287,16 @@ it('warns of an emptied parent that cannot return although its own delete is den
     ['denied'],
   ]);
 });
+
+it('warns of an empty znode whose parent may exceed a byte quota when it returns', async () => {
+  const { asker, zk } = await serverWith(10_240);
+  await zk.create('/full/parent', 'x'.repeat(100), { parents: true });
+  await zk.create('/full/parent/empty/leaf', '', { parents: true });
+  await zk.create('/zookeeper/quota/full/zookeeper_limits', 'count=-1,bytes=-1=;byteHardLimit=50', {
+    parents: true,
+  });
+  await zk.create('/zookeeper/quota/full/zookeeper_stats', 'count=0,bytes=0');
+  const plan = await asker.run('/api/bulk/delete-plan', { path: '/full/parent' });
+  const rows = await asker.rows(plan.id);
+  expect(rows.map(({ warnings }) => warnings)).toEqual(Array(3).fill(['undoOverQuota']));
+});
