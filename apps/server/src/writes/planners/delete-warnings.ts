@@ -16,6 +16,8 @@ import { emptiedAncestors } from '../undo/emptied-ancestors.ts';
 const IN_FLIGHT = 128;
 /** Answers from memory never wait, so other requests get a turn after this many znodes. */
 const PAUSE_EVERY = 2_000;
+/** The warnings of a znode that an undo may not bring back, and with it its descendants. */
+const MAY_STAY_MISSING: readonly PlanWarning[] = ['noUndo', 'undoDenied', 'undoOversized', 'undoOverQuota'];
 
 export interface NodeToDelete {
   readonly path: string;
@@ -103,8 +105,7 @@ export async function evaluateDeletes(
     if (stat === null && !own.includes('denied')) own.push('denied');
     if (hidden.has(path)) own.push('noUndo');
     if (own.length > 0) warnings.set(path, own);
-    const isLost = own.some((each) => each === 'noUndo' || each === 'undoDenied' || each === 'undoOversized');
-    if (isLost && deleted.has(path)) lost.set(path, path);
+    if (own.some((each) => MAY_STAY_MISSING.includes(each)) && deleted.has(path)) lost.set(path, path);
   }
   for (const [path, node] of emptied)
     if (hidden.has(path) || !mayEdit(path) || (await checks.undoWarningOf(needsOf(node))) !== null)
@@ -115,21 +116,7 @@ export async function evaluateDeletes(
     lost.set(path, cause);
     if (deleted.has(path)) warnings.set(path, [...(warnings.get(path) ?? []), 'undoNeedsParent']);
   }
-  if (checks.hasQuotas) inheritQuotaWarnings(all, deleted, warnings);
   return { aclOf, warnings, lost };
-}
-
-/** An empty znode passes any byte quota, but cannot return if the quota rejects its parent. Children come first. */
-function inheritQuotaWarnings(
-  all: readonly NodeToDelete[],
-  deleted: ReadonlySet<string>,
-  warnings: Map<string, PlanWarning[]>,
-): void {
-  for (const { path, made } of all.toReversed()) {
-    const parent = parentOf(path);
-    const isAtRisk = deleted.has(parent) && warnings.get(parent)?.includes('undoOverQuota') === true;
-    if (isAtRisk && made.kind !== 'ephemeral' && !warnings.has(path)) warnings.set(path, ['undoOverQuota']);
-  }
 }
 
 async function readAcls(job: Retrier, sources: Sources, nodes: readonly NodeToDelete[]): Promise<AclOf> {

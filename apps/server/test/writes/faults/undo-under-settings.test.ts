@@ -298,5 +298,9 @@ it('warns of an empty znode whose parent may exceed a byte quota when it returns
   await zk.create('/zookeeper/quota/full/zookeeper_stats', 'count=0,bytes=0');
   const plan = await asker.run('/api/bulk/delete-plan', { path: '/full/parent' });
   const rows = await asker.rows(plan.id);
-  expect(rows.map(({ warnings }) => warnings)).toEqual(Array(3).fill(['undoOverQuota']));
+  expect(rows.map(({ warnings }) => warnings)).toEqual([
+    ['undoNeedsParent'],
+    ['undoNeedsParent'],
+    ['undoOverQuota'],
+  ]);
 });
