@@ -121,7 +121,7 @@ export class AlertService implements Alerts {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Applies a reloaded configuration. A new address receives the alerts that are already firing, unless they are muted. */
+  /** Applies a reloaded configuration. A new address receives the alerts that are already firing; muted ones when their mute ends. */
   reconfigure(declared: DeclaredAlerts | null, settings: readonly RuleSetting[]): void {
     const before = this.#channels.map(({ destination }) => destination);
     this.#deps = { ...this.#deps, declared, settings };
@@ -130,9 +130,10 @@ export class AlertService implements Alerts {
       before.some((old) => hasSameAddress(old, destination)) ? [] : to,
     );
     for (const { alert } of this.#notifier.firing) {
-      if (this.#notifier.findingsOf(alert)[0]?.mute) continue;
       const unaware = added.filter((to) => !this.#isWaiting(alert, to));
-      if (unaware.length > 0) this.#notify(alert, unaware);
+      if (unaware.length === 0) continue;
+      if (this.#notifier.findingsOf(alert)[0]?.mute) this.#notifier.makeReminderDue(alert);
+      else this.#notify(alert, unaware);
     }
     if (added.length > 0) this.#save();
   }

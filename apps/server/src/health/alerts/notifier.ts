@@ -98,6 +98,12 @@ export class Notifier {
     return this.#findings.filter(({ id, symptomOf }) => cause && [id, symptomOf].includes(cause.id));
   }
 
+  /** Makes a firing alert send its reminder at the next step at which it is not muted. */
+  makeReminderDue(view: AlertView): void {
+    const alert = this.#alertOf(view);
+    if (alert.sent) alert.sent = { ...alert.sent, toldMs: Math.max(0, alert.sent.toldMs - REPEAT_MS) };
+  }
+
   /**
    * Returns the alerts to send: newly firing, spread, resolved, changed in level, or due for a reminder. A muted finding
    * sends only its end. So does a symptom, if its cause sends alerts; the cause then fires as soon as the symptom would.

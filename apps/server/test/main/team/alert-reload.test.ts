@@ -57,6 +57,24 @@ it('changes rules and destinations without a restart, and neither loses nor repe
   ]);
 }, 60_000);
 
+it('sends an alert to a destination that was added during its mute, once the mute ends', async () => {
+  await served.reload(declared(['a'], [NO_LEADER]));
+  const before = receiver.received.length;
+  await served.member.stop();
+  await receiver.message(before);
+  const root = served.as('root');
+  const { findings } = (await root.get('/api/c/prod/health')).json<HealthView>();
+  const id = findings.find(({ rule }) => rule === 'no-leader')?.id;
+  await root.post('/api/c/prod/health/mute', { id, reason: 'maintenance', forMs: 3_600_000 });
+
+  await served.reload(declared(['successor'], [NO_LEADER]));
+  expect((await root.post('/api/c/prod/health/unmute', { id })).status).toBe(200);
+  await expect.poll(() => received().slice(before)).toContain('POST /successor firing');
+
+  await served.member.start();
+  await vi.waitUntil(() => received().slice(before).includes('POST /successor resolved'), 50_000);
+}, 60_000);
+
 it.each([
   ['ends with the same reload', ['{ when: fsync, limit: 200 }'], false],
   ['is muted', [NO_LEADER], true],
