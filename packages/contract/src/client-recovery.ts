@@ -16,6 +16,7 @@ export const clientRecovery = Type.Object(
      * missing ones. `unknown`: the two numbers cannot be compared.
      */
     verdict: Type.Enum(['counting', 'missing', 'back', 'more', 'unknown']),
+    /** With `counting` or `unknown`, this includes recent connections, which may turn out to be `transient`. */
     before: Type.Integer(),
     /** The latest total while the verdict is `counting`; null until there is one. */
     after: orNull(Type.Integer()),
