@@ -38,6 +38,8 @@ spec:
               expr ${HOSTNAME##*-} + 1 >/data/myid
               printf '%s\n' tickTime=2000 initLimit=10 syncLimit=5 dataDir=/data clientPort=2181 >/tmp/zoo.cfg
               for id in $(seq $MEMBERS); do echo "server.$id=zookeeper-$((id - 1)).${DOMAIN:-$(hostname -d)}:2888:3888;2181"; done >>/tmp/zoo.cfg
+              # The pod's hosts file lacks its short name. Apache's server exits if that does not resolve when it starts.
+              for _ in $(seq 150); do getent hosts $HOSTNAME.${DOMAIN:-$(hostname -d)} | grep -qw "$(hostname -i)" && break; sleep 0.2; done
               exec >>/data/$HOSTNAME.log 2>&1
               /zk/start &
               trap 'echo "$(date -u +%FT%T.%3NZ) Peer state changed: stopping"; kill $!; wait' TERM
