@@ -57,18 +57,27 @@ it('changes rules and destinations without a restart, and neither loses nor repe
   ]);
 }, 60_000);
 
-it('sends an alert to a destination that was added during its mute, once the mute ends', async () => {
+/** Stops the member, and waits for the alert. Returns the number of earlier messages and the id of the finding. */
+async function fireNoLeader() {
   await served.reload(declared(['a'], [NO_LEADER]));
   const before = receiver.received.length;
   await served.member.stop();
   await receiver.message(before);
-  const root = served.as('root');
-  const { findings } = (await root.get('/api/c/prod/health')).json<HealthView>();
-  const id = findings.find(({ rule }) => rule === 'no-leader')?.id;
-  await root.post('/api/c/prod/health/mute', { id, reason: 'maintenance', forMs: 3_600_000 });
+  const { findings } = (await served.as('root').get('/api/c/prod/health')).json<HealthView>();
+  return { before, id: findings.find(({ rule }) => rule === 'no-leader')?.id };
+}
+
+async function mute(id: string | undefined): Promise<void> {
+  const body = { id, reason: 'maintenance', forMs: 3_600_000 };
+  expect((await served.as('root').post('/api/c/prod/health/mute', body)).status).toBe(200);
+}
+
+it('sends an alert to a destination that was added during its mute, once the mute ends', async () => {
+  const { before, id } = await fireNoLeader();
+  await mute(id);
 
   await served.reload(declared(['successor'], [NO_LEADER]));
-  expect((await root.post('/api/c/prod/health/unmute', { id })).status).toBe(200);
+  expect((await served.as('root').post('/api/c/prod/health/unmute', { id })).status).toBe(200);
   await expect.poll(() => received().slice(before)).toContain('POST /successor firing');
 
   await served.member.start();
@@ -81,17 +90,8 @@ it.each([
 ])(
   'does not send an alert to a new destination if it %s',
   async (_, rules, isMuted) => {
-    await served.reload(declared(['a'], [NO_LEADER]));
-    const before = receiver.received.length;
-    await served.member.stop();
-    await receiver.message(before);
-    const root = served.as('root');
-    const { findings } = (await root.get('/api/c/prod/health')).json<HealthView>();
-    const id = findings.find(({ rule }) => rule === 'no-leader')?.id;
-    if (isMuted) {
-      const mute = { id, reason: 'maintenance', forMs: 3_600_000 };
-      expect((await root.post('/api/c/prod/health/mute', mute)).status).toBe(200);
-    }
+    const { before, id } = await fireNoLeader();
+    if (isMuted) await mute(id);
 
     await served.reload(declared(['a', 'late'], rules));
     await served.member.start();
