@@ -1,7 +1,6 @@
 import './shared/styles/layers.css';
 import '@fontsource-variable/instrument-sans/wght.css';
 import '@fontsource-variable/spline-sans-mono/wght.css';
-import '@fontsource/newsreader/latin-400-italic.css';
 import './shared/styles/base.css';
 import './shared/styles/tokens.css';
 import { StrictMode } from 'react';

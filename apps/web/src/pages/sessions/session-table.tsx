@@ -13,7 +13,7 @@ import { type OpenGroups, useTableGroups } from './table-groups.tsx';
 /** Rows per group on phones, where the whole page scrolls: the heading, two sessions and a count of the rest. */
 const PHONE_LINES = 4;
 /** Height of the table's heading and of each line, px. */
-const LINE_PX = 26;
+const LINE_PX = 28;
 
 export interface SessionTableProps {
   readonly list: SessionPage;

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { Finding, FindingLevel, LocalText, PendingProblem } from '@vivarium/contract';
-import { Clock, Copy, Hourglass, Info, TriangleAlert } from 'lucide-react';
+import { CircleAlert, Copy, Info, TriangleAlert } from 'lucide-react';
 import { currentEnsemble } from '../http/address.ts';
 import { useLanguage } from '../i18n/language.ts';
 import { escapeInvisible } from '../path.ts';
@@ -9,10 +9,11 @@ import { useShortenNames } from '../stores/member-names.ts';
 import { IconButton } from '../ui/button.tsx';
 import { copyText } from '../ui/copy.ts';
 import { SessionName, WrappingPath } from '../ui/links.tsx';
+import { Status } from '../ui/status.tsx';
 import { useFindingTexts } from './en.ts';
 import css from './finding-parts.module.css';
 
-export const LEVEL_ICONS = { now: TriangleAlert, soon: Clock, advice: Info } as const;
+export const LEVEL_ICONS = { now: TriangleAlert, soon: CircleAlert, advice: Info } as const;
 
 /** Returns a function that picks the page's language from a text of the server, which can contain names of znodes. */
 export function useLocalText(): (text: LocalText) => string {
@@ -35,12 +36,10 @@ interface FindingLevelLabelProps {
 
 export function FindingLevelLabel({ level, isPending = false }: FindingLevelLabelProps) {
   const t = useFindingTexts();
-  const Icon = isPending ? Hourglass : LEVEL_ICONS[level];
-  return (
-    <span className={css.level} data-level={isPending ? undefined : level}>
-      <Icon size={15} />
-      {t(isPending ? 'pending' : `level.${level}`)}
-    </span>
+  return isPending ? (
+    <Status level="unknown">{t('pending')}</Status>
+  ) : (
+    <Status level={level}>{t(`level.${level}`)}</Status>
   );
 }
 

@@ -36,9 +36,9 @@ interface IconButtonProps extends ButtonProps {
   readonly label: string;
 }
 
-export function IconButton({ icon: Icon, label, ...rest }: IconButtonProps) {
+export function IconButton({ icon: Icon, label, className, ...rest }: IconButtonProps) {
   return (
-    <Button aria-label={label} title={label} {...rest}>
+    <Button aria-label={label} title={label} className={`${css.icon} ${className ?? ''}`} {...rest}>
       <Icon size={14} />
     </Button>
   );

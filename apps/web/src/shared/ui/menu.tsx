@@ -17,6 +17,8 @@ export interface MenuItem {
   readonly disabledReason?: string | null;
   /** A line separates neighbours whose groups differ. */
   readonly group?: string;
+  /** Marks an action that destroys or stops something. */
+  readonly isDangerous?: boolean;
   readonly run: () => void;
 }
 
@@ -110,6 +112,7 @@ export function ContextMenu({ at, label, heading, items, onClose, onBack }: Cont
             disabled={item.disabled === true || typeof item.disabledReason === 'string'}
             title={item.disabledReason ?? undefined}
             className={css.item}
+            data-danger={item.isDangerous || undefined}
             {...('items' in item && { 'aria-haspopup': 'menu', 'aria-expanded': item === submenu })}
             onPointerEnter={({ currentTarget, pointerType }) => {
               if (pointerType === 'mouse')

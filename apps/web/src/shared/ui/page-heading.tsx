@@ -8,19 +8,25 @@ export interface PageHeadingProps {
   /** The page's summary. It is left out while a voter is missing, because its figures may then be partial or old. */
   readonly answer?: ReactNode;
   readonly caption?: ReactNode;
+  readonly tools?: ReactNode;
+}
+
+/** The heading of a page, with the page's tools at the right. */
+export function Heading({ tools, children }: { readonly tools?: ReactNode; readonly children: ReactNode }) {
+  return (
+    <div className="heading">
+      <h1>{children}</h1>
+      {tools ? <div className="row">{tools}</div> : null}
+    </div>
+  );
 }
 
 /** Heads a page about a running ensemble with its summary, or else with its name. */
-export function PageHeading({ answer, caption }: PageHeadingProps) {
+export function PageHeading({ answer, caption, tools = caption }: PageHeadingProps) {
   const name = useStore(pageName, (state) => state);
   const isComplete = useStream(({ ensemble }) => isWhole(ensemble?.standing.verdict));
   if (!sourceHas('status')) return null;
-  return (
-    <div className="heading">
-      <h1>{answer !== undefined && isComplete ? answer : name}</h1>
-      {caption}
-    </div>
-  );
+  return <Heading tools={tools}>{answer !== undefined && isComplete ? answer : name}</Heading>;
 }
 
 /** Names a page for screen readers, if the titles of its panes say enough on the screen. */

@@ -20,7 +20,7 @@ export function Pane({ title, caption, end, head, className, children }: PanePro
       ) : (
         <header className={css.head}>
           <h2>{title}</h2>
-          {caption ? <span className="caption">{caption}</span> : null}
+          {caption ? <span className="label">{caption}</span> : null}
           {end ? <div className={css.end}>{end}</div> : null}
         </header>
       )}

@@ -89,7 +89,7 @@ function Window<Row>({ props, model, hold, lines, paged }: WindowProps<Row>) {
   const box = useRef<HTMLDivElement>(null);
   const isPhone = useIsPhone();
   // As `--line-px` in the style sheet.
-  const rowPx = isPhone ? 44 : 26;
+  const rowPx = isPhone ? 44 : 28;
   const { top, from, to, beforePx, afterPx, reveal, startAt, measure } = useRowWindow({
     box,
     count,

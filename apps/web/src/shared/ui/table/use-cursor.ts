@@ -131,6 +131,6 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
 
 function stepOf(key: string, count: number, grid: HTMLElement | null): number | undefined {
   const viewPx = Math.min(grid?.parentElement?.clientHeight ?? 0, innerHeight);
-  const page = Math.max(1, Math.floor(viewPx / (grid?.querySelector('tr')?.offsetHeight || 26)) - 1);
+  const page = Math.max(1, Math.floor(viewPx / (grid?.querySelector('tr')?.offsetHeight || 28)) - 1);
   return { ArrowDown: 1, ArrowUp: -1, PageDown: page, PageUp: -page, Home: -count, End: count }[key];
 }

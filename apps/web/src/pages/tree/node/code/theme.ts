@@ -5,7 +5,7 @@ import { tags } from '@lezer/highlight';
 import { styleNonce } from './nonce.ts';
 
 const baseTheme = EditorView.theme({
-  '&': { height: '100%', color: 'var(--ink)', backgroundColor: 'var(--well)', fontSize: '12px' },
+  '&': { height: '100%', color: 'var(--ink)', backgroundColor: 'var(--well)', fontSize: 'var(--text-label)' },
   '&.cm-focused': { outline: '2px solid var(--accent)', outlineOffset: '-2px' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '18px', overflow: 'auto' },
   '.cm-content': { padding: '2px 0', caretColor: 'var(--accent)' },
@@ -46,11 +46,11 @@ const baseTheme = EditorView.theme({
   '.cm-searchMatch': { backgroundColor: 'var(--select)', outline: '1px solid var(--edge)' },
   '.cm-panel.cm-search': { paddingRight: '30px', fontFamily: 'var(--sans)' },
   '.cm-panel.cm-search :is(label, .cm-textfield, .cm-button)': {
-    fontSize: '13px',
+    fontSize: 'var(--text-body)',
     borderRadius: 'var(--radius-control)',
   },
   '.cm-panel.cm-search label': { display: 'inline-flex', alignItems: 'center', verticalAlign: 'middle' },
-  '.cm-panel.cm-search [name=close]': { width: '24px', height: '28px', fontSize: '18px' },
+  '.cm-panel.cm-search [name=close]': { width: '24px', height: '28px', fontSize: 'var(--text-heading)' },
   '.cm-textfield': { backgroundColor: 'var(--well)', border: '1px solid var(--line-strong)' },
   '.cm-button': {
     minHeight: '28px',
