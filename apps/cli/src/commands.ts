@@ -47,7 +47,7 @@ export const COMMANDS: Readonly<Record<string, CliCommand>> = {
     run: async (args) => (await import('./compare.ts')).compareCommand(args),
   },
   repair: {
-    summary: 'create a startable data directory from a damaged one, and list any losses',
+    summary: 'create a startable data directory from a corrupt one, and list any losses',
     help: REPAIR_HELP,
     run: async (args) => (await import('./repair.ts')).repairCommand(args),
   },

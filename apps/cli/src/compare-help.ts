@@ -2,7 +2,7 @@
 export const COMPARE_HELP = `Usage: vivarium compare SOURCE… --connect HOST:PORT,…
 
 Lists writes that are in SOURCE but missing from a running ensemble. This command is read-only.
-SOURCE is a backup, a backup directory, or a member's data directory (DATA or DATA,LOGS), even a damaged one.
+SOURCE is a backup, a backup directory, or a member's data directory (DATA or DATA,LOGS), even a corrupt one.
 Ephemeral znodes are ignored. Znodes that clients may have written or deleted since then are listed as changed.
 
   --connect HOST:PORT,…

@@ -14,6 +14,6 @@ It does not write to the ensemble or leave a data directory.
   --json                       print JSON instead of text; progress always goes to standard error
   --alerts FILE                use the thresholds in a YAML file's "alerts:" section, without sending alerts
 
-Exit codes: 0 no action needed; 1 action needed soon; 2 action needed now; 3 could not check, or inconclusive.
+Exit codes: 0 no action needed; 1 Warning; 2 Critical; 3 could not check, or inconclusive.
 A problem that ended during the run counts only if it kept recurring.
 `;

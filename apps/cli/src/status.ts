@@ -38,11 +38,9 @@ function textOf({ members, summary, advice = [] }: StatusReport): string {
       .join('  ')
       .trimEnd(),
   );
-  const causes = members.flatMap(({ name, state, cause, diagnosis }) => {
+  const causes = members.flatMap(({ name, cause, diagnosis }) => {
     if (diagnosis !== undefined) return diagnosis;
     if (cause === null) return [];
-    // The released `cause` ends in "yet", which is wrong for a member that has stopped serving.
-    if (state === 'not serving') return `${name} is running but not serving requests`;
     return cause.includes(name) ? cause : `${name}: ${cause}`;
   });
   return [...table, '', summary, ...new Set(causes), ...advice].join('\n');

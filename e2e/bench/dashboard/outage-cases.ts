@@ -44,6 +44,6 @@ export async function measureOutages(stage: Stage, outcomes: Outcomes): Promise<
   members[0]!.server.resume();
   for (const [at, name] of ['one member down', 'two members down', 'all members down'].entries()) {
     await members[at]!.server.kill();
-    await add(name, at + 1, /nothing listens/);
+    await add(name, at + 1, /nothing is listening/);
   }
 }

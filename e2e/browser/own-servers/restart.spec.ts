@@ -76,7 +76,7 @@ test('a page requested while the server is down loads when it returns, and names
     await tab.close();
     await expect(row(page, '/zookeeper')).toBeVisible();
     const problems = page.getByTestId('file-problems');
-    await expect(problems).toContainText(/ensembles\/local\/guard\.json is damaged.*writes are locked/);
+    await expect(problems).toContainText(/ensembles\/local\/guard\.json is corrupt.*writes are locked/);
     await problems.getByRole('button', { name: 'Dismiss' }).click();
     await expect(page.getByRole('alert')).toHaveCount(0);
   } finally {

@@ -188,7 +188,7 @@ describe.each([
 
   it('is reported as damaged if it was cut', async () => {
     const whole = await packed([log, { name: 'more', content: readFileSync(import.meta.filename) }]);
-    expect(await refusal(put(file, whole.subarray(0, -200)))).toContain('damaged or incomplete');
+    expect(await refusal(put(file, whole.subarray(0, -200)))).toContain('corrupt or incomplete');
   });
 });
 

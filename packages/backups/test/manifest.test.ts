@@ -70,7 +70,7 @@ it('refuses to restore past a changed manifest, and advises a way that works', a
   );
   const restore = (source: string) =>
     findPoint({ source, wanted: null, signal: new AbortController().signal });
-  await expect(restore(place)).rejects.toThrow(`Backup ${id} was skipped: its manifest is damaged.`);
+  await expect(restore(place)).rejects.toThrow(`Backup ${id} was skipped: its manifest is corrupt.`);
   await expect(restore(dir)).rejects.toThrow('specify its snapshot file as SOURCE');
   const { state } = await restore(join(dir, 'version-2', String(readdirSync(join(dir, 'version-2'))[0])));
   expect(state.tree.children(state.tree.find('/'))).toContain('new');

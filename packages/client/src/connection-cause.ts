@@ -123,17 +123,17 @@ export function causeOf(error: Error | null, progress: Progress): string {
 function wordsOf({ code, about, asked }: ConnectionFault, isTls: boolean): string {
   switch (code) {
     case 'refused':
-      return `refuses connections: no server runs at this port (${about})`;
+      return `is not accepting connections: connection refused (${about})`;
     case 'no-address':
-      return `cannot be found: its name has no address here (${about})`;
+      return `cannot be resolved: unknown host name (${about})`;
     case 'no-name-server':
-      return `cannot be found: no name server answers (${about})`;
+      return `cannot be resolved: DNS lookup failed (${about})`;
     case 'no-answer':
-      return `does not answer (${about})`;
+      return `is not responding (${about})`;
     case 'no-route':
       return `cannot be reached: there is no route to its ${about === 'EHOSTUNREACH' ? 'host' : 'network'} (${about})`;
     case 'not-forwarded':
-      return `cannot be reached: ${about}; no server runs there, its name is unknown there, or forwarding is not allowed`;
+      return `cannot be reached: ${about}; nothing is listening there, the proxy cannot resolve its name, or forwarding is not allowed`;
     case 'not-tls':
       return about === null
         ? 'closed the connection instead of speaking TLS; it may be the port without TLS'
@@ -149,16 +149,16 @@ function wordsOf({ code, about, asked }: ConnectionFault, isTls: boolean): strin
     case 'wrong-name':
       return `has a certificate for ${about}, not for ${asked}; connect with a name from the certificate`;
     case 'client-certificate':
-      return `wants a client certificate that it trusts (${about})`;
+      return `requires a trusted client certificate (${about})`;
     case 'handshake':
-      return `refused the TLS handshake (${about}); it may want a client certificate`;
+      return `rejected the TLS handshake (${about}); it may require a client certificate`;
     case 'own-key':
       return 'was not contacted: the password of the key store or private key is wrong';
     case 'unanswered': {
       const why = isTls
         ? 'it may have too many connections'
-        : 'the port may want TLS, or have too many connections';
-      return `closed the connection without an answer; ${why}`;
+        : 'the port may require TLS or have too many connections';
+      return `closed the connection without responding; ${why}`;
     }
     default:
       return 'closed the connection';

@@ -30,9 +30,9 @@ export class ProxyError extends Error {
 }
 
 const FAULTS = {
-  down: 'does not answer; start it, or the tunnel of ssh -D',
+  down: 'is not responding; start the proxy or the ssh -D tunnel',
   'not-socks': 'does not speak SOCKS5; check its port',
-  login: 'refused the login; check its user name and password',
+  login: 'rejected the credentials; check the user name and password',
 } as const;
 
 /** Error code for a server that the proxy did not connect to, without giving a cause that has a system code. */

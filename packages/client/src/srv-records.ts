@@ -47,7 +47,9 @@ export class SrvRecords {
         this.known = found;
         this.listener.changed(servers);
       } else if (this.known === '')
-        this.listener.failed(`the SRV records of ${this.name} cannot be found (${error?.code ?? 'ENODATA'})`);
+        this.listener.failed(
+          `the SRV records of ${this.name} cannot be resolved (${error?.code ?? 'ENODATA'})`,
+        );
     });
   }
 

@@ -54,7 +54,7 @@ function finalError(state: FinalState): ZooKeeperError {
 }
 
 function noConnection(state: ClientState): ZooKeeperError {
-  const cause = 'cause' in state && state.cause !== null ? state.cause : 'no server has answered';
+  const cause = 'cause' in state && state.cause !== null ? state.cause : 'no server has responded';
   const words = `No session could be opened in time: ${cause}.`;
   return new ZooKeeperError(ErrorCode.connectionLoss, null, false, words);
 }

@@ -22,7 +22,7 @@ const EXPLANATIONS: Readonly<Record<number, readonly [string, string, string]>> 
   [ErrorCode.dataInconsistency]: [
     'DATAINCONSISTENCY',
     'DataInconsistency',
-    'The server found damaged data. Check its log and compare its data with the other members.',
+    'The server found corrupt data. Check its log and compare its data with the other members.',
   ],
   [ErrorCode.connectionLoss]: ['CONNECTIONLOSS', 'ConnectionLoss', OUTCOME_UNKNOWN],
   [ErrorCode.marshallingError]: [

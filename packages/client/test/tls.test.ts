@@ -116,10 +116,10 @@ describe('TLS', () => {
     const expected = [
       `${at} has a certificate for localhost, 127.0.0.1, not for zk1.example.com`,
       `${at} has a self-signed certificate`,
-      `${at} wants a client certificate that it trusts`,
+      `${at} requires a trusted client certificate`,
       'the password of the key store or private key is wrong',
       'missing.pem',
-      `${at} closed the connection without an answer; the port may want TLS`,
+      `${at} closed the connection without responding; the port may require TLS`,
       `127.0.0.1:${plain} closed the connection instead of speaking TLS`,
     ];
     for (const [i, cause] of causes.entries()) expect(cause).toContain(expected[i]);

@@ -291,7 +291,7 @@ describe('the end of a client’s session', () => {
     expect((await rejection(client.addAuth('digest', 'u:p'))).codeName).toBe('AUTHFAILED');
     expect(client.state).toEqual({
       name: 'auth-failed',
-      cause: `${server.address} refused the credentials`,
+      cause: `${server.address} rejected the credentials`,
       refusal: 'credentials',
     });
   });

@@ -61,7 +61,7 @@ export function readJks(file: Buffer, password: string | null): JksContents {
 /** Decrypts a key in the format of Sun's KeyProtector: salt, key XORed with a SHA-1 chain, checksum. */
 function decrypted(info: Buffer, secret: Buffer): KeyObject {
   const [, protectedKey] = partsOf(partsOf(info)[0] as Buffer);
-  if (protectedKey === undefined) throw new Error('a private key is damaged');
+  if (protectedKey === undefined) throw new Error('a private key is corrupt');
   const key = Buffer.from(protectedKey.subarray(DIGEST_BYTES, -DIGEST_BYTES));
   let mask = protectedKey.subarray(0, DIGEST_BYTES);
   for (let at = 0; at < key.length; at++) {

@@ -74,7 +74,7 @@ export class KeyStores {
       const words =
         cause instanceof JksPasswordError || /password|MAC/i.test((cause as Error).message)
           ? `cannot be opened ${password === null ? 'without a password' : 'with the given password'}`
-          : `is ${isJks(bytes) ? 'a damaged JKS store' : 'not a PEM, PKCS#12 or JKS file'}`;
+          : `is ${isJks(bytes) ? 'a corrupt JKS store' : 'not a PEM, PKCS#12 or JKS file'}`;
       throw new ConfigError(`${key}: ${path} ${words}`, { cause });
     }
   }

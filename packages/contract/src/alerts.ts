@@ -3,7 +3,7 @@ import { findingLevel } from './health.ts';
 import { localText } from './local-text.ts';
 import { noExtraKeys, orNull, wallMs } from './scalars.ts';
 
-/** Alerts whose sentences receivers and the page compose themselves. All others come with a text. */
+/** Alerts that earlier releases stored without a text. The page composes their sentences. */
 export type PlainAlertRule =
   | 'no-leader'
   | 'two-leaders'
@@ -37,7 +37,7 @@ export const alertView = Type.Object(
     agedFrom: Type.Optional(findingLevel),
     /** Latest value that the rule compares with its threshold; null if the rule has none. */
     value: orNull(Type.Number()),
-    /** The text of the finding, which a `PlainAlertRule` has only while its subject is not observed. */
+    /** The text of the finding, which is absent from a `PlainAlertRule` of an earlier release. */
     text: Type.Optional(localText),
     /** In a message: the units, such as shards, that broke since the last one, and the names of the first. */
     newUnits: Type.Optional(

@@ -263,7 +263,7 @@ export const FAULT_TEXTS = {
   },
   FILE_DAMAGED: {
     meaning:
-      'The file {about} in Vivarium’s data directory is damaged or unreadable, so it is being ignored.',
+      'The file {about} in Vivarium’s data directory is corrupt or unreadable, so it is being ignored.',
     next: 'Restore the file from a backup, or check vivarium.log in the data directory for other options.',
   },
   NEWER_FORMAT: {
@@ -395,7 +395,7 @@ export const FAULT_TEXTS = {
     next: 'Use vivarium open or vivarium restore with --identity FILE.',
   },
   BACKUP_DAMAGED: {
-    meaning: 'Backup {about} is damaged: its snapshot is missing, cannot be loaded, or has changed.',
+    meaning: 'Backup {about} is corrupt: its snapshot is missing, cannot be loaded, or has changed.',
     next: 'Use another backup and check the storage.',
   },
   BACKUP_PINNED: { meaning: 'A pinned backup cannot be deleted.', next: 'Unpin it first.' },

@@ -78,7 +78,7 @@ export type StoreKind = keyof typeof STORE_TEXTS;
 
 /** English texts for each problem. `is` follows the name of the file; a `fix` replaces that of the store. */
 export const FILE_PROBLEM_TEXTS = {
-  damaged: { is: 'is damaged', fix: null },
+  damaged: { is: 'is corrupt', fix: null },
   cut: { is: 'is incomplete', fix: null },
   missing: { is: 'is missing', fix: null },
   newer: {

@@ -35,7 +35,7 @@ export const UPLOAD_TEXTS = {
   'entry.PARENT': 'Skipped because an ancestor was skipped',
   'entry.DATA_BYTES': 'The file exceeds jute.maxbuffer or 32 MiB',
   'entry.PATH_BYTES': 'The path is longer than 8,192 bytes',
-  'file.SYNTAX': ({ line }) => `The file format is unknown, or the file is damaged at line ${line}.`,
+  'file.SYNTAX': ({ line }) => `The file format is unknown, or the file is corrupt at line ${line}.`,
   'file.FIELD': ({ line }) => `A field is missing or invalid at line ${line}.`,
   'file.LIST': ({ line }) =>
     `Line ${line}: the items of a JSON or YAML list have no names, so they cannot become znodes.`,
@@ -46,8 +46,8 @@ export const UPLOAD_TEXTS = {
     `Line ${line}: an alias refers to itself, which would create an infinite tree.`,
   'file.VERSION': 'Unknown export format version. The file may be from a newer version of Vivarium.',
   'file.EMPTY': 'The file contains no znodes. It is empty or contains only comments or hidden files.',
-  'file.GZIP': 'The gzip file is damaged.',
-  'file.ZIP': 'The ZIP archive is damaged or incomplete. Copy or create the archive again.',
+  'file.GZIP': 'The gzip file is corrupt.',
+  'file.ZIP': 'The ZIP archive is corrupt or incomplete. Copy or create the archive again.',
   'file.ZIP_PASSWORD':
     'The ZIP archive is encrypted. Extract it with its password, then choose the directory.',
   'file.ZIP_OUTSIDE': ({ name }) =>
@@ -56,7 +56,7 @@ export const UPLOAD_TEXTS = {
   'file.ZIP_METHOD': ({ name }) =>
     `“${name}” uses a compression method other than Deflate. Extract the archive, then choose the directory.`,
   'file.ZIP_SIZE': ({ name }) => `“${name}” is larger than the archive declares. Recreate the archive.`,
-  'file.ZIP_ENTRY': ({ name }) => `“${name}” is damaged in the archive. Copy or create the archive again.`,
+  'file.ZIP_ENTRY': ({ name }) => `“${name}” is corrupt in the archive. Copy or create the archive again.`,
   'cause.TAB': ({ line }) => `Line ${line} is indented with a tab. YAML requires spaces.`,
   'cause.TAB_IN_TEXT': ({ line }) => `Line ${line} has a tab inside quotes. JSON requires \\t.`,
   'cause.SPACE': ({ line }) =>

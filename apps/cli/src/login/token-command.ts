@@ -41,7 +41,7 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
     const token = await tokens.add(name, Number(days) * DAY_MS);
     // Only the token itself is written to standard output, so that a script can store it.
     process.stderr.write(
-      `Valid for ${days} days with the permissions of token:${name}. It will not be shown again:\n`,
+      `Valid for ${days} ${Number(days) === 1 ? 'day' : 'days'} with the permissions of token:${name}. It will not be shown again:\n`,
     );
     print(token);
   } else if (await tokens.remove(name)) print(`Removed ${name}`);

@@ -3,7 +3,7 @@ import { explainAccess, RIGHTS } from '@vivarium/server';
 import { UsageError } from '../usage-error.ts';
 import { teamSource } from './team-source.ts';
 
-const EXPLAIN = 'usage: "vivarium access explain USER [RIGHT] [ENSEMBLE] [PATH] --config vivarium.yaml"';
+const EXPLAIN = 'usage: "vivarium access explain USER [PERMISSION] [ENSEMBLE] [PATH] --config vivarium.yaml"';
 
 /** Runs `vivarium access explain`. Returns exit code 1 if `args` name a right that the user lacks, otherwise 0. */
 export async function accessCommand(args: readonly string[]): Promise<number> {

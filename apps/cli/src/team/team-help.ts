@@ -34,13 +34,13 @@ Exit code: 0 if there are no errors, even with warnings; 1 otherwise.
 `;
 
 /** Printed by `vivarium access --help`. */
-export const ACCESS_HELP = `Usage: vivarium access explain USER [RIGHT] [ENSEMBLE] [PATH] --config FILE
+export const ACCESS_HELP = `Usage: vivarium access explain USER [PERMISSION] [ENSEMBLE] [PATH] --config FILE
 
 Explains why a user is allowed or denied an action, showing the matching name or group, line, role and path.
-Without RIGHT, it lists the user's permissions. The Access page shows the same information.
+Without PERMISSION, it lists the user's permissions. The Access page shows the same information.
 
   USER            user name as in FILE, such as local:ada or just ada
-  RIGHT           view, export, edit, operate, unlock, reveal, audit or admin
+  PERMISSION      view, export, edit, operate, unlock, reveal, audit or admin
   ENSEMBLE        ensemble name (default: the first in FILE)
   --config FILE   the configuration file
   --group NAME    add a group to those from the user's last sign-in

@@ -51,7 +51,7 @@ export async function backUpOnce(options: BackupOnceOptions): Promise<BackupOutc
     make: () => make(external, declared, store, options),
   });
   const errors = [made, ...failures].flatMap((each) => (each instanceof BackupError ? each.message : []));
-  for (const id of damaged) errors.push(`The stored backup ${id} is damaged. Check the storage.`);
+  for (const id of damaged) errors.push(`The stored backup ${id} is corrupt. Check the storage.`);
   const outcome = { store: storage.label, backup: null, deleted, error: errors.join(' ') || null };
   if (made instanceof BackupError) return outcome;
   // A key that may only write cannot list. `made` has the paths that the manifest of an encrypted backup leaves out.

@@ -80,7 +80,7 @@ export async function compareWithFolder(
 ): Promise<ComparisonOutcome[]> {
   // A restored folder has no separate folder of logs.
   const restored = await readCopy(`${folder},${folder}`, signal);
-  if (restored.isDamaged) throw new StartError(`${folder} has damaged files. Copy or restore it again`);
+  if (restored.isDamaged) throw new StartError(`${folder} has corrupt files. Copy or restore it again`);
   const outcomes: ComparisonOutcome[] = [];
   for (const source of sources) {
     const { znodes, isDamaged } = await readCopy(source, signal);
@@ -139,7 +139,7 @@ function linesOf(source: string, target: string, outcomes: ZnodesByOutcome, isDa
       'The changed znodes appear to have been written or deleted after this copy was made, but a lost write can look the same. Keep this copy unless you know that your clients made those changes.',
     undeleted.length > 0 &&
       'The undeleted znodes are not in this copy. Either their deletes were lost, or they were created on the other side of a split.',
-    isDamaged && 'Some files are damaged. Only their readable records were compared, so keep the files.',
+    isDamaged && 'Some files are corrupt. Only their readable records were compared, so keep the files.',
     unreadable.length > 0 && 'Run this again with credentials that can read every znode.',
     missing.length + different.length > 0 &&
       `Do not merge two trees: a missing znode may be a task that the ensemble has finished. If the application needs a PATH, restore it with the following command. Restoring any other PATH also writes the copy's values, even over newer ones: ${restore}`,

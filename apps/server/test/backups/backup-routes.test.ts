@@ -107,11 +107,11 @@ describe('backups of a team’s server', () => {
     const manifest = join(folder, id, 'manifest.json');
     await writeFile(manifest, (await readFile(manifest, 'utf8')).replace('"pay"', '"pax"'));
     expect((await view()).leftOut).toMatchObject([
-      { ids: [id], problem: { title: { en: 'Damaged manifest' } } },
+      { ids: [id], problem: { title: { en: 'Corrupt manifest' } } },
     ]);
     await expect
       .poll(async () => (await served.as('admin').get('/api/health')).text)
-      .toContain(`damaged manifest: ${id}`);
+      .toContain(`corrupt manifest: ${id}`);
     await rm(join(folder, id), { recursive: true });
   });
 

@@ -71,7 +71,7 @@ describe('the verdict on data folders', () => {
     ]);
     expect([exitCodeOf(report), advice.title.en, advice.repair?.isAdvised]).toEqual([
       2,
-      "zk-2 needs a copy of the other members' data.",
+      'zk-2 needs a copy of the other members’ data.',
       false,
     ]);
     expect(printReport(filesReport(await check.result(), 'zh'), 'markdown', 'zh')).toMatch(
@@ -105,7 +105,7 @@ describe('the verdict on data folders', () => {
     expect(advice.steps.map(({ text }) => text.en)).toEqual([
       expect.stringContaining('Open the data directories of all members'),
     ]);
-    expect((await open(['zk-1'])).advice.title.en).toBe("zk-1 needs a copy of the other members' data.");
+    expect((await open(['zk-1'])).advice.title.en).toBe('zk-1 needs a copy of the other members’ data.');
   });
 
   it('says that ZooKeeper 3.4 starts on a gap which stops 3.9', async () => {

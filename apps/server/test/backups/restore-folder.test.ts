@@ -81,11 +81,11 @@ describe('restoreFolder', () => {
     const [oldest, damaged] = [await write(3, 1), await write(2, 2), await write(0, 5_000)];
     await appendFile(join(backups, damaged, 'version-2', 'snapshot.200000064'), 'x');
     const wanted = { timeMs: Date.now() - HOUR_MS };
-    await expect(restore(backups, { wanted })).rejects.toThrow(/was skipped: it is damaged.*--accept-loss/);
+    await expect(restore(backups, { wanted })).rejects.toThrow(/was skipped: it is corrupt.*--accept-loss/);
     const restored = await restore(backups, { wanted, acceptsLoss: true });
     expect([restored.from.endsWith(oldest), restored.lastEpoch]).toEqual([true, 5_000]);
     expect(restored.losses[0]).toContain(`${damaged} was skipped`);
-    await expect(restore(join(backups, damaged))).rejects.toThrow('is damaged');
+    await expect(restore(join(backups, damaged))).rejects.toThrow('is corrupt');
     await expect(restore(backups, { wanted: { timeMs: 0 } })).rejects.toThrow('no backup from before');
     await writeBackup(backups, {}, { name: 'other' });
     await expect(restore(backups)).rejects.toThrow('--ensemble');

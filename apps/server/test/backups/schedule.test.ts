@@ -68,7 +68,7 @@ describe('the health rule about backups', () => {
     };
     expect(found({ lastVerifiedAtMs: NOW, ...more }).sort()).toEqual([
       'now: The latest backup does not contain the previous tree',
-      'soon: 1 stored backup is damaged',
+      'soon: 1 stored backup is corrupt',
       'soon: Copying transactions to backup storage has fallen behind',
     ]);
   });

@@ -145,7 +145,7 @@ describe('a place of backups', () => {
     const wanted = { timeMs: site.nowMs + HOUR_MS };
     const changed = (await readFile(file, 'utf8')).replace(`${site.nowMs}`, `${wanted.timeMs}`);
     await writeFile(file, changed);
-    expect((await list({ verify: true })).faults).toEqual([expect.stringContaining('damaged or unreadable')]);
+    expect((await list({ verify: true })).faults).toEqual([expect.stringContaining('corrupt or unreadable')]);
     await expect(restored({ wanted })).rejects.toThrow('--accept-loss');
     await writeFile(join(to, id, changed.split(' ')[0]!), '');
     expect(await restored({ wanted })).toBe(present());
@@ -160,7 +160,7 @@ describe('a place of backups', () => {
       await writeFile(join(to, manifest.id, 'complete'), 'damaged');
       await rm(join(to, 'transactions', manifest.id), { recursive: true });
       if (snapshot === 'lost') await rm(join(to, manifest.id, manifest.file.path));
-      await expect(restored()).rejects.toThrow(/damaged or unreadable.*--accept-loss/);
+      await expect(restored()).rejects.toThrow(/corrupt or unreadable.*--accept-loss/);
     },
   );
 

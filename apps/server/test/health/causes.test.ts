@@ -186,7 +186,7 @@ describe('a report', () => {
       { rule: 'not-serving', symptomOf: { rule: 'member-fault', subject: '10.0.0.1:2181' } },
     ]);
     const text = printReport(report, 'text');
-    expect(text).toContain('1 problem needs action now.');
+    expect(text).toContain('1 critical problem.');
     expect(text.slice(text.indexOf('  Fix:')).split('\n')).toEqual([
       '  Fix: Mend member-fault.',
       '      df -h',
@@ -194,7 +194,7 @@ describe('a report', () => {
       '  Symptom: not-serving on zk-1 (not-serving)',
       '    Evidence: Seen.',
       '',
-      expect.stringMatching(/^1 problem needs action now/),
+      expect.stringMatching(/^1 critical problem/),
       '',
     ]);
   });

@@ -64,7 +64,7 @@ describe('an ensemble of which no member is reachable', () => {
       });
       return alerts.step(results, view).map(({ alert }) => alertText(alert));
     });
-    expect(sent).toEqual([['no-leader'], [], ['No leader can be reached'], [], []]);
+    expect(sent).toEqual([['no-leader'], [], ['no-leader'], [], []]);
   });
 });
 

@@ -54,7 +54,7 @@ it.each([
     'Fix:',
     'Not checked',
   ]);
-  expect(report.findings[0]?.evidence).toContain('nothing listens');
+  expect(report.findings[0]?.evidence).toContain('nothing is listening');
   const exported = JSON.stringify(
     healthFamilies(view, false).find(({ name }) => name === 'vivarium_finding'),
   );

@@ -42,7 +42,7 @@ it('prints a problem with its fix, each reason once, and the verdict last', () =
     'Also: No log. Add --server-log FILE',
     expect.stringContaining('--verbose'),
     '',
-    '1 problem needs action now. 86 checks passed, 3 could not be checked.',
+    '1 critical problem. 86 checks passed, 3 could not be checked.',
   ]);
 });
 

@@ -67,7 +67,7 @@ export const zh: typeof en = {
     evidence: (names) =>
       names === null ? '它的 znode 还在，但没有进程持有对应的会话。' : `已离线：${names}。`,
     consequence: '应用已停止，或者连不上 ZooKeeper。',
-    fix: '它应当处于运行状态。如果已经停止，日志中会有原因。',
+    fix: '请确认它正在运行。如果已经停止，日志中会有原因。',
     retired: '如果它已经下线不用，请在“应用”页面选择“忽略”。',
   },
   unused: {
@@ -114,7 +114,7 @@ export const zh: typeof en = {
   },
   units: {
     evidence: (names, gone) => `受影响：${names}。${gone === null ? '' : `已离线：${gone}。`}`,
-    fix: (gone) => (gone === null ? '查看负责它们的进程的日志。' : `${gone} 应当处于运行状态。`),
+    fix: (gone) => (gone === null ? '查看负责它们的进程的日志。' : `请确认 ${gone} 正在运行。`),
   },
   backlog: {
     text: {

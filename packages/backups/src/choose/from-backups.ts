@@ -40,7 +40,7 @@ const NAME_ONE = 'Specify the backup that you want as SOURCE. To list backups, r
 
 /** Faults of one backup, after which another may still work. */
 const SKIPPED_FOR: Readonly<Record<string, string>> = {
-  BACKUP_DAMAGED: 'it is damaged',
+  BACKUP_DAMAGED: 'it is corrupt',
   BACKUP_ARCHIVED: 'it is archived in S3',
   NOT_FOUND: 'it has since been deleted',
 };

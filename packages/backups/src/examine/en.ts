@@ -18,22 +18,22 @@ const missing = (range: MissingRange): string => {
 const problems: Record<ProblemKind, readonly [string, (file: string, problem: Problem) => string]> = {
   'log-empty': ['empty', (file) => `${file} is empty`],
   'log-header': ['truncated header', (file) => `${file} has a truncated header`],
-  'log-magic': ['damaged header', (file) => `${file} does not have a valid transaction log header`],
+  'log-magic': ['corrupt header', (file) => `${file} does not have a valid transaction log header`],
   'log-torn': ['incomplete record', (file) => `${file} has an incomplete record`],
   'log-hole': ['zeros in place of a record', (file) => `${file} has zeros in place of a record`],
-  'log-length': ['damaged record', (file) => `a record in ${file} has an invalid length`],
+  'log-length': ['corrupt record', (file) => `a record in ${file} has an invalid length`],
   'log-checksum': ['checksum mismatch', (file) => `a record in ${file} has a checksum mismatch`],
   'log-oversized': [
     'oversized record',
     (file, { length = 0 }) => `${file} contains a ${bytes(length)} transaction, which exceeds jute.maxbuffer`,
   ],
-  'log-short': ['damaged record', (file) => `a record in ${file} contains only part of a transaction`],
-  'log-malformed': ['damaged record', (file) => `a record in ${file} does not contain a valid transaction`],
-  'log-path': ['damaged record', (file) => `a transaction in ${file} has an invalid path`],
+  'log-short': ['corrupt record', (file) => `a record in ${file} contains only part of a transaction`],
+  'log-malformed': ['corrupt record', (file) => `a record in ${file} does not contain a valid transaction`],
+  'log-path': ['corrupt record', (file) => `a transaction in ${file} has an invalid path`],
   'snapshot-unfinished': ['incomplete', (file) => `${file} is incomplete`],
-  'snapshot-magic': ['damaged header', (file) => `${file} does not have a valid snapshot header`],
+  'snapshot-magic': ['corrupt header', (file) => `${file} does not have a valid snapshot header`],
   'snapshot-checksum': ['checksum mismatch', (file) => `${file} has a checksum mismatch`],
-  'snapshot-malformed': ['damaged', (file) => `${file} is damaged`],
+  'snapshot-malformed': ['corrupt', (file) => `${file} is corrupt`],
   'snapshot-oversized': [
     'oversized znode',
     (file, { length = 0 }) => `${file} contains a ${bytes(length)} znode, which exceeds jute.maxbuffer`,
@@ -71,7 +71,7 @@ const leads: Record<Outcome, (copy: string) => string> = {
   drops: (copy) => `${copy} will drop its incomplete last record:`,
   skips: (copy) => `${copy} will start from an older snapshot:`,
   risks: (copy) => `${copy} can start, but its tree may be incorrect:`,
-  none: (copy) => `${copy} has damage that does not affect startup:`,
+  none: (copy) => `${copy} has corrupt data that does not affect startup:`,
 };
 
 const consequences: Record<Outcome, string> = {
@@ -119,10 +119,10 @@ export const en = {
       'The member will discard these transactions when it joins. This is harmless only if they were never acknowledged, for example after a leader crash.',
   },
   refusal: {
-    lead: (copy: string) => `Vivarium's server cannot start from ${copy}:`,
-    also: (names: Names) => `Unlike Apache ZooKeeper, Vivarium's server cannot start from ${list(names)}.`,
+    lead: (copy: string) => `Vivarium’s server cannot start from ${copy}:`,
+    also: (names: Names) => `Unlike Apache ZooKeeper, Vivarium’s server cannot start from ${list(names)}.`,
     consequence:
-      'Apache ZooKeeper can start from these files. Vivarium\'s server needs another member\'s data, a backup, or a copy made by "vivarium repair".',
+      'Apache ZooKeeper can start from these files. Vivarium’s server needs another member’s data, a backup, or a copy made by "vivarium repair".',
   },
   setAside: {
     lead: (copy: string) => `${copy} may be missing transactions that were set aside during startup:`,
@@ -130,7 +130,7 @@ export const en = {
     rest: (file: string, records: number) =>
       `${file} contains ${plural(records, 'complete transaction', 'complete transactions')}`,
     consequence:
-      'These transactions came after a damaged part of a log. If the damage was caused by a power failure, they were never acknowledged; if it was caused by a disk failure, they may have been. Delete the file when you no longer need them.',
+      'These transactions came after a corrupt part of a log. If the corruption was caused by a power failure, they were never acknowledged; if it was caused by a disk failure, they may have been. Delete the file when you no longer need them.',
     consequencePassed: 'A leader has since resent these transactions, so you can delete the file.',
   },
   rows: {
@@ -166,7 +166,7 @@ export const en = {
     at: (copy: string, rest: string) => `on ${copy}, ${rest}`,
     log: (copy: string) => `${copy} is a single log.`,
     logRest: 'A member cannot start from a log alone.',
-    logLead: (copy: string) => `${copy} is damaged:`,
+    logLead: (copy: string) => `${copy} is corrupt:`,
   },
   coverage: 'every record was read',
   checks: {
@@ -196,7 +196,7 @@ export const en = {
     none: 'no transactions are lost',
     acknowledged: 'no acknowledged transactions are lost',
     compared: 'compare the copies to see what would be lost',
-    session: "only one session's ephemeral znodes are removed",
+    session: 'only one session’s ephemeral znodes are removed',
     after: (zxid: number) => `transactions after ${hex(zxid)} are lost`,
     unknown: 'the extent of data loss is unknown',
   },
@@ -217,7 +217,7 @@ export const en = {
     limit: 'Increase jute.maxbuffer.',
     limitWhy:
       'The data is intact but exceeds the default limit. If your servers already have a higher limit, pass it with --jute-maxbuffer.',
-    sync: (names: Names) => `${is(names, 'needs', 'need')} a copy of the other members' data.`,
+    sync: (names: Names) => `${is(names, 'needs', 'need')} a copy of the other members’ data.`,
     syncWhy: (fit: Names) => `${is(fit, 'is', 'are')} intact and can form a quorum.`,
     syncIfWhy:
       'This works only if the other members are serving requests. Their data directories were not opened.',
@@ -242,7 +242,7 @@ export const en = {
   },
   steps: {
     unopened:
-      'A member whose files were not opened may have newer data, so use "vivarium repair" only if that member\'s disk is lost. Open the data directories of all members together, with one argument per member:',
+      'A member whose files were not opened may have newer data, so use "vivarium repair" only if that member’s disk is lost. Open the data directories of all members together, with one argument per member:',
     history:
       'Do not start a member from these files if another member has lost its data in the meantime. To check that their histories match, open the data directories of all members together:',
     forked: (copy: string, zxid: number) =>
@@ -257,11 +257,11 @@ export const en = {
     repair:
       'This command lists the transactions that a new data directory would be missing. Run it without --dry-run to create the directory.',
     salvage: (file: string) =>
-      `This command builds a tree that includes the transactions after the damaged part of ${file}. Run it without --dry-run to create a new directory, which you can open and compare with the live tree.`,
+      `This command builds a tree that includes the transactions after the corrupt part of ${file}. Run it without --dry-run to create a new directory, which you can open and compare with the live tree.`,
     client:
       'Change the application to spread its ephemeral znodes across multiple sessions or use shorter paths. Otherwise, this will happen again.',
     myid: (copy: string) =>
-      `On ${copy}, set myid to the member's server number from zoo.cfg, using digits only.`,
+      `On ${copy}, set myid to the member’s server number from zoo.cfg, using digits only.`,
     misplaced: (copy: string) =>
       `On ${copy}, the log files belong in dataLogDir/version-2 and the snapshots in dataDir/version-2.`,
     newest: (copy: string) =>
@@ -297,26 +297,26 @@ export const en = {
     damaged: (file: string, byte: number) => `The record at byte ${count(byte)} of ${file} cannot be read.`,
     missing: (range: MissingRange) => `No file contains ${missing(range)}.`,
     more: (number: number) => `${plural(number, 'more section')} cannot be read.`,
-    afterBreak: 'follows a damaged or missing transaction',
+    afterBreak: 'follows a corrupt or missing transaction',
     leftOut: 'oversized, skipped',
     setAside: 'set aside during startup',
     failedTxn: 'depends on a missing transaction',
     salvaged: (number: number) =>
-      `It includes ${plural(number, 'transaction', 'transactions')} from after the damaged section, so the tree may be in a state that never existed.`,
+      `It includes ${plural(number, 'transaction', 'transactions')} from after the corrupt section, so the tree may be in a state that never existed.`,
     skipped: (log: string, records: number) =>
-      `Like Apache ZooKeeper, the repair skips the damaged end of ${log} and continues with the later logs.${records === 0 ? '' : ` The ${plural(records, 'complete transaction', 'complete transactions')} from the skipped section can be found in a set-aside-… file in the copy.`}`,
+      `Like Apache ZooKeeper, the repair skips the corrupt end of ${log} and continues with the later logs.${records === 0 ? '' : ` The ${plural(records, 'complete transaction', 'complete transactions')} from the skipped section can be found in a set-aside-… file in the copy.`}`,
     unconfirmed:
       'The tree may not be exact: there is no digest to confirm that the skipped transactions had no effect.',
     orphan: (path: string) =>
       `The ephemeral znode ${path} is omitted because the transaction that created its session is missing.`,
     salvageable: (file: string) =>
-      `To keep the transactions after the damaged section, add --salvage ${file} to "vivarium repair".`,
+      `To keep the transactions after the corrupt section, add --salvage ${file} to "vivarium repair".`,
     notSalvageable: (file: string, others: Names) =>
-      `${file} is not one of this member's logs or set-aside files. ${others.length === 0 ? 'No file has transactions after a damaged section.' : `You can salvage ${list(others)}.`}`,
+      `${file} is not one of this member’s logs or set-aside files. ${others.length === 0 ? 'No file has transactions after a corrupt section.' : `You can salvage ${list(others)}.`}`,
     noEarlierTree: (file: string) =>
-      `There is no snapshot from before the damage in ${file}. Add an older snapshot and its logs, or list the transactions with "vivarium log print".`,
+      `There is no snapshot from before the corruption in ${file}. Add an older snapshot and its logs, or list the transactions with "vivarium log print".`,
     noTree:
-      "A tree cannot be built from these files: no snapshot can be loaded, and the logs do not go back to the first transaction. Use another member's files or a backup.",
+      'A tree cannot be built from these files: no snapshot can be loaded, and the logs do not go back to the first transaction. Use another member’s files or a backup.',
     notOversized: (zxid: string, others: Names) =>
       `${zxid} is not an oversized transaction, and omitting any other kind could corrupt the tree. ${others.length === 0 ? 'These files have no oversized transactions.' : `Oversized: ${list(others)}.`}`,
     tooLarge: (path: string, size: number) =>

@@ -92,7 +92,7 @@ export async function unpackArchive(archive: Archive, into: string, bytesMax: nu
     const why =
       code === 'ENOSPC' || code === 'EDQUOT'
         ? `${dirname(into)} is full. Set TMPDIR to a directory with more free space`
-        : `it is damaged or incomplete (${printable(message)}). Copy it again or recreate it`;
+        : `it is corrupt or incomplete (${printable(message)}). Copy it again or recreate it`;
     throw new StartError(`${archive.shown} cannot be extracted: ${why}`, { cause: error });
   }
 }

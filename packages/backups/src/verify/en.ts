@@ -77,7 +77,7 @@ export const en = {
   leftOut: (why: ManifestFault, n: number, ids: readonly string[]): Problem => {
     const [title, next] = {
       damaged: [
-        'Damaged manifest',
+        'Corrupt manifest',
         'Check the storage, and replace manifest.json with an intact copy. If you have no copy, delete the backup from storage once you have a newer one.',
       ],
       newer: ['Newer manifest', 'Use the newer version of Vivarium that created the backup.'],
@@ -110,7 +110,7 @@ export const en = {
     'Transactions unreadable',
     `The stored transactions cannot be listed: ${cause}.`,
   ],
-  recordDamaged: 'the "complete" file, which records whether any exist, is damaged or unreadable',
+  recordDamaged: 'the "complete" file, which records whether any exist, is corrupt or unreadable',
   pieceMissing: 'a chunk is missing',
   pieceChanged: 'a chunk has a checksum mismatch',
   pieceEncrypted:

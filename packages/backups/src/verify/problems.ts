@@ -11,7 +11,7 @@ type Texts = typeof en;
 const IDS_NAMED = 3;
 
 export const MANIFEST_FAULTS: Readonly<Record<ManifestFault, string>> = {
-  damaged: 'its manifest is damaged',
+  damaged: 'its manifest is corrupt',
   newer: 'its manifest is from a newer version of Vivarium',
   archived: 'its manifest is in an S3 archive storage class',
   unreadable: 'its manifest cannot be read',

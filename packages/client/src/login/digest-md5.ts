@@ -24,7 +24,7 @@ export class DigestMd5 implements SaslExchange {
     try {
       const proof = this.login.respond(challenge);
       this.refusalByClose = new LoginRefused(
-        `refused the SASL login of ${this.username}: wrong user name or password`,
+        `rejected the SASL login of ${this.username}: wrong user name or password`,
       );
       return proof;
     } catch (error) {

@@ -58,9 +58,9 @@ const WORDS: Readonly<Record<KerberosFaultCode, readonly [string, string]>> = {
     'Set the service principal to the one in the JAAS file of the server',
   ],
   clock: ['the clocks of this machine and the KDC differ too much', 'Synchronize them, for example with NTP'],
-  'no-kdc': ['no KDC answers', 'Check the realm and its kdc in krb5.conf, and the network'],
+  'no-kdc': ['no KDC is responding', 'Check the realm and its kdc in krb5.conf, and the network'],
   'ticket-refused': [
-    'the server refused the ticket',
+    'the server rejected the ticket',
     'Compare the service principal with the JAAS file of the server, and check its keytab and its clock',
   ],
   'not-offered': [

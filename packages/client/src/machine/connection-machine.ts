@@ -295,18 +295,18 @@ export class ConnectionMachine<R extends Request> {
     this.lastHeardMs += stalledMs;
     this.connectDeadlineMs += stalledMs;
     if (this.isUnreachable) {
-      this.finish('expired', 'no server has answered within the session timeout');
+      this.finish('expired', 'no server responded within the session timeout');
     } else if (this.phase === 'waiting') {
       if (nowMs >= this.retryAtMs) this.dial();
     } else if (CONNECTING.includes(this.phase)) {
       // A pending answer of the login has its own timeout.
       if (nowMs >= this.connectDeadlineMs && this.login.pending === null)
-        this.drop(`no answer from ${this.serverName}`, true);
+        this.drop(`no response from ${this.serverName}`, true);
     } else if (this.phase === 'live' || this.phase === 'closing') {
       this.keepAlive(nowMs);
     }
     if (this.phase === 'closing' && nowMs >= (this.talk.closeRequest?.deadlineAtMs ?? Infinity)) {
-      this.finish('closed', 'the server did not answer the close in time');
+      this.finish('closed', 'the server did not acknowledge the close in time');
     }
     this.talk.queues.expire(nowMs);
   }
@@ -366,7 +366,7 @@ export class ConnectionMachine<R extends Request> {
     if (typeof response === 'string') {
       this.drop(`${this.serverName} ${response}`, true);
     } else if (response.timeoutMs <= 0) {
-      if (!had) throw new JuteError('malformed', 'a new session was refused', reader.offset);
+      if (!had) throw new JuteError('malformed', 'a new session was rejected', reader.offset);
       this.finish('expired', 'the session has expired');
     } else if (had && response.sessionId !== ticket.id) {
       // The server opened a new session instead of resuming ours. ClickHouse Keeper never resumes a session.
@@ -427,7 +427,7 @@ export class ConnectionMachine<R extends Request> {
     if (ending === null) return;
     const { serverName } = this;
     if (ending === 'closed') this.finish('closed', 'the session is closed');
-    else if (ending === 'auth-refused') this.finish('auth-failed', `${serverName} refused the credentials`);
+    else if (ending === 'auth-refused') this.finish('auth-failed', `${serverName} rejected the credentials`);
     else if (ending === 'too-old') this.drop(`${serverName} is too old for a request`, true);
     else if (ending === 'behind') this.drop(`the watch events of ${serverName} arrive too late`, true);
     else this.drop(`${serverName} requires a login with one of its enforced schemes`, true);

@@ -100,7 +100,7 @@ export class Login {
   authAnswered(err: number, offset: number): boolean {
     const scheme = this.schemes.shift();
     if (scheme === undefined) throw new JuteError('malformed', 'an auth reply to no request', offset);
-    if (err !== ErrorCode.ok) throw new LoginRefused(`refused the credentials of scheme ${scheme}`);
+    if (err !== ErrorCode.ok) throw new LoginRefused(`rejected the credentials of scheme ${scheme}`);
     return this.isDone;
   }
 

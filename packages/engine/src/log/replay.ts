@@ -30,7 +30,7 @@ interface Damage {
 
 function durableDamage({ file, offset, records }: Damage, proof: string): LogError {
   const follow = records === 1 ? '1 complete record follows' : `${records} complete records follow`;
-  const message = `a record is damaged, and ${follow}; they are older than the last write, because ${proof}`;
+  const message = `a record is corrupt, and ${follow}; they are older than the last write, because ${proof}`;
   return new LogError('corrupt', file, offset, message);
 }
 

@@ -57,7 +57,7 @@ export class SnappyUnpacker {
     const from = at + LENGTH_BYTES;
     if (left < LENGTH_BYTES + packed) return at;
     const unpacked = unpackBlock(bytes, from, from + packed);
-    if (unpacked === null) throw this.damage(at, 'a snappy block is damaged');
+    if (unpacked === null) throw this.damage(at, 'a snappy block is corrupt');
     this.visit(unpacked);
     return from + packed;
   }

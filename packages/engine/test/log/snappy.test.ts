@@ -115,12 +115,12 @@ describe('SnappyUnpacker', () => {
   it.each([
     ['a block of 2 GiB', [0x7f, 0xff, 0xff, 0xff], /a snappy block of 2147483647 bytes/],
     ['a block without bytes', [0, 0, 0, 0], /a snappy block of 0 bytes/],
-    ['4 GiB unpacked', [0, 0, 0, 5, 0xff, 0xff, 0xff, 0xff, 0x0f], /damaged/],
-    ['a length without end', [0, 0, 0, 6, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff], /damaged/],
-    ['a copy from before the start', [0, 0, 0, 5, 6, 0, 1, 1, 2], /damaged/],
-    ['a copy of nothing', [0, 0, 0, 5, 6, 0, 1, 1, 0], /damaged/],
-    ['a literal longer than the block', [0, 0, 0, 3, 5, 16, 1], /damaged/],
-    ['fewer bytes than announced', [0, 0, 0, 3, 2, 0, 1], /damaged/],
+    ['4 GiB unpacked', [0, 0, 0, 5, 0xff, 0xff, 0xff, 0xff, 0x0f], /corrupt/],
+    ['a length without end', [0, 0, 0, 6, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff], /corrupt/],
+    ['a copy from before the start', [0, 0, 0, 5, 6, 0, 1, 1, 2], /corrupt/],
+    ['a copy of nothing', [0, 0, 0, 5, 6, 0, 1, 1, 0], /corrupt/],
+    ['a literal longer than the block', [0, 0, 0, 3, 5, 16, 1], /corrupt/],
+    ['fewer bytes than announced', [0, 0, 0, 3, 2, 0, 1], /corrupt/],
   ])('SN8 refuses %s before it allocates memory for it', (_, block, message) => {
     expect(() => unpack(Uint8Array.from([...HEADER, ...block]))).toThrow(message);
   });

@@ -17,7 +17,7 @@ export class PackingError extends Error {
   readonly isFatal: boolean;
 
   constructor(isFatal = false) {
-    super('the compressed stream is damaged');
+    super('the compressed stream is corrupt');
     this.isFatal = isFatal;
   }
 }

@@ -71,5 +71,5 @@ export async function copyTail(
 export function tailSentence({ log, name, bytes, records }: SavedTail): string {
   if (records === 0) return `set aside the last ${bytes} bytes of ${log} in ${name}`;
   const count = records === 1 ? '1 complete transaction' : `${records} complete transactions`;
-  return `set aside ${count} that followed the damage in ${log}; saved in ${name}`;
+  return `set aside ${count} that followed the corruption in ${log}; saved in ${name}`;
 }

@@ -230,7 +230,7 @@ export class TxnIndex {
     // Delete the damaged segment. The next start rebuilds it if the stored history still has its transactions.
     this.#parts = this.#parts.filter((part) => part.base !== base);
     await rm(join(this.#options.directory, nameOf(base)), { force: true });
-    this.#options.onFault(`${nameOf(base)} is damaged`);
+    this.#options.onFault(`${nameOf(base)} is corrupt`);
     return null;
   }
 

@@ -35,9 +35,9 @@ export const zhStates: StateWords = {
     became: ['无法从本机连接'],
   },
   unknown: {
-    label: '未观测',
-    are: ['未被观测', '均未被观测'],
-    were: ['未被观测', '均未被观测'],
+    label: '状态未知',
+    are: ['状态未知', '状态均未知'],
+    were: ['状态未知', '状态均未知'],
     became: ['脱离观测'],
   },
 };

@@ -26,7 +26,7 @@ export const enStates: StateWords = {
     became: ['came back in standalone mode'],
   },
   silent: {
-    label: 'No answer',
+    label: 'Not responding',
     are: ['is not responding', 'are not responding'],
     were: ['did not respond'],
     became: ['stopped responding'],

@@ -22,8 +22,13 @@ describe('plain English texts of reasons', () => {
     expect(readableReason({ code: 'sessionExpired' })).toBe('session expired');
   });
 
+  it.each(Object.entries(RELEASED_TEXTS))('use the current terms for %s', (code, texts) => {
+    for (const [facts] of texts)
+      expect(readableReason({ code, ...facts } as Reason)).not.toMatch(/\banswer|listens at|demand|\bour\b/);
+  });
+
   it('are null if the `cause` text is clear', () => {
     expect(plainReason({ code: 'sessionExpired' })).toBeNull();
-    expect(plainReason({ code: 'leaderUnreachable', why: { code: 'tlsMissing' } })).toBeNull();
+    expect(plainReason({ code: 'leaderUnreachable', why: { code: 'tlsClosed' } })).toBeNull();
   });
 });

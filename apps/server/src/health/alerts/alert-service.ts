@@ -2,7 +2,6 @@ import type { DeclaredAlerts, DeclaredDestination } from '@vivarium/config';
 import type {
   AlertDelivery,
   AlertMessage,
-  AlertRule,
   AlertsView,
   AlertView,
   DeliveryReason,
@@ -38,7 +37,7 @@ export interface Alerts {
    */
   test(to: number): Promise<DeliveryReason | null | undefined>;
   /** Sends an alert for an event that has no duration, such as an admin's write without the required approval. */
-  report(rule: AlertRule, about: string): void;
+  report(rule: 'no-approval', about: string): void;
   /** Whether the configuration lets this ensemble send the alert about an overloaded process. */
   readonly mayReportOverload: boolean;
   readonly isReportingOverload: boolean;
@@ -118,8 +117,17 @@ export class AlertService implements Alerts {
     return channel?.try(testMessageFor(channel.destination, this.#sender, this.#deps.wallMs()));
   }
 
-  report(rule: AlertRule, about: string): void {
-    this.#notify({ rule, about, level: 'soon', value: null, sinceMs: this.#deps.wallMs(), endedMs: null });
+  report(rule: 'no-approval', about: string): void {
+    const text = localize((t) => t.noApproval(about));
+    this.#notify({
+      rule,
+      about,
+      text,
+      level: 'soon',
+      value: null,
+      sinceMs: this.#deps.wallMs(),
+      endedMs: null,
+    });
     this.#save();
   }
 

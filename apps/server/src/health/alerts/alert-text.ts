@@ -3,7 +3,6 @@ import type { AlertView, Finding } from '@vivarium/contract';
 import { localizeCommon } from '../engine/localize.ts';
 import { fixLines, type ReportLine } from '../report/fix-lines.ts';
 import { reportedFindings } from '../report/report.ts';
-import { en } from './en.ts';
 import { localize } from './localize.ts';
 
 /** Symptoms and units that a message names. */
@@ -15,13 +14,9 @@ export interface Details {
   readonly fix: readonly ReportLine[];
 }
 
-export function hasOwnText(rule: string): boolean {
-  return Object.hasOwn(en.own, rule);
-}
-
-/** Returns a description of an alert's problem, without a full stop. */
-export function alertText(alert: AlertView, language: TextLanguage = 'en'): string {
-  return (alert.text ?? localize((t) => t.own[alert.rule]?.(alert) ?? alert.rule))[language];
+/** Returns a description of an alert's problem, without a full stop. Earlier releases stored some without a text. */
+export function alertText({ text, rule, about }: AlertView, language: TextLanguage = 'en'): string {
+  return text?.[language] ?? (about === null ? rule : `${rule} (${about})`);
 }
 
 /** Returns the first line of a message: the severity or the end, and the problem. */

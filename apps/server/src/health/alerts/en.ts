@@ -1,25 +1,8 @@
 import { count, plural } from '@vivarium/base';
-import type { AlertView, FindingLevel } from '@vivarium/contract';
+import type { FindingLevel } from '@vivarium/contract';
 
 export const en = {
-  /** Messages whose wording is fixed, because receivers may match it. Other alerts use the text of their finding. */
-  own: {
-    'no-leader': () => 'No leader can be reached',
-    'two-leaders': ({ value }) => `${value} members claim to be the leader`,
-    'member-silent': ({ about }) => `${about} does not answer`,
-    'leader-changes': ({ value }) => `${value} leader changes in 10 minutes`,
-    outstanding: ({ about, value }) => `${about} has ${value} outstanding requests`,
-    fsync: ({ about, value }) => `${about} needs ${value} ms to write its log to disk`,
-    'open-files': ({ about, value }) => `${about} uses ${value} % of its file descriptors`,
-    lag: ({ about, value }) => `${about} is ${value} transactions behind the leader`,
-    znodes: ({ value }) => `The number of znodes grew by ${value} % in a day`,
-    certificate: ({ about, value }) =>
-      (value ?? 0) < 0
-        ? `The certificate of ${about} has expired`
-        : `The certificate of ${about} expires in ${value} ${value === 1 ? 'day' : 'days'}`,
-    audit: () => 'The audit log cannot be written, so Vivarium refuses all writes',
-    'no-approval': ({ about }) => `Written without a second person: ${about}`,
-  } as Readonly<Record<string, (alert: AlertView) => string>>,
+  noApproval: (about: string) => `Written without a second person’s approval: ${about}`,
   levels: { now: 'Critical', soon: 'Warning', advice: 'Advice' } as Record<FindingLevel, string>,
   resolved: 'Resolved',
   unconfirmed: 'Closed without verification',

@@ -13,7 +13,6 @@ import { type HealthCheck, type RuleResult, sendsAlerts } from '../engine/checks
 import { isUnobservable } from '../engine/is-unobservable.ts';
 import { isWorse, worstFirst } from '../engine/levels.ts';
 import { alertOf } from '../rule-settings.ts';
-import { hasOwnText } from './alert-text.ts';
 import { localize } from './localize.ts';
 import type { SentAlert } from './stored-alerts.ts';
 
@@ -57,7 +56,7 @@ interface Alert extends Pick<AlertView, 'rule' | 'about'> {
 }
 
 /** The present facts for an alert's message. */
-interface AlertDraft extends Pick<AlertView, 'value' | 'text'> {
+interface AlertDraft extends Required<Pick<AlertView, 'value' | 'text'>> {
   readonly alert: Alert;
   readonly level: FindingLevel;
   readonly units: readonly string[];
@@ -66,6 +65,7 @@ interface AlertDraft extends Pick<AlertView, 'value' | 'text'> {
   /** Whether units may be missing, as after a restart. */
   readonly isPartial: boolean;
   readonly isDue: boolean;
+  readonly isUnobserved: boolean;
 }
 
 /** Decides which messages the findings need. It takes the time from `HealthView.checkedAtMs`. */
@@ -150,9 +150,9 @@ export class Notifier {
     const isDue = this.#cycle.broken(keyOf(alert), alert, nowMs).phase === 'firing' && phase === 'firing';
     if (finding?.mute) return [];
     const { en, zh } = found.texts;
-    const text = hasOwnText(alert.rule) && !found.isUnobserved ? {} : { text: { en: en.text, zh: zh.text } };
+    const told = { text: { en: en.text, zh: zh.text }, isUnobserved: found.isUnobserved === true };
     const isPartial = !isDue || check.hasPending || result.gaps.some(({ isPending }) => isPending);
-    const facts = { level, value: found.value ?? null, ...text, crowd: new Set(found.isCrowd ? units : []) };
+    const facts = { level, value: found.value ?? null, ...told, crowd: new Set(found.isCrowd ? units : []) };
     return [{ alert, ...facts, units: isDue ? units : [], isPartial, isDue }];
   }
 
@@ -170,35 +170,35 @@ export class Notifier {
     const text = localize((t) => t.others(held.length, rule));
     return [
       ...due.filter((each) => !held.includes(each)),
-      { ...worst, alert, text, units, value: held.length },
+      { ...worst, alert, text, isUnobserved: false, units, value: held.length },
     ];
   }
 
   /** Brings an alert up to date, and returns its message if one is due. */
   #update(draft: AlertDraft, nowMs: number): AlertChange[] {
-    const { alert, value, text, units, crowd, isPartial } = draft;
+    const { alert, value, text, units, crowd, isPartial, isUnobserved } = draft;
     const { rule, about, sent } = alert;
     const notified = new Set(sent?.units);
     const added = units.filter((unit) => !notified.has(unit));
     const retained = isPartial ? [...notified] : units.filter((unit) => notified.has(unit));
     const level = followLevel(draft, nowMs);
     const { sinceMs = nowMs } = sent?.alert ?? this.#cycle.courses.get(keyOf(alert)) ?? {};
-    const view: AlertView = { rule, about, level, value, ...(text && { text }), sinceMs, endedMs: null };
+    const view: AlertView = { rule, about, level, value, text, sinceMs, endedMs: null };
     if (sent?.alert.spreads) view.spreads = sent.alert.spreads;
     const agedFrom = sent?.alert.agedFrom ?? sent?.alert.level;
     if (alert.lapsesAtMs !== undefined && agedFrom && agedFrom !== level) view.agedFrom = agedFrom;
     // Whoever heard only of lost sight must hear once that the failure is real.
-    const isConfirmed = text === undefined && sent?.alert.text !== undefined && !alert.hasReportedFailure;
-    alert.hasReportedFailure ||= text === undefined;
+    const isConfirmed = !isUnobserved && sent?.isUnobserved === true && !alert.hasReportedFailure;
+    alert.hasReportedFailure ||= !isUnobserved;
     const isQuiet = level === sent?.alert.level && alert.result && !sendsAlerts(alert.result, level);
     if (sent !== undefined && (isQuiet || (!isConfirmed && !isRepeatDue(sent, level, added, crowd, nowMs)))) {
-      alert.sent = { ...sent, alert: view, units: retained };
+      alert.sent = { ...sent, alert: view, units: retained, isUnobserved };
       return [];
     }
     const isRepeat = sent !== undefined;
     const isRevived = sent?.alert.agedFrom !== undefined && view.agedFrom === undefined;
     if (isRepeat && (added.length > 0 || isRevived)) view.spreads = (view.spreads ?? 0) + 1;
-    alert.sent = { alert: view, toldMs: nowMs, units: [...retained, ...added] };
+    alert.sent = { alert: view, toldMs: nowMs, units: [...retained, ...added], isUnobserved };
     const newUnits = { count: added.length, names: added.slice(0, UNITS_NAMED_MAX) };
     return [{ alert: added.length > 0 ? { ...view, newUnits } : view, isRepeat }];
   }

@@ -7,6 +7,8 @@ import { JsonFile } from '../../storage/files/json-file.ts';
 const sentAlert = Type.Object({
   alert: alertView,
   toldMs: Type.Number(),
+  /** Whether the alert only says that its subject is not observed. */
+  isUnobserved: Type.Optional(Type.Boolean()),
   units: Type.Optional(Type.Array(Type.String())),
 });
 export type SentAlert = Static<typeof sentAlert>;

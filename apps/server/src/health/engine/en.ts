@@ -58,8 +58,8 @@ export const en = {
   report: {
     title: (ensemble: string) => `Health of ${ensemble}`,
     levels: { now: 'Critical', soon: 'Warning', advice: 'Advice' } as Record<FindingLevel, string>,
-    now: (n: number) => `${plural(n, 'problem needs', 'problems need')} action now.`,
-    soon: (n: number) => `${plural(n, 'problem needs', 'problems need')} action soon.`,
+    now: (n: number) => `${plural(n, 'critical problem')}.`,
+    soon: (n: number) => `${plural(n, 'warning')}.`,
     healthy: 'Healthy.',
     partial: (passed: number, all: number) =>
       `No problems found in ${count(passed)} of ${plural(all, 'check')}.`,

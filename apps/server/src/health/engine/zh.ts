@@ -55,8 +55,8 @@ export const zh: typeof en = {
   report: {
     title: (ensemble) => `${ensemble} 的健康状况`,
     levels: { now: '严重', soon: '警告', advice: '建议' },
-    now: (n) => `${count(n)} 个问题需要立即处理。`,
-    soon: (n) => `${count(n)} 个问题需要尽早处理。`,
+    now: (n) => `${count(n)} 个严重问题。`,
+    soon: (n) => `${count(n)} 个警告。`,
     healthy: '健康。',
     partial: (passed, all) => `${count(all)} 项检查中，已完成的 ${count(passed)} 项未发现问题。`,
     checking: '暂未发现问题，检查尚未完成。',

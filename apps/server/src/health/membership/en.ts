@@ -39,7 +39,7 @@ export const en = {
   compareSaved: (names: string, serving: string) =>
     `Compare the tree backed up from ${names} with the live tree on ${serving}.`,
   compareFiles: (names: string) =>
-    `Check whether the files on ${names} contain writes that the ensemble is missing. Run this on that member's data directories or a copy of them.`,
+    `Check whether the files on ${names} contain writes that the ensemble is missing. Run this on that member’s data directories or a copy of them.`,
   isEqual: 'Nothing is missing. If anything is missing, stop here and keep the backup.',
   isExplained:
     'The output lists nothing, or only znodes that your clients have "changed" in the meantime. If it lists anything else, stop here and keep the backup and the files.',

@@ -6,10 +6,10 @@ export const zh: typeof en = {
   startInTurn: (names) => `按此顺序启动 ${names}。过半成员运行后，先等它们开始服务，再启动下一个。`,
   restart: (name) => `重启 ${name}。`,
   restartInTurn: (names) => `按此顺序重启 ${names}。每个成员恢复服务后，再重启下一个。`,
-  wait: (names) => `在 ${names} 上运行此命令，输出了角色才能继续。`,
-  serves: '“zkServer.sh status”会输出角色。',
+  wait: (names) => `在 ${names} 上运行此命令，输出了模式才能继续。`,
+  serves: '“zkServer.sh status”会输出模式。',
   started:
-    '“zkServer.sh status”会输出角色。否则请加上 --server-log 运行“vivarium doctor”，保留已有的备份，恢复服务后再完成其余步骤。',
+    '“zkServer.sh status”会输出模式。否则请加上 --server-log 运行“vivarium doctor”，保留已有的备份，恢复服务后再完成其余步骤。',
   stopClients: '停止所有会写入的应用，让备份包含全部写入。先不要重启任何服务器。',
   startClients: '重新启动各应用。',
   before: '运行“vivarium doctor”。如果它提示不要重启某个要保留的成员，请先处理该问题。',
@@ -28,7 +28,7 @@ export const zh: typeof en = {
     `把修改后的 zoo.cfg 复制到新服务器。为它设置 clientPort，把文件中的本机地址改成它自己的，并使用新的 dataDir，在其中的 myid 文件写入 ${id}。`,
   retire: (name) => `永久停止 ${name}，并保留它的文件。`,
   noMode:
-    '没有输出角色，该成员也没有在事务日志被删后仍在运行。否则不要停止任何成员，请在能连接它的机器上运行“vivarium doctor”。',
+    '没有输出模式，该成员也没有在事务日志被删后仍在运行。否则不要停止任何成员，请在能连接它的机器上运行“vivarium doctor”。',
   compareSaved: (names, serving) => `把从 ${names} 保存的树与 ${serving} 当前的树进行比较。`,
   compareFiles: (names) =>
     `检查 ${names} 的文件中是否有集群缺少的写入。请对该成员的数据目录或其副本运行此命令。`,

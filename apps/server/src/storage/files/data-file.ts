@@ -57,7 +57,7 @@ function describe(path: string, problem: FileReport['problem'], cause: unknown):
   const kind = storeKindOf(path);
   const text = `${is}${why}. ${STORE_TEXTS[kind].lost} ${fix ?? STORE_TEXTS[kind].fix}`;
   if (fix !== null || !REWRITTEN.includes(kind)) return text;
-  return `${text} When Vivarium rewrites it, the damaged content will be saved as ${basename(asidePath(path))}.`;
+  return `${text} When Vivarium rewrites it, the corrupt content will be saved as ${basename(asidePath(path))}.`;
 }
 
 /** Returns an unused name for the damaged content of a file. */

@@ -11,7 +11,7 @@ export const NOT_TEXT = {
   txnLog: 'it is a transaction log, not a text log; check it with "vivarium open"',
   snapshot: 'it is a snapshot, not a text log; check it with "vivarium open"',
   archive: 'it is compressed in a format other than gzip; extract it first',
-  damagedGzip: 'the gzip file is damaged or incomplete',
+  damagedGzip: 'the gzip file is corrupt or incomplete',
 } as const;
 
 /** The first bytes of ZooKeeper's data files, and of ZIP, bzip2, xz, zstd and 7z. */

@@ -14,6 +14,7 @@ const SILENT = {
   about: 'zk-2',
   level: 'now',
   value: null,
+  text: { en: 'zk-2 is not responding', zh: 'zk-2 无应答' },
   sinceMs: SINCE,
   endedMs: null,
 } as const;
@@ -170,7 +171,7 @@ describe('a message', () => {
       title: 'Payments <1> · PROD',
       about: 'zk-2',
       value: null,
-      text: 'zk-2 does not answer',
+      text: 'zk-2 is not responding',
       since: '2026-12-23T03:04:05.000Z',
       ended: null,
       url: PAGE,
@@ -184,7 +185,7 @@ describe('a message', () => {
   it('is one text for Slack, with its markup escaped', () => {
     const { text } = messageFor({ kind: 'slack' }, ended, SENDER, SINCE) as { readonly text: string };
     expect(text).toBe(
-      ':white_check_mark: Resolved: zk-2 does not answer (Payments &lt;1&gt; · PROD, after 5 min). ' +
+      ':white_check_mark: Resolved: zk-2 is not responding (Payments &lt;1&gt; · PROD, after 5 min). ' +
         `<${PAGE}|Open Vivarium>`,
     );
   });

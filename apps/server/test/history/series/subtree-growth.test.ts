@@ -79,7 +79,7 @@ it('sets a file aside that it cannot read', async () => {
   const growth = await open();
   await pass(growth, 1);
   await growth.close();
-  expect(logged).toEqual([expect.stringMatching(/is damaged.*subtrees\.json\.unreadable/)]);
+  expect(logged).toEqual([expect.stringMatching(/is corrupt.*subtrees\.json\.unreadable/)]);
   expect(await readFile(join(dir, 'subtrees.json.unreadable'), 'utf8')).toContain('"x"');
 });
 

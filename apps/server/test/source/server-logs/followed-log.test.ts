@@ -82,7 +82,7 @@ it.each([
   ['a transaction log', Buffer.from('ZKLG\0\0\0\x02\0\0\0\0'), 'it is a transaction log'],
   ['a gzipped snapshot', gzipSync('ZKSN\0\0\0\x02\0\0\0\0'), 'it is a snapshot'],
   ['a ZIP archive', Buffer.from('PK\x03\x04 and so on'), 'extract it first'],
-  ['a truncated gzip file', gzipSync(ENTRY.join('\n')).subarray(0, 40), 'damaged or incomplete'],
+  ['a truncated gzip file', gzipSync(ENTRY.join('\n')).subarray(0, 40), 'corrupt or incomplete'],
 ])('says that %s cannot be read as a log', async (_, bytes, fault) => {
   writeFileSync(path, bytes);
   await follow();

@@ -76,7 +76,7 @@ const CASES: readonly (readonly [string, readonly string[], ...Partial<LogProble
     { kind: 'cannot-load', part: 'snapshot', damage: 'missing' },
   ],
   [
-    'a damaged snapshot',
+    'a corrupt snapshot',
     [
       line('Reading snapshot /d/snapshot.0'),
       line('problem reading snap file /d/snapshot.0'),

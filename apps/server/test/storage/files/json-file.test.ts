@@ -137,9 +137,9 @@ describe('JsonFile', () => {
 });
 
 it.each([
-  ['', 'is damaged'],
-  ['{"version":1,"entries":[{"n":', 'is damaged'],
-  ['{"version":1,"entries":[{}]}', 'is damaged'],
+  ['', 'is corrupt'],
+  ['{"version":1,"entries":[{"n":', 'is corrupt'],
+  ['{"version":1,"entries":[{}]}', 'is corrupt'],
   ['{"version":2,"entries":[]}', 'was written by a newer version of Vivarium'],
 ])('a shared list with the content %j can be neither read nor changed', async (text, message) => {
   const { path, problems } = await storedFolder();

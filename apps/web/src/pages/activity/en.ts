@@ -182,7 +182,7 @@ export const en = {
   'range.all@files': 'All logs',
   'reading@files': 'Reading the logs…',
   'failed@files': 'The logs could not be read.',
-  'unseen.why@files': 'missing or damaged in the logs',
+  'unseen.why@files': 'missing or corrupt in the logs',
   'limit.tap@files': 'Logs identify sessions, not hosts. Failed writes are not listed or counted.',
 } satisfies Catalogue;
 

@@ -30,7 +30,7 @@ export const en = {
   'column.modes.hint': 'The member’s modes and outages over time',
   'column.requests': 'Requests/s',
   'column.member': 'Member',
-  'column.mode': 'Status',
+  'column.mode': 'Mode',
   'column.lag': 'Lag',
   'column.latency': 'Latency',
   'column.latency.hint': 'Average request latency, as measured by the member',

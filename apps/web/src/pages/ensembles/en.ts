@@ -6,7 +6,7 @@ export const en = {
   'head.noQuorum': ({ name }) => `${name} has no quorum`,
   'head.unknown': ({ name }) => `${name} is not responding`,
   'head.attention': ({ name }) => `${name} needs attention`,
-  'head.soon': ({ name }) => `${name} needs attention soon`,
+  'head.soon': ({ name }) => `${name} has warnings`,
   'head.failed': ({ name }) => `Monitoring of ${name} failed to start`,
   'head.starting': ({ n, all }) =>
     `Monitoring is starting for ${formatInteger(n)} of ${plural(all, 'ensemble', 'ensembles')}.`,

@@ -24,7 +24,7 @@ export const en = {
   'legend.missing': 'only in other copies',
   zoom: 'Range to show',
   'zoom.all': 'All files',
-  'zoom.damage': 'Around the damage',
+  'zoom.damage': 'Around the corruption',
   axis: 'zxid and local time',
   openIn: 'Open this copy in',
   lane: ({ name }) => `Snapshots and logs of ${name}`,
@@ -38,7 +38,7 @@ export const en = {
   'column.zxids': 'Zxids',
   'column.time': 'Last transaction (local)',
   'column.size': 'Size',
-  'column.damage': 'Damage',
+  'column.damage': 'Corruption',
   damageAt: ({ text, byte }) => `${text}, at byte ${formatInteger(byte)}`,
 
   advice: 'What to do',

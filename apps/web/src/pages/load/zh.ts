@@ -63,7 +63,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'paths.caption': ({ share, path }) => `${share} 的读取发往 ${path}。`,
   'paths.rest': ({ n }) => `其他 ${formatInteger(n)} 个路径`,
   'paths.source': '来自每个成员的 mntr。ZooKeeper 不报告哪个客户端读取了哪个路径。',
-  'paths.own': ({ rate }) => `未计入本仪表盘的读取，估计每秒 ${rate} 次。`,
+  'paths.own': ({ rate }) => `未计入本控制台的读取，估计每秒 ${rate} 次。`,
   'paths.none': '各成员尚未统计到读取或写入。',
   'paths.needs': '需要 mntr 命令，但没有成员应答。',
   'paths.old': ({ members }) => `需要 ZooKeeper 3.6 或更高版本：${members} 的 mntr 没有按路径的计数。`,

@@ -84,7 +84,7 @@ export const en = {
   'ensemble.split': 'not a single ensemble',
   'ensemble.differ': 'member lists differ',
   'members.member': 'Member',
-  'members.role': 'Role',
+  'members.role': 'Mode',
   'column.application': 'Application',
   'column.znodes': 'Znodes',
   'column.writes': 'Writes',

@@ -114,7 +114,7 @@ export const zh: Record<keyof typeof en, Message> = {
     `${ephemerals} 个临时节点会被删除，无法确定有多少会话会收到通知。被关闭会话的客户端将收到 SESSIONEXPIRED，须新建会话。此操作无法撤销。`,
   closeUnknown:
     '该会话的临时节点会被删除，数量未知。其客户端将收到 SESSIONEXPIRED，须新建会话。此操作无法撤销。',
-  closeOwn: '这是 Vivarium 自己的会话：仪表盘会立即新建一个。',
+  closeOwn: '这是 Vivarium 自己的会话：控制台会立即新建一个。',
   closed: ({ alias }) => `${alias} 已关闭`,
   closedVanished: ({ alias, n }) => `${alias} 已关闭，删除了 ${n} 个临时节点`,
   notOurs: '无法从这里关闭该会话。停止其客户端后，会话将在超时后过期。',

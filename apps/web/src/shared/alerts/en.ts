@@ -55,7 +55,7 @@ export const en = {
   noDestinations:
     'No alert destinations are configured. To send alerts to a chat service, Alertmanager, or a webhook, save a file like this:',
   'noDestinations.restart':
-    'For vivarium serve, add these lines to vivarium.yaml and restart Vivarium. Otherwise, restart it with this option:',
+    'For vivarium serve, add these lines to vivarium.yaml, which reloads automatically. Otherwise, restart Vivarium with this option:',
   'kind.webhook': 'Webhook',
   'kind.slack': 'Slack',
   'kind.alertmanager': 'Alertmanager',

@@ -50,7 +50,7 @@ export const zh: Record<keyof typeof en, Message> = {
   destinations: '告警消息发送到',
   noDestinations: '告警不会发送到任何地方。如需发送到群聊、Alertmanager 或 Webhook，请先保存这样一个文件：',
   'noDestinations.restart':
-    '使用 vivarium serve 时，把这几行写入 vivarium.yaml 后重启；否则加上这个参数重启：',
+    '使用 vivarium serve 时，把这几行写入 vivarium.yaml，它会自动重新加载；否则加上这个参数重启：',
   'kind.webhook': 'Webhook',
   'kind.slack': 'Slack',
   'kind.alertmanager': 'Alertmanager',

@@ -10,7 +10,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'source.election-probe': '选举探测（probe）',
   'source.observer-tap': '事务订阅（tap）',
   'gives.member-feed': '成员之间的每条消息，实时可见。',
-  'gives.status-poll': '来自 srvr 和 mntr 的角色、zxid、延迟与计数。',
+  'gives.status-poll': '来自 srvr 和 mntr 的模式、zxid、延迟与计数。',
   'gives.election-probe': '各成员在选举中经历的阶段和最终的选票。',
   'gives.observer-tap':
     'Vivarium 以 ZooKeeper observer 身份连接，接收每个事务，并保存节点树的副本，因此无需从成员读取。',
@@ -96,8 +96,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'column.gives': '提供的信息',
   sight: '此连接看不到的内容',
   'sight.none': '目前没有发现缺失的内容。',
-  'sight.members': '成员的角色和指标',
-  'sight.members.which': ({ names }) => `未观测：${names}。`,
+  'sight.members': '成员的模式和指标',
+  'sight.members.which': ({ names }) => `状态未知：${names}。`,
   'sight.members.check': '请检查本机的网络、VPN 或隧道，以及这些成员是否在运行。Vivarium 会持续重试。',
   'sight.members.add':
     'Vivarium 没有能连接到这些成员的地址。请在此连接中为每个成员添加一个地址（例如转发的端口），或通过 SOCKS 代理连接。',

@@ -17,7 +17,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   NOTEMPTY: { meaning: '该节点仍有子节点，无法删除。', next: '打开它，先删除子节点。' },
   NOAUTH: {
-    meaning: '此节点的 ACL 没有授予仪表盘所需的权限。',
+    meaning: '此节点的 ACL 没有授予控制台所需的权限。',
     next: '以有权限的身份认证，或请其所有者授予权限。',
   },
   NOCHILDRENFOREPHEMERALS: { meaning: '父节点是临时节点，不能有子节点。', next: '请在持久节点下创建。' },
@@ -36,9 +36,9 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   QUOTAEXCEEDED: { meaning: '此操作会超出上级节点的硬配额。', next: '提高配额，或删除其下的内容。' },
   NOTREADONLY: { meaning: '该成员暂时只读：它失去了多数派。', next: '等多数派恢复后再试。' },
   CONNECTIONLOSS: { meaning: '请求发出之前，与成员的连接已断开。', next: '正在重新连接；成员应答后再试。' },
-  SESSIONEXPIRED: { meaning: '仪表盘的 ZooKeeper 会话已过期。', next: '正在建立新的会话；请稍后再试。' },
+  SESSIONEXPIRED: { meaning: '控制台的 ZooKeeper 会话已过期。', next: '正在建立新的会话；请稍后再试。' },
   OPERATIONTIMEOUT: { meaning: '成员没有及时应答。', next: '请检查该成员的状态，然后重试。' },
-  AUTHFAILED: { meaning: '成员拒绝了仪表盘的凭据。', next: '检查 scheme 和所填的凭据。' },
+  AUTHFAILED: { meaning: '成员拒绝了控制台的凭据。', next: '检查 scheme 和所填的凭据。' },
   MARSHALLINGERROR: {
     meaning: '请求过大，或成员无法读取该请求。',
     next: '如果数据很大，请检查成员和客户端配置中的 jute.maxbuffer。',
@@ -89,11 +89,11 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '配置文件中的页面地址是 {about}，而浏览器使用了另一种协议。',
     next: '请把浏览器地址栏中的地址写入 `server:` 下的 `publicUrl`，然后重新启动 Vivarium。',
   },
-  BAD_ORIGIN: { meaning: '请求来自其他网站。', next: '请通过此服务器的地址打开仪表盘。' },
+  BAD_ORIGIN: { meaning: '请求来自其他网站。', next: '请通过此服务器的地址打开控制台。' },
   BAD_REQUEST: { meaning: '服务器无法识别此请求。', next: '请重新加载页面；页面版本可能比服务器旧。' },
   TOO_MANY: {
     meaning: '同时打开的页面、命令行或发出的请求过多。',
-    next: '关闭此仪表盘的其他页面，再试一次。',
+    next: '关闭此控制台的其他页面，再试一次。',
   },
   NOT_FOUND: { meaning: '此地址没有内容。', next: '返回节点树。' },
   NOT_EMBEDDED: {
@@ -101,7 +101,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请使用它们所在机器上的工具。',
   },
   CANNOT_HAND_OVER: {
-    meaning: '只有运行 Vivarium 的 leader 才能移交 leader 角色。',
+    meaning: '只有运行 Vivarium 自带 ZooKeeper 服务器的 leader 才能移交 leader 角色。',
     next: '请直接停止 leader。其他成员会选出新的 leader，它的客户端会重新连接。',
   },
   NOT_HANDED_OVER: {
@@ -203,8 +203,8 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请添加带 admin 权限的条目，或确认此 ACL 今后不再修改。digest 的 id 格式为 user:hash。',
   },
   LOCKS_DASHBOARD: {
-    meaning: '设置后仪表盘可能无法再修改此 ACL，也无法撤销这次更改。',
-    next: '为仪表盘添加一个条目，或先以此 ACL 中的用户身份认证；也可以直接确认。',
+    meaning: '设置后控制台可能无法再修改此 ACL，也无法撤销这次更改。',
+    next: '为控制台添加一个条目，或先以此 ACL 中的用户身份认证；也可以直接确认。',
   },
   LIMIT_UNKNOWN: {
     meaning:
@@ -339,11 +339,11 @@ export const zhLimits: Record<Limit, FaultText> = {
     next: '请按子树分几次导入，或减少别名。',
   },
   ARCHIVE_ENTRIES: {
-    meaning: '文件夹或 ZIP 压缩包最多包含 50,000 个文件和文件夹。',
-    next: '请按子文件夹分几次导入。',
+    meaning: '目录或 ZIP 压缩包最多包含 50,000 个文件和目录。',
+    next: '请按子目录分几次导入。',
   },
   ZIP_EXPORT: {
-    meaning: 'ZIP 压缩包最多包含 50,000 个文件和文件夹，合计最多 256 MiB。',
+    meaning: 'ZIP 压缩包最多包含 50,000 个文件和目录，合计最多 256 MiB。',
     next: '请导出较小的子树，或改用 JSON 行格式。',
   },
   LINE: { meaning: '第 {1} 行过长：导出文件的一行最多 64 MiB。', next: '请删除该行。' },

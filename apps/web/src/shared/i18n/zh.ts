@@ -83,7 +83,7 @@ export const zh = {
   'narrowed.title': '目前只 watch 已打开的 znode',
   'narrowed.text': ({ time }) =>
     `${time} 时 znode 变更过快，Vivarium 来不及接收。写入回落之前，其他 znode 和应用的信息会延迟更新。`,
-  'version.newer': '仪表盘有新版本可用。',
+  'version.newer': '控制台有新版本可用。',
   'part.fault': '无法加载页面的这一部分。请重新加载页面后再试。',
   'session.noId': ({ n }) => `ID 不可见（#${n}）`,
   'sight.link': '如何启用',
@@ -104,9 +104,9 @@ export const zh = {
   'verdict.leaderUnseen.uncertain': '观测不到 leader，尚不能确定写入是否正常。',
   'verdict.leaderUnseen.silent': 'leader 无应答，尚不能确定写入是否正常。',
   'verdict.unanswered': ({ n, voters }) => `${voters} 个投票成员中有 ${n} 个无应答。`,
-  'verdict.unobserved': ({ n, voters }) => `${voters} 个投票成员中有 ${n} 个未观测。`,
+  'verdict.unobserved': ({ n, voters }) => `${voters} 个投票成员中有 ${n} 个状态未知。`,
   'verdict.electing.uncertain': '已观测的成员都没有 leader。',
-  'verdict.down.uncertain': '未观测：从本机连接不到任何成员。',
+  'verdict.down.uncertain': '状态未知：从本机连接不到任何成员。',
   'verdict.noQuorum.weighted': ({ n, voters }) =>
     `失去多数派：${voters} 个投票成员中 ${n} 个可达，按分组和权重计算不足。`,
   'verdict.electing': ({ n, voters }) =>

@@ -36,8 +36,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'zip.export': ({ path }) => `将 ${path} 下载为 ZIP 压缩包`,
   'zip.importPlan': ({ target }) => `预览将 ZIP 压缩包上传到 ${target}`,
   'zip.import': ({ target }) => `将 ZIP 压缩包上传到 ${target}`,
-  'folder.importPlan': ({ target }) => `预览将文件夹上传到 ${target}`,
-  'folder.import': ({ target }) => `将文件夹上传到 ${target}`,
+  'folder.importPlan': ({ target }) => `预览将目录上传到 ${target}`,
+  'folder.import': ({ target }) => `将目录上传到 ${target}`,
   'kind.search': ({ path, query }) => `在 ${path} 下搜索“${query}”`,
   'kind.replacePlan': ({ path, query }) => `预览替换 ${path} 下的“${query}”`,
   'withheld.replacePlan': ({ path }) => `预览替换 ${path} 下的文本`,
@@ -226,8 +226,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'warn.wider': ({ n }) => `权限将放宽：${formatInteger(n)} 个节点的新 ACL 比现在更宽松。`,
   'warn.widerThanParent': ({ n }) => `权限将放宽：${formatInteger(n)} 个新节点的 ACL 比父节点更宽松。`,
   'warn.undoTooLarge': '此操作无法撤销：节点太多或数据太大。请先导出，或改为处理较小的子树。',
-  'warn.noUndo': ({ n }) => `${formatInteger(n)} 次写入无法撤销：仪表盘无权完整读取原有的数据或 ACL。`,
-  'warn.undoDenied': ({ n }) => `${formatInteger(n)} 次写入无法撤销：ACL 未授予仪表盘所需的权限。`,
+  'warn.noUndo': ({ n }) => `${formatInteger(n)} 次写入无法撤销：控制台无权完整读取原有的数据或 ACL。`,
+  'warn.undoDenied': ({ n }) => `${formatInteger(n)} 次写入无法撤销：ACL 未授予控制台所需的权限。`,
   'warn.undoOversized': ({ n }) => `${formatInteger(n)} 次写入无法撤销：写回原值会超过 jute.maxbuffer。`,
   'warn.undoOverQuota': ({ n }) =>
     `${formatInteger(n)} 次写入在撤销时可能超出硬配额。如果服务器启用了 enforceQuota，请先调高配额再撤销。`,
@@ -237,7 +237,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'warn.insideWord': ({ n }) =>
     `在 ${formatInteger(n)} 个值中，这段文本是更长的数字或名称的一部分。勾选“全字匹配”可跳过这些位置。`,
   'warn.unticked': ({ flag }) => `带有“${flag}”警告的行均未勾选。`,
-  'warn.denied': ({ n }) => `预计 ${formatInteger(n)} 次写入会失败：ACL 没有授予仪表盘所需的权限。`,
+  'warn.denied': ({ n }) => `预计 ${formatInteger(n)} 次写入会失败：ACL 没有授予控制台所需的权限。`,
   'warn.belowProtected': ({ n }) =>
     `任务将跳过受保护路径下的 ${formatInteger(n)} 个节点。如需写入，请在该路径上另行发起任务。`,
   'warn.overHardQuota': ({ n }) =>
@@ -298,7 +298,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'value.binary': ({ size }) => `非文本，${size}`,
   'value.cut': ({ size }) => `（共 ${size}）`,
   'why.coded': ({ reason, code }) => `${reason}（${code}）`,
-  'why.NOAUTH': '仪表盘没有所需的权限',
+  'why.NOAUTH': '控制台没有所需的权限',
   'why.CHILDREN_UNREADABLE': '无权列出其子节点，因此不包括它们',
   'why.INVALIDACL': '服务器不接受该 ACL',
   'why.NOCHILDRENFOREPHEMERALS': '父节点是临时节点',

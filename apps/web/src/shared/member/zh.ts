@@ -2,7 +2,7 @@ import type { Message } from '../i18n/message.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
-  which: ({ names }) => `未观测：${names}。`,
+  which: ({ names }) => `状态未知：${names}。`,
   inSync: ({ n, all }) => `leader 报告 ${all} 个 follower 中有 ${n} 个已连接。`,
   clients: '客户端',
   'clients.hint': '客户端连接数，不含 Vivarium 自身的连接',

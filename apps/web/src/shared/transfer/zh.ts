@@ -6,7 +6,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'export.selected': ({ path }) => `导出 ${path} 下选中的节点`,
   'export.note': '每个节点及其所有下级各写成一行 JSON，包括数据、ACL 和 stat。',
   'export.files':
-    '保存为文件夹，与 Solr 的 zk downconfig 相同。文件无法保存 ACL、临时节点以及容器和 TTL 类型；未保存的内容会在结果中列出。',
+    '保存为目录，与 Solr 的 zk downconfig 相同。文件无法保存 ACL、临时节点以及容器和 TTL 类型；未保存的内容会在结果中列出。',
   'export.done': ({ n }) => `已导出 ${n} 个节点`,
   'export.format': '格式',
   'export.jsonl': 'JSON 行，含 ACL',
@@ -15,16 +15,16 @@ export const zh: Record<keyof typeof en, Message> = {
   'import.title': ({ path }) => `导入到 ${path}`,
   'import.stay': '上传内容中没有对应文件的节点不会被删除。',
   'import.note':
-    '文件夹或 ZIP 压缩包会导入为一棵子树，每个文件一个节点。单个文件或粘贴的文本可以是 Vivarium、zkui、ZooNavigator、zk-shell 和 zoocreeper 的导出文件，JSON 或 YAML 格式的树，properties 文件，两列的表格，或每行一个 /path=value 的文件。确认将要进行的更改后才会写入。',
+    '目录或 ZIP 压缩包会导入为一棵子树，每个文件一个节点。单个文件或粘贴的文本可以是 Vivarium、zkui、ZooNavigator、zk-shell 和 zoocreeper 的导出文件，JSON 或 YAML 格式的树，properties 文件，两列的表格，或每行一个 /path=value 的文件。确认将要进行的更改后才会写入。',
   'import.text': '或粘贴文本',
   'import.preview': '预览',
   'import.overwriteText': '覆盖与文本内容不同的已有节点',
   'import.file': '文件',
   'import.choose': '选择文件…',
-  'import.chooseFolder': '选择文件夹…',
+  'import.chooseFolder': '选择目录…',
   'import.noFile': '或拖放到此处',
   'import.folder': ({ name, n, size }) => `${name}/ · ${n} 个文件 · ${size}`,
-  'import.noEmptyFolders': '浏览器会略过空的子文件夹。如需保留，请把文件夹拖放到此处。',
+  'import.noEmptyFolders': '浏览器会略过空的子目录。如需保留，请把目录拖放到此处。',
   'import.unreadable': '浏览器无法读取部分文件。请检查文件权限，然后重新选择。',
   'import.holdsFiles': ({ n }) => `共 ${n} 个文件待导入。`,
   'target.askFiles': '要把这些文件导入到哪里？请在目标路径后补上名称，或直接选择：',
@@ -80,14 +80,14 @@ export const zh: Record<keyof typeof en, Message> = {
   'finding.BACKSLASH': ({ line, times }) =>
     `第 ${line} 行含有单个反斜杠${Number(times) > 1 ? `（共 ${times} 行）` : ''}。与 Java 一致，它表示转义，不会写入节点。如需保留，请写成 \\\\。`,
   'finding.GUANO':
-    '名为 _znode 的文件会导入为子节点。如果它们保存的是所在文件夹的值（如 guano 的导出），请改名为 zknode.data。',
+    '名为 _znode 的文件会导入为子节点。如果它们保存的是所在目录的值（如 guano 的导出），请改名为 zknode.data。',
   'finding.REMARK': ({ line, times }) =>
     `第 ${line} 行：“#”及其后的文字会一并写入节点${Number(times) > 1 ? `（共 ${times} 个）` : ''}。注释请单独写一行。`,
   'finding.AS_WRITTEN': ({ line, times }) =>
     `第 ${line} 行：值带有引号或以空格结尾${Number(times) > 1 ? `（共 ${times} 个）` : ''}，这些字符会一并写入节点。`,
   'finding.HIDDEN_FILES': ({ about, times }) =>
-    `名称以点开头的文件和文件夹不会导入：${about}${Number(times) > 1 ? ` 等 ${times} 个` : ''}。`,
-  'finding.SOLR_CONF': '这是 Solr 的 configset。与 zk upconfig 一样，只导入其中 conf 文件夹的内容。',
+    `名称以点开头的文件和目录不会导入：${about}${Number(times) > 1 ? ` 等 ${times} 个` : ''}。`,
+  'finding.SOLR_CONF': '这是 Solr 的 configset。与 zk upconfig 一样，只导入其中 conf 目录的内容。',
   'entry.PATH': '不能用作节点名：名称不能含控制字符或表情符号',
   'entry.REPEATED': '压缩包中此节点重复，以第一个文件为准',
   'entry.PARENT': '上级节点被跳过，因此也被跳过',
@@ -108,17 +108,17 @@ export const zh: Record<keyof typeof en, Message> = {
   'file.FIELD': ({ line }) => `第 ${line} 行有字段缺失或有误。`,
   'file.LIST': ({ line }) => `第 ${line} 行：JSON 或 YAML 列表的元素没有名称，无法转换为 znode。`,
   'file.NOT_GBK': ({ line }) => `第 ${line} 行不是 GBK。请改选 Latin-1，或将文件另存为 UTF-8。`,
-  'file.TAR': '这是 tar 归档文件。请解包后选择文件夹，或改用 ZIP 打包。',
+  'file.TAR': '这是 tar 归档文件。请解包后选择目录，或改用 ZIP 打包。',
   'file.BINARY': '这不是文本文件。',
   'file.ALIAS_CYCLE': ({ line }) => `第 ${line} 行：别名包含了它自身，树会无限展开。`,
   'file.VERSION': '无法识别导出格式的版本，文件可能由更高版本的 Vivarium 生成。',
   'file.EMPTY': '文件中没有节点：文件为空，或只有注释。',
   'file.GZIP': 'gzip 压缩的文件已损坏。',
   'file.ZIP': 'ZIP 压缩包已损坏或不完整，请重新复制或打包。',
-  'file.ZIP_PASSWORD': 'ZIP 压缩包已加密。请用密码解压，然后选择文件夹。',
+  'file.ZIP_PASSWORD': 'ZIP 压缩包已加密。请用密码解压，然后选择目录。',
   'file.ZIP_OUTSIDE': ({ name }) => `“${name}”指向压缩包之外。请用相对路径重新打包。`,
   'file.ZIP_LINK': ({ name }) => `“${name}”是链接。请打包文件本身。`,
-  'file.ZIP_METHOD': ({ name }) => `“${name}”的压缩方式不是 Deflate。请先解压，然后选择文件夹。`,
+  'file.ZIP_METHOD': ({ name }) => `“${name}”的压缩方式不是 Deflate。请先解压，然后选择目录。`,
   'file.ZIP_SIZE': ({ name }) => `“${name}”解压后比压缩包声明的更大。请重新打包。`,
   'file.ZIP_ENTRY': ({ name }) => `压缩包中的“${name}”已损坏，请重新复制或打包。`,
   'cause.TAB': ({ line }) => `第 ${line} 行用制表符缩进，YAML 只能用空格缩进。`,
@@ -126,7 +126,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'cause.SPACE': ({ line }) => `第 ${line} 行有特殊空格（如全角空格或网页中的不换行空格），请改用普通空格。`,
   'cause.INI': ({ line }) =>
     `第 ${line} 行是 INI 或 TOML 文件的节名，这类文件无法导入。请改写成 YAML，或每行一个 /节/键=值。`,
-  'cause.XML': '这是 XML 文件，无法作为树导入。要把它存为值，请选择它所在的文件夹。',
+  'cause.XML': '这是 XML 文件，无法作为树导入。要把它存为值，请选择它所在的目录。',
   'cause.INDENTED_EXPORT':
     '这个导出文件被 jq 等工具缩进过。每个 znode 必须占一行：请用 jq -c 转换，或使用原始文件。',
   'cause.COMMANDS': ({ line }) =>

@@ -61,7 +61,7 @@ export async function readPresent(told: Case, truth: Truth): Promise<void> {
   await visitor.open('/ensemble');
   const rows = truth.members.map(
     (each) =>
-      `${nameOf(each.sid)}.* ${answers(each) ? `${each.answer === 'not serving' ? '(not serving|electing)' : each.answer} .*${adviceOn(each, truth)}` : endsProcess(how) ? 'down' : 'no answer'}`,
+      `${nameOf(each.sid)}.* ${answers(each) ? `${each.answer === 'not serving' ? '(not serving|electing)' : each.answer} .*${adviceOn(each, truth)}` : endsProcess(how) ? 'down' : 'not responding'}`,
   );
   await visitor.read('Ensemble', visitor.page.getByTestId(/^member-card-/), says(...rows));
   await visitor.open('');

@@ -23,16 +23,16 @@ const texts: ApplicationMessages<BookkeeperZnode> = {
   advice: {
     gone: () => ({
       consequence: '所有 ledger 都无法读写。',
-      fix: 'bookie 应当处于运行状态。已停止的 bookie 会在日志中写明原因，例如 cookie 不匹配。',
+      fix: '请确认 bookie 正在运行。已停止的 bookie 会在日志中写明原因，例如 cookie 不匹配。',
     }),
     noLeader: () => ({
       consequence: '故障 bookie 上的 ledger 不会被复制到其他 bookie。',
-      fix: '自动恢复应当处于运行状态：可以是独立进程，也可以是设置了 autoRecoveryDaemonEnabled=true 的 bookie。列出等待恢复的 ledger：',
+      fix: '请确认自动恢复正在运行：可以是独立进程，也可以是设置了 autoRecoveryDaemonEnabled=true 的 bookie。列出等待恢复的 ledger：',
     }),
     backlog: ({ backlog: { waiting, cells } }) => ({
       text: `${count(waiting ?? 0)} 个 ledger 副本不足`,
       consequence: '若再有 bookie 故障，数据可能丢失。',
-      fix: `${cells?.bookies ?? '已下线的 bookie'} 应当处于运行状态。自动恢复只能用可写且尚未持有该 ledger 的 bookie 来替换，因此可能需要增加 bookie。列出这些 ledger：`,
+      fix: `请确认${cells?.bookies ? ` ${cells.bookies}` : '已下线的 bookie'} 正在运行。自动恢复只能用可写且尚未持有该 ledger 的 bookie 来替换，因此可能需要增加 bookie。列出这些 ledger：`,
     }),
     failoverOff: () => ({
       text: '自动恢复已关闭',
@@ -101,7 +101,7 @@ export const zh: typeof en = {
     evidence: readOnly === 0 ? '没有已注册的 bookie。' : `${count(readOnly)} 个 bookie 处于只读状态。`,
     source: 'available 的子节点',
     consequence: '无法创建或写入 ledger。',
-    fix: '已下线的 bookie 应当处于运行状态。磁盘将满时 bookie 会变为只读，此时请扩容磁盘或增加 bookie。',
+    fix: '请确认已下线的 bookie 正在运行。磁盘将满时 bookie 会变为只读，此时请扩容磁盘或增加 bookie。',
   }),
   bookieDown: (name, isRecovered) => ({
     text: `bookie ${name} 已下线`,
@@ -110,6 +110,6 @@ export const zh: typeof en = {
     consequence: isRecovered
       ? '可用于新 ledger 和自动恢复的 bookie 少了一个。'
       : '它的 ledger 可能缺少副本，且无法确认自动恢复会补上。',
-    fix: `${name} 应当处于运行状态。如果它已永久下线，只要还有 ledger 缺少副本，就请保留它的磁盘。列出这些 ledger：`,
+    fix: `请确认 ${name} 正在运行。如果它已永久下线，只要还有 ledger 缺少副本，就请保留它的磁盘。列出这些 ledger：`,
   }),
 };

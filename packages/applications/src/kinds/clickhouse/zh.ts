@@ -7,7 +7,7 @@ const few = (names: readonly string[]): string =>
   names.slice(0, 3).join('、') + (names.length > 3 ? ' 等' : '');
 
 const inactive = (gone: readonly string[]): string =>
-  `${gone.length === 0 ? '如果该表不是在最近 8 分钟内被 DROP 的，请确认它的服务器在运行。' : `${few(gone)} 应当处于运行状态。`}在运行中的服务器上，请确认表没有被 detach，并查询它只读的原因：`;
+  `${gone.length === 0 ? '如果该表不是在最近 8 分钟内被 DROP 的，请确认它的服务器在运行。' : `请确认 ${few(gone)} 正在运行。`}在运行中的服务器上，请确认表没有被 detach，并查询它只读的原因：`;
 
 const texts: ApplicationMessages<ClickHouseZnode> = {
   process: ['服务器'],
@@ -21,7 +21,7 @@ const texts: ApplicationMessages<ClickHouseZnode> = {
   advice: {
     gone: () => ({
       consequence: '复制表无法写入。仍在运行的服务器可以继续查询。',
-      fix: '服务器应当处于运行状态。如果它们仍在运行，请查询表只读的原因：',
+      fix: '请确认服务器正在运行。如果它们仍在运行，请查询表只读的原因：',
     }),
     unitsDown: ({ gone }) => ({ consequence: '这些表无法写入。', fix: inactive(gone) }),
     copiesMissing: ({ gone }) => ({
@@ -33,7 +33,7 @@ const texts: ApplicationMessages<ClickHouseZnode> = {
         return {
           text: `ClickHouse ${host} 没有执行 ON CLUSTER 语句`,
           consequence: '这些语句会超时，该服务器上的表会与其他服务器不一致。',
-          fix: `${host} 应当处于运行状态。如果它仍在运行，请确认它能在 remote_servers 中按该名称识别自己。列出这些语句：`,
+          fix: `请确认 ${host} 正在运行。如果它仍在运行，请确认它能在 remote_servers 中按该名称识别自己。列出这些语句：`,
         };
       const isDown = state === 'down';
       return {
@@ -43,7 +43,7 @@ const texts: ApplicationMessages<ClickHouseZnode> = {
           : `复制队列中有 ${count(waiting ?? 0)} 项在等待。`,
         consequence: '在该副本上查询会缺少最新的数据。',
         fix: isDown
-          ? `${replica} 应当处于运行状态。如果它仍在运行，请确认表没有被 detach，并查询表只读的原因：`
+          ? `请确认 ${replica} 正在运行。如果它仍在运行，请确认表没有被 detach，并查询表只读的原因：`
           : '请在该副本上查询原因：',
       };
     },

@@ -31,7 +31,7 @@ export const zh: typeof en = {
     ...(isOnlyLeader ? { text: '没有 leader' } : {}),
     evidence: `没有会话在 ${paths.join(' 或 ')} 持有 znode。`,
     consequence: `${name} 已停止，或无法连接 ZooKeeper。`,
-    fix: `${name} 应当处于运行状态。如果它已在运行，请检查它的日志以及 vivarium.yaml 中的路径。`,
+    fix: `请确认 ${name} 正在运行。如果它已在运行，请检查它的日志以及 vivarium.yaml 中的路径。`,
   }),
   noLeader: (name) => ({
     consequence: 'leader 负责的工作无人执行。',

@@ -14,7 +14,7 @@ export const zh: ApplicationMessages<DiscoveryZnode> = {
   advice: {
     gone: () => ({
       consequence: '客户端找不到任何服务的实例。',
-      fix: '这些服务应当处于运行状态。如果它们已在运行，请检查它们能否连接 ZooKeeper。',
+      fix: '请确认这些服务正在运行。如果它们已在运行，请检查它们能否连接 ZooKeeper。',
     }),
     unitsDown: ({ units }) => {
       const [{ name, copies }] = units;

@@ -28,7 +28,7 @@ const texts: ApplicationMessages<DruidZnode> = {
   advice: {
     gone: () => ({
       consequence: '查询和数据摄入都会失败。',
-      fix: 'Druid 的各项服务应当处于运行状态。如果它们仍在运行，请在日志中查找连不上 ZooKeeper 的原因。',
+      fix: '请确认 Druid 的各项服务正在运行。如果它们仍在运行，请在日志中查找连不上 ZooKeeper 的原因。',
     }),
     noLeader: ({ leader: { role } }) => ({
       consequence:

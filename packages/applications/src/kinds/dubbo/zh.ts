@@ -34,7 +34,7 @@ const noProvider: Adviser['noProvider'] = ({ units }) => {
       text,
       evidence: `${first.name} 的映射缺失或不完整。正在运行但未注册该接口的应用：${unmapped}。`,
       consequence: `没有映射时启动的消费者找不到提供该服务的应用。${FAILS}`,
-      fix: `提供该服务的应用应当处于运行状态。如果它正在运行（${unmapped}），请在它的日志中查找未写入映射的原因。`,
+      fix: `请确认提供该服务的应用正在运行。如果它正在运行（${unmapped}），请在它的日志中查找未写入映射的原因。`,
     };
   if (disabled !== undefined)
     return {
@@ -86,7 +86,7 @@ export const zh: ApplicationMessages<DubboZnode> = {
   advice: {
     gone: () => ({
       consequence: '没有任何提供者或消费者注册，新启动的消费者找不到服务。',
-      fix: '提供者应当处于运行状态。如果它们已在运行，请检查它们能否连接 ZooKeeper。',
+      fix: '请确认提供者正在运行。如果它们已在运行，请检查它们能否连接 ZooKeeper。',
     }),
     noProvider,
   },

@@ -22,7 +22,7 @@ export const zh: ApplicationMessages<ElasticJobZnode> = {
   advice: {
     gone: () => ({
       consequence: '该命名空间下的作业都不会运行。',
-      fix: '包含这些作业的应用应当处于运行状态。',
+      fix: '请确认包含这些作业的应用正在运行。',
     }),
     unitsDown: ({ units }) => {
       const [{ name, path, copies }] = units;
@@ -31,7 +31,7 @@ export const zh: ApplicationMessages<ElasticJobZnode> = {
         consequence: `${units.length > 1 ? '这些作业' : `${name} `}不会运行。`,
         fix:
           disabled === undefined
-            ? `包含 ${name} 的应用应当处于运行状态。作业的状态可在 ElasticJob 控制台中查看。`
+            ? `请确认包含 ${name} 的应用正在运行。作业的状态可在 ElasticJob 控制台中查看。`
             : `服务器 ${disabled} 已对 ${name} 禁用。如非有意，请在 ElasticJob 控制台中启用它，或把 ${path}/servers/${disabled} 的值改为 ENABLED。`,
       };
     },

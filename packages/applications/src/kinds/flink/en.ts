@@ -8,7 +8,7 @@ export const enTexts = {
   checkpointsFail: (job: string, last: number, failed: number): FindingText => ({
     text: `job ${job} is not completing checkpoints`,
     evidence: `${count(failed)} checkpoints have started since checkpoint ${last}, and none has completed.`,
-    source: "the job's checkpoint counter",
+    source: 'the job’s checkpoint counter',
     consequence:
       'Transactional sinks are not committing, and after a failure the job will repeat all work since that checkpoint.',
     fix: 'Check why the last checkpoint failed. Common causes are backpressure and unreachable checkpoint storage.',
@@ -20,13 +20,13 @@ function ifUnrecoverable(units: readonly Unit[] = []): string {
   const [job] = units;
   if (job === undefined) return '';
   const file = typeof job.cells?.file === 'string' ? ` (for ${job.name}, this is ${job.cells.file})` : '';
-  return ` If it exits with "Could not recover job", that job's stored file is missing${file}. The job cannot be recovered without that file. Keep the job's znodes, because they identify its last checkpoint.`;
+  return ` If it exits with "Could not recover job", that job’s stored file is missing${file}. The job cannot be recovered without that file. Keep the job’s znodes, because they identify its last checkpoint.`;
 }
 
 const plan = ({ job }: Names) => ({
   is: `submitted job ${job}. It points to the file that a JobManager uses to recover the job.`,
   ifDeleted:
-    "The job is not recovered after the next leader change, and the JobManager may stop it immediately. Flink's own command cancels the job and, by default, discards its checkpoints.",
+    'The job is not recovered after the next leader change, and the JobManager may stop it immediately. Flink’s own command cancels the job and, by default, discards its checkpoints.',
 });
 const counter = ({ job }: Names) => ({
   is: `the next checkpoint ID for job ${job}.`,

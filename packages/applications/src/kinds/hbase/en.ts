@@ -77,14 +77,14 @@ export const en: ApplicationMessages<HBaseZnode> = {
         };
       return {
         consequence,
-        fix: "The master assigns hbase:meta after it has split the failed server's WALs. If this does not finish, search the master's log for hbase:meta.",
+        fix: 'The master assigns hbase:meta after it has split the failed server’s WALs. If this does not finish, search the master’s log for hbase:meta.',
       };
     },
     backlog: ({ backlog: { cells } }) => {
       if (cells === undefined)
         return {
           consequence: 'A region cannot be read or written while it is in transition.',
-          fix: "Search the master's log for these regions, and check the tables with this read-only command:",
+          fix: 'Search the master’s log for these regions, and check the tables with this read-only command:',
           copy: 'hbase hbck',
         };
       if (cells.state === 'disabled')
@@ -161,7 +161,7 @@ export const en: ApplicationMessages<HBaseZnode> = {
     peer: ({ peer }) => ({
       is: `replication peer ${peer}.`,
       ifDeleted:
-        "Replication to this peer stops, and its queues may be left behind. HBase's own command also removes the queues, so the queued edits never reach the peer.",
+        'Replication to this peer stops, and its queues may be left behind. HBase’s own command also removes the queues, so the queued edits never reach the peer.',
     }),
     log: ({ queue }) => ({
       is: `a WAL in queue ${queue} that has not been fully replicated yet.`,

@@ -35,7 +35,7 @@ export const zh: ApplicationMessages<HBaseZnode> = {
   advice: {
     gone: () => ({
       consequence: '所有表都无法读写。',
-      fix: 'master 和 region server 应当处于运行状态。',
+      fix: '请确认 master 和 region server 正在运行。',
     }),
     noLeader: ({ model }) => ({
       consequence: '已打开的 region 仍可服务，但故障服务器上的 region 会一直离线，也无法建表或改表。',
@@ -58,7 +58,7 @@ export const zh: ApplicationMessages<HBaseZnode> = {
         return {
           text: '没有运行中的 region server',
           consequence: '所有表都无法读写。',
-          fix: `region server 应当处于运行状态${gone.length > 0 ? `，例如 ${gone[0]}` : ''}。`,
+          fix: `请确认 region server 正在运行${gone.length > 0 ? `，例如 ${gone[0]}` : ''}。`,
         };
       if (!hasLive(model, 'master'))
         return {

@@ -24,7 +24,7 @@ function nobodyActive({ model, root }: RuleInput): Advice {
       winner === undefined
         ? `No failover controller holds the lock. ${last} was the last active NameNode.`
         : `${winner} holds the lock but has not fenced ${last}, the last active NameNode.`,
-    fix: `Check that NameNode ${last} and its failover controller (zkfc) are running. Another NameNode must fence ${last} before it can take over. If ${last} stays down, look for fencing errors in the other controller's log and check dfs.ha.fencing.methods. To list the NameNode states, run:`,
+    fix: `Check that NameNode ${last} and its failover controller (zkfc) are running. Another NameNode must fence ${last} before it can take over. If ${last} stays down, look for fencing errors in the other controller’s log and check dfs.ha.fencing.methods. To list the NameNode states, run:`,
   };
 }
 
@@ -34,7 +34,7 @@ export const en: ApplicationMessages<HdfsZnode> = {
     nameNode: {
       noun: 'NameNode',
       label: 'NameNode',
-      impact: "This session belongs to the NameNode's failover controller. A standby NameNode may take over.",
+      impact: 'This session belongs to the NameNode’s failover controller. A standby NameNode may take over.',
     },
   },
   leaders: { active: 'active NameNode' },
@@ -54,7 +54,7 @@ export const en: ApplicationMessages<HdfsZnode> = {
   },
   znodes: {
     lock: () => ({
-      is: "the lock held by the active NameNode's failover controller. The holder is active only if it is also named in the breadcrumb.",
+      is: 'the lock held by the active NameNode’s failover controller. The holder is active only if it is also named in the breadcrumb.',
       ifDeleted:
         'An election starts. If another NameNode wins, it fences the active NameNode, which may be killed as a result.',
     }),

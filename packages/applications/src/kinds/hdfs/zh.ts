@@ -10,15 +10,14 @@ function nobodyActive({ model }: RuleInput): Advice {
     consequence:
       '客户端无法读写文件。如果停止的只是 zkfc，上一个 active NameNode 仍在服务，但它故障时无人接管。',
   };
-  if (last === undefined)
-    return { ...advice, fix: '各 NameNode 及其 zkfc 应当处于运行状态。列出它们的状态：' };
+  if (last === undefined) return { ...advice, fix: '请确认各 NameNode 及其 zkfc 正在运行。列出它们的状态：' };
   return {
     ...advice,
     evidence:
       winner === undefined
         ? `没有 zkfc 持有锁。上一个 active NameNode 是 ${last}。`
         : `${winner} 持有锁，但还没有隔离（fence）上一个 active NameNode ${last}。`,
-    fix: `NameNode ${last} 及其 zkfc 应当处于运行状态。其他 NameNode 必须先隔离它才能接管；如果它一直没有运行，请在另一个 zkfc 的日志中查找隔离失败的原因，并检查 dfs.ha.fencing.methods。列出各自的状态：`,
+    fix: `请确认 NameNode ${last} 及其 zkfc 正在运行。其他 NameNode 必须先隔离它才能接管；如果它一直没有运行，请在另一个 zkfc 的日志中查找隔离失败的原因，并检查 dfs.ha.fencing.methods。列出各自的状态：`,
   };
 }
 

@@ -6,7 +6,7 @@ import type { HelixZnode } from './znodes.ts';
 
 function causeOf(units: readonly Unit[], gone: readonly string[]) {
   if (gone.length > 0)
-    return { fix: `${gone.slice(0, 5).join('、')} ${gone.length > 5 ? '等' : ''}应当处于运行状态。` };
+    return { fix: `请确认 ${gone.slice(0, 5).join('、')} ${gone.length > 5 ? '等' : ''}正在运行。` };
   const failed = inError(units);
   if (failed === undefined)
     return { fix: '请确认 controller 在运行、participant 已启用，并查看它们的日志。' };
@@ -38,7 +38,7 @@ const texts: ApplicationMessages<HelixZnode> = {
   advice: {
     gone: () => ({
       consequence: '所有分区都无法服务。',
-      fix: 'controller 和 participant 应当处于运行状态。',
+      fix: '请确认 controller 和 participant 正在运行。',
     }),
     noLeader: () => ({
       consequence: '故障后没有副本接管。external view 不再更新，客户端可能被引向已下线的 participant。',

@@ -50,7 +50,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
       consequence: '生产和消费都会失败，除非 broker 只是与 ZooKeeper 断开了连接。',
       fix:
         model.unusedSinceMs === undefined
-          ? 'broker 应当处于运行状态。如果它们仍在运行，请在 server.log 中查找无法注册的原因。'
+          ? '请确认 broker 正在运行。如果它们仍在运行，请在 server.log 中查找无法注册的原因。'
           : '带有旧数据的 broker 会因 cluster id 不同而退出。请保留它的 meta.properties：这棵树中没有它的任何 topic。',
     }),
     noLeader: () => ({
@@ -92,7 +92,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
       backlog.name === 'delete_topics'
         ? {
             consequence: '这些 topic 仍占用磁盘，也无法重新创建。',
-            fix: '删除要等待持有副本的所有 broker，以及该 topic 的重分配。这些 broker 应当处于运行状态，delete.topic.enable 应当为 true。',
+            fix: '删除要等待持有副本的所有 broker，以及该 topic 的重分配。请确认这些 broker 正在运行，且 delete.topic.enable 为 true。',
           }
         : {
             consequence: '该任务没有执行，也无法在此提交同类任务。',

@@ -15,7 +15,7 @@ function recovery(last: Process | undefined, isPaused: boolean): string {
   if (isPaused && state !== 'live')
     return `上一任 leader ${name} 上未见 PostgreSQL 运行。请先查明集群为何暂停；现在恢复集群，数据较旧的备库可能自行提升。`;
   return state === 'gone'
-    ? `上一任 leader ${name} 上的 Patroni 应当处于运行状态。在 ${name} 成为 leader 之前，不要启动其他成员。`
+    ? `请确认上一任 leader ${name} 上的 Patroni 正在运行。在 ${name} 成为 leader 之前，不要启动其他成员。`
     : `上一任 leader ${name} 上的 Patroni 仍在运行。请在它的日志中查看未能成为 leader 的原因，先不要启动其他成员。`;
 }
 
@@ -30,7 +30,7 @@ export const zhTexts: typeof enTexts = {
     source,
     consequence: 'leader 故障时它无法接管。',
     fix: isGone
-      ? `${name} 上的 Patroni 应当处于运行状态。如果是有意移除的，集群会在 member_slots_ttl（默认 30 分钟）之后清除它。`
+      ? `请确认 ${name} 上的 Patroni 正在运行。如果是有意移除的，集群会在 member_slots_ttl（默认 30 分钟）之后清除它。`
       : `请查看 ${name} 上 Patroni 和 PostgreSQL 的日志，找出无法启动的原因。`,
   }),
   noStandby: {
@@ -52,7 +52,7 @@ export const zhTexts: typeof enTexts = {
     evidence: '已开启 synchronous_mode_strict，但 znode sync 中没有备库。',
     source,
     consequence: '在备库恢复之前，写事务无法完成。',
-    fix: `备库${name === undefined ? '' : ` ${name} `}应当处于运行状态，并从 leader 流复制。`,
+    fix: `请确认备库${name === undefined ? '' : ` ${name} `}正在运行，并从 leader 流复制。`,
   }),
 };
 

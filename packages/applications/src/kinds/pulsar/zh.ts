@@ -14,7 +14,7 @@ export const zh: ApplicationMessages<PulsarZnode> = {
   columns: { url: '服务地址', version: '版本', ...storage.columns },
   advice: {
     ...storage.advice,
-    gone: () => ({ consequence: '生产和消费都会失败。', fix: 'bookie 和 broker 应当处于运行状态。' }),
+    gone: () => ({ consequence: '生产和消费都会失败。', fix: '请确认 bookie 和 broker 正在运行。' }),
     noLeader: (problem) => {
       const own = problem.leader.role === 'auditor' ? storage.advice.noLeader?.(problem) : undefined;
       if (own !== undefined) return own;
@@ -22,7 +22,7 @@ export const zh: ApplicationMessages<PulsarZnode> = {
         ? {
             text: '没有运行中的 broker',
             consequence: '生产和消费都会失败。',
-            fix: 'broker 应当处于运行状态。',
+            fix: '请确认 broker 正在运行。',
           }
         : {
             consequence: '负载不再均衡，没有 owner 的 topic 可能无法分配。',

@@ -23,7 +23,7 @@ export const enTexts = {
 };
 
 const ANSWER_DELETED =
-  "REQUESTSTATUS can no longer find the request. Solr's own command also frees the request ID for reuse.";
+  'REQUESTSTATUS can no longer find the request. Solr’s own command also frees the request ID for reuse.';
 
 export const en: ApplicationMessages<SolrZnode> = {
   process: ['node', 'nodes'],
@@ -82,7 +82,7 @@ export const en: ApplicationMessages<SolrZnode> = {
     }),
     backlog: () => ({
       consequence: 'Replicas are slow to become active, and Collections API calls time out.',
-      fix: "Check the overseer's log to see which entry the overseer is processing. Do not delete queue entries.",
+      fix: 'Check the overseer’s log to see which entry the overseer is processing. Do not delete queue entries.',
     }),
   },
   znodes: {
@@ -129,7 +129,7 @@ export const en: ApplicationMessages<SolrZnode> = {
     collection: ({ collection }) => ({
       is: `collection ${collection}.`,
       ifDeleted:
-        "The collection disappears from Solr. On their next startup, nodes unload the collection’s cores and may delete their data. Solr's own command deletes the collection and all of its documents.",
+        'The collection disappears from Solr. On their next startup, nodes unload the collection’s cores and may delete their data. Solr’s own command deletes the collection and all of its documents.',
     }),
     collections: () => ({
       is: 'all collections.',
@@ -144,7 +144,7 @@ export const en: ApplicationMessages<SolrZnode> = {
     config: ({ config }) => ({
       is: `configset ${config}.`,
       ifDeleted:
-        "Collections that use this configset fail to load after a restart or reload. Solr's own command does not delete a configset that is in use.",
+        'Collections that use this configset fail to load after a restart or reload. Solr’s own command does not delete a configset that is in use.',
     }),
     configFile: ({ config }) => ({
       is: `part of configset ${config}.`,

@@ -41,7 +41,7 @@ export const zh: ApplicationMessages<SolrZnode> = {
       const nodes = (model.processes ?? []).map(({ name }) => name);
       return {
         consequence: 'Solr 无法查询，也无法写入。',
-        fix: `${nodes.length > 0 ? `${listed(nodes)} ` : 'Solr 节点'}应当处于运行状态。如果有节点没有启动，数据较旧的副本可能成为 leader。`,
+        fix: `请确认 ${nodes.length > 0 ? `${listed(nodes)} ` : 'Solr 节点'}正在运行。如果有节点没有启动，数据较旧的副本可能成为 leader。`,
       };
     },
     noLeader: () => ({
@@ -55,8 +55,8 @@ export const zh: ApplicationMessages<SolrZnode> = {
     unitsDown: (problem) => {
       const { nodes, areNewest } = neededNodes(problem);
       const awaited = areNewest
-        ? `${listed(nodes)} 上有最新的数据，应当处于运行状态。超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，它错过的更新就会丢失。FORCELEADER 同样可能丢失这些更新。`
-        : `${listed(nodes)} 应当处于运行状态。`;
+        ? `${listed(nodes)} 上有最新的数据，请确认节点正在运行。超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，它错过的更新就会丢失。FORCELEADER 同样可能丢失这些更新。`
+        : `请确认 ${listed(nodes)} 正在运行。`;
       const search =
         '这些分片所在的节点都在运行。请在节点日志中查找加载或恢复失败的 core。没有任何副本的分片，其数据只可能在 Solr 的备份中。';
       return {
@@ -68,7 +68,7 @@ export const zh: ApplicationMessages<SolrZnode> = {
       consequence: '这些分片仍可工作，但能接管和分担查询的副本变少了。',
       fix:
         gone.length > 0
-          ? `${listed(gone)} 应当处于运行状态。如果节点已下线不用，请用 ADDREPLICA 在其他节点添加副本。`
+          ? `请确认 ${listed(gone)} 正在运行。如果节点已下线不用，请用 ADDREPLICA 在其他节点添加副本。`
           : '正在恢复的副本只需等待。副本一直不可用时，请在所在节点的日志中查找原因。',
     }),
     backlog: () => ({

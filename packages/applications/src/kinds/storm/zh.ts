@@ -7,7 +7,7 @@ const LACKS_CODE =
   '如果日志中出现“giving up leadership”，说明它缺少某个运行中拓扑的代码。只有 storm.local.dir 中存有该代码的 Nimbus 才能成为 leader。';
 
 const lacking = (gone: readonly string[]): string =>
-  `supervisor ${gone.slice(0, 3).join('、')} ${gone.length > 3 ? '等' : ''}应当处于运行状态，否则其他 supervisor 应当有空闲的 slot。`;
+  `请确认 supervisor ${gone.slice(0, 3).join('、')} ${gone.length > 3 ? '等' : ''}正在运行，或其他 supervisor 有空闲的 slot。`;
 
 const texts: ApplicationMessages<StormZnode> = {
   process: ['守护进程'],
@@ -38,7 +38,7 @@ const texts: ApplicationMessages<StormZnode> = {
   advice: {
     gone: () => ({
       consequence: '仍在运行的 worker 故障后不会被重启或迁移。',
-      fix: 'Nimbus 和 supervisor 应当处于运行状态。',
+      fix: '请确认 Nimbus 和 supervisor 正在运行。',
     }),
     noLeader: () => ({
       consequence: '无法提交或终止拓扑，故障的 worker 也不会被迁移。',

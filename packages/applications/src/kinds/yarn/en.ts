@@ -62,7 +62,7 @@ export const en: ApplicationMessages<YarnZnode> = {
     application: ({ application = '' }) => ({
       is: application === 'HIERARCHIES' ? 'stored applications.' : `stored application ${application}.`,
       ifDeleted:
-        "If the application is running, it is lost at the next failover. Use YARN's own command only for a finished application, and only while the ResourceManagers are stopped.",
+        'If the application is running, it is lost at the next failover. Use YARN’s own command only for a finished application, and only while the ResourceManagers are stopped.',
     }),
     applications: () => ({
       is: 'stored applications, including their attempts and tokens.',

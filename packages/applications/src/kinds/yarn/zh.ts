@@ -12,7 +12,7 @@ function nobodyActive({ model }: RuleInput): Advice {
     text: '没有 active ResourceManager',
     ...(last === undefined ? {} : { evidence: `${last} 赢得了上一次选举，但没有持有锁。` }),
     consequence: '无法提交应用，运行中的应用也分配不到新的 container。',
-    fix: `ResourceManager 应当处于运行状态${last === undefined ? '' : `，例如 ${last}`}。如果它已在运行，请在它的${WHY_NOT_ACTIVE}`,
+    fix: `请确认 ResourceManager 正在运行${last === undefined ? '' : `，例如 ${last}`}。如果它已在运行，请在它的${WHY_NOT_ACTIVE}`,
   };
 }
 

@@ -89,7 +89,7 @@ export const en = {
     }),
     own: (v: { name: string; hosts: readonly string[]; limit: number }): FindingText => ({
       text: `${v.name} has reached its connection limit and is also rejecting Vivarium`,
-      evidence: `Vivarium's connections are closed immediately, and the log shows "Too many connections". ${v.hosts.length === 0 ? `maxCnxns allows ${count(v.limit)} in total` : `maxClientCnxns allows ${count(v.limit)} from ${truncatedNames(v.hosts, 'en')}`}.`,
+      evidence: `Vivarium’s connections are closed immediately, and the log shows "Too many connections". ${v.hosts.length === 0 ? `maxCnxns allows ${count(v.limit)} in total` : `maxClientCnxns allows ${count(v.limit)} from ${truncatedNames(v.hosts, 'en')}`}.`,
       source: 'srvr and server log',
       consequence: 'New clients on this host are being rejected. Existing connections are not affected.',
       fix: LEAK,
@@ -102,7 +102,7 @@ export const en = {
       evidence: `It has ${plural(v.connections, 'connection')}${v.refused > 0 ? ` and recently rejected ${count(v.refused)}` : ''}. ${v.isBlocked ? 'By default, maxClientCnxns allows 60 per host. The client hosts are unknown because cons is blocked.' : 'No host is currently at maxClientCnxns, so the cause is a host that reached the limit briefly, the maxCnxns limit, or connection throttling.'}`,
       source: v.refused > 0 ? 'srvr and mntr' : 'srvr',
       consequence: 'Rejected clients cannot use ZooKeeper unless another member accepts them.',
-      fix: 'Search the member\'s log for "Too many connections from", or list the connections on its machine.',
+      fix: 'Search the member’s log for "Too many connections from", or list the connections on its machine.',
     }),
   },
   sessionExpired: {
@@ -165,7 +165,7 @@ export const en = {
       source: 'mntr: stale_sessions_expired vs. connection_drop_count',
       consequence:
         'These clients are losing their watches and ephemeral znodes and probably cannot use ZooKeeper.',
-      fix: "Check the members' logs for authentication failures, which make the member close the connection itself. Otherwise, check the clients for long pauses or network problems.",
+      fix: 'Check the members’ logs for authentication failures, which make the member close the connection itself. Otherwise, check the clients for long pauses or network problems.',
     }),
     unnamed: (n: number): FindingText => ({
       text: `At least ${plural(n, 'session')} expired`,
@@ -173,7 +173,7 @@ export const en = {
         'The leader’s count of expired sessions rose, and Vivarium could not attribute these to a client.',
       source: 'mntr: stale_sessions_expired',
       consequence: 'Their clients lost their watches and ephemeral znodes.',
-      fix: "Find the session IDs in the leader's log, then check those clients for long pauses, crashes, or network problems.",
+      fix: 'Find the session IDs in the leader’s log, then check those clients for long pauses, crashes, or network problems.',
     }),
   },
   heavySession: {
@@ -234,7 +234,7 @@ export const en = {
       evidence: `It is sending ${count(v.perSecond)} requests/s${v.typical === null ? '' : `; the median client sends ${v.typical.toFixed(1)}`}.${v.paths.length === 0 ? '' : ` Most reads on its member are under ${v.paths.join(', ')}.`}`,
       source: v.paths.length === 0 ? 'cons' : 'cons and mntr',
       consequence:
-        "This load uses the member's CPU and network bandwidth, which may delay all other clients.",
+        'This load uses the member’s CPU and network bandwidth, which may delay all other clients.',
       fix: 'Find the process on that host and check what it is reading. If it polls, consider using watches instead. If it already uses watches, check whether it rereads data that has not changed.',
     }),
   },
@@ -276,7 +276,7 @@ export const en = {
       source: v.error === null ? 'cons' : 'cons and the tap',
       consequence:
         'The client is probably not working, unless it is a standby that keeps trying to take over a role.',
-      fix: "Find the error and path in the client's log. For NoAuth, compare the znode's ACL with the client's credentials.",
+      fix: 'Find the error and path in the client’s log. For NoAuth, compare the znode’s ACL with the client’s credentials.',
     }),
     many: (hosts: readonly string[]): FindingText => ({
       text: `Clients on ${count(hosts.length)} hosts keep failing to write`,
@@ -284,7 +284,7 @@ export const en = {
       source: 'cons',
       consequence:
         'These clients are probably not working, unless they are standbys that keep trying to take over a role.',
-      fix: "Find the error and path in their logs. For NoAuth, compare the znode's ACL with their credentials.",
+      fix: 'Find the error and path in their logs. For NoAuth, compare the znode’s ACL with their credentials.',
     }),
   },
   sessionChurn: {
@@ -325,7 +325,7 @@ export const en = {
       fix:
         v.paused !== '' && v.reply === null
           ? 'Clients disconnect from a member that pauses. Check that member for long garbage collection pauses, swapping, or CPU throttling.'
-          : `The usual causes are a member that pauses, or a request or response larger than jute.maxbuffer. For an oversized request, "Len error" in the member's log${logHint(v)} identifies the client. For an oversized response, the client logs "Packet len". Otherwise, check the network and any proxies.`,
+          : `The usual causes are a member that pauses, or a request or response larger than jute.maxbuffer. For an oversized request, "Len error" in the member’s log${logHint(v)} identifies the client. For an oversized response, the client logs "Packet len". Otherwise, check the network and any proxies.`,
     }),
     cut: (v: Cuts): FindingText => ({
       text: `Clients${v.hosts.length === 0 ? '' : ` at ${truncatedNames(v.hosts, 'en')}`} keep losing their connections`,
@@ -338,13 +338,13 @@ export const en = {
   },
   refusedClients: {
     title: 'Session requests are not being rejected',
-    maybeOwn: "Session requests are being rejected, but they may be Vivarium's own.",
+    maybeOwn: 'Session requests are being rejected, but they may be Vivarium’s own.',
     found: (v: { count: number; spanMs: number; names: string; hasLogs: boolean }): FindingText => ({
       text: 'Client session requests keep being rejected',
       evidence: `${plural(v.count, 'request')} to ${v.names} in ${span(v.spanMs, 'en')} failed to open or resume a session.`,
       source: 'mntr: connection_request_count',
       consequence: 'These clients cannot use ZooKeeper.',
-      fix: `This usually means that the clients have seen a newer zxid than the member has, because data was lost or restored. To identify the clients, search the member's log${logHint(v)} for "Refusing session". Check for missing data before any client is restarted, because a restarted client would connect and use the older tree.`,
+      fix: `This usually means that the clients have seen a newer zxid than the member has, because data was lost or restored. To identify the clients, search the member’s log${logHint(v)} for "Refusing session". Check for missing data before any client is restarted, because a restarted client would connect and use the older tree.`,
     }),
   },
 };

@@ -58,17 +58,17 @@ const MEANINGS: Record<RefusalCounterName, LimitText> = {
   snapshot_error_count: {
     text: 'An AdminServer snapshot failed',
     consequence: 'That backup is missing or incomplete.',
-    fix: "Check the member's log for the cause, and check its free disk space.",
+    fix: 'Check the member’s log for the cause, and check its free disk space.',
   },
   restore_error_count: {
     text: 'An AdminServer restore failed',
     consequence: 'The member may not have the intended data.',
-    fix: "Check the member's log for the cause.",
+    fix: 'Check the member’s log for the cause.',
   },
   unrecoverable_error_count: {
     text: 'A critical thread failed',
     consequence: 'The member has stopped serving requests or has restarted.',
-    fix: 'Search the member\'s log for "Severe unrecoverable error".',
+    fix: 'Search the member’s log for "Severe unrecoverable error".',
   },
   quit_leading_due_to_disloyal_voter: {
     text: 'A leader stepped down after its voters chose another leader',
@@ -80,7 +80,7 @@ const MEANINGS: Record<RefusalCounterName, LimitText> = {
 const UNKNOWN: LimitText = {
   text: 'A rejection or error counter is increasing',
   consequence: 'Vivarium does not recognize this counter. Some requests or clients may be failing.',
-  fix: "Check the member's log for warnings from that time.",
+  fix: 'Check the member’s log for warnings from that time.',
 };
 
 const QUOTA_FIX =

@@ -129,7 +129,7 @@ export const zh: typeof en = {
     title: '单个会话的临时节点不过多',
     found: (v) => ({
       text: `${v.process === null && v.host === null ? '' : `${v.process?.zh ?? v.host} 的`}一个会话结束时可能使集群停止服务`,
-      evidence: `会话 ${v.alias} 在 ${v.path} 下拥有 ${count(v.n)} 个临时节点，路径合计 ${bytes(v.size)}，达到 jute.maxbuffer（${v.isAssumed ? '若未修改则为 ' : ''}${bytes(v.limit)}）的 ${count((100 * v.size) / v.limit)} %。`,
+      evidence: `会话 ${v.alias} 在 ${v.path} 下拥有 ${count(v.n)} 个临时节点，路径合计 ${bytes(v.size)}，达到 jute.maxbuffer（${v.isAssumed ? '若未修改则为 ' : ''}${bytes(v.limit)}）的 ${count((100 * v.size) / v.limit)}%。`,
       source: 'dump',
       consequence:
         '会话结束时，一个事务会列出全部路径。事务过大时（默认为超过 jute.maxbuffer 的两倍），成员既无法复制它，也无法再次启动。',

@@ -15,14 +15,14 @@ const out = ({ isOutage }: LogLocation): string =>
     ? 'No known member is serving requests, so clients cannot use them.'
     : 'The member is not serving requests, so the ensemble can tolerate one fewer failure.';
 const OPEN =
-  'Do not delete any files. Use this command to open the data directories of all members together. It identifies the damaged file and the newest intact copy.';
+  'Do not delete any files. Use this command to open the data directories of all members together. It identifies the corrupt file and the newest intact copy.';
 const DAMAGES = {
   truncated: 'the file is truncated',
   checksum: 'a checksum does not match',
-  header: 'its header is damaged',
+  header: 'its header is corrupt',
   oversized: 'a record is too large',
   missing: 'data is missing',
-  length: 'a record length is damaged',
+  length: 'a record length is corrupt',
 };
 const PEER_FIXES = {
   unresolved:
@@ -43,7 +43,7 @@ const WARNINGS = {
     'Run vivarium doctor or click Check now to compare znodes across members and identify the member that differs.',
   ],
   'snapshot-skipped': [
-    'a damaged snapshot',
+    'a corrupt snapshot',
     'The member now depends on an older snapshot and all transaction logs written since.',
     'Check the disk, and do not purge any files until the member has written a new snapshot.',
   ],
@@ -124,7 +124,7 @@ export const en = {
       text: `${v.name} cannot start: it has transaction logs but no snapshot`,
       ...quoted(v),
       consequence: `${out(v)} If this follows an upgrade from 3.4, no data is missing, because 3.4 could run without a snapshot.`,
-      fix: `Check whether the transaction logs begin with log.1 or log.100000001. Only then do they contain the full history, which is the case that Apache's snapshot.trust.empty setting is meant for. ${OPEN}`,
+      fix: `Check whether the transaction logs begin with log.1 or log.100000001. Only then do they contain the full history, which is the case that Apache’s snapshot.trust.empty setting is meant for. ${OPEN}`,
     }),
     found: (v: ProblemOfKind<'cannot-load'>): FindingText => ({
       text: `${v.name} cannot load ${v.file ?? (v.part === null ? 'its data' : v.part === 'log' ? 'a transaction log' : 'a snapshot')}${v.damage === null ? '' : `: ${DAMAGES[v.damage]}`}`,
@@ -145,7 +145,7 @@ export const en = {
       text: `${v.name} cannot join: it has accepted epoch ${v.epoch}, but the leader is in epoch ${v.leaderEpoch}`,
       ...quoted(v),
       consequence: out(v),
-      fix: "Keep this member's files, because the other members may have lost their data. Use this command to open the data directories of all members together and compare their trees.",
+      fix: 'Keep this member’s files, because the other members may have lost their data. Use this command to open the data directories of all members together and compare their trees.',
     }),
   },
   peerUnreachable: {
@@ -173,7 +173,7 @@ export const en = {
       ...quoted(v),
       consequence:
         'Every member that receives or replays this transaction drops out of the quorum and may fail to start again.',
-      fix: 'Either the record really is that large (for example, after a session with a very large number of ephemeral znodes ends) or its length field is damaged. Use this command to open the data directories of all members together. It shows which case applies and the jute.maxbuffer value that every member would need.',
+      fix: 'Either the record really is that large (for example, after a session with a very large number of ephemeral znodes ends) or its length field is corrupt. Use this command to open the data directories of all members together. It shows which case applies and the jute.maxbuffer value that every member would need.',
     }),
   },
   oversizedRequest: {
@@ -200,7 +200,7 @@ export const en = {
     }),
   },
   logWarnings: {
-    title: "No known warnings in the members' logs",
+    title: 'No known warnings in the members’ logs',
     found: (kind: Warning, v: LogLocation & { ms: number }, rate?: RecurrenceRate): FindingText => {
       const [what, consequence, fix] = WARNINGS[kind];
       const length = v.ms === 0 ? '' : ` that took ${count(v.ms)} ms`;
@@ -211,7 +211,7 @@ export const en = {
       ...quoted(v, rate),
       consequence:
         'That client can never connect. The length in the log entry is not an actual request size.',
-      fix: "Use secureClientPort in the client's connect string. If the members do not have one, the client cannot use TLS.",
+      fix: 'Use secureClientPort in the client’s connect string. If the members do not have one, the client cannot use TLS.',
     }),
   },
   memberFault: {
@@ -219,8 +219,8 @@ export const en = {
     diskFull: (v: LogLocation): FindingText => ({
       text: `${v.name} ran out of disk space`,
       ...quoted(v),
-      consequence: 'A member that cannot write its transaction log shuts down and may leave a damaged file.',
-      fix: 'Free up disk space, but do not delete snapshots or transaction logs manually: they may be the only copy of the data, and the newest ones may be damaged. On versions before 3.6, do not run zkCleanup.sh or enable autopurge now, because they can delete the last valid snapshot.',
+      consequence: 'A member that cannot write its transaction log shuts down and may leave a corrupt file.',
+      fix: 'Free up disk space, but do not delete snapshots or transaction logs manually: they may be the only copy of the data, and the newest ones may be corrupt. On versions before 3.6, do not run zkCleanup.sh or enable autopurge now, because they can delete the last valid snapshot.',
     }),
     outOfMemory: (v: LogLocation): FindingText => ({
       text: `${v.name} ran out of memory`,
@@ -235,7 +235,7 @@ export const en = {
       fix:
         v.cause === 'in-use'
           ? 'Check which process is using the port; it may be a second instance of this server. The AdminServer uses port 8080 unless admin.serverPort is set.'
-          : "Compare the member's own server.N line and clientPortAddress with its machine's addresses. If the address belongs to another member, the myid file contains that member's ID. Behind NAT, check whether quorumListenOnAllIPs is set.",
+          : 'Compare the member’s own server.N line and clientPortAddress with its machine’s addresses. If the address belongs to another member, the myid file contains that member’s ID. Behind NAT, check whether quorumListenOnAllIPs is set.',
     }),
   },
 };

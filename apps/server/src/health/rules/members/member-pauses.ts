@@ -99,7 +99,7 @@ export const memberPauses = defineRule({
     // The gaps hide nothing: answers to the polls refute a finding, also without the pause monitor.
     const isUnknown: RuleOutcome['isUnknown'] = ({ value: { about } }) =>
       polls.some(({ member, polls: recent }) => member.name === about && !recent.at(-1)?.status);
-    return { findings, gaps, isUnknown, ...measured(most, limit, ' %') };
+    return { findings, gaps, isUnknown, ...measured(most, limit, '%') };
   },
 });
 

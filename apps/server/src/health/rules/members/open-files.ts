@@ -39,7 +39,7 @@ export const openFiles = defineRule({
     return {
       findings,
       gaps: notReported('open_file_descriptor_count', others),
-      ...measured(most, limit, ' %'),
+      ...measured(most, limit, '%'),
     };
   },
 });

@@ -68,7 +68,7 @@ export const zh: typeof en = {
     unreachable: (v) => ({
       text:
         v.isUncertain && !v.hasGoneDown
-          ? '集群未观测：从本机连接不到任何成员'
+          ? '集群状态未知：从本机连接不到任何成员'
           : v.isSingle
             ? `服务器 ${v.silent} 无应答`
             : '连接不到任何成员',
@@ -96,7 +96,7 @@ export const zh: typeof en = {
     title: '只有一个 leader',
     found: (names) => ({
       text: '多个成员都自称 leader',
-      evidence: `${names} 报告的角色都是 leader。`,
+      evidence: `${names} 报告的模式都是 leader。`,
       source: STATUS,
       consequence: '客户端可能读写到不同的数据。',
       fix: SPLIT,
@@ -104,14 +104,14 @@ export const zh: typeof en = {
   },
   notOneEnsemble: {
     title: '服务器组成一个集群',
-    shared: (name) => ({ evidence: `${name} 背后有多台服务器应答，角色都是 standalone。` }),
+    shared: (name) => ({ evidence: `${name} 背后有多台服务器应答，模式都是 standalone。` }),
     stray: (name) => ({
       text: `${name} 以单机模式运行，不在集群中`,
       consequence: '连到它的客户端读到的是另一份数据，写入也不会进入集群。',
     }),
     found: (names) => ({
       text: '这些服务器没有组成一个集群',
-      evidence: `${names} 的角色是 standalone。`,
+      evidence: `${names} 的模式是 standalone。`,
       source: STATUS,
       consequence: '每台单机服务器都接受写入，各有各的数据。',
       fix: SPLIT,
@@ -139,7 +139,7 @@ export const zh: typeof en = {
     unresolved: (host) => ({ evidence: `DNS 没有返回 ${host} 的地址。`, fix: CHECK_DNS }),
     missing: (n, names) => ({
       text: `${count(n)} 个 follower 未与 leader 同步`,
-      evidence: `leader 不会报告具体是哪个成员。本机未观测的成员：${names}。`,
+      evidence: `leader 不会报告具体是哪个成员。状态未知的成员：${names}。`,
       source: 'mntr 的 zk_synced_followers',
       consequence: '集群还能容忍的投票成员故障数减少了。',
       fix: '请在能连接到这些成员的机器上检查它们是否在运行。',
@@ -208,7 +208,7 @@ export const zh: typeof en = {
     off: (name) => `${name} 没有开启停顿监控。`,
     lateOnce: (name) => `${name} 有一次应答迟缓。`,
     monitored: (v) => ({
-      text: `${v.name} 出现停顿：${count(v.percent)} % 的时间没有运行`,
+      text: `${v.name} 出现停顿：${count(v.percent)}% 的时间没有运行`,
       evidence: `${span(v.spanMs, 'zh')}内共停顿 ${count(v.pausedMs)} 毫秒。${
         v.longestMs === null ? '' : `启动以来最长的一次为 ${count(v.longestMs)} 毫秒。`
       }`,
@@ -305,7 +305,7 @@ export const zh: typeof en = {
   openFiles: {
     title: '文件描述符充足',
     found: (v) => ({
-      text: `${v.name} 已使用 ${count(v.percent)} % 的文件描述符`,
+      text: `${v.name} 已使用 ${count(v.percent)}% 的文件描述符`,
       evidence: `已打开 ${count(v.open)} 个，上限 ${count(v.most)} 个。`,
       source: 'mntr',
       consequence: '用尽后，它无法接受客户端，也无法新建日志。',

@@ -67,7 +67,7 @@ export const heapUse = defineRule({
         ),
       });
     }
-    return { findings, gaps, isUnused, ...measured(most, limit, ' %') };
+    return { findings, gaps, isUnused, ...measured(most, limit, '%') };
   },
 });
 

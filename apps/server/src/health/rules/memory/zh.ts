@@ -7,7 +7,7 @@ export const zh: typeof en = {
     text: v.isOfWatches
       ? `watch 占用了 ${v.name} 的大量堆内存${v.perSecond === null ? '' : '，且数量持续增长'}`
       : `节点树快要占满 ${v.name} 的堆内存`,
-    evidence: `据估算，${count(v.watches)} 个 watch 占 ${bytes(v.watchBytes)}，${count(v.znodes)} 个 znode 占 ${bytes(v.treeBytes)}，合计为 ${bytes(v.heap)} 的 ${count(v.percent)} %。${
+    evidence: `据估算，${count(v.watches)} 个 watch 占 ${bytes(v.watchBytes)}，${count(v.znodes)} 个 znode 占 ${bytes(v.treeBytes)}，合计为 ${bytes(v.heap)} 的 ${count(v.percent)}%。${
       v.perSecond === null
         ? ''
         : `每秒新增约 ${v.perSecond.toFixed(1)} 个 watch${v.host === null ? '' : `，可能来自 ${v.host} 上的客户端`}。`

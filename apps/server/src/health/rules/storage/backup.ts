@@ -13,7 +13,7 @@ export const backup = defineRule({
   id: 'backup',
   level: 'now',
   title: localize((t) => t.backup.title),
-  when: 'scheduled backups only: no backup has been verified for two intervals plus an hour, or the backed-up tree was lost, was replaced or has shrunk; Warning if the last backup failed, a stored backup is damaged, or transaction copying is 2 minutes behind',
+  when: 'scheduled backups only: no backup has been verified for two intervals plus an hour, or the backed-up tree was lost, was replaced or has shrunk; Warning if the last backup failed, a stored backup is corrupt, or transaction copying is 2 minutes behind',
   isAboutDashboard: true,
   needs: { backups },
   check({ backups: { standing } }, context) {

@@ -52,18 +52,18 @@ export const en = {
       fix: 'Open the last good backup on the Backups page and compare it with the live tree. If the change was intended, accept the new tree on that page.',
     }),
     damaged: (ids: readonly string[], store: string): FindingText => ({
-      text: ids.length === 1 ? '1 stored backup is damaged' : `${ids.length} stored backups are damaged`,
-      evidence: `Damaged after verification: ${ids.slice(0, 5).join(', ')}${ids.length > 5 ? ', …' : ''}.`,
+      text: ids.length === 1 ? '1 stored backup is corrupt' : `${ids.length} stored backups are corrupt`,
+      evidence: `Corrupt after verification: ${ids.slice(0, 5).join(', ')}${ids.length > 5 ? ', …' : ''}.`,
       source: `backups in ${store}`,
       consequence:
-        'These backups or their transactions cannot be restored, and whatever damaged them may also affect other backups.',
-      fix: 'Check the backup storage. Run vivarium backup --verify to recheck all backups. Damaged ones are marked on the Backups page.',
+        'These backups or their transactions cannot be restored, and whatever corrupted them may also affect other backups.',
+      fix: 'Check the backup storage. Run vivarium backup --verify to recheck all backups. Corrupt ones are marked on the Backups page.',
     }),
     manifests: (ids: readonly string[], store: string): FindingText => ({
-      text: `The backup storage has ${ids.length === 1 ? '1 damaged manifest' : `${ids.length} damaged manifests`}`,
-      evidence: `Backups with a damaged manifest: ${ids.slice(0, 5).join(', ')}${ids.length > 5 ? ', …' : ''}. If multiple ensembles share this storage, these backups may belong to another ensemble.`,
+      text: `The backup storage has ${ids.length === 1 ? '1 corrupt manifest' : `${ids.length} corrupt manifests`}`,
+      evidence: `Backups with a corrupt manifest: ${ids.slice(0, 5).join(', ')}${ids.length > 5 ? ', …' : ''}. If multiple ensembles share this storage, these backups may belong to another ensemble.`,
       source: `backups in ${store}`,
-      consequence: 'These backups are not listed, and whatever damaged them may also affect other backups.',
+      consequence: 'These backups are not listed, and whatever corrupted them may also affect other backups.',
       fix: 'Check the backup storage, and replace manifest.json with an intact copy. If you have no copy, delete the affected backup from storage once its ensemble has a newer one.',
     }),
     late: (last: string | null, cause: string | null, store: string): FindingText => ({

@@ -31,6 +31,6 @@ export const smallHeap = defineRule({
         texts,
       });
     }
-    return { findings, gaps, isUnused, ...measured(most, limit, ' %') };
+    return { findings, gaps, isUnused, ...measured(most, limit, '%') };
   },
 });

@@ -138,7 +138,7 @@ export const zh: typeof en = {
   smallHeap: {
     title: '节点树的堆占用正常',
     found: (v) => ({
-      text: `节点树估计占用 ${v.name} 堆内存的 ${count(v.percent)} %`,
+      text: `节点树估计占用 ${v.name} 堆内存的 ${count(v.percent)}%`,
       evidence: `${count(v.znodes)} 个 znode 共 ${bytes(v.data)}，堆上限为 ${bytes(v.heap)}。`,
       source: 'mntr、envi',
       consequence: '垃圾回收会越来越久，成员可能内存耗尽。',

@@ -42,7 +42,7 @@ export const zxidRollover = defineRule({
     let level: FindingLevel;
     if (left <= LAST || leftMs <= 48 * HOUR_MS) level = 'now';
     else if (percent >= limit || leftMs <= 30 * 24 * HOUR_MS) level = 'soon';
-    else return measured(Math.floor(percent), limit, ' %');
+    else return measured(Math.floor(percent), limit, '%');
     const zxid = `0x${last.value.toString(16)}`;
     const texts = localize((t) => t.zxidRollover.found({ zxid, left, perSecond, spanMs, leftMs }));
     return {

@@ -3,7 +3,7 @@ import { bytes, count } from '@vivarium/base';
 import type { en, SizeDetails } from './en.ts';
 
 const limitOf = ({ size, limit, isAssumed }: SizeDetails): string =>
-  `达到 jute.maxbuffer（${isAssumed ? '若未修改则为 ' : ''}${bytes(limit + 1)}）的 ${count((100 * size) / limit)} %。`;
+  `达到 jute.maxbuffer（${isAssumed ? '若未修改则为 ' : ''}${bytes(limit + 1)}）的 ${count((100 * size) / limit)}%。`;
 
 const over = ({ size, limit }: SizeDetails): string => (size > limit ? '，已超过上限' : '');
 
@@ -60,7 +60,7 @@ export const zh: typeof en = {
     title: '节点数日增长正常',
     tooEarly: '需要一天前的 znode 数。',
     found: (v) => ({
-      text: `znode 数一天内增长了 ${count(v.percent)} %`,
+      text: `znode 数一天内增长了 ${count(v.percent)}%`,
       evidence: `从 ${count(v.dayAgo)} 个增加到 ${count(v.now)} 个。`,
       source: 'srvr，每小时一次',
       consequence: '成员需要更多内存，重启和快照也更慢。',

@@ -28,7 +28,7 @@ export const en = {
   checking: 'Verifying…',
   checked: ({ lines }) => `The log is intact: ${lines} lines verified.`,
   torn: ({ n }) =>
-    `${plural(n, 'log line was', 'log lines were')} truncated by a crash. Nothing else is damaged.`,
+    `${plural(n, 'log line was', 'log lines were')} truncated by a crash. Nothing else is corrupt.`,
   endMissing: ({ lines }) =>
     `The newest records are missing: the log was truncated, emptied, or deleted. It has ${plural(lines, 'line', 'lines')} left. Restore it from a backup.`,
   broken: ({ line, file }) => `Line ${line} of ${file} was modified, or earlier lines are missing.`,
