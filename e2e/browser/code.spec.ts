@@ -31,7 +31,7 @@ test('a page whose code was removed by an upgrade reloads at the requested addre
   page,
 }) => {
   await vivarium.open(page);
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held');
+  await expect(page.getByTestId('verdict')).toContainText('voters · leader');
   await serveNewer(page, /\/assets\/watches-page-.*\.js$/);
   const loaded = page.waitForEvent('load');
   await openPage(page, 'Watches');

@@ -37,7 +37,7 @@ test('an ensemble that runs elsewhere hides what its data sources cannot provide
   try {
     const { stat } = await client.create('/worker', '', 'ephemeral');
     await vivarium.open(page, '/c/local/ensemble');
-    await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+    await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
     await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '1');
 
     const card = page.locator('[data-testid^=member-card-]').first();

@@ -39,7 +39,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
 }) => {
   const all = vivarium.members.map((_, index) => index);
   await vivarium.open(page, ENSEMBLE);
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
   const before = await expectModes(page, vivarium, all);
   expect([...before].sort()).toEqual(['Mode: follower', 'Mode: follower', 'Mode: leader', 'Mode: observer']);
   const leader = before.indexOf('Mode: leader');
@@ -67,7 +67,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
   await expect.poll(async () => (await recordedGap()) === (await shownGap())).toBe(true);
   expect(Number(await shownGap())).toBeGreaterThan(0);
   expect(Number(await page.getByTestId('election-ms').getAttribute('data-ms'))).toBeGreaterThan(0);
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 2 of 3 voters.');
+  await expect(page.getByTestId('verdict')).toContainText('2 of 3 voters · leader');
 
   await openPage(page, 'Ensemble');
   const survivors = all.filter((index) => index !== leader);
@@ -77,7 +77,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
   await card(page, nameOf(leader)).getByRole('rowheader').click();
   await page.getByRole('button', { name: 'Start' }).click();
   await expectModes(page, vivarium, all);
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
 });
 
 test('a failover record is stepped through event by event @ci', async ({ page, vivarium }) => {
@@ -111,7 +111,7 @@ test('isolating members loses the quorum, and reconnecting them restores it @rel
   const patience = { timeout: 90_000 };
   await other.create('/quorum');
   await vivarium.open(page, ENSEMBLE);
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
   const act = async (name: string, action: string) => {
     await card(page, name).getByRole('rowheader').click();
     await page.getByTestId(`actions-${name}`).getByRole('button', { name: action }).click();
@@ -144,7 +144,7 @@ test('isolating members loses the quorum, and reconnecting them restores it @rel
   await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'led', patience);
   await expect(page.getByTestId('gap-note')).toBeVisible();
   await act('zk-2', 'Rejoin');
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.', patience);
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader', patience);
   await vivarium.open(page, treeUrl('/quorum'));
   await expect(row(page, '/quorum')).toBeVisible();
   await expect(create).toBeEnabled();
@@ -157,7 +157,7 @@ test('each member shows whether it may be stopped, and the address keeps its ope
   strays,
 }) => {
   await vivarium.open(page, ENSEMBLE);
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
   await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '1');
   const stop = (kind: string) => page.locator(`tr[data-kind=${kind}]`).first().getByTestId('stop');
   await expect(stop('leader')).toHaveAttribute('data-outcome', 'newElection');
@@ -195,7 +195,7 @@ test('each member shows whether it may be stopped, and the address keeps its ope
 
 test('a link is cut and restored with the keyboard @release', async ({ page, vivarium }) => {
   await vivarium.open(page, ENSEMBLE);
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
   const follower = page.locator('tr[data-kind=follower]').first();
   const [a, b] = [
     (await follower.getAttribute('data-testid'))?.slice('member-card-'.length) as string,

@@ -8,10 +8,10 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await page.clock.install();
   await vivarium.open(page, '/c/local/failover');
   const verdict = page.getByTestId('verdict');
-  await expect(verdict).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(verdict).toContainText('3 of 3 voters · leader');
   const numbers = page.getByTestId('failover-numbers');
   const recorded = await numbers.getAttribute('data-id');
-  const killed = await found(verdict, /zk-\d(?= is the leader)/);
+  const killed = await found(verdict, /(?<=leader )zk-\d/);
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await confirm(page);
   await expect(numbers).not.toHaveAttribute('data-id', recorded ?? '');
@@ -73,5 +73,5 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   // Restart the member, since the following tests need the whole ensemble.
   await page.getByRole('button', { name: 'Back to live' }).click();
   await page.getByRole('button', { name: `Start ${killed}` }).click();
-  await expect(verdict).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(verdict).toContainText('3 of 3 voters · leader');
 });

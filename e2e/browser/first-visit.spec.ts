@@ -7,7 +7,7 @@ test('the printed URL opens the overview, and a shortcut opens the tree', async 
 }) => {
   await vivarium.open(page);
   await expect(page).toHaveURL(/\/c\/local$/);
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
   await pressAtOnce(page, 'gt');
   await expect(row(page, '/zookeeper')).toBeVisible();
   expect(strays).toEqual([]);
@@ -17,7 +17,7 @@ test('the tree page names the leader and the member that was read @ci', async ({
   await vivarium.open(page, treeUrl('/'));
   const answers = await Promise.all(vivarium.members.map((member) => vivarium.ask('srvr', member)));
   const leader = answers.findIndex((answer) => answer.includes('Mode: leader')) + 1;
-  await expect(page.getByTestId('verdict')).toContainText(`zk-${leader} is the leader.`);
+  await expect(page.getByTestId('verdict')).toContainText(`leader zk-${leader}`);
   const { server } = await (await page.request.get(`${vivarium.origin}/api/tree/node?path=/`)).json();
   await page.getByRole('tab', { name: 'Stat' }).click();
   await expect(page.getByTestId('read-from')).toHaveText(

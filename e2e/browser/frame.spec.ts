@@ -15,7 +15,7 @@ test('the navigation can be collapsed, stays collapsed after a reload, and keeps
   await page.getByRole('button', { name: 'Collapse the sidebar' }).click();
   await expect.poll(width).toBe(52);
   await page.reload();
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held');
+  await expect(page.getByTestId('verdict')).toContainText('voters · leader');
   await expect.poll(width).toBe(52);
   // The links of the collapsed sidebar keep their accessible names.
   await rail.getByRole('link', { name: /^Tree/ }).click();
@@ -101,7 +101,7 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
   other,
 }) => {
   await vivarium.open(page, '/c/local');
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
   await expect(page.getByTestId('timeline-zxid')).toContainText('0x');
   await other.create('/timeline');
   const slider = page.getByRole('slider', { name: /^Transaction history/ });
@@ -130,7 +130,7 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
   await expect(page.getByTestId('timeline-words')).toHaveCount(0);
 
   const verdict = page.getByTestId('verdict');
-  const leader = Number(await found(verdict, /(?<=zk-)\d(?= is the leader)/));
+  const leader = Number(await found(verdict, /(?<=leader zk-)\d/));
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await confirm(page);
   const fault = page.getByRole('link', { name: /^Open failover \d+$/ });
@@ -144,7 +144,7 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
       data: { action: 'restart', member: leader },
     });
   await expect.poll(async () => (await restart()).status()).toBe(200);
-  await expect(verdict).toContainText('by 3 of 3 voters');
+  await expect(verdict).toContainText('3 of 3 voters');
   await expect(page.getByRole('heading', { level: 1 })).toContainText(/became leader|re-elected/);
 });
 

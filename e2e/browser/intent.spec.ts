@@ -9,8 +9,8 @@ test('killing the leader needs a confirmation, and another one if it would stop 
 }) => {
   await vivarium.open(page, '/c/local');
   const verdict = page.getByTestId('verdict');
-  await expect(verdict).toContainText('by 3 of 3 voters');
-  const first = await found(verdict, /zk-\d(?= is the leader)/);
+  await expect(verdict).toContainText('3 of 3 voters');
+  const first = await found(verdict, /(?<=leader )zk-\d/);
   const kill = page.getByRole('button', { name: 'Kill the leader' });
   const dialog = page.getByRole('dialog', { name: `Kill ${first}?` });
 
@@ -22,12 +22,12 @@ test('killing the leader needs a confirmation, and another one if it would stop 
   await expect(dialog.getByRole('checkbox')).toHaveCount(0);
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await expect(dialog).toHaveCount(0);
-  await expect(verdict).toContainText('by 3 of 3 voters');
+  await expect(verdict).toContainText('3 of 3 voters');
 
   await kill.click();
   await confirm(page);
-  await expect(verdict).toContainText('by 2 of 3 voters');
-  const second = await found(verdict, new RegExp(`zk-\\d(?<!${first})(?= is the leader)`));
+  await expect(verdict).toContainText('2 of 3 voters');
+  const second = await found(verdict, new RegExp(`(?<=leader )zk-\\d(?<!${first})`));
   await kill.click();
   const grave = page.getByRole('dialog', { name: `Kill ${second}?` });
   await expect(grave.getByTestId('control-effect')).toContainText(
@@ -39,7 +39,7 @@ test('killing the leader needs a confirmation, and another one if it would stop 
 
   // Starting a member needs no confirmation.
   await runCommand(page, `Start ${first}`);
-  await expect(verdict).toContainText('by 3 of 3 voters');
+  await expect(verdict).toContainText('3 of 3 voters');
 });
 
 test('Enter in the palette does not pause a member before it is confirmed @release', async ({
@@ -47,7 +47,7 @@ test('Enter in the palette does not pause a member before it is confirmed @relea
   vivarium,
 }) => {
   await vivarium.open(page, '/c/local/ensemble');
-  await expect(page.getByTestId('verdict')).toContainText('by 3 of 3 voters');
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters');
   await runCommand(page, 'Pause zk-1');
   const dialog = page.getByRole('dialog', { name: 'Pause zk-1 for 15 s?' });
   await expect(dialog).toContainText('zk-1 will not respond for 15 s.');

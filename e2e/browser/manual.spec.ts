@@ -6,7 +6,7 @@ test('the manual opens from the palette, and has navigation, translations and a 
   vivarium,
 }) => {
   await vivarium.open(page, '/c/local/ensemble');
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held');
+  await expect(page.getByTestId('verdict')).toContainText('voters · leader');
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Znode, session, page, or command' }).fill('help');
   const opened = page.context().waitForEvent('page');

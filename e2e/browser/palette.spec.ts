@@ -8,7 +8,7 @@ test('the palette opens pages, completes paths, and explains what a command will
 }) => {
   await other.create('/palette-target', 'x');
   await vivarium.open(page, '/c/local');
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held');
+  await expect(page.getByTestId('verdict')).toContainText('voters · leader');
   const input = page.getByRole('combobox', { name: 'Znode, session, page, or command' });
   await runCommand(page, 'Go to Fail');
   await expect(page).toHaveURL(/\/c\/local\/failover/);
@@ -39,7 +39,7 @@ test('the palette finds znodes by a part of their name, members, and sessions wh
   for (const path of ['/palette-deep', '/palette-deep/under', '/palette-deep/under/Some-Orders'])
     await other.create(path);
   await vivarium.open(page, '/c/local');
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held');
+  await expect(page.getByTestId('verdict')).toContainText('voters · leader');
   await page.keyboard.press('Control+k');
   const input = page.getByRole('combobox', { name: 'Znode, session, page, or command' });
   await input.fill('some-ord');
@@ -68,7 +68,7 @@ test('the palette opens the path in a pasted Chinese log line @release', async (
 }) => {
   for (const path of ['/配置', '/配置/数据库']) await other.create(path);
   await vivarium.open(page, '/c/local');
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held');
+  await expect(page.getByTestId('verdict')).toContainText('voters · leader');
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox').fill('节点不存在：/配置/数据库，请检查');
   await expect(page.getByRole('option').first()).toHaveText('/配置/数据库');

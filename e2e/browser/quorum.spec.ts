@@ -58,7 +58,7 @@ test('writing is off with the reason without a quorum, and on again when the quo
     await control(page, vivarium, { action: 'restart', member: 2 });
   }
   await openPage(page, 'Ensemble');
-  await expect(verdict(page)).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(verdict(page)).toContainText('3 of 3 voters · leader');
   await openPage(page, 'Tree');
   await row(page, '/lost').click();
   await expect(editor(page)).toHaveText('typed');
@@ -90,12 +90,12 @@ test('a new leader is named in the title of the tab, and in a notification if th
   });
   await keepMessages(page);
   await vivarium.open(page, '/c/local/ensemble');
-  await expect(verdict(page)).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(verdict(page)).toContainText('3 of 3 voters · leader');
   await page.getByTestId('preferences').click();
   const notify = page.getByRole('checkbox', { name: 'Notify me about leader changes and quorum loss' });
   await notify.click();
   await expect(notify).toBeChecked();
-  const leader = Number(await found(verdict(page), /(?<=zk-)\d(?= is the leader)/));
+  const leader = Number(await found(verdict(page), /(?<=leader zk-)\d/));
   try {
     await control(page, vivarium, { action: 'kill', member: leader });
     await expect(page).toHaveTitle(/^New leader zk-\d · Ensemble/);
@@ -104,5 +104,5 @@ test('a new leader is named in the title of the tab, and in a notification if th
   } finally {
     await control(page, vivarium, { action: 'restart', member: leader });
   }
-  await expect(verdict(page)).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(verdict(page)).toContainText('3 of 3 voters · leader');
 });

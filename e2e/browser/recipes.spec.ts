@@ -78,7 +78,7 @@ test('the holder of a lock is shown as unconfirmed without a quorum @release', a
   const recipe = page.getByTestId('recipe');
   await expect(recipe).toContainText('holds');
   await page.goto(`${vivarium.origin}/c/local/ensemble?member=2`);
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held');
+  await expect(page.getByTestId('verdict')).toContainText('voters · leader');
   const kill = (member: number) =>
     page.request.post(`${vivarium.origin}/api/ensemble/control`, {
       headers: { origin: vivarium.origin },

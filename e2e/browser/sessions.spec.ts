@@ -213,7 +213,7 @@ test('the last known sessions are shown with their age without a quorum, and can
   const rows = page.getByTestId('sessions').locator('[data-testid^=session-]');
   await expect(rows.nth(1)).toBeVisible();
   await openPage(page, 'Ensemble');
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
   const isolate = async (name: string, stopsWrites: boolean) => {
     const card = page.getByTestId(`member-card-${name}`);
     await card.getByRole('rowheader').click();
@@ -235,7 +235,7 @@ test('the last known sessions are shown with their age without a quorum, and can
     await page.getByTestId(`member-card-${name}`).getByRole('rowheader').click();
     await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Rejoin' }).click();
   }
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
 });
 
 test('sessions, watches and four-letter commands of a member have no accessibility problems @release', async ({

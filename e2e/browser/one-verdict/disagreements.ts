@@ -63,7 +63,7 @@ function pagesOf(page: Page, { findings, areas = {} }: HealthView) {
     ],
   );
   const main = page.getByRole('main');
-  const heading: Report = ['heading', page.locator('main h1'), ofMembers];
+  const topBar: Report = ['top bar', page.locator('p:has(> [data-testid=verdict])'), ofMembers];
   const pages: { address: string; reports: Report[]; whole?: Locator }[] = [
     {
       address: '/health',
@@ -73,8 +73,8 @@ function pagesOf(page: Page, { findings, areas = {} }: HealthView) {
           causes.filter(({ level }) => level !== 'advice'),
         ),
         ...tiles,
-        ['top bar', page.locator('p:has(> [data-testid=verdict])'), ofMembers],
-        ['switcher', page.locator('[data-sight]'), causes],
+        topBar,
+        ['menu', page.getByRole('navigation', { name: 'Pages', exact: true }), causes],
       ],
     },
     {
@@ -92,8 +92,8 @@ function pagesOf(page: Page, { findings, areas = {} }: HealthView) {
       ],
     },
     { address: `/applications?app=${REGISTRY}`, reports: [['page', main, ofRegistry]] },
-    { address: '/ensemble', reports: [heading] },
-    { address: '/failover', reports: [heading], whole: page.locator('main h1') },
+    { address: '/ensemble', reports: [topBar] },
+    { address: '/failover', reports: [topBar], whole: page.locator('main h1') },
   ];
   return pages;
 }

@@ -8,7 +8,7 @@ function fieldTime(ms: number): string {
 }
 
 /** Returns the server id of the leader, read from the page's heading. */
-const leaderOf = (page: Page) => found(page.getByTestId('verdict'), /(?<=zk-)\d(?= is the leader)/);
+const leaderOf = (page: Page) => found(page.getByTestId('verdict'), /(?<=leader zk-)\d/);
 
 test('says after a restart what changed between two minutes, and who did it @release', async ({ page }) => {
   const first = await Vivarium.start();
@@ -29,7 +29,7 @@ test('says after a restart what changed between two minutes, and who did it @rel
       data: { action: 'kill', member: Number(leader) },
     });
     expect(killed.status()).toBe(200);
-    await expect(page.getByTestId('verdict')).not.toContainText(`zk-${leader} is the leader`);
+    await expect(page.getByTestId('verdict')).not.toContainText(`leader zk-${leader}`);
     const next = await leaderOf(page);
     await Promise.all([one.close(), other.close()]);
     await first.stop();

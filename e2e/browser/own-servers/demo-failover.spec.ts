@@ -26,7 +26,8 @@ async function failOver(page: Page, demo: Vivarium, lookAround = async () => {})
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await visit(page, '/c/local');
   const heading = page.getByRole('heading', { level: 1 });
-  const killed = await found(heading, /(?<=^4 members are serving; )zk-\d(?= is the leader)/);
+  await expect(heading).toHaveText('All 4 members are serving.');
+  const killed = await found(page.getByTestId('verdict'), /(?<=leader )zk-\d/);
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   const lane = page.getByTestId(`lane-${killed}`);
   await expect(lane).toHaveAttribute('data-state', 'leader');

@@ -7,7 +7,7 @@ import { test } from '../reused-page.ts';
 import { confirm, expect, found, Vivarium } from '../vivarium.ts';
 
 const MINUTE_MS = 60_000;
-const SERVING = /^4 members are serving; zk-\d is the leader/;
+const SERVING = /^All 4 members are serving\.$/;
 const HEALTHY = /^(Healthy|No problems found)/;
 const ALARM = /Pending|Critical|Degraded|No known applications|No broker is live|available again/;
 
@@ -50,7 +50,7 @@ async function expectHealthyPages(page: Page): Promise<void> {
 
 async function expectRecovery(page: Page): Promise<void> {
   const heading = page.getByRole('heading', { level: 1 });
-  const leader = await found(heading, /zk-\d(?= is the leader)/);
+  const leader = await found(page.getByTestId('verdict'), /(?<=leader )zk-\d/);
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await confirm(page);
   await expect(page.getByTestId(`lane-${leader}`)).toHaveAttribute('data-state', 'down');

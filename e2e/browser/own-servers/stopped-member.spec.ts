@@ -23,7 +23,7 @@ async function explainLines(page: Page): Promise<void> {
 test('the finding about a stopped member is read, downloaded, muted and unmuted @ci', async ({ page }) => {
   const vivarium = await Vivarium.start();
   await vivarium.open(page, '/c/local');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^4 members are serving/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^All 4 members are serving/);
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await confirm(page);
   await page
@@ -77,10 +77,8 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   await other.create('/orchard');
   await vivarium.open(page, '/c/local');
   const verdict = page.getByTestId('verdict');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-    /^4 members are serving; zk-\d is the leader\.$/,
-  );
-  await expect(verdict).toContainText('Quorum held by 3 of 3 voters.');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('All 4 members are serving.');
+  await expect(verdict).toContainText('3 of 3 voters · leader');
   await expect(page.getByRole('region', { name: 'Needs attention' })).toHaveCount(0);
   const members = page.getByRole('table', { name: 'Members' });
   const top = (await members.boundingBox())?.y;
@@ -92,16 +90,17 @@ test('the Overview and Health name a stopped member, and what to do without a qu
     /^zk-\d is down\. 3 of 4 members are serving/,
   );
   expect((await members.boundingBox())?.y).toBe(top);
-  await expect(verdict).toContainText('Quorum held by 2 of 3 voters.');
+  await expect(verdict).toContainText('2 of 3 voters · leader');
   const attention = page.getByRole('region', { name: 'Needs attention' });
   await expect(attention).toContainText(/zk-\d is down/);
-  await expect(attention).toContainText('If one more voter fails, writes will stop.');
-  await expect(attention).toContainText(/Fix: You can start zk-\d/);
+  await expect(attention.getByRole('img', { name: 'Critical' })).toBeVisible();
   const events = page.getByRole('table', { name: 'Important events' });
   await expect(events).toContainText(/zk-\d killed via Vivarium/);
   await expect(events).toContainText(/zk-\d became leader/);
   await attention.getByRole('link', { name: 'Open Health' }).click();
-  await expect(page.locator('[data-rule="member-silent"]')).toContainText(/zk-\d is down/);
+  await expect(page.locator('[data-rule="member-silent"]')).toContainText(
+    /zk-\d is down.*If one more voter fails, writes will stop\./,
+  );
   await page.getByRole('link', { name: 'Overview' }).click();
   await expect(branchAt(page, '/orchard')).toBeVisible();
 

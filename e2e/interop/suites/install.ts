@@ -131,7 +131,7 @@ async function opensPage(file: string, words: readonly string[], cwd = freshDire
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(message));
     await page.goto(vivarium.url);
-    await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
+    await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
     expect(errors).toEqual([]);
   } finally {
     await browser.close();

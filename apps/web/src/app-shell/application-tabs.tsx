@@ -13,10 +13,10 @@ import { escapeInvisible } from '../shared/path.ts';
 import buttonCss from '../shared/ui/button.module.css';
 import { Button } from '../shared/ui/button.tsx';
 import { Popup, type PopupProps, usePopup } from '../shared/ui/popup.tsx';
+import tabsCss from '../shared/ui/tabs.module.css';
 import { useCombobox } from '../shared/ui/use-combobox.ts';
 import css from './application-tabs.module.css';
 import { Count } from './page-groups.tsx';
-import tabsCss from './page-tabs.module.css';
 import { linkTo, type Page } from './pages.ts';
 
 /** From this many applications on, a list with a filter replaces the tabs. */
@@ -39,10 +39,7 @@ export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) 
   const { app } = useSearch({ strict: false });
   const group = `${buttonCss.group} ${tabsCss.tabs}`;
   return (
-    <nav
-      aria-label={t('nav.tabs', { name: t('nav.applications') })}
-      className={`${tabsCss.groups} ${css.row}`}
-    >
+    <nav aria-label={t('nav.tabs', { name: t('nav.applications') })} className={`${tabsCss.tabs} ${css.row}`}>
       <div className={group}>
         <Link
           to="/c/$conn/applications"
@@ -78,7 +75,7 @@ export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) 
           aria-current={isOnRecipes ? 'page' : undefined}
         >
           {t(recipes.name)}
-          <Count of={recipes} className={tabsCss.count} />
+          <Count of={recipes} />
         </Link>
       </div>
     </nav>

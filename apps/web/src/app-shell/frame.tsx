@@ -86,9 +86,13 @@ export function Frame() {
         bar={
           <>
             <Switcher />
-            <GuardButton />
-            {isPhone ? null : <DemoButton />}
             {isMissing ? null : <QuorumState at={at} />}
+          </>
+        }
+        tools={
+          <>
+            {isPhone ? null : <DemoButton />}
+            <GuardButton />
             <JobsButton />
           </>
         }

@@ -1,31 +1,9 @@
-import { useApplications } from '../shared/applications/use-applications.ts';
 import { KIND_OF, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
 import { useLiveRecipes } from '../shared/recipes/use-detected-recipes.ts';
 import { useCapability } from '../shared/stores/capabilities.ts';
-import { urgentCountOf, useStream } from '../shared/stores/stream-store.ts';
 
 /** Interval at which recipes are counted, ms. */
 const COUNT_MS = 15_000;
-
-export function useMemberCount(): number | undefined {
-  return useStream(({ ensemble }) => ensemble?.members.length);
-}
-
-export function useUrgentCount(): number {
-  return useStream(urgentCountOf);
-}
-
-export function useFailoverCount(): number | undefined {
-  return useStream(
-    ({ ensemble }) => ensemble?.failovers.filter(({ cause }) => cause.kind !== 'started').length,
-  );
-}
-
-export function useApplicationCount(): number | undefined {
-  const hasFreeQueries = useCapability('freeQueries');
-  // If requests cost the members something, count only what a page has asked for.
-  return useApplications(hasFreeQueries, hasFreeQueries)?.applications.length;
-}
 
 /** Counts the recipes of one page, or of all pages. */
 export function useRecipeCount(page?: RecipePageName): number | undefined {

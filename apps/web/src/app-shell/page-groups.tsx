@@ -1,12 +1,12 @@
 import { Link, useLocation } from '@tanstack/react-router';
-import { TriangleAlert } from 'lucide-react';
 import { formatCount } from '../shared/i18n/format.ts';
 import { type MessageKey, useTranslate } from '../shared/i18n/language.ts';
 import { useStore } from '../shared/store.ts';
 import { lastTreeLocation } from '../shared/stores/last-tree-location.ts';
+import { useStream } from '../shared/stores/stream-store.ts';
+import { Status } from '../shared/ui/status.tsx';
 import { linkBack } from './link-back.ts';
-import css from './page-tabs.module.css';
-import { type BadgeSource, entryOf, type MenuEntry, type MenuGroup, nameOfEntry, pageAt } from './pages.ts';
+import { entryOf, type MenuEntry, type MenuGroup, nameOfEntry, type Page, pageAt } from './pages.ts';
 
 const GROUPS: readonly { readonly group: MenuGroup; readonly name: MessageKey | null }[] = [
   { group: 'main', name: null },
@@ -58,7 +58,7 @@ export function useCurrentEntry(): MenuEntry | undefined {
 interface EntryLinkProps {
   readonly entry: MenuEntry;
   readonly classes: MenuClasses;
-  /** In the bottom bar of phones: a larger icon, and no number unless it counts problems. */
+  /** In the bottom bar of phones, which has larger icons. */
   readonly isInBar?: boolean;
 }
 
@@ -79,33 +79,26 @@ export function EntryLink({ entry, classes, isInBar = false }: EntryLinkProps) {
     >
       <entry.icon size={isInBar ? 20 : 16} strokeWidth={1.75} aria-hidden="true" />
       <span className={classes.name}>{name}</span>
-      {isInBar && !entry.countsProblems ? null : <Count of={entry} className={classes.count} />}
+      {entry.countsProblems ? <ProblemCount className={classes.count} /> : null}
     </Link>
   );
 }
 
-/** The number beside an entry or a tab. `of` must not change, because it provides a hook. */
-export function Count({
-  of,
-  className,
-}: {
-  readonly of: BadgeSource;
-  readonly className: string | undefined;
-}) {
-  const { useCount = () => undefined, countsProblems } = of;
-  const count = useCount();
-  if (count === undefined || (countsProblems && count === 0)) return null;
-  const text = formatCount(count);
+/** Counts the critical findings and the warnings, with the icon of the worst. */
+function ProblemCount({ className }: { readonly className: string | undefined }) {
+  const critical = useStream(({ health }) => health?.verdict.now ?? 0);
+  const count = critical + useStream(({ health }) => health?.verdict.soon ?? 0);
+  if (count === 0) return null;
   return (
-    <span className={`mono ${className}`}>
-      {countsProblems ? (
-        <b className={css.problems}>
-          <TriangleAlert size={13} />
-          {text}
-        </b>
-      ) : (
-        text
-      )}
+    <span className={className}>
+      <Status level={critical > 0 ? 'now' : 'soon'}>{formatCount(count)}</Status>
     </span>
   );
+}
+
+/** The number beside a tab. `of` must not change, because it provides a hook. */
+export function Count({ of }: { readonly of: Page }) {
+  const { useCount = () => undefined } = of;
+  const count = useCount();
+  return count === undefined ? null : <span className="label">{formatCount(count)}</span>;
 }

@@ -2,8 +2,8 @@ import { Link, useMatches } from '@tanstack/react-router';
 import { Suspense, useEffect, useState } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { besideTabs } from '../shared/ui/beside-tabs.tsx';
-import buttonCss from '../shared/ui/button.module.css';
 import { lazyComponent } from '../shared/ui/lazy-component.tsx';
+import tabsCss from '../shared/ui/tabs.module.css';
 import { linkBack } from './link-back.ts';
 import { Count } from './page-groups.tsx';
 import css from './page-tabs.module.css';
@@ -64,7 +64,7 @@ function Tabs({ entry, current, search }: TabsProps) {
         {current.hasNoTab ? null : (
           <nav
             aria-label={t('nav.tabs', { name: t(recipes?.name ?? nameOfEntry(entry)) })}
-            className={`${buttonCss.group} ${css.tabs}`}
+            className={tabsCss.tabs}
           >
             {entry.pages
               .filter(
@@ -82,11 +82,10 @@ function Tabs({ entry, current, search }: TabsProps) {
                   // Compare the whole query, because Search and Largest differ only in it.
                   activeOptions={{ exact: true }}
                   aria-current={page === current ? 'page' : undefined}
-                  className={buttonCss.option}
                   title={page.letter && `${t(page.name)} (G ${page.letter})`}
                 >
                   {t(page.tab ?? page.name)}
-                  <Count of={page} className={css.count} />
+                  <Count of={page} />
                 </Link>
               ))}
           </nav>

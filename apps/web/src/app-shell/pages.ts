@@ -20,24 +20,12 @@ import { currentEnsemble } from '../shared/http/address.ts';
 import type { MessageKey } from '../shared/i18n/language.ts';
 import { RECIPE_PAGES, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
 import { sourceHas } from '../shared/source.ts';
-import {
-  useApplicationCount,
-  useFailoverCount,
-  useMemberCount,
-  useRecipeCount,
-  useUrgentCount,
-} from './page-counts.ts';
-
-/** Something that can show a number beside its name. */
-export interface BadgeSource {
-  /** A hook; returns undefined while the number is unknown. */
-  readonly useCount?: () => number | undefined;
-  /** Shows the number as a warning, and hides it at zero. Only such numbers appear in the bottom bar of phones. */
-  readonly countsProblems?: true;
-}
+import { useRecipeCount } from './page-counts.ts';
 
 /** A page with an address of its own. */
-export interface Page extends BadgeSource {
+export interface Page {
+  /** A hook for the number beside its tab; returns undefined while the number is unknown. */
+  readonly useCount?: () => number | undefined;
   readonly to: NonNullable<LinkProps['to']>;
   /** Route parameter of the recipe pages, which share one route. */
   readonly kind?: RecipePageName;
@@ -59,7 +47,8 @@ export interface Page extends BadgeSource {
 export type MenuGroup = 'main' | 'diagnose' | 'tools';
 
 /** An entry of the menu. It opens its first page; several pages are shown as tabs. */
-export interface MenuEntry extends BadgeSource {
+export interface MenuEntry {
+  readonly countsProblems?: true;
   readonly group: MenuGroup;
   /** Defaults to the name of the first page. */
   readonly name?: MessageKey;
@@ -104,20 +93,17 @@ const ALL_ENTRIES: readonly MenuEntry[] = [
     group: 'main',
     icon: Orbit,
     isOnPhone: true,
-    useCount: useMemberCount,
     pages: [{ to: '/c/$conn/ensemble', name: 'nav.ensemble', letter: 'E', needs: 'status' }],
   },
   {
     group: 'main',
     icon: Timer,
-    useCount: useFailoverCount,
     pages: [{ to: '/c/$conn/failover', name: 'nav.failover', letter: 'F', needs: 'status' }],
   },
   {
     group: 'diagnose',
     icon: HeartPulse,
     isOnPhone: true,
-    useCount: useUrgentCount,
     countsProblems: true,
     pages: [{ to: '/c/$conn/health', name: 'nav.health', letter: 'D', needs: 'status' }],
   },
@@ -134,7 +120,6 @@ const ALL_ENTRIES: readonly MenuEntry[] = [
   {
     group: 'diagnose',
     icon: Blocks,
-    useCount: useApplicationCount,
     pages: [
       { to: '/c/$conn/applications', name: 'nav.applications', hasNoTab: true },
       { ...recipes('locks'), letter: 'L' },
@@ -181,7 +166,7 @@ const AVAILABLE = ALL_ENTRIES.flatMap((entry): MenuEntry[] => {
 });
 
 /** Counts come with the status of the members. Without it, few entries remain: they need no groups and fit a phone. */
-function withoutStatus({ useCount: _, pages: [first, ...rest], ...entry }: MenuEntry): MenuEntry {
+function withoutStatus({ pages: [first, ...rest], ...entry }: MenuEntry): MenuEntry {
   const uncounted = ({ useCount: _, ...page }: Page): Page => page;
   return { ...entry, group: 'main', isOnPhone: true, pages: [uncounted(first), ...rest.map(uncounted)] };
 }

@@ -23,7 +23,7 @@ export function PreferencesMenu() {
   const name = useQuery(meQuery).data?.name;
   return (
     <>
-      <Button aria-label={label} title={label} data-testid="preferences" {...button}>
+      <Button variant="quiet" aria-label={label} title={label} data-testid="preferences" {...button}>
         {name ? initialsOf(name) : null}
         <EllipsisVertical size={15} />
       </Button>

@@ -1,14 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
-import { TriangleAlert } from 'lucide-react';
 import { momentQuery } from '../shared/api/past.ts';
 import { useAbsenceLevel } from '../shared/health/findings.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { areVotersDisputed } from '../shared/member/appearance.ts';
 import { useIsQuorumInHeading, useOutageSentence } from '../shared/member/outage-sentence.ts';
-import { verdictSentence } from '../shared/member/verdict.ts';
+import { verdictSentence, verdictSummary } from '../shared/member/verdict.ts';
 import { useShortenNames } from '../shared/stores/member-names.ts';
 import { isWhole, showsNoQuorum, useStream } from '../shared/stores/stream-store.ts';
-import { Glyph } from '../shared/ui/glyph.tsx';
+import { StatusIcon, type StatusLevel } from '../shared/ui/status.tsx';
 import css from './shell.module.css';
 
 /** Says in the top bar who leads, or who is missing from the quorum. Shows nothing above a past state. */
@@ -26,19 +25,18 @@ export function QuorumState({ at }: { readonly at: string | null }) {
   const verdict = standing?.verdict ?? { kind: 'unknown' };
   const isDisputed = standing !== undefined && areVotersDisputed(standing);
   const sentence = outage ?? verdictSentence(verdict, t, isDisputed);
+  const text = outage ?? (isDisputed ? null : verdictSummary(verdict, t)) ?? sentence;
   const isKnown = verdict.kind !== 'unknown';
-  const isAmiss = isLive && isKnown && (isDisputed || !isWhole(verdict));
-  const tone = level === 'now' || showsNoQuorum(verdict) || verdict.kind === 'split' ? 'down' : 'warn';
+  const levelOfQuorum = (): StatusLevel => {
+    if (!isLive || !isKnown) return 'unknown';
+    if (!isDisputed && isWhole(verdict)) return 'unobserved' in verdict ? 'unknown' : 'ok';
+    return level === 'now' || showsNoQuorum(verdict) || verdict.kind === 'split' ? 'now' : 'soon';
+  };
   return (
-    <p
-      className={isInHeading && (outage !== null || !isDisputed) ? 'unseen' : css.quorum}
-      title={sentence}
-      data-tone={isAmiss ? tone : undefined}
-    >
-      {isAmiss ? <TriangleAlert size={14} /> : null}
-      {isLive && !isAmiss && verdict.kind === 'led' ? <Glyph kind="leader" size={14} /> : null}
+    <p className={isInHeading && outage !== null ? 'unseen' : css.quorum} title={sentence}>
+      <StatusIcon level={levelOfQuorum()} />
       <span data-testid="verdict" data-kind={verdict.kind}>
-        {shorten(isKnown && !isLive ? t('verdict.stale', { sentence }) : sentence)}
+        {shorten(isKnown && !isLive ? t('verdict.stale', { sentence: text }) : text)}
       </span>
     </p>
   );

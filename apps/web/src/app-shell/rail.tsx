@@ -2,6 +2,8 @@ import { PanelLeftClose, PanelLeftOpen } from 'lucide-react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { useStore } from '../shared/store.ts';
 import { storedChoice } from '../shared/stores/stored-choice.ts';
+import { IconButton } from '../shared/ui/button.tsx';
+import { useIsNarrow } from '../shared/ui/use-is-phone.ts';
 import { PageGroups } from './page-groups.tsx';
 import { MENU } from './pages.ts';
 import css from './rail.module.css';
@@ -12,19 +14,20 @@ const railWidth = storedChoice('vivarium.rail', ['wide', 'narrow']);
 export function Rail() {
   const t = useTranslate();
   const width = useStore(railWidth, (state) => state);
+  const isWindowNarrow = useIsNarrow();
   const isNarrow = width === 'narrow';
   return (
-    <nav aria-label={t('nav.label')} className={css.rail} data-width={width}>
+    <nav aria-label={t('nav.label')} className={css.rail} data-width={isWindowNarrow ? 'narrow' : width}>
       <PageGroups entries={MENU} classes={css} />
-      <button
-        type="button"
-        className={css.width}
-        aria-label={t(isNarrow ? 'rail.wide' : 'rail.narrow')}
-        title={t(isNarrow ? 'rail.wide' : 'rail.narrow')}
-        onClick={() => railWidth.set(isNarrow ? 'wide' : 'narrow')}
-      >
-        {isNarrow ? <PanelLeftOpen size={16} /> : <PanelLeftClose size={16} />}
-      </button>
+      {isWindowNarrow ? null : (
+        <IconButton
+          variant="quiet"
+          className={css.width}
+          icon={isNarrow ? PanelLeftOpen : PanelLeftClose}
+          label={t(isNarrow ? 'rail.wide' : 'rail.narrow')}
+          onClick={() => railWidth.set(isNarrow ? 'wide' : 'narrow')}
+        />
+      )}
     </nav>
   );
 }

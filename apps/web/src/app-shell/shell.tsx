@@ -1,5 +1,8 @@
-import { type HTMLAttributes, type ReactNode, Suspense } from 'react';
+import { type HTMLAttributes, type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { useTranslate } from '../shared/i18n/language.ts';
 import { LargeWriteConfirmation } from '../shared/large-write/large-write-confirmation.tsx';
+import { Button } from '../shared/ui/button.tsx';
+import { keepFocus, parkFocus } from '../shared/ui/keep-focus.ts';
 import { ToastLine } from '../shared/ui/toast-line.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
 import { Logo } from './logo.tsx';
@@ -12,8 +15,10 @@ export interface ShellProps extends HTMLAttributes<HTMLDivElement> {
   readonly isLeaderless?: boolean;
   /** Inverts the colours of the top bar, to mark a production ensemble. */
   readonly isLoud?: boolean;
-  /** The part of the top bar between the logo and the search. */
+  /** The part of the top bar after the logo. */
   readonly bar: ReactNode;
+  /** Buttons before the search. */
+  readonly tools?: ReactNode;
   readonly rail: ReactNode;
   /** Replaces the rail on a phone. */
   readonly phoneTabs: ReactNode;
@@ -23,25 +28,45 @@ export interface ShellProps extends HTMLAttributes<HTMLDivElement> {
 
 /** Lays out the top bar, the navigation and the timeline around a page. */
 export function Shell(props: ShellProps) {
-  const { isLeaderless = false, isLoud, bar, rail, phoneTabs, banners, timeline, children, ...rest } = props;
+  const {
+    isLeaderless = false,
+    isLoud,
+    bar,
+    tools,
+    rail,
+    phoneTabs,
+    banners,
+    timeline,
+    children,
+    ...rest
+  } = props;
+  const t = useTranslate();
   const isPhone = useIsPhone();
+  const main = useRef<HTMLElement>(null);
+  useEffect(keepFocus, []);
   return (
     <div className={css.frame} data-lamp={isLeaderless ? 'out' : 'lit'} {...rest}>
       <header className={css.top} data-band={isLoud}>
+        <Button className={css.skip} onClick={() => parkFocus(main.current)}>
+          {t('nav.skip')}
+        </Button>
         <div className={css.logo}>
           <Logo isDark={isLeaderless} />
           <span className="unseen-on-phone">Vivarium</span>
         </div>
-        <div className={css.bar}>
-          {bar}
+        {bar}
+        <div className={css.tools}>
+          {tools}
           <PaletteButton />
           {isPhone ? null : <PreferencesMenu />}
         </div>
       </header>
       {isPhone ? null : rail}
-      <main className={css.main}>
+      <main ref={main} className={css.main}>
         {banners}
-        <Suspense fallback={null}>{children}</Suspense>
+        <div className={css.content}>
+          <Suspense fallback={null}>{children}</Suspense>
+        </div>
       </main>
       {timeline}
       {isPhone ? phoneTabs : null}

@@ -27,17 +27,24 @@ const lost = { kind: 'noQuorum', answering: 1, voters: 3, needed: 2 };
 const differ = { kind: 'listsDiffer', sid: 4, theirs: null, ours: 'zk4:2888:3888' };
 
 it.each([
-  ['Quorum held by 3 of 3 voters. zk-1 is the leader.', undefined, led, [], 'live'],
-  ['Quorum held by 2 of 3 voters. zk-1 is the leader.', 'warn', { ...led, inStep: 2 }, [], 'live'],
-  ['Quorum held. zk-1 is the leader. The member lists differ.', 'warn', led, [differ], 'live'],
-  ['No quorum: zk-2 and zk-3 are down. Clients cannot read or write.', 'down', lost, [], 'live'],
-  ['Last known: Quorum held by 3 of 3 voters. zk-1 is the leader.', undefined, led, [], 'connecting'],
-])('the top bar says "%s" with the tone %s', (text, tone, verdict, reasons, state) => {
+  ['3 of 3 voters · leader zk-1', 'ok', led, [], 'live'],
+  ['2 of 3 voters · leader zk-1', 'soon', { ...led, inStep: 2 }, [], 'live'],
+  ['The ensemble has a quorum. zk-1 is the leader. The member lists differ.', 'soon', led, [differ], 'live'],
+  [
+    'The ensemble has a quorum. zk-1 is the leader. Status unknown for 1 of 3 voters.',
+    'unknown',
+    { ...led, inStep: 2, unobserved: 1 },
+    [],
+    'live',
+  ],
+  ['No quorum: zk-2 and zk-3 are down. Clients cannot read or write.', 'now', lost, [], 'live'],
+  ['Last known: 3 of 3 voters · leader zk-1', 'unknown', led, [], 'connecting'],
+])('the top bar says "%s" with the level %s', (text, level, verdict, reasons, state) => {
   const members = [member(1), ...[2, 3].map((id) => member(id, { thread: 'killed', state: 'down' }))];
   const ensemble = { members, failovers: [], standing: { verdict, reasons, gapSinceMs: null } };
   streamStore.set({ ...before, link: { state }, ensemble } as unknown as StreamState);
   const shown = renderAt(null).getByRole('paragraph');
-  expect([shown.textContent, shown.dataset.tone]).toEqual([text, tone]);
+  expect([shown.textContent, shown.querySelector('svg')?.dataset.level]).toEqual([text, level]);
 });
 
 it.each([

@@ -54,7 +54,7 @@ describe('the verdict of the page', () => {
   });
 
   it('does not say that a minority holds the quorum', () => {
-    expect(verdictSentence(led(2), translate(en))).toBe('Quorum held by 2 of 3 voters. zk-2 is the leader.');
+    expect(verdictSentence(led(2), translate(en))).toBe('Quorum: 2 of 3 voters. zk-2 is the leader.');
     expect(verdictSentence(led(1), translate(en))).toBe(
       'zk-2 reports that it is the leader, but only 1 of 3 voters are confirmed to be in sync.',
     );

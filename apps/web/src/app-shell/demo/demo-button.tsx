@@ -2,11 +2,10 @@ import { ChevronDown, Pause, Play } from 'lucide-react';
 import { demo, presentDemoOf, usePauseDemo, usePresentDemo } from '../../shared/demo/demo-store.ts';
 import { useDemoTexts } from '../../shared/demo/en.ts';
 import { useStore } from '../../shared/store.ts';
-import buttonCss from '../../shared/ui/button.module.css';
+import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
-import css from './demo-button.module.css';
 
 const DemoMenu = lazyComponent(async () => (await import('./demo-menu.tsx')).DemoMenu);
 
@@ -22,38 +21,20 @@ export function DemoButton() {
   const { button, popup } = usePopup();
   const pauseDemo = usePauseDemo();
   if (isPaused === undefined) return null;
-  const Icon = isPaused ? Play : Pause;
   return (
     <>
-      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as one control here. */}
-      <span
-        role="group"
-        aria-label={t('demo')}
-        className={`${buttonCss.group} ${css.group}`}
-        data-paused={isPaused}
-      >
-        <button
-          type="button"
-          className={buttonCss.option}
-          aria-label={t(isPaused ? 'resume' : 'pause')}
-          title={t(isPaused ? 'resume' : 'pause')}
-          onClick={() => void pauseDemo(!isPaused)}
-        >
-          <Icon size={14} />
-          <span className={css.words}>{t(isPaused ? 'resume' : 'pause')}</span>
-        </button>
-        <button
-          type="button"
-          className={buttonCss.option}
-          aria-label={t('menu')}
-          title={t('menu')}
-          {...button}
-        >
-          <ChevronDown size={14} />
-        </button>
-      </span>
+      <Button variant="quiet" aria-label={t('menu')} title={t('menu')} {...button}>
+        {t('demo')}
+        <ChevronDown size={14} />
+      </Button>
+      <IconButton
+        variant="quiet"
+        icon={isPaused ? Play : Pause}
+        label={t(isPaused ? 'resume' : 'pause')}
+        onClick={() => void pauseDemo(!isPaused)}
+      />
       {popup && (
-        <Popup {...popup} label={t('menu')} className={css.menu}>
+        <Popup {...popup} label={t('menu')}>
           <LazyBoundary fallback={null}>
             <LiveMenu onClose={popup.onClose} />
           </LazyBoundary>

@@ -34,7 +34,7 @@ export function FilesTimeline() {
         <span className={`label ${barCss.detail} cut ${css.name}`}>
           {t('timeline.zxid', { name: currentEnsemble })}
         </span>
-        <span className={`mono ${barCss.zxid}`} data-testid="timeline-zxid">
+        <span className={'mono'} data-testid="timeline-zxid">
           {logs?.lastZxid ?? '—'}
         </span>
         {logs === null || bars.length === 0 ? null : (
@@ -45,6 +45,7 @@ export function FilesTimeline() {
           </span>
         )}
       </div>
+      <span className={`label ${barCss.period}`}>{tCommon('timeline.writes')}</span>
       <div className={css.field}>
         {data?.logs === null ? <span className={`label ${barCss.quiet}`}>{t('timeline.none')}</span> : null}
         {bars.length === 0 ? null : <Field bars={bars} />}

@@ -5,6 +5,7 @@ import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
 import { pageAddress } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
+import { useIsNarrow } from '../../shared/ui/use-is-phone.ts';
 import css from '../rail.module.css';
 import { HomePages } from './home-pages.tsx';
 
@@ -13,9 +14,10 @@ export function HomeRail() {
   const t = useTranslate();
   const tEnsembles = useEnsemblesTexts();
   const { data } = useEnsembles();
+  const width = useIsNarrow() ? 'narrow' : 'wide';
   const opened = lastOpened().flatMap((name) => (data?.ensembles ?? []).filter((each) => each.name === name));
   return (
-    <nav aria-label={t('nav.label')} className={css.rail} data-width="wide">
+    <nav aria-label={t('nav.label')} className={css.rail} data-width={width}>
       <HomePages classes={css} iconSize={16} />
       {opened.length === 0 ? null : (
         // biome-ignore lint/a11y/useSemanticElements: a fieldset groups controls, not links.

@@ -4,7 +4,6 @@ import { shortText, sinceWhen } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { needsAttention, useEnsembles, useHourlyWriteRates } from '../../shared/ensembles/use-ensembles.ts';
 import { pageAddress } from '../../shared/http/address.ts';
-import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { formatInteger } from '../../shared/i18n/plural.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
@@ -44,12 +43,9 @@ export function HomeTimeline() {
   return (
     <TimelineStrip label={tEnsembles('hour')}>
       <div className={barCss.side}>
-        <span className={`label ${barCss.detail}`}>{t('nav.ensembles')}</span>
-        <span className={`mono ${barCss.zxid}`}>
-          {tEnsembles('writes', { n: formatInteger(Math.round(writes)) })}
-        </span>
-        <span className={`label ${barCss.detail}`}>{tEnsembles('hour')}</span>
+        <span className="label">{tEnsembles('writes', { n: formatInteger(Math.round(writes)) })}</span>
       </div>
+      <span className={`label ${barCss.period}`}>{t('timeline.minutes', { n: MINUTES })}</span>
       <div className={css.field}>
         <svg viewBox={`0 0 ${2 * MINUTES} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
           <path d={bars} />
@@ -70,10 +66,8 @@ export function HomeTimeline() {
           </a>
         ))}
       </div>
-      <div className={barCss.side}>
-        <span className={`label ${barCss.detail}`}>{t('timeline.now')}</span>
-        <span className="mono">{formatTime(nowMs)}</span>
-        <span className={`mono ${css.link}`} data-lost={isError}>
+      <div className={barCss.now}>
+        <span className={`label ${css.link}`} data-lost={isError}>
           {isError ? tEnsembles('lost') : t('link.live')}
         </span>
       </div>

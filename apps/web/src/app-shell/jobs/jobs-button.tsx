@@ -18,6 +18,7 @@ export function JobsButton() {
   return (
     <>
       <Button
+        variant="quiet"
         className={css.button}
         data-busy={open.length > 0}
         id="jobs-button"
@@ -26,7 +27,7 @@ export function JobsButton() {
       >
         <ListChecks size={14} />
         <span className={css.words}>{t('nav.jobs')}</span>
-        {open.length > 0 ? <b className="mono">{open.length}</b> : null}
+        {open.length > 0 ? <b>{open.length}</b> : null}
         {only?.state === 'running' && only.total ? (
           <span className={css.bar}>
             <span style={{ width: `${Math.min(100, (100 * only.done) / only.total)}%` }} />

@@ -56,9 +56,8 @@ export function PaletteButton() {
         onClick={() => setShown('palette')}
       >
         <Search size={14} />
-        <span className={css.words}>{t('palette.open')}</span>
         <span className={css.word}>{t('nav.search')}</span>
-        <kbd className={css.keys} />
+        <kbd className={`label ${css.keys}`} />
       </Button>
       <LazyBoundary fallback={null}>
         {shown === 'palette' ? <Palette early={early} onClose={close} onHelp={help} /> : null}

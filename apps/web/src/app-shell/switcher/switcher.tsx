@@ -1,12 +1,11 @@
 import { useLocation } from '@tanstack/react-router';
-import { hasQuorum } from '@vivarium/timeline';
-import { ChevronDown, Layers } from 'lucide-react';
+import { ChevronDown } from 'lucide-react';
 import { useEffect } from 'react';
 import { noteOpened } from '../../shared/ensembles/last-opened.ts';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { currentEnsemble, isHome } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { type StreamState, useStream } from '../../shared/stores/stream-store.ts';
+import { useStream } from '../../shared/stores/stream-store.ts';
 import { useEnsembleLabel } from '../../shared/stores/use-ensemble-label.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
@@ -22,8 +21,6 @@ export function Switcher() {
   const label = useEnsembleLabel();
   const tag = useStream((state) => state.guard?.tag ?? null);
   const link = useStream((state) => state.link.state);
-  const visibility = useStream(visibilityOf);
-  const verdict = useStream(({ health }) => health?.verdict.state);
   const { button, popup } = usePopup();
   const address = useLocation({ select: ({ href }) => href });
   useEffect(() => {
@@ -33,12 +30,7 @@ export function Switcher() {
   useEffect(() => popup?.onClose(), [address]);
   return (
     <div className={css.switcher}>
-      <Button className={css.chip} data-link={isHome ? undefined : link} {...button}>
-        {isHome ? (
-          <Layers size={14} />
-        ) : (
-          <span className={css.dot} data-sight={visibility} data-level={verdict} aria-hidden="true" />
-        )}
+      <Button variant="quiet" className={css.chip} data-link={isHome ? undefined : link} {...button}>
         {isHome || tag === null ? null : <Tag tag={tag} />}
         <span className="cut">
           {titleOf(label, tag) ?? t(isHome || link === 'refused' ? 'nav.ensembles' : 'link.connecting')}
@@ -54,14 +46,6 @@ export function Switcher() {
       )}
     </div>
   );
-}
-
-/** Returns whether the ensemble serves and all polled members answer, or that is not so, or it is not known. */
-function visibilityOf({ ensemble }: StreamState): 'whole' | 'impaired' | 'unobserved' {
-  const verdict = ensemble?.standing.verdict ?? { kind: 'unknown' };
-  const isServing = hasQuorum(verdict);
-  if (isServing === null) return 'unobserved';
-  return isServing && !('silent' in verdict && verdict.silent.length > 0) ? 'whole' : 'impaired';
 }
 
 /** Returns the label of the ensemble without its tag, which is shown as a separate badge. */

@@ -3,8 +3,8 @@ import type { EnsembleView } from '@vivarium/contract';
 import { isVague } from '@vivarium/timeline';
 import { useMemo } from 'react';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatAge, formatSpan, formatTime } from '../../shared/i18n/format.ts';
-import { useTranslate } from '../../shared/i18n/language.ts';
+import { formatAge, formatSpan } from '../../shared/i18n/format.ts';
+import { type Translate, useTranslate } from '../../shared/i18n/language.ts';
 import { pollCommands } from '../../shared/i18n/poll-commands.ts';
 import { useClockValue } from '../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
@@ -12,7 +12,13 @@ import { streamStore, treeAsOfMs, useStream } from '../../shared/stores/stream-s
 import { useSize } from '../../shared/ui/use-size.ts';
 import css from './timeline-bar.module.css';
 import { TimelineField } from './timeline-field.tsx';
-import { type OutagePeriod, TIMELINE_PX, type TimelineShape, timelineShape } from './timeline-shape.ts';
+import {
+  BAR_PX,
+  type OutagePeriod,
+  TIMELINE_PX,
+  type TimelineShape,
+  timelineShape,
+} from './timeline-shape.ts';
 import { TimelineStrip } from './timeline-strip.tsx';
 
 /** Padding on each side of the clickable area of an outage, px. Outages are often too narrow to tap without it. */
@@ -28,6 +34,14 @@ function faultsOf(failovers: EnsembleView['failovers'], gapSinceMs: number | nul
   }
   if (gapSinceMs !== null) faults.push({ fromMs: gapSinceMs, toMs: null });
   return faults;
+}
+
+/** Rounds to whole minutes or, in the first minute, to 10 s, so that the label seldom changes. */
+function periodText(ms: number, t: Translate): string {
+  if (ms === 0) return t('timeline.writes');
+  return ms < 55_000
+    ? t('timeline.seconds', { n: Math.max(1, Math.round(ms / 10_000)) * 10 })
+    : t('timeline.minutes', { n: Math.round(ms / 60_000) });
 }
 
 const NO_FAILOVERS: EnsembleView['failovers'] = [];
@@ -50,29 +64,31 @@ export function TimelineBar() {
   const isKeeper = useIsKeeper();
   const poll = useStream((state) => state.ensemble?.poll);
   const link = useStream((state) => state.link.state);
-  // Seconds would make the browser draw a frame each second on a page where nothing else changes.
-  const time = useClockValue((nowMs) => formatTime(nowMs, 'minutes'));
   const faults = useMemo(() => faultsOf(failovers, gapSinceMs), [failovers, gapSinceMs]);
   const [field, { width: seenPx }] = useSize<HTMLDivElement>(UNMEASURED);
   const shape = useMemo(() => timelineShape(buckets, faults, seenPx), [buckets, faults, seenPx]);
   const zxid = buckets.findLast((bucket) => bucket.zxid !== null)?.zxid ?? null;
   const isCounted = typeof buckets.at(-1)?.txns === 'number';
   const span = poll ? formatSpan(poll.stratumMs ?? poll.intervalMs) : '';
+  const seenMs = buckets.slice(-Math.floor(seenPx / BAR_PX)).reduce((sum, { spanMs }) => sum + spanMs, 0);
   const title = poll
     ? `${t('timeline.peak', { n: shape.peak, ms: span })} · ${poll.stratumMs === undefined ? t('timeline.resolution', { command: pollCommands(poll, t), ms: span }) : t('timeline.reads', { ms: span })}`
     : undefined;
   return (
     <TimelineStrip label={t('timeline.label')}>
       <div className={css.side}>
-        <span className={`label ${css.detail}`}>{t('timeline.zxid')}</span>
-        <span className={`mono ${css.zxid}`} data-testid="timeline-zxid">
-          {zxid ?? '—'}
+        <span className="label">
+          {t('timeline.zxid')}{' '}
+          <span className="mono" data-testid="timeline-zxid">
+            {zxid ?? '—'}
+          </span>
         </span>
-        <span className="label" title={title}>
+        <span className={`label ${css.detail}`} title={title}>
           {t('timeline.rate', { n: link === 'live' && isCounted ? shape.perSecond : '—' })}
-          {poll ? <span className={css.detail}>{` · ${t('timeline.each', { ms: span })}`}</span> : null}
+          {poll ? ` · ${t('timeline.each', { ms: span })}` : null}
         </span>
       </div>
+      <span className={`label ${css.period}`}>{periodText(seenMs, t)}</span>
       <TimelineField
         box={field}
         buckets={buckets}
@@ -121,8 +137,6 @@ export function TimelineBar() {
         ) : null}
       </TimelineField>
       <div className={css.now}>
-        <span className={`label ${css.detail}`}>{t('timeline.now')}</span>
-        <span className="mono">{time}</span>
         <Liveness />
       </div>
       {link === 'stale' ? <DelayNote /> : null}
@@ -181,7 +195,7 @@ function Liveness() {
   const link = useStream((state) => state.link.state);
   const age = usePageAge();
   return (
-    <span className={`mono ${css.live}`} data-link={age && link === 'live' ? 'behind' : link}>
+    <span className={`label ${css.live}`} data-link={age && link === 'live' ? 'behind' : link}>
       {age ?? (link === 'live' ? t('link.live') : link === 'connecting' ? t('link.connecting') : '—')}
     </span>
   );

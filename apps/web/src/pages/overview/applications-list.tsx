@@ -5,13 +5,14 @@ import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { compareNames, isWithin } from '../../shared/path.ts';
 import { ZnodeName } from '../../shared/ui/name.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { type Column, Table, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { type Description, pageOf, treeProblemOf } from './describe.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './list.module.css';
 import { PaceBars, WriteRateLabel } from './pace.tsx';
-import type { TreeProblem } from './tree-problem.ts';
+import { type TreeProblem, worstFirst } from './tree-problem.ts';
 import { isInexact, znodeCountText } from './znode-count.ts';
 
 export interface ApplicationsListProps {
@@ -38,6 +39,10 @@ export function ApplicationsList({
   const t = useOverviewTexts();
   const navigate = useNavigate();
   const { applications, others } = outline;
+  const rows = worstFirst(applications, (application) => {
+    const description = describe(application);
+    return { trouble: treeProblemOf(troubles, application.path, description), ids: description.ids };
+  });
   const linkTo = (application: OutlineApplication) => {
     const description = describe(application);
     return pageOf(description, treeProblemOf(troubles, application.path, description)) ?? inTree(application);
@@ -48,19 +53,20 @@ export function ApplicationsList({
     const { kind, sentence } = description;
     const problem = treeProblemOf(troubles, path, description);
     return (
-      <div className={css.application}>
-        <Link {...linkTo(application)} className={css.text}>
-          <b>
+      <Link {...linkTo(application)} className={css.text}>
+        <span className="row">
+          {problem === null ? null : <StatusIcon level={problem.level} />}
+          <b className="mono">
             <ZnodeName of={path} />
           </b>
-          {kind === null ? null : <em>{kind.name}</em>}
-          <small data-tone={problem?.tone}>{problem?.text ?? sentence}</small>
-        </Link>
-      </div>
+          <span className="label">{kind?.name}</span>
+        </span>
+        <span className="soft">{problem?.text ?? sentence}</span>
+      </Link>
     );
   };
   const pace = (application: OutlineApplication) => (
-    <span className={css.pace}>
+    <span className={`label ${css.pace}`}>
       <PaceBars pace={application.pace} isBusy={(application.writesPerMinute ?? 0) > 60} />
       <WriteRateLabel application={application} />
     </span>
@@ -74,7 +80,7 @@ export function ApplicationsList({
   return (
     <Table
       label={t('applications')}
-      rows={applications}
+      rows={rows}
       rowKey={({ path }) => path}
       details={(application) => hasParts && <Parts outline={outline} application={application} />}
       onOpen={(application) => void navigate(linkTo(application))}

@@ -5,15 +5,14 @@ import { useDrawnApplications } from '../../shared/applications/use-applications
 import { KillLeader } from '../../shared/control/kill-leader.tsx';
 import { StartKilled } from '../../shared/control/start-killed.tsx';
 import { useIsDemoAbsent, useSimulatedRoots, useStartDemo } from '../../shared/demo/demo-store.ts';
-import { ConnectLink } from '../../shared/ensembles/connect-link.tsx';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { hasCapability } from '../../shared/stores/capabilities.ts';
-import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { allowsLetterShortcuts } from '../../shared/ui/letter-keys.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -116,14 +115,12 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
         )}
         <ErrorNote error={error} />
         {outline === null && error === null ? (
-          <p className={css.wait}>{tOverview(isUnreadable(ensemble) ? 'unreadable' : 'reading')}</p>
+          <p className="note">{tOverview(isUnreadable(ensemble) ? 'unreadable' : 'reading')}</p>
         ) : null}
         {isBare ? (
           <Bare text={isPast || isFrozen ? 'bare.then' : state === 'split' ? 'bare.one' : 'bare'} />
         ) : null}
-        {outline === null || isBare ? (
-          <div className={css.bareGround} />
-        ) : isList || isNarrow ? (
+        {outline === null || isBare ? null : isList || isNarrow ? (
           list
         ) : (
           <TreeDrawing
@@ -161,17 +158,12 @@ function TreeAge({ state, outline, isCaughtUp }: TreeAgeProps) {
   );
   if (state === 'live') return null;
   const atMs = (isCaughtUp ? behindSinceMs : undefined) ?? outline.readAtMs;
-  return <p className={css.old}>{t(state, { time: formatTime(Math.min(atMs, seenUntilMs)) })}</p>;
+  return <p className="note">{t(state, { time: formatTime(Math.min(atMs, seenUntilMs)) })}</p>;
 }
 
 function Bare({ text }: { readonly text: 'bare' | 'bare.then' | 'bare.one' }) {
   const t = useOverviewTexts();
-  return (
-    <p className={css.bare}>
-      <strong>{t(text)}</strong>
-      {text === 'bare' ? <BareActions /> : null}
-    </p>
-  );
+  return <EmptyState title={t(text)} action={text === 'bare' ? <BareActions /> : null} />;
 }
 
 function BareActions() {
@@ -180,7 +172,7 @@ function BareActions() {
   const isDemoAbsent = useIsDemoAbsent();
   const startDemo = useStartDemo();
   return (
-    <>
+    <div className="row">
       <Button
         onClick={() =>
           void navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path: '/' } })
@@ -189,7 +181,7 @@ function BareActions() {
         {t('bare.create')}
       </Button>
       {isDemoAbsent ? <Button onClick={() => void startDemo()}>{t('startDemo')}</Button> : null}
-    </>
+    </div>
   );
 }
 
@@ -202,15 +194,13 @@ function Toolbar({
   readonly onSelect: (path: string) => void;
 }) {
   const t = useOverviewTexts();
-  const disabledReason = useRightDisabledReason('connections');
   if (ensemble === null || !hasCapability(ensemble, 'sandbox')) return null;
   return (
-    <div className={css.foot}>
+    <div className={`row ${css.foot}`}>
       <strong>{t('try')}</strong>
       <KillLeader ensemble={ensemble} />
       <StartKilled ensemble={ensemble} />
       <TryDemo onSelect={onSelect} />
-      {disabledReason === null ? <ConnectLink /> : null}
     </div>
   );
 }

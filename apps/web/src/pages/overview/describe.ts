@@ -1,9 +1,7 @@
 import type { LocalText, OutlineApplication, RecipeState, RecognisedApplication } from '@vivarium/contract';
-import type { LucideIcon } from 'lucide-react';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import type { Translate } from '../../shared/i18n/language.ts';
 import { isWithin } from '../../shared/path.ts';
-import { iconOfApplication, RECIPE_ICONS } from './application-kind.ts';
 import type { OverviewTranslate } from './en.ts';
 import type { TreeProblem } from './tree-problem.ts';
 import { type ZnodeCount, znodeCountText } from './znode-count.ts';
@@ -12,8 +10,8 @@ export type Subtree = Pick<OutlineApplication, 'path' | 'recipe' | 'isClosed'> &
 
 /** Kind and current state of an application, which is a top-level subtree on the Overview page. */
 export interface Description {
-  /** Name and icon of the software or recipe that uses the subtree; null if it was not recognized. */
-  readonly kind: { readonly name: string; readonly icon: LucideIcon } | null;
+  /** Name of the software or recipe that uses the subtree; null if it was not recognized. */
+  readonly kind: { readonly name: string } | null;
   readonly sentence: string;
   /** Ids of the recognised applications in the subtree. */
   readonly ids?: readonly string[];
@@ -70,7 +68,6 @@ export function describe(
         ? null
         : {
             name: first.certainty === 'certain' ? name : tOverview('app.probably', { name }),
-            icon: iconOfApplication(first.facts.kind),
           },
       sentence: applications.map(({ summary }) => local(summary)).join(t('between.sentences')),
       ids: applications.map(({ id }) => id),
@@ -79,7 +76,7 @@ export function describe(
   const size = znodeCountText(application, tOverview) ?? '';
   if (recipe !== null)
     return {
-      kind: { name: tOverview(`kind.${recipe.kind}`), icon: RECIPE_ICONS[recipe.kind] },
+      kind: { name: tOverview(`kind.${recipe.kind}`) },
       sentence: recipeSentence(recipe, tOverview) ?? size,
     };
   if (isClosed) return { kind: null, sentence: tOverview('closed.open') };

@@ -37,8 +37,8 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
               search={{ member: String(member.id) }}
             >
               <Glyph kind={kind} size={14} />
-              <span className="mono">{names[index]}</span>
-              <span className={css.word}>{wordOf(member)}</span>
+              <span>{names[index]}</span>
+              <span className="label">{wordOf(member)}</span>
             </Link>
           </li>
         );

@@ -1,5 +1,8 @@
-import { usePendingProblems, useProblems } from '../../shared/health/findings.ts';
+import { ConnectLink } from '../../shared/ensembles/connect-link.tsx';
+import { isPendingProblem, usePendingProblems, useProblems } from '../../shared/health/findings.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
+import { hasCapability } from '../../shared/stores/capabilities.ts';
+import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { hasConnectionProblem, useStream } from '../../shared/stores/stream-store.ts';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
@@ -56,6 +59,8 @@ function LiveOverview() {
   const isOut = verdict?.kind === 'unreachable' || (verdict?.kind === 'noQuorum' && lacksVoters(ensemble));
   // The banner above the page then says why no member answers, and what to do.
   const isAnnounced = useStream(hasConnectionProblem) && verdict?.kind === 'unreachable';
+  const isSandbox = ensemble !== null && hasCapability(ensemble, 'sandbox');
+  const mayConnect = useRightDisabledReason('connections') === null;
   const outline = useOutline();
   const confirmed = useProblems();
   const pending = usePendingProblems().filter(
@@ -66,7 +71,10 @@ function LiveOverview() {
   const troubles = useProblemMarkers(confirmed);
   return (
     <>
-      <OverviewVerdict problems={problems} />
+      <OverviewVerdict
+        problems={problems.filter((each) => !isPendingProblem(each))}
+        tools={isSandbox && mayConnect ? <ConnectLink /> : null}
+      />
       <div className={`page ${css.page}`}>
         <div className={css.main}>
           <div className={css.figures}>
@@ -76,7 +84,7 @@ function LiveOverview() {
           </div>
           <ApplicationsPane ensemble={ensemble} outline={outline} troubles={troubles} />
         </div>
-        <div className={`${css.side} ${css.endsInEvents}`}>
+        <div className={css.side}>
           {/* The members come first, so that a new finding does not move them. */}
           {ensemble === null ? null : <EnsemblePane ensemble={ensemble} />}
           <LazyBoundary fallback={null}>

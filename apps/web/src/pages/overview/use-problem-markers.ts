@@ -8,7 +8,6 @@ export function useProblemMarkers(problems: readonly Finding[]): readonly TreePr
   return problems.flatMap(({ subject, level, text }): TreeProblem[] => {
     if (subject.kind !== 'znode') return [];
     const { name: path, application } = subject;
-    const tone = level === 'now' ? 'bad' : 'warn';
-    return [{ path, application, tone, text: local(text) }];
+    return [{ path, application, level: level === 'now' ? level : 'soon', text: local(text) }];
   });
 }

@@ -40,6 +40,7 @@ export function GuardButton() {
   return (
     <>
       <Button
+        variant="quiet"
         className={css.button}
         data-mode={mode}
         data-unlocked={left !== null}

@@ -8,6 +8,7 @@ export const en = {
   clients: 'Clients',
   'clients.hint': 'Client connections, excluding Vivarium’s own',
   'serve.all': ({ n }) => `${n} members are serving`,
+  'serve.every': ({ n }) => `All ${n} members are serving`,
   'serve.some': ({ n, all }) => `${n} of ${all} members ${Number(n) === 1 ? 'is' : 'are'} serving`,
   'serve.observed': ({ n }) => plural(n, 'reachable member is serving', 'reachable members are serving'),
   'serve.led': ({ count, name }) => `${count}; ${name} is the leader.`,

@@ -8,7 +8,7 @@ import { silentLeaderOf } from './outage-sentence.ts';
 import { verdictSentence } from './verdict.ts';
 
 /** Returns a heading such as "3 members serve, zk2 leads."; null while no member answers, which the top bar says. */
-export function useServingSentence(): string | null {
+export function useServingSentence({ namesLeader = true } = {}): string | null {
   const t = useTranslate();
   const tMember = useMemberTexts();
   const sentenceOf = (ensemble: EnsembleView): string | null => {
@@ -25,6 +25,10 @@ export function useServingSentence(): string | null {
     const count = tMember(isPartial ? 'serve.observed' : n === all ? 'serve.all' : 'serve.some', { n, all });
     if (isLeaderSilent || members.some((each) => each.id === standing.leader && !serves(each)))
       return t('failover.heading', { what: count });
+    if (verdict.kind === 'led' && !namesLeader)
+      return t('failover.heading', {
+        what: n === all && n > 2 && !isPartial ? tMember('serve.every', { n }) : count,
+      });
     return verdict.kind === 'led'
       ? tMember('serve.led', { count, name: nameOfMember(ensemble, verdict.leader) })
       : tMember('serve.leaderUnseen', { count });

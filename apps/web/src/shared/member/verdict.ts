@@ -18,8 +18,9 @@ export function verdictSentence(verdict: VerdictView, t: Translate, isDisputed =
           voters: verdict.voters,
         });
       return (
-        t('verdict.held') +
-        (isDisputed ? t('verdict.stop') : heldBy(verdict, t)) +
+        (!isDisputed && isCounted(verdict)
+          ? t('verdict.heldBy', { n: verdict.inStep, voters: verdict.voters })
+          : t('verdict.held')) +
         t('verdict.leads', { name: verdict.leaderName }) +
         (isDisputed ? t('verdict.disputed') : unobserved(verdict, t))
       );
@@ -28,7 +29,7 @@ export function verdictSentence(verdict: VerdictView, t: Translate, isDisputed =
         return t(
           areUnknownSilent(verdict) ? 'verdict.leaderUnseen.silent' : 'verdict.leaderUnseen.uncertain',
         );
-      return t('verdict.held') + t('verdict.stop') + t('verdict.leaderUnseen') + unobserved(verdict, t);
+      return t('verdict.held') + t('verdict.leaderUnseen') + unobserved(verdict, t);
     case 'electing':
       return (
         (isPartlySeen(verdict)
@@ -64,11 +65,15 @@ export function isMinority({
 }
 
 /** How many voters hold the quorum is known only if all are listed and observed. */
-function heldBy({ inStep, voters, unobserved, margin }: VerdictView & { kind: 'led' }, t: Translate): string {
-  const isUnlisted = voters === 1 && margin === null;
-  return unobserved === undefined && !isUnlisted
-    ? t('verdict.heldBy', { n: inStep, voters })
-    : t('verdict.stop');
+function isCounted({ voters, unobserved, margin }: VerdictView & { kind: 'led' }): boolean {
+  return unobserved === undefined && !(voters === 1 && margin === null);
+}
+
+/** Returns "3 of 3 voters · leader zk2", or null if only the whole sentence describes the verdict. */
+export function verdictSummary(verdict: VerdictView, t: Translate): string | null {
+  if (verdict.kind !== 'led' || verdict.doubt !== undefined || isMinority(verdict) || !isCounted(verdict))
+    return null;
+  return t('verdict.summary', { n: verdict.inStep, voters: verdict.voters, name: verdict.leaderName });
 }
 
 type CountedVerdict = Extract<VerdictView, { voters: number }>;

@@ -7,6 +7,7 @@ export const zh: Record<keyof typeof en, Message> = {
   clients: '客户端',
   'clients.hint': '客户端连接数，不含 Vivarium 自身的连接',
   'serve.all': ({ n }) => `${n} 个成员正在服务`,
+  'serve.every': ({ n }) => `${n} 个成员均在服务`,
   'serve.some': ({ n, all }) => `${all} 个成员中有 ${n} 个正在服务`,
   'serve.observed': ({ n }) => `观测到 ${n} 个成员正在服务`,
   'serve.led': ({ count, name }) => `${count}，${name} 为 leader。`,

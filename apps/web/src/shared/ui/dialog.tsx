@@ -11,6 +11,7 @@ import { LOUD_TAG, useStream } from '../stores/stream-store.ts';
 import { Button } from './button.tsx';
 import css from './dialog.module.css';
 import { useFocusReturn } from './focus-return.ts';
+import { isFocusLost } from './keep-focus.ts';
 import { onSubmitKey, submitOnKey } from './submit-key.ts';
 
 export interface DialogProps {
@@ -45,7 +46,7 @@ export function Dialog({ title, danger = false, isBare = false, onClose, onDismi
     const top = [...document.querySelectorAll<HTMLElement>('dialog[open]')].at(-1);
     if (top !== ref.current) return;
     // The focus falls out of the dialog when its control is replaced, as when a preview ends.
-    if (event.target === document.body) submitOnKey(event, top);
+    if (isFocusLost()) submitOnKey(event, top);
     if (onDismiss === undefined || event.key !== 'Escape' || event.defaultPrevented || event.isComposing)
       return;
     // Browsers let a page prevent `cancel` only once in a row, so stop the key itself.

@@ -1,4 +1,5 @@
 import { type RefObject, useLayoutEffect, useState } from 'react';
+import { isFocusLost, parkFocus } from './keep-focus.ts';
 
 /** The elements to which each open dialog or popup returns the focus, best first. */
 const returns = new WeakMap<Element, readonly HTMLElement[]>();
@@ -31,7 +32,8 @@ function targetsFrom(focused: Element | null): readonly HTMLElement[] {
 /** Leaves the focus alone if something else has taken it, such as the next dialog. */
 function restore(targets: readonly HTMLElement[]): void {
   for (const target of targets) {
-    if (document.activeElement !== document.body && document.activeElement !== null) return;
+    if (!isFocusLost()) return;
     if (target.isConnected) target.focus({ preventScroll: true });
   }
+  if (document.activeElement === document.body) parkFocus(document.querySelector('main'));
 }

@@ -1,6 +1,7 @@
 import { X } from 'lucide-react';
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { IconButton } from './button.tsx';
+import { isFocusLost } from './keep-focus.ts';
 import { useListKeys } from './list-keys.ts';
 import css from './list-page.module.css';
 import { Pane, type PaneProps } from './pane.tsx';
@@ -70,7 +71,7 @@ function useReturnToRow(id: string | undefined, box: RefObject<HTMLElement | nul
     if (id === last.current) return;
     last.current = id;
     const grid = box.current?.querySelector<HTMLElement>('[role=grid]');
-    if (!grid || document.activeElement !== document.body) return;
+    if (!grid || !isFocusLost()) return;
     grid.focus({ preventScroll: true });
     grid.querySelector('[data-cursor=true]')?.scrollIntoView({ block: 'nearest' });
   }, [id, box]);

@@ -1,8 +1,9 @@
-import { CircleAlert, X } from 'lucide-react';
+import { X } from 'lucide-react';
 import { type FocusEvent, useRef } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
 import { Button, IconButton } from './button.tsx';
+import { StatusIcon } from './status.tsx';
 import { dismissToast, pinnedToasts, type Toast, toast } from './toast.ts';
 import css from './toast-line.module.css';
 
@@ -21,10 +22,12 @@ export function ToastLine() {
   };
   const line = (message: Toast) => (
     <div className={css.toast} data-variant={message.variant}>
-      {message.variant === 'error' && <CircleAlert size={16} aria-hidden />}
+      {message.variant === 'error' && <StatusIcon level="now" />}
       <span>{message.text}</span>
       {message.action && (
         <Button
+          variant="quiet"
+          className={css.action}
           onClick={() => {
             close(message);
             message.action?.run();

@@ -308,9 +308,9 @@ const ledBy = (leader: number): VerdictView => ({
 });
 
 it.each<[string, VerdictView]>([
-  ['Quorum held by 4 of 5 voters. zk-2 is the leader.', ledBy(2)],
+  ['Quorum: 4 of 5 voters. zk-2 is the leader.', ledBy(2)],
   [
-    'Quorum held. Leader not seen. Status unknown for 4 of 5 voters.',
+    'The ensemble has a quorum. Leader not seen. Status unknown for 4 of 5 voters.',
     { kind: 'leaderUnseen', inStep: 1, unobserved: 4, ...FIVE },
   ],
   ['No leader: 4 of 5 voters are holding an election.', { kind: 'electing', answering: 4, ...FIVE }],
@@ -318,7 +318,7 @@ it.each<[string, VerdictView]>([
   ['No reachable member has a leader.', { kind: 'electing', answering: 1, isUncertain: true, ...FIVE }],
   ['No reachable member has a leader.', { kind: 'electing', answering: 1, isPartial: true, ...FIVE }],
   [
-    'Quorum held. zk-2 is the leader.',
+    'The ensemble has a quorum. zk-2 is the leader.',
     { ...ledBy(2), inStep: 1, voters: 1, needed: 1, margin: null } as VerdictView,
   ],
   [

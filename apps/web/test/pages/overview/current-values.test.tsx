@@ -50,7 +50,7 @@ it('lists a critical problem above a warning, even if it is pending', async () =
     problem('critical', { level: 'now', confirmAtMs: 0 }),
   ];
   await new PageBench().show(<AttentionPane problems={problems} />);
-  expect([...document.querySelectorAll('li > strong')].map((each) => each.textContent)).toEqual([
+  expect([...document.querySelectorAll('li > a')].map((each) => each.textContent)).toEqual([
     'critical',
     'warning',
   ]);

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import type { EnsembleView, MemberView, VerdictView } from '@vivarium/contract';
+import type { EnsembleView, Finding, MemberView, VerdictView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { OverviewVerdict } from '../../../src/pages/overview/attention/overview-verdict.tsx';
 import { EnsemblePane } from '../../../src/pages/overview/ensemble-pane.tsx';
@@ -18,11 +18,17 @@ const WEAKENED = ensemble({
 
 it('the heading of the Overview counts the members that serve, and says when that is outdated', async () => {
   await new PageBench().show(<OverviewVerdict problems={[]} />);
-  expect(texts('h1')).toEqual(['4 members are serving; zk-2 is the leader.']);
+  expect(texts('h1')).toEqual(['All 4 members are serving.']);
   report({ ensemble: WEAKENED });
-  expect(texts('h1')).toEqual(['zk-1 is down. 3 of 4 members are serving; zk-2 is the leader.']);
+  expect(texts('h1')).toEqual(['zk-1 is down. 3 of 4 members are serving.']);
   report({ link: { state: 'stale' } });
-  expect(texts('h1')).toEqual(['Last known: 3 of 4 members are serving; zk-2 is the leader.']);
+  expect(texts('h1')).toEqual(['Last known: 3 of 4 members are serving.']);
+});
+
+it('the heading of the Overview counts the applications that need attention', async () => {
+  const about = (application: string) => ({ level: 'soon', subject: { application } }) as Finding;
+  await new PageBench().show(<OverviewVerdict problems={['dubbo:/', 'dubbo:/', 'solr:/'].map(about)} />);
+  expect(texts('h1')).toEqual(['All 4 members are serving. 2 applications need attention.']);
 });
 
 it.each<[string, Partial<EnsembleView>]>([
@@ -56,7 +62,7 @@ it.each<[string, Partial<EnsembleView>]>([
   expect(texts('h1')[0]?.slice(-sentence.length)).toBe(sentence);
 });
 
-it('the Overview lists the role of each member, and the lag of those that answer', async () => {
+it('the Overview lists the mode of each member, and the lag of those that answer', async () => {
   await new PageBench().show(<EnsemblePane ensemble={WEAKENED} />);
   expect(texts('tbody tr > :nth-child(2)')).toEqual(['Down', 'Leader', 'Followerlag 12 txns', 'Observer']);
   expect(document.querySelector('tbody a')?.getAttribute('href')).toMatch(/ensemble\?member=(%22)?1/);

@@ -172,7 +172,7 @@ describe('a long table', () => {
     const box = screen.getByRole('table').parentElement as HTMLElement;
     const heightPx = () =>
       [...box.querySelectorAll<HTMLElement>('tbody > tr')].reduce(
-        (sum, { style }) => sum + (style.height === '' ? 26 : Number.parseFloat(style.height)),
+        (sum, { style }) => sum + (style.height === '' ? 28 : Number.parseFloat(style.height)),
         0,
       );
     expect(onRange).toHaveBeenLastCalledWith(0, names().length);

@@ -59,7 +59,7 @@ async function reconnectAfterLostQuorum(stage: Stage): Promise<void> {
     says(`Client connections: 5[01] before, 5[01] (now|at ${TIME})`),
   );
   await visitor.open('');
-  await visitor.read('Overview', visitor.heading, says('is the leader'));
+  await visitor.read('Overview', visitor.heading, says('members are serving'));
   await mended;
   await kill(clients);
 }

@@ -97,7 +97,7 @@ async function* cellsOf(scene: Scene, browser: Browser, random: Random): AsyncIt
     await vivarium.open(page, '/c/local/failover');
     await page
       .getByTestId('verdict')
-      .filter({ hasText: /is the leader|Standalone/ })
+      .filter({ hasText: /is the leader|· leader|Standalone/ })
       .waitFor();
     for (const name of scene.incidents) {
       const visitor = new Visitor(page);

@@ -85,7 +85,11 @@ async function electInSleep(stage: Stage): Promise<void> {
   await visitor.read('Elections', page.getByRole('row', { name: /was elected/ }), isBetween);
   await visitor.read('What happened', page.getByTestId('failover-numbers'), isBetween);
   await visitor.open('');
-  await visitor.read('Overview', page.getByTestId('latest-election'), isBetween);
+  await visitor.read(
+    'Overview',
+    page.getByRole('table', { name: 'Important events' }).getByRole('row', { name: /leader/ }),
+    isBetween,
+  );
   await visitor.open('/activity?kind=elections');
   await visitor.read('Activity', page.getByRole('main').getByRole('row'), (text) => [
     ...(text.startsWith('Time Event') ? [] : ['is still the previous page']),

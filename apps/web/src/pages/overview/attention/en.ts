@@ -1,11 +1,12 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { formatInteger } from '../../../shared/i18n/plural.ts';
+import { formatInteger, plural } from '../../../shared/i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../../../shared/i18n/texts.ts';
 
 export const en = {
-  pending: ({ text }) => `Pending: ${text}`,
+  applications: ({ n }) => `${plural(n, 'application needs', 'applications need')} attention.`,
   title: 'Needs attention',
-  all: ({ n }) => (Number(n) === 1 ? 'Open Health' : `View all ${formatInteger(n)} in Health`),
+  open: 'Open Health',
+  all: ({ n }) => `View all ${formatInteger(n)} in Health`,
   todo: 'What to do',
   'outage.start': ({ names }) => `Start ${names}`,
   'outage.start.some': ({ n, names }) => `Start ${n} of ${names}`,

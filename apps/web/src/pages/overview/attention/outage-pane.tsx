@@ -1,7 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, VerdictView } from '@vivarium/contract';
 import { isDownUnlessRestarted, isPartlySeen } from '@vivarium/timeline';
-import { TriangleAlert } from 'lucide-react';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useShortenNames } from '../../../shared/stores/member-names.ts';
@@ -34,26 +33,28 @@ export function OutagePane({ ensemble, verdict }: OutagePaneProps) {
   if (verdict.kind === 'noQuorum' && advice === null) return null;
   const mayServe = verdict.isUncertain && !isDownUnlessRestarted(verdict, ensemble.members);
   return (
-    <Pane title={tAttention('todo')} className={css.pane}>
-      <ul className={css.list}>
-        <li data-tone="bad">
-          <TriangleAlert size={15} strokeWidth={1.6} aria-hidden="true" />
-          <strong>
-            {advice ? shorten(advice.title) : tAttention(mayServe ? 'outage.uncertain' : 'outage.none')}
-          </strong>
-          {advice === null ? null : (
-            <p>{advice.text + t('between.sentences') + tAttention('outage.sessions')}</p>
-          )}
-          {mayServe || ensemble.embedded ? null : (
-            <p>
-              {tAttention('outage.files')} <ManualLink topic="dataLoss" />
-            </p>
-          )}{' '}
-          <Link to="/c/$conn/ensemble" params={conn}>
-            {tAttention('outage.next')}
-          </Link>
-        </li>
-      </ul>
+    <Pane
+      title={tAttention('todo')}
+      className={css.pane}
+      end={
+        <Link to="/c/$conn/ensemble" params={conn}>
+          {tAttention('outage.next')}
+        </Link>
+      }
+    >
+      <div className={css.advice}>
+        <strong>
+          {advice ? shorten(advice.title) : tAttention(mayServe ? 'outage.uncertain' : 'outage.none')}
+        </strong>
+        {advice === null ? null : (
+          <p className="soft">{advice.text + t('between.sentences') + tAttention('outage.sessions')}</p>
+        )}
+        {mayServe || ensemble.embedded ? null : (
+          <p className="soft">
+            {tAttention('outage.files')} <ManualLink topic="dataLoss" />
+          </p>
+        )}
+      </div>
     </Pane>
   );
 }

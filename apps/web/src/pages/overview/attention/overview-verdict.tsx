@@ -1,7 +1,7 @@
-import type { Finding, PendingProblem } from '@vivarium/contract';
+import type { Finding } from '@vivarium/contract';
+import type { ReactNode } from 'react';
 import { useClientWarning } from '../../../shared/failover/use-client-warning.ts';
 import { useShortText } from '../../../shared/health/finding-parts.tsx';
-import { isPendingProblem } from '../../../shared/health/findings.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import {
   useAbsenceSentence,
@@ -15,39 +15,40 @@ import { useAttentionTexts } from './en.ts';
 
 const MEMBER_RULES = ['member-silent', 'not-serving'];
 
-/** Heading of the Overview: the outage, or else a low client total and the worst problem or who serves and leads. */
-export function OverviewVerdict({ problems }: { readonly problems: readonly (Finding | PendingProblem)[] }) {
+/** Heading of the Overview: the outage, or else a low client total and the worst problem or who serves. */
+export function OverviewVerdict({
+  problems,
+  tools,
+}: {
+  readonly problems: readonly Finding[];
+  readonly tools?: ReactNode;
+}) {
   const t = useTranslate();
   const local = useShortText();
   const tAttention = useAttentionTexts();
-  const servingSentence = useServingSentence();
-  const serving = servingSentence ?? t('nav.overview');
+  const serving = useServingSentence({ namesLeader: false }) ?? t('nav.overview');
   const isUnobserved = useStream(({ ensemble }) => ensemble?.standing.verdict.kind === 'unreachable');
   // While no member answers, an application's problem is only its last known state.
   const current = isUnobserved
     ? problems.filter(({ subject }) => subject.application === undefined)
     : problems;
-  const urgent = current.find((each) => each.level === 'now' && !isPendingProblem(each));
+  const urgent = current.find(({ level }) => level === 'now');
   const outage = useOutageSentence();
   const absence = useAbsenceSentence();
-  const members = absence === null ? serving : absence + t('between.sentences') + serving;
-  const ofApplication = current.find(({ subject }) => subject.application !== undefined);
-  const worst = urgent ?? (absence === null ? ofApplication : undefined);
-  // Such a finding names only one of the members.
-  const isOfMembers = worst === undefined || (absence !== null && MEMBER_RULES.includes(worst.rule));
-  useHeadingShowsQuorum(outage !== null || (isOfMembers && servingSentence !== null));
+  useHeadingShowsQuorum(outage !== null);
   const clients = useClientWarning();
-  const problemText = (problem: Finding): string =>
-    isPendingProblem(problem) ? tAttention('pending', { text: local(problem.text) }) : local(problem.text);
-  const present = isOfMembers ? members : problemText(worst);
+  const n = new Set(current.flatMap(({ subject }) => subject.application ?? [])).size;
+  // Such a finding names only one of the members.
+  const isOfMembers = urgent === undefined || (absence !== null && MEMBER_RULES.includes(urgent.rule));
+  const present = isOfMembers
+    ? [absence, serving, n > 0 && tAttention('applications', { n })]
+    : [local(urgent.text)];
   // The heading is cut after one line, so the clients come first.
-  const text = outage ?? [clients ?? [], present].flat().join(t('between.sentences'));
-  const isUrgent = outage !== null || urgent !== undefined || clients !== null;
+  const text = outage ?? [clients, ...present].filter(Boolean).join(t('between.sentences'));
   return (
-    <div className="heading">
-      <h1 className={css.verdict} data-urgent={isUrgent} title={text}>
-        <strong>{text}</strong>
-      </h1>
+    <div className={`heading ${css.heading}`}>
+      <h1 title={text}>{text}</h1>
+      {tools}
     </div>
   );
 }

@@ -3,9 +3,10 @@ import { formatInteger } from '../../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
-  pending: ({ text }) => `待确认：${text}`,
+  applications: ({ n }) => `${formatInteger(n)} 个应用需要处理。`,
   title: '需要处理',
-  all: ({ n }) => (Number(n) === 1 ? '打开健康页' : `在健康页查看全部 ${formatInteger(n)} 个`),
+  open: '打开健康页',
+  all: ({ n }) => `在健康页查看全部 ${formatInteger(n)} 个`,
   todo: '应对措施',
   'outage.start': ({ names }) => `启动 ${names}`,
   'outage.start.some': ({ n, names }) => `启动 ${names} 中的 ${n} 个`,

@@ -16,7 +16,7 @@ interface BranchItemProps {
   readonly top: number;
   readonly width: number | undefined;
   readonly maxWidth: number | undefined;
-  readonly tone: TreeProblem['tone'] | undefined;
+  readonly tone: TreeProblem['level'] | undefined;
   readonly isLit: boolean;
   readonly isSelected: boolean;
   readonly isScrolledTo: boolean;
@@ -36,14 +36,14 @@ export const BranchItem = memo(function BranchItem(props: BranchItemProps) {
       aria-selected={props.isSelected}
       tabIndex={props.isTabStop ? 0 : -1}
       title={displayPath(branch.path) + (branch.isEphemeral ? `\n${t('key.ephemeral')}` : '')}
-      className={card === undefined ? css.label : css.card}
+      className={card === undefined ? `mono ${css.label}` : css.card}
       style={{ left, top, width, maxWidth }}
       data-id={branch.id}
       data-lit={props.isLit}
       data-tone={tone}
     >
       {card === undefined ? (
-        <BranchLabel branch={branch} isTroubled={tone !== undefined} />
+        <BranchLabel branch={branch} level={tone} />
       ) : (
         <CardLabel branch={branch} card={card} />
       )}

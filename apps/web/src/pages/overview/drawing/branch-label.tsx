@@ -1,10 +1,12 @@
 import { Link } from '@tanstack/react-router';
-import { ChevronRight, TriangleAlert } from 'lucide-react';
+import { ChevronRight } from 'lucide-react';
 import { memo } from 'react';
 import { formatInteger } from '../../../shared/i18n/plural.ts';
 import { shortPath } from '../../../shared/path.ts';
+import { StatusIcon } from '../../../shared/ui/status.tsx';
 import { pageOf } from '../describe.ts';
 import { useOverviewTexts } from '../en.ts';
+import type { TreeProblem } from '../tree-problem.ts';
 import { type Branch, canOpen } from './branches.ts';
 import type { Card } from './cards.ts';
 import css from './drawing.module.css';
@@ -18,7 +20,13 @@ export const isSameCard = (a: Card | undefined, b: Card | undefined): boolean =>
 
 /** Shows a branch's glyph and name, and the number of znodes that it hides. */
 export const BranchLabel = memo(
-  function BranchLabel({ branch, isTroubled }: { readonly branch: Branch; readonly isTroubled: boolean }) {
+  function BranchLabel({
+    branch,
+    level,
+  }: {
+    readonly branch: Branch;
+    readonly level: TreeProblem['level'] | undefined;
+  }) {
     const t = useOverviewTexts();
     const { kind, label, isOpen, isEphemeral } = branch;
     if (kind === 'more')
@@ -26,21 +34,21 @@ export const BranchLabel = memo(
     if (kind === 'denied' || kind === 'failed') return <span className={css.aside}>{t(kind)}</span>;
     return (
       <>
-        {isTroubled ? (
-          <TriangleAlert size={12} role="img" aria-label={t('key.trouble')} />
+        {level ? (
+          <StatusIcon level={level} label={t('key.trouble')} />
         ) : (
           <i className={isEphemeral ? css.leaf : css.bud} />
         )}
         <span className="cut">{isOpen ? shortPath(label, CHARS_MAX) : label}</span>
         {kind === 'group' ? (
-          <span className={css.times}>×{formatInteger(branch.count)}</span>
+          <span className="label">×{formatInteger(branch.count)}</span>
         ) : (
           <Folded branch={branch} />
         )}
       </>
     );
   },
-  (a, b) => a.isTroubled === b.isTroubled && looksAlike(a.branch, b.branch),
+  (a, b) => a.level === b.level && looksAlike(a.branch, b.branch),
 );
 
 /** Shows the root of an application with its kind and its state, or its worst finding. */
@@ -48,14 +56,13 @@ export const CardLabel = memo(
   function CardLabel({ branch, card }: { readonly branch: Branch; readonly card: Card }) {
     const { kind, sentence, trouble } = card;
     const page = pageOf(card, trouble);
-    const Icon = trouble === null ? kind?.icon : TriangleAlert;
     const state = trouble?.text ?? sentence;
     return (
       <>
         <span className={css.title}>
-          {Icon === undefined ? null : <Icon size={14} />}
+          {trouble === null ? null : <StatusIcon level={trouble.level} />}
           <b className="cut">{branch.label}</b>
-          <span className={`cut ${css.kind}`} title={kind?.name}>
+          <span className={`label cut ${css.kind}`} title={kind?.name}>
             {page === null || kind === null ? (
               kind?.name
             ) : (
@@ -66,7 +73,7 @@ export const CardLabel = memo(
           </span>
           <Folded branch={branch} />
         </span>
-        <span className={css.state} style={{ WebkitLineClamp: branch.rows - 1 }} title={state}>
+        <span className={`label ${css.state}`} style={{ WebkitLineClamp: branch.rows - 1 }} title={state}>
           {state}
         </span>
       </>
@@ -78,7 +85,7 @@ export const CardLabel = memo(
 function Folded({ branch }: { readonly branch: Branch }) {
   if (branch.isOpen || !canOpen(branch)) return null;
   return (
-    <span className={css.folded}>
+    <span className={`label ${css.folded}`}>
       {formatInteger(branch.count)}
       <ChevronRight size={11} aria-hidden="true" />
     </span>

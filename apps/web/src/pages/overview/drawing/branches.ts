@@ -49,6 +49,8 @@ export interface BranchSource {
   readonly rowsOf: (path: string) => number;
   /** Whether a znode is drawn however many siblings it has. */
   readonly isPinned: (path: string) => boolean;
+  /** Siblings are drawn by ascending rank, and then by name. */
+  readonly rankOf: (path: string) => number;
 }
 
 const PLAIN = { label: '', count: 0, isEphemeral: false, isOpen: false, rows: 1, children: [] } as const;
@@ -105,6 +107,7 @@ function childrenOf(node: Readonly<LoadedNode>, source: BranchSource): Branch[] 
     const count = paths.length;
     return [{ ...PLAIN, id, kind: 'group', path, label, count, isEphemeral: areEphemeral, isOpen, children }];
   });
+  branches.sort((a, b) => source.rankOf(a.id) - source.rankOf(b.id));
   return [...failed, ...limited(branches, { id: path, path, unlisted: unlistedOf(node) }, source)];
 }
 

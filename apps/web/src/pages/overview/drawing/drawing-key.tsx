@@ -15,7 +15,7 @@ interface DrawingKeyProps {
 export function DrawingKey({ selected, waiting, asOfMs }: DrawingKeyProps) {
   const t = useOverviewTexts();
   return (
-    <p className={css.key}>
+    <p className={`label ${css.key}`}>
       {selected === null ? null : (
         <>
           <span className="mono cut" data-testid="selected-path">

@@ -27,6 +27,8 @@ export interface DrawingPlan {
   readonly cards: ReadonlyMap<string, number>;
   /** Paths whose ancestors are opened first, such as those of an application's clients. */
   readonly preferred: readonly string[];
+  /** Paths that are drawn above their siblings, in this order. So are their ancestors. */
+  readonly first?: readonly string[];
 }
 
 export interface Drawing {
@@ -156,11 +158,16 @@ export class DrawnTree {
     const cards = [...(this.#plan?.cards.keys() ?? [])];
     const aboveCards = new Set(['/', ...cards.flatMap((path) => pathsFromRoot(path).slice(0, -1))]);
     const pinned = new Set([...aboveCards, ...cards, ...pathsFromRoot(this.#revealed)]);
+    const first = this.#plan?.first ?? [];
+    const ranks = new Map(
+      first.flatMap((path, rank) => pathsFromRoot(path).map((step) => [step, rank] as const)).reverse(),
+    );
     const source: BranchSource = {
       node: (path) => this.#store.model.node(path),
       isOpen: (id) => this.#chosen.get(id) ?? (aboveCards.has(id) || this.#fitted.get(id) === true),
       rowsOf: (path) => this.#plan?.cards.get(path) ?? 1,
       isPinned: (path) => pinned.has(path),
+      rankOf: (path) => ranks.get(path) ?? first.length,
     };
     return treeOf(source, from, this.#shown?.path);
   }

@@ -6,7 +6,7 @@ import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
 import { useOverviewTexts } from '../en.ts';
-import type { TreeProblem } from '../tree-problem.ts';
+import { type TreeProblem, worstFirst } from '../tree-problem.ts';
 import { BranchItem, Stem } from './branch-item.tsx';
 import { type Branch, canOpen, standsFor } from './branches.ts';
 import type { Card } from './cards.ts';
@@ -46,12 +46,15 @@ export function TreeDrawing(props: TreeDrawingProps) {
   const [tree, lit, asOfMs] = useDrawnTree(box, outline);
   const drawing = useStore(tree.drawing, (state) => state);
   const heights = [...cards].map(([path, { rows }]) => [path, rows] as const);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: other texts, clients or findings must not move branches.
+  const first = worstFirst([...cards], ([, card]) => card)
+    .filter(([, card]) => card.trouble ?? card.ids)
+    .map(([path]) => path);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: other texts or clients must not move branches.
   useEffect(() => {
     const preferred = [...troubles.map(({ path }) => path), ...clients];
     const isPointedAt = box.current?.matches(':hover');
-    if (size.width > 0) void tree.fit({ size, cards: new Map(heights), preferred }, isPointedAt);
-  }, [tree, size, heights.join()]);
+    if (size.width > 0) void tree.fit({ size, cards: new Map(heights), preferred, first }, isPointedAt);
+  }, [tree, size, heights.join(), first.join()]);
   useEffect(() => {
     if (selected !== null) void tree.reveal(selected);
   }, [tree, selected]);
@@ -173,7 +176,7 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
             top={top}
             width={isFixed ? target.width : undefined}
             maxWidth={isFixed ? undefined : room}
-            tone={(card?.trouble ?? problem)?.tone}
+            tone={(card?.trouble ?? problem)?.level}
             isLit={isLit}
             isSelected={branch.id === selected}
             isScrolledTo={branch.id === selected || isJustOpened || target === failing}

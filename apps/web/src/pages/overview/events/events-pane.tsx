@@ -25,7 +25,6 @@ export function EventsPane({ outline }: { readonly outline: OutlineView | null }
   return (
     <Pane
       title={t('events.title')}
-      caption={shown === 'busiest' ? null : t('events.order')}
       className={css.pane}
       end={<SegmentedControl label={t('events.shown')} value={shown} onChoose={setShown} options={options} />}
     >

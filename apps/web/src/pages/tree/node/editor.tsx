@@ -12,6 +12,7 @@ import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useReducer, us
 import { useUnlockPrompt } from '../../../shared/guard/unlock-step.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
+import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { useNodeTexts } from '../en.ts';
 import { ConflictView } from '../save/conflict-view.tsx';
@@ -56,7 +57,7 @@ function useEditing(props: EditorProps) {
   const [focusings, focus] = useReducer((count: number) => count + 1, 0);
   useEffect(() => {
     // The button that was pressed is gone, and has left the focus nowhere.
-    if (focusings > 0 && document.activeElement === document.body) document.getElementById('editor')?.focus();
+    if (focusings > 0 && isFocusLost()) document.getElementById('editor')?.focus();
   }, [focusings]);
   const show = (at: number): void => {
     // The editor counts a line break as one character.

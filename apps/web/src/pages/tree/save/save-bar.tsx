@@ -9,6 +9,7 @@ import { useStream } from '../../../shared/stores/stream-store.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
 import { znodes } from '../../../shared/stores/znodes.ts';
 import { Button } from '../../../shared/ui/button.tsx';
+import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { showToast } from '../../../shared/ui/toast.ts';
@@ -196,7 +197,7 @@ function useFollowedDrafts(all: DraftMap): void {
 
 /** The bar disappears after its action, so the keys continue in the table or the editor. */
 function returnFocus({ currentTarget }: MouseEvent): void {
-  if (document.activeElement !== document.body && !currentTarget.contains(document.activeElement)) return;
+  if (!isFocusLost() && !currentTarget.contains(document.activeElement)) return;
   // On a touch screen, the editor would open the keyboard.
   const targets = matchMedia('(pointer: coarse)').matches
     ? '[data-sheet] table'

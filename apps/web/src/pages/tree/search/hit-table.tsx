@@ -4,6 +4,7 @@ import { fetchMatches } from '../../../shared/api/tree.ts';
 import { compareNames, displayPath, nameOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { HighlightedText } from '../../../shared/ui/highlighted-text.tsx';
+import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
 import type { Sort } from '../../../shared/ui/table/types.ts';
 import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
@@ -159,7 +160,7 @@ export function HitTable({
 }
 
 function focusTreeIfUnfocused(): void {
-  if (document.activeElement === document.body) document.getElementById('tree')?.focus();
+  if (isFocusLost()) document.getElementById('tree')?.focus();
 }
 
 /** If the path is too long, its folders give way before its name does. */

@@ -2,6 +2,7 @@ import { type ClipboardEvent, type KeyboardEvent, type MouseEvent, useLayoutEffe
 import { isMultiline, lineEndOf, withoutLineEnd } from '../../../shared/line-end.ts';
 import { displayPath, nameOf } from '../../../shared/path.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
+import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { continuedDrafts } from '../node/draft.ts';
@@ -58,7 +59,7 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
     return () => {
       // Pass the focus on only if the row scrolls away while it is typed in. After a click, it belongs to the target.
       if (document.activeElement !== field) return;
-      queueMicrotask(() => document.activeElement === document.body && table?.focus({ preventScroll: true }));
+      queueMicrotask(() => isFocusLost() && table?.focus({ preventScroll: true }));
     };
   }, []);
   useLayoutEffect(() => {

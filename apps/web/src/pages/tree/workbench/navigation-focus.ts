@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { createStore, useStore } from '../../../shared/store.ts';
+import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
 
 const TABLE = '[data-sheet] table';
 /** Excludes the plain text area, which the code editor does not replace while it has the focus. */
@@ -62,7 +63,7 @@ function focusWhenLoaded(target: string, fallback: string): () => void {
     observer.disconnect();
   }
   function update(): void {
-    const isAvailable = document.activeElement === document.body || document.activeElement === focused;
+    const isAvailable = isFocusLost() || document.activeElement === focused;
     const loaded = document.querySelector<HTMLElement>(target);
     focused = loaded ?? document.querySelector<HTMLElement>(fallback);
     if (isAvailable) focused?.focus({ preventScroll: true });

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect } from 'react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { createStore, useStore } from '../../../shared/store.ts';
+import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import type { Pane } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
@@ -70,7 +71,7 @@ const FOCUSED = [
 function usePaneKey(): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
-      if (event.key === 'ArrowDown' && event.target === document.body) {
+      if (event.key === 'ArrowDown' && isFocusLost()) {
         event.preventDefault();
         document.getElementById('tree')?.focus();
       }
