@@ -19,7 +19,7 @@ export function SpareAddresses({ standing: { spareAddresses } }: { readonly stan
   const explain = useExplainReason();
   if (spareAddresses === undefined) return null;
   return (
-    <div className={css.connection} data-testid="spare-addresses">
+    <div className={`fields soft ${css.connection}`} data-testid="spare-addresses">
       <ul>
         {spareAddresses.map(({ address, kind, cause = null, reason = null }) => (
           <li key={address} title={cause === null ? undefined : explain({ cause, reason })}>
@@ -54,7 +54,7 @@ export function ClientPortsForm({ host }: { readonly host: string }) {
   };
   return (
     <form
-      className={css.connection}
+      className={`fields soft ${css.connection}`}
       data-testid="client-ports"
       onSubmit={(event) => {
         event.preventDefault();

@@ -1,20 +1,20 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
-import { useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
+import { withoutStartup } from '../../shared/charts/marks.ts';
 import { useLastHour } from '../../shared/charts/trend.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
 import { hasCapability } from '../../shared/stores/capabilities.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { PageHeading } from '../../shared/ui/page-heading.tsx';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
 import type { EnsembleSearch } from '../../shared/url/page-search.ts';
 import { ChangePanes } from './change/change-panes.tsx';
 import { MemberDetails } from './details/member-details.tsx';
 import css from './ensemble.module.css';
-import { Heading } from './heading.tsx';
-import { LinkGrid } from './link-grid.tsx';
+import { EnsembleHeading } from './heading.tsx';
+import { LinksPane } from './links-pane.tsx';
 import { MembersPane } from './members-pane.tsx';
 
 /** Shows the status of each member and the details of one, and plans changes of the members. */
@@ -22,21 +22,18 @@ export function EnsemblePage() {
   const t = useTranslate();
   usePageTitle(t('nav.ensemble'));
   const ensemble = useStream((state) => state.ensemble);
-  return ensemble === null ? (
-    <PageHeading caption={t('verdict.connecting')} />
-  ) : (
-    <Members ensemble={ensemble} />
-  );
+  return ensemble === null ? <Heading>{t('verdict.connecting')}</Heading> : <Members ensemble={ensemble} />;
 }
 
 function Members({ ensemble }: { readonly ensemble: EnsembleView }) {
-  const t = useTranslate();
   // Do not throw: during a navigation, the route changes while this component is still mounted.
   const search = useSearch({ from: '/c/$conn/ensemble', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/ensemble' });
   const go = (next: EnsembleSearch) =>
     void navigate({ search: (current) => ({ ...current, ...next }), replace: true });
-  const lastHour = useLastHour();
+  const recorded = useLastHour();
+  const { failovers } = ensemble;
+  const lastHour = useMemo(() => recorded && withoutStartup(recorded, failovers), [recorded, failovers]);
   const details = useRef<HTMLDivElement>(null);
   const { members, standing } = ensemble;
   const { defaultId, pin } = useDefaultMember(standing.leader, search.word !== undefined);
@@ -50,7 +47,7 @@ function Members({ ensemble }: { readonly ensemble: EnsembleView }) {
   };
   return (
     <>
-      <Heading ensemble={ensemble} onGo={go} />
+      <EnsembleHeading ensemble={ensemble} onGo={go} />
       <div className={`page ${css.page}`}>
         <MembersPane ensemble={ensemble} lastHour={lastHour} selected={member?.id} onSelect={select} />
         {search.change === undefined || standing.verdict.kind === 'standalone' ? null : (
@@ -68,11 +65,7 @@ function Members({ ensemble }: { readonly ensemble: EnsembleView }) {
             <MemberDetails key={member.id} {...{ ensemble, member, lastHour, search }} onGo={go} />
           </div>
         )}
-        {hasCapability(ensemble, 'controls') && members.length > 1 ? (
-          <Pane title={t('links.summary', { n: standing.cuts.length })}>
-            <LinkGrid ensemble={ensemble} />
-          </Pane>
-        ) : null}
+        {hasCapability(ensemble, 'controls') && members.length > 1 ? <LinksPane ensemble={ensemble} /> : null}
       </div>
     </>
   );

@@ -1,7 +1,8 @@
 import type { EnsembleView } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
 import { ChevronDown, Copy } from 'lucide-react';
-import { useAbsenceLevel, useProblems } from '../../shared/health/findings.ts';
+import { KillLeader } from '../../shared/control/kill-leader.tsx';
+import { useProblems } from '../../shared/health/findings.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, nameOfMember, roleOf, statusText } from '../../shared/member/appearance.ts';
 import {
@@ -15,11 +16,11 @@ import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { Menu } from '../../shared/ui/menu.tsx';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { type EnsembleSearch, MEMBER_CHANGES } from '../../shared/url/page-search.ts';
 import { EMPTY_FORM } from './change/change-panes.tsx';
 import { useMembersTexts } from './change/en.ts';
 import { useEnsembleTexts } from './en.ts';
-import css from './ensemble.module.css';
 import { isAboutServerLists, quorumSentence } from './reason-sentences.ts';
 
 interface EnsembleProps {
@@ -27,7 +28,7 @@ interface EnsembleProps {
 }
 
 /** Says which members are not serving and how many voters can still fail, next to the page's actions. */
-export function Heading({
+export function EnsembleHeading({
   ensemble,
   onGo,
 }: EnsembleProps & { readonly onGo: (next: EnsembleSearch) => void }) {
@@ -36,38 +37,38 @@ export function Heading({
   const outage = useOutageSentence();
   useHeadingShowsQuorum(outage !== null);
   const state = useStateSentence(ensemble);
-  const level = useAbsenceLevel();
   const canChange = hasCapability(ensemble, 'reconfig') && ensemble.standing.verdict.kind !== 'standalone';
   const changes = MEMBER_CHANGES.map((change) => ({
     id: change,
     text: tMembers(`change.${change}`),
     run: () => onGo({ ...EMPTY_FORM, change }),
   }));
+  const tools = (
+    <>
+      <Button variant="quiet" onClick={() => void copyText(statusText(ensemble, t), t('members.copied'))}>
+        <Copy size={14} />
+        {t('members.copy')}
+      </Button>
+      {canChange ? (
+        <Menu
+          label={tMembers('plan')}
+          face={
+            <>
+              {tMembers('plan')}
+              <ChevronDown size={14} />
+            </>
+          }
+          items={changes}
+        />
+      ) : null}
+      <KillLeader ensemble={ensemble} />
+    </>
+  );
   return (
-    <div className={`heading ${css.heading}`}>
-      <h1>
-        <strong data-level={level}>{outage ?? state}</strong>
-        {outage === null ? <Margin ensemble={ensemble} /> : null}
-      </h1>
-      <div className="row">
-        <Button onClick={() => void copyText(statusText(ensemble, t), t('members.copied'))}>
-          <Copy size={14} />
-          {t('members.copy')}
-        </Button>
-        {canChange ? (
-          <Menu
-            label={tMembers('plan')}
-            face={
-              <>
-                {tMembers('plan')}
-                <ChevronDown size={14} />
-              </>
-            }
-            items={changes}
-          />
-        ) : null}
-      </div>
-    </div>
+    <Heading tools={tools}>
+      {outage ?? state}
+      {outage === null ? <Margin ensemble={ensemble} /> : null}
+    </Heading>
   );
 }
 

@@ -9,6 +9,7 @@ import { valueText } from '../../shared/charts/value-text.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { formatInteger } from '../../shared/i18n/plural.ts';
+import bandCss from '../../shared/member/band.module.css';
 import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
@@ -96,7 +97,8 @@ function ModeStrip({ lastHour, id }: { readonly lastHour: SeriesPage | undefined
       {spans.map((span, index) => (
         <span
           key={span.fromMs}
-          data-mode={kindOf(span)}
+          className={bandCss.band}
+          data-state={kindOf(span)}
           title={`${words[index]} ${formatTime(span.fromMs)}–${formatTime(span.toMs)}`}
           style={{ left: `${percentAt(span.fromMs)}%`, right: `${100 - percentAt(span.toMs)}%` }}
         />

@@ -1,13 +1,12 @@
 import type { EnsembleView, MemberView, SeriesPage } from '@vivarium/contract';
 import { isAnswering, isInSync, isStoppedOnRequest, isUnreachable, judgeStop } from '@vivarium/timeline';
-import { Check, CircleHelp, OctagonX, Vote } from 'lucide-react';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import {
   glyphOf,
   isLeadingMember,
   isUnobserved,
   judgedEnsemble,
-  modeLine,
+  modeWord,
 } from '../../shared/member/appearance.ts';
 import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
@@ -17,6 +16,7 @@ import { useShortenNames } from '../../shared/stores/member-names.ts';
 import { isBehind, useStream } from '../../shared/stores/stream-store.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { Table, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { Age } from './answer-age.tsx';
 import { ClientPortsForm, SpareAddresses } from './connection-advice.tsx';
@@ -27,17 +27,14 @@ import { useTrendColumns } from './member-trends.tsx';
 import { Reasons } from './reasons.tsx';
 import { isMember, type MemberColumn, type ServerRow, serverColumn } from './uncounted-rows.tsx';
 
-const STOP_ICONS = {
-  safe: Check,
-  newElection: Vote,
-  unknown: CircleHelp,
-  quorumLost: OctagonX,
-  noQuorum: OctagonX,
-  onlyServer: OctagonX,
-};
-
-/** With more members than this, the rows are lower, to leave room for the details. */
-const ROOMY_MAX = 4;
+const STOP_LEVELS = {
+  safe: 'ok',
+  newElection: 'advice',
+  unknown: 'unknown',
+  quorumLost: 'soon',
+  noQuorum: 'soon',
+  onlyServer: 'soon',
+} as const;
 
 const isObserver = ({ role, mode }: MemberView): boolean => role === 'observer' || mode === 'observer';
 
@@ -60,9 +57,9 @@ export function MembersPane({ ensemble, lastHour, selected, onSelect }: MembersP
   const isReplaced = (member: MemberView): boolean =>
     member.mode === 'leader' && isAnswering(member) && glyphOf(member, standing) === 'unknown';
   const mode = (member: MemberView) => (
-    <span className={css.mode} data-testid="mode">
+    <span className={css.marked} data-testid="mode">
       <Glyph kind={glyphOf(member, standing)} size={16} />
-      {isReplaced(member) ? t('member.noMode') : modeLine(member, t)}
+      {isReplaced(member) ? t('glyph.unknown') : modeWord(member, t)}
     </span>
   );
   const advice = (member: MemberView) => (
@@ -88,7 +85,6 @@ export function MembersPane({ ensemble, lastHour, selected, onSelect }: MembersP
       head: tEnsemble('column.mode'),
       cell: mode,
       uncountedCell: () => tEnsemble('uncounted'),
-      variant: 'mono',
     },
     modes,
     { head: 'zxid', cell: (member) => <Zxid member={member} />, variant: 'mono' },
@@ -117,10 +113,7 @@ export function MembersPane({ ensemble, lastHour, selected, onSelect }: MembersP
         className={css.members}
         rows={rows}
         rowKey={(row) => (isMember(row) ? row.id : `server.${row.sid}`)}
-        rowData={(row) => ({
-          ...(isMember(row) ? dataOf(row) : { 'data-testid': `uncounted-${row.sid}` }),
-          'data-dense': rows.length > ROOMY_MAX,
-        })}
+        rowData={(row) => (isMember(row) ? dataOf(row) : { 'data-testid': `uncounted-${row.sid}` })}
         isStacked
         isUrgent
         current={selected}
@@ -194,15 +187,14 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
   const isBare = outcome === 'quorumLost' && safety.margin !== undefined;
   const key = isBare ? 'quorumLost.bare' : outcome === 'safe' && isObserver(member) ? 'observer' : outcome;
   const isSplit = outcome === 'onlyServer' && ensemble.standing.verdict.kind === 'split';
-  const Icon = STOP_ICONS[outcome];
   return (
     <span
       data-testid="stop"
       data-outcome={outcome}
-      className={css.stop}
+      className={css.marked}
       title={outcome === 'newElection' && !isVivariums(member) ? t('cannotHandOver') : undefined}
     >
-      <Icon size={15} />
+      <StatusIcon level={STOP_LEVELS[outcome]} />
       {t(isWithheld ? 'stop.behind' : `stop.${isSplit ? 'ownTree' : key}`, { after, needed })}
     </span>
   );

@@ -1,11 +1,11 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
-import { TriangleAlert } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useProblems } from '../../shared/health/findings.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useExplainReason } from '../../shared/i18n/language.ts';
 import { useShortenNames } from '../../shared/stores/member-names.ts';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { isAboutServerLists, memberProblems, reasonSentences } from './reason-sentences.ts';
@@ -25,19 +25,21 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
     <ul className={css.reasons} aria-label={t('reasons')} data-testid="reasons">
       {sentences.map((sentence) => (
         <li key={sentence}>
-          <TriangleAlert size={14} />
+          <StatusIcon level="soon" />
           {sentence}
         </li>
       ))}
       {problems.map((problem) => (
         <li key={problem.id}>
-          <TriangleAlert size={14} />
-          <Link to="/c/$conn/health" params={{ conn: currentEnsemble }}>
-            {shorten(local(problem.text))}
-          </Link>
-          {isAboutServerLists(problem) ? (
-            <span className={css.evidence}>{shorten(local(problem.evidence))}</span>
-          ) : null}
+          <StatusIcon level={problem.level} />
+          <p>
+            <Link to="/c/$conn/health" params={{ conn: currentEnsemble }}>
+              {shorten(local(problem.text))}
+            </Link>
+            {isAboutServerLists(problem) ? (
+              <span className="soft"> {shorten(local(problem.evidence))}</span>
+            ) : null}
+          </p>
         </li>
       ))}
     </ul>

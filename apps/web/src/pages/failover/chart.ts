@@ -34,8 +34,6 @@ const WINDOW_MS = 300_000;
 const FIRST_ANSWERS_MS = 1_000;
 /** A member may report its role this long after the record of the first election has ended, ms. */
 const LATE_ROLE_MS = 5_000;
-/** The states with which an absence begins, as they do in the events. */
-const FAULTS: readonly DrawnState[] = ['down', 'silent', 'paused', 'unreachable'];
 
 /** A stretch of a lane. It ends where the next one begins. */
 export interface ChartBand<State> {
@@ -48,13 +46,6 @@ export interface ChartBand<State> {
   readonly record?: FailoverSummary | undefined;
 }
 
-/** A time in which a member was out, from its fault until it served again. */
-export interface Absence {
-  readonly from: number;
-  readonly to: number;
-  readonly forMs: number;
-}
-
 export interface ChartLane {
   readonly id: number;
   readonly name: string;
@@ -63,10 +54,8 @@ export interface ChartLane {
   /** The state at the position of the replay, or else the latest one. */
   readonly state: DrawnState;
   readonly bands: readonly ChartBand<DrawnState>[];
-  /** Only the live lanes have these, because their axis is not linear. */
-  readonly absences: readonly Absence[];
-  /** The number of its clients over time, and at the same moment as `state`. Null is unknown. */
-  readonly clients: readonly ChartBand<number | null>[];
+  /** Its clients at the start of a record, and at the same moment as `state`. Null is unknown. */
+  readonly clientsBefore?: number | null;
   readonly clientCount: number | null;
   readonly isRemoved?: boolean;
 }
@@ -129,8 +118,7 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
       member: present[position],
       state: stateAt(changes, tMs),
       bands: placed(changes),
-      absences: [],
-      clients: placed(counts),
+      clientsBefore: counts[0]?.state ?? null,
       clientCount:
         stateAt(changes, tMs) === 'silent'
           ? null
@@ -186,20 +174,16 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
       member,
       state: stateAt(changes, Number.POSITIVE_INFINITY),
       bands: placed(changes),
-      absences: absencesOf(changes, live),
-      clients: placed(counts),
       clientCount: lostAtMs === null ? clientCountOf(member) : null,
     };
   });
-  for (const { id, name, changes, counts, isRemoved } of former)
+  for (const { id, name, changes, isRemoved } of former)
     lanes.push({
       id,
       name,
       member: undefined,
       state: 'unknown',
       bands: placed(changes),
-      absences: [],
-      clients: placed(counts),
       clientCount: null,
       isRemoved,
     });
@@ -221,21 +205,6 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
     isLow: isTotalLow(recovery),
   };
   return { lanes, total, writes, writeState: stateAt(drawn.writes, Number.POSITIVE_INFINITY), live };
-}
-
-/** Returns the absences that have ended. One that was partly out of sight has no known length. */
-function absencesOf(changes: readonly LaneChange<DrawnState>[], { sinceMs, placeOf }: LiveAxis): Absence[] {
-  const absences: Absence[] = [];
-  let fromMs: number | null = null;
-  for (const { state, tMs } of changes) {
-    if (FAULTS.includes(state)) fromMs ??= tMs;
-    const isBack = ROLES.includes(state) || state === 'standalone';
-    if (isBack && fromMs !== null && fromMs > sinceMs)
-      absences.push({ from: placeOf(fromMs), to: placeOf(tMs), forMs: tMs - fromMs });
-    if (isBack) fromMs = null;
-    if (state === 'unknown') fromMs = Number.NEGATIVE_INFINITY;
-  }
-  return absences;
 }
 
 /** Ends the lanes with the present, about which the verdict and the cut links can say more than the list of changes. */

@@ -1,14 +1,12 @@
 import type { ControlBody, EnsembleView, FailoverView, MemberView } from '@vivarium/contract';
-import { Scissors, Zap, ZapOff } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { controlText } from '../../shared/control/effect.ts';
 import { useControlTexts } from '../../shared/control/en.ts';
 import { KillLeader } from '../../shared/control/kill-leader.tsx';
 import { useControl } from '../../shared/control/use-control.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { hasCapability } from '../../shared/stores/capabilities.ts';
-import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
-import { Button, IconButton } from '../../shared/ui/button.tsx';
+import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { type ChartLane, type FailoverChartData, recordedChart } from './chart.ts';
@@ -39,6 +37,9 @@ interface DiagramPaneProps {
   readonly showsPhases: boolean;
   /** Whether no later election has been recorded. Only then do the members have buttons. */
   readonly isLatest: boolean;
+  /** Whether a drag across the ring's links cuts them. */
+  readonly isCutting: boolean;
+  readonly setCutting: (isCutting: boolean) => void;
   readonly onLive: () => void;
   /** The left part of the header. */
   readonly children: ReactNode;
@@ -50,11 +51,10 @@ export function DiagramPane(props: DiagramPaneProps) {
   const t = useTranslate();
   const tFailover = useFailoverTexts();
   const { act, disabledReason, fault } = useControl(ensemble);
-  const [isCutting, setCutting] = useState(false);
+  const { isCutting, setCutting } = props;
   const { live } = chart;
-  const isAlone = ensemble.members.length < 2;
   const hasControls = isLatest && hasCapability(ensemble, 'controls');
-  const hasMessages = hasCapability(ensemble, 'memberEvents') && !isAlone;
+  const hasMessages = hasCapability(ensemble, 'memberEvents') && ensemble.members.length > 1;
   const control = (...controls: readonly ControlBody[]): void => {
     onLive();
     setCutting(false);
@@ -65,21 +65,17 @@ export function DiagramPane(props: DiagramPaneProps) {
       <PowerButton {...{ ensemble, member, disabledReason }} onControl={control} />
     ) : null;
   const head = (
-    <header className={css.bar} data-live={live !== null}>
+    <header className={`row ${css.bar}`}>
       {props.children}
       <div className={`row ${css.tools}`}>
-        {live === null ? null : <LaneLegend chart={chart} />}
-        {hasMessages && live !== null ? <MotionButton /> : null}
-        {hasControls && !isAlone && live !== null ? (
-          <Button
-            disabledReason={disabledReason}
-            aria-pressed={isCutting}
-            onClick={() => setCutting(!isCutting)}
-          >
-            <Scissors size={14} />
-            <span className="unseen-on-phone">{t('links.tool')}</span>
-          </Button>
-        ) : null}
+        {isCutting && live !== null ? (
+          <>
+            <span role="status">{t('links.draw')}</span>
+            <Button onClick={() => setCutting(false)}>{tFailover('cancel')}</Button>
+          </>
+        ) : (
+          live && <LaneLegend chart={chart} />
+        )}
         {hasControls ? <KillLeader ensemble={ensemble} /> : null}
       </div>
     </header>
@@ -87,7 +83,7 @@ export function DiagramPane(props: DiagramPaneProps) {
   return (
     <Pane title={t('failover.title')} head={head} className={css.diagram}>
       <FaultNote fault={fault} />
-      <div className={css.drawings} data-crowded={chart.lanes.length > 4}>
+      <div className={css.drawings}>
         <div className={css.ring} data-testid="ring">
           {live === null && view !== undefined ? (
             <RecordedRing view={view} chart={chart} tMs={replay.tMs ?? Number.POSITIVE_INFINITY} />
@@ -100,7 +96,7 @@ export function DiagramPane(props: DiagramPaneProps) {
           <Lanes chart={chart} label={t('failover.lanes')} beside={beside}>
             {view !== undefined && showsPhases ? <VoteArrows {...{ view, axis, replay }} /> : null}
             {live === null ? (
-              <ElectionAxis {...{ axis, steps, replay }} />
+              <ElectionAxis {...{ axis, steps, replay }} summary={view?.summary} />
             ) : (
               <ClockAxis live={live} records={ensemble.failovers} />
             )}
@@ -145,7 +141,7 @@ function PowerButton({
   const control: ControlBody = { action, member: id };
   return (
     <Button
-      variant={action === 'kill' ? 'plain' : 'primary'}
+      variant={action === 'kill' ? 'quiet' : 'plain'}
       className={lanesCss.power}
       disabledReason={disabledReason}
       aria-label={controlText('act', ensemble, [control], t)}
@@ -153,18 +149,5 @@ function PowerButton({
     >
       {t(action === 'restart' ? 'short.start' : `short.${action}`)}
     </Button>
-  );
-}
-
-function MotionButton() {
-  const t = useTranslate();
-  const { isPaused, isReduced } = useMotion();
-  return (
-    <IconButton
-      icon={isPaused ? ZapOff : Zap}
-      label={t(isPaused ? 'motion.resume' : 'motion.pause')}
-      disabledReason={isReduced ? t('motion.reduced') : null}
-      onClick={() => pauseMotion(!isPaused)}
-    />
   );
 }

@@ -27,14 +27,14 @@ export function ElectionCost({ view: { summary, marks } }: { readonly view: Fail
   const note = changes.length === 0 ? 'cost.none' : data.more ? 'cost.more' : (`cost.${state}` as const);
   return (
     <section className={css.cost} aria-label={t('cost')} data-testid="election-cost">
-      <p>
+      <p className="soft">
         <strong>{t('cost')}</strong> {t(note, { n: applications })}
       </p>
       {changes.length === 0 ? null : (
         <ul>
           {changes.map(({ atMs, application, name, text, session }) => (
             <li key={`${atMs} ${application} ${session} ${text.en}`}>
-              <time className="mono">{formatTime(atMs)}</time>
+              <time className="mono faint">{formatTime(atMs)}</time>{' '}
               <span>
                 <Link
                   to="/c/$conn/activity"

@@ -4,12 +4,13 @@ import { boundTimes } from '../../shared/failover/start-text.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatIsoDate, formatMonthDay, formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
+import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { type ElectionRow, electionRows } from './election-rows.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
-import { type OpenedRecording, OpenFile } from './open-file.tsx';
 
 interface ElectionListProps {
   readonly ensemble: EnsembleView;
@@ -17,42 +18,39 @@ interface ElectionListProps {
   /** Set if the outages could not be read. */
   readonly error: Error | null;
   readonly current: number | null;
-  /** Receives an opened file, or null when a listed election replaces it. */
-  readonly onFile: (opened: OpenedRecording | null) => void;
+  readonly onChoose: () => void;
 }
 
 export const linkTo = (id: number) =>
   ({ to: '/c/$conn/failover/$id', params: { conn: currentEnsemble, id: String(id) } }) as const;
 
 /** Lists the recorded elections, the other outages, and the times in which the ensemble was not observed. */
-export function ElectionList({ ensemble, outages, error, current, onFile }: ElectionListProps) {
+export function ElectionList({ ensemble, outages, error, current, onChoose }: ElectionListProps) {
   const t = useTranslate();
   const tFailover = useFailoverTexts();
   const navigate = useNavigate();
+  const isPhone = useIsPhone();
   const rows = electionRows(outages, { ensemble, t, tFailover });
   if (rows.length === 0 && error === null)
     return (
-      <div className={css.none}>
-        <p>
-          {ensemble.standing.verdict.kind === 'standalone'
-            ? tFailover('none.standalone')
-            : t('failover.none')}
-        </p>
-        <OpenFile onOpen={onFile} />
-      </div>
+      <Pane title={tFailover('history')} className={css.records}>
+        <EmptyState
+          title={tFailover(ensemble.standing.verdict.kind === 'standalone' ? 'none.standalone' : 'none')}
+        />
+      </Pane>
     );
   const open = ({ key }: ElectionRow): void => {
     if (typeof key !== 'number') return;
-    onFile(null);
+    onChoose();
     void navigate(linkTo(key));
   };
   const time = (row: ElectionRow) =>
     typeof row.key === 'number' ? (
-      <Link {...linkTo(row.key)} onClick={() => onFile(null)}>
+      <Link {...linkTo(row.key)} className={css.time} onClick={onChoose}>
         {timeText(row)}
       </Link>
     ) : (
-      timeText(row)
+      <span className="faint">{timeText(row)}</span>
     );
   const cause = ({ text, detail }: ElectionRow) => (
     <>
@@ -62,13 +60,16 @@ export function ElectionList({ ensemble, outages, error, current, onFile }: Elec
   );
   return (
     <Pane
-      title={t('failover.records')}
-      caption={t('events.order')}
+      title={tFailover('history')}
       className={css.records}
-      end={<OpenFile onOpen={onFile} />}
+      end={
+        <span className="label" aria-hidden="true">
+          {tFailover('column.downtime')}
+        </span>
+      }
     >
       <Table
-        label={t('failover.records')}
+        label={tFailover('history')}
         rows={rows}
         error={error}
         rowKey={({ key }) => key}
@@ -81,21 +82,23 @@ export function ElectionList({ ensemble, outages, error, current, onFile }: Elec
             head: tFailover('column.cause'),
             cell: cause,
             title: ({ text, detail }) => (detail === '' ? text : `${text} · ${detail}`),
-            fit: 'fill',
+            fit: isPhone ? 'wrap' : 'fill',
           },
+          { head: tFailover('column.downtime'), cell: ({ downtime }) => downtime, className: css.downtime },
         ]}
       />
     </Pane>
   );
 }
 
-/** Returns the start of a row, with its day unless that is today. */
+/** Formats a time, with its day unless that is today. */
+export function recentTime(atMs: number): string {
+  const isToday = formatIsoDate(atMs) === formatIsoDate(Date.now());
+  return isToday ? formatTime(atMs) : `${formatMonthDay(atMs)} ${formatTime(atMs)}`;
+}
+
 function timeText({ sinceMs, latestMs }: ElectionRow): string {
-  const format = (atMs: number): string =>
-    formatIsoDate(atMs) === formatIsoDate(Date.now())
-      ? formatTime(atMs)
-      : `${formatMonthDay(atMs)} ${formatTime(atMs)}`;
-  if (latestMs === undefined) return format(sinceMs);
-  const { from, to } = boundTimes({ min: sinceMs, max: latestMs }, format);
+  if (latestMs === undefined) return recentTime(sinceMs);
+  const { from, to } = boundTimes({ min: sinceMs, max: latestMs }, recentTime);
   return `${from}–${to}`;
 }

@@ -22,6 +22,8 @@ export interface ElectionRow {
   readonly latestMs?: number | undefined;
   readonly text: string;
   readonly detail: string;
+  /** Only a recorded election has a write downtime. */
+  readonly downtime?: string;
 }
 
 interface Context {
@@ -57,24 +59,25 @@ export function electionRows({ members, missedElections }: OutageList, context: 
     .reverse();
 }
 
-function recordRow(summary: FailoverSummary, { ensemble, t }: Context): ElectionRow {
+function recordRow(summary: FailoverSummary, context: Context): ElectionRow {
+  const { ensemble, t } = context;
   const bounds = startBoundsOf(summary);
   return {
     key: summary.id,
     sinceMs: bounds?.min ?? summary.startedAtMs,
     latestMs: bounds?.max,
     text: causeSentence(summary, recordedNames(summary, ensemble), t),
-    detail: summary.cause.kind === 'started' || summary.isUnobserved ? '' : gapText(summary, ensemble, t),
+    detail: '',
+    downtime: summary.cause.kind === 'started' ? '' : downtimeText(summary, context),
   };
 }
 
-function gapText(summary: FailoverSummary, { standing }: EnsembleView, t: Translate): string {
-  const took = outageText(summary, t);
-  if (took !== null) return t('failover.gapShort', { took });
-  if (summary.state === 'running' && isPartlySeen(standing.verdict)) return '';
-  return t(
-    summary.state === 'running' && standing.gapSinceMs !== null ? 'failover.runs' : 'failover.noGapShort',
-  );
+function downtimeText(summary: FailoverSummary, { ensemble: { standing }, t, tFailover }: Context): string {
+  const took = summary.isUnobserved ? null : outageText(summary, t);
+  if (took !== null) return took;
+  const isRunning = summary.state === 'running';
+  if (isRunning && isPartlySeen(standing.verdict)) return '';
+  return tFailover(isRunning && standing.gapSinceMs !== null ? 'downtime.ongoing' : 'downtime.unmeasured');
 }
 
 function outageRow(outage: MemberOutage, { t, tFailover }: Context): ElectionRow {

@@ -43,7 +43,7 @@ export function EventsPane({
   const unlisted = useMemo(() => view.marks.length - listedMarks(view).length, [view]);
   const showsAll = search.votes === 'all';
   const head = (
-    <header className={css.bar}>
+    <header className={`row ${css.bar}`}>
       <IconButton icon={ChevronLeft} label={t('failover.back')} onClick={() => onStep(-1)} />
       <IconButton icon={ChevronRight} label={t('failover.forward')} onClick={() => onStep(1)} />
       <Button aria-pressed={showsAll} onClick={() => onGo({ votes: showsAll ? undefined : 'all' })}>
@@ -79,7 +79,7 @@ function CompareWith({ others, search, onGo }: Pick<EventsPaneProps, 'others' | 
   const t = useTranslate();
   if (others.length === 0) return null;
   return (
-    <label className={css.compare}>
+    <label className="label row">
       {tFailover('compare')}
       <select value={search.vs ?? ''} onChange={({ target }) => onGo({ vs: target.value || undefined })}>
         <option value="">{tFailover('compareNone')}</option>

@@ -1,8 +1,7 @@
 import type { FailoverSummary } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { boundsText, outageText } from '../../shared/failover/outage-text.ts';
-import { startText } from '../../shared/failover/start-text.ts';
-import { formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
+import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useFailoverTexts } from './en.ts';
@@ -34,12 +33,7 @@ export function ExplanationPane({
   const t = useTranslate();
   const { id, state, electionMs, gapMs } = summary;
   return (
-    <Pane
-      title={t('failover.marks')}
-      caption={startText(summary, t, formatTimestamp)}
-      className={css.explanation}
-      end={toolbar}
-    >
+    <Pane title={t('failover.marks')} className={css.explanation} end={toolbar}>
       {laterOutageMs === null ? null : (
         <p className="note">{tFailover('earlier', { time: formatTime(laterOutageMs) })}</p>
       )}

@@ -3,12 +3,12 @@ import { useEffect, useRef, useState } from 'react';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { PageHeading } from '../../shared/ui/page-heading.tsx';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
 import { ElectionList, linkTo } from './election-list.tsx';
 import { FailoverView } from './failover-view.tsx';
-import type { OpenedRecording } from './open-file.tsx';
+import type { OpenedRecording } from './page-tools.tsx';
 import { useEnsembleStates } from './use-ensemble-states.ts';
 import { useOutages } from './use-outages.ts';
 
@@ -40,7 +40,7 @@ export function FailoverPage() {
     if (isWithdrawn && id === lastLatest.current) void navigate({ ...LIVE, replace: true });
     lastLatest.current = latest;
   }, [id, latest, isWithdrawn, navigate]);
-  if (ensemble === null) return <PageHeading caption={t('verdict.connecting')} />;
+  if (ensemble === null) return <Heading>{t('verdict.connecting')}</Heading>;
   const go = (next: FailoverSearch): void => {
     // A position belongs to one election. Without one, the page goes on to the next election.
     const follows = id === null || (id === latest && isEmpty(next) && isFromLive.current);
@@ -63,13 +63,15 @@ export function FailoverPage() {
       search={file === null ? search : (file.search ?? {})}
       onGo={go}
       onLive={goLive}
+      onZoom={() => id !== null && void navigate(linkTo(id))}
+      onOpen={setFile}
     >
       <ElectionList
         ensemble={ensemble}
         outages={outages}
         error={listError}
         current={file === null ? id : null}
-        onFile={setFile}
+        onChoose={() => setFile(null)}
       />
     </FailoverView>
   );

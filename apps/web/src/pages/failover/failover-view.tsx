@@ -1,6 +1,5 @@
 import type { EnsembleView, OutageList, FailoverView as Recording } from '@vivarium/contract';
-import { Download } from 'lucide-react';
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { isSuperseded } from '../../shared/failover/cause-sentence.ts';
 import { keyMarks, listedMarks, stepFrom } from '../../shared/failover/key-marks.ts';
 import { lastedText } from '../../shared/failover/outage-text.ts';
@@ -13,7 +12,6 @@ import { useTickMs } from '../../shared/stores/tick.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { saveText } from '../../shared/ui/save-file.ts';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
 import { liveChart, recordedChart } from './chart.ts';
 import { DiagramPane } from './diagram-pane.tsx';
@@ -23,10 +21,10 @@ import { EventsPane } from './events-pane.tsx';
 import { explain } from './explanation.ts';
 import { ExplanationPane } from './explanation-pane.tsx';
 import css from './failover.module.css';
-import { Heading } from './heading.tsx';
+import { FailoverHeading } from './heading.tsx';
 import { laterOutageMs } from './outages.ts';
+import { type OpenedRecording, PageTools } from './page-tools.tsx';
 import { phaseStep } from './phase-step.ts';
-import { recordingName, recordingText } from './recording-file.ts';
 import { ReplayBar } from './replay-bar.tsx';
 import { timeAxis } from './time-axis.ts';
 import { usePlayerKeys } from './use-player-keys.ts';
@@ -51,13 +49,16 @@ interface FailoverViewProps {
   readonly search: FailoverSearch;
   readonly onGo: (next: FailoverSearch) => void;
   readonly onLive: () => void;
+  /** Zooms from the live lanes into the latest election. */
+  readonly onZoom: () => void;
+  readonly onOpen: (opened: OpenedRecording) => void;
   /** The list of elections. */
   readonly children: ReactNode;
 }
 
 /** Shows the present or one election, and keeps the ring, the lanes and the sentences at the same moment. */
 export function FailoverView(props: FailoverViewProps) {
-  const { ensemble, view, error, fileName, isLatest, search } = props;
+  const { ensemble, view, error, fileName, isLatest, search, onZoom, onOpen } = props;
   const t = useTranslate();
   const tFailover = useFailoverTexts();
   const summary = view?.summary;
@@ -75,6 +76,7 @@ export function FailoverView(props: FailoverViewProps) {
   );
   const replay = useReplay(view, axis, search, go);
   const { tMs, seek } = replay;
+  const [isCutting, setCutting] = useState(false);
   const onLive = (): void => {
     if (tMs !== null) seek(null);
     props.onLive();
@@ -114,27 +116,20 @@ export function FailoverView(props: FailoverViewProps) {
     },
   );
 
-  const toolbar = view && (
-    <>
-      <Button
-        aria-pressed={showsPhases}
-        onClick={() => go(showsPhases ? WITHOUT_PHASES : { show: 'phases' })}
-      >
-        {tFailover('phases')}
-      </Button>
-      <Button onClick={() => saveText(recordingName(view), recordingText(view), 'application/json')}>
-        <Download size={14} />
-        <span className="unseen-on-phone">{tFailover('export')}</span>
-      </Button>
-    </>
-  );
+  const toolbar = usePhasesButton(showsPhases, go);
+  const onPartition = (): void => {
+    onLive();
+    setCutting(true);
+  };
   const others = ensemble.failovers.filter(({ id }) => fileName !== undefined || id !== summary?.id);
   return (
     <>
-      <Heading {...{ view, isLive, soFar }} isOutdated={isOutdated || laterMs !== null} />
-      <div className={`page ${css.page}`} data-bare={view === undefined && ensemble.failovers.length === 0}>
-        <DiagramPane {...{ ...input, other, chart, steps, replay, isLatest, onLive }}>
-          <ReplayBar {...{ summary, fileName, isLive, axis, replay, onLive }} />
+      <FailoverHeading {...{ view, isLive, soFar }} isOutdated={isOutdated || laterMs !== null}>
+        <PageTools {...{ ensemble, view, onOpen, onLive, onPartition }} />
+      </FailoverHeading>
+      <div className={`page ${css.page}`}>
+        <DiagramPane {...{ ...input, other, chart, steps, replay, isLatest, isCutting, setCutting, onLive }}>
+          <ReplayBar {...{ summary, fileName, isLive, axis, replay, onLive, onZoom }} />
         </DiagramPane>
         {view === undefined ? (
           ensemble.failovers.length === 0 ? null : (
@@ -160,6 +155,27 @@ export function FailoverView(props: FailoverViewProps) {
         {props.children}
       </div>
     </>
+  );
+}
+
+/** Returns the button that switches between the two panes about an election. It takes the focus along. */
+function usePhasesButton(showsPhases: boolean, go: (next: FailoverSearch) => void): ReactNode {
+  const t = useFailoverTexts();
+  const [isPressed, setPressed] = useState(false);
+  return (
+    <Button
+      variant="quiet"
+      className={css.phases}
+      aria-pressed={showsPhases}
+      autoFocus={isPressed}
+      onFocus={() => setPressed(false)}
+      onClick={() => {
+        setPressed(true);
+        go(showsPhases ? WITHOUT_PHASES : { show: 'phases' });
+      }}
+    >
+      {t('phases')}
+    </Button>
   );
 }
 

@@ -1,11 +1,11 @@
 import type { EnsembleView, FailoverView } from '@vivarium/contract';
 import { hasQuorum, isInSync, MINUTE_MS, startBoundsOf } from '@vivarium/timeline';
+import type { ReactNode } from 'react';
 import { causeSentence } from '../../shared/failover/cause-sentence.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { boundTimes } from '../../shared/failover/start-text.ts';
 import { useClientWarning } from '../../shared/failover/use-client-warning.ts';
-import { useAbsenceLevel } from '../../shared/health/findings.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
@@ -18,8 +18,8 @@ import { useServingSentence } from '../../shared/member/use-serving-sentence.ts'
 import { verdictSentence } from '../../shared/member/verdict.ts';
 import { useClockValue } from '../../shared/stores/clock.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { type FailoverTranslate, useFailoverTexts } from './en.ts';
-import css from './failover.module.css';
 
 /** How long an election heads the live page after its end. */
 const NEWS_MS = 10 * MINUTE_MS;
@@ -31,10 +31,12 @@ interface HeadingProps {
   readonly isOutdated: boolean;
   /** Length of an outage that still lasts. */
   readonly soFar: string | null;
+  /** The page's tools. */
+  readonly children: ReactNode;
 }
 
 /** Sums up a chosen election. The live page tells the present, and a recent election only while all members serve. */
-export function Heading({ view, isLive, isOutdated, soFar }: HeadingProps) {
+export function FailoverHeading({ view, isLive, isOutdated, soFar, children }: HeadingProps) {
   const t = useTranslate();
   const tFailover = useFailoverTexts();
   const unanswered = useStream(({ ensemble, link }) =>
@@ -52,7 +54,6 @@ export function Heading({ view, isLive, isOutdated, soFar }: HeadingProps) {
   const isWell = useStream(
     ({ ensemble, link }) => link.state === 'live' && ensemble !== null && doAllServe(ensemble),
   );
-  const level = useAbsenceLevel();
   const clients = useClientWarning();
   const warning = isLive && outage === null ? clients : null;
   const isNews =
@@ -63,16 +64,12 @@ export function Heading({ view, isLive, isOutdated, soFar }: HeadingProps) {
     : (outage ?? serving);
   const took = reported === undefined ? null : (outageText(reported.summary, t) ?? soFar);
   return (
-    <div className={`heading ${css.heading}`}>
-      <h1>
-        {reported && isLive ? whenText(reported, tFailover) : null}
-        <strong data-level={reported ? undefined : level}>{what}</strong>
-        {took === null ? null : tFailover('heading.outage', { took })}
-        {warning === null ? null : (
-          <strong className={css.warning}>{t('between.sentences') + warning}</strong>
-        )}
-      </h1>
-    </div>
+    <Heading tools={children}>
+      {reported && isLive ? whenText(reported, tFailover) : null}
+      {what}
+      {took === null ? null : tFailover('heading.outage', { took })}
+      {warning === null ? null : t('between.sentences') + warning}
+    </Heading>
   );
 }
 

@@ -1,5 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { FailoverSummary } from '@vivarium/contract';
+import { startBoundsOf } from '@vivarium/timeline';
 import { ZoomIn } from 'lucide-react';
 import { startText } from '../../shared/failover/start-text.ts';
 import { formatElapsed, formatTime } from '../../shared/i18n/format.ts';
@@ -21,16 +22,16 @@ const NUMBER_PX = 20;
 
 interface ElectionAxisProps {
   readonly axis: TimeAxis;
-
+  readonly summary: FailoverSummary | undefined;
   readonly steps: readonly ElectionStep[];
   readonly replay: ReplayControls;
 }
 
 /** Draws the numbers of the steps above the lanes, the times below them, and the position of the replay. */
-export function ElectionAxis({ axis, steps, replay: { tMs, seek } }: ElectionAxisProps) {
+export function ElectionAxis({ axis, summary, steps, replay: { tMs, seek } }: ElectionAxisProps) {
   const tFailover = useFailoverTexts();
   const position = tMs === null ? 1 : axis.placeOf(tMs);
-
+  const start = summary && startBoundsOf(summary) === null ? formatTime(summary.startedAtMs) : '0';
   return (
     <>
       <StepNumbers steps={steps} axis={axis} />
@@ -38,13 +39,10 @@ export function ElectionAxis({ axis, steps, replay: { tMs, seek } }: ElectionAxi
         <CompressionMarks axis={axis} />
         {tMs === null ? null : <i className={css.ahead} style={{ left: percent(position) }} />}
       </div>
-      <div className={css.axis}>
-        <span className={css.first}>{tFailover('axis.before')}</span>
+      <div className={`label ${css.axis}`}>
         {axis.ticks.map((tick) => (
-          <Tick key={tick} place={axis.placeOf(tick)} text={tickText(tick)} />
+          <Tick key={tick} place={axis.placeOf(tick)} text={tick === 0 ? start : tickText(tick)} />
         ))}
-
-        <span className={css.last}>{tFailover('axis.after')}</span>
         <input
           type="range"
           aria-label={tFailover('position')}
@@ -76,8 +74,7 @@ function CompressionMarks({ axis: { compressed, placeOf } }: { readonly axis: Ti
 }
 
 function tickText(tMs: number): string {
-  if (tMs === 0) return '0';
-  const sign = tMs < 0 ? '−' : '';
+  const sign = tMs < 0 ? '−' : '+';
   const ms = Math.abs(tMs);
   if (ms % 60_000 === 0) return `${sign}${ms / 60_000} min`;
   return ms < 1_000 ? `${sign}${ms} ms` : `${sign}${ms / 1_000} s`;
@@ -134,7 +131,7 @@ export function ClockAxis({ live, records }: ClockAxisProps) {
       <div className={css.over}>
         <CompressionMarks axis={live} />
       </div>
-      <div className={`${css.axis} ${css.clock}`}>
+      <div className={`label ${css.axis}`}>
         {ticks.map((atMs) => (
           <Tick key={atMs} place={placeOf(atMs)} text={formatTime(atMs)} />
         ))}

@@ -23,17 +23,16 @@ export function LaneFigures({ view }: { readonly view: FailoverView }) {
     cell: ({ figures }) => (figures?.[figure] === undefined ? '—' : formatElapsed(figures[figure], t)),
   });
   return (
-    <div className={css.figures}>
-      <Table
-        label={tFailover('figures')}
-        rows={lanes}
-        columns={[
-          { head: tFailover('figures.member'), cell: ({ member }) => nameOf(member), variant: 'mono' },
-          column('electionMs', 'election_time'),
-          column('syncMs', 'follower_sync_time'),
-          column('unavailableMs', 'unavailable_time'),
-        ]}
-      />
-    </div>
+    <Table
+      className={css.figures}
+      label={tFailover('figures')}
+      rows={lanes}
+      columns={[
+        { head: tFailover('figures.member'), cell: ({ member }) => nameOf(member), variant: 'mono' },
+        column('electionMs', 'election_time'),
+        column('syncMs', 'follower_sync_time'),
+        column('unavailableMs', 'unavailable_time'),
+      ]}
+    />
   );
 }

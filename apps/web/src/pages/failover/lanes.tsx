@@ -1,21 +1,16 @@
 import type { DrawnState, WriteState } from '@vivarium/timeline';
-import { Ban, CircleHelp, PenLine, Plug } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatCount, formatElapsed } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Glyph } from '../../shared/ui/glyph.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
 import { useTextMeasurer } from '../../shared/ui/use-text-measurer.ts';
 import type { ChartBand, ChartLane, FailoverChartData } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './lanes.module.css';
-import { Absences, Bands, ClientBars, OutageLengths, type Ruler, SCALE_MIN, TotalCurve } from './track.tsx';
+import { Bands, OutageLengths, type Ruler, TotalCurve } from './track.tsx';
 
-const FONT = '600 11px "Instrument Sans Variable", sans-serif';
-/** With more lanes than this, a low screen has room only for their bands. */
-const ROOMY_MAX = 4;
-const WRITE_ICONS = { writable: PenLine, blocked: Ban, unknown: CircleHelp };
+const FONT = '600 12px "Instrument Sans Variable", sans-serif';
 
 interface LanesProps {
   readonly chart: FailoverChartData;
@@ -27,7 +22,7 @@ interface LanesProps {
   readonly children?: ReactNode;
 }
 
-/** Draws one lane for each member with its modes and its clients, one for all clients, and one for the writes. */
+/** Draws one lane for each member with its modes, one for all clients, and one for the writes. */
 export function Lanes({ chart, label, beside, children }: LanesProps) {
   const { lanes, total, writes, writeState, live } = chart;
   const t = useTranslate();
@@ -51,48 +46,27 @@ export function Lanes({ chart, label, beside, children }: LanesProps) {
   };
   const bandText = (lane: ChartLane, { state, forMs }: ChartBand<DrawnState>): string =>
     [wordFor(lane, state), state === 'behind' && forMs ? formatElapsed(forMs, t) : []].flat().join(' ');
-  const highest = Math.max(
-    SCALE_MIN,
-    ...lanes.flatMap(({ clients }) => clients.map(({ state }) => state ?? 0)),
-  );
   const isLive = live !== null;
-  const Icon = WRITE_ICONS[writeState];
   return (
-    <figure
-      className={css.lanes}
-      aria-label={label}
-      data-dense={lanes.length > ROOMY_MAX}
-      style={{ '--members': lanes.length } as CSSProperties}
-    >
+    <figure className={css.lanes} aria-label={label} style={{ '--members': lanes.length } as CSSProperties}>
       {lanes.map((lane, index) => (
         <div
           key={lane.id}
-          className={`${css.lane} ${css.member}`}
+          className={css.lane}
           style={{ gridRow: index + 2 }}
           data-testid={`lane-${lane.member?.name ?? lane.name}`}
           data-state={lane.state}
         >
-          <p className={css.who}>
-            <Glyph kind={lane.state} size={18} />
-            <b className="mono cut" title={lane.member?.name ?? lane.name}>
-              {lane.name}
-            </b>
-            <small>{wordFor(lane, lane.state)}</small>
-          </p>
+          <b className={`cut ${css.who}`} title={lane.member?.name ?? lane.name}>
+            {lane.name}
+          </b>
+          <span className="unseen">{wordFor(lane, lane.state)}</span>
           <div className={css.track}>
-            <div className={css.above} aria-hidden="true">
-              <ClientBars counts={lane.clients} highest={highest} />
-              <Absences absences={lane.absences} ruler={ruler} />
-            </div>
             <Bands bands={lane.bands} text={(band) => bandText(lane, band)} ruler={ruler} />
           </div>
           {total ? (
             <p className={css.clients} data-testid="clients">
-              <span className="unseen">{tFailover('clients')} </span>
-              <ClientFigure
-                before={isLive ? undefined : (lane.clients[0]?.state ?? null)}
-                count={lane.clientCount}
-              />
+              <ClientFigure before={isLive ? undefined : lane.clientsBefore} count={lane.clientCount} />
             </p>
           ) : null}
           {beside?.(lane)}
@@ -100,35 +74,27 @@ export function Lanes({ chart, label, beside, children }: LanesProps) {
       ))}
       {total ? (
         <div className={`${css.lane} ${css.total}`} data-low={total.isLow}>
-          <p className={css.who} title={tFailover('clients.hint')}>
-            <Plug size={16} />
-            <b>{tFailover('clients')}</b>
-            <small>{tFailover('clients.total')}</small>
-          </p>
+          <b className={css.who} title={tFailover('clients.hint')}>
+            {tFailover('clients')}
+          </b>
           <div className={css.track}>
             <TotalCurve total={total} />
           </div>
           <p className={css.clients} data-testid="client-total">
-            <span className="unseen">{tFailover('clients')} </span>
             <ClientFigure before={isLive ? (total.before ?? undefined) : total.before} count={total.count} />
           </p>
         </div>
       ) : null}
       <div className={`${css.lane} ${css.writes}`} data-testid="writes" data-state={writeState}>
-        <p className={css.who}>
-          <Icon size={16} />
-          <b>{tFailover('writes')}</b>
-          <small>{tFailover(`writes.${writeState}`)}</small>
-        </p>
+        <b className={css.who}>{tFailover('writes')}</b>
+        <span className="unseen">{tFailover(`writes.${writeState}`)}</span>
         <div ref={track} className={css.track}>
-          <div className={css.above} aria-hidden="true">
-            <OutageLengths bands={writes} text={writeText} length={outage} ruler={ruler} />
-          </div>
+          <OutageLengths bands={writes} text={writeText} length={outage} ruler={ruler} />
           <Bands bands={writes} text={writeText} ruler={ruler} />
         </div>
       </div>
       {total ? (
-        <p className={`label ${css.clientsHead}`} title={tFailover('clients.hint')} aria-hidden="true">
+        <p className={`label ${css.clients}`} title={tFailover('clients.hint')} aria-hidden="true">
           {tFailover('clients')}
         </p>
       ) : null}
@@ -144,11 +110,13 @@ interface ClientFigureProps {
 }
 
 function ClientFigure({ before, count }: ClientFigureProps) {
+  const t = useFailoverTexts();
   const text = (clients: number | null): string => (clients === null ? '–' : formatCount(clients));
   return (
-    <span className="mono">
-      {before === undefined ? null : <small>{text(before)} → </small>}
+    <>
+      <span className="unseen">{t('clients')} </span>
+      {before === undefined ? null : `${text(before)} → `}
       {text(count)}
-    </span>
+    </>
   );
 }

@@ -29,7 +29,6 @@ export function RecordedRing({ view, chart: { lanes }, tMs }: RecordedRingProps)
       isVoter,
       votesFor,
       leads: state === 'leader' && id === (isDecided ? toLeader : fromLeader),
-      inStep: state === 'leader' || state === 'follower',
       role: t(`glyph.${state}`),
       glyph: state,
     };

@@ -1,12 +1,11 @@
-import { formatCount, formatElapsed } from '../../shared/i18n/format.ts';
-import { useTranslate } from '../../shared/i18n/language.ts';
-import { type Absence, type ChartBand, percent, type TotalLane } from './chart.ts';
-import { useFailoverTexts } from './en.ts';
+import { formatCount } from '../../shared/i18n/format.ts';
+import bandCss from '../../shared/member/band.module.css';
+import { type ChartBand, percent, type TotalLane } from './chart.ts';
 import { fittingText, type MeasureText, spreadLabels } from './fit-labels.ts';
 import css from './lanes.module.css';
 
 /** Fewer clients do not fill the height of a lane. */
-export const SCALE_MIN = 8;
+const SCALE_MIN = 8;
 
 /** The width of the lanes, and of a text in their font. */
 export interface Ruler {
@@ -38,10 +37,16 @@ interface BandsProps<State> {
 /** Draws the states of a lane. A label that does not fit whole is left to screen readers and the tooltip. */
 export function Bands<State>({ bands, text, ruler }: BandsProps<State>) {
   return (
-    <ol className={css.bands}>
+    <ol>
       {stretchesOf(bands).map((band, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a band moves, and has no identity but its position.
-        <li key={index} className={css.band} data-state={band.state} title={text(band)} style={edgesOf(band)}>
+        <li
+          key={index}
+          className={bandCss.band}
+          data-state={band.state}
+          title={text(band)}
+          style={edgesOf(band)}
+        >
           <span className={textWithin(band, [text(band)], ruler) ? undefined : 'unseen'}>{text(band)}</span>
         </li>
       ))}
@@ -60,29 +65,14 @@ export function OutageLengths<State>(
     return { fromPx: band.from * ruler.widthPx, toPx: band.to * ruler.widthPx, texts: [took] };
   });
   return spreadLabels(wanted, ruler.widthPx, ruler.measure).map((label) => (
-    <i key={label.centrePx} className={css.length} style={{ left: label.centrePx }} data-label={label.text} />
+    <i
+      key={label.centrePx}
+      className={css.length}
+      style={{ left: label.centrePx }}
+      data-label={label.text}
+      aria-hidden="true"
+    />
   ));
-}
-
-interface ClientBarsProps {
-  readonly counts: readonly ChartBand<number | null>[];
-  /** The highest count in any lane, so that the lanes can be compared. */
-  readonly highest: number;
-}
-
-/** Draws the number of a member's clients as steps. */
-export function ClientBars({ counts, highest }: ClientBarsProps) {
-  return stretchesOf(counts).map(({ state: count, ...step }, index) =>
-    count ? (
-      <i
-        // biome-ignore lint/suspicious/noArrayIndexKey: a step moves, and has no identity but its position.
-        key={index}
-        className={css.count}
-        style={{ ...edgesOf(step), height: percent(count / highest) }}
-        title={formatCount(count)}
-      />
-    ) : null,
-  );
 }
 
 /** Draws the clients of all members as one curve, with a dashed line at their level before the outage. */
@@ -107,30 +97,4 @@ export function TotalCurve({ total: { counts, before } }: { readonly total: Tota
       <path d={line.join('')} />
     </svg>
   );
-}
-
-/** Draws a bracket over each absence, with the length that its event has. */
-export function Absences({
-  absences,
-  ruler,
-}: {
-  readonly absences: readonly Absence[];
-  readonly ruler: Ruler;
-}) {
-  const t = useTranslate();
-  const tFailover = useFailoverTexts();
-  return absences.map((absence) => {
-    const took = formatElapsed(absence.forMs, t);
-    const title = tFailover('absence', { took });
-    const label = textWithin(absence, [title, took], ruler);
-    return (
-      <i
-        key={absence.from}
-        className={css.absence}
-        style={edgesOf(absence)}
-        title={title}
-        data-label={label}
-      />
-    );
-  });
 }

@@ -8,9 +8,6 @@ import type { TimeAxis } from './time-axis.ts';
 import type { ReplayControls } from './use-replay.ts';
 import { drawnVotes } from './votes.ts';
 
-/** Position of the band below the clients, as a fraction of the lane's height. */
-const BAND_PLACE = 0.73;
-
 interface VoteArrowsProps {
   readonly view: FailoverView;
   readonly axis: TimeAxis;
@@ -23,7 +20,7 @@ export function VoteArrows({ view, axis, replay }: VoteArrowsProps) {
   const explain = useExplainReason();
   const nameOf = namesOf(view);
   const rows = new Map(
-    view.lanes.map(({ member }, index) => [member, percent((index + BAND_PLACE) / view.lanes.length)]),
+    view.lanes.map(({ member }, index) => [member, percent((index + 0.5) / view.lanes.length)]),
   );
   return (
     <svg className={css.votes} aria-hidden="true">

@@ -34,8 +34,8 @@ export function AdvicePane({ verdict: { advice } }: { readonly verdict: FilesVer
         <Steps steps={advice.steps} />
       </div>
       {repair === null ? null : (
-        <div className={css.foot}>
-          <p className={repair.isAdvised ? undefined : css.soft}>{local(repair.text)}</p>
+        <div className={`row ${css.foot}`}>
+          <p className={repair.isAdvised ? undefined : 'soft'}>{local(repair.text)}</p>
           <Button
             variant={repair.isAdvised && result === null ? 'primary' : 'plain'}
             disabledReason={disabledReason}

@@ -1,11 +1,11 @@
 import type { FileFinding, FilesVerdict } from '@vivarium/contract';
-import { Check, CircleHelp, TriangleAlert } from 'lucide-react';
 import { filesReportMutation } from '../../shared/api/files.ts';
 import { FindingLevelLabel, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { ReportMenu } from '../../shared/health/report-menu.tsx';
 import { escapeInvisible } from '../../shared/path.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { CopyLink } from './copy-link.tsx';
 import { useFilesTexts } from './en.ts';
@@ -13,7 +13,7 @@ import css from './files.module.css';
 
 type FileCheck = FilesVerdict['checks'][number];
 
-const ICONS = { passed: Check, failed: TriangleAlert, unchecked: CircleHelp } as const;
+const LEVELS = { passed: 'ok', failed: 'now', unchecked: 'unknown' } as const;
 
 /** Each finding with its file and byte, and the result of each check for each copy. */
 export function EvidencePane({ verdict }: { readonly verdict: FilesVerdict }) {
@@ -52,10 +52,9 @@ export function EvidencePane({ verdict }: { readonly verdict: FilesVerdict }) {
 
 function Result({ state, text }: FileCheck['cells'][number]) {
   const t = useFilesTexts();
-  const Icon = ICONS[state];
   return (
     <span data-state={state}>
-      <Icon size={13} role="img" aria-label={t(`check.${state}`)} />
+      <StatusIcon level={LEVELS[state]} label={t(`check.${state}`)} />
       {useLocalText()(text)}
     </span>
   );
@@ -81,7 +80,7 @@ function Finding({ finding, isOpen }: { readonly finding: FileFinding; readonly 
           </Fact>
         ))}
       </Facts>
-      <p className={css.soft}>{local(finding.consequence)}</p>
+      <p className="soft">{local(finding.consequence)}</p>
     </details>
   );
 }

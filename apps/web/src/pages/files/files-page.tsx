@@ -37,17 +37,11 @@ export function FilesPage() {
       <div className={`${bandCss.band} ${css.band}`}>
         <Icon size={22} />
         <h1 data-testid="files-verdict" data-state={state} aria-live="polite">
-          {verdict === null ? (
-            t(isLive ? 'head.live' : state === 'failed' ? 'head.failed' : 'head.reading')
-          ) : (
-            <>
-              <b>{local(verdict.headline.lead)}</b>
-              {tCommon('between.sentences')}
-              {local(verdict.headline.rest)}
-            </>
-          )}
+          {verdict === null
+            ? t(isLive ? 'head.live' : state === 'failed' ? 'head.failed' : 'head.reading')
+            : [local(verdict.headline.lead), local(verdict.headline.rest)].join(tCommon('between.sentences'))}
         </h1>
-        {isLive ? null : <span className={`caption ${css.aside}`}>{t('onDisk')}</span>}
+        {isLive ? null : <span className={`label unseen-on-phone ${css.aside}`}>{t('onDisk')}</span>}
       </div>
       {verdict !== null ? (
         <Panes className={css.page}>
@@ -96,7 +90,7 @@ function Reading({ progress }: { readonly progress: FilesView['progress'] | unde
         label={t('head.reading')}
         share={totalBytes === 0 ? null : Math.min(1, readBytes / totalBytes)}
       />
-      <p className={css.soft}>
+      <p className="label">
         {totalBytes === 0
           ? null
           : t('read', {

@@ -86,7 +86,7 @@ export function LaneDrawing({ copy, axis }: { readonly copy: CopyView; readonly 
         />
       )}
       {isLackInside ? (
-        <text className={css.words} x={(missing.left + missing.right) / 2} y={Y.logText} textAnchor="middle">
+        <text x={(missing.left + missing.right) / 2} y={Y.logText} textAnchor="middle">
           {lacks}
         </text>
       ) : null}
@@ -121,7 +121,7 @@ export function LaneDrawing({ copy, axis }: { readonly copy: CopyView; readonly 
           text={local(damage.label)}
         />
       ) : endX === null || isLackInside ? null : (
-        <LaneLabel className={css.words} at={endX} width={width} text={lacks} />
+        <LaneLabel at={endX} width={width} text={lacks} />
       )}
     </svg>
   );
@@ -161,7 +161,7 @@ function Log({
 }
 
 interface LaneLabelProps {
-  readonly className: string | undefined;
+  readonly className?: string | undefined;
   readonly at: number;
   readonly width: number;
   readonly text: string;

@@ -147,5 +147,5 @@ export function ticksOf(points: readonly ZxidPoint[], x: PositionScale, width: n
 
 /** Estimates the width in px of a text of 12 px. Chinese characters are square. */
 export function textWidth(text: string): number {
-  return [...text].reduce((sum, char) => sum + (char > '\u2e7f' ? 12 : 6.6), 0);
+  return [...text].reduce((sum, char) => sum + (char > '\u2e7f' ? 12 : 7.2), 0);
 }

@@ -1,11 +1,12 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { CopyView, FilesVerdict } from '@vivarium/contract';
-import { Check, ChevronDown, ChevronRight, History, ListTree, TriangleAlert } from 'lucide-react';
+import { ChevronDown, ChevronRight, History, ListTree } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { buttonClass, SegmentedControl } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
 import type { FilesSearch } from '../../shared/url/page-search.ts';
 import { CopyLink } from './copy-link.tsx';
@@ -70,7 +71,7 @@ export function LanesPane({ verdict }: { readonly verdict: FilesVerdict }) {
 function Legend({ hasOthers }: { readonly hasOthers: boolean }) {
   const t = useFilesTexts();
   return (
-    <div className={css.legend} aria-hidden="true">
+    <div className="label row" aria-hidden="true">
       <svg width="13" height="14" aria-hidden="true">
         <path className={css.snapshot} d="M6 1l6 6-6 6-6-6z" />
       </svg>
@@ -91,6 +92,8 @@ function Legend({ hasOthers }: { readonly hasOthers: boolean }) {
   );
 }
 
+const LEVELS = { intact: 'ok', lossy: 'soon', broken: 'now' } as const;
+
 interface LaneProps {
   readonly copy: CopyView;
   readonly axis: Axis;
@@ -106,13 +109,13 @@ function Lane({ copy, axis, isListed, onList }: LaneProps) {
   const Chevron = isListed ? ChevronDown : ChevronRight;
   return (
     <section className={css.lane} aria-label={escapeInvisible(name)} data-state={state} data-testid="copy">
-      <div className={css.about}>
+      <div className={`row ${css.about}`}>
         <h3>{escapeInvisible(name)}</h3>
         <strong>
-          {state === 'intact' ? <Check size={13} /> : <TriangleAlert size={13} />}
+          <StatusIcon level={LEVELS[state]} />
           {local(copy.label)}
         </strong>
-        <p>
+        <p className="label">
           {last === null ? t('unreadable') : t('last')} <span className="mono">{last?.zxid}</span>
         </p>
         <button type="button" aria-expanded={isListed} disabled={files.length === 0} onClick={onList}>

@@ -97,20 +97,20 @@ function Losses({ plan: { summary, changes, lost, lostCount, unreadable } }: { r
               <li key={zxid}>
                 <span className="mono">{zxid}</span>
                 <strong>{op}</strong>
-                <span className={css.soft}>{local(why)}</span>
-                <time className={`mono ${css.soft}`}>{formatTimestamp(atMs)}</time>
+                <span className="label">{local(why)}</span>
+                <time className={`mono $"label"`}>{formatTimestamp(atMs)}</time>
                 {paths.map((path) => (
                   <p key={path} className="mono" title={escapeInvisible(path)}>
                     <WrappingPath path={path} charsMax={64} />
                   </p>
                 ))}
                 {pathCount > paths.length ? (
-                  <p className={css.soft}>{t('lost.paths', { n: pathCount - paths.length })}</p>
+                  <p className="label">{t('lost.paths', { n: pathCount - paths.length })}</p>
                 ) : null}
               </li>
             ))}
           </ul>
-          {lostCount > lost.length ? <p className={css.soft}>{t('lost.more', { n: lost.length })}</p> : null}
+          {lostCount > lost.length ? <p className="label">{t('lost.more', { n: lost.length })}</p> : null}
         </div>
       )}
     </>

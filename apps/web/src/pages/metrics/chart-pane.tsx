@@ -5,8 +5,6 @@ import { useChartTexts } from '../../shared/charts/en.ts';
 import { Legend } from '../../shared/charts/legend.tsx';
 import type { TimeAxisMark } from '../../shared/charts/marks.ts';
 import { TimeChart } from '../../shared/charts/time-chart.tsx';
-import { momentText } from '../../shared/charts/time-ticks.ts';
-import { windowOfPage } from '../../shared/charts/time-window.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { GrowthNote } from './growth-note.tsx';
 import css from './metrics.module.css';
@@ -25,15 +23,13 @@ export interface ChartPaneProps {
 
 /** Draws one chart, and below it the values at the time cursor. */
 export function ChartPane({ chart, page, marks, timeCursor, step, leader, onZoomOut }: ChartPaneProps) {
-  const { fromMs, stepMs } = page;
+  const { stepMs } = page;
   const { lines, kind } = chart;
   const { title, note } = chartTitle(kind.name, page, useChartTexts());
-  const time = momentText(fromMs + (step + 0.5) * stepMs, windowOfPage(page));
   return (
     <Pane
       title={title}
       caption={kind.name === 'znodes' ? <GrowthNote counts={lines[0]?.values ?? []} stepMs={stepMs} /> : note}
-      end={<span className={`mono ${css.when}`}>{time}</span>}
     >
       <div className={css.chart} data-chart={kind.name}>
         <TimeChart

@@ -17,7 +17,9 @@ export const en = {
   'by.ensemble': 'Ensemble',
   zoomOut: 'Zoom out',
   reading: 'Loading metrics…',
-  none: 'Recording has just started. The first values will appear within 20 seconds.',
+  none: 'No metrics yet',
+  'none.hint': 'The first values will appear within 20 seconds.',
+  valuesAt: ({ time }) => `Values at ${time}.`,
   since: ({ time }) => `Recording since ${time}.`,
   step: ({ span }) =>
     `Each point covers ${span} and shows the average for rates, durations, and sizes, or the maximum for outstanding requests and connections.`,

@@ -1,9 +1,9 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { SeriesPage } from '@vivarium/contract';
-import { type ReactNode, useDeferredValue, useMemo } from 'react';
+import { useDeferredValue, useMemo } from 'react';
 import { chartsOf } from '../../shared/charts/charts.ts';
-import { useChartTexts } from '../../shared/charts/en.ts';
-import { leaderAt, marksOf } from '../../shared/charts/marks.ts';
+import { MarkLegend } from '../../shared/charts/mark-legend.tsx';
+import { leaderAt, marksOf, withoutStartup } from '../../shared/charts/marks.ts';
 import { momentText } from '../../shared/charts/time-ticks.ts';
 import { windowOfPage } from '../../shared/charts/time-window.ts';
 import { useSeries } from '../../shared/charts/use-series.ts';
@@ -12,12 +12,14 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { ManualLink } from '../../shared/ui/manual-link.tsx';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
+import { Pane } from '../../shared/ui/pane.tsx';
 import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
-import type { MetricRange, MetricsSearch } from '../../shared/url/metrics-search.ts';
+import { METRIC_RANGES, type MetricRange, type MetricsSearch } from '../../shared/url/metrics-search.ts';
 import { ChartPane } from './chart-pane.tsx';
 import { useMetricsTexts } from './en.ts';
 import css from './metrics.module.css';
@@ -36,8 +38,10 @@ export function MetricsPage() {
     void navigate({ search: (current: MetricsSearch) => ({ ...current, ...next }), replace });
   const { data, error, isFetchedAfterMount, isFetching } = useSeries(search);
   const isReading = data === undefined || (isFetching && !isFetchedAfterMount);
-  const toolbar = (
-    <div className={css.tools}>
+  const isBlocked = useBlockedCommands().byAny('mntr');
+  const tools = (
+    <>
+      {isBlocked ? <VisibilityLink /> : null}
       {search.from === undefined ? null : <Button onClick={() => zoomOut(go)}>{t('zoomOut')}</Button>}
       <SegmentedControl
         label={t('lines')}
@@ -45,31 +49,34 @@ export function MetricsPage() {
         options={(['member', 'ensemble'] as const).map((value) => ({ value, text: t(`by.${value}`) }))}
         onChoose={(by) => go({ by: by === 'ensemble' ? by : undefined })}
       />
-      {data === undefined || data.offered.length < 2 ? null : (
-        <SegmentedControl<MetricRange>
-          label={t('range')}
-          value={search.from === undefined ? data.shown : null}
-          options={data.offered.map((value) => ({ value, text: t(`range.${value}`) }))}
-          onChoose={(range) => go({ range, from: undefined, to: undefined, cursor: undefined })}
-        />
-      )}
-    </div>
+      <SegmentedControl<MetricRange>
+        label={t('range')}
+        value={search.from === undefined ? (search.range ?? data?.shown ?? null) : null}
+        options={METRIC_RANGES.map((value) => ({ value, text: t(`range.${value}`) }))}
+        onChoose={(range) => go({ range, from: undefined, to: undefined, cursor: undefined })}
+      />
+    </>
   );
-  if (data !== undefined && data.page.sinceMs !== null)
-    return <Charts page={data.page} search={search} go={go} toolbar={toolbar} error={error} />;
   return (
     <>
-      <PageHeading caption={toolbar} />
-      <div className={css.empty}>
-        {error === null ? (
-          <p>
-            {t(isReading ? 'reading' : 'none')}
-            {isReading ? null : <ManualLink topic="metrics" />}
-          </p>
-        ) : (
-          <ErrorNote error={error} />
-        )}
-      </div>
+      <PageHeading tools={tools} />
+      {data !== undefined && data.page.sinceMs !== null ? (
+        <Charts page={data.page} search={search} go={go} error={error} />
+      ) : (
+        <div className="page">
+          <Pane title={t('title')} head={null}>
+            {error !== null ? (
+              <ErrorNote error={error} />
+            ) : isReading ? (
+              <EmptyState title={t('reading')} />
+            ) : (
+              <EmptyState title={t('none')} action={<ManualLink topic="metrics" />}>
+                {t('none.hint')}
+              </EmptyState>
+            )}
+          </Pane>
+        </div>
+      )}
     </>
   );
 }
@@ -78,18 +85,16 @@ interface ChartsProps {
   readonly page: SeriesPage;
   readonly search: MetricsSearch;
   readonly go: MetricsNavigator;
-  readonly toolbar: ReactNode;
   /** Set if the charts could not be refreshed. */
   readonly error: Error | null;
 }
 
-function Charts({ page, search, go, toolbar, error }: ChartsProps) {
-  const tChart = useChartTexts();
+function Charts({ page: recorded, search, go, error }: ChartsProps) {
   const tMetrics = useMetricsTexts();
   const t = useTranslate();
   const failovers = useStream((state) => state.ensemble?.failovers);
   const fsyncLimitMs = useStream(({ health }) => health?.limits['slow-disk']);
-  const isBlocked = useBlockedCommands().byAny('mntr');
+  const page = useMemo(() => withoutStartup(recorded, failovers ?? []), [recorded, failovers]);
   const isAggregated = search.by === 'ensemble';
   const charts = useMemo(
     () => chartsOf(page, isAggregated, { 'slow-disk': fsyncLimitMs }),
@@ -104,20 +109,19 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
   const chosen = timeCursor.atMs === null ? newest : Math.floor((timeCursor.atMs - fromMs) / stepMs);
   const step = Math.min(count - 1, Math.max(0, chosen));
   const startsInRange = sinceMs !== null && sinceMs >= fromMs;
-  const caption = (
-    <>
-      {isBlocked ? <VisibilityLink /> : null}
-      {startsInRange ? (
-        <span className="soft">{tMetrics('since', { time: momentText(sinceMs, windowOfPage(page)) })}</span>
-      ) : null}
-      {toolbar}
-    </>
-  );
+  const atMs = fromMs + (step + 0.5) * stepMs;
+  const timeOf = (ms: number): string => momentText(ms, windowOfPage(page));
   return (
     <>
-      <PageHeading caption={caption} />
+      <div className={`label row ${css.marks}`}>
+        <MarkLegend {...{ page, marks, atMs }} />
+        <p>
+          {startsInRange ? tMetrics('since', { time: timeOf(sinceMs) }) + t('between.sentences') : null}
+          {tMetrics('valuesAt', { time: timeOf(atMs) })}
+        </p>
+      </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
-      <section className={css.page} tabIndex={0} aria-label={tMetrics('title')}>
+      <section className={`column ${css.page}`} tabIndex={0} aria-label={tMetrics('title')}>
         <ErrorNote error={error} />
         <div className={css.charts}>
           {(rendersAllCharts ? charts : charts.slice(0, FIRST_CHARTS)).map((chart) => (
@@ -129,12 +133,10 @@ function Charts({ page, search, go, toolbar, error }: ChartsProps) {
             />
           ))}
         </div>
-        <p className={css.keys}>
+        <p className="label">
           {tMetrics('step', { span: spanText(stepMs, tMetrics) })}
           {t('between.sentences')}
-          {tChart('silent')}
-          {t('between.sentences')}
-          {tMetrics('keys')}
+          <span className="unseen-on-phone">{tMetrics('keys')}</span>
         </p>
       </section>
     </>

@@ -7,13 +7,18 @@ const GROWTH_MS = 600_000;
 
 type FetchSeries = (window: { readonly fromMs: number; readonly toMs: number }) => Promise<SeriesPage>;
 
+export interface SeriesSearch extends MetricsSearch {
+  /** Starts the time axis at the first data. Defaults to true unless a range is given. */
+  readonly isFitted?: boolean;
+}
+
 /** The metrics of the selected time range. `read` turns the range into time windows and fetches them. */
 export const seriesQuery = <Series>(
-  { range, from, to }: MetricsSearch,
+  { range, from, to, isFitted }: SeriesSearch,
   read: (fetchSeries: FetchSeries) => Promise<Series>,
 ) =>
   queryOptions({
-    queryKey: ['series', range ?? '', from ?? '', to ?? ''],
+    queryKey: ['series', range ?? '', from ?? '', to ?? '', isFitted],
     queryFn: ({ signal }) =>
       read(({ fromMs, toMs }) =>
         get('/api/series', { from: String(Math.round(fromMs)), to: String(Math.round(toMs)) }, signal),

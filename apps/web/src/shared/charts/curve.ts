@@ -4,7 +4,7 @@ import type { ChartLine } from './charts.ts';
 import type { Scale } from './scale.ts';
 
 /** Width reserved for the y-axis labels at the left of each plot, px. */
-export const SCALE_PX = 62;
+export const SCALE_PX = 56;
 
 /** Bounds of a chart's plot area within its SVG, px. */
 export interface Area {

@@ -1,7 +1,8 @@
 import type { SeriesPage } from '@vivarium/contract';
-import { TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../i18n/language.ts';
 import { diagramNames } from '../short-names.ts';
+import { Glyph } from '../ui/glyph.tsx';
+import { StatusIcon } from '../ui/status.tsx';
 import css from './charts.module.css';
 import type { ChartLine, MetricChartData } from './charts.ts';
 import { useChartTexts } from './en.ts';
@@ -29,7 +30,7 @@ export function Legend({ chart: { lines, kind }, page, step, leader }: LegendPro
     return t(`glyph.${stallState(spans, fromMs, fromMs + page.stepMs)}`).toLowerCase();
   };
   return (
-    <dl className={css.values}>
+    <dl className={`label ${css.legend}`}>
       {lines.map((line, index) => {
         const value = line.values[step] ?? null;
         const leads = leader !== null && line.id === leader;
@@ -40,18 +41,15 @@ export function Legend({ chart: { lines, kind }, page, step, leader }: LegendPro
                 <path d="M0 2h14" strokeWidth="4" {...strokeOf(line, index)} />
               </svg>
               <span className="cut">{line.id === null ? tChart('ensemble') : names[index]}</span>
+              {leads ? <Glyph kind="leader" size={11} /> : null}
               {leads ? <span className="unseen">{tChart('leads')}</span> : null}
             </dt>
             {value === null ? (
-              <dd className="faint">{isSilent(line) ? stateText(line) : '–'}</dd>
+              <dd>{isSilent(line) ? stateText(line) : '–'}</dd>
             ) : (
-              <dd className={`mono ${isSilent(line) ? css.stalled : css.value}`}>
+              <dd className={css.value} title={isSilent(line) ? tChart('stalled') : undefined}>
                 {valueText(value, kind.unit, t)}
-                {isSilent(line) ? (
-                  <TriangleAlert size={12} role="img" aria-label={tChart('stalled')}>
-                    <title>{tChart('stalled')}</title>
-                  </TriangleAlert>
-                ) : null}
+                {isSilent(line) ? <StatusIcon level="now" label={tChart('stalled')} /> : null}
               </dd>
             )}
           </div>

@@ -5,6 +5,8 @@ import type { Values } from './charts.ts';
 
 /** A drop in uptime counts as a restart only if it exceeds this tolerance. Between polls, uptime is an estimate. */
 const POLL_SKEW_MS = 1_000;
+/** The members start at most this long before their first election, and report a mode at most this long after it. */
+const STARTUP_MS = 5_000;
 
 interface Stall {
   readonly atMs: number;
@@ -56,6 +58,28 @@ export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[])
     for (const stall of stallsIn(states).filter((each) => each.atMs >= fromMs))
       timeAxisMarks.push({ kind: 'stall', member: names[index] ?? '', ...stall });
   return timeAxisMarks.sort((a, b) => a.atMs - b.atMs);
+}
+
+/** Members that Vivarium starts are not serving until their first election ends. Leaves out that time, which is no outage. */
+export function withoutStartup(page: SeriesPage, failovers: readonly FailoverSummary[]): SeriesPage {
+  const startup = failovers.findLast(({ cause }) => cause.kind === 'started');
+  if (startup?.endedAtMs == null) return page;
+  const { startedAtMs, endedAtMs } = startup;
+  const members = page.members.map((member) => {
+    const all = member.states ?? [];
+    const served = all.findIndex(({ state }) => state === 'serving');
+    const servedMs = all[served]?.fromMs ?? Number.POSITIVE_INFINITY;
+    if (servedMs > endedAtMs + STARTUP_MS || (all[0]?.fromMs ?? 0) < startedAtMs - STARTUP_MS) return member;
+    const states = all.slice(served);
+    const silent = member.silent.filter((step) => {
+      const fromMs = page.fromMs + step * page.stepMs;
+      const isOut = (span: StateSpan): boolean =>
+        span.state !== 'serving' && span.fromMs < fromMs + page.stepMs;
+      return fromMs > servedMs || states.some(isOut);
+    });
+    return { ...member, states, silent };
+  });
+  return { ...page, members };
 }
 
 /** Returns the times in which a member did not answer. It may pass through several states in one of them. */

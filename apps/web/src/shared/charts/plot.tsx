@@ -6,6 +6,8 @@ import { type Area, pathsOf, runsOf, yScale } from './curve.ts';
 import { useChartTexts } from './en.ts';
 import type { TimeAxisMark } from './marks.ts';
 import type { Scale } from './scale.ts';
+import { fittingTicks } from './time-ticks.ts';
+import type { TimeWindow } from './time-window.ts';
 import { tickText } from './value-text.ts';
 
 export interface PlotProps {
@@ -15,6 +17,7 @@ export interface PlotProps {
   readonly marks: readonly TimeAxisMark[];
   /** Converts a time to its x coordinate, px. */
   readonly xOfMs: (ms: number) => number;
+  readonly window: TimeWindow;
   /** Time steps of the chart in which a member did not answer. */
   readonly silent: readonly number[];
   readonly count: number;
@@ -38,7 +41,16 @@ export function strokeOf(
 }
 
 /** The part of a chart that does not depend on the cursor. Memoised, so that only new data re-renders it. */
-export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silent, count }: PlotProps) {
+export const Plot = memo(function Plot({
+  chart,
+  scale,
+  area,
+  marks,
+  xOfMs,
+  window,
+  silent,
+  count,
+}: PlotProps) {
   const t = useTranslate();
   const tChart = useChartTexts();
   const { kind, lines, limit } = chart;
@@ -50,22 +62,17 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
   return (
     <>
       {runsOf(silent).map(([from, until]) => (
-        <rect
+        <path
           key={from}
-          x={left + from * stepPx}
-          y={bottom + SILENT_PX}
-          width={Math.max(SILENT_PX, (until - from) * stepPx)}
-          height={SILENT_PX}
-          className={css.silent}
+          d={`M${left + from * stepPx} ${bottom + 6}h${Math.max(SILENT_PX, (until - from) * stepPx)}`}
+          className={css.stall}
           data-testid="stall"
-        >
-          <title>{tChart('silent')}</title>
-        </rect>
+        />
       ))}
       {scale.ticks.map((tick) => (
         <g key={tick}>
           <path className={css.gridline} d={`M${left} ${y(tick)}H${right}`} />
-          <text className={css.number} x={left - 7} y={y(tick) + 4} textAnchor="end">
+          <text x={left - 7} y={y(tick) + 4} textAnchor="end">
             {tickText(tick, kind.unit, t)}
           </text>
         </g>
@@ -79,6 +86,11 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
             d={`M${xOfMs(mark.atMs)} 0V${bottom + 8}`}
           />
         ))}
+      {fittingTicks(window, right - left).map(({ atMs, text }) => (
+        <text key={atMs} x={xOfMs(atMs)} y={bottom + 21} textAnchor="middle" data-testid="time-tick">
+          {text}
+        </text>
+      ))}
       {limitY === null || limit === null ? null : (
         <>
           <path className={css.limit} d={`M${left} ${limitY}H${right}`} />

@@ -14,7 +14,9 @@ export interface SparklineProps {
 /** A small trend line from zero, without axes. Screen readers skip it, so show the current value next to it. */
 export function Sparkline({ values, className }: SparklineProps) {
   const high = Math.max(0, ...values.map((value) => value ?? 0)) || 1;
-  const { curve, ground } = pathsOf({ values, answered: [] }, { low: 0, high, ticks: [] }, AREA);
+  // One value is no trend. The empty drawing keeps its place, so that nothing moves when the second arrives.
+  const drawn = values.filter((value) => value !== null).length < 2 ? [] : values;
+  const { curve, ground } = pathsOf({ values: drawn, answered: [] }, { low: 0, high, ticks: [] }, AREA);
   return (
     <svg
       className={`${css.sparkline} ${className ?? ''}`}

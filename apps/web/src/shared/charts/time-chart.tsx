@@ -8,11 +8,11 @@ import { type Area, SCALE_PX, stepScale, yScale } from './curve.ts';
 import type { TimeAxisMark } from './marks.ts';
 import { Plot, strokeOf } from './plot.tsx';
 import { scaleOf } from './scale.ts';
-import { TimeAxis } from './time-axis.tsx';
 import { type TimeWindow, windowOfPage } from './time-window.ts';
 
 const TOP_PX = 8;
-const FOOT_PX = 8;
+/** Room below the plot for the marks of outages and the times. */
+const FOOT_PX = 24;
 /** At the chart's cursor, the highest line gets a label if its value exceeds the second highest by this factor. */
 const STANDS_OUT = 3;
 
@@ -54,43 +54,41 @@ export function TimeChart({ label, chart, page, marks, step, selected = null, ..
   const msAt = ({ clientX, currentTarget }: PointerEvent<HTMLElement>): number =>
     xOfMs.invert(clientX - currentTarget.getBoundingClientRect().left);
   return (
-    <>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: on Metrics, keys move the cursor and zoom too. */}
-      <div
-        ref={frame}
-        className={css.plot}
-        onPointerDown={(event) => {
-          if (event.pointerType !== 'mouse' || event.button !== 0) return;
-          event.currentTarget.setPointerCapture(event.pointerId);
-          handlers.onPress?.(msAt(event));
-        }}
-        onPointerMove={(event) => handlers.onPoint(msAt(event), event.buttons === 1)}
-        onPointerUp={handlers.onRelease}
-        onPointerLeave={handlers.onLeave}
-        onDoubleClick={handlers.onDoubleClick}
-      >
-        <svg width={width} height={height} role="img" aria-label={label}>
-          <Plot {...{ chart, scale, area, marks, xOfMs, silent, count }} />
-          {selected === null ? null : (
-            <rect
-              className={css.selected}
-              x={xOfMs(selected.fromMs)}
-              y={0}
-              width={xOfMs(selected.toMs) - xOfMs(selected.fromMs)}
-              height={height}
-            />
-          )}
-          {step === null ? null : (
-            <Cursor
-              {...{ lines, step, height }}
-              x={stepScale(count, area)(step)}
-              yOfValue={yScale(scale, area)}
-            />
-          )}
-        </svg>
-      </div>
-      <TimeAxis window={window} marks={marks} />
-    </>
+    // biome-ignore lint/a11y/noStaticElementInteractions: on Metrics, keys move the cursor and zoom too.
+    <div
+      ref={frame}
+      className={`label ${css.plot}`}
+      onPointerDown={(event) => {
+        if (event.pointerType !== 'mouse' || event.button !== 0) return;
+        event.currentTarget.setPointerCapture(event.pointerId);
+        handlers.onPress?.(msAt(event));
+      }}
+      onPointerMove={(event) => handlers.onPoint(msAt(event), event.buttons === 1)}
+      onPointerUp={handlers.onRelease}
+      onPointerLeave={handlers.onLeave}
+      onDoubleClick={handlers.onDoubleClick}
+    >
+      <svg width={width} height={height} role="img" aria-label={label}>
+        <Plot {...{ chart, scale, area, marks, xOfMs, window, silent, count }} />
+        {selected === null ? null : (
+          <rect
+            className={css.selected}
+            x={xOfMs(selected.fromMs)}
+            y={0}
+            width={xOfMs(selected.toMs) - xOfMs(selected.fromMs)}
+            height={area.bottom}
+          />
+        )}
+        {step === null ? null : (
+          <Cursor
+            {...{ lines, step }}
+            height={area.bottom}
+            x={stepScale(count, area)(step)}
+            yOfValue={yScale(scale, area)}
+          />
+        )}
+      </svg>
+    </div>
   );
 }
 

@@ -20,7 +20,7 @@ export interface TimeWindow {
   readonly toMs: number;
 }
 
-/** Returns the time ranges to offer. A range is omitted if the next shorter one already covers all recorded data. */
+/** Returns the candidates for the default range. A range is omitted if the next shorter one already covers all recorded data. */
 export function rangesWithData(sinceMs: number | null, nowMs: number): readonly MetricRange[] {
   const ageMs = sinceMs === null ? 0 : nowMs - sinceMs;
   return METRIC_RANGES.filter((_, index) => {

@@ -15,7 +15,7 @@ export interface Trend {
   readonly current: number | null;
 }
 
-const LAST_HOUR = { range: '1h' } as const;
+const LAST_HOUR = { range: '1h', isFitted: true } as const;
 
 /** Returns the error of the last request for the metrics of the last hour, if it failed. */
 export function useLastHourError(): Error | null {

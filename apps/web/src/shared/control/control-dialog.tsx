@@ -4,7 +4,6 @@ import { Dialog, DialogActions } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Checkbox } from '../ui/field.tsx';
 import { IntentButton } from '../ui/intent-button.tsx';
-import css from './control.module.css';
 import { controlText, effectOf } from './effect.ts';
 import { useControlTexts } from './en.ts';
 import { useSendControls } from './use-control.ts';
@@ -29,7 +28,7 @@ export function ControlDialog({ ensemble, controls, onClose }: ControlDialogProp
     <Dialog title={t('question', { act: actionLabel })} danger onClose={onClose}>
       <p data-testid="control-effect">{text}</p>
       {stopsWrites ? (
-        <Checkbox className={css.sure} checked={isSure} onCheck={setSure}>
+        <Checkbox className="check caution" checked={isSure} onCheck={setSure}>
           <span>{t('stopWrites')}</span>
         </Checkbox>
       ) : null}

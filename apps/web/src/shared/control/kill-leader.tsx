@@ -14,7 +14,8 @@ export function KillLeader({ ensemble }: { readonly ensemble: EnsembleView }) {
   const navigate = useNavigate();
   const { standing } = ensemble;
   if (!hasCapability(ensemble, 'controls') || ensemble.members.length < 2) return null;
-  if (standing.verdict.kind !== 'led') return <Button disabled>{t('killLeader')}</Button>;
+  // A disabled button would lose the focus during the election that it has just caused.
+  if (standing.verdict.kind !== 'led') return <Button aria-disabled>{t('killLeader')}</Button>;
   const control = { action: 'kill', member: standing.verdict.leader } as const;
   return (
     <Button

@@ -1,7 +1,7 @@
 import type { BlindSpot } from '@vivarium/contract';
-import { TriangleAlert } from 'lucide-react';
 import { useExplainReason } from '../i18n/language.ts';
 import { useMemberName, useShortenNames } from '../stores/member-names.ts';
+import { StatusIcon } from '../ui/status.tsx';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
 import css from './blind-list.module.css';
 import { useFourLetterTexts } from './en.ts';
@@ -54,7 +54,7 @@ export function UnansweredCommands({ blind, isBrief = false }: UnansweredCommand
           </li>
         ) : (
           <li key={key} className={css.warning}>
-            <TriangleAlert size={15} />
+            <StatusIcon level="soon" />
             <span>{sentence}</span>
           </li>
         );

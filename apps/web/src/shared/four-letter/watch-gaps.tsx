@@ -1,7 +1,6 @@
 import type { BlindSpot, ZnodeSessions } from '@vivarium/contract';
 import { SessionName } from '../ui/links.tsx';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
-import css from './blind-list.module.css';
 import { UnansweredCommands } from './blind-list.tsx';
 import { useFourLetterTexts } from './en.ts';
 import { isBlocked } from './use-blocked-commands.ts';
@@ -23,7 +22,7 @@ export function WatchGaps({ of: { possiblyWatchedBy = [], blind }, hasLink = tru
   return (
     <>
       {possiblyWatchedBy.length === 0 ? null : (
-        <p className={css.possible} data-testid="possible-watchers">
+        <p className="row" data-testid="possible-watchers">
           {t('possibleWatchers', { n: possiblyWatchedBy.length })}
           {possiblyWatchedBy.map((alias) => (
             <SessionName key={alias} session={alias} />

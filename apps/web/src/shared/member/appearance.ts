@@ -37,14 +37,22 @@ export function roleOf(member: MemberView, status: StandingView): GlyphKind | un
   return ROLES.find((role) => role === counted);
 }
 
+const reportedState = ({ condition, mode, phase }: MemberView) => drawnState({ ...condition, mode, phase });
+
+/** Returns the mode that the member itself reports, or the state in which there is none. */
+export function modeWord(member: MemberView, t: Translate): string {
+  const drawn = reportedState(member);
+  if (drawn === 'behind' && member.mode !== null) return t(`glyph.${member.mode}`);
+  if (drawn === member.mode && drawn !== 'looking' && member.isShared) return t('member.shared');
+  return t(`glyph.${drawn === 'discovery' ? 'syncing' : drawn}`);
+}
+
 /** Returns the last line that `zkServer.sh status` would print (`Mode: …`), or the state in which there is none. */
 export function modeLine(member: MemberView, t: Translate): string {
-  const drawn = drawnState({ ...member.condition, mode: member.mode, phase: member.phase });
+  const drawn = reportedState(member);
   if (drawn === 'unknown' && !isUnobserved(member)) return t('member.noMode');
-  if (drawn === 'behind') return `Mode: ${member.mode}`;
-  if (drawn === member.mode && drawn !== 'looking')
-    return member.isShared ? t('member.shared') : `Mode: ${drawn}`;
-  return t(`glyph.${drawn === 'discovery' ? 'syncing' : drawn}`).toLowerCase();
+  const hasMode = drawn === 'behind' || (drawn === member.mode && drawn !== 'looking' && !member.isShared);
+  return hasMode ? `Mode: ${member.mode}` : modeWord(member, t).toLowerCase();
 }
 
 /** Returns the member's mode, or the word for its state. */
@@ -83,7 +91,6 @@ export function ringMember(member: MemberView, ensemble: EnsembleView, t: Transl
     id: member.id,
     isVoter: member.role !== 'observer' && member.server !== null,
     leads: isLeadingMember(member, standing),
-    inStep: isInQuorum(member, ensemble),
     name: diagramNameOf(ensemble, member.id),
     role: roleWord(member, standing, t),
     glyph,

@@ -3,7 +3,6 @@ import { useStream } from '../stores/stream-store.ts';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
 import { isUnobserved, nameOfMember } from './appearance.ts';
 import { useMemberTexts } from './en.ts';
-import css from './unobserved-note.module.css';
 
 /** Names the configured members that Vivarium does not observe, and says what the leader knows of them. */
 export function UnobservedNote() {
@@ -17,7 +16,7 @@ export function UnobservedNote() {
   const { verdict, leader } = standing;
   const n = members.find(({ id }) => id === leader)?.figures?.followersInSync;
   return (
-    <p className={css.note} data-testid="unobserved">
+    <p className="note" data-testid="unobserved">
       <strong>{tMember('which', { names: names.join(t('between.items')) })}</strong>{' '}
       {verdict.kind === 'led' && n !== undefined ? tMember('inSync', { n, all: verdict.voters - 1 }) : null}{' '}
       <VisibilityLink />

@@ -11,7 +11,18 @@ export type Palette = Readonly<Record<ParticleKind | 'pane' | 'ink', string>>;
  */
 const ASIDE_PX: Record<ParticleKind, number> = { proposal: 4, ack: 4, commit: 12, inform: 4, vote: 9 };
 
-/** Clears `box`, the area of the diagram that the canvas covers, and draws the particles. Coordinates are in CSS px. */
+export interface CanvasArea {
+  /** The part of the diagram that the canvas covers. */
+  readonly box: Box;
+  /** The diagram's texts, behind which the particles pass. */
+  readonly texts: readonly Box[];
+}
+
+function clear(pen: CanvasRenderingContext2D, { left, top, right, bottom }: Box): void {
+  pen.clearRect(left, top, right - left, bottom - top);
+}
+
+/** Replaces the canvas's content with the particles. Coordinates are in CSS px. */
 export function drawParticles(
   pen: CanvasRenderingContext2D,
   particles: readonly Particle[],
@@ -19,9 +30,9 @@ export function drawParticles(
   palette: Palette,
   nowMs: number,
   pointer: Point | null,
-  box: Box,
+  { box, texts }: CanvasArea,
 ): void {
-  pen.clearRect(box.left, box.top, box.right - box.left, box.bottom - box.top);
+  clear(pen, box);
   let labeled: { particle: Particle; at: Point; away: number } | null = null;
   for (const particle of particles) {
     const from = bodies.get(particle.from);
@@ -41,6 +52,7 @@ export function drawParticles(
         labeled = { particle, at: pointer as Point, away };
     } else SHAPES[particle.sign](pen, at, angle, palette);
   }
+  for (const text of texts) clear(pen, text);
   if (labeled !== null && labeled.particle.label !== null)
     drawLabel(pen, labeled.particle.label, labeled.at, palette, box);
 }

@@ -40,7 +40,7 @@ export function LinkRates({ bodies, size, centre, radius }: LinkRatesProps) {
   return (
     <svg className={css.above} width={size.width} height={size.height} aria-hidden="true">
       {placeCounters(rates, { bodies, centre, radius }).map(({ key, at, text }) => (
-        <text key={key} x={at.x} y={at.y + 4} className={css.counter}>
+        <text key={key} x={at.x} y={at.y + 4} className="label">
           {text}
         </text>
       ))}

@@ -6,12 +6,13 @@ import type { Size } from '../ui/use-size.ts';
 import { drawParticles, type Palette } from './draw-particles.ts';
 import type { Box, Point } from './geometry.ts';
 import { LinkRates, type LinkRatesProps } from './link-rates.tsx';
-import { ParticleField, type ParticleKind } from './particle-field.ts';
+import { ParticleField } from './particle-field.ts';
 import { drawWhileFlying } from './particle-frames.ts';
 import css from './ring.module.css';
-import type { Body, RingMember } from './ring-layout.ts';
+import { type Body, epochBox, type RingMember } from './ring-layout.ts';
 
-const SIGNS: readonly ParticleKind[] = ['proposal', 'ack', 'commit', 'inform', 'vote'];
+/** The color tokens that `paletteOf` reads, in its order. */
+const SWATCHES = ['leader', 'follower', 'edge', 'observer', 'ink', 'pane'];
 
 export interface ParticleLayerProps extends LinkRatesProps {
   readonly isMoving: boolean;
@@ -23,11 +24,12 @@ export function ParticleLayer({ bodies, size, centre, radius, isMoving, members 
   const t = useTranslate();
   const [field] = useState(() => new ParticleField());
   const canvas = useRef<HTMLCanvasElement>(null);
-  const swatches = useRef<HTMLDivElement>(null);
+  const swatches = useRef<SVGSVGElement>(null);
   const pointer = useRef<Point | null>(null);
   const box = useMemo(() => boxOf(bodies, size), [bodies, size]);
-  const drawn = useRef({ bodies, box });
-  drawn.current = { bodies, box };
+  const texts = [epochBox(centre), ...[...bodies.values()].map(({ label }) => label.box)];
+  const drawn = useRef({ bodies, box, texts });
+  drawn.current = { bodies, box, texts };
   useMessages(field, members);
   useEffect(() => {
     const element = canvas.current;
@@ -43,7 +45,7 @@ export function ParticleLayer({ bodies, size, centre, radius, isMoving, members 
       }
       const current = drawn.current;
       fit(element, pen, current.box);
-      drawParticles(pen, field.advance(nowMs), current.bodies, palette, nowMs, pointer.current, current.box);
+      drawParticles(pen, field.advance(nowMs), current.bodies, palette, nowMs, pointer.current, current);
     });
     return () => {
       stop();
@@ -66,7 +68,7 @@ export function ParticleLayer({ bodies, size, centre, radius, isMoving, members 
     <>
       <canvas
         ref={canvas}
-        className={css.canvas}
+        className={css.above}
         style={{
           left: box.left,
           top: box.top,
@@ -74,13 +76,11 @@ export function ParticleLayer({ bodies, size, centre, radius, isMoving, members 
           height: box.bottom - box.top,
         }}
       />
-      <div ref={swatches} hidden>
-        {SIGNS.map((sign) => (
-          <i key={sign} className={css[`swatch-${sign}`]} />
+      <svg ref={swatches} display="none" aria-hidden="true">
+        {SWATCHES.map((token) => (
+          <g key={token} fill={`var(--${token})`} />
         ))}
-        <i className={css['swatch-pane']} />
-        <i className={css['swatch-ink']} />
-      </div>
+      </svg>
       {isMoving ? null : <LinkRates bodies={bodies} size={size} centre={centre} radius={radius} />}
       {oneIn > 1 && isMoving ? (
         <p className={`label ${css.thinned}`} data-testid="thinned">
@@ -144,10 +144,10 @@ function useMessages(field: ParticleField, members: readonly RingMember[]): void
  * Reads the current theme's colours from the swatch elements. Reading the CSS custom properties directly would give
  * `light-dark(…)` with the colours of both themes.
  */
-function paletteOf(swatches: HTMLDivElement | null): Palette {
+function paletteOf(swatches: SVGSVGElement | null): Palette {
   const colour = (index: number) => {
     const swatch = swatches?.children[index];
-    return swatch ? getComputedStyle(swatch).color : 'currentcolor';
+    return swatch ? getComputedStyle(swatch).fill : 'currentcolor';
   };
   return {
     proposal: colour(0),
@@ -156,7 +156,7 @@ function paletteOf(swatches: HTMLDivElement | null): Palette {
     inform: colour(3),
     vote: colour(4),
     pane: colour(5),
-    ink: colour(6),
+    ink: colour(4),
   };
 }
 

@@ -13,9 +13,11 @@ import type { Spot } from './ring-layout.ts';
 /** Returns the width of a name in px. */
 export type Measure = (text: string) => number;
 
-/** A member's name, centred on `x`, with its baseline at `y`. */
+/** A member's name, centred on `x`, with its baseline at `y` and its mode one line below. */
 export interface Label extends Point {
   readonly text: string;
+  /** Null if there is room only for the name. */
+  readonly mode: string | null;
   readonly box: Box;
 }
 
@@ -28,15 +30,17 @@ export interface LabelSpace {
   readonly measure: Measure;
 }
 
-const LINE_PX = 16;
+export const LINE_PX = 15;
 /** Distance from the top of a line to its baseline, px. */
 const BASE_PX = 12;
 /** Room that a label keeps from the ring and from its member, px. */
 const CLEAR_PX = 3;
+/** The mode is written one size smaller than the name. */
+const MODE_SCALE = 12 / 13;
 /** Cost added to a label position for each overlap. A position that costs less than this touches only links. */
 const COLLISION = 500;
 
-/** Places the members' names, those of voters first. A name that does not fit loses its beginning. */
+/** Places the members' names, those of voters first. A label that does not fit loses its mode, then its beginning. */
 export function placeLabels(spots: readonly Spot[], around: LabelSpace): Label[] {
   const order = spots
     .map((_, index) => index)
@@ -58,13 +62,15 @@ export function placeLabels(spots: readonly Spot[], around: LabelSpace): Label[]
 const rank = ({ member }: Spot): number => Number(!member.isVoter);
 
 function bestLabel(spot: Spot, taken: readonly Box[], around: LabelSpace): Label {
-  const { name } = spot.member;
-  for (let cut = 0; ; cut += 1) {
-    const options = candidates(spot, cut === 0 ? name : `…${name.slice(cut + 1)}`, around).map(
-      (label, preference) => ({ label, cost: preference + costOf(label, spot, taken, around) }),
-    );
+  const { name, role } = spot.member;
+  for (let cut = -1; ; cut += 1) {
+    const text = cut <= 0 ? name : `…${name.slice(cut + 1)}`;
+    const options = candidates(spot, text, cut < 0 ? role : null, around).map((label, preference) => ({
+      label,
+      cost: preference + costOf(label, spot, taken, around),
+    }));
     const { label, cost } = options.reduce((best, option) => (option.cost < best.cost ? option : best));
-    if (cost < COLLISION || cut >= name.length - 2) return label;
+    if (cost < COLLISION || cut >= Math.max(0, name.length - 2)) return label;
   }
 }
 
@@ -80,20 +86,27 @@ function costOf({ box }: Label, spot: Spot, taken: readonly Box[], around: Label
 }
 
 /** Returns the possible positions for a member's label. Those on the outer side of the ring come first. */
-function candidates(spot: Spot, text: string, { measure, centre, bounds }: LabelSpace): Label[] {
-  const half = measure(text) / 2 + CLEAR_PX;
+function candidates(
+  spot: Spot,
+  text: string,
+  mode: string | null,
+  { measure, centre, bounds }: LabelSpace,
+): Label[] {
+  const half = Math.max(measure(text), MODE_SCALE * measure(mode ?? '')) / 2 + CLEAR_PX;
+  const height = mode === null ? LINE_PX : 2 * LINE_PX;
   const at = (x: number, y: number): Label => {
-    const top = y - LINE_PX / 2;
+    const top = y - height / 2;
     return {
       text,
+      mode,
       x,
       y: top + BASE_PX,
-      box: { left: x - half, top, right: x + half, bottom: top + LINE_PX },
+      box: { left: x - half, top, right: x + half, bottom: top + height },
     };
   };
   const side = spot.x >= centre.x - 1 ? 1 : -1;
   const pole = spot.y > centre.y ? 1 : -1;
-  const reach = spot.radius + CLEAR_PX + LINE_PX / 2;
+  const reach = spot.radius + CLEAR_PX + height / 2;
   const within = (x: number): number =>
     Math.min(Math.max(x, bounds.left + half + 1), bounds.right - half - 1);
   const stacked = (y: number): Label[] =>

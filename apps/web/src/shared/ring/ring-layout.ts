@@ -1,6 +1,5 @@
-import { arc } from 'd3-shape';
 import type { Size } from '../ui/use-size.ts';
-import { type Box, boxAround, distance, type Point, type Segment } from './geometry.ts';
+import { type Box, distance, type Point, type Segment } from './geometry.ts';
 import { type Label, type Measure, placeLabels } from './ring-labels.ts';
 
 /** A member with its label texts, as input for the ring layout. */
@@ -8,8 +7,6 @@ export interface RingMember {
   readonly id: number;
   readonly isVoter: boolean;
   readonly leads: boolean;
-  /** Whether the member is a voter (possibly the leader) that has every transaction the leader has committed. */
-  readonly inStep: boolean;
   readonly name: string;
   readonly role: string;
 }
@@ -26,24 +23,29 @@ export interface RingLayout {
   readonly centre: Point;
   readonly radius: number;
   readonly bodies: readonly Body[];
-  /** SVG path of the thick arc that connects the synced voters; null without a leader. */
-  readonly arc: string | null;
 }
 
-const RADII = { leader: 18, voter: 16, observer: 13 };
+const RADII = { voter: 20, observer: 15 };
 /** Room for the names beside and above the ring, and the distance of an observer from it, px. */
-const ROOM = { beside: 50, above: 44, observer: 36 };
-const RING_RADIUS = { min: 50, max: 110 };
-export const HUB_RADIUS = 22;
+const ROOM = { beside: 50, above: 60, observer: 36 };
+const RING_RADIUS = { min: 50, max: 140 };
+
+/** Returns the area in the middle of the ring in which the epoch is written. */
+export const epochBox = ({ x, y }: Point): Box => ({
+  left: x - 30,
+  top: y - 9,
+  right: x + 30,
+  bottom: y + 9,
+});
 
 /**
- * Computes all positions: ring, members, arc and labels. The same members, size and text widths always give
+ * Computes all positions: ring, members and labels. The same members, size and text widths always give
  * the same result.
  */
 export function ringLayout(members: readonly RingMember[], size: Size, measure: Measure): RingLayout {
   const voters = members.filter((member) => member.isVoter).sort((a, b) => a.id - b.id);
   const observers = members.filter((member) => !member.isVoter).sort((a, b) => a.id - b.id);
-  const { centre, radius } = ringOf(size, observers.length);
+  const { centre, radius } = ringOf(size, voters.length, observers.length);
   const spots = [
     ...voters.map((member, index) => voterSpot(member, index, voters.length, { centre, radius })),
     ...observers.map((member, index) =>
@@ -55,11 +57,10 @@ export function ringLayout(members: readonly RingMember[], size: Size, measure: 
     ? spots.filter((spot) => spot !== leader).map((spot) => ({ from: leader, to: spot }))
     : // Without a leader every member is linked to every other.
       spots.flatMap((from, index) => spots.slice(index + 1).map((to) => ({ from, to })));
-  const epochBox: Box = boxAround(centre, HUB_RADIUS);
   const labels = placeLabels(spots, {
     bounds: { left: 4, top: 4, right: size.width - 4, bottom: size.height - 4 },
     edges,
-    blocked: [epochBox],
+    blocked: [epochBox(centre)],
     centre,
     radius,
     measure,
@@ -75,7 +76,6 @@ export function ringLayout(members: readonly RingMember[], size: Size, measure: 
       angle,
       label: labels[index] as Label,
     })),
-    arc: quorumArc(spots, voters.length, radius),
   };
 }
 
@@ -85,10 +85,14 @@ export interface Spot extends Point {
   readonly angle: number;
 }
 
-function ringOf({ width, height }: Size, observers: number): RingDimensions {
-  const beside = ROOM.beside + (observers > 0 ? ROOM.observer / 6 : 0);
-  const fitting = Math.min(width / 2 - beside, height / 2 - ROOM.above, RING_RADIUS.max);
-  return { centre: { x: width / 2, y: height / 2 }, radius: Math.max(RING_RADIUS.min, fitting) };
+function ringOf({ width, height }: Size, voters: number, observers: number): RingDimensions {
+  const beside = ROOM.beside + (observers > 0 ? ROOM.observer / 3 : 0);
+  // With an odd number of voters, none is at the very bottom, which leaves room for a larger ring.
+  const lowest = voters % 2 === 0 ? 1 : Math.max(0, Math.cos(Math.PI / voters));
+  const upright = Math.min((height - 2 * ROOM.above) / (1 + lowest), (height - ROOM.above - 4) / 2);
+  const radius = Math.max(RING_RADIUS.min, Math.min(width / 2 - beside, upright, RING_RADIUS.max));
+  const below = Math.max(radius + 4, lowest * radius + ROOM.above);
+  return { centre: { x: width / 2, y: (height + radius + ROOM.above - below) / 2 }, radius };
 }
 
 /** Dimensions of the ring drawing, from which the members' positions are computed. */
@@ -104,7 +108,7 @@ function voterSpot(member: RingMember, index: number, of: number, { centre, radi
   return {
     member,
     angle,
-    radius: member.leads ? RADII.leader : RADII.voter,
+    radius: RADII.voter,
     x: centre.x + radius * Math.cos(radians(angle)),
     y: centre.y + radius * Math.sin(radians(angle)),
   };
@@ -135,31 +139,6 @@ function observerSpot(
     x: centre.x + (radius + ROOM.observer) * Math.cos(radians(angle)),
     y: centre.y + (radius + ROOM.observer) * Math.sin(radians(angle)),
   };
-}
-
-/** Returns the shortest arc that covers all synced voters, if one of them leads. */
-function quorumArc(spots: readonly Spot[], voters: number, radius: number): string | null {
-  const angles = spots
-    .filter(({ member }) => member.isVoter && member.inStep)
-    .map(({ angle }) => angle)
-    .sort((a, b) => a - b);
-  if (!spots.some(({ member }) => member.leads)) return null;
-  // Find the widest gap between neighbouring synced voters. The arc to draw is the full circle minus that gap.
-  let open = { after: angles.length - 1, width: (angles[0] ?? 0) + 360 - (angles.at(-1) ?? 0) };
-  for (let index = 0; index + 1 < angles.length; index += 1) {
-    const width = (angles[index + 1] as number) - (angles[index] as number);
-    if (width > open.width) open = { after: index, width };
-  }
-  const start = angles[(open.after + 1) % angles.length] as number;
-  const sweep = angles.length === voters && voters > 1 ? 360 : 360 - open.width;
-  // d3 measures angles from the top.
-  const from = radians(start + 90);
-  return arc()({
-    innerRadius: radius - 1.5,
-    outerRadius: radius + 1.5,
-    startAngle: from,
-    endAngle: from + radians(sweep),
-  });
 }
 
 /**

@@ -1,12 +1,22 @@
 import { replaceEqualDeep } from '@tanstack/react-query';
 import { type PointerEvent, useMemo, useRef, useState } from 'react';
 import { useTranslate } from '../i18n/language.ts';
+import glyphCss from '../ui/glyph.module.css';
 import { type GlyphKind, GlyphMark } from '../ui/glyph.tsx';
 import { useSize } from '../ui/use-size.ts';
-import { interpolatePoint, type Point, type Segment, segmentsCross } from './geometry.ts';
+import {
+  type Box,
+  boxAround,
+  boxesOverlap,
+  interpolatePoint,
+  type Point,
+  type Segment,
+  segmentsCross,
+} from './geometry.ts';
 import { ParticleLayer } from './particle-layer.tsx';
 import css from './ring.module.css';
-import { type Body, HUB_RADIUS, linkLine, type RingMember, ringLayout } from './ring-layout.ts';
+import { LINE_PX } from './ring-labels.ts';
+import { type Body, epochBox, linkLine, type RingMember, ringLayout } from './ring-layout.ts';
 import { useMeasure } from './use-measure.ts';
 
 export interface DrawnMember extends RingMember {
@@ -27,8 +37,8 @@ interface LiveParts {
   /** Label of the button that restores a link. */
   readonly healLabel: (pair: Pair) => string;
   readonly onHeal: (pair: Pair) => void;
-  /** Called with the links that the user's cutting line crosses. `isDone` is false during the drag, true on release. */
-  readonly onCutLine: (crossed: readonly Pair[], isDone: boolean) => void;
+  /** Called with the links that the user's cutting line crosses, once it is released. */
+  readonly onCutLine: (crossed: readonly Pair[]) => void;
 }
 
 export interface RingSceneProps {
@@ -54,7 +64,7 @@ export function RingScene(props: RingSceneProps) {
   const bodies = useMemo(() => new Map(layout.bodies.map((body) => [body.id, body])), [layout]);
   const cut = useCutLine(props, bodies);
   const { centre, radius } = layout;
-  const lamp = leader === null ? undefined : bodies.get(leader);
+  const hub = epochBox(centre);
   const shown = links.filter(
     (pair) => live?.isCutting || props.isElecting || isCut(pair) || pair.a === leader || pair.b === leader,
   );
@@ -66,13 +76,8 @@ export function RingScene(props: RingSceneProps) {
         height={size.height}
         role="img"
         aria-label={props.label}
-        data-electing={props.isElecting}
       >
         <defs>
-          <radialGradient id="lamp">
-            <stop offset="0" className={css.lampCore} />
-            <stop offset="1" className={css.lampRim} />
-          </radialGradient>
           <marker
             id="ring-vote"
             viewBox="0 0 6 6"
@@ -82,23 +87,10 @@ export function RingScene(props: RingSceneProps) {
             markerHeight="5"
             orient="auto"
           >
-            <path d="M0 0 6 3 0 6z" className={css.voteTip} />
+            <path d="M0 0 6 3 0 6z" fill="var(--ink)" />
           </marker>
         </defs>
-        {lamp ? (
-          <circle
-            key={lamp.id}
-            cx={lamp.x}
-            cy={lamp.y}
-            r={2 * lamp.radius}
-            fill="url(#lamp)"
-            className={css.lamp}
-          />
-        ) : null}
         <circle cx={centre.x} cy={centre.y} r={radius} className={css.ring} />
-        {layout.arc === null ? null : (
-          <path d={layout.arc} transform={`translate(${centre.x} ${centre.y})`} className={css.arc} />
-        )}
         {shown.map((pair) => (
           <LinkLine
             key={`${pair.a}-${pair.b}`}
@@ -112,12 +104,15 @@ export function RingScene(props: RingSceneProps) {
             <LinkLine key={id} from={bodies.get(id)} to={bodies.get(votesFor)} variant="vote" />
           ),
         )}
-        <circle cx={centre.x} cy={centre.y} r={HUB_RADIUS} className={css.hub} />
-        <text x={centre.x} y={centre.y - 8} className={css.epochWord}>
-          {t('ring.epoch')}
-        </text>
-        <text x={centre.x} y={centre.y + 12} className={css.epoch}>
-          {props.epoch ?? '–'}
+        <rect
+          x={hub.left}
+          y={hub.top}
+          width={hub.right - hub.left}
+          height={hub.bottom - hub.top}
+          fill="var(--pane)"
+        />
+        <text x={centre.x} y={centre.y + 4} className="label">
+          {`${t('ring.epoch')} ${props.epoch ?? '–'}`}
         </text>
         {members.map((member) => {
           const body = bodies.get(member.id);
@@ -130,7 +125,7 @@ export function RingScene(props: RingSceneProps) {
           <ParticleLayer {...{ bodies, size, centre, radius, members }} isMoving={live.isMoving} />
           <svg className={css.above} width={size.width} height={size.height} role="presentation">
             {links.filter(isCut).map((pair) => (
-              <HealMark key={`${pair.a}-${pair.b}`} pair={pair} bodies={bodies} scene={live} />
+              <HealMark key={`${pair.a}-${pair.b}`} pair={pair} bodies={bodies} hub={hub} scene={live} />
             ))}
           </svg>
         </>
@@ -168,25 +163,38 @@ function LinkLine({ from, to, variant }: { from: Body | undefined; to: Body | un
 
 const endsOf = ({ from, to }: Segment) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y });
 
-function BodyMark({ body, member }: { body: Body; member: DrawnMember }) {
+function BodyMark({ body: { x, y, radius, label }, member }: { body: Body; member: DrawnMember }) {
+  // The leader's glyph has its own circle, which coincides with the disc at this size.
+  const size = (member.glyph === 'leader' ? 16 / 7 : 1.3) * radius;
   return (
     <g data-kind={member.glyph} data-member={member.id}>
-      <circle cx={body.x} cy={body.y} r={body.radius} className={css.disc} />
-      <GlyphMark kind={member.glyph} x={body.x} y={body.y} size={1.4 * body.radius} />
+      <circle cx={x} cy={y} r={radius} className={`${glyphCss[member.glyph]} ${css.disc}`} />
+      <GlyphMark kind={member.glyph} {...{ x, y, size }} />
       <title>{`${member.name} · ${member.role}`}</title>
-      <text x={body.label.x} y={body.label.y} className={css.name}>
-        {body.label.text}
+      <text x={label.x} y={label.y} className={css.name}>
+        {label.text}
+      </text>
+      <text x={label.x} y={label.y + LINE_PX} className="label">
+        {label.mode}
       </text>
     </g>
   );
 }
 
-function HealMark(props: { pair: Pair; bodies: ReadonlyMap<number, Body>; scene: LiveParts }) {
-  const { pair, bodies, scene } = props;
+/** Positions of a link's button, as fractions of the link's length, best first. */
+const HEAL_SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78];
+const HEAL_PX = 12;
+
+function HealMark(props: { pair: Pair; bodies: ReadonlyMap<number, Body>; hub: Box; scene: LiveParts }) {
+  const { pair, bodies, hub, scene } = props;
   const from = bodies.get(pair.a);
   const to = bodies.get(pair.b);
   if (from === undefined || to === undefined) return null;
-  const { x, y } = interpolatePoint(from, to, 0.5);
+  const texts = [hub, ...[...bodies.values()].map(({ label }) => label.box)];
+  const places = HEAL_SHARES.map((share) => interpolatePoint(from, to, share));
+  const isFree = (place: Point): boolean =>
+    !texts.some((box) => boxesOverlap(box, boxAround(place, HEAL_PX)));
+  const { x, y } = places.find(isFree) ?? interpolatePoint(from, to, 0.5);
   const heal = () => scene.onHeal(pair);
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG has no button element.
@@ -201,14 +209,14 @@ function HealMark(props: { pair: Pair; bodies: ReadonlyMap<number, Body>; scene:
       }}
     >
       <title>{scene.healLabel(pair)}</title>
-      <circle cx={x} cy={y} r={12} className={css.healDisc} />
-      <path d={`M${x - 5} ${y}h10M${x} ${y - 5}v10`} className={css.healSign} />
+      <circle cx={x} cy={y} r={HEAL_PX} />
+      <path d={`M${x - 5} ${y}h10M${x} ${y - 5}v10`} />
     </g>
   );
 }
 
 /**
- * Handles the line that the user drags with the partition tool. Shows which links it crosses, and cuts them on release.
+ * Handles the line that the user drags with the partition tool. Cuts the links that it crosses on release.
  */
 function useCutLine({ links, live }: RingSceneProps, bodies: ReadonlyMap<number, Body>) {
   const [line, setLine] = useState<Segment | null>(null);
@@ -231,19 +239,15 @@ function useCutLine({ links, live }: RingSceneProps, bodies: ReadonlyMap<number,
         setLine({ from: at(event), to: at(event) });
       },
       onPointerMove(event: PointerEvent<HTMLDivElement>) {
-        if (line === null) return;
-        const next = { from: line.from, to: at(event) };
-        setLine(next);
-        live.onCutLine(crossed(next), false);
+        if (line !== null) setLine({ from: line.from, to: at(event) });
       },
       onPointerUp() {
         if (line === null) return;
-        live.onCutLine(crossed(line), true);
+        live.onCutLine(crossed(line));
         setLine(null);
       },
       onPointerCancel() {
         setLine(null);
-        live.onCutLine([], false);
       },
     },
   };

@@ -22,6 +22,22 @@ const stops = () => all('[data-testid=stop]').map((each) => each.dataset.outcome
 const withFirst = (facts: Partial<MemberView>): EnsembleView =>
   ensemble({ members: ensemble().members.with(0, member(1, facts)) });
 
+/** Opens and closes the selected member's menu, and returns its items. */
+function actions(): (string | null)[] {
+  const menu = screen.queryByLabelText('Actions');
+  if (menu === null) return [];
+  fireEvent.click(menu);
+  const items = texts('[role=menuitem]');
+  fireEvent.keyDown(all('[role=menu]')[0] as Element, { key: 'Tab' });
+  return items;
+}
+
+async function choose(action: string): Promise<void> {
+  await press('Actions');
+  fireEvent.click(screen.getByText(action));
+  await settle();
+}
+
 afterEach(() => {
   askedControls.set(null);
   titleNotice.set(null);
@@ -31,9 +47,7 @@ describe('the page Ensemble', () => {
   it('shows the mode, zxid and lag of each member, and marks only a leader that has a quorum', async () => {
     await new PageBench().show(<EnsemblePage />, 'ensemble');
     report({ ensemble: withFirst({ zxid: '0x600000009', lagTxns: 12 }) });
-    expect(texts('[data-testid=mode]')).toEqual(
-      ['follower', 'leader', 'follower', 'observer'].map((mode) => `Mode: ${mode}`),
-    );
+    expect(texts('[data-testid=mode]')).toEqual(['Follower', 'Leader', 'Follower', 'Observer']);
     expect(texts('[data-figure]').slice(0, 4)).toEqual([
       '0x600000009',
       'lag 12 txns',
@@ -56,9 +70,9 @@ describe('the page Ensemble', () => {
   it('shows neither the old mode nor the old lag of a member that does not answer', async () => {
     await new PageBench().show(<EnsemblePage />, 'ensemble');
     const cases: [string, Partial<MemberView>][] = [
-      ['down', { state: 'down', thread: null }],
-      ['down', { state: 'down', thread: 'killed' }],
-      ['not reachable from here', { state: 'unknown', thread: null, unreachableSinceMs: 1 }],
+      ['Down', { state: 'down', thread: null }],
+      ['Down', { state: 'down', thread: 'killed' }],
+      ['Not reachable from here', { state: 'unknown', thread: null, unreachableSinceMs: 1 }],
     ];
     for (const [line, facts] of cases) {
       report({ ensemble: withFirst(facts) });
@@ -81,9 +95,9 @@ describe('the page Ensemble', () => {
 
   it('names a member that is down in the heading', async () => {
     await new PageBench().show(<EnsemblePage />, 'ensemble');
-    expect(texts('h1 strong')).toEqual(['All 4 members are serving.']);
+    expect(texts('h1')[0]).toMatch(/^All 4 members are serving\./);
     report({ ensemble: withFirst({ state: 'down', thread: null }) });
-    expect(texts('h1 strong')).toEqual(['zk-1 is down.']);
+    expect(texts('h1')[0]).toMatch(/^zk-1 is down\./);
   });
 
   it('shows the details of the latest leader, until the pointer has been in them', async () => {
@@ -151,7 +165,7 @@ describe('the page Ensemble', () => {
   it('shows no mode for a replaced leader, and does not call a syncing member in sync', async () => {
     await new PageBench().show(<EnsemblePage />, 'ensemble');
     report({ ensemble: withFirst({ mode: 'leader', isStale: true }) });
-    expect(texts('[data-testid=mode]')[0]).toBe('Mode: unknown');
+    expect(texts('[data-testid=mode]')[0]).toBe('Status unknown');
     report({ ensemble: withFirst({ phase: 'synchronization' }) });
     expect(texts('[data-figure=lag]')).toHaveLength(3);
   });
@@ -174,7 +188,7 @@ describe('the page Ensemble', () => {
     const standing = { ...ensemble().standing, cuts: [{ a: 1, b: 3 }] };
     report({ ensemble: { ...withFirst({ thread: 'paused' }), standing } });
     await bench.show(<EnsemblePage />, 'ensemble?member=1');
-    for (const name of ['Resume', 'Rejoin']) await press(name);
+    for (const name of ['Resume', 'Rejoin']) await choose(name);
     for (const title of ['Heal link zk-1 – zk-3', 'Cut link zk-1 – zk-2'])
       fireEvent.click(screen.getByTitle(title));
     await settle();
@@ -188,7 +202,6 @@ describe('the page Ensemble', () => {
 
   it('names each member’s server id and role, and offers only the actions that fit its state', async () => {
     const bench = new PageBench();
-    const actions = (name: string) => texts(`[data-testid=actions-${name}] button`);
     const members = [
       member(1, { server: 11, state: 'down', thread: 'killed' }),
       member(2, { server: 12, mode: 'leader', version: '3.9.5-vivarium-1.0.0' }),
@@ -204,16 +217,16 @@ describe('the page Ensemble', () => {
       'follower',
       'observer',
     ]);
-    expect([actions('zk-1'), texts('[data-old=true]')]).toEqual([['Start'], ['0x700000001']]);
+    expect([actions(), texts('[data-old=true]')]).toEqual([['Start'], ['0x700000001']]);
     report({ ensemble: ensemble({ members, capabilities: [] }) });
     await bench.go('ensemble?member=4');
     expect(textOf('member-details')).toContain('Server ID14 · observer');
     await bench.go('ensemble?member=3');
-    expect(actions('zk-3')).toEqual([]);
+    expect(actions()).toEqual([]);
     await bench.go('ensemble?member=2');
-    expect(actions('zk-2')).toEqual([expect.stringMatching(/^Hand over/)]);
+    expect(actions()).toEqual([expect.stringMatching(/^Hand over/)]);
     report({ ensemble: ensemble({ members: members.toSpliced(2, 1), capabilities: [] }) });
-    expect(actions('zk-2')).toEqual([]);
+    expect(actions()).toEqual([]);
   });
 
   it.each([
@@ -278,10 +291,17 @@ describe('the page Ensemble', () => {
     expect(textOf('margin')).toBeUndefined();
   });
 
+  it('keeps one red button in view, and isolates the leader from the menu', async () => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble');
+    expect(texts('button[data-main]')).toEqual(['Kill the leader']);
+    await choose('Isolate the leader');
+    expect(askedControls.get()).toEqual([{ action: 'isolate', member: 2 }]);
+  });
+
   it('asks before it kills the selected member', async () => {
     const bench = new PageBench();
     await bench.show(<EnsemblePage />, 'ensemble?member=3');
-    await press('Kill');
+    await choose('Kill');
     const sent = bench.posts.filter(([route]) => route === '/ensemble/control');
     expect([askedControls.get(), sent]).toEqual([[{ action: 'kill', member: 3 }], []]);
   });

@@ -7,6 +7,7 @@ import { GapNote } from '../../../src/app-shell/status-indicators.tsx';
 import { ElectionCost } from '../../../src/pages/failover/election-cost.tsx';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
 import { EnsemblePane } from '../../../src/pages/overview/ensemble-pane.tsx';
+import { askedControls } from '../../../src/shared/control/ask-control.ts';
 import { formatTime } from '../../../src/shared/i18n/format.ts';
 import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { pauseMotion } from '../../../src/shared/stores/motion.ts';
@@ -112,8 +113,8 @@ describe.each([2, 3])('the last of %i failovers', (id) => {
 describe('the page Failover', () => {
   it('lists the newest election first, and opens the one in the address', async () => {
     await openPage(ensemble({ failovers: FAILOVERS }), 'failover/2');
-    expect(rowsOf('Elections and outages')).toEqual(
-      [3, 2, 1].map((id) => expect.stringContaining(`${sentenceOf(id)} · ${id}50 ms write outage`)),
+    expect(rowsOf('History')).toEqual(
+      [3, 2, 1].map((id) => expect.stringContaining(`${sentenceOf(id)}${id}50 ms`)),
     );
     expect(textOf('gap-ms')).toContain('250 ms');
     expect([textOf('shows'), screen.queryByText('Kill')]).toEqual(['Record', null]);
@@ -124,7 +125,7 @@ describe('the page Failover', () => {
     const members = [{ name: 'zk-3', sinceMs: 20_000, condition, untilMs: 32_000, awayMs: 12_000 }];
     const missedElections = [{ leader: 'zk-4', epoch: 3, sinceMs: 40_000, untilMs: 50_000 }];
     await openPage(afterFailovers(1, 3), 'failover', { members, missedElections });
-    expect(rowsOf('Elections and outages')).toEqual([
+    expect(rowsOf('History')).toEqual([
       expect.stringContaining('Not observed: zk-4 became leader'),
       expect.stringContaining('zk-3 went down · back after 12.0 s'),
       expect.stringContaining(sentenceOf(1)),
@@ -136,7 +137,7 @@ describe('the page Failover', () => {
   it('shows a running outage, and then its estimate, its bounds and the members’ figures', async () => {
     const standing = { ...lost().standing, gapSinceMs: 10_000 };
     const bench = await openPage(ensemble({ standing, failovers: [RUNNING] }));
-    expect(rowsOf('Elections and outages')[0]).toContain('zk-1 was killed · writes still unavailable');
+    expect(rowsOf('History')[0]).toContain('zk-1 was killedongoing');
     expect(document.querySelector('h1')?.textContent).toMatch(
       /^No quorum for .*Clients cannot read or write/,
     );
@@ -282,7 +283,7 @@ describe('the page Failover', () => {
       ensemble({ standing: { ...lost().standing, verdict, gapSinceMs: 10_000 }, failovers: [RUNNING] }),
     );
     expect(statesIn('[data-testid=writes] li', 'data-state')).toEqual(['unknown']);
-    expect(rowsOf('Elections and outages')[0]).not.toContain('unavailable');
+    expect(rowsOf('History')[0]).not.toContain('ongoing');
   });
 
   it('does not say that writes work under a leader without followers', async () => {
@@ -326,14 +327,14 @@ describe('the diagram of the page Failover', () => {
 
   it('shows the old epoch until the new leader is established, with the links of each leader', async () => {
     const bench = await openPage(ensemble({ failovers: [summary] }), 'failover/3?t=-5');
-    expect([ring(), looks('plain')]).toEqual([expect.stringMatching(/epoch6/i), 2]);
+    expect([ring(), looks('plain')]).toEqual([expect.stringMatching(/epoch 6/), 2]);
     await bench.go('failover/3?t=100');
     expect([ring(), textOf('writes')]).toEqual([
-      expect.stringMatching(/epoch6/i),
+      expect.stringMatching(/epoch 6/),
       expect.stringMatching(/^WritesStopped.*Stopped for 412 ms/),
     ]);
     await bench.go('failover/3?t=400');
-    expect([ring(), looks('plain'), looks('silent')]).toEqual([expect.stringMatching(/epoch7/i), 1, 1]);
+    expect([ring(), looks('plain'), looks('silent')]).toEqual([expect.stringMatching(/epoch 7/), 1, 1]);
   });
 
   it('draws each state of a lane up to the next one, and dims the sentences that a replay has not reached', async () => {
@@ -361,7 +362,7 @@ describe('the diagram of the page Failover', () => {
       }),
     });
     expect([ring(), looks('vote'), laneStates()[0]]).toEqual([
-      expect.stringMatching(/epoch8/i),
+      expect.stringMatching(/epoch 8/),
       1,
       'looking',
     ]);
@@ -385,7 +386,34 @@ describe('the diagram of the page Failover', () => {
 
   it('offers no controls for members that Vivarium does not run', async () => {
     await openPage(ensemble({ embedded: false, capabilities: [] }));
-    expect(screen.queryByText(/^Kill/)).toBeNull();
+    fireEvent.click(screen.getByLabelText('More actions'));
+    expect(screen.queryByText(/^(Kill|Isolate|Simulate)/)).toBeNull();
+    screen.getByText('Open a saved election…');
+  });
+
+  it('asks before it isolates the leader', async () => {
+    onTestFinished(() => askedControls.set(null));
+    await openPage(ensemble());
+    fireEvent.click(screen.getByLabelText('More actions'));
+    fireEvent.click(screen.getByText('Isolate the leader'));
+    expect(askedControls.get()).toEqual([{ action: 'isolate', member: 2 }]);
+  });
+
+  it('switches between the present and the latest election', async () => {
+    await openPage(ensemble({ failovers: [summary] }));
+    fireEvent.click(screen.getByLabelText('Time shown').lastElementChild as Element);
+    await settle();
+    expect(textOf('shows')).toBe('Record');
+    await press('Live');
+    expect(textOf('shows')).toBe('Live');
+  });
+
+  it('keeps the focus on the button that shows the phases', async () => {
+    await openPage(ensemble({ failovers: [summary] }), 'failover/3');
+    for (const isPressed of ['true', 'false']) {
+      await press('Phases and votes');
+      expect(document.activeElement?.matches(`button[aria-pressed=${isPressed}]`)).toBe(true);
+    }
   });
 });
 

@@ -152,7 +152,7 @@ describe('marks', () => {
 });
 
 describe('time ranges', () => {
-  it('are offered only if they contain more data than the shorter ones', () => {
+  it('can be the default only if they contain more data than the shorter ones', () => {
     const after = (hours: number) => rangesWithData(0, hours * HOUR_MS);
     expect(rangesWithData(null, 5)).toEqual(['1h']);
     expect(after(0.5)).toEqual(['1h']);

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { timeTicks } from '../../../src/shared/charts/time-ticks.ts';
+import { fittingTicks, timeTicks } from '../../../src/shared/charts/time-ticks.ts';
 import { formatTime } from '../../../src/shared/i18n/format.ts';
 
 const ticks = (from: string, to: string, most: number) =>
@@ -28,6 +28,19 @@ describe('ticks of the time axis', () => {
       '10-26 00:00',
       '10-27 00:00',
     ]);
+  });
+
+  it('label every range with different times that do not touch', () => {
+    const startMs = Date.parse('2026-05-28T10:00:07+02:00');
+    for (const widthPx of [270, 400, 700])
+      for (let spanMs = 60_000; spanMs < 91 * 86_400_000; spanMs *= 1.2) {
+        const shown = fittingTicks({ fromMs: startMs, toMs: startMs + spanMs }, widthPx);
+        expect(shown.length, `${spanMs} ms on ${widthPx} px`).toBeGreaterThan(1);
+        for (const [index, { atMs, text }] of shown.slice(1).entries()) {
+          expect(text).not.toBe(shown[index]?.text);
+          expect(((atMs - (shown[index]?.atMs ?? 0)) / spanMs) * widthPx).toBeGreaterThan(7 * text.length);
+        }
+      }
   });
 
   it('are never finer than their labels', () => {

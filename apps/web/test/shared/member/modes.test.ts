@@ -9,10 +9,10 @@ const { standing } = ensemble();
 it('the ring draws the mode, the vote and the leadership of each member', () => {
   const shown = ensemble();
   expect(shown.members.map((each) => ringMember(each, shown, english))).toMatchObject([
-    { glyph: 'follower', isVoter: true, leads: false, inStep: true },
-    { glyph: 'leader', isVoter: true, leads: true, inStep: true },
-    { glyph: 'follower', isVoter: true, leads: false, inStep: true },
-    { glyph: 'observer', isVoter: false, leads: false, inStep: false },
+    { glyph: 'follower', isVoter: true, leads: false },
+    { glyph: 'leader', isVoter: true, leads: true },
+    { glyph: 'follower', isVoter: true, leads: false },
+    { glyph: 'observer', isVoter: false, leads: false },
   ]);
 });
 

@@ -19,7 +19,7 @@ it('writes counters beside the ring, and covers no other text', () => {
   ]) {
     for (const voters of [3, 5]) {
       const members = Array.from({ length: voters }, (_, index) => ({
-        ...{ id: index + 1, isVoter: true, leads: index === 0, inStep: true },
+        ...{ id: index + 1, isVoter: true, leads: index === 0 },
         ...{ name: `zk-${index + 1}`, role: 'Mode: follower' },
       }));
       const layout = ringLayout(members, size, (text) => text.length * 7);

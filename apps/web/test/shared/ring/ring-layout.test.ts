@@ -13,7 +13,6 @@ function members(voters: number, observers: number, leader = 2): RingMember[] {
       id,
       isVoter,
       leads: id === leader,
-      inStep: isVoter,
       name: isVoter ? `zk-${id}` : `zk-o${id}`,
       role: isVoter ? 'Follower' : 'Observer',
     };
@@ -80,17 +79,10 @@ describe('ensemble diagram', () => {
     }
   }
 
-  it('connects voters that are in sync only if there is a leader', () => {
-    const size = SIZES[0] as Size;
-    const of = (inStep: number[], leader: number) =>
-      ringLayout(
-        members(5, 0, leader).map((member) => ({ ...member, inStep: inStep.includes(member.id) })),
-        size,
-        measure,
-      ).arc;
-    expect(of([1, 2, 3], 0)).toBeNull();
-    expect(of([1, 2, 3], 2)).not.toBeNull();
-    expect(of([1, 2, 3, 4, 5], 2)).not.toBe(of([1, 2, 3], 2));
+  it.each([0, 1])('writes each mode below its name on a laptop, with %i observers', (observers) => {
+    const { bodies, radius } = ringLayout(members(3, observers), { width: 286, height: 250 }, measure);
+    expect(bodies.map(({ label }) => label.mode)).toEqual(members(3, observers).map(({ role }) => role));
+    expect(radius).toBeGreaterThan(75);
   });
 
   it('has the same layout for the same members', () => {

@@ -73,7 +73,7 @@ export function ChangeForm({ search, configuration, end, onGo }: ChangeFormProps
           </>
         ) : null}
         {joins && known !== undefined ? (
-          <p className={css.known}>{t(known.isVoter ? 'known.voter' : 'known.observer', { id })}</p>
+          <p className="soft">{t(known.isVoter ? 'known.voter' : 'known.observer', { id })}</p>
         ) : null}
       </div>
     </Pane>

@@ -66,7 +66,7 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
   )
     return (
       <Pane title={t('plan')} end={close}>
-        <p className={css.note}>
+        <p className="note">
           {t(isFixed ? 'embedded' : states?.configuration.isWeighted ? 'weighted' : 'noConfiguration')}{' '}
           {isFixed ? <Link to="/add">{t('addEnsemble')}</Link> : null}
         </p>
@@ -79,7 +79,7 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
       <ChangeForm search={search} configuration={configuration} end={close} onGo={go} />
       <Pane title={t('steps')}>
         {change === null ? (
-          <p className={css.note}>{t('fill')}</p>
+          <p className="note">{t('fill')}</p>
         ) : (
           <>
             <EvenVoters configuration={configuration} change={change} />
@@ -111,5 +111,5 @@ function EvenVoters({ configuration, change }: EvenVotersProps) {
   const t = useMembersTexts();
   const voters = votersAfter(configuration.servers, change).length;
   if (voters % 2 === 1 || voters === 0) return null;
-  return <p className={css.warning}>{t('even', { voters, fewer: voters - 1 })}</p>;
+  return <p className={`caution ${css.warning}`}>{t('even', { voters, fewer: voters - 1 })}</p>;
 }

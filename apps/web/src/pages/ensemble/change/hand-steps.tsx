@@ -25,13 +25,11 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
   if (retained === null && latest?.isBlocked === false) keep(latest);
   const plan = retained ?? latest;
   if (plan === undefined)
-    return (
-      <div className={css.note}>{error === null ? t('hand.planning') : <ErrorNote error={error} />}</div>
-    );
+    return <div className="note">{error === null ? t('hand.planning') : <ErrorNote error={error} />}</div>;
   const { steps, isBlocked, margins } = plan;
   if (isBlocked)
     return steps.map((step) => (
-      <div key={step.text.en} className={css.warning}>
+      <div key={step.text.en} className={`caution ${css.warning}`}>
         <Step step={step} />
       </div>
     ));
@@ -40,9 +38,9 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
     steps.slice(0, at).some(({ action }) => action.kind === 'stop');
   return (
     <>
-      <p className={css.note}>{t('byHand')}</p>
+      <p className="note">{t('byHand')}</p>
       {isOutdated ? (
-        <p role="status" className={css.warning}>
+        <p role="status" className={`caution ${css.warning}`}>
           {t('hand.outdated')} <Button onClick={() => keep(null)}>{t('hand.replan')}</Button>
         </p>
       ) : null}

@@ -13,7 +13,7 @@ interface OutlookProps {
 /** Shows that a step of a membership change is done, or else how many voters may fail during and after the step. */
 export function Outlook({ step, isDone, seesAllVoters }: OutlookProps) {
   const t = useMembersTexts();
-  if (isDone) return <p className={css.done}>{`✓ ${t('done')}`}</p>;
+  if (isDone) return <p className="soft">{`✓ ${t('done')}`}</p>;
   return seesAllVoters ? <QuorumMarginsNote {...step} /> : null;
 }
 

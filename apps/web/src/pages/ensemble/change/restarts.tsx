@@ -26,7 +26,7 @@ export function Restarts({ addresses, extraVoter, states: { views, inSync }, sin
   const shorten = useShortenNames();
   if (since === undefined)
     return (
-      <div className={css.act}>
+      <div className={`row soft ${css.act}`}>
         <Button variant="primary" onClick={() => onGo({ since: `${Date.now() + skewMs}` })}>
           {t('hand.since')}
         </Button>
@@ -50,7 +50,7 @@ export function Restarts({ addresses, extraVoter, states: { views, inSync }, sin
         <p key={id} data-testid={`restart-${id}`} data-done={isDone(id)}>
           {t('hand.server', { id })} <span className="mono">{nameOf(id)}</span>{' '}
           {id === next ? <strong>{t('hand.next')}</strong> : null}
-          {isDone(id) ? <span className={css.done}>{`✓ ${t('done')}`}</span> : null}
+          {isDone(id) ? <span className="soft">{`✓ ${t('done')}`}</span> : null}
         </p>
       ))}
       {missing.length === 0 ? null : <p>{t('waits', { ids: missing.join(', ') })}</p>}

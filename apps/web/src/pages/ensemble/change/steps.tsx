@@ -27,7 +27,9 @@ export function Steps({ states, change }: StepsProps) {
   const fill = { id: joining?.id ?? 0, ...(old === null ? {} : { old }) };
   return (
     <>
-      {old !== null && leader === old ? <p className={css.warning}>{t('leaderLeaves', { old })}</p> : null}
+      {old !== null && leader === old ? (
+        <p className={`caution ${css.warning}`}>{t('leaderLeaves', { old })}</p>
+      ) : null}
       <ol className={css.steps}>
         {steps.map((step) => (
           <li key={step.kind} data-testid={`step-${step.kind}`} data-done={step.isDone}>
@@ -69,7 +71,7 @@ function Gate({ states: { configuration, seesAllVoters, inSync, views }, step, o
   const disabledReason = useRightDisabledReason('operate', '/zookeeper/config');
   const isPossible = !seesAllVoters || step.during >= 0;
   return (
-    <div className={css.act}>
+    <div className={`row soft ${css.act}`}>
       <Button
         variant="primary"
         disabledReason={disabledReason}

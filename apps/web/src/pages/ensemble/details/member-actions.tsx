@@ -1,14 +1,10 @@
 import { type ControlBody, type EnsembleView, type MemberView, PAUSES_MS } from '@vivarium/contract';
-import { useState } from 'react';
-import { effectOf } from '../../../shared/control/effect.ts';
+import { ChevronDown } from 'lucide-react';
 import { type ControlTranslate, useControlTexts } from '../../../shared/control/en.ts';
-import { needsIntent, useControl } from '../../../shared/control/use-control.ts';
+import type { useControl } from '../../../shared/control/use-control.ts';
 import { isInQuorum, isLeadingMember } from '../../../shared/member/appearance.ts';
 import { hasCapability } from '../../../shared/stores/capabilities.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { useEnsembleTexts } from '../en.ts';
-import css from '../ensemble.module.css';
+import { Menu } from '../../../shared/ui/menu.tsx';
 
 interface Action {
   readonly key: string;
@@ -16,53 +12,40 @@ interface Action {
   readonly control: ControlBody;
 }
 
-/**
- * Action buttons of a member, with a note that explains the hovered or focused button. The only action for an external
- * member is handing over leadership.
- */
-export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; member: MemberView }) {
+interface MemberActionsProps {
+  readonly ensemble: EnsembleView;
+  readonly member: MemberView;
+  readonly sender: ReturnType<typeof useControl>;
+}
+
+/** The menu of a member's actions. The only action for an external member is handing over leadership. */
+export function MemberActions({ ensemble, member, sender }: MemberActionsProps) {
   const t = useControlTexts();
-  const tEnsemble = useEnsembleTexts();
-  const { act, disabledReason, fault, isSending } = useControl(ensemble);
   const hasCuts = ensemble.standing.cuts.some(({ a, b }) => a === member.id || b === member.id);
   const isLeader = isLeadingMember(member, ensemble.standing);
   const actions = [
     ...(isLeader && isVivariums(member) && hasSuccessor(ensemble) ? [handOver(member, t)] : []),
     ...(hasCapability(ensemble, 'controls') ? actionsOf(member, hasCuts, t) : []),
   ];
-  const [aimed, setAimed] = useState<string | null>(null);
-  const reported = actions.find(({ key }) => key === aimed) ?? actions[0];
-  const noteId = `consequence-${member.id}`;
   if (actions.length === 0) return null;
   return (
-    <div className={css.actions} data-testid={`actions-${member.name}`}>
-      <div className={css.buttons}>
-        {actions.map(({ key, text, control }) => (
-          <Button
-            key={key}
-            variant={needsIntent(ensemble, control) ? 'danger' : 'plain'}
-            disabledReason={disabledReason}
-            disabled={isSending}
-            aria-describedby={noteId}
-            onFocus={() => setAimed(key)}
-            onPointerEnter={() => setAimed(key)}
-            onClick={() => act(control)}
-          >
-            {text}
-          </Button>
-        ))}
-      </div>
-      <p id={noteId} className={css.consequence} data-testid="consequence">
-        {disabledReason ??
-          (reported === undefined
-            ? null
-            : tEnsemble('ifPressed', {
-                button: reported.text,
-                effect: effectOf(ensemble, [reported.control], t).text,
-              }))}
-      </p>
-      <FaultNote fault={fault} />
-    </div>
+    <Menu
+      label={t('actions')}
+      face={
+        <>
+          {t('actions')}
+          <ChevronDown size={14} />
+        </>
+      }
+      items={actions.map(({ key, text, control }) => ({
+        id: key,
+        text: key === 'isolate' && isLeader ? t('isolateLeader') : text,
+        isDangerous: key === 'kill',
+        disabled: sender.isSending,
+        disabledReason: sender.disabledReason,
+        run: () => sender.act(control),
+      }))}
+    />
   );
 }
 
@@ -102,10 +85,10 @@ function actionsOf(member: MemberView, hasCuts: boolean, t: ControlTranslate): A
     control: { action: 'pause', member: id, forMs } as const,
   }));
   return [
-    plain('kill'),
-    ...(thread === 'paused' ? [plain('resume')] : pauses),
     plain('restart'),
+    ...(thread === 'paused' ? [plain('resume')] : pauses),
     ...(isolated ? [] : [plain('isolate')]),
     ...(hasCuts ? [plain('rejoin')] : []),
+    plain('kill'),
   ];
 }

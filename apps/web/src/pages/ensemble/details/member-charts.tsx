@@ -3,6 +3,7 @@ import { useMemo, useState } from 'react';
 import { chartTitle } from '../../../shared/charts/chart-title.ts';
 import { chartOf } from '../../../shared/charts/charts.ts';
 import { useChartTexts } from '../../../shared/charts/en.ts';
+import { MarkLegend } from '../../../shared/charts/mark-legend.tsx';
 import { marksOf } from '../../../shared/charts/marks.ts';
 import { TimeChart } from '../../../shared/charts/time-chart.tsx';
 import { momentText } from '../../../shared/charts/time-ticks.ts';
@@ -50,8 +51,10 @@ export function MemberCharts({ ensemble: { failovers }, member, lastHour }: Memb
         const value = step === null ? currentValue(lastHour, member, name) : chart.lines[0]?.values[step];
         return (
           <figure key={name} data-chart={name}>
-            <figcaption>
-              <span title={note}>{title}</span>
+            <figcaption className="row">
+              <span className="soft" title={note}>
+                {title}
+              </span>
               {pointerMs === null ? null : (
                 <span className="mono">{momentText(pointerMs, windowOfPage(page))}</span>
               )}
@@ -66,9 +69,7 @@ export function MemberCharts({ ensemble: { failovers }, member, lastHour }: Memb
           </figure>
         );
       })}
-      {page.members.some(({ silent }) => silent.length > 0) ? (
-        <p className="soft">{tChart('silent')}</p>
-      ) : null}
+      <MarkLegend page={page} marks={marks} />
     </div>
   );
 }

@@ -1,10 +1,12 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView, SeriesPage } from '@vivarium/contract';
 import { servesClients } from '@vivarium/timeline';
+import { useControl } from '../../../shared/control/use-control.ts';
 import { useBlockedCommands } from '../../../shared/four-letter/use-blocked-commands.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { isUnobserved } from '../../../shared/member/appearance.ts';
 import { useShortenNames } from '../../../shared/stores/member-names.ts';
+import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import type { EnsembleSearch } from '../../../shared/url/page-search.ts';
 import { useEnsembleTexts } from '../en.ts';
@@ -30,6 +32,7 @@ interface MemberDetailsProps {
 export function MemberDetails({ ensemble, member, lastHour, search, onGo }: MemberDetailsProps) {
   const t = useEnsembleTexts();
   const name = useShortenNames()(member.name);
+  const sender = useControl(ensemble);
   const word = (search.panel && PANEL_WORDS[search.panel]) ?? search.word ?? 'srvr';
   // Without `cons`, sessions have no member, so a filter would hide them all.
   const filter = useBlockedCommands().byAny('cons') ? {} : ({ q: member.name, by: 'member' } as const);
@@ -41,12 +44,15 @@ export function MemberDetails({ ensemble, member, lastHour, search, onGo }: Memb
   return (
     <Pane
       title={name}
-      caption={
-        member.address === name ? null : <span className={`mono ${css.address}`}>{member.address}</span>
+      caption={member.address === name ? null : <span className="mono">{member.address}</span>}
+      end={
+        <>
+          {servesClients(member) ? clients : null}
+          <MemberActions {...{ ensemble, member, sender }} />
+        </>
       }
-      end={servesClients(member) ? clients : null}
     >
-      <MemberActions ensemble={ensemble} member={member} />
+      <FaultNote fault={sender.fault} />
       <div className={css.columns}>
         <div className={css.summary}>
           <MemberFacts ensemble={ensemble} member={member} />

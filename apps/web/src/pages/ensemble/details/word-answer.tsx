@@ -37,7 +37,7 @@ export function WordAnswer({ member, word, format, onGo }: WordAnswerProps) {
   const hasPairs = isText && data.pairs.length > 0;
   return (
     <div className={css.command} data-testid="member-panel">
-      <div className={css.bar}>
+      <div className={`row ${css.bar}`}>
         <select
           className="mono"
           aria-label={tWord('word')}
