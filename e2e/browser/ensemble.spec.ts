@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { FailoverView } from '@vivarium/contract';
+import { actOnMember, modeWordOf } from './member-actions.ts';
 import { openPage } from './menu.ts';
 import { amber, confirm, expect, pressAtOnce, row, test, treeUrl, type Vivarium } from './vivarium.ts';
 
@@ -23,7 +24,7 @@ async function expectModes(page: Page, vivarium: Vivarium, running: readonly num
         running.map((index) => card(page, nameOf(index)).getByTestId('mode').textContent()),
       );
       modes = told.map((mode) => mode ?? '');
-      return modes.every((mode, at) => mode !== '' && mode === shown[at]);
+      return modes.every((mode, at) => mode !== '' && modeWordOf(mode) === shown[at]);
     })
     .toBe(true);
   return modes;
@@ -43,13 +44,13 @@ test('killing the leader from the page shows the new modes, the failover times, 
   const before = await expectModes(page, vivarium, all);
   expect([...before].sort()).toEqual(['Mode: follower', 'Mode: follower', 'Mode: leader', 'Mode: observer']);
   const leader = before.indexOf('Mode: leader');
-  await card(page, nameOf(leader)).getByRole('rowheader').click();
-  await page.getByRole('button', { name: 'Kill', exact: true }).click();
+  await actOnMember(page, nameOf(leader), 'Kill');
   await expect(page.getByTestId('control-effect')).toContainText(
     `${nameOf(leader)} will be killed. 2 of 3 voters will remain and elect a new leader`,
   );
   await confirm(page);
-  await expect(card(page, nameOf(leader)).getByTestId('mode')).toHaveText('down');
+  await expect(card(page, nameOf(leader)).getByTestId('mode')).toHaveText('Down');
+  await expect(page.getByRole('button', { name: 'Actions', exact: true })).toBeFocused();
   const note = page.getByTestId('gap-note');
   await expect(note).toContainText('Writes resumed after');
   await openPage(page, 'Failover');
@@ -74,8 +75,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
   const after = await expectModes(page, vivarium, survivors);
   expect(after.filter((mode) => mode === 'Mode: leader').length).toBe(1);
 
-  await card(page, nameOf(leader)).getByRole('rowheader').click();
-  await page.getByRole('button', { name: 'Start' }).click();
+  await actOnMember(page, nameOf(leader), 'Start');
   await expectModes(page, vivarium, all);
   await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
 });
@@ -112,26 +112,20 @@ test('isolating members loses the quorum, and reconnecting them restores it @rel
   await other.create('/quorum');
   await vivarium.open(page, ENSEMBLE);
   await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
-  const act = async (name: string, action: string) => {
-    await card(page, name).getByRole('rowheader').click();
-    await page.getByTestId(`actions-${name}`).getByRole('button', { name: action }).click();
-  };
-  await act('zk-1', 'Isolate');
+  await actOnMember(page, 'zk-1', 'Isolate');
   await confirm(page);
   await expect(card(page, 'zk-1')).toHaveAttribute('data-kind', 'isolated');
   await expectLed(page);
-  await card(page, 'zk-2').getByRole('rowheader').click();
-  await expect(page.getByTestId('actions-zk-2').getByRole('button', { name: 'Isolate' })).toBeVisible();
-  await page.getByTestId('actions-zk-2').getByRole('button', { name: 'Isolate' }).hover();
-  await expect(page.getByTestId('consequence')).toContainText('all writes will stop');
-  await act('zk-2', 'Isolate');
+  await actOnMember(page, 'zk-2', 'Isolate');
+  await expect(page.getByTestId('control-effect')).toContainText('all writes will stop');
   await confirm(page, true);
   await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'noQuorum');
   await expect(page).toHaveTitle(/^No quorum · /);
   await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', /no-quorum/);
   await expect(page.getByTestId('verdict')).toContainText(/^No quorum for \d+ s: zk-1 and zk-2 are isolated/);
   // Only the record of past leaders may be amber.
-  const history = '[data-testid=mode-strip] *, [data-chart] *, [aria-label="Recent events"] *';
+  const history =
+    '[data-testid=mode-strip] *, [data-chart] *, [aria-label="Marks in the charts"] *, [aria-label="Recent events"] *';
   await expect.poll(() => amber(page, `body *:not(${history})`)).toBe(0);
   await vivarium.open(page, treeUrl('/quorum'));
   await expect(page.getByTestId('verdict')).toContainText('No quorum');
@@ -140,10 +134,10 @@ test('isolating members loses the quorum, and reconnecting them restores it @rel
   await expect(create).toHaveAttribute('title', /Writes are disabled/);
 
   await openPage(page, 'Ensemble');
-  await act('zk-1', 'Rejoin');
+  await actOnMember(page, 'zk-1', 'Rejoin');
   await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'led', patience);
   await expect(page.getByTestId('gap-note')).toBeVisible();
-  await act('zk-2', 'Rejoin');
+  await actOnMember(page, 'zk-2', 'Rejoin');
   await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader', patience);
   await vivarium.open(page, treeUrl('/quorum'));
   await expect(row(page, '/quorum')).toBeVisible();
@@ -166,13 +160,12 @@ test('each member shows whether it may be stopped, and the address keeps its ope
 
   const follower = page.locator('tr[data-kind=follower]').first();
   const name = (await follower.getAttribute('data-testid'))?.slice('member-card-'.length) as string;
-  await follower.getByRole('rowheader').click();
-  await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Pause 60 s' }).click();
+  await actOnMember(page, name, 'Pause 60 s');
   await confirm(page);
   await expect(page.getByTestId(`member-card-${name}`)).toHaveAttribute('data-kind', 'paused');
   await expect(stop('follower')).toHaveText('Do not stop: 1 voter would be left in sync, 2 needed');
   await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '0');
-  await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Resume' }).click();
+  await actOnMember(page, name, 'Resume');
   await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '1');
 
   const panel = page.getByTestId('member-panel');
@@ -204,11 +197,10 @@ test('a link is cut and restored with the keyboard @release', async ({ page, viv
     ) as string,
   ];
   const cut = page.getByRole('button', { name: `Cut link ${a} – ${b}` });
-  await cut.hover();
-  await expect(page.locator('#link-consequence')).toContainText(
+  await cut.press('Enter');
+  await expect(page.getByTestId('control-effect')).toContainText(
     `These members will no longer be able to reach each other: ${a} – ${b}.`,
   );
-  await cut.press('Enter');
   await confirm(page);
   const heal = page.getByRole('button', { name: `Heal link ${a} – ${b}` });
   await expect(heal).toBeVisible();
@@ -243,7 +235,8 @@ test('messages are animated between members, and counted on the links while paus
   try {
     await expect.poll(drawn).toBe(true);
     await expect(page.getByTestId('thinned')).toContainText(/showing 1 in \d+ messages/);
-    await page.getByRole('button', { name: 'Pause animation' }).click();
+    await page.getByRole('button', { name: 'More actions' }).click();
+    await page.getByRole('menuitem', { name: 'Pause animation' }).click();
     await expect.poll(drawn).toBe(false);
     await expect(
       page
@@ -263,8 +256,7 @@ test('the leader hands over from its row, and another one leads @release', async
   const leader = page.locator('[data-testid^=member-card-][data-leads=true]');
   await expect(leader).toHaveCount(1);
   const before = (await leader.getAttribute('data-testid')) as string;
-  await leader.getByRole('rowheader').click();
-  await page.getByRole('button', { name: 'Hand over leadership' }).click();
+  await actOnMember(page, before.slice('member-card-'.length), 'Hand over leadership');
   await confirm(page);
   await expect(leader).toHaveAttribute('data-testid', new RegExp(`^(?!${before}$)`));
 });

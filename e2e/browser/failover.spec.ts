@@ -16,6 +16,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await confirm(page);
   await expect(numbers).not.toHaveAttribute('data-id', recorded ?? '');
   await expect(numbers).toHaveAttribute('data-state', 'ended');
+  await expect(page.getByRole('button', { name: 'Kill the leader' })).toBeFocused();
   await expect(page.getByTestId('gap-ms')).toHaveAttribute('data-ms', /\d/);
   const gapMs = await page.getByTestId('gap-ms').getAttribute('data-ms');
   expect(Number(gapMs)).toBeGreaterThan(0);
@@ -23,7 +24,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   // Space replays from the start. Pause the clock so that playback cannot end early.
   const playhead = page.getByTestId('playhead');
   await expect(page.getByRole('button', { name: 'Replay', exact: true })).toBeEnabled();
-  await page.getByRole('heading', { name: 'Live' }).click();
+  await page.getByRole('heading', { level: 1 }).click();
   await page.clock.pauseAt(Date.now() + 60_000);
   await page.locator('body').press('Space');
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
@@ -71,7 +72,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await expect(page.getByTestId('gap-ms')).toHaveAttribute('data-ms', gapMs ?? '');
 
   // Restart the member, since the following tests need the whole ensemble.
-  await page.getByRole('button', { name: 'Back to live' }).click();
+  await page.getByRole('button', { name: 'Live', exact: true }).click();
   await page.getByRole('button', { name: `Start ${killed}` }).click();
   await expect(verdict).toContainText('3 of 3 voters · leader');
 });

@@ -30,7 +30,7 @@ test('a single member is shown as standalone and not in the color of a leader @c
   try {
     await alone.open(page, '/c/local/ensemble');
     await expect(page.getByTestId('verdict')).toHaveText('Standalone server, running.');
-    await expect(page.getByTestId('member-card-zk-1').getByTestId('mode')).toHaveText('Mode: standalone');
+    await expect(page.getByTestId('member-card-zk-1').getByTestId('mode')).toHaveText('Standalone');
     expect(/^Mode: .*$/m.exec(await alone.ask('srvr'))?.[0]).toBe('Mode: standalone');
     await expect.poll(() => amber(page, 'main *')).toBe(0);
   } finally {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { mayRepeat } from './may-repeat.ts';
-import { expectClean, inBothStyles, PHONE, WIDE } from './page-checks.ts';
+import { expectClean, inBothStyles, LAPTOP, PHONE, WIDE } from './page-checks.ts';
 import { recordDay } from './recorded-day.ts';
 import { expect, test, Vivarium } from './vivarium.ts';
 
@@ -20,10 +20,9 @@ test('records figures from the start, and says since when @ci', async ({ page, v
   await expect(chart(page, 'outstanding').locator('dt')).toHaveText(
     ['zk-1', 'zk-2', 'zk-3', 'zk-4'].map((name) => new RegExp(name)),
   );
-  // Recording has just begun, so there is no range to choose.
-  await expect(page.getByRole('group', { name: 'Time range' })).toHaveCount(0);
+  await expect(page.getByRole('group', { name: 'Time range' }).getByRole('button')).toHaveCount(5);
   await expect(figure(page, 'packetsReceivedPerSecond', 'zk-1')).toHaveText(/\d\/s/, { timeout: 40_000 });
-  await expect(chart(page, 'znodes')).not.toContainText('no answer');
+  await expect(chart(page, 'znodes')).not.toContainText('not responding');
 });
 
 test('charts a recorded day @release', async ({ page }) => {
@@ -36,19 +35,28 @@ test('charts a recorded day @release', async ({ page }) => {
     const past = `from=${nowMs - 24 * 3_600_000}&to=${nowMs - 600_000}`;
     await vivarium.open(page, `/c/local/metrics?${past}`);
     await test.step('marks the election and the restart, and gives the growth', async () => {
-      await expect(chart(page, 'fsyncMs')).toContainText('election');
-      await expect(chart(page, 'fsyncMs')).toContainText('zk-2 restart');
+      await expect(page.getByRole('list', { name: 'Marks in the charts' })).toHaveText(
+        /Election.*\d\d:\d\d.*Restart or rejoin.*zk-2/,
+      );
       await expect(page.getByRole('region', { name: 'Znodes', exact: true })).toContainText(
         /[\d,]+ more in \d+ h/,
       );
+    });
+    await test.step('fits six charts on a laptop, each with times on its axis', async () => {
+      await page.setViewportSize(LAPTOP);
+      for (let nth = 0; nth < 6; nth += 1) {
+        const each = page.locator('[data-chart]').nth(nth);
+        await expect(each).toBeInViewport({ ratio: 1 });
+        await expect(each.getByTestId('time-tick').nth(1)).toHaveText(/^\d\d:00$/);
+      }
     });
     await test.step('shows the same moment in all charts', async () => {
       const lag = chart(page, 'lag').locator('svg').first();
       const width = await lag.evaluate((svg) => svg.getBoundingClientRect().width);
       // 7.2 hours ago zk-2 was down, and zk-3 led.
-      await lag.hover({ position: { x: 58 + (1 - 7.2 / 24) * (width - 58), y: 50 } });
-      await expect(figure(page, 'fsyncMs', 'zk-2')).toHaveText('no answer');
-      await expect(figure(page, 'outstanding', 'zk-2')).toHaveText('no answer');
+      await lag.hover({ position: { x: 52 + (1 - 7.2 / 24) * (width - 52), y: 50 } });
+      await expect(figure(page, 'fsyncMs', 'zk-2')).toHaveText('not responding');
+      await expect(figure(page, 'outstanding', 'zk-2')).toHaveText('not responding');
       await expect(chart(page, 'fsyncMs').locator('dt[data-leads=true]')).toContainText('zk-3');
       await expect(page).toHaveURL(/[?&]cursor=/);
     });

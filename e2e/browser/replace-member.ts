@@ -83,7 +83,7 @@ export async function replaceMember(
     // The new member counts towards the quorum: the ensemble survives another failure.
     await expect(margin).toHaveText('The ensemble can lose 1 voter.');
     await ensemble.member(2).server.kill();
-    await expect(margin).toHaveText('The ensemble cannot lose another voter.');
+    await expect(margin).toHaveText('Losing another voter will break the quorum.');
     const client = await vivarium.client();
     await client.create('/after-the-change');
     await client.close();

@@ -35,7 +35,7 @@ export async function filmFailover(page: Page, origin: string): Promise<void> {
     await slider.blur();
     await shoot(350, 300);
   }
-  await press('Back to live');
+  await press('Live');
   await page.mouse.move(0, 0);
   await shoot(3_000, 1_000);
   await press(/^Start zk-/);

@@ -42,5 +42,5 @@ export async function expectAllModes(page: Page): Promise<void> {
   const modes = page.getByTestId(/^member-card-/).getByTestId('mode');
   await expect
     .poll(async () => (await modes.allTextContents()).sort())
-    .toEqual(['Mode: follower', 'Mode: follower', 'Mode: leader']);
+    .toEqual(['Follower', 'Follower', 'Leader']);
 }

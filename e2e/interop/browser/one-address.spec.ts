@@ -97,7 +97,7 @@ async function expectSurvivors(page: Page): Promise<void> {
   await openPage(page, 'Ensemble');
   const cards = page.getByTestId(/^member-card-/);
   await expect(cards).toHaveCount(3);
-  for (const hasText of ['Mode: leader', 'Mode: follower'])
+  for (const hasText of ['Leader', 'Follower'])
     await expect(cards.getByTestId('mode').filter({ hasText })).toHaveCount(1);
   await expect(page.getByText('2 of 3').first()).toBeVisible();
 }

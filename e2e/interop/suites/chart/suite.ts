@@ -138,7 +138,7 @@ async function useDashboard(
     const modes = page.getByTestId(/^member-card-/).getByTestId('mode');
     await expect
       .poll(async () => (await modes.allTextContents()).sort())
-      .toEqual(['Mode: follower', 'Mode: follower', 'Mode: leader']);
+      .toEqual(['Follower', 'Follower', 'Leader']);
   });
   await report.check(`${how}, the user edits a znode`, async () => {
     const other = new ZooKeeper(`127.0.0.1:${leader.port}`);

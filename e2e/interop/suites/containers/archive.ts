@@ -88,7 +88,7 @@ export async function checkArchive(report: SuiteReport, engine: Engine, browser:
       const moved = await signIn(engine, browser, LOGS);
       await engine.shell('docker start local');
       await open(moved, 'ensemble');
-      await expect(moved.getByTestId('mode')).toHaveText('Mode: standalone');
+      await expect(moved.getByTestId('mode')).toHaveText('Standalone');
       await moved.close();
     },
   );

@@ -48,7 +48,7 @@ export async function checkDockerRun(report: SuiteReport, engine: Engine, browse
       await engine.untilPasses(`curl -f --noproxy '*' http://127.0.0.1:8080/commands/ruok`);
       const locked = await signIn(engine, browser, LOGS);
       await open(locked, 'ensemble');
-      await expect(locked.getByTestId('mode')).toHaveText('Mode: standalone');
+      await expect(locked.getByTestId('mode')).toHaveText('Standalone');
       await expect(locked.getByTestId('guard')).toHaveText('Writes: locked');
       await locked.close();
     },

@@ -1,4 +1,5 @@
 import type { Browser, Page } from '@playwright/test';
+import { modeWordOf } from '../../../browser/member-actions.ts';
 import { expect, newPage } from '../../../harness/page.ts';
 import { until } from '../../../harness/until.ts';
 import type { SuiteReport } from '../../report.ts';
@@ -62,7 +63,7 @@ export async function checkMainUses(
   const modes = await untilModes(engine, members);
   await report.check(`${label}: the page shows the modes that the members report`, async () => {
     await open(page, 'ensemble');
-    await expect(page.getByTestId(/^member-card-/).getByTestId('mode')).toHaveText(modes);
+    await expect(page.getByTestId(/^member-card-/).getByTestId('mode')).toHaveText(modes.map(modeWordOf));
   });
   await report.check(`${label}: an edit is saved`, async () => {
     await engine.shell(`${members.cli} create /flag before`);

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import type { Locator, WebDriver } from 'selenium-webdriver';
+import { modeWordOf } from '../../../browser/member-actions.ts';
 import type { Vivarium } from '../../../harness/vivarium-up.ts';
 import type { SuiteReport } from '../../report.ts';
 
@@ -39,7 +40,7 @@ export async function checkMainUses(
     await open('ensemble');
     await expect(async () => {
       const answers = await Promise.all(vivarium.members.map((member) => vivarium.ask('srvr', member)));
-      const modes = answers.map((answer) => /Mode: \w+/.exec(answer)?.[0]);
+      const modes = answers.map((answer) => modeWordOf(/Mode: \w+/.exec(answer)?.[0] ?? answer));
       expect(await textsOf('[data-testid^=member-card-] [data-testid=mode]')).toEqual(modes);
     }).toPass(PATIENCE);
   });

@@ -49,7 +49,7 @@ export const en = {
   'margin.doubted': ({ name }) =>
     `Fault tolerance is unknown because ${name} has never responded and may not be a voter.`,
   'margin.weighted': 'Losing a single voter can break the quorum. See the members marked “Do not stop”.',
-  'margin.none': 'The ensemble cannot lose another voter.',
+  'margin.none': 'Losing another voter will break the quorum.',
   'margin.some': ({ n }) => `The ensemble can lose ${voters(n)}.`,
   'margin.disputed': 'The members’ configurations list different servers.',
   'reason.isolated': ({ name }) => `${name} is isolated: all its links to other members are cut.`,
@@ -82,7 +82,6 @@ export const en = {
     `${address} is not in the ensemble’s configuration. If the server was removed, remove it from the connect string too.`,
   'spare.duplicate': ({ address }) =>
     `${address} points to a member that is already in the connect string under another address.`,
-  'link.down': 'down',
   'ports.label': ({ host }) => `Client ports of the other members on ${host}`,
   'ports.find': 'Find members',
   'ports.invalid': ({ n }) => `Enter up to ${n} ports from 1 to 65535, separated by commas.`,
@@ -97,7 +96,6 @@ export const en = {
   'stop.behind': 'Unknown: this page is out of date',
   'stop.unknown': 'Unknown: depends on members whose status is unknown',
   'stop.noQuorum': 'Do not stop: there is no quorum',
-  ifPressed: ({ button, effect }) => `If you click “${button}”: ${effect}`,
   cannotHandOver:
     'Only Vivarium’s built-in ZooKeeper server can hand over leadership. For maintenance, stop this leader. Its clients will reconnect, and the other members will elect a new leader.',
   'stop.ownTree': 'Do not stop: no other server has its data',

@@ -39,8 +39,8 @@ export function Bands<State>({ bands, text, ruler }: BandsProps<State>) {
   return (
     <ol>
       {stretchesOf(bands).map((band, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a band moves, and has no identity but its position.
         <li
+          // biome-ignore lint/suspicious/noArrayIndexKey: a band moves, and has no identity but its position.
           key={index}
           className={bandCss.band}
           data-state={band.state}

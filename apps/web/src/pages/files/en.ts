@@ -7,7 +7,7 @@ export const en = {
   'head.failed': 'The files could not be read.',
   'head.live': 'No files are open.',
   live: 'This dashboard is connected to a running ensemble. To check a stopped member’s data directory, run:',
-  onDisk: 'files on disk, not a running ensemble; Vivarium never writes to them',
+  onDisk: 'Vivarium never writes to these files.',
   read: ({ done, total }) => `${done} of ${total} read.`,
   reading: 'The verdict will appear once the snapshots and logs have been checked.',
   noVerdict: 'No verdict is available.',

@@ -7,7 +7,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'head.failed': '无法读取这些文件。',
   'head.live': '没有打开任何文件。',
   live: '此控制台显示的是正在运行的集群。要检查已停止成员的数据目录，请运行：',
-  onDisk: '这是磁盘上的文件，不是运行中的集群；Vivarium 不会写入它们',
+  onDisk: 'Vivarium 不会写入这些文件。',
   read: ({ done, total }) => `已读取 ${done}，共 ${total}。`,
   reading: '检查完快照和日志后会给出结论。',
   noVerdict: '无法给出结论。',

@@ -29,7 +29,7 @@ export const en = {
   stall: ({ name, state, took }) => `${name} ${state} for ${took}`,
   stalled: 'Did not respond during part of this interval',
   'note.packetsReceivedPerSecond': 'Includes pings and Vivarium’s reads',
-  'note.answerMs': 'Measured by Vivarium, including network time',
+  'note.answerMs': 'Measured by Vivarium over the network',
   'note.cumulative': 'Since the server started or its statistics were reset',
   'note.withOwn': 'Includes Vivarium’s own',
 } satisfies Catalogue;

@@ -6,7 +6,7 @@ import type { Values } from './charts.ts';
 /** A drop in uptime counts as a restart only if it exceeds this tolerance. Between polls, uptime is an estimate. */
 const POLL_SKEW_MS = 1_000;
 /** The members start at most this long before their first election, and report a mode at most this long after it. */
-const STARTUP_MS = 5_000;
+const STARTUP_MS = { before: 60_000, after: 5_000 };
 
 interface Stall {
   readonly atMs: number;
@@ -69,7 +69,8 @@ export function withoutStartup(page: SeriesPage, failovers: readonly FailoverSum
     const all = member.states ?? [];
     const served = all.findIndex(({ state }) => state === 'serving');
     const servedMs = all[served]?.fromMs ?? Number.POSITIVE_INFINITY;
-    if (servedMs > endedAtMs + STARTUP_MS || (all[0]?.fromMs ?? 0) < startedAtMs - STARTUP_MS) return member;
+    if (servedMs > endedAtMs + STARTUP_MS.after || (all[0]?.fromMs ?? 0) < startedAtMs - STARTUP_MS.before)
+      return member;
     const states = all.slice(served);
     const silent = member.silent.filter((step) => {
       const fromMs = page.fromMs + step * page.stepMs;

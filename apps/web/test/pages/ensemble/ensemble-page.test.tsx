@@ -121,7 +121,7 @@ describe('the page Ensemble', () => {
     const verdict = { ...weakened.standing.verdict, inStep: 2 };
     report({ ensemble: { ...weakened, standing: { ...weakened.standing, verdict } } });
     expect([textOf('margin'), stops()]).toEqual([
-      'The ensemble cannot lose another voter.',
+      'Losing another voter will break the quorum.',
       ['quorumLost', 'quorumLost', 'safe'],
     ]);
     expect(textOf('member-card-zk-3')).toContain('Do not stop: 1 voter would be left in sync, 2 needed');

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import type { FailoverSummary } from '@vivarium/contract';
+import { modeWordOf } from '../../../../browser/member-actions.ts';
 import { DashboardClient } from '../../../../harness/dashboard-client.ts';
 import type { Ensemble, EnsembleMember } from '../../../../harness/index.ts';
 import { expect, newPage, PATIENCE_MS } from '../../../../harness/page.ts';
@@ -132,11 +133,11 @@ class Viewer implements Watcher {
     for (const member of observed) {
       const card = page.getByTestId(`member-card-${member.server.address}`);
       if (!running.includes(member)) {
-        await expect(card.getByTestId('mode')).toHaveText('down');
+        await expect(card.getByTestId('mode')).toHaveText('Down');
         continue;
       }
       const mode = await member.mode(PATIENCE_MS);
-      if (mode !== undefined) await expect(card.getByTestId('mode')).toHaveText(`Mode: ${mode}`);
+      if (mode !== undefined) await expect(card.getByTestId('mode')).toHaveText(modeWordOf(`Mode: ${mode}`));
       const rest = running.filter((each) => each !== member && !each.isObserver).map(({ sid }) => sid);
       const kept = member === leader ? 'newElection' : 'safe';
       const outcome = leader === null ? 'noQuorum' : isQuorum(rest) ? kept : 'quorumLost';

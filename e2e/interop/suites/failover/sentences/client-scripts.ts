@@ -99,7 +99,7 @@ async function killFollowerWithPinnedClients(stage: Stage): Promise<void> {
   const warning = says(`(19|20|21) ${WARNING}s than before the outage\\.`);
   await visitor.read('Failover', visitor.heading, warning);
   const rows = page.getByRole('row', { name: /went down/ });
-  await visitor.read('Elections and outages', rows, says(`^${TIME} zk${victim.sid}\\S* went down ?$`));
+  await visitor.read('History', rows, says(`^${TIME} zk${victim.sid}\\S* went down\\s*$`));
   await visitor.open('');
   await visitor.read('Overview', visitor.heading, warning);
   await delay(OBSERVED_MS - 30_000);

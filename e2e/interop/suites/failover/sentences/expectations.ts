@@ -63,7 +63,9 @@ export async function readPresent(told: Case, truth: Truth): Promise<void> {
     (each) =>
       `${nameOf(each.sid)}.* ${answers(each) ? `${each.answer === 'not serving' ? '(not serving|electing)' : each.answer} .*${adviceOn(each, truth)}` : endsProcess(how) ? 'down' : 'not responding'}`,
   );
-  await visitor.read('Ensemble', visitor.page.getByTestId(/^member-card-/), says(...rows));
+  await visitor.read('Ensemble', visitor.page.getByTestId(/^member-card-/), (text) =>
+    says(...rows.map((row) => row.toLowerCase()))(text.toLowerCase()),
+  );
   await visitor.open('');
   await visitor.read('Overview', visitor.heading, heading);
   await visitor.open('/failover');
