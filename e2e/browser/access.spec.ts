@@ -80,7 +80,7 @@ test('a missing node can be created from its error page @release', async ({ page
   await expect(refused.getByRole('alert')).toContainText('NONODE');
   await refused.getByRole('button', { name: 'Create yet' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('create /not-there/yet');
+  await expect(dialog.getByLabel('Name')).toHaveValue('not-there/yet');
   await dialog.getByRole('button', { name: 'Create', exact: true }).click();
   await expect(row(page, '/not-there/yet')).toHaveAttribute('aria-selected', 'true');
   expect(await other.exists('/not-there/yet')).not.toBeNull();

@@ -44,7 +44,7 @@ test('a write is found, compared and undone in the list of changes @ci', async (
 
   await page.getByRole('region', { name: 'Selected change' }).getByRole('button', { name: 'Undo' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByTestId('undo-steps')).toContainText(/setData.*\/audited.*1/);
+  await expect(dialog.getByTestId('undo-steps')).toContainText(/^\/audited.*second.*first/s);
   await expect(dialog.getByTestId('change-diff')).toContainText('+ first');
   await dialog.getByRole('button', { name: 'Undo' }).click();
   await expect
@@ -62,7 +62,7 @@ test('a write is found, compared and undone in the list of changes @ci', async (
   await expect(table.getByRole('row').filter({ hasText: '/audited' })).toHaveCount(3);
   await page.getByRole('searchbox').clear();
 
-  await page.getByRole('button', { name: /^Audit log/ }).click();
+  await page.getByRole('tab', { name: /^Audit log/ }).click();
   await page.getByRole('button', { name: 'Verify log integrity' }).click();
   await expect(page.getByTestId('chain')).toHaveAttribute('data-broken', 'false');
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();

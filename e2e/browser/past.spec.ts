@@ -28,6 +28,11 @@ test('a changed znode and a deleted subtree are found in the past and restored @
   await expect(row(page, '/shop/release')).toContainText('changed');
   await expect(page.getByRole('button', { name: 'Create child' })).toHaveCount(0);
 
+  await row(page, '/shop').click();
+  await page.getByRole('tab', { name: 'Changes' }).click();
+  await expect(page.getByTestId('past-changes')).toContainText('removed with 3 descendants');
+  await page.getByTestId('past-changes').getByRole('link', { name: 'routes' }).click();
+
   await page.getByRole('button', { name: 'Restore routes and 3 descendants…' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.locator('[data-count=create]')).toHaveText('4 to create');

@@ -129,7 +129,8 @@ test('the second person sees the plan before approving, and the author cannot ap
   await dialog.getByLabel('Reason').fill('The service is retired');
   await dialog.getByLabel('Ticket number').fill('OPS-7');
   await button(dialog, 'Request approval').click();
-  await expectBlocked(button(dialog, 'Approve…'), /someone else must approve/);
+  await expect(dialog).toContainText('A second person must approve this job');
+  await expect(button(dialog, 'Approve…')).toHaveCount(0);
 
   await openAs(page, 'ada', '/c/pay/jobs');
   await expect(page.getByText('1 job is waiting for approval.')).toBeVisible();
@@ -169,7 +170,8 @@ test('the second person sees the values of a copy, and that it widens access @re
   await dialog.getByLabel('Reason').fill('A second instance');
   await dialog.getByLabel('Ticket number').fill('OPS-8');
   await button(dialog, 'Request approval').click();
-  await expectBlocked(button(dialog, 'Approve…'), /someone else must approve/);
+  await expect(dialog).toContainText('A second person must approve this job');
+  await expect(button(dialog, 'Approve…')).toHaveCount(0);
 
   await openAs(page, 'ada', '/c/pay/jobs');
   await page.getByRole('link', { name: 'Copy /pay/config/a to /pay/config/closed/a' }).click();

@@ -13,7 +13,7 @@ test('a node is created, edited after a review of the exact operation, and delet
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Name').fill('made');
   await dialog.getByLabel('Data (UTF-8)').fill('{"a": 1}');
-  await expect(dialog).toContainText('create /writes/made');
+  await expect(dialog).toContainText('under /writes');
   await dialog.getByRole('button', { name: 'Create', exact: true }).click();
   await expect(row(page, '/writes/made')).toHaveAttribute('aria-selected', 'true');
   expect(Buffer.from((await other.getData('/writes/made')).data ?? []).toString()).toBe('{"a": 1}');

@@ -21,7 +21,17 @@ import { toast } from '../src/shared/ui/toast.ts';
 import { ensemble } from './pages/ensemble/members.ts';
 
 export const OPEN: GuardView = { connection: 'local', mode: 'open', unlockedUntilMs: null, prefixes: [] };
-const PAGES = ['tree', 'ensemble', 'failover', 'failover/$id', 'search', 'sessions', 'audit', 'activity'];
+const PAGES = [
+  'tree',
+  'ensemble',
+  'failover',
+  'failover/$id',
+  'search',
+  'sessions',
+  'audit',
+  'activity',
+  'jobs/$id',
+];
 
 /** Lets requests, renders and the delays of buttons finish. No real time passes. */
 export async function settle(): Promise<void> {

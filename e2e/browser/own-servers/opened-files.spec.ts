@@ -54,7 +54,7 @@ test('a damaged folder is shown read-only up to its last good transaction, with 
     await expect(page.getByRole('button', { name: /Restore/ })).toHaveCount(0);
 
     await menu.nth(3).click();
-    await expect(page.getByRole('button', { name: /^Znodes/ })).toContainText('3');
+    await expect(page.getByRole('tab', { name: /^Znodes/ })).toContainText('3');
     expect(faults).toEqual([]);
   } finally {
     await vivarium.discard();

@@ -20,8 +20,8 @@ export function PageTabs() {
   const entry = entryOf(page);
   if (!match || !page || !entry || entry.pages.length === 1) return null;
   if (entry.pages.every(({ hasNoTab }) => hasNoTab)) return null;
-  // The live tree has the other pages in its menus.
-  if (page.name === 'nav.tree' && (match.search as TabsProps['search']).at === undefined) return null;
+  // The tree has the other pages in its menus.
+  if (page.name === 'nav.tree') return null;
   const Row = entry.name === 'nav.clients' ? ClientTabs : Tabs;
   return (
     <Row key={nameOfEntry(entry)} entry={entry} current={page} search={match.search as TabsProps['search']} />
@@ -68,7 +68,7 @@ function Tabs({ entry, current, search }: TabsProps) {
           >
             {entry.pages
               .filter(
-                (page) => !page.hasNoTab && (!page.isAside || page === current || search.at !== undefined),
+                (page) => !page.hasNoTab && (!page.isAside || page === current),
               )
               .map((page) => (
                 <Link

@@ -36,7 +36,7 @@ export interface Page {
   readonly tab?: MessageKey;
   /** Marks a page that is not among the tabs of its entry. Shortcuts and the palette still open it. */
   readonly hasNoTab?: true;
-  /** Marks a page that has a tab only while it is open, and at a past moment, where nothing else leads to it. */
+  /** Marks a page that has a tab only while it is open. */
   readonly isAside?: true;
   /** Second key of its shortcut, which begins with G. */
   readonly letter?: string;

@@ -1,4 +1,4 @@
-import { useNavigate } from '@tanstack/react-router';
+import { useNavigate, useParams } from '@tanstack/react-router';
 import { useRef, useState } from 'react';
 import { entryByKey, keyOfEntry } from '../../shared/activity/entry-key.ts';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
@@ -10,6 +10,7 @@ import { UndoDialog } from '../../shared/jobs/undo-dialog.tsx';
 import { sourceHas } from '../../shared/source.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Details, ListPage } from '../../shared/ui/list-page.tsx';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
@@ -18,25 +19,32 @@ import { AuditBar } from './audit/audit-bar.tsx';
 import { ChangePane } from './audit/change-pane.tsx';
 import { type ChangeRow, wantsRecords } from './audit/change-rows.ts';
 import { useChangesTexts } from './audit/en.ts';
+import { JobPage } from './audit/job-page.tsx';
 import { useOpenChange } from './audit/use-changes.ts';
 import { DetailsPane } from './details-pane.tsx';
 import { ExportMenu } from './export-menu.tsx';
 import { auditQueryOf, isAuditOnly, NOTHING_OPEN, useFeedAddress } from './feed-address.ts';
-import { FeedChips } from './feed-chips.tsx';
 import { FeedEnd, useFeedStates } from './feed-notes.tsx';
 import { FeedSearchField } from './feed-search-field.tsx';
 import { FeedTable } from './feed-table.tsx';
+import { FeedFilters, FeedTabs } from './feed-tabs.tsx';
 import { RangePicker } from './range-picker.tsx';
 import { treeBeforeRow } from './tree-before.ts';
 import { useFeed } from './use-feed.ts';
 
-/** One feed of changes, sessions, members, applications, alerts and the audit log, newest first. */
+/** Shows the feed, or the job that the address names. */
 export function ActivityPage() {
+  const { id } = useParams({ strict: false });
+  return id === undefined ? <FeedPage /> : <JobPage id={id} />;
+}
+
+/** One feed of changes, sessions, members, applications, alerts and the audit log, newest first. */
+function FeedPage() {
   const t = useTranslate();
   const tJob = useJobTexts();
   const tChanges = useChangesTexts();
   const navigate = useNavigate();
-  const { search, linkTo, go } = useFeedAddress();
+  const { search, isJobList, linkTo, go } = useFeedAddress();
   const feed = useFeed(search);
   const { page, rows } = feed;
   const states = useFeedStates(feed, search);
@@ -48,7 +56,7 @@ export function ActivityPage() {
   // Keep the id here, so that the dialog can show the outcome after the row has lost its undo.
   const [undoId, setUndoId] = useState<string | null>(null);
   const field = useRef<HTMLInputElement>(null);
-  const isOnlyJobs = !sourceHas('writes') && isAuditOnly(search);
+  const isOnlyJobs = isJobList || (!sourceHas('writes') && isAuditOnly(search));
   const title = isOnlyJobs ? tJob('title') : t('nav.activity');
   usePageTitle(change?.job === undefined ? title : jobTitle(change.job, tJob));
   const hasPast = page?.writesBy === 'tap';
@@ -58,49 +66,56 @@ export function ActivityPage() {
     if (tree !== null)
       void navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: tree.search });
   };
+  const list = (
+    <ListPage current={current} onClose={close} search={field} isWide={change !== undefined}>
+      <Pane title={title} head={<FeedFilters search={search} onGo={go} />}>
+        {isAuditOnly(search) && !isOnlyJobs ? <AuditBar search={search} onGo={go} /> : null}
+        {hasPast && sourceHas('changes') ? <TapBehindNote /> : null}
+        {unfinished.length === 0 ? null : (
+          <p className={`soft ${css.bar}`}>{jobsHeading(unfinished, tJob).join(t('between.sentences'))}</p>
+        )}
+        <FeedTable
+          {...states}
+          rows={rows}
+          error={feed.error}
+          isBusy={feed.isBusy}
+          showsOperations={wantsRecords(auditQueryOf(search))}
+          current={current}
+          linkTo={(row) => linkTo(selecting(row))}
+          onOpen={(row) => go(selecting(row))}
+          onTree={openTree}
+          onUndo={setUndoId}
+          end={<FeedEnd feed={feed} search={search} onGo={go} />}
+        />
+      </Pane>
+      {entry !== undefined ? (
+        <DetailsPane entry={entry} search={search} hasPast={hasPast} onClose={close} onGo={go} />
+      ) : change !== undefined ? (
+        <ChangePane key={change.key} row={change} hasPast={hasPast} onClose={close} onUndo={setUndoId} />
+      ) : search.job === undefined ? null : (
+        <Details title={tChanges('detail')} label={tChanges('selected')} onClose={close}>
+          <p className="note">{isKnown && rows !== undefined ? tJob('gone') : ''}</p>
+        </Details>
+      )}
+    </ListPage>
+  );
+  const tools = (
+    <>
+      <FeedSearchField ref={field} search={search} onGo={go} />
+      <RangePicker search={search} onGo={go} />
+      <ExportMenu search={search} page={page} />
+    </>
+  );
   return (
     <>
-      <div className={`heading ${css.heading}`}>
-        <h1>{title}</h1>
-        {isOnlyJobs ? null : (
-          <>
-            <FeedSearchField ref={field} search={search} onGo={go} />
-            <RangePicker search={search} onGo={go} />
-            <ExportMenu search={search} page={page} />
-          </>
-        )}
-      </div>
-      <ListPage current={current} onClose={close} search={field} isWide={change !== undefined}>
-        <Pane title={title} head={isOnlyJobs ? null : <FeedChips feed={feed} search={search} onGo={go} />}>
-          {isAuditOnly(search) && !isOnlyJobs ? <AuditBar search={search} onGo={go} /> : null}
-          {hasPast && sourceHas('changes') ? <TapBehindNote /> : null}
-          {unfinished.length === 0 ? null : (
-            <p className="note">{jobsHeading(unfinished, tJob).join(t('between.sentences'))}</p>
-          )}
-          <FeedTable
-            {...states}
-            rows={rows}
-            error={feed.error}
-            isBusy={feed.isBusy}
-            showsOperations={wantsRecords(auditQueryOf(search))}
-            current={current}
-            linkTo={(row) => linkTo(selecting(row))}
-            onOpen={(row) => go(selecting(row))}
-            onTree={openTree}
-            onUndo={setUndoId}
-            end={<FeedEnd feed={feed} search={search} onGo={go} />}
-          />
-        </Pane>
-        {entry !== undefined ? (
-          <DetailsPane entry={entry} search={search} hasPast={hasPast} onClose={close} onGo={go} />
-        ) : change !== undefined ? (
-          <ChangePane key={change.key} row={change} hasPast={hasPast} onClose={close} onUndo={setUndoId} />
-        ) : search.job === undefined ? null : (
-          <Details title={tChanges('detail')} label={tChanges('selected')} onClose={close}>
-            <p className="note">{isKnown && rows !== undefined ? tJob('gone') : ''}</p>
-          </Details>
-        )}
-      </ListPage>
+      <Heading tools={isOnlyJobs ? null : tools}>{title}</Heading>
+      {isOnlyJobs ? (
+        list
+      ) : (
+        <FeedTabs feed={feed} search={search} onGo={go}>
+          {list}
+        </FeedTabs>
+      )}
       {undoId === null ? null : <UndoDialog id={undoId} onClose={() => setUndoId(null)} />}
     </>
   );

@@ -2,7 +2,6 @@ import { useQuery } from '@tanstack/react-query';
 import type { ActivityWrite } from '@vivarium/contract';
 import { deletedBelowQuery } from '../../shared/api/activity.ts';
 import { displayPath } from '../../shared/path.ts';
-import css from './details.module.css';
 import { useFeedTexts } from './en.ts';
 
 const SHOWN_MAX = 20;
@@ -18,7 +17,7 @@ export function DeletedBelow({ write }: { readonly write: ActivityWrite }) {
   return (
     <>
       <h3>{t('deletedBelow')}</h3>
-      <ul className={css.below}>
+      <ul>
         {below.slice(0, SHOWN_MAX).map((each) => (
           <li key={each.position} className="mono">
             {displayPath(each.path?.slice(path.length + 1) ?? '')}

@@ -6,7 +6,9 @@ import { bareWriteLine, sessionIdOf } from '../../shared/activity/entry-line.ts'
 import { EntryText } from '../../shared/activity/entry-text.tsx';
 import { writesBeforeQuery } from '../../shared/api/activity.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
+import { authorName } from '../../shared/i18n/author-name.ts';
 import { formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { Button, buttonClass } from '../../shared/ui/button.tsx';
@@ -61,10 +63,12 @@ export function DetailsPane(props: DetailsPaneProps) {
           <SessionEndDetails entry={entry} />
         ) : (
           <>
-            <p className={css.what}>
-              <EntryText line={line} />
+            <p>
+              <strong>
+                <EntryText line={line} />
+              </strong>
             </p>
-            {line.detail === '' ? null : <p className={css.aside}>{line.detail}</p>}
+            {line.detail === '' ? null : <p className="soft">{line.detail}</p>}
             {entry.kind === 'write' ? (
               <WriteDetails write={entry.write} />
             ) : entry.kind === 'znode' && entry.group !== undefined ? (
@@ -81,6 +85,7 @@ export function DetailsPane(props: DetailsPaneProps) {
 
 function WriteDetails({ write }: { readonly write: ActivityWrite }) {
   const t = useFeedTexts();
+  const tCommon = useTranslate();
   const { client, who, job, path, atMs, op, removed, zxid } = write;
   const isNoticed = zxid === '0x0';
   return (
@@ -89,7 +94,7 @@ function WriteDetails({ write }: { readonly write: ActivityWrite }) {
         <Fact name={t(isNoticed ? 'time.noticed' : 'time')}>{formatTimestamp(atMs)}</Fact>
         <ClientFacts client={client} />
         {sourceHas('sessions') && !op.endsWith('Session') ? (
-          <Fact name={t('person')}>{who ?? t('notSent')}</Fact>
+          <Fact name={t('person')}>{who === null ? t('notSent') : authorName(who, tCommon)}</Fact>
         ) : null}
         {job === null ? null : <JobFact job={job} />}
         <PathFact path={path} />
@@ -104,6 +109,7 @@ function WriteDetails({ write }: { readonly write: ActivityWrite }) {
 function EventDetails({ entry }: { readonly entry: ActivityEntry }) {
   const t = useFeedTexts();
   const idOf = useSessionId();
+  const tCommon = useTranslate();
   const { who = null, job = null } = entry.kind === 'event' ? entry : {};
   const session =
     entry.kind === 'application' && entry.session !== null ? sessionIdOf(idOf(entry.session)) : null;
@@ -116,7 +122,7 @@ function EventDetails({ entry }: { readonly entry: ActivityEntry }) {
             <span className="mono">{session}</span>
           </Fact>
         )}
-        {who === null ? null : <Fact name={t('person')}>{who}</Fact>}
+        {who === null ? null : <Fact name={t('person')}>{authorName(who, tCommon)}</Fact>}
         {job === null ? null : <JobFact job={job} />}
         <PathFact path={pathOfEntry(entry)} />
       </Facts>

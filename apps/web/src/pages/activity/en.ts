@@ -50,7 +50,6 @@ export const en = {
   ongoing: 'ongoing',
   since: ({ time }) => `since ${time}`,
   'since.orEarlier': ({ time }) => `since ${time} or earlier`,
-  inVivarium: ({ who }) => `${who}, in Vivarium`,
   ofSession: ({ id }) => `session ${id}`,
   alert: ({ text }) => `Alert: ${text}`,
   openFailover: 'Open in Failover',

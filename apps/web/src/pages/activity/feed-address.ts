@@ -1,4 +1,4 @@
-import { useMatch, useNavigate, useParams } from '@tanstack/react-router';
+import { useMatch, useNavigate } from '@tanstack/react-router';
 import type { ActivityKind, AuditQuery } from '@vivarium/contract';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { ACTIVITY_KINDS, type ActivitySearch, AUDIT_KINDS } from '../../shared/url/activity-search.ts';
@@ -10,18 +10,17 @@ export const NOTHING_OPEN = { sel: undefined, seq: undefined, job: undefined };
 
 /**
  * Returns the page's state, and links that change it. The page also answers at `/audit`, which has its own parameters,
- * at `/jobs`, which stands for the filter `kind=job`, and at `/jobs/ID`, which also selects a job.
+ * and at `/jobs`, which stands for the filter `kind=job`.
  */
 export function useFeedAddress() {
   const { routeId, search: given } = useMatch({ strict: false });
-  const { id } = useParams({ strict: false });
   const navigate = useNavigate();
   const isJobs = routeId.startsWith('/c/$conn/jobs');
   const isAudit = routeId === '/c/$conn/audit';
   const params = given as AuditParams;
   const search =
     isJobs || isAudit
-      ? searchOfAudit({ ...params, kind: isJobs ? 'job' : params.kind, job: id ?? params.job })
+      ? searchOfAudit({ ...params, kind: isJobs ? 'job' : params.kind })
       : (given as ActivitySearch);
   const linkTo = (change: ActivitySearch) => {
     const route = { params: { conn: currentEnsemble } };
@@ -33,6 +32,9 @@ export function useFeedAddress() {
   };
   return {
     search,
+    /** Whether the page lists all jobs, and so needs no filters. */
+    isJobList:
+      isJobs && [params.actor, params.path, params.op, params.from, params.to].every((each) => !each),
     linkTo,
     go: (change: ActivitySearch, replace = false) => void navigate({ ...linkTo(change), replace }),
   };

@@ -53,7 +53,7 @@ export function feedLine(entry: ActivityEntry, texts: FeedTexts): FeedLine {
   }
   const line = entryLine(entry, texts);
   const who = entry.kind === 'write' ? entry.write.who : entry.kind === 'event' ? entry.who : null;
-  if (who !== null) return { ...line, origin: feed('inVivarium', { who: authorName(who, t) }) };
+  if (who !== null) return { ...line, origin: authorName(who, t) };
   if (entry.kind === 'alert' && entry.alert.endedMs === null)
     return { ...line, text: feed('alert', { text: line.text }), origin: '' };
   const isWrite = entry.kind === 'write' && !entry.write.op.endsWith('Session');

@@ -22,7 +22,7 @@ interface FeedSearchFieldProps {
   readonly onGo: FeedAddress['go'];
 }
 
-/** Returns the filter that the search field shows. Other filters are shown beside the chips. */
+/** Returns the filter that the search field shows. Other filters are shown above the list. */
 export function typedFilterOf({ q, path, client }: ActivitySearch): string {
   return q ?? path ?? client ?? '';
 }

@@ -2,10 +2,11 @@ import { Link, type LinkProps } from '@tanstack/react-router';
 import type { ActivityEntry } from '@vivarium/contract';
 import { EyeOff, Repeat, Trash2, Unplug } from 'lucide-react';
 import { type KeyboardEvent, useRef } from 'react';
+import entryCss from '../../shared/activity/entry.module.css';
 import { EntryIcon } from '../../shared/activity/entry-icon.tsx';
-import { EntryText } from '../../shared/activity/entry-text.tsx';
+import { BreakAtSlashes, EntryText } from '../../shared/activity/entry-text.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { authorName } from '../../shared/i18n/author-name.ts';
+import { authorName, isLocalUser } from '../../shared/i18n/author-name.ts';
 import { formatIsoDate, formatMonthDay, formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { jobTitle } from '../../shared/jobs/job-labels.ts';
@@ -40,6 +41,7 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }:
   const tTable = useTableTexts();
   const tJob = useJobTexts();
   const actions = props.rows?.filter(({ entry }) => entry === undefined) ?? [];
+  const isOnlyOwn = props.rows?.every(({ entry, who }) => entry === undefined && isLocalUser(who));
   const edits = actions.filter(
     ({ record }) => record?.op === 'setData' && record.outcome === 'ok' && !record.job,
   );
@@ -60,17 +62,17 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }:
     const { entry, job, record } = row;
     const line = entry && feedLine(entry, texts);
     return (
-      <div className={css.sentence}>
+      <div className={entryCss.event}>
         {entry ? <RowIcon entry={entry} /> : <ActionIcon row={row} />}
         <span>
           <Link {...linkTo(row)} tabIndex={-1}>
             {line && <EntryText line={line} />}
-            {job ? jobTitle(job, tJob) : record && <Sentence record={record} />}
+            {job ? <BreakAtSlashes text={jobTitle(job, tJob)} /> : record && <Sentence record={record} />}
           </Link>
           {line?.detail && !isNarrow ? <span className="soft"> · {line.detail}</span> : null}
           {record && withValues.has(row) ? <InlineChange record={record} /> : null}
         </span>
-        <span className={css.origin}>
+        <span className={`soft ${css.origin}`}>
           {isNarrow ? null : <RowUndo row={row} onUndo={onUndo} />}
           {origin(row)}
         </span>
@@ -78,7 +80,7 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }:
     );
   };
   const origin = ({ entry, who }: ChangeRow) => {
-    if (entry === undefined) return feed('inVivarium', { who: authorName(who, t) });
+    if (entry === undefined) return isOnlyOwn ? null : authorName(who, t);
     if (entry.kind !== 'event' || entry.failover === null || entry.facts.what !== 'elected')
       return feedLine(entry, texts).origin;
     return (
@@ -131,5 +133,5 @@ function RowIcon({ entry }: { readonly entry: ActivityEntry }) {
   if (entry.kind === 'fold' || isOngoing(entry)) return <Repeat size={16} />;
   if (entry.kind !== 'sessionEnd') return <EntryIcon entry={entry} />;
   if (entry.how === null) return <Trash2 size={16} />;
-  return <Unplug size={16} className={entry.how === 'expired' ? css.warn : undefined} />;
+  return <Unplug size={16} className={entry.how === 'expired' ? entryCss.warn : undefined} />;
 }

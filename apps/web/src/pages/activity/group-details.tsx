@@ -37,8 +37,8 @@ export function GroupDetails({ entry: { path, firstAtMs, atMs }, group, search }
         {total.created > 0 ? <Fact name={t('created')}>{count(total.created)}</Fact> : null}
         {total.deleted > 0 ? <Fact name={t('deleted')}>{count(total.deleted)}</Fact> : null}
       </Facts>
-      {isPartial ? <p className={css.aside}>{t('group.partial')}</p> : null}
-      {path === null ? <p className={css.aside}>{t('group.unlisted')}</p> : null}
+      {isPartial ? <p className="soft">{t('group.partial')}</p> : null}
+      {path === null ? <p className="soft">{t('group.unlisted')}</p> : null}
       {rows !== null && path !== null ? (
         <>
           <h3>{t('group.writers')}</h3>
@@ -60,7 +60,7 @@ export function GroupDetails({ entry: { path, firstAtMs, atMs }, group, search }
               </li>
             ))}
           </ul>
-          {others > 0 ? <p className={css.aside}>{t('group.others', { n: others })}</p> : null}
+          {others > 0 ? <p className="soft">{t('group.others', { n: others })}</p> : null}
         </>
       )}
     </>

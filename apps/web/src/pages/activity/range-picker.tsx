@@ -52,8 +52,8 @@ export function RangePicker({
       </Button>
       {popup ? (
         <Popup {...popup} label={t('range')}>
-          <Form className={css.range} aria-label={t('range')} onSubmit={onSubmit}>
-            <div className={css.presets}>
+          <Form className={`column ${css.range}`} aria-label={t('range')} onSubmit={onSubmit}>
+            <div className={`field ${css.presets}`}>
               {(sourceHas('changes') ? LIVE_RANGES : (['all'] as const)).map((last) => (
                 <Button key={last} aria-pressed={last === live} onClick={() => choose({ last })}>
                   {t(`range.${last}`)}

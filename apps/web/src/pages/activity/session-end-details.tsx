@@ -7,7 +7,6 @@ import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
 import { ClientFacts } from './client-facts.tsx';
-import css from './details.module.css';
 import type { FeedTranslate } from './en.ts';
 import { useFeedLineTexts } from './feed-line.ts';
 
@@ -30,7 +29,7 @@ export function SessionEndDetails({ entry }: { readonly entry: SessionEndEntry }
         <ClientFacts client={client} isLast={count !== undefined} />
       </Facts>
       <h3>{t('removed.heading', { n: removed })}</h3>
-      <ul className={css.below}>
+      <ul>
         {shown.map((path) => (
           <li key={path}>
             <PathLink path={path} />
@@ -38,10 +37,8 @@ export function SessionEndDetails({ entry }: { readonly entry: SessionEndEntry }
         ))}
         {removed > shown.length ? <li>{t('group.others', { n: removed - shown.length })}</li> : null}
       </ul>
-      {zxid === null && how !== null ? <p className={css.aside}>{t('removed.perhapsMore')}</p> : null}
-      {entry.mayPrecedeEnd && count === undefined ? (
-        <p className={css.aside}>{t('cause.expiredLater')}</p>
-      ) : null}
+      {zxid === null && how !== null ? <p className="soft">{t('removed.perhapsMore')}</p> : null}
+      {entry.mayPrecedeEnd && count === undefined ? <p className="soft">{t('cause.expiredLater')}</p> : null}
       {effects.length === 0 ? null : <h3>{t('effect')}</h3>}
       {effects.map((effect) => (
         <p key={keyOfEntry(effect)}>

@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
-import css from './activity.module.css';
+import css from '../../shared/activity/entry.module.css';
 
 /** Holds which rows of a table are expanded. */
 export function useExpandedRows<Row>(keyOf: (row: Row) => string) {
@@ -16,7 +16,7 @@ export function useExpandedRows<Row>(keyOf: (row: Row) => string) {
     button: (row: Row, content: ReactNode) => (
       <button
         type="button"
-        className={css.unfold}
+        className={css.event}
         tabIndex={-1}
         aria-expanded={isOpen(row)}
         onClick={() => toggle(row)}

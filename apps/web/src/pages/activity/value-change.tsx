@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ActivityWrite } from '@vivarium/contract';
 import { writtenTextsQuery } from '../../shared/api/history.ts';
 import { escapeInvisible } from '../../shared/path.ts';
+import { dialogCss } from '../../shared/ui/dialog.tsx';
 import { Diff } from '../../shared/ui/diff.tsx';
 import css from './details.module.css';
 import { useFeedTexts } from './en.ts';
@@ -19,11 +20,13 @@ export function ValueChange({ write }: { readonly write: ActivityWrite }) {
     <>
       <h3>{t(isGone ? 'dataBefore' : 'change')}</h3>
       {before === undefined || after === undefined ? (
-        <p className={css.aside}>{t('notKept')}</p>
+        <p className="soft">{t('notKept')}</p>
       ) : before === null || after === null ? (
-        <p className={css.aside}>{t('binary')}</p>
+        <p className="soft">{t('binary')}</p>
       ) : before === after || isGone ? (
-        <pre className={`mono ${css.data}`}>{before === '' ? t('noData') : visibleText(before)}</pre>
+        <pre className={`mono ${dialogCss.op} ${css.data}`}>
+          {before === '' ? t('noData') : visibleText(before)}
+        </pre>
       ) : (
         <Diff before={before} after={after} beforeLabel={t('before')} afterLabel={t('after')} />
       )}

@@ -43,7 +43,6 @@ export const zh: Record<keyof typeof en, Message> = {
   ongoing: '持续中',
   since: ({ time }) => `自 ${time} 起`,
   'since.orEarlier': ({ time }) => `始于 ${time} 或更早`,
-  inVivarium: ({ who }) => `${who}，通过 Vivarium`,
   ofSession: ({ id }) => `会话 ${id}`,
   alert: ({ text }) => `告警：${text}`,
   openFailover: '查看故障切换',

@@ -68,7 +68,6 @@ export const en = {
   'since.changed': 'changed',
   'since.removed': 'removed',
   'since.added': 'added',
-  'since.none': 'absent',
   'since.below': ({ n }) => `${n} differ below`,
   'node.tabs': 'Znode details',
   'node.create': 'Create child',

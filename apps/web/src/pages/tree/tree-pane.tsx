@@ -1,9 +1,6 @@
-import { useNavigate } from '@tanstack/react-router';
 import { KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import { Ellipsis } from 'lucide-react';
 import { useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
-import { currentEnsemble } from '../../shared/http/address.ts';
-import { type MessageKey, useTranslate } from '../../shared/i18n/language.ts';
 import { pathsFromRoot } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useStore } from '../../shared/store.ts';
@@ -25,6 +22,7 @@ import { TreeSearchField } from './search/tree-search-field.tsx';
 import css from './tree-pane.module.css';
 import { TreeRows } from './tree-rows.tsx';
 import { useExpandItems } from './use-expand-items.ts';
+import { usePageItems } from './use-page-items.ts';
 import { useTreeDispatch } from './use-tree-dispatch.ts';
 import { BookmarkMenu } from './workbench/bookmark-menu.tsx';
 
@@ -93,7 +91,7 @@ function WholeTree() {
       {isUnsorted ? <p className="caution">{t('tree.unsorted')}</p> : null}
       <TreeRows rows={rows} cursor={path} onAction={dispatch} onShow={(paths) => tree.show(paths)} keepsTop />
       {isBare ? (
-        <div className={css.hint}>
+        <div className={`column note ${css.hint}`}>
           <p>{t('tree.empty', { path: systemPath })}</p>
           {sourceHas('writes') ? (
             <Button onClick={() => dispatch({ type: 'create', path: '/' })}>{t('tree.emptyHint')}</Button>
@@ -114,14 +112,7 @@ function TreeMenu() {
     const top = pathsFromRoot(path)[1] ?? '/';
     void go({ path: top, ...NO_SEARCH, pane: 'tree' });
   };
-  const t = useTranslate();
-  const navigate = useNavigate();
-  const page = (id: MessageKey, to: '/c/$conn/search' | '/c/$conn/compare', search = {}) => ({
-    id,
-    group: 'pages',
-    text: t(id),
-    run: () => void navigate({ to, params: { conn: currentEnsemble }, search }),
-  });
+  const pages = usePageItems();
   const expand = useExpandItems(path);
   const items = [
     ...expand,
@@ -136,9 +127,7 @@ function TreeMenu() {
       text: tNode(`tree.sort.${sort}`),
       run: () => void go({ sort }, true),
     })),
-    page('nav.search', '/c/$conn/search'),
-    page('nav.largest', '/c/$conn/search', { view: 'sizes' }),
-    ...(sourceHas('writes') ? [page('nav.compare', '/c/$conn/compare')] : []),
+    ...pages,
   ];
   return (
     <Menu

@@ -119,7 +119,7 @@ function Node({
       {row.since === undefined || row.since.what === 'same' ? (
         <Bud isEphemeral={isEphemeral} isParent={isParent} />
       ) : (
-        <span className={css.sign} aria-hidden="true">
+        <span className={`mono ${css.sign}`} aria-hidden="true">
           {SIGNS[row.since.what]}
         </span>
       )}
@@ -129,11 +129,7 @@ function Node({
       {hasDraft ? <Mark icon={PencilLine} text={t('tree.draft')} className={css.draft} /> : null}
       {isBookmarked ? <Mark icon={Star} text={t('tree.bookmarked')} /> : null}
       {isClosed(row) ? <Mark icon={Lock} text={t('tree.closed')} /> : null}
-      {row.since === undefined ? (
-        <Count row={row} />
-      ) : (
-        <SinceCells since={row.since} bytes={row.stat?.dataLength ?? null} />
-      )}
+      <Count row={row} />
       {isPast ? null : (
         <span className={css.menu} aria-hidden="true" data-menu onClick={openMenu}>
           <Ellipsis size={16} />
@@ -204,36 +200,25 @@ function Mark({
   );
 }
 
-/** Number of children, or of the results below the znode. Its tooltip has the size of the data. */
-function Count({ row: { stat, hitsBelow } }: { readonly row: NodeRow }) {
-  const t = useTranslate();
-  const n = hitsBelow ?? stat?.numChildren ?? 0;
-  return (
-    <span className={`mono ${css.count}`} title={stat ? formatBytes(stat.dataLength, t) : undefined}>
-      {n > 0 ? formatCount(n) : ''}
-    </span>
-  );
-}
-
-interface SinceCellsProps {
-  readonly since: NonNullable<NodeRow['since']>;
-  /** The znode's past data size, or its current size if it was created later. Null if the znode may not be read. */
-  readonly bytes: number | null;
-}
-
-/** Cells for a row of a past tree: the data size at that time, and what has changed since. */
-function SinceCells({ since: { what, below }, bytes }: SinceCellsProps) {
+/** Number of children or of the results below the znode, or how a past znode differs. Its tooltip has the data's size. */
+function Count({ row: { stat, hitsBelow, since } }: { readonly row: NodeRow }) {
   const t = useTranslate();
   const tNode = useNodeTexts();
-  const size = bytes === null ? '' : shortSize(bytes, t);
-  const isSame = what === 'same';
-  return (
-    <>
-      <span className={`mono ${css.then}`}>{what === 'added' ? tNode('since.none') : size}</span>
-      <span className={css.since}>
-        {isSame && below > 0 ? tNode('since.below', { n: formatCount(below) }) : tNode(`since.${what}`)}
+  const title = stat ? formatBytes(stat.dataLength, t) : undefined;
+  if (since !== undefined) {
+    const { what, below } = since;
+    const nested = below > 0 ? tNode('since.below', { n: formatCount(below) }) : '';
+    return (
+      <span className={`label ${css.since}`} title={title}>
+        {what === 'same' ? nested : tNode(`since.${what}`)}
       </span>
-    </>
+    );
+  }
+  const n = hitsBelow ?? stat?.numChildren ?? 0;
+  return (
+    <span className={`mono ${css.count}`} title={title}>
+      {n > 0 ? formatCount(n) : ''}
+    </span>
   );
 }
 
@@ -243,11 +228,6 @@ const SIGNS = { removed: '−', changed: '~', added: '+', same: '' } as const;
 /** Returns whether the node appears among its parent's children but cannot itself be read. */
 function isClosed({ stat, mark, loading, depth }: NodeRow): boolean {
   return stat === null && mark === null && !loading && depth > 0;
-}
-
-function shortSize(bytes: number, t: Parameters<typeof formatBytes>[1]): string {
-  if (bytes === 0) return '·';
-  return bytes < 1_024 ? `${bytes} B` : formatBytes(bytes, t);
 }
 
 /** A folder for a znode with children, a leaf for an ephemeral one, and otherwise a dot. */

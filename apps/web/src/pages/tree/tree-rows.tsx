@@ -10,6 +10,7 @@ import {
 import { isWithin, parentOf, pathsFromRoot } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
+import { Button } from '../../shared/ui/button.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { HEIGHT_PX_MAX, useRowWindow } from '../../shared/ui/use-row-window.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
@@ -124,9 +125,9 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
   return (
     <div className={css.body}>
       {unseen > 0 ? (
-        <button type="button" className={css.pill} onClick={toTop}>
+        <Button className={css.above} onClick={toTop}>
           {t('tree.above', { n: unseen })}
-        </button>
+        </Button>
       ) : null}
       <div
         ref={list}

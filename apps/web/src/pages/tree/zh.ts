@@ -62,7 +62,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'since.changed': '已更改',
   'since.removed': '已删除',
   'since.added': '新增',
-  'since.none': '不存在',
   'since.below': ({ n }) => `下级 ${n} 处不同`,
   'node.tabs': '节点详情',
   'node.create': '新建子节点',

@@ -1,3 +1,4 @@
+import { Fragment } from 'react';
 import css from './entry.module.css';
 import type { EntryLine } from './entry-line.ts';
 
@@ -9,8 +10,19 @@ export function EntryText({ line: { text, name, variant } }: { readonly line: En
   return (
     <>
       {before}
-      <span className={className}>{name}</span>
+      <span className={className}>{variant === 'path' ? <BreakAtSlashes text={name} /> : name}</span>
       {after}
     </>
   );
+}
+
+/** Lets a path wrap between its names. */
+export function BreakAtSlashes({ text }: { readonly text: string }) {
+  return text.split(/(?<=[^ ]\/)/).map((part, index) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a path have no other identity.
+    <Fragment key={index}>
+      {index > 0 && <wbr />}
+      {part}
+    </Fragment>
+  ));
 }

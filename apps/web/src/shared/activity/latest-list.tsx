@@ -84,7 +84,7 @@ export const EventSummary = memo(function EventSummary({
       <EntryIcon entry={entry} />
       <span>
         {path === null ? text : <ZnodeLink path={path}>{text}</ZnodeLink>}
-        <small>{line.detail}</small>
+        <small className="label">{line.detail}</small>
       </span>
     </div>
   );

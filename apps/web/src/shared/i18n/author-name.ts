@@ -1,8 +1,15 @@
 import { pageUser } from '../browser-storage.ts';
 import type { Translate } from './language.ts';
 
-/** Names the author of a change. A dashboard without accounts has one user, whose browser sessions have aliases. */
+const ALIAS = /^page-\d+$/;
+
+/** Whether an author is the one user of a dashboard without accounts, whose browser sessions have aliases. */
+export function isLocalUser(who: string): boolean {
+  return !pageUser && ALIAS.test(who);
+}
+
+/** Names the author of a change. */
 export function authorName(who: string, t: Translate): string {
-  if (!/^page-\d+$/.test(who)) return who;
-  return pageUser ? t('author.unnamed', { id: who }) : t('author.you');
+  if (isLocalUser(who)) return t('author.you');
+  return ALIAS.test(who) ? t('author.unnamed', { id: who }) : who;
 }

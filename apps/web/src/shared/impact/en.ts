@@ -11,6 +11,8 @@ export const en = {
   more: ({ n, names }) =>
     `This has ${plural(n, 'more effect', 'more effects')} on applications${names ? `: ${names}` : ''}.`,
   safe: 'This change is safe.',
+  ifDeleted: ({ effect }) => `If you delete it: ${effect}`,
+  ifChanged: ({ effect }) => `If you change it: ${effect}`,
   command: ({ name }) => `Use this ${name} command instead:`,
   type: ({ name }) => `Type ${name} to confirm`,
 } satisfies Catalogue;

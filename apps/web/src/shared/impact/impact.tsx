@@ -29,7 +29,11 @@ export function MeaningLine({ path }: { readonly path: string }) {
   const own = data?.own ?? null;
   if (own === null) return null;
   return (
-    <p className={css.line} data-testid="meaning" data-stale={isPlaceholderData || askedPath !== path}>
+    <p
+      className={`soft ${css.line}`}
+      data-testid="meaning"
+      data-stale={isPlaceholderData || askedPath !== path}
+    >
       {local(own.text)}{' '}
       {own.id === null ? null : (
         <Link to="/c/$conn/applications" params={{ conn: currentEnsemble }} search={{ app: own.id }}>
@@ -54,7 +58,7 @@ export function ImpactNote({ check: { effects, isPending, hasFailed } }: ImpactN
   );
   if (effects.length === 0 && !isPending && !hasFailed) return null;
   return (
-    <div className={css.note} data-testid="meaning-note">
+    <div className={`column ${css.note}`} data-testid="meaning-note">
       {hasFailed ? (
         <Callout tone="caution" title={t('failed')}>
           {t('failed.why')}
@@ -69,21 +73,25 @@ export function ImpactNote({ check: { effects, isPending, hasFailed } }: ImpactN
   );
 }
 
-function EffectNote({ of: { text, name, effect, command, below } }: { readonly of: ApplicationImpact }) {
+function EffectNote({
+  of: { text, name, effect, isDelete, command, below },
+}: {
+  readonly of: ApplicationImpact;
+}) {
   const t = useImpactTexts();
   const local = useLocalText();
   const isHarmful = effect.risk === 'harmful';
   const title =
     below === null ? local(text) : t('below', { name: local(name), root: escapeInvisible(below) });
   return (
-    <div data-risk={effect.risk}>
+    <div className="field" data-risk={effect.risk}>
       <Callout tone={isHarmful ? 'caution' : 'plain'} title={title}>
-        {local(effect.text)}
+        {t(isDelete ? 'ifDeleted' : 'ifChanged', { effect: local(effect.text) })}
         {effect.risk === 'safe' ? ` ${t('safe')}` : null}
       </Callout>
       {command === null ? null : (
         <>
-          <p className={css.instead}>{t('command', { name: local(name) })}</p>
+          <p>{t('command', { name: local(name) })}</p>
           <Copyable text={command} />
         </>
       )}

@@ -10,6 +10,7 @@ export type ProposedChange = 'delete' | 'save' | 'acl' | 'aclBelow';
 /** What an application would do after a change. */
 export interface ApplicationImpact extends Pick<ZnodeMeaning, 'text' | 'command' | 'name'> {
   readonly effect: ZnodeMeaning['ifDeleted'];
+  readonly isDelete: boolean;
   /** The application's root, if it lies below the changed znode. */
   readonly below: string | null;
 }
@@ -37,6 +38,7 @@ function effectsOf({ own, below }: ZnodeMeanings, change: ProposedChange): Appli
     text: meaning.text,
     name: meaning.name,
     effect: meaning[EFFECT_OF[change]],
+    isDelete: change === 'delete',
     command: change === 'delete' ? meaning.command : null,
     below: meaning === own ? null : meaning.root,
   }));

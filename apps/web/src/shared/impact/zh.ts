@@ -10,6 +10,8 @@ export const zh: Record<keyof typeof en, Message> = {
   below: ({ name, root }) => `其中包含位于 ${root} 的 ${name}。`,
   more: ({ n, names }) => `对应用还有 ${formatInteger(n)} 项影响${names ? `：${names}` : ''}。`,
   safe: '此操作是安全的。',
+  ifDeleted: ({ effect }) => `如果删除：${effect}`,
+  ifChanged: ({ effect }) => `如果修改：${effect}`,
   command: ({ name }) => `建议改用 ${name} 自己的命令：`,
   type: ({ name }) => `输入 ${name} 以确认`,
 };

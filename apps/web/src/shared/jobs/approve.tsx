@@ -12,7 +12,6 @@ import { IntentButton } from '../ui/intent-button.tsx';
 import { useJobTexts } from './en.ts';
 import { jobTitle } from './job-labels.ts';
 import { PlanFacts } from './job-plan.tsx';
-import css from './jobs.module.css';
 import planCss from './plan.module.css';
 import { PlanView } from './plan-view.tsx';
 import { useJobSubmit } from './use-job.ts';
@@ -28,7 +27,6 @@ export function Approve({ job, plan }: ApproveProps) {
   const isOwn = useStream(({ guard }) => guard?.access?.id === plan.authorId);
   const isAdmin = useRightDisabledReason('admin') === null;
   const lacking = useRightDisabledReason('edit', ...plan.paths);
-  const disabledReason = isOwn ? t('approve.own') : lacking;
   const [requested, setRequested] = useState<'approve' | 'alone' | null>(null);
   return (
     <>
@@ -37,10 +35,12 @@ export function Approve({ job, plan }: ApproveProps) {
           {t('alone')}
         </Button>
       ) : null}
-      <Button variant="primary" disabledReason={disabledReason} onClick={() => setRequested('approve')}>
-        {t('approve.open')}
-      </Button>
-      {disabledReason === null ? null : <p className={css.why}>{disabledReason}</p>}
+      {isOwn ? null : (
+        <Button variant="primary" disabledReason={lacking} onClick={() => setRequested('approve')}>
+          {t('approve.open')}
+        </Button>
+      )}
+      {isOwn || lacking === null ? null : <p className="soft">{lacking}</p>}
       {requested === null ? null : (
         <ApproveDialog
           job={job}

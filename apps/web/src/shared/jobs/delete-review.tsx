@@ -36,7 +36,7 @@ export function DeleteSummary({
   // The other counts include the znodes that remain.
   const shown: readonly CountName[] = remaining + forbidden > 0 ? ['unticked'] : SHOWN_COUNTS;
   return (
-    <div className={css.summary}>
+    <div className={`row ${css.summary}`}>
       <strong data-testid="will-delete">
         {t(forbidden > 0 ? 'delete.forbidden' : sentence, {
           n: n - forbidden,

@@ -51,8 +51,8 @@ export function JobActions({ job, UndoDialog, onFault }: JobActionsProps) {
   if (job.endedAtMs === null) {
     const decline = isOwn ? 'withdraw' : 'reject';
     return (
-      <div className={css.acts}>
-        {isHeld(job) ? null : <span className={css.stays}>{cancelSentence(job, t)}</span>}
+      <div className={`row ${css.acts}`}>
+        {isHeld(job) ? null : <span className="soft">{cancelSentence(job, t)}</span>}
         <Button disabledReason={isOwn ? null : editDisabled} onClick={cancel}>
           {t(isHeld(job) ? decline : 'cancel')}
         </Button>
@@ -62,7 +62,7 @@ export function JobActions({ job, UndoDialog, onFault }: JobActionsProps) {
   }
   const close = () => setRequested(null);
   return (
-    <div className={css.acts}>
+    <div className={`row ${css.acts}`}>
       {job.fileBytes === null ? null : (
         <Button variant="primary" disabledReason={exportDisabled} onClick={download}>
           {t('download', { size: formatBytes(job.fileBytes, tCommon) })}

@@ -19,11 +19,11 @@ export function JobCounts({ counts, isAtMost = false }: JobCountsProps) {
   const reported = reportedCounts(counts);
   if (reported.length === 0) return null;
   return (
-    <ul className={css.counts} data-testid="job-counts">
+    <ul className={`row ${css.counts}`} data-testid="job-counts">
       {reported.map(([name, n]) => (
         <li key={name} data-count={name}>
           {isAtMost && isCount(name, ...WRITES) ? `${t('upTo')} ` : null}
-          <span className="mono">{formatCount(n)}</span> {countName(name, t, n)}
+          <b>{formatCount(n)}</b> {countName(name, t, n)}
         </li>
       ))}
     </ul>

@@ -10,6 +10,7 @@ import {
   writtenPaths,
 } from '@vivarium/contract';
 import { escapeInvisible, nameOf, parentOf } from '../path.ts';
+import type { StatusLevel } from '../ui/status.tsx';
 import type { TranslateJob } from './en.ts';
 import { en } from './en.ts';
 import { isPartial } from './outcome.ts';
@@ -42,6 +43,8 @@ function ownTitle(job: JobView, t: TranslateJob): string | null {
     return t(`${query}.${kind}`, { target: escapeInvisible(target ?? path) });
   if ((kind === 'replace' || kind === 'replacePlan') && query === null)
     return t(`withheld.${kind}`, { path: escapeInvisible(path) });
+  if (kind === 'edit' && job.state === 'done' && countOf(job, 'changed') > 0)
+    return t('edit.saved', { n: countOf(job, 'changed'), path: escapeInvisible(path) });
   if (kind === 'export' && query === 'zip') return t('zip.export', { path: escapeInvisible(path) });
   if (kind === 'move' && target !== null && parentOf(target) === parentOf(path))
     return t('rename', { path: escapeInvisible(path), name: escapeInvisible(nameOf(target)) });
@@ -97,6 +100,12 @@ export function stateKey(
   if (isHeld(job)) return 'state.held';
   if (job.state === 'done' && isPreview(job.kind)) return 'state.planned';
   return job.state === 'done' && isPartial(job) ? 'state.partial' : `state.${job.state}`;
+}
+
+export function stateLevel(job: JobView): StatusLevel {
+  if (job.state === 'failed') return 'now';
+  if (job.state === 'running') return 'advice';
+  return job.state === 'done' && stateKey(job) !== 'state.partial' ? 'ok' : 'soon';
 }
 
 /** Returns the paths on which a job is known to need `edit`. The path of some jobs may lie above all of their writes. */

@@ -23,7 +23,7 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
   const id = backupOfMoment(job.query ?? '');
   const paths = isCopy ? [job.target ?? job.path] : plan.paths;
   return (
-    <dl className={css.plan} data-testid="job-plan">
+    <dl className={css.facts} data-testid="job-plan">
       <Fact name={t('plan.effect')}>
         {effectOf(job, plan, t)}
         {job.isSubset ? `\n${t('does.subset')}` : null}
@@ -108,5 +108,5 @@ function Fact({ name, isMono = false, children }: FactProps) {
 }
 
 function None() {
-  return <em>{useJobTexts()('plan.none')}</em>;
+  return <span className="soft">{useJobTexts()('plan.none')}</span>;
 }

@@ -4,11 +4,12 @@ import { wroteNothing } from '../guard/write-outcome.ts';
 import { useServerNowMs } from '../stores/clock.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { ProgressBar } from '../ui/progress-bar.tsx';
+import { Status } from '../ui/status.tsx';
 import { LossNotes } from '../undo/loss-notes.tsx';
 import { useJobTexts } from './en.ts';
 import { JobActions, type JobActionsProps } from './job-actions.tsx';
 import { JobCounts } from './job-counts.tsx';
-import { countersOf, isHeld, stateKey } from './job-labels.ts';
+import { countersOf, isHeld, stateKey, stateLevel } from './job-labels.ts';
 import { PlanFacts } from './job-plan.tsx';
 import css from './jobs.module.css';
 import { isRejectedTransaction, resultCounts } from './outcome.ts';
@@ -30,8 +31,10 @@ export function JobStatus({ job, UndoDialog, children }: JobStatusProps) {
   return (
     <div className={css.progress} data-testid="job" data-state={job.state} data-kind={job.kind}>
       {isHeld(job) || job.state === 'done' ? null : <JobBar job={job} />}
-      <p className={css.line} data-testid="job-line">
-        <strong>{t(undone === null ? state : `state.${undone}`)}</strong>{' '}
+      <p className="row soft" data-testid="job-line">
+        <Status level={undone === null ? stateLevel(job) : 'advice'}>
+          {t(undone === null ? state : `state.${undone}`)}
+        </Status>{' '}
         {isHeld(job) || undone !== null || job.isAtMost ? null : <Far job={job} />}
       </p>
       {isHeld(job) && job.plan !== undefined ? <PlanFacts job={job} plan={job.plan} /> : null}
@@ -43,11 +46,9 @@ export function JobStatus({ job, UndoDialog, children }: JobStatusProps) {
         <p>{t(`says.${undone}`)}</p>
       )}
       {job.state === 'waiting' ? (
-        <p className={css.warn}>{t(isHeld(job) ? 'says.held' : 'says.waiting')}</p>
+        <p className="caution">{t(isHeld(job) ? 'says.held' : 'says.waiting')}</p>
       ) : null}
-      {job.holdsBack === undefined ? null : (
-        <p className={css.warn}>{t(`says.holdsBack.${job.holdsBack}`)}</p>
-      )}
+      {job.holdsBack === undefined ? null : <p className="caution">{t(`says.holdsBack.${job.holdsBack}`)}</p>}
       {children}
       <FaultNote fault={fault} />
       <JobActions job={job} UndoDialog={UndoDialog} onFault={setFault} />
@@ -60,7 +61,7 @@ function Outcome({ job }: { readonly job: JobView }) {
   const t = useJobTexts();
   const counts = resultCounts(job);
   if (isPreview(job.kind) && job.state !== 'failed') return <JobCounts counts={counts} />;
-  if (isRejectedTransaction(job) && job.items > 0) return <p className={css.warn}>{t('edit.rejected')}</p>;
+  if (isRejectedTransaction(job) && job.items > 0) return <p className="caution">{t('edit.rejected')}</p>;
   const isOver = job.endedAtMs !== null;
   const changed = isOver ? sumOf(counts, 'changedSince', 'changedLater') : 0;
   const left = isOver ? sumOf(counts, 'failed', 'missed', 'undoFull') : 0;
@@ -75,22 +76,22 @@ function Outcome({ job }: { readonly job: JobView }) {
       <JobCounts counts={counts} isAtMost={job.isAtMost === true} />
       {job.fault === null || isExplained ? null : <FaultNote fault={job.fault} cause={cause} />}
       {job.state === 'interrupted' ? (
-        <p className={css.warn}>
+        <p className="caution">
           {t(job.wasWaiting && wroteNothing(job) ? 'says.unapproved' : 'says.interrupted')}
         </p>
       ) : null}
-      {job.isAtMost ? <p className={css.warn}>{t('says.atMost')}</p> : null}
+      {job.isAtMost ? <p className="caution">{t('says.atMost')}</p> : null}
       {changed === 0 ? null : (
-        <p className={css.warn}>
+        <p className="caution">
           {t(job.kind === 'undo' ? 'says.changedLater' : 'says.changed', { n: changed })}
         </p>
       )}
       {left === 0 ? null : (
-        <p className={css.warn}>{t(job.items > 0 ? 'says.partial' : 'says.unlisted', { n: left })}</p>
+        <p className="caution">{t(job.items > 0 ? 'says.partial' : 'says.unlisted', { n: left })}</p>
       )}
-      {lostCount === 0 ? null : <p className={css.warn}>{t('says.undoLost', { n: lostCount })}</p>}
+      {lostCount === 0 ? null : <p className="caution">{t('says.undoLost', { n: lostCount })}</p>}
       {job.kind === 'move' && stateKey(job) === 'state.partial' ? (
-        <p className={css.warn}>{t('says.halfMoved')}</p>
+        <p className="caution">{t('says.halfMoved')}</p>
       ) : null}
       {isPreview(job.kind) ? null : <LossNotes by="result" counters={countersOf(job)} />}
     </>

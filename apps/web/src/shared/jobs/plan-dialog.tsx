@@ -125,7 +125,7 @@ export function PlanReview(props: PlanReviewProps) {
   return (
     <>
       {form ? (
-        <fieldset className={css.form} disabled={isSending} onKeyDown={onKeyDown}>
+        <fieldset className={`column ${css.form}`} disabled={isSending} onKeyDown={onKeyDown}>
           {form}
         </fieldset>
       ) : null}

@@ -1,5 +1,4 @@
 import type { AclView, PlanRow, PlanValue } from '@vivarium/contract';
-import { LockOpen, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
 import { formatBytes, formatSpan } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
@@ -8,6 +7,7 @@ import { aclText } from '../perms.ts';
 import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
 import { ZnodeName } from '../ui/name.tsx';
+import { StatusIcon } from '../ui/status.tsx';
 import { ZnodeLink } from '../ui/znode-link.tsx';
 import { excerptOf, textsOf } from './changed-lines.ts';
 import { type TranslateJob, useJobTexts } from './en.ts';
@@ -43,10 +43,12 @@ export function Step({ row, top, isSkipped }: StepProps) {
   // `first` is the content of a znode that is created, or whose old content is unknown.
   const line = (type: 'data' | 'acl', side: 'old' | 'new' | 'first', content: ReactNode) => (
     <div className={css.line} data-line={type} data-side={side} data-path={path}>
-      <span className="label">{t(`row.${type}.${side}`)}</span>
-      <span className="mono" aria-hidden="true">
-        {side === 'old' ? '−' : '+'}
-      </span>
+      <span className={type === 'acl' ? 'label' : 'unseen'}>{t(`row.${type}.${side}`)}</span>
+      {side === 'first' ? null : (
+        <span className="mono" aria-hidden="true">
+          {side === 'old' ? '−' : '+'}
+        </span>
+      )}
       <span className="mono">{content}</span>
     </div>
   );
@@ -65,14 +67,11 @@ export function Step({ row, top, isSkipped }: StepProps) {
           </span>{' '}
           <span className="soft">{isSkipped ? t('why.change') : notesOf(row, t, idOf).join(' · ')}</span>
         </div>
-        {warnings.map((warning) => {
-          const Icon = widens(warning) ? LockOpen : TriangleAlert;
-          return (
-            <div key={warning} className={css.flag} data-widens={widens(warning)}>
-              <Icon size={13} strokeWidth={2} aria-hidden="true" /> {t(`flag.${warning}`)}
-            </div>
-          );
-        })}
+        {warnings.map((warning) => (
+          <div key={warning} className={css.flag} data-widens={widens(warning)}>
+            <StatusIcon level={widens(warning) ? 'now' : 'soon'} /> {t(`flag.${warning}`)}
+          </div>
+        ))}
       </div>
       <div>
         {op === 'none' ? <Reason row={row} /> : null}
@@ -120,16 +119,16 @@ function Reason({ row: { path, what = '', detail } }: { readonly row: PlanRow })
 function Value({ value }: { readonly value: PlanValue }) {
   const t = useJobTexts();
   const size = formatBytes(value.bytes, useTranslate());
-  if (value.isMasked) return <em>{t('value.masked')}</em>;
-  if (value.bytes === 0) return <em>{t('value.empty')}</em>;
-  if (value.text === null) return <em>{t('value.binary', { size })}</em>;
+  if (value.isMasked) return <span className="label">{t('value.masked')}</span>;
+  if (value.bytes === 0) return <span className="label">{t('value.empty')}</span>;
+  if (value.text === null) return <span className="label">{t('value.binary', { size })}</span>;
   const text = excerptOf(value) ?? '';
   const [first = ''] = /^.{0,120}/u.exec(text) ?? [];
   if (first === value.text) return escapeInvisible(first);
   return (
     <details>
       <summary>
-        {escapeInvisible(first)} <em>{t('value.cut', { size })}</em>
+        {escapeInvisible(first)} <span className="label">{t('value.cut', { size })}</span>
       </summary>
       {text
         .slice(first.length)

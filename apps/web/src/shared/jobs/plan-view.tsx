@@ -1,6 +1,6 @@
 import { isTooLargeToUndo, type JobKind, type JobView } from '@vivarium/contract';
-import { TriangleAlert } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { StatusIcon } from '../ui/status.tsx';
 import { LossNotes } from '../undo/loss-notes.tsx';
 import { useJobTexts } from './en.ts';
 import { JobCounts } from './job-counts.tsx';
@@ -34,7 +34,7 @@ export function PlanView({ job, overwrite = true, ticking, summary }: PlanViewPr
   const items = useJobItems(sumOf(counts, 'countersLost') > 0 ? preview : undefined);
   const isDeleting = DELETING.includes(job.kind);
   return (
-    <div className={css.view} data-testid="plan">
+    <div className={`column ${css.view}`} data-testid="plan">
       {summary ?? (job.plan === undefined ? <JobCounts counts={shownCounts(counts)} /> : null)}
       {isTooLargeToUndo(counts, overwrite) ? <NoUndo /> : null}
       <PlanWarnings
@@ -60,8 +60,8 @@ export function PlanView({ job, overwrite = true, ticking, summary }: PlanViewPr
 function NoUndo() {
   const t = useJobTexts();
   return (
-    <div className={css.warning} data-level="danger" data-warning="undoTooLarge">
-      <TriangleAlert size={16} />
+    <div className={`caution row ${css.warning}`} data-level="danger" data-warning="undoTooLarge">
+      <StatusIcon level="now" />
       <p>{t('warn.undoTooLarge')}</p>
     </div>
   );

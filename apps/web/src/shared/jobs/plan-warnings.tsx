@@ -1,15 +1,15 @@
-import { Info, LockOpen, TriangleAlert } from 'lucide-react';
 import { Button } from '../ui/button.tsx';
+import { StatusIcon } from '../ui/status.tsx';
 import { useJobTexts } from './en.ts';
 import css from './plan.module.css';
 import { type Counts, PLAN_WARNINGS, sumOf, widens } from './plan-counts.ts';
 import type { PlanRowFilter } from './plan-list.tsx';
 
-const ICONS = { danger: LockOpen, warning: TriangleAlert, note: Info } as const;
+const LEVELS = { danger: 'now', warning: 'soon', note: 'advice' } as const;
 
 interface Sentence {
   readonly filter: PlanRowFilter;
-  readonly level: keyof typeof ICONS;
+  readonly level: keyof typeof LEVELS;
   readonly text: string;
 }
 
@@ -51,16 +51,13 @@ export function PlanWarnings({
   const left = isDeleting ? 0 : sumOf(counts, 'skipped', 'conflict', 'hidden');
   if (failed > 0) sentences.push({ filter: 'none', level: 'warning', text: t('warn.failed', { n: failed }) });
   else if (left > 0) sentences.push({ filter: 'none', level: 'note', text: t('warn.left', { n: left }) });
-  return sentences.map(({ filter, level, text }) => {
-    const Icon = ICONS[level];
-    return (
-      <div key={filter} className={css.warning} data-level={level} data-warning={filter}>
-        <Icon size={16} />
-        <p>{text}</p>
-        <Button onClick={() => onFilter(only === filter ? null : filter)}>
-          {t(only === filter ? 'rows.all' : 'rows.only')}
-        </Button>
-      </div>
-    );
-  });
+  return sentences.map(({ filter, level, text }) => (
+    <div key={filter} className={`caution row ${css.warning}`} data-level={level} data-warning={filter}>
+      <StatusIcon level={LEVELS[level]} />
+      <p>{text}</p>
+      <Button variant="quiet" onClick={() => onFilter(only === filter ? null : filter)}>
+        {t(only === filter ? 'rows.all' : 'rows.only')}
+      </Button>
+    </div>
+  ));
 }

@@ -44,9 +44,9 @@ export function ReplaceDialog({ search, matchCase, marks, onClose, onDone }: Rep
   const n = countOf(replacing.preview.plan, 'change');
   const query = search.query ?? '';
   const form = (
-    <div className={css.fields}>
+    <div className={`row ${css.fields}`}>
       <Field label={t('replace.with')} value={replacement ?? ''} onText={setReplacement} autoFocus />
-      <Checkbox className={css.consent} checked={wholeWords} onCheck={setWholeWords}>
+      <Checkbox className="check" checked={wholeWords} onCheck={setWholeWords}>
         {t('replace.wholeWords')}
       </Checkbox>
     </div>

@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { UndoView } from '@vivarium/contract';
 import { useState } from 'react';
 import { undoMutation, undoQuery } from '../api/undo.ts';
 import { useSubmit } from '../api/use-submit.ts';
@@ -12,15 +11,12 @@ import { currentEnsemble } from '../http/address.ts';
 import { faultOf } from '../http/fault.ts';
 import { escapeInvisible } from '../path.ts';
 import { Button } from '../ui/button.tsx';
-import { Dialog, DialogActions } from '../ui/dialog.tsx';
+import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
+import { Callout } from '../ui/facts.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
-import { ZnodeName } from '../ui/name.tsx';
-import { Table } from '../ui/table/table.tsx';
 import { showToast } from '../ui/toast.ts';
-import { ChangeDiff } from '../undo/change-diff.tsx';
 import { useUndoTexts } from '../undo/en.ts';
 import { LossNotes } from '../undo/loss-notes.tsx';
-import css from '../undo/undo.module.css';
 import { ValueSteps } from '../undo/value-steps.tsx';
 import { useJobTexts } from './en.ts';
 import type { UndoDialogProps } from './job-actions.tsx';
@@ -30,7 +26,7 @@ import { UnmaskConsent } from './unmask-consent.tsx';
 import { useJob, useJobEnd } from './use-job.ts';
 
 /**
- * Dialog that lists the writes of an undo, each with its expected znode version, and sends them once confirmed. It
+ * Dialog that lists the writes of an undo, each with its values, and sends them once confirmed. It
  * stays open if the undo leaves something.
  */
 export function UndoDialog({ id, onClose }: UndoDialogProps) {
@@ -68,23 +64,23 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
       {data === undefined ? null : (
         <>
           {unmasked === 0 ? null : (
-            <p className={css.widens} data-warning="unmasked">
-              {tJob('warn.unmasked', { n: unmasked })}
-            </p>
+            <div data-warning="unmasked">
+              <Callout tone="failure" title={tJob('warn.unmasked', { n: unmasked })} />
+            </div>
           )}
           {data.wider === undefined ? null : (
-            <p className={css.widens} data-warning="wider">
-              {t('wider', { n: data.wider })}
-            </p>
+            <div data-warning="wider">
+              <Callout tone="failure" title={t('wider', { n: data.wider })} />
+            </div>
           )}
           {data.lost === undefined ? null : (
-            <p className={css.warn}>{tJob('says.undoLost', { n: data.lost })}</p>
+            <p className="caution">{tJob('says.undoLost', { n: data.lost })}</p>
           )}
-          {data.isFinal ? <p className={css.warn}>{t('final')}</p> : null}
+          {data.isFinal ? <p className="caution">{t('final')}</p> : null}
           {data.missingParents === undefined ? null : (
-            <p className={css.warn}>
+            <p className="caution">
               {t(data.lost === undefined ? 'missingParents' : 'lostParents')}{' '}
-              <span className={`mono ${css.paths}`}>
+              <span className={`mono ${dialogCss.paths}`}>
                 {data.missingParents.map(escapeInvisible).join(', ')}
               </span>
             </p>
@@ -92,23 +88,20 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
           {data.restoredParents === undefined ? null : (
             <p>
               {t('restoredParents')}{' '}
-              <span className={`mono ${css.paths}`}>
+              <span className={`mono ${dialogCss.paths}`}>
                 {data.restoredParents.map(escapeInvisible).join(', ')}
               </span>
             </p>
           )}
           <p>{t(data.isAtomic ? 'transaction' : 'writes', { n: data.writes })}</p>
-          <Steps id={id} undo={data} />
-          {only === undefined || only.op === 'setQuota' ? null : (
-            <ChangeDiff id={id} path={only.path} isReversed />
-          )}
+          <ValueSteps id={id} undo={data} />
           <LossNotes by="undo" counters={data.counters} />
           <UnmaskConsent n={unmasked} isGiven={isUnmaskConfirmed} onChange={setUnmaskConfirmed} />
           <GuardFields draft={draft} />
         </>
       )}
       {only?.op === 'setData' && (fault?.code === 'BADVERSION' || fault?.code === 'RECREATED') ? (
-        <p className={css.warn} role="alert">
+        <p className="caution" role="alert">
           {t('overtaken', { code: fault.code })}{' '}
           <Link
             to="/c/$conn/tree"
@@ -132,38 +125,5 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
         </Button>
       </DialogActions>
     </Dialog>
-  );
-}
-
-function Steps({ id, undo }: { readonly id: string; readonly undo: UndoView }) {
-  const t = useUndoTexts();
-  if (undo.writes > 1 && undo.steps.every(({ op }) => op === 'setData'))
-    return <ValueSteps id={id} paths={undo.steps.map(({ path }) => path)} total={undo.writes} />;
-  return (
-    <Table
-      label={t('steps')}
-      testId="undo-steps"
-      className={css.steps}
-      rows={undo.steps}
-      end={undo.writes > undo.steps.length && t('more', { n: undo.steps.length })}
-      columns={[
-        { head: t('op'), variant: 'mono', cell: ({ op }) => op },
-        {
-          head: t('path'),
-          variant: 'mono',
-          fit: 'wrap',
-          cell: ({ path, isWider }) => (
-            <>
-              <ZnodeName of={path} /> {isWider && <strong className={css.wider}>{t('step.wider')}</strong>}
-            </>
-          ),
-        },
-        undo.steps.some(({ expectsVersion }) => expectsVersion !== null) && {
-          head: t('expects'),
-          variant: 'number',
-          cell: ({ expectsVersion }) => expectsVersion,
-        },
-      ]}
-    />
   );
 }

@@ -1,6 +1,5 @@
 import { Checkbox } from '../ui/field.tsx';
 import { useJobTexts } from './en.ts';
-import css from './plan.module.css';
 
 export interface UnmaskConsentProps {
   /** Number of masked values that will become visible. */
@@ -14,7 +13,7 @@ export function UnmaskConsent({ n, isGiven, onChange }: UnmaskConsentProps) {
   const t = useJobTexts();
   if (n === 0) return null;
   return (
-    <Checkbox className={`${css.consent} caution`} checked={isGiven} onCheck={onChange}>
+    <Checkbox className="check caution" checked={isGiven} onCheck={onChange}>
       <span>{t('unmask.confirm', { n })}</span>
     </Checkbox>
   );

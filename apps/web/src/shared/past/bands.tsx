@@ -8,7 +8,7 @@ import { currentEnsemble } from '../http/address.ts';
 import { formatAge, formatTime } from '../i18n/format.ts';
 import { useLanguage, useTranslate } from '../i18n/language.ts';
 import { useServerNowMs } from '../stores/clock.ts';
-import { Button } from '../ui/button.tsx';
+import { Button, buttonClass, IconButton } from '../ui/button.tsx';
 import { BROWSING_MS, useDebounced } from '../ui/use-debounced.ts';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
 import { useGoToMoment } from '../url/moment-search.ts';
@@ -32,12 +32,12 @@ export function Band({ title, caption, children, onLive }: BandProps) {
     <section aria-label={t('region')} className={css.band} data-testid="past-band">
       <History size={20} />
       <h1>{title}</h1>
-      {caption === undefined ? null : <span className={`caption ${css.caption}`}>{caption}</span>}
+      {caption === undefined ? null : <span className={css.caption}>{caption}</span>}
       <div className={css.acts}>
         {children}
-        <button type="button" className={css.live} onClick={onLive}>
-          {t('live')} <kbd className="mono">Esc</kbd>
-        </button>
+        <Button onClick={onLive}>
+          {t('live')} <kbd className="label unseen-on-phone">Esc</kbd>
+        </Button>
       </div>
     </section>
   );
@@ -66,7 +66,7 @@ export function PastBand({ moment, isFuzzy, isLeaving, onLive }: PastBandProps) 
       title={
         <>
           {before}
-          <strong data-testid="past-time">{time}</strong>
+          <span data-testid="past-time">{time}</span>
           {after}
         </>
       }
@@ -97,10 +97,10 @@ function Steps({ zxid }: { readonly zxid: string | null }) {
   const settled = useDebounced(path, BROWSING_MS);
   const { data } = useQuery({ ...pastStepsQuery(zxid, path), enabled: path === settled });
   return (
-    <div className={css.steps}>
+    <>
       <Step way="before" txn={data?.before} Icon={ChevronLeft} name={t('before')} none={t('before.none')} />
       <Step way="after" txn={data?.after} Icon={ChevronRight} name={t('after')} none={t('after.none')} />
-    </div>
+    </>
   );
 }
 
@@ -116,16 +116,14 @@ interface StepProps {
 function Step({ way, txn, Icon, name, none }: StepProps) {
   const travel = useGoToMoment();
   return (
-    <button
-      type="button"
-      aria-label={name}
-      title={txn === null ? none : name}
-      disabled={txn == null}
+    <IconButton
+      icon={Icon}
+      label={name}
+      disabled={txn === undefined}
+      disabledReason={txn === null ? none : null}
       data-step={way}
       onClick={() => txn && travel(txn.zxid, true)}
-    >
-      <Icon size={16} />
-    </button>
+    />
   );
 }
 
@@ -144,11 +142,7 @@ export function MissingBand({ view, onLive }: { readonly view: MomentView; reado
         : t('early.title', { day: formatDate(fromMs, language), time: formatTime(fromMs) });
   return (
     <Band title={title} caption={state === 'gap' ? t('gap.why') : undefined} onLive={onLive}>
-      {from === null ? null : (
-        <Button className={css.act} onClick={() => travel(from.zxid)}>
-          {t('early.go')}
-        </Button>
-      )}
+      {from === null ? null : <Button onClick={() => travel(from.zxid)}>{t('early.go')}</Button>}
     </Band>
   );
 }
@@ -162,7 +156,7 @@ export function NoTapBand({ onLive }: { readonly onLive: () => void }) {
   return (
     <Band title={t('noTap.title')} caption={t('noTap.why')} onLive={onLive}>
       <VisibilityLink />
-      <Link to="/c/$conn/audit" params={{ conn: currentEnsemble }} className={css.link}>
+      <Link to="/c/$conn/audit" params={{ conn: currentEnsemble }} className={buttonClass()}>
         {t('noTap.audit')}
       </Link>
     </Band>

@@ -20,7 +20,6 @@ export function PastMembers({ moment }: { readonly moment: PastMoment }) {
     <Pane
       title={t('ensemble.title')}
       caption={epoch === null ? undefined : tPast('members.epoch', { epoch })}
-      className={css.members}
     >
       <div data-testid="past-members">{data === undefined ? null : <Roles members={data.members} />}</div>
     </Pane>
@@ -33,14 +32,14 @@ function Roles({ members }: { readonly members: Members['members'] }) {
   const tPast = usePastTexts();
   if (members.length === 0) return <p className="note">{tPast('members.unknown')}</p>;
   return (
-    <ul>
+    <ul className={css.members}>
       {members.map(({ name, role, condition }) => {
         const kind = condition === undefined || isInSync({ condition }) ? role : drawnState(condition);
         return (
-          <li key={name} data-role={role}>
+          <li key={name} className="row" data-role={role}>
             <Glyph kind={kind} size={14} />
             <span className="mono">{shorten(name)}</span>
-            <span>{t(`glyph.${kind}`)}</span>
+            <span className="soft">{t(`glyph.${kind}`)}</span>
           </li>
         );
       })}

@@ -10,7 +10,6 @@ import { PastContext } from '../url/past-moment.ts';
 import { Band, MissingBand, NoTapBand, PastBand } from './bands.tsx';
 import { usePastTexts } from './en.ts';
 import { momentOf } from './moment-of.ts';
-import css from './past.module.css';
 
 const AGAIN_MS: Partial<Record<MomentView['state'], number>> = { noTap: 5_000, loading: 100 };
 
@@ -49,7 +48,7 @@ export function PastView({ at, children }: PastViewProps) {
       <>
         {isBackup ? <Band title={t(isGone ? 'backup.gone' : 'backup.failed')} onLive={goLive} /> : null}
         {isGone ? null : (
-          <div className={css.fault}>
+          <div className="note">
             <FaultNote fault={fault} />
           </div>
         )}

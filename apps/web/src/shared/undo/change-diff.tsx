@@ -5,6 +5,7 @@ import { changedValuesQuery, revealValuesMutation } from '../api/undo.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { bytesOfBase64, textOfBytes } from '../http/bytes.ts';
 import { isMultiline } from '../line-end.ts';
+import { escapeInvisible } from '../path.ts';
 import { aclText } from '../perms.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { Button } from '../ui/button.tsx';
@@ -50,6 +51,11 @@ export function ChangeDiff({ id, path, isReversed = false, isCompact = false, ch
   const [lineBefore, lineAfter] = lines;
   if (lineBefore !== undefined && lineAfter !== undefined)
     return <LineChange {...sides(lineBefore, lineAfter)} />;
+  // The row of a znode that is created or deleted says so itself, and needs only the value.
+  if (isCompact && (data?.change === 'created' || data?.change === 'deleted') && data.withheld === null) {
+    const [line] = singleLineOf(data.before ?? data.after ?? '');
+    if (line !== undefined) return <span className="mono soft">{escapeInvisible(line)}</span>;
+  }
   return (
     <div className={css.change} data-testid="change-diff">
       {note === null ? null : (

@@ -21,12 +21,12 @@ export function LossNotes({ by, counters, containers = 0 }: LossNotesProps) {
   return (
     <>
       {containers === 0 ? null : (
-        <p className={css.warn}>
+        <p className="caution">
           {t('loss.containers', { n: containers })} {t(by === 'undo' ? 'loss.kinds.undo' : 'loss.kinds')}
         </p>
       )}
       {lost === 0 ? null : (
-        <p className={css.warn}>
+        <p className="caution">
           {t(`loss.counters.${by}`, { n: lost, max: COUNTER_STEPS_MAX })} {t('loss.counters.effect')}{' '}
           <span className={`mono ${css.paths}`}>
             {shown.join(', ')}

@@ -1,6 +1,8 @@
+import type { UndoView } from '@vivarium/contract';
 import { useState } from 'react';
 import { Button } from '../ui/button.tsx';
 import { ZnodeName } from '../ui/name.tsx';
+import { Status } from '../ui/status.tsx';
 import { ChangeDiff } from './change-diff.tsx';
 import { useUndoTexts } from './en.ts';
 import css from './undo.module.css';
@@ -8,35 +10,37 @@ import css from './undo.module.css';
 /** Each row needs a request, so a long list is shown in parts. */
 const PAGE_ROWS = 20;
 
-/** Lists the values that an undo will restore, with the diffs of the save review. */
+/** Lists what an undo will write, with the diffs of the save review. */
 export function ValueSteps({
   id,
-  paths,
-  total,
+  undo: { steps, writes },
 }: {
   readonly id: string;
-  readonly paths: readonly string[];
-  readonly total: number;
+  readonly undo: UndoView;
 }) {
   const t = useUndoTexts();
   const [count, setCount] = useState(PAGE_ROWS);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
     <ul className={css.values} aria-label={t('steps')} tabIndex={0} data-testid="undo-steps">
-      {paths.slice(0, count).map((path) => (
-        <li key={path}>
-          <strong className="mono">
-            <ZnodeName of={path} />
-          </strong>
-          <ChangeDiff {...{ id, path }} isReversed isCompact />
+      {steps.slice(0, count).map(({ op, path, isWider }) => (
+        <li key={`${op} ${path}`} className="row">
+          <span>
+            {op === 'setData' ? null : `${t(`op.${op}`)} `}
+            <strong className="mono">
+              <ZnodeName of={path} />
+            </strong>{' '}
+            {isWider ? <Status level="now">{t('step.wider')}</Status> : null}
+          </span>
+          {op === 'setQuota' ? null : <ChangeDiff {...{ id, path }} isReversed isCompact={writes > 1} />}
         </li>
       ))}
-      {count < paths.length ? (
+      {count < steps.length ? (
         <li>
           <Button onClick={() => setCount(count + PAGE_ROWS)}>{t('showMore')}</Button>
         </li>
       ) : (
-        total > paths.length && <li className="soft">{t('more', { n: paths.length })}</li>
+        writes > steps.length && <li className="soft">{t('more', { n: steps.length })}</li>
       )}
     </ul>
   );

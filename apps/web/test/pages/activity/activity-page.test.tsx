@@ -149,3 +149,12 @@ it('lists another person’s job once if the events have it too', async () => {
   report({ jobs: [job] });
   expect(textOf('activity-list')?.split(job.path)).toHaveLength(2);
 });
+
+it('opens only the job at its link, without the feed and its filters', async () => {
+  await open(() => quiet, `jobs/${heldJob.id}`);
+  report({ jobs: [heldJob] });
+  await settle();
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toContain(heldJob.path);
+  screen.getByTestId('job-plan');
+  expect([screen.queryByRole('tablist'), screen.queryByTestId('activity-list')]).toEqual([null, null]);
+});

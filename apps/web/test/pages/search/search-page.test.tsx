@@ -122,7 +122,7 @@ describe('the form', () => {
 
   it('is headed Largest on that tab, and measures sizes', async () => {
     const bench = await open('?view=sizes&under=/app');
-    expect(screen.getAllByRole('heading', { level: 2 }).map((each) => each.textContent)).toEqual(['Largest']);
+    expect(screen.getAllByRole('heading').map((each) => each.textContent)).toEqual(['Largest']);
     await press('Measure sizes');
     expect(jobsOf(bench)).toEqual([['/bulk/sizes', { under: '/app' }]]);
   });

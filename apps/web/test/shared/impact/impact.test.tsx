@@ -51,7 +51,7 @@ async function show(answer: ZnodeMeanings | null, change: ProposedChange) {
 
 it('allows a harmful delete once the name is typed, and names the application’s own command', async () => {
   await show({ own: meaning('harmful'), below: [] }, 'delete');
-  expect(note()).toMatch(/Effect of a delete\..*bin\/solr delete -c orders/);
+  expect(note()).toMatch(/If you delete it: Effect of a delete\..*bin\/solr delete -c orders/);
   type('order');
   expect(isReady()).toBe(false);
   type('orders');
@@ -60,7 +60,7 @@ it('allows a harmful delete once the name is typed, and names the application’
 
 it('asks for the name again at the next save', async () => {
   const rerender = await show({ own: meaning('safe'), below: [] }, 'save');
-  expect(note()).toBe('Solr: a collection. Effect of a save.');
+  expect(note()).toBe('Solr: a collection. If you change it: Effect of a save.');
   type('orders');
   rerender(<Form path={null} change="save" />);
   rerender(<Form path="/a/orders" change="save" />);

@@ -50,7 +50,7 @@ describe('the dialog of an undo', () => {
   it('shows the way back to the old value, and writes only after Undo is pressed', async () => {
     const bench = benchOf({});
     const onClose = await open(bench);
-    expect(textOf('undo-steps')).toMatch(/setData\/app\/db\s*4/);
+    expect(textOf('undo-steps')).toMatch(/^\/app\/db/);
     expect(textOf('change-diff')).toContain('− new\n+ old');
     expect(bench.posts).toEqual([]);
     await press('Undo');
@@ -65,7 +65,25 @@ describe('the dialog of an undo', () => {
   it('shows each value that the undo of a save will restore', async () => {
     await open(benchOf({ writes: 2, isAtomic: true, steps: [STEP, { ...STEP, path: '/app/port' }] }));
     await settle();
-    expect(textOf('undo-steps')).toBe('/app/dbnew → old/app/portnew → old');
+    expect(textOf('undo-steps')).toBe('/app/db new → old/app/port new → old');
+  });
+
+  it('shows the values of the znodes that an undo will create and delete', async () => {
+    const steps = [
+      { op: 'create', path: '/old', expectsVersion: null },
+      { op: 'delete', path: '/new', expectsVersion: 0 },
+    ];
+    const bench = benchOf({ writes: 2, steps });
+    bench.answers['/undo/values'] = (query) => ({
+      data:
+        query.get('path') === '/old'
+          ? { change: 'deleted', before: btoa('db1'), withheld: null }
+          : { change: 'created', after: btoa('db2'), withheld: null },
+      acl: null,
+    });
+    await open(bench);
+    await settle();
+    expect(textOf('undo-steps')).toBe('Create /old db1Delete /new db2');
   });
 
   it('warns of wider ACLs and of a final undo, and waits for a protected path to be typed', async () => {

@@ -4,14 +4,14 @@ import { ListChecks, Pencil, Plus, Settings2, Trash2 } from 'lucide-react';
 import { changedValuesQuery } from '../../../shared/api/undo.ts';
 import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { isHeld, stateKey } from '../../../shared/jobs/job-labels.ts';
+import { isHeld, stateKey, stateLevel } from '../../../shared/jobs/job-labels.ts';
 import { JobBar } from '../../../shared/jobs/job-status.tsx';
-import jobCss from '../../../shared/jobs/jobs.module.css';
 import { useUndoState } from '../../../shared/jobs/use-job.ts';
 import { Button } from '../../../shared/ui/button.tsx';
+import { LineChange } from '../../../shared/ui/line-change.tsx';
+import { Status } from '../../../shared/ui/status.tsx';
 import { Outcome, useUndoDisabledReason } from './change-parts.tsx';
 import type { ChangeRow } from './change-rows.ts';
-import css from './changes.module.css';
 import { useChangesTexts } from './en.ts';
 
 /** A value that fits into a row: one short line of visible characters. */
@@ -32,9 +32,10 @@ export function InlineChange({ record: { seq, path } }: { readonly record: Audit
   );
   if (!SHORT_VALUE.test(before ?? '') || !SHORT_VALUE.test(after ?? '')) return null;
   return (
-    <span className={`mono ${css.values}`}>
-      <del>{before}</del> → <ins>{after}</ins>
-    </span>
+    <>
+      {' '}
+      <LineChange before={before ?? ''} after={after ?? ''} />
+    </>
   );
 }
 
@@ -54,12 +55,7 @@ function JobState({ job }: { readonly job: JobView }) {
   if (undone !== null) return t(`state.${undone}`);
   return (
     <>
-      <span
-        className={state === 'state.done' ? css.ok : jobCss.state}
-        data-state={state === 'state.partial' ? 'partial' : job.state}
-      >
-        {t(state)}
-      </span>
+      <Status level={stateLevel(job)}>{t(state)}</Status>
       {job.endedAtMs === null && !isHeld(job) ? <JobBar job={job} /> : null}
     </>
   );

@@ -1,15 +1,19 @@
 import type { AuditCheck } from '@vivarium/contract';
 import { checkAuditMutation } from '../../../shared/api/audit.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
+import { pageUser } from '../../../shared/browser-storage.ts';
 import { useFaultText } from '../../../shared/i18n/language.ts';
 import { Button, SegmentedControl } from '../../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../../shared/ui/dialog.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { type ActivitySearch, AUDIT_KINDS } from '../../../shared/url/activity-search.ts';
+import css from '../activity.module.css';
 import type { FeedAddress } from '../feed-address.ts';
-import css from './changes.module.css';
 import { useChangesTexts } from './en.ts';
+
+/** A dashboard without accounts has one user. */
+const TEXT_FILTERS = pageUser ? (['who', 'op'] as const) : (['op'] as const);
 
 /** The filters that only the audit log has, and the check of its integrity. */
 export function AuditBar({
@@ -25,14 +29,14 @@ export function AuditBar({
   const verify = () =>
     check.submit(undefined, { onError: (fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`) });
   return (
-    <div className={css.bar}>
+    <div className={`row ${css.bar}`}>
       <SegmentedControl
         label={t('kind')}
         value={AUDIT_KINDS.find((each) => each === search.kind) ?? 'audit'}
         onChoose={(kind) => onGo({ kind }, true)}
         options={(['audit', ...AUDIT_KINDS] as const).map((value) => ({ value, text: t(`kind.${value}`) }))}
       />
-      {(['who', 'op'] as const).map((name) => {
+      {TEXT_FILTERS.map((name) => {
         // Apply the value only on blur or Enter, because a half-typed name would match nothing.
         const apply = ({ value }: HTMLInputElement): void => {
           if (value.trim() !== (search[name] ?? '')) onGo({ [name]: value.trim() || undefined }, true);
@@ -41,7 +45,7 @@ export function AuditBar({
           <Field
             key={`${name} ${search[name]}`}
             label={t(name === 'who' ? 'actor' : 'op')}
-            className={css.field}
+            className={css.filter}
             defaultValue={search[name] ?? ''}
             onBlur={({ currentTarget }) => apply(currentTarget)}
             onKeyDown={({ key, nativeEvent, currentTarget }) => {

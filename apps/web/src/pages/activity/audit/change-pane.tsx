@@ -1,23 +1,25 @@
 import { Link } from '@tanstack/react-router';
 import { type AuditRecord, isReadOnlyJob } from '@vivarium/contract';
 import type { ReactNode } from 'react';
+import { BreakAtSlashes } from '../../../shared/activity/entry-text.tsx';
 import { currentEnsemble } from '../../../shared/http/address.ts';
+import { authorName } from '../../../shared/i18n/author-name.ts';
 import { formatTimestamp } from '../../../shared/i18n/format.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { isHeld, jobTitle } from '../../../shared/jobs/job-labels.ts';
-import jobCss from '../../../shared/jobs/jobs.module.css';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useMemberName } from '../../../shared/stores/member-names.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { Fact } from '../../../shared/ui/facts.tsx';
+import { Fact, Facts } from '../../../shared/ui/facts.tsx';
 import { Details } from '../../../shared/ui/list-page.tsx';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { ChangeDiff } from '../../../shared/undo/change-diff.tsx';
+import css from '../details.module.css';
 import { PastTreeLink } from '../past-tree-link.tsx';
 import { treeBeforeRow } from '../tree-before.ts';
 import { Outcome, Sentence, useUndoDisabledReason } from './change-parts.tsx';
 import type { ChangeRow } from './change-rows.ts';
-import css from './changes.module.css';
 import { useChangesTexts } from './en.ts';
 import { JobDetails } from './job-details.tsx';
 
@@ -38,24 +40,33 @@ export function ChangePane({ row, hasPast, onUndo, onClose }: ChangePaneProps) {
   const tJob = useJobTexts();
   return (
     <Details title={t('detail')} label={t('selected')} onClose={onClose}>
-      <div className={jobCss.one}>
+      <div className={`column ${css.change}`}>
         {job && (
-          <>
-            <h3 className={jobCss.name}>{jobTitle(job, tJob)}</h3>
-            <JobDetails job={job} />
-          </>
+          <h3>
+            <BreakAtSlashes text={jobTitle(job, tJob)} />
+          </h3>
         )}
-        {record && (job === undefined || record.kind === 'write') ? <Action record={record} /> : null}
-        {record && job === undefined ? <Undo record={record} onUndo={onUndo} /> : null}
+        <ChangeBody row={row} onUndo={onUndo} />
         {record === undefined || (job && isHeld(job)) ? null : (
           <>
             <h4 className="label">{t('record', { seq: record.seq })}</h4>
-            <Facts record={record} />
-            <div className={css.acts}>{hasPast ? <PastTreeLink tree={treeBeforeRow(row)} /> : null}</div>
+            <RecordFacts record={record} />
+            <div>{hasPast ? <PastTreeLink tree={treeBeforeRow(row)} /> : null}</div>
           </>
         )}
       </div>
     </Details>
+  );
+}
+
+/** The job or the difference of a change, with its undo. */
+export function ChangeBody({ row: { record, job }, onUndo }: Pick<ChangePaneProps, 'row' | 'onUndo'>) {
+  return (
+    <>
+      {job && <JobDetails job={job} />}
+      {record && (job === undefined || record.kind === 'write') ? <Action record={record} /> : null}
+      {record && job === undefined ? <Undo record={record} onUndo={onUndo} /> : null}
+    </>
   );
 }
 
@@ -64,7 +75,7 @@ function Action({ record }: { readonly record: AuditRecord }) {
   const mayHaveWritten = outcome === null || outcome === 'ok' || outcome === 'UNKNOWN_OUTCOME';
   return (
     <>
-      <h3 className={jobCss.name}>
+      <h3>
         <Sentence record={record} />
       </h3>
       {kind === 'write' && path !== null && WITH_VALUES.includes(op) && mayHaveWritten ? (
@@ -81,7 +92,7 @@ function Undo({ record, onUndo }: Pick<ChangePaneProps, 'onUndo'> & { readonly r
   if (kind !== 'write' && (kind !== 'job' || isReadOnlyJob(op))) return null;
   if (undo === null) return <p className="soft">{t(isUndone ? 'wasUndone' : 'noUndo')}</p>;
   return (
-    <div className={css.acts}>
+    <div className="row">
       <Button disabledReason={disabledReason} onClick={() => onUndo(undo)}>
         {t(job === null ? 'undo' : 'undoJob')}
       </Button>
@@ -90,8 +101,11 @@ function Undo({ record, onUndo }: Pick<ChangePaneProps, 'onUndo'> & { readonly r
   );
 }
 
-function Facts({ record }: { readonly record: AuditRecord }) {
+const mono = (value: ReactNode): ReactNode => value && <span className="mono">{value}</span>;
+
+export function RecordFacts({ record }: { readonly record: AuditRecord }) {
   const t = useChangesTexts();
+  const tCommon = useTranslate();
   const nameOf = useMemberName();
   const { path, kind, job } = record;
   const isPath = path?.startsWith('/') === true && kind !== 'guard';
@@ -107,10 +121,10 @@ function Facts({ record }: { readonly record: AuditRecord }) {
       </Link>
     );
   const rows: readonly (readonly [string, ReactNode])[] = [
-    [t('where'), where],
+    [t('where'), mono(where)],
     [t('when'), formatTimestamp(Date.parse(record.approvedAt ?? record.at))],
-    [t('op'), record.op],
-    [t('actor'), record.who],
+    [t('op'), mono(record.op)],
+    [t('actor'), authorName(record.who, tCommon)],
     [t('address'), record.from],
     [t('connection'), record.connection],
     [t('members'), record.members.length === 0 ? null : record.members.map(nameOf).join(', ')],
@@ -118,24 +132,23 @@ function Facts({ record }: { readonly record: AuditRecord }) {
     [t('reason'), record.reason],
     [t('ticket'), record.ticket],
     [t('undoes'), record.undoes],
-    [t('oldHash'), record.oldSha256],
-    [t('newHash'), record.newSha256],
+    [t('oldHash'), mono(record.oldSha256)],
+    [t('newHash'), mono(record.newSha256)],
     ['SHA-256', record.isMasked ? t('masked') : null],
     [t('job'), jobLink],
   ];
   return (
-    <dl className={css.facts}>
+    <Facts>
       <Fact name={t('outcome')}>
         <Outcome record={record} />
       </Fact>
       {rows.map(([label, value]) =>
         value === null ? null : (
-          <div key={label}>
-            <dt>{label}</dt>
-            <dd className="mono">{value}</dd>
-          </div>
+          <Fact key={label} name={label}>
+            {value}
+          </Fact>
         ),
       )}
-    </dl>
+    </Facts>
   );
 }

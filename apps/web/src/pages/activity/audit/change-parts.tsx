@@ -5,7 +5,7 @@ import { escapeInvisible } from '../../../shared/path.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { useMemberName } from '../../../shared/stores/member-names.ts';
 import { ZnodeName } from '../../../shared/ui/name.tsx';
-import css from './changes.module.css';
+import { Status } from '../../../shared/ui/status.tsx';
 import { useChangesTexts } from './en.ts';
 
 /** Says what an audit record describes. An action that may not have happened is named as an attempt. */
@@ -47,9 +47,9 @@ export function Outcome({ record: { outcome, isRunning, isUndone } }: { readonly
   const t = useChangesTexts();
   if (isRunning) return t('outcome.running');
   if (isUndone) return t('outcome.undone');
-  if (outcome === 'ok') return <span className={css.ok}>{t('outcome.ok')}</span>;
+  if (outcome === 'ok') return <Status level="ok">{t('outcome.ok')}</Status>;
   if (outcome === 'cancelled' || outcome === 'failed' || outcome === 'interrupted')
-    return <span className={css.failed}>{t(`outcome.${outcome}`)}</span>;
-  if (outcome === null) return <span className={css.unknown}>{t('outcome.unknown')}</span>;
-  return <span className={`mono ${css.failed}`}>{outcome}</span>;
+    return <Status level={outcome === 'failed' ? 'now' : 'soon'}>{t(`outcome.${outcome}`)}</Status>;
+  if (outcome === null) return <Status level="unknown">{t('outcome.unknown')}</Status>;
+  return <Status level="now">{outcome}</Status>;
 }

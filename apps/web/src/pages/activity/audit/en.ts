@@ -37,6 +37,7 @@ export const en = {
   exported: ({ n }) => `${n} records exported`,
   exportedSome: ({ n }) => `Exported only the newest ${n} records`,
   detail: 'Details',
+  'job.title': 'Job',
   record: ({ seq }) => `Audit record ${seq}`,
   address: 'Source address',
   connection: 'Ensemble',

@@ -34,6 +34,7 @@ export const zh: Record<keyof typeof en, Message> = {
   exported: ({ n }) => `已导出 ${n} 条记录`,
   exportedSome: ({ n }) => `已导出最新的 ${n} 条记录；还有更多`,
   detail: '详情',
+  'job.title': '任务',
   record: ({ seq }) => `审计记录 ${seq}`,
   address: '来源地址',
   connection: '集群',

@@ -124,7 +124,7 @@ function Listed({ path, listing, state, inUse, onUse }: ListedProps) {
       <Toolbar state={state} isAged={behind === 'names' || (lacksValues && !followsAll)} />
       {all && (
         // The tab has the number of all children already.
-        <p role="status" className={isFiltered ? css.gaps : 'unseen'} data-testid="children-count">
+        <p role="status" className={isFiltered ? css.foot : 'unseen'} data-testid="children-count">
           {isFiltered ? t('matches', { n: (newer ?? all).matches, total }) : t('total', { n: total })}
         </p>
       )}
@@ -168,7 +168,7 @@ function Toolbar({
   const age = useClockValue((nowMs) => isAged && formatAge(nowMs - (latest?.readAtMs ?? 0), tCommon));
   if (!sourceHas('changes') || (!isAged && error === null)) return null;
   return (
-    <div className={css.tools}>
+    <div className={`row ${css.foot}`}>
       {age ? (
         <span className="soft" data-testid="children-age">
           {t(`behind.${latest?.behind ?? 'names'}`, { age })}
@@ -217,7 +217,7 @@ function Gaps({
   const t = useChildrenTexts();
   if (undated + unsearched + leftOut === 0) return null;
   return (
-    <p className={css.gaps}>
+    <p className={css.foot}>
       {leftOut > 0 ? t('leftOut', { n: leftOut }) : null} {undated > 0 ? t('undated', { n: undated }) : null}{' '}
       {unsearched > 0 ? t('unsearched', { n: unsearched }) : null}
     </p>
@@ -225,12 +225,12 @@ function Gaps({
 }
 
 function Note({ children }: { readonly children: ReactNode }) {
-  return <p className={css.note}>{children}</p>;
+  return <p className={`column soft ${css.note}`}>{children}</p>;
 }
 
 function Failed({ error }: { readonly error: Error }) {
   return (
-    <div className={css.note}>
+    <div className={`column soft ${css.note}`}>
       <ErrorNote error={error} />
     </div>
   );

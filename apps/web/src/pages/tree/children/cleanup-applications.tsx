@@ -1,5 +1,6 @@
 import type { JobItem } from '@vivarium/contract';
 import { escapeInvisible } from '../../../shared/path.ts';
+import { dialogCss } from '../../../shared/ui/dialog.tsx';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 
@@ -18,7 +19,7 @@ export function CleanupApplications({ items, isSelected }: CleanupApplicationsPr
     .map(({ detail }) => escapeInvisible(detail ?? ''));
   if (applications.length === 0) return null;
   return (
-    <div className={isSelected ? `caution ${css.wraps}` : 'soft'} data-testid="cleanup-applications">
+    <div className={isSelected ? `caution ${dialogCss.paths}` : 'soft'} data-testid="cleanup-applications">
       {applications.map(({ what, path, detail }) => {
         const key = detail === null ? 'unknown' : what === 'application' ? 'known' : 'maybe';
         return (
@@ -32,7 +33,7 @@ export function CleanupApplications({ items, isSelected }: CleanupApplicationsPr
         <div data-testid="cleanup-commands">
           <p>{t('commands')}</p>
           {commands.map((command) => (
-            <p key={command} className={`mono ${css.command}`}>
+            <p key={command} className={`mono ${dialogCss.paths} ${css.command}`}>
               {command}
             </p>
           ))}

@@ -65,10 +65,10 @@ function RuleForm({ path, rule, onPreview, onEdit }: RuleFormProps) {
   };
   return (
     <Form className={dialogCss.form} onSubmit={submit} onChange={onEdit}>
-      <p className={css.wraps}>
+      <p className={dialogCss.paths}>
         {t(anyChildless ? 'rule.aboutWide' : 'rule.about', { path: escapeInvisible(path) })}
       </p>
-      <div className={css.rule}>
+      <div className={`row ${css.rule}`}>
         <Field
           className={dialogCss.field}
           label={t('rule.days')}

@@ -1,8 +1,8 @@
 import type { JobView } from '@vivarium/contract';
 import { ItemList } from '../../../shared/jobs/item-list.tsx';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
+import css from '../../../shared/jobs/jobs.module.css';
 import { useJobItems } from '../../../shared/jobs/use-job.ts';
-import css from './children.module.css';
 import { CleanupApplications } from './cleanup-applications.tsx';
 import { CleanupSamples } from './cleanup-samples.tsx';
 import { useChildrenTexts } from './en.ts';

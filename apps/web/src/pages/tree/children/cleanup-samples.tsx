@@ -14,7 +14,7 @@ export function CleanupSamples({ samples }: { readonly samples: readonly JobItem
   return (
     <ul className={css.samples} data-testid="cleanup-samples">
       {samples.map(({ path, bytes }) => (
-        <li key={path}>
+        <li key={path} className="row">
           <span className="mono">
             <ZnodeName of={path} />
           </span>

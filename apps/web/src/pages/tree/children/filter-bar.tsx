@@ -57,7 +57,7 @@ export function FilterBar() {
       ),
   }));
   return (
-    <div className={css.filters}>
+    <div className={`row ${css.filters}`}>
       {offers.filter(isSet).map(({ key, text }) => (
         <Button
           key={key}

@@ -9,7 +9,6 @@ import { Form } from '../../../shared/ui/form.tsx';
 import type { CompareSearch } from '../../../shared/url/compare-search.ts';
 import { resolvedPath } from '../node/typed-paths.ts';
 import { pastedPath } from '../workbench/pasted-path.ts';
-import css from './compare.module.css';
 import { useCompareTexts } from './en.ts';
 
 /** The two sides of a comparison, as the URL names them. */
@@ -67,7 +66,6 @@ export function CompareForm({ search, onStart }: CompareFormProps) {
       </Button>
       {search.other === undefined ? null : (
         <Link
-          className={css.swap}
           to="/c/$conn/compare"
           params={{ conn: search.ensemble ?? currentEnsemble }}
           search={{

@@ -9,6 +9,7 @@ import { useJob, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Details, ListPage } from '../../../shared/ui/list-page.tsx';
+import { Heading } from '../../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import type { CompareSearch } from '../../../shared/url/compare-search.ts';
@@ -49,24 +50,26 @@ export function ComparePage() {
   });
   usePageTitle(t('title'));
   return (
-    <div className={css.page}>
-      <h1 className="unseen">{t('title')}</h1>
-      <Pane title={t('title')} caption={t('caption')} className={css.form}>
-        <CompareForm key={JSON.stringify([path, other, ensemble])} search={search} onStart={start} />
-        {job === undefined ? <p className="note">{t('hint')}</p> : null}
-        <FaultNote fault={fault} />
-      </Pane>
-      {job === undefined || compared === null ? null : (
-        <Result
-          key={job.id}
-          job={job}
-          compared={compared}
-          node={search.node}
-          onOpen={(node) => void navigate({ search: { ...search, node }, replace: true })}
-          onWritten={() => start(compared, true)}
-        />
-      )}
-    </div>
+    <>
+      <Heading>{t('title')}</Heading>
+      <div className={`column ${css.page}`}>
+        <Pane title={t('title')} head={null} className={css.form}>
+          <CompareForm key={JSON.stringify([path, other, ensemble])} search={search} onStart={start} />
+          {job === undefined ? <p className="note">{t('hint')}</p> : null}
+          <FaultNote fault={fault} />
+        </Pane>
+        {job === undefined || compared === null ? null : (
+          <Result
+            key={job.id}
+            job={job}
+            compared={compared}
+            node={search.node}
+            onOpen={(node) => void navigate({ search: { ...search, node }, replace: true })}
+            onWritten={() => start(compared, true)}
+          />
+        )}
+      </div>
+    </>
   );
 }
 
@@ -100,7 +103,7 @@ function Result({ job, compared, node, onOpen, onWritten }: ResultProps) {
     <>
       <ListPage current={shown?.path} onClose={close} isWide>
         <Pane title={t('list')} end={apply}>
-          <div className={css.body}>
+          <div className={`column ${css.body}`}>
             <JobProgress job={job} />
             <DifferenceList
               job={job}
@@ -114,7 +117,7 @@ function Result({ job, compared, node, onOpen, onWritten }: ResultProps) {
         </Pane>
         {shown === undefined ? null : (
           <Details title={t('detail')} label={t('column.aspects')} testId="difference" onClose={close}>
-            <div className={css.body}>
+            <div className={`column ${css.body}`}>
               <DifferenceDetail
                 key={shown.path}
                 job={job.id}

@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { comparedNodeQuery } from '../../../shared/api/tree.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { currentEnsemble } from '../../../shared/http/address.ts';
+import css from '../../../shared/jobs/jobs.module.css';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { lettersOf } from '../../../shared/perms.ts';
 import { Diff } from '../../../shared/ui/diff.tsx';
@@ -14,7 +15,6 @@ import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
 import { DeleteDialog } from '../node/delete-dialog.tsx';
 import { nullChange } from '../past/current-state-section.tsx';
-import css from './compare.module.css';
 import type { ComparisonSides } from './compare-form.tsx';
 import { useCompareTexts } from './en.ts';
 
@@ -67,7 +67,7 @@ export function DifferenceDetail({
         : null;
   return (
     <>
-      <dl className={css.sides}>
+      <dl className={css.facts}>
         <dt>{t('here')}</dt>
         <dd className="mono">
           {a === null ? '—' : <ZnodeLink path={path}>{escapeInvisible(path)}</ZnodeLink>}

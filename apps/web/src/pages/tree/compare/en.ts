@@ -4,7 +4,6 @@ import { createTexts } from '../../../shared/i18n/texts.ts';
 
 export const en = {
   title: 'Compare',
-  caption: 'data, ACLs, and sequence counters of two subtrees',
   path: 'Path (here)',
   ensemble: 'Ensemble (there)',
   'ensemble.same': 'This ensemble',

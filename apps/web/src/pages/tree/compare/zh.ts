@@ -4,7 +4,6 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: '对比',
-  caption: '两棵子树的数据、ACL 和顺序计数器',
   path: '本侧：路径',
   ensemble: '对侧：集群',
   'ensemble.same': '当前集群',

@@ -3,6 +3,7 @@ import { Plus, X } from 'lucide-react';
 import { ALL_PERMS, aclText, hasPassword, PERMS } from '../../../shared/perms.ts';
 import { useKeeperRelease } from '../../../shared/stores/keeper.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
+import { Checkbox } from '../../../shared/ui/field.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 
@@ -33,10 +34,10 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
   const change = (at: number, next: Partial<AclView>) =>
     onChange(acl.map((entry, index) => (index === at ? { ...entry, ...next } : entry)));
   return (
-    <div className={css.acl} data-testid="acl-rows">
+    <div className="field" data-testid="acl-rows">
       {acl.map((entry, position) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: rows are identified by position; two can be equal.
-        <div key={position} className={css.aclRow}>
+        <div key={position} className={`row ${css.aclRow}`}>
           <select
             aria-label={t('acl.scheme')}
             value={entry.scheme}
@@ -59,19 +60,16 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
             autoComplete="off"
             onChange={(event) => change(position, { id: event.target.value })}
           />
-          <span className={css.bits}>
-            {PERMS.map(({ bit, letter, key }) => (
-              <label key={bit} title={t(key)}>
-                <input
-                  type="checkbox"
-                  aria-label={t(key)}
-                  checked={(entry.perms & bit) !== 0}
-                  onChange={() => change(position, { perms: entry.perms ^ bit })}
-                />
-                <span className="mono" aria-hidden="true">
-                  {letter}
-                </span>
-              </label>
+          <span className="row">
+            {PERMS.map(({ bit, key }) => (
+              <Checkbox
+                key={bit}
+                className="check"
+                checked={(entry.perms & bit) !== 0}
+                onCheck={() => change(position, { perms: entry.perms ^ bit })}
+              >
+                {t(key)}
+              </Checkbox>
             ))}
           </span>
           <IconButton

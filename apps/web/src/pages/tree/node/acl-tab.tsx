@@ -15,6 +15,7 @@ import { useStore } from '../../../shared/store.ts';
 import { type AclDraft, aclDrafts, setAclDraft } from '../../../shared/stores/acl-drafts.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
+import { dialogCss } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Checkbox } from '../../../shared/ui/field.tsx';
 import { onSubmitKey } from '../../../shared/ui/submit-key.ts';
@@ -42,10 +43,10 @@ export function AclTab({ node, canWrite }: { readonly node: NodeView; readonly c
   return (
     <>
       <AclTable node={node} />
-      <div className={css.foot}>
+      <div className={css.sheet}>
         <Identities node={node} />
         {isMaskedAcl(node.acl) ? <p className="caution">{t('acl.masked')}</p> : null}
-        <div className={css.actions}>
+        <div className={`row ${css.actions}`}>
           <AuthButton acl={node.acl} />
           <Button disabledReason={disabledReason} disabled={!mayEdit} onClick={edit}>
             {t('acl.edit')}
@@ -134,7 +135,7 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
     isWhole && theirs === null && guard.isReady && impact.isReady && (!isLockOut(fault) || isSure);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles a key of all its fields.
-    <div className={css.editor} data-testid="acl-editor" onKeyDown={onSubmitKey}>
+    <div className={`${css.editor} ${css.aclEditor}`} data-testid="acl-editor" onKeyDown={onSubmitKey}>
       <p className="soft">{t('acl.note')}</p>
       <AclRows acl={acl} onChange={change} />
       {node.stat.numChildren > 0 ? (
@@ -142,7 +143,7 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
           {t('acl.below')}
         </Checkbox>
       ) : null}
-      <p className={`mono ${css.op}`}>
+      <p className={`mono ${dialogCss.op}`}>
         {isBelow
           ? t('acl.opBelow', { path, acl: aclText(acl) })
           : t('acl.op', { path, acl: aclText(acl), version: seen.aversion })}
@@ -155,7 +156,7 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
         <div data-testid="acl-conflict" ref={showWhole}>
           <p className="caution">{t('acl.theirs', { version: theirs.stat.aversion })}</p>
           <AclTable node={theirs} />
-          <div className={css.actions}>
+          <div className={`row ${css.actions}`}>
             <Button onClick={() => keepMine(theirs)}>{t('acl.keepMine')}</Button>
             <Button onClick={onEnd}>{t('acl.keepTheirs')}</Button>
           </div>
@@ -166,7 +167,7 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
           {t('acl.lockOut')}
         </Checkbox>
       ) : null}
-      <div className={`${css.actions} ${css.pinned}`}>
+      <div className={`row ${css.actions} ${css.pinned}`}>
         <Button disabled={isPending} onClick={onEnd}>
           {tCommon('action.cancel')}
         </Button>

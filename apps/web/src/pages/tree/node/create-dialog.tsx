@@ -9,12 +9,13 @@ import { base64OfBytes, bytesOfText } from '../../../shared/http/bytes.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { SizeWarnings } from '../../../shared/large-write/size-warnings.tsx';
 import { escapeInvisible, joinPath } from '../../../shared/path.ts';
-import { ALL_PERMS, aclText } from '../../../shared/perms.ts';
+import { ALL_PERMS } from '../../../shared/perms.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field, Select } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
+import { StatusIcon } from '../../../shared/ui/status.tsx';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
 import { DataField, DataFile } from './create-data.tsx';
@@ -41,7 +42,7 @@ const isSequential = (kind: CreateKind): boolean => kind.endsWith('sequential');
 const TTL_MS_MAX = 1_099_511_627_775;
 const ANYONE: readonly AclView[] = [{ scheme: 'world', id: 'anyone', perms: ALL_PERMS }];
 
-/** Creates a node of any of the seven kinds. Shows the exact operation before it is sent. */
+/** Creates a node of any of the seven kinds. */
 export function CreateDialog({
   parent: shown,
   name: proposed,
@@ -170,12 +171,9 @@ export function CreateDialog({
         ) : null}
         {/(^|\/)\s|\s($|\/)/.test(name) ? <p role="status">{tNode('create.blank')}</p> : null}
         {hasUrlName(typed) ? <p className={css.note}>{tNode('create.url')}</p> : null}
-        {added !== null && typed === '' && !isSequential(kind) ? null : (
-          <p className={`mono ${css.op}`}>{operation(path, kind, ttlMs, acl)}</p>
-        )}
         {added !== null && (typed === '' || isRepeat) ? (
-          <p role="status" className={`${css.op} ${nodeCss.added}`}>
-            {tNode('create.made', { path: escapeInvisible(added) })}
+          <p role="status" className={css.paths}>
+            <StatusIcon level="ok" /> {tNode('create.made', { path: escapeInvisible(added) })}
           </p>
         ) : null}
         <SizeWarnings
@@ -216,15 +214,4 @@ function selectField(id: string): void {
   const field = document.getElementById(id);
   field?.focus();
   if (field instanceof HTMLInputElement) field.select();
-}
-
-/** The operation in the syntax of zkCli.sh. */
-function operation(path: string, kind: CreateKind, ttlMs: number, acl: readonly AclView[] | null): string {
-  const flags = [
-    ...(isSequential(kind) ? ['-s'] : []),
-    ...(kind.startsWith('ephemeral') ? ['-e'] : []),
-    ...(kind === 'container' ? ['-c'] : []),
-    ...(isTtl(kind) ? [`-t ${ttlMs}`] : []),
-  ];
-  return ['create', ...flags, escapeInvisible(path), ...(acl === null ? [] : [aclText(acl)])].join(' ');
 }

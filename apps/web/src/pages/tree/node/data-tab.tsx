@@ -63,13 +63,13 @@ export function DataTab({ node, canWrite, isPast = false, isRevealed = false }: 
   const discard = useDiscardDrafts();
   return (
     <div className={css.data}>
-      <div className={css.bar}>
+      <div className={`row ${css.bar}`}>
         <ChainBar
           {...{ opened, isChosen }}
           storedBytes={node.isNull === true ? null : stored.length}
           onChoose={choose}
         />
-        <div className={css.actions}>
+        <div className={`row ${css.actions}`}>
           {show === 'decoded' ? null : <Button onClick={shows[0]?.run}>{shows[0]?.text}</Button>}
           <MaximiseButton key={`maximise ${node.path}`} />
           <ValueMenu

@@ -156,7 +156,7 @@ function RateField({
   const t = useChildrenTexts();
   const tookMs = (n * 1_000) / Number(rate);
   return (
-    <div className={css.rule}>
+    <div className={`row ${css.rule}`}>
       <Field className={dialogCss.field} label={t('rate')} inputMode="numeric" value={rate} onText={onText} />
       {isRate(rate) ? (
         <p className="soft">

@@ -221,7 +221,7 @@ function Footer({ editing, props: { node, text, opened, canWrite } }: PartProps)
   const { format } = opened;
   const mayFormat = (format === 'json' || format === 'xml') && !isFormatted && canWrite;
   return (
-    <div className={`${css.actions} ${css.pinned}`}>
+    <div className={`row ${css.actions} ${css.pinned}`}>
       <span
         className={`label ${css.state}`}
         data-testid="editor-state"

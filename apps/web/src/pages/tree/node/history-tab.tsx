@@ -3,7 +3,6 @@ import type { NodeView, OtherWrites } from '@vivarium/contract';
 import { useState } from 'react';
 import { historyQuery } from '../../../shared/api/history.ts';
 import { ownHistoryQuery } from '../../../shared/api/undo.ts';
-import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
@@ -12,12 +11,13 @@ import { useNodeTexts } from '../en.ts';
 import { useHistoryTexts } from './history/en.ts';
 import { historyRows } from './history/history-rows.ts';
 import { Version } from './history/version.tsx';
-import css from './node.module.css';
 import { FailedSheet, Sheet } from './sheet.tsx';
 
 /** A znode's change is reported before its write is confirmed, so a young unconfirmed write is read again, ms. */
 const CONFIRM_MS = 1_000;
 const CONFIRM_READS = 10;
+/** Without the tap, each row's value needs a request. */
+const OWN_VALUES_MAX = 10;
 
 export interface HistoryTabProps {
   readonly node: NodeView;
@@ -49,29 +49,27 @@ export function HistoryTab({ node, canWrite }: HistoryTabProps) {
     <Sheet tab="history">
       <ErrorNote error={own.error} />
       {rows.length === 0 && own.data !== undefined ? <p>{tHistory('none')}</p> : null}
-      <ol className={css.versions}>
-        {rows.map((row) =>
+      <ol>
+        {rows.map((row, index) =>
           'others' in row ? (
             <Others key={row.key} others={row.others} />
           ) : (
             <Version
               key={row.key}
               {...{ node, canWrite, row, history }}
+              readsValue={index < OWN_VALUES_MAX}
               isOpen={open === row.key}
               onToggle={() => setOpen(open === row.key ? null : row.key)}
             />
           ),
         )}
       </ol>
-      <p className="soft">
+      <p className="label">
         {[
           (more || own.data?.more) && tNode('history.more'),
-          own.data &&
-            tHistory('kept', {
-              max: formatBytes(own.data.bytesMax, t),
-              used: formatBytes(own.data.bytes, t),
-            }),
-          keptFrom === null ? tHistory('noTap') : tHistory('from', { zxid: keptFrom }),
+          keptFrom === null
+            ? tHistory('noTap')
+            : versions[0]?.change !== 'created' && tHistory('from', { zxid: keptFrom }),
         ]
           .filter(Boolean)
           .join(t('between.sentences'))}{' '}

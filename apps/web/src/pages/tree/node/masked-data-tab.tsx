@@ -25,8 +25,8 @@ export function MaskedDataTab({ node, canWrite, at = null }: MaskedDataTabProps)
   if (shown?.stat.mzxid === node.stat.mzxid)
     return <DataTab node={shown} canWrite={canWrite} isPast={at !== null} isRevealed />;
   return (
-    <div className={css.inset} data-testid="masked">
-      <div className={css.masked}>
+    <div className={css.sheet} data-testid="masked">
+      <div className="row soft">
         <span aria-hidden="true">{'• '.repeat(16)}</span>
         <span className="label">{formatBytes(node.stat.dataLength, t)}</span>
         <Button disabledReason={disabledReason} onClick={() => void reveal({ path: node.path, at })}>
@@ -35,7 +35,7 @@ export function MaskedDataTab({ node, canWrite, at = null }: MaskedDataTabProps)
         </Button>
       </div>
       {fault === null ? (
-        <p className={css.notice}>{tNode(disabledReason === null ? 'masked.note' : 'masked.noRight')}</p>
+        <p className="soft">{tNode(disabledReason === null ? 'masked.note' : 'masked.noRight')}</p>
       ) : (
         <FaultNote fault={fault} />
       )}

@@ -20,7 +20,7 @@ const USUAL_LAG_TXNS = 10;
 
 export interface NodeHeadProps {
   readonly path: string;
-  readonly caption: ReactNode;
+  readonly caption?: ReactNode;
   /** Buttons that act on the znode. */
   readonly children?: ReactNode;
 }
@@ -33,7 +33,7 @@ export function NodeHead({ path, caption, children }: NodeHeadProps) {
     <>
       <header className={css.head}>
         <PathBar />
-        <span className="caption unseen-on-phone">{caption}</span>
+        <span className="label unseen-on-phone">{caption}</span>
         {children}
       </header>
       {name.length <= LONG_CHARS ? null : (
@@ -73,10 +73,8 @@ export function NodeFacts({ node, namesSource = false }: NodeFactsProps) {
   const nowMs = useServerNowMs();
   const { version, mtimeMs } = node.stat;
   return (
-    <span className={css.facts}>
-      <span className="mono" data-testid="node-version">
-        {tNode('node.version', { version })}
-      </span>
+    <span className={`row label ${css.facts}`}>
+      <span data-testid="node-version">{tNode('node.version', { version })}</span>
       {/* Znodes that ZooKeeper created itself have an mtime of 0, so show no age. */}
       {mtimeMs === 0 ? null : <span>{tNode('node.changed', { age: formatAge(nowMs - mtimeMs, t) })}</span>}
       {sourceHas('status') ? <ReadFrom node={node} namesSource={namesSource} /> : null}

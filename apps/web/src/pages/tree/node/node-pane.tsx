@@ -55,7 +55,6 @@ export function NodePane({ onCreate }: NodePaneProps) {
   return (
     <Pane
       title={t('pane.node')}
-      className={css.pane}
       head={
         <NodeHead path={path} caption={node && <NodeCaption node={node} />}>
           <WriteButton
@@ -83,7 +82,7 @@ export function NodePane({ onCreate }: NodePaneProps) {
       ) : null}
       {node === undefined && query.error !== null ? <StrandedAcl path={path} /> : null}
       {isGone ? (
-        <p className={css.gone}>
+        <p className={`caution ${css.ask}`}>
           {t('node.gone')}{' '}
           {template === null ? null : (
             <WriteButton
@@ -112,7 +111,7 @@ function StrandedAcl({ path }: { readonly path: string }) {
   const t = useNodeTexts();
   if (!useStore(aclDrafts, (all) => all.has(path))) return null;
   return (
-    <p className={css.gone}>
+    <p className={`caution ${css.ask}`}>
       {t('acl.unsaved')} <Button onClick={() => setAclDraft(path, null)}>{t('editor.discard')}</Button>
     </p>
   );

@@ -64,21 +64,18 @@ export function NodeTabs(props: NodeTabProps) {
   const isWaiting = useWaitingChange(props.node.path) !== undefined;
   const Content = CONTENT[tab];
   const { numChildren } = props.node.stat;
-  const tabs = [...new Set<Tab>([numChildren > 0 ? 'children' : 'data', ...SHOWN])];
   useEffect(CodeArea.preload, []);
   return (
     <Tabs
       label={t('node.tabs')}
       value={tab}
       onChoose={(next) => void go({ tab: next }, true).then(onChoose)}
-      options={tabs
-        .filter((each) => each === tab || !unused.includes(each))
-        .map((value) => ({
-          value,
-          text:
-            t(value === 'acl' && hasAclDraft ? 'acl.unsaved' : `tab.${value}`) +
-            (value === 'children' && numChildren > 0 ? ` ${formatCount(numChildren)}` : ''),
-        }))}
+      options={SHOWN.filter((each) => each === tab || !unused.includes(each)).map((value) => ({
+        value,
+        text:
+          t(value === 'acl' && hasAclDraft ? 'acl.unsaved' : `tab.${value}`) +
+          (value === 'children' && numChildren > 0 ? ` ${formatCount(numChildren)}` : ''),
+      }))}
       end={
         tab === 'children' ? (
           <>

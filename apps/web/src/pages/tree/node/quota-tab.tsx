@@ -8,6 +8,7 @@ import { formatBytes, formatCount } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
+import { dialogCss } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
@@ -58,12 +59,12 @@ function Bars({ quota }: { readonly quota: QuotaView }) {
     const format = (n: number) => (what === 'bytes' ? formatBytes(n, t) : formatCount(n));
     const over = hard !== null && used > hard ? 'hard' : soft !== null && used > soft ? 'soft' : 'none';
     return (
-      <div key={what} className={css.quota} data-over={over} data-testid={`quota-${what}`}>
+      <div key={what} className="field" data-over={over} data-testid={`quota-${what}`}>
         <span>
           {tNode(`quota.${what}`)} <strong className="mono">{format(used)}</strong>
         </span>
         <span className={css.quotaBar} aria-hidden="true">
-          <span className={css.used} style={{ width: `${(100 * used) / top}%` }} />
+          <span style={{ width: `${(100 * used) / top}%` }} />
           {soft === null ? null : <i data-limit="soft" style={{ left: `${(100 * soft) / top}%` }} />}
           {hard === null ? null : <i data-limit="hard" style={{ left: `${(100 * hard) / top}%` }} />}
         </span>
@@ -101,27 +102,23 @@ function Limits({ quota, canWrite }: LimitsProps) {
     if (isReady && limits !== null) void send(limits);
   };
   return (
-    <Form className={css.limits} onSubmit={submit}>
-      {FIELDS.map((field) => (
-        <Field
-          key={field}
-          label={t(`quota.${field}`)}
-          type="number"
-          min={0}
-          value={typed[field]}
-          placeholder={t('quota.free')}
-          onText={(text) => setTyped({ ...typed, [field]: text })}
-        />
-      ))}
-      <div className={css.whole}>
-        <GuardFields draft={guard} />
+    <Form className="column" onSubmit={submit}>
+      <div className={dialogCss.pair}>
+        {FIELDS.map((field) => (
+          <Field
+            key={field}
+            label={t(`quota.${field}`)}
+            type="number"
+            min={0}
+            value={typed[field]}
+            placeholder={t('quota.free')}
+            onText={(text) => setTyped({ ...typed, [field]: text })}
+          />
+        ))}
       </div>
-      {fault === null ? null : (
-        <div className={css.whole}>
-          <FaultNote fault={fault} />
-        </div>
-      )}
-      <div className={`${css.actions} ${css.whole}`}>
+      <GuardFields draft={guard} />
+      <FaultNote fault={fault} />
+      <div className={`row ${css.actions}`}>
         {quota.limits === null ? null : (
           <Button
             variant="danger"

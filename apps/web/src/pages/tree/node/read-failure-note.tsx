@@ -32,10 +32,10 @@ export function ReadFailureNote({ path, fault, disabledReason, onGo, onCreate }:
   if (fault.code === 'NOAUTH') return <NoAccess path={path} fault={fault} />;
   const isMissing = fault.code === 'NONODE';
   return (
-    <div className={css.inset} data-testid="refused">
+    <div className={css.sheet} data-testid="refused">
       <FaultNote fault={fault} />
       {isMissing || fault.code === 'BADARGUMENTS' ? (
-        <div className={css.refusedActs}>
+        <div className="row">
           {isMissing && sourceHas('writes') ? (
             <Button disabledReason={disabledReason} onClick={() => onCreate(path.slice(1))}>
               {t('missing.create', { name: nameOf(path) })}
@@ -81,23 +81,23 @@ function NoAccess({ path, fault }: { readonly path: string; readonly fault: Faul
   const { data } = useQuery(nodeAccessQuery(path));
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <section className={css.refused} tabIndex={0} aria-label={t('access.label')} data-testid="refused">
-      <div className={css.inset}>
+    <section className={css.scroll} tabIndex={0} aria-label={t('access.label')} data-testid="refused">
+      <div className={css.sheet}>
         <FaultNote fault={fault} />
       </div>
       {data === undefined ? null : (
         <>
-          <h3 className={css.heading}>{t('access.list')}</h3>
+          <h3 className={css.notice}>{t('access.list')}</h3>
           <AclTable node={data} />
-          <div className={css.foot}>
+          <div className={css.sheet}>
             <Identities node={data} />
-            <div className={css.refusedActs}>
+            <div className="row">
               <AuthButton acl={data.acl} />
             </div>
           </div>
           {data.stat === null ? null : (
             <>
-              <h3 className={css.heading}>{t('tab.stat')}</h3>
+              <h3 className={css.notice}>{t('tab.stat')}</h3>
               <StatTable stat={data.stat} />
             </>
           )}

@@ -34,7 +34,7 @@ export function WatchesTab({ node }: { readonly node: NodeView }) {
             : t('watches.some', { n: watchedBy.length })}
       </p>
       {watchedBy === null ? null : (
-        <ul className={css.chips}>
+        <ul className="row">
           {watchedBy.map((alias) => (
             <li key={alias} className="mono">
               {idOf(alias)}
@@ -43,7 +43,7 @@ export function WatchesTab({ node }: { readonly node: NodeView }) {
         </ul>
       )}
       <WatchGaps of={data} />
-      <div className={css.actions}>
+      <div className={`row ${css.actions}`}>
         <span className={`label ${css.state}`}>{t('watches.cost')}</span>
         <Button disabled={isFetching} onClick={() => void refetch()}>
           {t('watches.again')}

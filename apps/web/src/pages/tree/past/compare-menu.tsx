@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { ChevronDown } from 'lucide-react';
+import { ChevronDown, GitCompareArrows } from 'lucide-react';
 import { useState } from 'react';
 import { momentQuery } from '../../../shared/api/past.ts';
 import { formatInputTime, formatTime } from '../../../shared/i18n/format.ts';
@@ -51,13 +51,14 @@ export function CompareMenu({ moment, later }: MomentPair) {
   const face = later === null ? t('tree.now') : momentText(later);
   if (moment.backup !== undefined && later === null && !hasHistory) return null;
   return (
-    <div>
+    <div className="row">
       <Menu
         id="compare-with"
         label={t('compare.with', { time: face })}
         face={
           <>
-            {t('compare.with', { time: face })}
+            <GitCompareArrows size={14} />
+            <span className="unseen-on-phone">{t('compare.with', { time: face })}</span>
             <ChevronDown size={12} />
           </>
         }
@@ -98,7 +99,7 @@ export function CompareMenu({ moment, later }: MomentPair) {
       {later !== null &&
       (moment.backup ?? later.backup) === undefined &&
       Number(later.zxid) <= Number(moment.zxid) ? (
-        <span className="note">{t('compare.earlier')}</span>
+        <span className="label">{t('compare.earlier')}</span>
       ) : null}
     </div>
   );

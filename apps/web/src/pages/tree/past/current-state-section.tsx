@@ -9,9 +9,9 @@ import { useNode } from '../../../shared/stores/use-node.ts';
 import { BROWSING_MS, useDebounced } from '../../../shared/ui/use-debounced.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
+import css from '../node/node.module.css';
 import { momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
-import css from './past.module.css';
 
 /** Returns the znode's current state: `gone` if it does not exist, undefined while its state is unknown. */
 export function useCurrentNode(path: string): NodeView | 'gone' | undefined {
@@ -32,7 +32,7 @@ export function CurrentStateSection({
   const currentNode = useCurrentNode(pastNode.path);
   if (currentNode === undefined) return null;
   return (
-    <section className={css.part} aria-label={t('tree.now')} data-testid="past-now">
+    <section className={`column ${css.later}`} aria-label={t('tree.now')} data-testid="past-now">
       <h3>{t('tree.now')}</h3>
       {currentNode === 'gone' ? (
         <Gone path={pastNode.path} moment={moment} />
@@ -57,15 +57,9 @@ export function LaterStateSection({
   if (data === undefined && !isGone) return null;
   const time = momentText(later);
   return (
-    <section className={css.part} aria-label={time} data-testid="past-later">
+    <section className={`column ${css.later}`} aria-label={time} data-testid="past-later">
       <h3>{t('node.then', { time })}</h3>
-      {data === undefined ? (
-        <div className={css.gone}>
-          <strong>{t('now.gone')}</strong>
-        </div>
-      ) : (
-        <Present pastNode={pastNode} currentNode={data} />
-      )}
+      {data === undefined ? <p>{t('now.gone')}</p> : <Present pastNode={pastNode} currentNode={data} />}
     </section>
   );
 }
@@ -78,12 +72,10 @@ function Gone({ path, moment }: { readonly path: string; readonly moment: PastMo
   const { data } = useQuery({ ...deletedHistoryQuery(path, moment.at), enabled: path === settled });
   const deleted = data?.versions.findLast(({ change }) => change === 'deleted')?.txn;
   return (
-    <div className={css.gone}>
-      <strong>{t('now.gone')}</strong>
-      {deleted === undefined ? null : (
-        <span>{t('now.deleted', { time: formatTime(deleted.atMs), session: idOf(deleted.session) })}</span>
-      )}
-    </div>
+    <p>
+      <strong>{t('now.gone')}</strong>{' '}
+      {deleted && t('now.deleted', { time: formatTime(deleted.atMs), session: idOf(deleted.session) })}
+    </p>
   );
 }
 

@@ -1,12 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
+import { Download } from 'lucide-react';
 import { useState } from 'react';
-import { pastNodeQuery } from '../../../shared/api/past.ts';
+import { pastChangesQuery, pastNodeQuery } from '../../../shared/api/past.ts';
 import { faultOf } from '../../../shared/http/fault.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
 import { MeaningLine } from '../../../shared/impact/impact.tsx';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button, IconButton } from '../../../shared/ui/button.tsx';
+import { EmptyState } from '../../../shared/ui/empty-state.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -17,80 +19,90 @@ import { useNodeTexts } from '../en.ts';
 import { AclTable } from '../node/acl-table.tsx';
 import { DataTab } from '../node/data-tab.tsx';
 import { MaskedDataTab } from '../node/masked-data-tab.tsx';
-import nodeCss from '../node/node.module.css';
+import css from '../node/node.module.css';
 import { NodeHead } from '../node/node-head.tsx';
 import { StatTable } from '../node/stat-table.tsx';
 import { ExportDialog } from '../transfer/export-dialog.tsx';
-import { type MomentPair, momentText } from './compare-menu.tsx';
+import { ChangesTab } from './changes-tab.tsx';
+import { CompareMenu, type MomentPair, momentText } from './compare-menu.tsx';
 import { CurrentStateSection, LaterStateSection } from './current-state-section.tsx';
 import { usePastTreeTexts } from './en.ts';
-import css from './past.module.css';
-import { RestoreActions, type RestoreSelection } from './restore-actions.tsx';
 
-const PARTS = ['data', 'stat', 'acl'] as const;
+const TABS = ['data', 'children', 'stat', 'acl'] as const;
 
-export interface PastPaneProps extends MomentPair {
-  readonly onRestore: (what: RestoreSelection) => void;
-}
-
-/** Shows the past and current state of the selected znode, with buttons to restore it. */
-export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
+/** Shows the selected znode as it was, and how it has changed since. */
+export function PastNodePane({ moment, later }: MomentPair) {
   const t = usePastTreeTexts();
-  const tNode = useNodeTexts();
-  const { path, search, go } = useTreeParams();
+  const { path, go } = useTreeParams();
   const { data: pastNode, error } = useQuery(pastNodeQuery(moment.at, path));
-  const part = PARTS.find((each) => each === search.tab) ?? 'data';
-  const time = momentText(moment);
   const fault = error === null ? null : faultOf(error);
   return (
     <Pane
       title={t('node')}
       head={
-        <NodeHead path={path} caption={pastNode && <Caption node={pastNode} moment={moment} />}>
+        <NodeHead path={path}>
+          <CompareMenu moment={moment} later={later} />
           {pastNode === undefined ? null : <ExportButton path={path} at={moment.at} />}
         </NodeHead>
       }
-      className={nodeCss.pane}
     >
       <MeaningLine path={path} />
       {fault === null ? null : fault.code === 'NONODE' ? (
-        <div className={css.part}>
-          <p>{t('node.absent', { time })}</p>
-          <p>
-            <Button onClick={() => void go({ at: undefined })}>{t('node.openLive')}</Button>
-          </p>
-        </div>
+        <EmptyState
+          title={t('node.absent', { time: momentText(moment) })}
+          action={<Button onClick={() => void go({ at: undefined })}>{t('node.openLive')}</Button>}
+        />
       ) : (
-        <div className={css.part}>
+        <div className={css.sheet}>
           <FaultNote fault={fault} />
         </div>
       )}
-      {pastNode === undefined ? null : (
-        <Tabs
-          label={t('node.parts')}
-          value={part}
-          onChoose={(next) => void go({ tab: next }, true)}
-          options={PARTS.map((value) => ({ value, text: tNode(`tab.${value}`) }))}
-        >
-          <h3 className={css.heading}>{t('node.then', { time })}</h3>
-          <div className={css.then}>
-            {part !== 'data' ? null : pastNode.isMasked === true ? (
-              <MaskedDataTab key={path} node={pastNode} canWrite={false} at={moment.at} />
-            ) : (
-              <DataTab key={path} node={pastNode} canWrite={false} isPast />
-            )}
-            {part === 'stat' ? <StatTable stat={pastNode.stat} /> : null}
-            {part === 'acl' ? <AclTable node={pastNode} /> : null}
-          </div>
-          <RestoreActions node={pastNode} moment={moment} onRestore={onRestore} />
-          {later === null ? (
-            <CurrentStateSection pastNode={pastNode} moment={moment} />
-          ) : (
-            <LaterStateSection pastNode={pastNode} later={later} />
-          )}
-        </Tabs>
-      )}
+      {pastNode === undefined ? null : <PastTabs node={pastNode} moment={moment} later={later} />}
     </Pane>
+  );
+}
+
+/** A parent lists the changes below it, where the live tree lists its children. */
+function PastTabs({ node, moment, later }: MomentPair & { readonly node: NodeView }) {
+  const t = usePastTreeTexts();
+  const tNode = useNodeTexts();
+  const { search, go } = useTreeParams();
+  const { path, stat } = node;
+  const changes = useQuery(pastChangesQuery(moment.at, later?.at ?? null, path));
+  const isParent = stat.numChildren > 0 || changes.data?.list.some((each) => each.path !== path);
+  const tabs = TABS.filter((each) => isParent || each !== 'children');
+  const first = stat.numChildren > 0 && stat.dataLength === 0 ? 'children' : 'data';
+  const tab = tabs.find((each) => each === search.tab) ?? first;
+  return (
+    <Tabs
+      label={t('node.parts')}
+      value={tab}
+      onChoose={(next) => void go({ tab: next }, true)}
+      options={tabs.map((value) => ({
+        value,
+        text: value === 'children' ? t('since.title') : tNode(`tab.${value}`),
+      }))}
+      end={
+        <span className="label">
+          <Caption node={node} moment={moment} />
+        </span>
+      }
+    >
+      {tab !== 'data' ? null : node.isMasked === true ? (
+        <MaskedDataTab key={path} node={node} canWrite={false} at={moment.at} />
+      ) : (
+        <DataTab key={path} node={node} canWrite={false} isPast />
+      )}
+      {tab === 'stat' ? <StatTable stat={stat} /> : null}
+      {tab === 'acl' ? <AclTable node={node} /> : null}
+      {tab === 'children' ? (
+        <ChangesTab path={path} changes={changes} />
+      ) : later === null ? (
+        <CurrentStateSection pastNode={node} moment={moment} />
+      ) : (
+        <LaterStateSection pastNode={node} later={later} />
+      )}
+    </Tabs>
   );
 }
 
@@ -100,9 +112,13 @@ function ExportButton({ path, at }: { readonly path: string; readonly at: string
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button disabledReason={disabledReason} onClick={() => setOpen(true)}>
-        {t('more.export')}
-      </Button>
+      <IconButton
+        variant="quiet"
+        icon={Download}
+        label={t('more.export')}
+        disabledReason={disabledReason}
+        onClick={() => setOpen(true)}
+      />
       <LazyBoundary fallback={null} takesKeys>
         {isOpen ? <ExportDialog path={path} at={at} onClose={() => setOpen(false)} /> : null}
       </LazyBoundary>

@@ -1,5 +1,4 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { PastMembers } from '../../../shared/past/past-members.tsx';
 import { escapeInvisible, nameOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { TreeContext, useTree } from '../../../shared/stores/tree-context.ts';
@@ -10,14 +9,11 @@ import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useLiveNode } from '../node/use-live-node.ts';
 import { Workbench } from '../workbench/workbench.tsx';
-import { BackupPane } from './backup-pane.tsx';
 import { useComparisonMoment } from './compare-menu.tsx';
-import css from './past.module.css';
 import { PastNodePane } from './past-node-pane.tsx';
 import { PastTreePane } from './past-tree-pane.tsx';
-import type { RestoreSelection } from './restore-actions.tsx';
+import { RestoreBar, type RestoreSelection } from './restore-actions.tsx';
 import { RestoreDialog } from './restore-dialog.tsx';
-import { SincePane } from './since-pane.tsx';
 
 /** The tree at a moment in the past, compared with the present. Nothing can be written except by restoring. */
 export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
@@ -46,18 +42,14 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
     <TreeContext value={tree}>
       <Workbench
         pane={pane}
-        tree={<PastTreePane moment={moment} later={later} onRestore={setRestoring} />}
-        node={<PastNodePane moment={moment} later={later} onRestore={setRestoring} />}
-        below={
-          <div className={css.below}>
-            <SincePane moment={moment} later={later} />
-            {!sourceHas('status') ? null : moment.backup === undefined ? (
-              <PastMembers moment={moment} />
-            ) : (
-              <BackupPane moment={moment} />
-            )}
-          </div>
+        tree={<PastTreePane moment={moment} later={later} />}
+        node={
+          <>
+            <PastNodePane moment={moment} later={later} />
+            <RestoreBar path={path} moment={moment} onRestore={setRestoring} />
+          </>
         }
+        below={null}
       />
       <LazyBoundary fallback={null} takesKeys>
         {restoring === null ? null : (

@@ -1,26 +1,28 @@
-import { useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { Ellipsis } from 'lucide-react';
 import { useMemo, useSyncExternalStore } from 'react';
-import { pastChangesQuery, pastNodeQuery } from '../../../shared/api/past.ts';
+import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import type { Row } from '../../../shared/stores/loaded-node.ts';
+import { streamStore } from '../../../shared/stores/stream-store.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { SegmentedControl } from '../../../shared/ui/button.tsx';
 import { copyText } from '../../../shared/ui/copy.ts';
+import { Menu } from '../../../shared/ui/menu.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
+import { searchOfTime } from '../../../shared/url/activity-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
 import type { TreeAction } from '../tree-keys.ts';
-import paneCss from '../tree-pane.module.css';
+import css from '../tree-pane.module.css';
 import { TreeRows } from '../tree-rows.tsx';
-import { CompareMenu, momentText } from './compare-menu.tsx';
+import { usePageItems } from '../use-page-items.ts';
+import type { MomentPair } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
-import css from './past.module.css';
-import type { PastPaneProps } from './past-node-pane.tsx';
-import { RestoreActions } from './restore-actions.tsx';
 
-/** Shows the past tree with two columns: each znode's size at that time, and what has changed since. */
-export function PastTreePane({ moment, later, onRestore }: PastPaneProps) {
+/** Shows the past tree, and marks the znodes that have changed since. */
+export function PastTreePane(moments: MomentPair) {
   const t = usePastTreeTexts();
   const tCommon = useTranslate();
   const tNode = useNodeTexts();
@@ -41,62 +43,49 @@ export function PastTreePane({ moment, later, onRestore }: PastPaneProps) {
     if (next.type === 'copy') void copyText(next.path, tCommon('path.copied'));
     if (next.type === 'openSiblings') for (const sibling of next.paths) void tree.open(sibling);
   };
+  const head = (
+    <header className={css.head}>
+      <h2 className="unseen">{tNode('pane.tree')}</h2>
+      <SegmentedControl
+        label={t('tree.show')}
+        value={search.only ?? 'all'}
+        options={[
+          { value: 'all', text: t('tree.all') },
+          { value: 'differences', text: t('tree.onlyDifferences') },
+        ]}
+        onChoose={(only) => void go({ only: only === 'all' ? undefined : 'differences' }, true)}
+      />
+      <PastTreeMenu {...moments} />
+    </header>
+  );
   return (
-    <Pane
-      title={tNode('pane.tree')}
-      caption={t(later === null ? 'tree.caption' : 'tree.captionLater')}
-      className={paneCss.pane}
-    >
-      <div className={css.sum}>
-        <Sum at={moment.at} later={later?.at ?? null} />
-        <Button
-          variant="quiet"
-          aria-pressed={isShort}
-          onClick={() => void go({ only: isShort ? undefined : 'differences' }, true)}
-        >
-          {t('tree.onlyDifferences')}
-        </Button>
-        <CompareMenu moment={moment} later={later} />
-      </div>
-      <div className={`label ${css.columns}`} aria-hidden="true">
-        <span>{t('tree.znode')}</span>
-        <span>{momentText(moment)}</span>
-        <span>{later === null ? t('tree.now') : momentText(later)}</span>
-      </div>
+    <Pane title={tNode('pane.tree')} className={css.pane} head={head}>
       <TreeRows rows={rows} cursor={path} onAction={dispatch} />
-      {isPhone ? <Dock path={path} moment={moment} onRestore={onRestore} /> : null}
     </Pane>
   );
 }
 
-/** Restore buttons below the tree, for phones, where the znode's detail pane is hidden. */
-function Dock({ path, moment, onRestore }: Omit<PastPaneProps, 'later'> & { readonly path: string }) {
-  const { data: node } = useQuery(pastNodeQuery(moment.at, path));
-  return node === undefined ? null : <RestoreActions node={node} moment={moment} onRestore={onRestore} />;
+function PastTreeMenu({ moment: { atMs }, later }: MomentPair) {
+  const t = usePastTreeTexts();
+  const tNode = useNodeTexts();
+  const navigate = useNavigate();
+  const { path } = useTreeParams();
+  const pages = usePageItems();
+  const showActivity = (): void => {
+    const toMs = later?.atMs ?? Date.now() + streamStore.get().skewMs;
+    const search = { ...(path !== '/' && { path }), ...(atMs !== null && searchOfTime(atMs, toMs)) };
+    void navigate({ to: '/c/$conn/activity', params: { conn: currentEnsemble }, search });
+  };
+  return (
+    <Menu
+      variant="quiet"
+      label={tNode('tree.menu')}
+      face={<Ellipsis size={15} aria-hidden />}
+      items={[{ id: 'activity', text: t('since.activity'), run: showActivity }, ...pages]}
+    />
+  );
 }
 
 function isDifferent(row: Row): boolean {
   return row.kind !== 'node' || row.since === undefined || row.since.what !== 'same' || row.since.below > 0;
-}
-
-/** Shows how many znodes in the whole tree were removed, changed or added since `at`. */
-function Sum({ at, later }: { readonly at: string; readonly later: string | null }) {
-  const t = usePastTreeTexts();
-  const { data, isError } = useQuery(pastChangesQuery(at, later, '/'));
-  if (data === undefined)
-    return <span className={css.counts}>{t(isError ? 'uncompared' : 'comparing')}</span>;
-  const { removed, changed, added } = data;
-  return (
-    <span className={css.counts} data-testid="past-counts">
-      <span data-what="removed">
-        <b aria-hidden="true">−</b> {t('removed', { n: removed })}
-      </span>
-      <span data-what="changed">
-        <b aria-hidden="true">~</b> {t('changed', { n: changed })}
-      </span>
-      <span data-what="added">
-        <b aria-hidden="true">+</b> {t('added', { n: added })}
-      </span>
-    </span>
-  );
 }

@@ -1,16 +1,19 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeView, PastChanges } from '@vivarium/contract';
 import { Undo2 } from 'lucide-react';
-import { pastChangesQuery } from '../../../shared/api/past.ts';
+import { pastChangesQuery, pastNodeQuery } from '../../../shared/api/past.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
-import { escapeInvisible, nameOf } from '../../../shared/path.ts';
+import { escapeInvisible, nameOf, shortPath } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
+import css from '../selection/selection-bar.module.css';
 import { useCurrentNode } from './current-state-section.tsx';
 import { usePastTreeTexts } from './en.ts';
-import css from './past.module.css';
+
+/** Longest name with which a button still fits a phone. */
+const NAME_CHARS = 20;
 
 /** The znode or subtree that the user chose to restore. */
 export interface RestoreSelection {
@@ -19,22 +22,27 @@ export interface RestoreSelection {
   readonly isWhole: boolean;
 }
 
-export interface RestoreActionsProps {
-  /** Past state of the znode. */
-  readonly node: NodeView;
+interface RestoreProps {
   readonly moment: PastMoment;
   readonly onRestore: (what: RestoreSelection) => void;
 }
 
+/** The bar below the znode, where the live tree has its Save button. Phones show it below the tree too. */
+export function RestoreBar({ path, ...props }: RestoreProps & { readonly path: string }) {
+  const { data: node } = useQuery(pastNodeQuery(props.moment.at, path));
+  return node === undefined ? null : <RestoreActions node={node} {...props} />;
+}
+
 /** Buttons that restore a znode or its subtree. If the znode was deleted, the primary button restores the subtree. */
-export function RestoreActions({ node, moment, onRestore }: RestoreActionsProps) {
+function RestoreActions({ node, moment, onRestore }: RestoreProps & { readonly node: NodeView }) {
   const t = usePastTreeTexts();
   const disabledReason = useWriteDisabledReason('edit', node.path);
   const current = useCurrentNode(node.path);
   const { path, stat } = node;
   const { data: changes, isError } = useQuery(pastChangesQuery(moment.at, null, path));
   if (!sourceHas('writes')) return null;
-  if (ownerKind(stat.ephemeralOwner) === 'session') return <p className="note">{t('restore.ephemeral')}</p>;
+  if (ownerKind(stat.ephemeralOwner) === 'session')
+    return <p className={`row ${css.bar}`}>{t('restore.ephemeral')}</p>;
   if ((changes === undefined && !isError) || current === undefined) return null;
   const isGone = current === 'gone';
   // Without a comparison, offer everything. The review then finds what differs.
@@ -43,7 +51,7 @@ export function RestoreActions({ node, moment, onRestore }: RestoreActionsProps)
     changes === undefined
       ? stat.numChildren
       : Math.max(0, changes.removed + changes.changed - (isOwn ? 1 : 0));
-  const name = escapeInvisible(nameOf(path));
+  const name = shortPath(escapeInvisible(nameOf(path)), NAME_CHARS);
   const whole =
     changes === undefined
       ? t('restore.subtree')
@@ -57,7 +65,7 @@ export function RestoreActions({ node, moment, onRestore }: RestoreActionsProps)
   if (isGone) actions.reverse();
   if (actions.length === 0) return null;
   return (
-    <div className={css.acts}>
+    <div className={`row ${css.bar}`}>
       {actions.map(({ isWhole, text }, index) => (
         <Button
           key={text}

@@ -7,7 +7,8 @@ export const en = {
   include: ({ path }) => `Include ${path}`,
   save: ({ n }) => `Save ${plural(n, 'change', 'changes')}`,
   retry: 'Retry',
-  atomic: 'The selected changes will be saved in one transaction. The rest will remain unsaved.',
+  atomic: 'These changes will be saved in one transaction.',
+  'atomic.some': 'The selected changes will be saved in one transaction. The rest will remain unsaved.',
   flagged: ({ n, names }) => `${plural(n, 'change needs', 'changes need')} attention: ${names}`,
   'split.size': 'These changes are too large for one transaction. Deselect some and save the rest first.',
   'split.masked':

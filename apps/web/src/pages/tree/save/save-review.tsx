@@ -55,7 +55,7 @@ export function SaveReview() {
   const request = included.length > 1 ? approvalLabel : null;
   return (
     <Dialog title={t('title', { ensemble })} onClose={isSending ? close : cancelReview}>
-      <div className={css.review} data-testid="review" data-plan="narrow" data-grows="true">
+      <div className={`column ${css.review}`} data-testid="review" data-plan="narrow" data-grows="true">
         <ul
           ref={list}
           className={css.changes}
@@ -139,7 +139,7 @@ function Status({ flow }: { readonly flow: SaveFlow }) {
         <p role="status" className={flagged.length > 0 ? css.error : 'soft'}>
           {flagged.length > 0
             ? t('flagged', { n: flagged.length, names: flagged.length > NAMES_MAX ? `${names}, …` : names })
-            : t('atomic')}
+            : t(included.length < changes.length ? 'atomic.some' : 'atomic')}
         </p>
       )}
     </>

@@ -4,7 +4,6 @@ import { createTexts } from '../../../shared/i18n/texts.ts';
 
 export const en = {
   title: 'Search',
-  caption: 'names and data of all readable znodes',
   largest: 'Largest',
   query: 'Text to find',
   queryGlob: 'Pattern: * matches any text, ? matches one character',

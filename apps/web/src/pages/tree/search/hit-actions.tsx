@@ -10,7 +10,6 @@ import { useSelection } from '../selection/selected.ts';
 import { EMPTY_SELECTION, hasPath, scopeOfSelection } from '../selection/selection.ts';
 import { useSearchTexts } from './en.ts';
 import type { Hit } from './hit.ts';
-import css from './search.module.css';
 import type { Hits } from './use-hits.ts';
 
 /** An excerpt has at least this much of a match. */
@@ -88,7 +87,7 @@ export function ReplaceButton({ job, search, found, onAgain }: ReplaceButtonProp
 export function GapNote({ job, onAgain }: { readonly job: JobView; readonly onAgain: () => void }) {
   const t = useSearchTexts();
   return (
-    <p className={css.gap}>
+    <p className="row soft">
       {t('gap', { time: formatTime(job.startedAtMs) })}
       <Button onClick={onAgain}>{t('again')}</Button>
     </p>

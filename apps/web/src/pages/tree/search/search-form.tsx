@@ -5,7 +5,6 @@ import { Checkbox, Field } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
 import type { SearchSearch } from '../../../shared/url/search-search.ts';
 import { useSearchTexts } from './en.ts';
-import css from './search.module.css';
 import { EVERY_NAME, QUERY_MAX } from './search-body.ts';
 
 const WAYS = ['text', 'exact', 'glob'] as const;
@@ -60,14 +59,14 @@ export function SearchForm({ search, onStart, onEdited }: SearchFormProps) {
       )}
       <Field label={t('under')} value={typedUnder} onText={setUnder} />
       {isSizes ? null : (
-        <div className={`row ${css.ways}`}>
-          <Checkbox className={`check ${css.check}`} checked={names} onCheck={setNames}>
+        <div className="row">
+          <Checkbox className="check" checked={names} onCheck={setNames}>
             {t('names')}
           </Checkbox>
-          <Checkbox className={`check ${css.check}`} checked={data} onCheck={setData}>
+          <Checkbox className="check" checked={data} onCheck={setData}>
             {t('data')}
           </Checkbox>
-          <Checkbox className={`check ${css.check}`} checked={matchCase} onCheck={setMatchCase}>
+          <Checkbox className="check" checked={matchCase} onCheck={setMatchCase}>
             {t('matchCase')}
           </Checkbox>
           <SegmentedControl

@@ -5,7 +5,7 @@ import { searchMutation } from '../../../shared/api/jobs.ts';
 import { useJob, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { UnseenHeading } from '../../../shared/ui/page-heading.tsx';
+import { Heading } from '../../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
@@ -46,9 +46,9 @@ export function SearchPage() {
   usePageTitle(search.q === undefined || isSizes ? title : `${title} “${search.q}”`);
   return (
     <>
-      {past === null ? <UnseenHeading /> : null}
+      {past === null ? <Heading>{title}</Heading> : null}
       <div className={`page ${css.page}`}>
-        <Pane title={title} caption={isSizes ? undefined : t('caption')} className={css.form}>
+        <Pane title={title} head={null} className={css.form}>
           <SearchForm
             key={JSON.stringify([search.q, search.under, search.view, search.in, search.as, search.case])}
             search={search}

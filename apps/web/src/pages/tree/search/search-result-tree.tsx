@@ -196,7 +196,7 @@ function Results({ status, action, children, onShow, ...table }: ResultsProps) {
   );
   const results = (
     <>
-      <header className={css.head}>
+      <header className={`row ${css.head}`}>
         <p>
           {count}
           <span className="soft">{t('below', { path: displayPath(table.folder) })}</span>
@@ -211,7 +211,7 @@ function Results({ status, action, children, onShow, ...table }: ResultsProps) {
     <>
       {isPhone ? results : <HitRows key={`${within} ${mark}`} {...table} onShow={setInTree} />}
       {slot && createPortal(results, slot)}
-      <div className={css.notes}>
+      <div className={`field label ${css.notes}`}>
         {isPhone || slot ? null : (
           <Button title={t('back')} onClick={() => void go({ pane: 'tree' })}>
             <ArrowLeft size={14} />

@@ -60,7 +60,7 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
       end={actions}
       className={css.result}
     >
-      <div className={css.found}>
+      <div className={`column ${css.found}`}>
         {/* The job's own counts of matches do not follow the changes. */}
         <JobProgress job={{ ...job, counts: job.counts.filter(([name]) => isCount(name, 'hidden')) }} />
         <ErrorNote error={searchHits.error} />

@@ -19,12 +19,12 @@ export function SizeLists({ job }: { readonly job: JobView }) {
   );
   return (
     <Pane title={t('sizes')} className={css.result}>
-      <div className={css.found}>
+      <div className={`column ${css.found}`}>
         <JobProgress job={job} />
         <div className={css.lists}>
           {items.length > 0 &&
             lists.map(([what, listed]) => (
-              <section key={what} aria-label={t(what)} className={css.list} data-list={what}>
+              <section key={what} aria-label={t(what)} className="column" data-list={what}>
                 <h3>{t(what)}</h3>
                 <ItemList job={{ ...job, itemsFound: listed.length, items: listed.length }} items={listed} />
               </section>

@@ -1,5 +1,4 @@
 import { isPublicSearch } from '@vivarium/contract';
-import { Search } from 'lucide-react';
 import { type KeyboardEvent, useState } from 'react';
 import { nodeExists } from '../../../shared/api/tree.ts';
 import { displayPath } from '../../../shared/path.ts';
@@ -56,27 +55,25 @@ export function TreeSearchField({ onFocus }: { readonly onFocus: () => void }) {
     if (key === 'Enter' && currentTarget.value.trim() !== '') void submit(currentTarget);
   };
   return (
-    <div className={css.field}>
-      <Search size={14} aria-hidden />
-      <SearchField
-        id="tree-search"
-        label={t('tree.search')}
-        placeholder={
-          within === undefined ? t('tree.search') : t('tree.searchIn', { path: displayPath(within) })
-        }
-        title={t('tree.searchHint')}
-        autoCapitalize="off"
-        value={typed ?? q}
-        onText={(text) => {
-          setTyped(text);
-          // Searching values reads the whole tree, so it waits for Enter again.
-          void go(
-            text === '' ? NO_SEARCH : { q: text, values: undefined, pane: 'tree' },
-            isSearching || text === '',
-          );
-        }}
-        {...{ onFocus, onKeyDown }}
-      />
-    </div>
+    <SearchField
+      className={css.search}
+      id="tree-search"
+      label={t('tree.search')}
+      placeholder={
+        within === undefined ? t('tree.search') : t('tree.searchIn', { path: displayPath(within) })
+      }
+      title={t('tree.searchHint')}
+      autoCapitalize="off"
+      value={typed ?? q}
+      onText={(text) => {
+        setTyped(text);
+        // Searching values reads the whole tree, so it waits for Enter again.
+        void go(
+          text === '' ? NO_SEARCH : { q: text, values: undefined, pane: 'tree' },
+          isSearching || text === '',
+        );
+      }}
+      {...{ onFocus, onKeyDown }}
+    />
   );
 }

@@ -4,7 +4,6 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: '搜索',
-  caption: '在所有可读节点的名称和数据中查找',
   largest: '占用排行',
   query: '要查找的文本',
   queryGlob: '带通配符的文本：* 匹配任意文本，? 匹配一个字符',

@@ -26,7 +26,7 @@ export function SelectionBar() {
   const scopeText = tNode('events.under', { path: shortPath(displayPath(scope.path), 24) });
   const detail = selection.isDismissed ? scopeText : inherited === 0 && bytes > 0 && formatBytes(bytes, t);
   return (
-    <div className={css.bar} data-testid="selection">
+    <div className={`row ${css.bar}`} data-testid="selection">
       <span role="status">
         <strong>{label}</strong>{' '}
         <span className="soft unseen-on-phone">

@@ -94,7 +94,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   };
   const form = (
     <>
-      <div className={css.ends}>
+      <div className={`row ${css.ends}`}>
         <SourcePicker source={isText ? null : source} onPick={onPick} />
         <Field
           label={t('import.target')}
@@ -125,7 +125,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       {sent && <UploadNotes upload={sent} target={target ?? path} isText={isText} />}
       {sent && target === null ? <TargetChoice upload={sent} clicked={path} onChoose={setTyped} /> : null}
       {hasOptions ? (
-        <div className={css.options}>
+        <div className={`row ${css.options}`}>
           <Checkbox className="check" checked={overwrite} onCheck={setOverwrite}>
             {t(isText ? 'import.overwriteText' : 'import.overwrite')}
           </Checkbox>

@@ -37,10 +37,10 @@ export function SourcePicker({ source, onPick }: SourcePickerProps) {
   };
   return (
     <>
-      <div className={own.picker} data-over={isOver}>
+      <div className={`row ${own.picker}`} data-over={isOver}>
         <Button onClick={() => fileInput.current?.click()}>{t('import.choose')}</Button>
         <Button onClick={() => folderInput.current?.click()}>{t('import.chooseFolder')}</Button>
-        <output className={own.fileName}>{source === null ? t('import.noFile') : describe(source)}</output>
+        <output className="soft">{source === null ? t('import.noFile') : describe(source)}</output>
         <input
           ref={fileInput}
           type="file"

@@ -25,7 +25,7 @@ export function TargetChoice({ upload: { root, format }, clicked, onChoose }: Ta
     <Button onClick={() => onChoose(path)}>{t(`target.${kind}`, { path: escapeInvisible(path) })}</Button>
   );
   return (
-    <fieldset className={css.targets}>
+    <fieldset className={`field ${css.targets}`}>
       <legend>{t(isFiles ? 'target.askFiles' : 'target.ask')}</legend>
       {option('into', clicked)}
       {root === '/' ? null : option('below', joinPath(clicked, nameOf(root)))}

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
-import { type Store, useStore } from '../../../shared/store.ts';
+import { useStore } from '../../../shared/store.ts';
 import { storedValue } from '../../../shared/stores/stored-choice.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './workbench.module.css';
@@ -11,24 +11,16 @@ const STEP = 2;
 const TREE_PX = 220;
 const NODE_PX = 340;
 
-/** Width of the node pane in percent of the window, and the value that it starts at. */
-export interface NodeShare extends Store<number> {
-  readonly start: number;
-}
+const START = 65;
 
-function storedShare(key: string, start: number): NodeShare {
-  const parse = (text: string | null) =>
-    Number(text) >= LEAST && Number(text) <= MOST ? Number(text) : start;
-  return { ...storedValue(key, parse), start };
-}
-
-export const liveShare = storedShare('vivarium.nodeShare', 65);
-/** A past tree has wider columns and no editor. */
-export const pastShare = storedShare('vivarium.pastNodeShare', 40);
+/** Width of the node pane in percent of the window. */
+export const nodeShare = storedValue('vivarium.nodeShare', (text) =>
+  Number(text) >= LEAST && Number(text) <= MOST ? Number(text) : START,
+);
 
 /** The handle between the tree and the node pane. It must stand between their elements. */
-export function Divider({ shareStore }: { readonly shareStore: NodeShare }) {
-  const share = useStore(shareStore, (now) => now);
+export function Divider() {
+  const share = useStore(nodeShare, (now) => now);
   const t = useNodeTexts();
   /** Pointer position plus width of the node pane when the drag began, px. */
   const anchorPx = useRef(0);
@@ -39,15 +31,15 @@ export function Divider({ shareStore }: { readonly shareStore: NodeShare }) {
   };
   const onPointerMove = ({ currentTarget, pointerId, clientX }: PointerEvent): void => {
     if (currentTarget.hasPointerCapture(pointerId))
-      shareStore.set(shareOf(currentTarget, anchorPx.current - clientX));
+      nodeShare.set(shareOf(currentTarget, anchorPx.current - clientX));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const by = { ArrowLeft: STEP, ArrowRight: -STEP, Home: 100, End: -100 }[event.key];
-    if (event.key === 'Enter') shareStore.set(shareStore.start);
+    if (event.key === 'Enter') nodeShare.set(START);
     if (by === undefined || event.altKey) return;
     event.preventDefault();
     const divider = event.currentTarget;
-    shareStore.set(shareOf(divider, widthOf(divider.nextElementSibling) + (by * innerWidth) / 100));
+    nodeShare.set(shareOf(divider, widthOf(divider.nextElementSibling) + (by * innerWidth) / 100));
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: an hr cannot be moved.
@@ -65,7 +57,7 @@ export function Divider({ shareStore }: { readonly shareStore: NodeShare }) {
       className={css.divider}
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}
-      onDoubleClick={() => shareStore.set(shareStore.start)}
+      onDoubleClick={() => nodeShare.set(START)}
       onKeyDown={onKeyDown}
     />
   );

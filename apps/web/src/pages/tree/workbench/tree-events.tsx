@@ -7,6 +7,7 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { escapeInvisible, shortPath } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { storedChoice } from '../../../shared/stores/stored-choice.ts';
+import { Button } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './tree-events.module.css';
@@ -29,12 +30,12 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
   const head = (
     <header className={css.head}>
       <h2>
-        <button type="button" aria-expanded={isOpen} onClick={() => chosen.set(isOpen ? 'closed' : 'open')}>
+        <Button variant="quiet" aria-expanded={isOpen} onClick={() => chosen.set(isOpen ? 'closed' : 'open')}>
           {isOpen ? <ChevronDown size={14} /> : <ChevronRight size={14} />}
           {t('events.title')}
-        </button>
+        </Button>
       </h2>
-      <span className={`caption ${css.scope}`} title={escapeInvisible(folder)}>
+      <span className="label cut" title={escapeInvisible(folder)}>
         {tNode('events.under', { path: shortPath(escapeInvisible(folder), 60) })}
       </span>
       {isOpen ? (

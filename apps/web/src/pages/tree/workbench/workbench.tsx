@@ -7,7 +7,7 @@ import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import type { Pane } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { isMaximised } from '../maximised.ts';
-import { Divider, liveShare, pastShare } from './divider.tsx';
+import { Divider, nodeShare } from './divider.tsx';
 import { useNavigationFocus } from './navigation-focus.ts';
 import css from './workbench.module.css';
 
@@ -26,8 +26,7 @@ export interface WorkbenchProps {
 export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
   const t = useTranslate();
   const isPast = usePastMoment() !== null;
-  const stored = isPast ? pastShare : liveShare;
-  const share = useStore(stored, (now) => now);
+  const share = useStore(nodeShare, (now) => now);
   usePaneKey();
   const { path, search } = useTreeParams();
   useNavigationFocus(JSON.stringify([path, search.pane]));
@@ -39,13 +38,12 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
         className={`page ${css.panes}`}
         data-pane={pane}
         data-maximised={isValueMaximised}
-        data-past={isPast}
         style={{ '--node': `${share}vw` } as object}
       >
         <div className={css.tree} data-pane-stop>
           {tree}
         </div>
-        <Divider shareStore={stored} />
+        <Divider />
         <div className={css.node} data-pane-stop>
           {node}
         </div>

@@ -7,7 +7,7 @@ import { PageBench } from '../../../page-bench.tsx';
 
 const READER = { scheme: 'world', id: 'anyone', perms: 1 };
 const OWNER = { scheme: 'ip', id: '127.0.0.1', perms: 31 };
-const BITS = { r: 1, w: 2, c: 4, d: 8, a: 16 };
+const BITS = { read: 1, write: 2, create: 4, delete: 8, admin: 16 };
 
 /** Shows an ACL, and returns its second row and the listener of its changes. */
 async function show(...acl: AclView[]) {
@@ -18,8 +18,8 @@ async function show(...acl: AclView[]) {
 
 it.each([0, 31])('switches each permission of one entry that has the permissions %i', async (perms) => {
   const { onChange, row } = await show(READER, { ...OWNER, perms });
-  for (const [letter, bit] of Object.entries(BITS)) {
-    const box = row.getByText(letter).previousElementSibling as HTMLInputElement;
+  for (const [name, bit] of Object.entries(BITS)) {
+    const box = row.getByLabelText<HTMLInputElement>(name);
     expect(box.checked).toBe(perms > 0);
     fireEvent.click(box);
     expect(onChange).toHaveBeenLastCalledWith([READER, { ...OWNER, perms: Math.abs(perms - bit) }]);

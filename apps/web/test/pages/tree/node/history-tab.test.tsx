@@ -80,14 +80,22 @@ async function expectSaved(data: string | null): Promise<void> {
   ]);
 }
 
-it('shows who changed a value and how, who wrote since, and how long values are kept', async () => {
+it('shows who changed a value and how, and who wrote since', async () => {
   await open();
   expect(textOf('history')).toMatch(
-    /Another client wrote the data 2 times, or Vivarium.*ada.*db1.*db2.*exceed \d+/s,
+    /Another client wrote the data 2 times, or Vivarium.*v1db2ada.*db1.*db2/s,
   );
 });
 
-it('calls an author without a login an unnamed user', async () => {
+it('shows the value and the session of each recorded write in its row, and no zxid', async () => {
+  bench.answers['/history'] = () => ({ path: '/a', versions: [tapped(2)], more: false, keptFrom: '0x1' });
+  await open('v2');
+  const row = screen.getByText('v2').closest('button')?.textContent;
+  expect(row).toContain('v2tappedsession 0x1');
+  expect(row).not.toContain('0x22');
+});
+
+it('calls the user of a dashboard without accounts “You”', async () => {
   bench.answers['/undo/history'] = () => ({ ...own, changes: [{ ...edit, who: 'page-1' }] });
   await open();
   expect(textOf('history')).toContain('You');

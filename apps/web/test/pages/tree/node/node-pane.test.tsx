@@ -559,7 +559,7 @@ describe('the dialog that creates a znode', () => {
     expect(bench.posts).toMatchObject([['/tree/create', { path }]]);
   });
 
-  it('waits for a valid TTL and for a protected path, and shows the operation', async () => {
+  it('waits for a valid TTL and for a protected path, and sends the type', async () => {
     report({ guard: { ...OPEN, prefixes: ['/a/b'] } });
     await bench.show(<CreateDialog parent="/a" name="b" onClose={ignore} onMade={ignore} onAdded={ignore} />);
     fill('Znode type', 'ttl-sequential');
@@ -572,7 +572,8 @@ describe('the dialog that creates a znode', () => {
       fill('Type /a/b to confirm', path);
       expect(button('Create').disabled).toBe(isDisabled);
     }
-    screen.getByText('create -s -t 1 /a/b');
+    await press('Create');
+    expect(bench.posts).toMatchObject([['/tree/create', { path: '/a/b', kind: 'ttl-sequential', ttlMs: 1 }]]);
   });
 
   it('refuses an empty name, and sends the ACL and the wish for parents', async () => {
@@ -763,10 +764,9 @@ it('creates a znode again with its data and its ACL, and never with an empty ACL
     <CreateDialog parent="/a" name="q/" like={like} onClose={ignore} onMade={ignore} onAdded={ignore} />,
   );
   fill('Znode type', 'ephemeral-sequential');
-  screen.getByText('create -s -e /a/q/ ip:::1:rw');
   await press('Create');
   expect(bench.posts).toMatchObject([
-    ['/tree/create', { path: '/a/q/', data: base64('old'), acl: like.acl }],
+    ['/tree/create', { path: '/a/q/', kind: 'ephemeral-sequential', data: base64('old'), acl: like.acl }],
   ]);
   expect(screen.getByRole('alert').textContent).toContain('NODEEXISTS');
   fireEvent.click(screen.getByLabelText('Remove this entry'));

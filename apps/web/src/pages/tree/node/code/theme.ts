@@ -6,7 +6,17 @@ import { styleNonce } from './nonce.ts';
 
 const baseTheme = EditorView.theme({
   '&': { height: '100%', color: 'var(--ink)', backgroundColor: 'var(--well)', fontSize: 'var(--text-label)' },
-  '&.cm-focused': { outline: '2px solid var(--accent)', outlineOffset: '-2px' },
+  '&.cm-focused': { outline: 'none' },
+  // The gutter would cover one side of an outline.
+  '&.cm-focused::after': {
+    content: '""',
+    position: 'absolute',
+    inset: '0',
+    zIndex: '301',
+    border: '2px solid var(--accent)',
+    borderRadius: 'calc(var(--radius-control) - 1px)',
+    pointerEvents: 'none',
+  },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '18px', overflow: 'auto' },
   '.cm-content': { padding: '2px 0', caretColor: 'var(--accent)' },
   '.cm-line': { padding: '0 10px' },
@@ -67,7 +77,7 @@ const colours = HighlightStyle.define([
   { tag: tags.number, color: 'var(--observer-ink)' },
   { tag: [tags.bool, tags.null, tags.keyword, tags.atom], color: 'var(--follower-ink)' },
   { tag: [tags.punctuation, tags.bracket, tags.separator, tags.angleBracket], color: 'var(--ink-3)' },
-  { tag: [tags.comment, tags.meta], color: 'var(--ink-3)', fontStyle: 'italic' },
+  { tag: [tags.comment, tags.meta], color: 'var(--ink-3)' },
 ]);
 
 /** Returns the CodeMirror theme. It uses the page's CSS variables, so an open editor follows a change of page theme. */

@@ -4,8 +4,6 @@ import { createTexts } from '../../../../shared/i18n/texts.ts';
 
 export const en = {
   none: 'Vivarium has no undo record for this znode.',
-  kept: ({ max, used }) =>
-    `Values replaced by Vivarium are kept until this ensemble’s undo records exceed ${max}. They currently use ${used}.`,
   noTap: 'Listing individual writes by other clients requires the tap.',
   'noTap@files': 'These files do not include a transaction log, so earlier versions are unknown.',
   from: ({ zxid }) => `Writes by all clients are recorded starting at zxid ${zxid}.`,
@@ -17,6 +15,7 @@ export const en = {
   'others.data': ({ n }) => `wrote the data ${Number(n) === 1 ? 'once' : plural(n, 'time', 'times')}`,
   'others.acl': ({ n }) => `wrote the ACL ${Number(n) === 1 ? 'once' : plural(n, 'time', 'times')}`,
   and: ', and ',
+  session: ({ id }) => `session ${id}`,
   isUndo: 'written by an undo',
   isUndone: 'undone',
   isUnconfirmed: 'not confirmed',

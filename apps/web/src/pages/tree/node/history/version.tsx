@@ -2,10 +2,12 @@ import { useQuery } from '@tanstack/react-query';
 import type { NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { dataBeforeQuery } from '../../../../shared/api/history.ts';
-import { bytesOfBase64 } from '../../../../shared/http/bytes.ts';
+import { changedValuesQuery } from '../../../../shared/api/undo.ts';
+import { bytesOfBase64, textOfBytes } from '../../../../shared/http/bytes.ts';
 import { authorName } from '../../../../shared/i18n/author-name.ts';
 import { formatTimestamp } from '../../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../../shared/i18n/language.ts';
+import { escapeInvisible } from '../../../../shared/path.ts';
 import { sourceHas } from '../../../../shared/source.ts';
 import { useSessionId } from '../../../../shared/stores/session-ids.ts';
 import { Button } from '../../../../shared/ui/button.tsx';
@@ -19,6 +21,7 @@ import { useHistoryTexts } from './en.ts';
 import type { VersionRow } from './history-rows.ts';
 import { RestoreButton } from './restore-button.tsx';
 
+const PREVIEW_CHARS = 200;
 const MARKS = ['isUndo', 'isUndone', 'isUnconfirmed'] as const;
 
 interface BodyProps {
@@ -29,41 +32,60 @@ interface BodyProps {
 }
 
 interface VersionProps extends BodyProps {
+  /** Whether to request the value if the tap has not recorded it. */
+  readonly readsValue: boolean;
   readonly isOpen: boolean;
   readonly onToggle: () => void;
 }
 
 /** One change of a znode, which opens to show its difference. */
-export function Version({ isOpen, onToggle, ...props }: VersionProps) {
+export function Version({ isOpen, readsValue, onToggle, ...props }: VersionProps) {
   const tNode = useNodeTexts();
   const tHistory = useHistoryTexts();
   const t = useTranslate();
   const idOf = useSessionId();
   const { change, version, atMs, own, tapped } = props.row;
+  const { data: written } = useQuery({
+    ...changedValuesQuery(own?.id ?? '', props.node.path),
+    enabled: readsValue && own !== undefined && tapped === undefined,
+  });
+  const data = change === 'created' || change === 'data' ? (tapped?.data ?? written?.data?.after) : null;
   return (
     <li data-change={change}>
-      <button type="button" className={css.version} aria-expanded={isOpen} onClick={onToggle}>
+      <button type="button" className={`row ${css.version}`} aria-expanded={isOpen} onClick={onToggle}>
         {isOpen ? <ChevronDown size={14} /> : <ChevronRight size={14} />}
-        <span className={css.change}>{tNode(`history.${change}`)}</span>
-        {change === 'deleted' ? null : <span className="mono">v{version}</span>}
-        {tapped === undefined ? null : <span className="mono">{tapped.txn.zxid}</span>}
-        <span className="mono">
-          {own?.who ? authorName(own.who, t) : tapped ? idOf(tapped.txn.session) : 'Vivarium'}
-        </span>
+        <strong>{tNode(`history.${change}`)}</strong>
+        {change === 'deleted' ? null : <span className="label">v{version}</span>}
+        <span className={`mono cut ${css.value}`}>{props.node.isMasked ? null : previewOf(data)}</span>
         {MARKS.filter((mark) => own?.[mark]).map((mark) => (
           <span key={mark} className="soft">
             {tHistory(mark)}
           </span>
         ))}
-        <span className={css.when}>{formatTimestamp(atMs)}</span>
+        <span className="soft">
+          {own?.who
+            ? authorName(own.who, t)
+            : tapped
+              ? tHistory('session', { id: idOf(tapped.txn.session) })
+              : 'Vivarium'}
+        </span>
+        <span className="label" title={tapped && `zxid ${tapped.txn.zxid}`}>
+          {formatTimestamp(atMs)}
+        </span>
       </button>
       {isOpen ? (
-        <div className={css.versionBody}>
+        <div className={css.sheet}>
           <Body {...props} />
         </div>
       ) : null}
     </li>
   );
+}
+
+/** Returns the beginning of a text value on one line. */
+function previewOf(data: string | null | undefined): string | null {
+  const text = data ? textOfBytes(bytesOfBase64(data)) : null;
+  return text && escapeInvisible(text.slice(0, PREVIEW_CHARS).replace(/\s+/g, ' '));
 }
 
 function Body(props: BodyProps) {
@@ -112,9 +134,13 @@ function ActionButtons({ node, canWrite, row: { tapped }, before, after }: Actio
   const tHistory = useHistoryTexts();
   const { go } = useTreeParams();
   return (
-    <div className={css.actions}>
+    <div className={`row ${css.actions}`}>
       {after && !node.isMasked ? <SaveButton path={node.path} stored={bytesOfBase64(after)} /> : null}
-      {tapped && <Button onClick={() => void go({ at: tapped.txn.zxid })}>{t('history.then')}</Button>}
+      {tapped && (
+        <Button variant="quiet" onClick={() => void go({ at: tapped.txn.zxid })}>
+          {t('history.then')}
+        </Button>
+      )}
       {before === undefined || !sourceHas('writes') ? null : (
         <RestoreButton {...{ node, canWrite }} data={before}>
           {tHistory('restoreBefore')}

@@ -3,8 +3,6 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   none: 'Vivarium 没有此节点的撤销记录。',
-  kept: ({ max, used }) =>
-    `被 Vivarium 替换的值会一直保留，直到此集群的撤销记录超过 ${max}（目前 ${used}）。`,
   noTap: '开启 tap 后才会逐条列出其他客户端的写入。',
   'noTap@files': '这些文件中没有事务日志，无法得知更早的版本。',
   from: ({ zxid }) => `从 zxid ${zxid} 起记录了所有客户端的写入。`,
@@ -16,6 +14,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'others.data': ({ n }) => `写入了 ${n} 次数据`,
   'others.acl': ({ n }) => `修改了 ${n} 次 ACL`,
   and: '，',
+  session: ({ id }) => `会话 ${id}`,
   isUndo: '撤销操作',
   isUndone: '已撤销',
   isUnconfirmed: '结果未确认',

@@ -39,12 +39,12 @@ export function ChainBar({ opened, storedBytes, isChosen, onChoose }: ChainBarPr
     </option>
   ));
   return (
-    <div className={css.chain} data-testid="chain" data-view={opened.view}>
+    <div className={`row label ${css.chain}`} data-testid="chain" data-view={opened.view}>
       {storedBytes === null || storedBytes === 0 ? (
         <span data-testid="guess">{tValue(storedBytes === null ? 'null' : 'empty')}</span>
       ) : (
         <span>
-          {tValue('stored')} <span className={`mono ${css.size}`}>{formatBytes(storedBytes, t)}</span>
+          {tValue('stored')} {formatBytes(storedBytes, t)}
         </span>
       )}
       {steps.map((step, index) => (

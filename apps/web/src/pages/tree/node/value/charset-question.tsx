@@ -28,7 +28,7 @@ export function CharsetQuestion({ stored, steps, onChoose }: CharsetQuestionProp
     [stored, steps, guess],
   );
   return (
-    <div className={`caution ${css.ask}`} data-testid="charset-question">
+    <div className={`caution row ${css.ask}`} data-testid="charset-question">
       <p>{t('charset.ask', { name: t(`name.${guess}`) })}</p>
       {answers.map(({ step, sample, view }) => (
         <Button key={step} onClick={() => void onChoose(view).then(focusEditor)}>

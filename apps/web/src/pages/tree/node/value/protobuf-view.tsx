@@ -44,7 +44,7 @@ export function ProtobufView({ path, fields, hasHbaseHeader, offset }: ProtobufV
       variant: 'mono',
       cell: (row) => (
         <>
-          {row.type} {row.name === null ? <span className={css.aside}>{t('guess')}</span> : null}
+          {row.type} {row.name === null ? <span className="label">{t('guess')}</span> : null}
         </>
       ),
     },
@@ -57,7 +57,7 @@ export function ProtobufView({ path, fields, hasHbaseHeader, offset }: ProtobufV
   ];
   return (
     <>
-      <p className={css.message}>
+      <p className={node.notice}>
         <strong>{t('message')}</strong> {type?.name ?? t('noSchema')}
       </p>
       <Table label={t('fields')} testId="fields" {...{ columns, rows }} />
@@ -76,7 +76,7 @@ function Value({ name, value }: FieldRow) {
     <span className={value?.startsWith('"') ? css.string : css.number}>
       {escapeInvisible(value ?? '')}{' '}
       {isTime ? (
-        <span className={css.aside}>{t('localTime', { time: formatTimestamp(Number(value)) })}</span>
+        <span className="label">{t('localTime', { time: formatTimestamp(Number(value)) })}</span>
       ) : null}
     </span>
   );
