@@ -127,7 +127,7 @@ test('recipes have no accessibility problems and fit the screen @release', async
   ])
     for (let at = 0; at < 3; at += 1)
       await other.create(`${base}/${folder}/${name}`, null, { mode: 'ephemeralSequential' });
-  const recipe = page.getByTestId('recipe').locator('p.caption, dl').first();
+  const recipe = page.getByTestId('recipe').locator('p.note:not(:only-child), dl').first();
   for (const [address, content] of [
     [recipes('locks', `${base}/locks`), recipe],
     [recipes('elections', `${base}/elections`), recipe],

@@ -108,7 +108,7 @@ test('sessions are chosen with the keyboard, and folded groups show as many as f
   await expect(page.getByTestId('blast')).toBeVisible();
   await expect(page).toHaveURL(/[?&]id=s-[0-9a-f]{8}$/);
   await page.keyboard.press('Escape');
-  await expect(page.getByTestId('answers')).toBeVisible();
+  await expect(page.getByTestId('blast')).toHaveCount(0);
   await expect(focused).toHaveCount(1);
   // Read the rows and click the button in a single `evaluate`, so that the list cannot refresh in between.
   const folded = await more.evaluate((button: HTMLElement) => {
@@ -163,6 +163,9 @@ test('sessions are found by id, log line and znode, and the summary is shown unt
 }) => {
   await other.create('/held');
   await other.create('/held/leaf', null, { mode: 'ephemeral' });
+  const leaving = await vivarium.client();
+  await leaving.create('/held/gone', null, { mode: 'ephemeral' });
+  await leaving.close();
   const id = 'sessionId' in other.state ? String(other.state.sessionId) : '';
   expect(id).toMatch(/^0x[0-9a-f]{13,}$/);
   await page.setViewportSize({ width: 1440, height: 900 });

@@ -23,12 +23,11 @@ test('watches are listed by path and session, very many only on request, and a t
       if (/\/api\/c\/local\/watches\?.*rows=/.test(request.url())) lists.push(request.url());
     });
     await vivarium.open(page, '/c/local/watches');
-    const totals = page.getByTestId('watch-totals');
     await expect
-      .poll(async () => Number(await totals.locator('[data-figure=watches]').textContent()))
+      .poll(async () => Number.parseInt(await page.getByRole('heading', { level: 1 }).innerText(), 10))
       .toBeGreaterThan(WATCHERS);
-    const answers = page.getByTestId('watch-answers');
-    await expect(answers.getByRole('region', { name: 'Most watched paths' })).toContainText('/crowd');
+    await expect(page.getByTestId('watch-rows').locator('tr[data-key]').first()).toContainText('/crowd');
+    await expect(page.getByRole('region', { name: 'Sessions with the most watches' })).toContainText('0x');
 
     // Pretend that there are 5,000 watches. Listing so many puts load on the members, so the page must wait until the
     // user asks for the list.

@@ -36,8 +36,13 @@ test('the finding about a stopped member is read, downloaded, muted and unmuted 
   await expect(heading).toContainText('1 critical problem.');
   await expect(page).toHaveTitle(/^1 problem · Health · /);
   await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', /problem/);
-  await expect(row).toContainText(/zk-\d is down.*Source: srvr.*You can start zk-\d/);
-  await expect(page.getByRole('region', { name: 'checks passed' })).toContainText('A leader is active');
+  await expect(row).toContainText(/zk-\d is down.*You can start zk-\d/);
+  await expect(row.getByTitle('Source: srvr')).toBeVisible();
+  const passed = page.getByRole('region', { name: 'checks passed' });
+  await expect(passed).toContainText('Disk sync time');
+  await expect(passed).not.toContainText('A leader is active');
+  await passed.getByRole('button', { name: 'Show all' }).click();
+  await expect(passed).toContainText('A leader is active');
   await expect(page.getByTestId('tile-quorum')).toHaveAttribute('data-state', 'now');
   await expect(page.getByTestId('tile-quorum')).toContainText('2 of 3');
   await expect(row).toContainText(/\d+ checks are limited to the members that respond/);

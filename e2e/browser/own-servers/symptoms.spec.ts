@@ -7,7 +7,7 @@ test('Health compares the embedded members, and shows a lost quorum as one probl
 }) => {
   const vivarium = await Vivarium.start('--members', '3');
   try {
-    await vivarium.open(page, '/c/local/health');
+    await vivarium.open(page, '/c/local/health?list=all');
     await expect(page.getByRole('region', { name: 'checks passed' })).toContainText(
       'Members have the same data',
     );

@@ -1,5 +1,5 @@
 import { Link, useNavigate, useSearch } from '@tanstack/react-router';
-import { ChevronDown, Clock, Hourglass, TriangleAlert } from 'lucide-react';
+import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
 import { useApplicationsTexts } from '../pages/applications/en.ts';
 import {
@@ -10,9 +10,8 @@ import { useFindingTexts } from '../shared/health/en.ts';
 import { currentEnsemble } from '../shared/http/address.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { escapeInvisible } from '../shared/path.ts';
-import buttonCss from '../shared/ui/button.module.css';
-import { Button } from '../shared/ui/button.tsx';
 import { Popup, type PopupProps, usePopup } from '../shared/ui/popup.tsx';
+import { StatusIcon } from '../shared/ui/status.tsx';
 import tabsCss from '../shared/ui/tabs.module.css';
 import { useCombobox } from '../shared/ui/use-combobox.ts';
 import css from './application-tabs.module.css';
@@ -37,47 +36,34 @@ export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) 
   const tApplications = useApplicationsTexts();
   const { listed = [] } = useSortedApplications();
   const { app } = useSearch({ strict: false });
-  const group = `${buttonCss.group} ${tabsCss.tabs}`;
   return (
     <nav aria-label={t('nav.tabs', { name: t('nav.applications') })} className={`${tabsCss.tabs} ${css.row}`}>
-      <div className={group}>
-        <Link
-          to="/c/$conn/applications"
-          params={{ conn: currentEnsemble }}
-          activeOptions={{ exact: true }}
-          className={buttonCss.option}
-          aria-current={app === undefined && !isOnRecipes ? 'page' : undefined}
-        >
-          {tApplications('all')}
-        </Link>
-      </div>
+      <Link
+        to="/c/$conn/applications"
+        params={{ conn: currentEnsemble }}
+        activeOptions={{ exact: true }}
+        aria-current={app === undefined && !isOnRecipes ? 'page' : undefined}
+      >
+        {tApplications('all')}
+      </Link>
       {listed.length >= LIST_FROM ? (
         <Chooser listed={listed} current={listed.find(({ id }) => id === app)} />
-      ) : listed.length === 0 ? null : (
-        <div className={`${group} ${css.tabs}`}>
-          {listed.map((each) => (
-            <Link
-              key={each.id}
-              {...linkOf(each.id)}
-              className={buttonCss.option}
-              title={escapeInvisible(each.root)}
-              aria-current={each.id === app ? 'page' : undefined}
-            >
-              <Face of={each} hasRoot={each.isNameShared} />
-            </Link>
-          ))}
-        </div>
+      ) : (
+        listed.map((each) => (
+          <Link
+            key={each.id}
+            {...linkOf(each.id)}
+            title={escapeInvisible(each.root)}
+            aria-current={each.id === app ? 'page' : undefined}
+          >
+            <Face of={each} hasRoot={each.isNameShared} />
+          </Link>
+        ))
       )}
-      <div className={group}>
-        <Link
-          {...linkTo(recipes)}
-          className={buttonCss.option}
-          aria-current={isOnRecipes ? 'page' : undefined}
-        >
-          {t(recipes.name)}
-          <Count of={recipes} />
-        </Link>
-      </div>
+      <Link {...linkTo(recipes)} aria-current={isOnRecipes ? 'page' : undefined}>
+        {t(recipes.name)}
+        <Count of={recipes} />
+      </Link>
     </nav>
   );
 }
@@ -85,13 +71,9 @@ export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) 
 function Face({ of, hasRoot }: { readonly of: ApplicationListItem; readonly hasRoot: boolean }) {
   const t = useFindingTexts();
   const { level, isPending, name, root } = of;
-  const confirmedIcon = level === 'now' ? TriangleAlert : Clock;
-  const Icon = isPending ? Hourglass : confirmedIcon;
   return (
     <>
-      {level === null ? null : (
-        <Icon size={13} className={css.mark} data-level={isPending ? undefined : level} />
-      )}
+      {level === null ? null : <StatusIcon level={isPending ? 'unknown' : level} />}
       {name}
       {hasRoot ? <span className={`mono ${css.root}`}>{escapeInvisible(root)}</span> : null}
       {level === null ? null : (
@@ -113,11 +95,11 @@ function Chooser({
   const marked = listed.filter(({ level, isPending }) => level !== null && !isPending).length;
   return (
     <>
-      <Button className={css.chooser} {...button}>
+      <button type="button" aria-current={current && 'page'} {...button}>
         {current && <Face of={current} hasRoot={current.isNameShared} />}
         <span className="soft cut">{t('chooser', { n: listed.length, marked })}</span>
         <ChevronDown size={13} />
-      </Button>
+      </button>
       {popup && <Choices {...popup} listed={listed} />}
     </>
   );

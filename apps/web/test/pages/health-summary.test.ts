@@ -69,13 +69,10 @@ describe('a tile of Health', () => {
     };
   }
 
-  it('has a check mark only if most of its checks have run, and counts the others', () => {
+  it('has a check mark only if most of its checks have run', () => {
     for (let ran = 0; ran < 6; ran += 1)
       for (let notRun = 0; notRun < 6; notRun += 1)
-        expect(summarizeArea('data', checksOf(ran, notRun), [])).toEqual({
-          state: ran > notRun ? 'passed' : 'unchecked',
-          count: notRun,
-        });
+        expect(summarizeArea('data', checksOf(ran, notRun), [])).toBe(ran > notRun ? 'passed' : 'unchecked');
   });
 
   it.each([
@@ -96,10 +93,6 @@ describe('a tile of Health', () => {
     };
     const current = Object.entries(withoutOutdated(figures, isLive, kind, translate(en)));
     expect(current.flatMap(([area, { value }]) => (value === null ? [] : area)).join(' ')).toBe(shown);
-  });
-
-  it('marks its count of pending problems if some are not listed', () => {
-    expect(summarizeArea('data', checksOf(5, 0), [pending('x', { hasMore: true })]).hasMore).toBe(true);
   });
 
   it('counts only the applications that have a finding, and calls none healthy', () => {
@@ -128,7 +121,7 @@ describe('a tile of Health', () => {
       finding('x', { mute }),
       finding('x', { symptomOf: 'other' }),
     ];
-    const states = problems.map((problem) => summarizeArea('data', checksOf(5, 0), [problem]).state);
+    const states = problems.map((problem) => summarizeArea('data', checksOf(5, 0), [problem]));
     expect(states).toEqual(['now', 'pending', 'muted', 'now']);
   });
 });
@@ -139,6 +132,6 @@ it('counts a check that passed on the responding members as passed, and leaves i
   const unchecked = [{ rule: 'lag', title: text, reason: text, setting: null, gaps, isPending: false }];
   const checks = { areas: { lag: 'latency' as const }, passed: [], unchecked };
   const partlyPassed = [{ rule: 'lag', title: text, summary: null, without: ['zk-3'] }];
-  expect(summarizeArea('latency', { ...checks, partlyPassed }, [])).toEqual({ state: 'passed', count: 0 });
-  expect(summarizeArea('latency', checks, [])).toEqual({ state: 'unchecked', count: 0 });
+  expect(summarizeArea('latency', { ...checks, partlyPassed }, [])).toBe('passed');
+  expect(summarizeArea('latency', checks, [])).toBe('unchecked');
 });

@@ -28,7 +28,7 @@ it('says in a finding what ZooKeeper did before an outage, but only if its start
     expect.stringContaining('ZooKeeper had no quorum for 25 s'),
   ]);
   expect(evidenceWith({ fromMs: 0 })).toEqual([
-    expect.stringContaining('ZooKeeper had no elections or quorum loss'),
+    expect.stringMatching(/\. ZooKeeper had no election or quorum loss in the \d+ s before this started\.$/),
   ]);
-  expect(evidenceWith({ fromMs: 130_000 })).toEqual([expect.not.stringContaining('When this started')]);
+  expect(evidenceWith({ fromMs: 130_000 })).toEqual([expect.not.stringContaining('this started')]);
 });

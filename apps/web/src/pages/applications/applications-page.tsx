@@ -12,6 +12,7 @@ import type { ApplicationsSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { ApplicationList } from './application-list.tsx';
 import css from './applications.module.css';
+import { LevelContext } from './cells.tsx';
 import { useApplicationsTexts } from './en.ts';
 import { Heading, Notes, Toolbar } from './heading.tsx';
 import { ApplicationLoading, ApplicationNotFound } from './placeholders.tsx';
@@ -32,7 +33,14 @@ export function ApplicationsPage() {
   const { app } = search;
   if (app !== undefined) return <Application key={app} id={app} {...{ shown, search, isPartial }} />;
   if (listed === undefined) return <ApplicationLoading error={error} />;
-  return <ApplicationList applications={listed} error={error} isPartial={isPartial} />;
+  return (
+    <ApplicationList
+      applications={listed}
+      error={error}
+      isPartial={isPartial}
+      preview={(id) => <Preview key={id} id={id} search={search} />}
+    />
+  );
 }
 
 interface ApplicationProps {
@@ -42,13 +50,37 @@ interface ApplicationProps {
   readonly isPartial: boolean;
 }
 
-function Application({ id, shown, search, isPartial }: ApplicationProps) {
-  const t = useApplicationsTexts();
+/** Returns the model of an application, its problems, and a function that changes the filters of its tables. */
+function useApplication(id: string) {
   const navigate = useNavigate({ from: '/c/$conn/applications' });
   const of = { id, at: usePastMoment()?.at ?? null };
   const { data: details, error } = useQuery(detailsQuery(of));
   const problems = useShownProblems(details);
   const level = levelOf(problems, useIsJudgedByHealth());
+  const go = (next: ApplicationsSearch) =>
+    void navigate({ search: (current: ApplicationsSearch) => ({ ...current, ...next }), replace: true });
+  return { of, details, error, problems, level, go };
+}
+
+function Preview({ id, search }: Pick<ApplicationProps, 'id' | 'search'>) {
+  const { of, details, error, level, go } = useApplication(id);
+  return (
+    <>
+      <ErrorNote error={error} />
+      {details === undefined ? null : (
+        <LevelContext value={level}>
+          {of.at === null ? <AgedNote readAtMs={details.readAtMs} /> : null}
+          <Notes details={details} isProbable={false} />
+          <Tables {...{ of, details, search, go }} />
+        </LevelContext>
+      )}
+    </>
+  );
+}
+
+function Application({ id, shown, search, isPartial }: ApplicationProps) {
+  const t = useApplicationsTexts();
+  const { of, details, error, problems, level, go } = useApplication(id);
   if (error !== null && faultOf(error).code === 'NOT_FOUND')
     return (
       <ApplicationNotFound
@@ -58,18 +90,18 @@ function Application({ id, shown, search, isPartial }: ApplicationProps) {
       />
     );
   if (details === undefined) return <ApplicationLoading error={error} />;
-  const go = (next: ApplicationsSearch) =>
-    void navigate({ search: (current: ApplicationsSearch) => ({ ...current, ...next }), replace: true });
   return (
-    <div className={css.page} data-level={level}>
+    <LevelContext value={level}>
       <Toolbar details={details} />
       <Heading details={details} problems={problems} hasFailed={error !== null} />
-      {of.at === null ? <AgedNote readAtMs={details.readAtMs} /> : null}
-      <ErrorNote error={error} />
-      {of.at === null ? <TryProcesses root={details.root} /> : null}
-      <ProblemsPane problems={problems} />
-      <Notes details={details} isProbable={shown?.certainty === 'probable'} />
-      <Tables {...{ of, details, search, go }} />
-    </div>
+      <div className={`page ${css.page}`}>
+        {of.at === null ? <AgedNote readAtMs={details.readAtMs} /> : null}
+        <ErrorNote error={error} />
+        {of.at === null ? <TryProcesses root={details.root} /> : null}
+        <ProblemsPane problems={problems} />
+        <Notes details={details} isProbable={shown?.certainty === 'probable'} />
+        <Tables {...{ of, details, search, go }} />
+      </div>
+    </LevelContext>
   );
 }

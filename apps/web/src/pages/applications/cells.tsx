@@ -1,11 +1,12 @@
 import type { ApplicationDetails, CopyState, ProcessRow, UnitRow } from '@vivarium/contract';
-import { CircleHelp, CirclePause, CircleX, Clock, type LucideIcon, RotateCw, Star } from 'lucide-react';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { createContext, type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatBytes, formatCount, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { SearchField } from '../../shared/ui/field.tsx';
+import { Glyph } from '../../shared/ui/glyph.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
@@ -85,51 +86,40 @@ export function nameColumn<Row extends { readonly name: string; readonly path: s
   };
 }
 
-const GLYPHS = {
-  leader: Star,
-  working: null,
-  recovering: RotateCw,
-  disabled: CirclePause,
-  down: CircleX,
-  unknown: CircleHelp,
-  behind: Clock,
-} satisfies Record<string, LucideIcon | null>;
-export type Tone = keyof typeof GLYPHS;
+export type Tone = CopyState | 'behind';
 
-/** A state in words, with the glyph and the colour of its tone. */
+/** The level of the application's worst finding. Only a finding marks what is missing, and always with its level. */
+export const LevelContext = createContext<'now' | 'soon' | undefined>(undefined);
+
+/** A state in words, with the mark of its tone. */
 export function State({ tone, children }: { readonly tone: Tone; readonly children: ReactNode }) {
-  const Glyph = GLYPHS[tone];
+  const level = use(LevelContext);
   return (
-    <span className={css.state} data-tone={tone}>
-      {Glyph && <Glyph size={12} strokeWidth={2} aria-hidden="true" />}
+    <span className={css.state}>
+      {tone === 'leader' ? <Glyph kind="leader" size={13} /> : null}
+      {tone === 'unknown' ? <StatusIcon level="unknown" /> : null}
+      {(tone === 'down' || tone === 'behind') && level !== undefined ? <StatusIcon level={level} /> : null}
       {children}
     </span>
   );
 }
 
-interface CopyChipProps {
+interface CopyNameProps {
   readonly state: CopyState;
-  /** The process that holds the copy. Without it, the chip names its state, as in a legend. */
-  readonly process?: string;
+  /** The process that holds the copy. */
+  readonly process: string;
   readonly path?: string | null;
 }
 
-export function CopyChip({ state, process, path = null }: CopyChipProps) {
+/** Names a copy of a unit by its process, and says its state unless it is working. */
+export function CopyName({ state, process, path = null }: CopyNameProps) {
   const word = useApplicationsTexts()(`copy.${state}`);
-  const title = process === undefined ? word : `${escapeInvisible(process)}: ${word}`;
-  const face = (
+  const name = <span className="mono">{escapeInvisible(process)}</span>;
+  return (
     <State tone={state}>
-      {process === undefined ? word : escapeInvisible(process)}
-      {process === undefined ? null : <span className="unseen"> ({word})</span>}
+      {path === null ? name : <ZnodeLink path={path}>{name}</ZnodeLink>}
+      <span className={state === 'leader' || state === 'working' ? 'unseen' : 'soft'}> ({word})</span>
     </State>
-  );
-  const chipProps = { className: `mono ${css.chip}`, title, 'data-state': state };
-  return path === null ? (
-    <span {...chipProps}>{face}</span>
-  ) : (
-    <ZnodeLink path={path} {...chipProps}>
-      {face}
-    </ZnodeLink>
   );
 }
 

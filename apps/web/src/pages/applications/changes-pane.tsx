@@ -29,11 +29,7 @@ export function ChangesPane({ id, untilMs }: { readonly id: string; readonly unt
   const timeText = useTimeText();
   const { data, error } = useQuery(changesQuery(id, untilMs, () => dayUntil(untilMs)));
   const entries = data?.entries.filter((entry) => entry.kind === 'application').reverse();
-  const none = (): string => {
-    const { fromMs = 0, toMs = 0, watchedFromMs = 0 } = data ?? {};
-    if (watchedFromMs > toMs) return t('changes.noneThen');
-    return t('changes.none', { time: formatTimestamp(Math.max(fromMs, watchedFromMs)) });
-  };
+  if (error === null && !entries?.length) return null;
   const all = (
     <Link
       to="/c/$conn/activity"
@@ -44,14 +40,14 @@ export function ChangesPane({ id, untilMs }: { readonly id: string; readonly unt
     </Link>
   );
   return (
-    <Pane title={t('changes')} caption={t('changes.order')} end={all} className={css.changes}>
+    <Pane title={t('changes')} end={all} className={css.changes}>
       <Table
         label={t('changes')}
         rows={entries}
         error={error}
         rowKey={({ atMs, what, text }) => `${atMs} ${what} ${text.en}`}
-        className={entries?.length ? css.entries : undefined}
-        empty={none()}
+        className={css.entries}
+        isHeadUnseen
         columns={[
           {
             head: t('changes.time'),
@@ -74,7 +70,7 @@ function Change({ entry }: { readonly entry: ApplicationEntry }) {
   return (
     <>
       {local(text)}
-      <small>
+      <div className="label">
         {failover === null ? (
           local(zookeeper.text)
         ) : (
@@ -82,7 +78,7 @@ function Change({ entry }: { readonly entry: ApplicationEntry }) {
             {local(zookeeper.text)}
           </Link>
         )}
-      </small>
+      </div>
     </>
   );
 }

@@ -15,13 +15,14 @@ import { spanText } from '../../shared/i18n/span-text.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
+import { Button } from '../../shared/ui/button.tsx';
 import { SessionName } from '../../shared/ui/links.tsx';
 import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import css from './applications.module.css';
 import {
-  CopyChip,
+  CopyName,
   GLYPH,
   nameColumn,
   State,
@@ -82,7 +83,9 @@ export function useProcessColumns(
         </>
       ),
       width: widthOf(
-        rows.map((row) => `${GLYPH}${stateText(row)}${mayForget(row) ? ` ${tApplications('forget')}` : ''}`),
+        rows.map(
+          (row) => `${GLYPH}${stateText(row)}${mayForget(row) ? `${GLYPH}${tApplications('forget')}` : ''}`,
+        ),
       ),
     },
     ...own,
@@ -130,15 +133,15 @@ function Forget({ id, process }: { readonly id: string; readonly process: string
       },
     );
   return (
-    <button
-      type="button"
+    <Button
+      variant="quiet"
       className={css.forget}
       disabled={disabledReason !== null || isPending}
       title={disabledReason ?? t('forget.hint', { name })}
       onClick={() => void forget()}
     >
       {t('forget')}
-    </button>
+    </Button>
   );
 }
 
@@ -174,10 +177,10 @@ export function useUnitColumns({ units }: ApplicationDetails, rows: readonly Uni
         copies.length === 0 ? (
           <UnknownValue />
         ) : (
-          <span className={css.chips}>
+          <span className={`row ${css.copies}`}>
             {copies.map((copy, nth) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: a process can hold several copies of a unit.
-              <CopyChip key={nth} {...copy} />
+              <CopyName key={nth} {...copy} />
             ))}
             {moreCopies === 0 ? null : <span className="soft">{t('copies.more', { n: moreCopies })}</span>}
           </span>

@@ -1,5 +1,4 @@
 import type { ApplicationDetails } from '@vivarium/contract';
-import { ListTree } from 'lucide-react';
 import { useState } from 'react';
 import { forgetMutation } from '../../shared/api/application-page.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
@@ -21,6 +20,7 @@ import css from './applications.module.css';
 import { useApplicationsTexts } from './en.ts';
 import { claimOf, isMuted, type ShownProblem, useIsJudgedByHealth } from './shown-problems.ts';
 import { useIsOutdated } from './use-is-outdated.ts';
+import { withoutRepeats } from './without-repeats.ts';
 
 interface DetailsProps {
   readonly details: ApplicationDetails;
@@ -46,30 +46,18 @@ export function Heading({ details, problems, hasFailed }: HeadingProps) {
     worst && claim === 'muted'
       ? null
       : claim && tApplications(`claim.${claim}`, { name: local(details.name), n: problems.length });
+  const titles = problems.map(({ text }) => local(text));
+  const summary = withoutRepeats(local(details.summary), titles);
   return (
-    <h1
-      className={css.heading}
-      data-testid="application-verdict"
-      data-state={isPending ? 'pending' : (worst?.level ?? claim ?? 'none')}
-    >
-      {first === null ? null : <strong>{first + t('between.sentences')}</strong>}
-      {withLeaders(local(details.summary), details.leaders.map(escapeInvisible)).map((part, nth) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence have no other identity.
-        <span key={nth} className={nth % 2 === 1 ? css.leader : undefined}>
-          {part}
-        </span>
-      ))}
-    </h1>
+    <div className="heading">
+      <h1
+        data-testid="application-verdict"
+        data-state={isPending ? 'pending' : (worst?.level ?? claim ?? 'none')}
+      >
+        {[first, summary].filter(Boolean).join(t('between.sentences')) || local(details.name)}
+      </h1>
+    </div>
   );
-}
-
-/** Splits a text so that each second part is a leader's name. A bare number is left alone, because it may be a count. */
-export function withLeaders(text: string, leaders: readonly string[]): string[] {
-  const names = leaders
-    .filter((name) => /\D/.test(name))
-    .sort((a, b) => b.length - a.length)
-    .map((name) => name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
-  return names.length === 0 ? [text] : text.split(new RegExp(`(?<![\\w-])(${names.join('|')})(?![\\w-])`));
 }
 
 /** The age of the data and the actions on the application, beside the tabs. */
@@ -83,7 +71,7 @@ export function Toolbar({ details }: DetailsProps) {
   return (
     <>
       <BesideTabs>
-        <div className={css.tools} data-keeps-width>
+        <div className={`row ${css.tools}`} data-keeps-width>
           {isLive ? <Age readAtMs={details.readAtMs} /> : null}
           {isLive && !isForgotten && processes?.live === 0 ? (
             <Button disabledReason={disabledReason} onClick={() => setForgetting(true)}>
@@ -91,7 +79,6 @@ export function Toolbar({ details }: DetailsProps) {
             </Button>
           ) : null}
           <ZnodeLink path={root} className={buttonClass()} title={escapeInvisible(root)}>
-            <ListTree size={13} />
             <span>
               {before}
               <span className="mono">{shortPath(escapeInvisible(root), 22)}</span>
@@ -110,7 +97,7 @@ function Age({ readAtMs }: { readonly readAtMs: number }) {
   const tApplications = useApplicationsTexts();
   const nowMs = useServerNowMs();
   return (
-    <span className={`caption ${css.age}`}>
+    <span className={`label ${css.age}`} title={tApplications('read.hint')}>
       {tApplications('read', { age: formatAge(nowMs - readAtMs, t) })}
     </span>
   );

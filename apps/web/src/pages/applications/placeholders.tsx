@@ -2,7 +2,8 @@ import { useLocation } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import css from './applications.module.css';
+import { Heading } from '../../shared/ui/page-heading.tsx';
+import { Panes } from '../../shared/ui/pane.tsx';
 import { useApplicationsTexts } from './en.ts';
 
 /** Stands in for an application until it has been read, or says why it cannot be read. */
@@ -10,12 +11,10 @@ export function ApplicationLoading({ error }: { readonly error: Error | null }) 
   const t = useApplicationsTexts();
   return (
     <>
-      <div className="heading">
-        <h1 className="soft">{t(error === null ? 'reading' : 'unreadable')}</h1>
-      </div>
-      <div className={css.instead}>
+      <Heading>{t(error === null ? 'reading' : 'unreadable')}</Heading>
+      <Panes>
         <ErrorNote error={error} />
-      </div>
+      </Panes>
     </>
   );
 }
@@ -33,14 +32,10 @@ export function ApplicationNotFound({ title, why, isPartial }: AbsentProps) {
   const tApplications = useApplicationsTexts();
   return (
     <>
-      <div className="heading">
-        <h1>
-          <strong>{title}</strong>
-        </h1>
-      </div>
-      <p className={`soft ${css.instead}`}>
-        {isPartial ? why + t('between.sentences') + tApplications('partial') : why}
-      </p>
+      <Heading>{title}</Heading>
+      <Panes>
+        <p className="soft">{isPartial ? why + t('between.sentences') + tApplications('partial') : why}</p>
+      </Panes>
     </>
   );
 }

@@ -31,7 +31,7 @@ export function ProblemsPane({ problems }: { readonly problems: readonly ShownPr
   return (
     <>
       {problems.length === 0 ? null : (
-        <Pane title={t('findings')} head={null} className={css.pane}>
+        <Pane title={t('findings')} head={null}>
           <FaultNote fault={fault} />
           <ul>
             {problems.slice(0, isOpen ? undefined : SHOWN_AT_FIRST).map((problem) => (
@@ -39,12 +39,7 @@ export function ProblemsPane({ problems }: { readonly problems: readonly ShownPr
             ))}
           </ul>
           {more > 0 ? (
-            <Button
-              variant="quiet"
-              className={css.more}
-              aria-expanded={isOpen}
-              onClick={() => setOpen(!isOpen)}
-            >
+            <Button variant="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
               {isOpen ? t('findings.fewer') : t('findings.more', { n: more })}
             </Button>
           ) : null}
@@ -74,7 +69,7 @@ function Problem({ problem, muting }: ProblemProps) {
     <li className={css.problem} data-rule={finding?.rule} data-urgent={isUrgent}>
       <div className={css.when}>
         <FindingLevelLabel level={level} isPending={isPending} />
-        <span className="soft">
+        <span className="label">
           {finding && tApplications('seen.since', { time: formatShortStamp(finding.sinceMs) })}
           {finding === null &&
             (pending ? <PendingLabel problem={pending} /> : tApplications(isPast ? 'seen.then' : 'seen.now'))}

@@ -1,35 +1,32 @@
-import type { ApplicationDetails, BacklogRow, CopyState, ProcessRow, UnitRow } from '@vivarium/contract';
+import type { ApplicationDetails, BacklogRow, ProcessRow, UnitRow } from '@vivarium/contract';
 import { X } from 'lucide-react';
-import { type CSSProperties, type ReactNode, useState } from 'react';
+import { type CSSProperties, useState } from 'react';
 import type { ApplicationAt } from '../../shared/api/application-page.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { escapeInvisible } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { LongTable } from '../../shared/ui/table/long-table.tsx';
-import type { Column } from '../../shared/ui/table/table.tsx';
+import { LongTable, type LongTableProps } from '../../shared/ui/table/long-table.tsx';
+import { type Column, Table } from '../../shared/ui/table/table.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
 import type { ApplicationsSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import css from './applications.module.css';
-import { CopyChip, Filter } from './cells.tsx';
+import { Filter, State } from './cells.tsx';
 import { ChangesPane } from './changes-pane.tsx';
 import { useBacklogColumns, useProcessColumns, useUnitColumns } from './columns.tsx';
 import { useApplicationsTexts } from './en.ts';
 import { keyOf, type RowHold, type Rows, useRows } from './use-rows.ts';
 
-/** Numbers of processes and of backlogs that are shown without scrolling. */
-const PROCESS_LINES = 8;
-const BACKLOG_LINES = 4;
+/** Number of rows that are shown without scrolling. */
+const SHORT_ROWS = 8;
 /** Least width of a column that has none of its own, such as the copies of a unit, px. */
 const FLEXIBLE_PX = 200;
 /** Least width of the panes beside the units, px. */
 const SIDE_PX = 350;
 /** Room for a pane's borders, its scrollbar and its share of the gap, px. */
 const FRAME_PX = 24;
-/** On phones, each row of a wider table takes three lines, px. */
-const WIDE_PX = 620;
 
 interface TablesProps {
   readonly of: ApplicationAt;
@@ -60,21 +57,14 @@ export function Tables(props: TablesProps) {
   const processesPx = useWidest(processColumns);
   const unitsPx = useWidest(unitColumns);
   const backlogsPx = useWidest(details.backlogs === null ? [] : backlogColumns);
-  const isAbove = processesPx + unitsPx > width;
-  const sidePx = Math.max(SIDE_PX, backlogsPx, isAbove ? 0 : processesPx);
+  const sidePx = Math.max(SIDE_PX, backlogsPx, processesPx);
   // Tables lie beside each other only if none of them has to scroll sideways for it.
   const leadsWithUnits = details.units?.areServices === true;
   const isStacked = details.units === null || leadsWithUnits || sidePx + unitsPx > width;
   const unitsPane = <UnitsPane {...props} rows={units} columns={unitColumns} />;
   const style = { '--side': `${sidePx}fr`, '--units': `${unitsPx}fr` };
   return (
-    <div
-      ref={box}
-      className={css.tables}
-      data-layout={isStacked ? 'stacked' : isAbove ? 'above' : 'beside'}
-      data-wide={processesPx > WIDE_PX}
-      style={style as CSSProperties}
-    >
+    <div ref={box} className={css.tables} data-stacked={isStacked} style={style as CSSProperties}>
       {leadsWithUnits ? unitsPane : null}
       <div className={`column ${css.side}`}>
         <ProcessesPane {...props} rows={processes} columns={processColumns} />
@@ -94,26 +84,28 @@ function useWidest<Row>(columns: readonly Column<Row>[]): number {
   return widest;
 }
 
-interface LinesProps {
-  readonly rows: number;
+interface LinesProps<Row> extends LongTableProps<Row> {
+  /** Number of rows without a filter. */
+  readonly total: number;
   readonly hold: RowHold;
-  readonly children: ReactNode;
 }
 
-/** Gives a long table the height of at least `rows` rows and its heading, and holds their order under the pointer. */
-function Lines({ rows, hold, children }: LinesProps) {
+/** Shows a short table whole. A long one scrolls, and holds the order of its rows under the pointer. */
+function Lines<Row>({ total, hold, ...table }: LinesProps<Row>) {
   const t = useApplicationsTexts();
+  const { rows } = table;
+  if (total <= SHORT_ROWS && (rows === undefined || !('onRange' in rows)))
+    return <Table {...table} rows={rows} isStacked />;
   return (
     <div
       className={css.lines}
-      style={{ '--rows': rows } as CSSProperties}
       onPointerMove={({ pointerType }) => pointerType !== 'touch' && hold.begin()}
       onPointerLeave={hold.release}
       onScrollCapture={hold.release}
     >
-      {children}
+      <LongTable {...table} isStacked />
       {hold.isBehind ? (
-        <Button variant="primary" className={css.behind} onClick={hold.release}>
+        <Button className={css.behind} onClick={hold.release}>
           {t('behind')}
         </Button>
       ) : null}
@@ -132,25 +124,24 @@ function ProcessesPane({ details: { processes, units }, search, go, rows, column
     <Pane
       title={title}
       caption={t('processes', { live, gone, other: total - live - gone })}
-      className={css.processes}
+      className={total > SHORT_ROWS ? css.long : undefined}
       end={
-        (total > PROCESS_LINES || search.pq !== undefined) && (
+        (total > SHORT_ROWS || search.pq !== undefined) && (
           <Filter label={t('filter.processes')} value={search.pq} onText={(pq) => go({ pq })} />
         )
       }
     >
-      <Lines hold={rows.hold} rows={Math.min(total, PROCESS_LINES)}>
-        <LongTable
-          {...rows.table}
-          label={title}
-          columns={columns}
-          current={currentKey(rows.first, search.process)}
-          rowData={({ state }) => ({ 'data-state': state })}
-          empty={t(search.pq === undefined ? 'processes.none' : 'noMatch')}
-          isStacked
-          onOpen={units !== null ? choose : undefined}
-        />
-      </Lines>
+      <Lines
+        hold={rows.hold}
+        total={total}
+        {...rows.table}
+        label={title}
+        columns={columns}
+        current={currentKey(rows.first, search.process)}
+        rowData={({ state }) => ({ 'data-state': state })}
+        empty={t(search.pq === undefined ? 'processes.none' : 'noMatch')}
+        onOpen={units !== null ? choose : undefined}
+      />
     </Pane>
   );
 }
@@ -167,22 +158,19 @@ function BacklogsPane({ details: { backlogs }, rows, columns }: PaneProps<Backlo
   return (
     <Pane
       title={t('backlogs')}
-      caption={total > BACKLOG_LINES ? t('backlogs.count', { n: total, problems }) : null}
+      caption={total > SHORT_ROWS ? t('backlogs.count', { n: total, problems }) : null}
     >
-      <Lines hold={rows.hold} rows={Math.min(total, BACKLOG_LINES)}>
-        <LongTable
-          {...rows.table}
-          label={t('backlogs')}
-          columns={columns}
-          empty={t('backlogs.none')}
-          isStacked
-        />
-      </Lines>
+      <Lines
+        hold={rows.hold}
+        total={total}
+        {...rows.table}
+        label={t('backlogs')}
+        columns={columns}
+        empty={t('backlogs.none')}
+      />
     </Pane>
   );
 }
-
-const COPY_STATES: readonly CopyState[] = ['leader', 'working', 'recovering', 'disabled', 'down', 'unknown'];
 
 function UnitsPane({ details: { units }, search, go, rows, columns }: PaneProps<UnitRow>) {
   const t = useApplicationsTexts();
@@ -191,13 +179,13 @@ function UnitsPane({ details: { units }, search, go, rows, columns }: PaneProps<
   const { q, process, only } = search;
   const title = local(units.title);
   const isNarrowed = q !== undefined || process !== undefined;
-  const seen = new Set(rows.first.flatMap(({ copies }) => copies.map(({ state }) => state)));
+  const hasLeaders = rows.first.some(({ copies }) => copies.some(({ state }) => state === 'leader'));
   const head = (
-    <header className={css.head}>
+    <header className={`row ${css.head}`}>
       <h2>{title}</h2>
-      <span className="caption">
-        {isNarrowed && rows.total !== undefined ? t('matches', { n: rows.total }) : t('order')}
-      </span>
+      {isNarrowed && rows.total !== undefined ? (
+        <span className="label">{t('matches', { n: rows.total })}</span>
+      ) : null}
       {process === undefined ? null : (
         <Button aria-pressed title={t('process.clear')} onClick={() => go({ process: undefined })}>
           <span className="cut">{t('process.only', { name: escapeInvisible(process) })}</span>
@@ -217,21 +205,18 @@ function UnitsPane({ details: { units }, search, go, rows, columns }: PaneProps<
     </header>
   );
   return (
-    <Pane title={title} head={head} className={css.units}>
-      <Lines hold={rows.hold} rows={Math.min(units.total, PROCESS_LINES)}>
-        <LongTable
-          {...rows.table}
-          label={title}
-          columns={columns}
-          rowData={({ status }) => ({ 'data-status': status })}
-          empty={t(isNarrowed ? 'noMatch' : only === undefined ? 'units.none' : 'units.noProblems')}
-          isStacked
-        />
-      </Lines>
-      <p className={css.legend}>
-        {COPY_STATES.filter((state) => seen.has(state)).map((state) => (
-          <CopyChip key={state} state={state} />
-        ))}
+    <Pane title={title} head={head} className={units.total > SHORT_ROWS ? css.long : undefined}>
+      <Lines
+        hold={rows.hold}
+        total={units.total}
+        {...rows.table}
+        label={title}
+        columns={columns}
+        rowData={({ status }) => ({ 'data-status': status })}
+        empty={t(isNarrowed ? 'noMatch' : only === undefined ? 'units.none' : 'units.noProblems')}
+      />
+      <p className={`row label ${css.legend}`}>
+        {hasLeaders ? <State tone="leader">{t('copy.leader')}</State> : null}
         {units.legend === null ? null : <span>{local(units.legend)}</span>}
       </p>
     </Pane>

@@ -1,15 +1,18 @@
 import type { HealthView, PassedCheck } from '@vivarium/contract';
-import { Check, Hourglass } from 'lucide-react';
 import { AlertRules } from '../../shared/alerts/alert-rules.tsx';
 import { useShortText } from '../../shared/health/finding-parts.tsx';
 import { withoutOutageGaps } from '../../shared/health/unchecked-groups.ts';
 import { formatAge } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { SegmentedControl } from '../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
+import { AlertLinks } from './alert-links.tsx';
 import { useHealthTexts } from './en.ts';
 import css from './health.module.css';
+import { OLD_MS } from './tile-figures.ts';
+import { UncheckedLink } from './unchecked-link.tsx';
 import { useHealthSearch } from './use-health-search.ts';
 
 interface CheckRow {
@@ -22,8 +25,16 @@ interface CheckRow {
   readonly isRunning?: boolean;
 }
 
-/** A reading shows its age from here on, ms. */
-const OLD_MS = 60_000;
+/** These rules report only how much they checked, or a figure that a tile or another rule already shows. */
+const WITHOUT_OWN_FIGURE = [
+  'data-lost',
+  'counter-overflow',
+  'leaked-znodes',
+  'open-acls',
+  'small-heap',
+  'member-silent',
+  'even-voters',
+];
 
 const passedOf = ({ passed, partlyPassed = [] }: HealthView): PassedCheck[] => [...passed, ...partlyPassed];
 
@@ -34,23 +45,29 @@ export function ChecksPane({ checks }: { readonly checks: HealthView }) {
   const choice = (
     <SegmentedControl
       label={t('list')}
-      value={list}
+      value={list === 'alerts' ? list : 'checks'}
       options={(['checks', 'alerts'] as const).map((value) => ({ value, text: t(`list.${value}`) }))}
       onChoose={(next) => go({ list: next === 'alerts' ? next : undefined })}
     />
   );
   const title = list === 'alerts' ? t('list.alerts') : t('passed', { n: passedOf(checks).length });
   return (
-    <Pane title={title} end={choice} className={css.checks}>
+    <Pane title={title} end={choice}>
+      <div className={`note row ${css.links}`}>
+        {list === 'alerts' ? null : <UncheckedLink checks={checks} />}
+        <AlertLinks hasSetup={list === 'alerts'} />
+      </div>
       {list === 'alerts' ? <AlertRules checks={checks} /> : <ChecksTable checks={checks} />}
     </Pane>
   );
 }
 
+/** Shows the checks that have a measured value, and the others on request. */
 function ChecksTable({ checks }: { readonly checks: HealthView }) {
   const t = useHealthTexts();
   const tShared = useTranslate();
   const local = useShortText();
+  const [{ list }, go] = useHealthSearch();
   const passed = passedOf(checks).map(
     ({ rule, title, summary, summaryLimit, readAtMs, without }): CheckRow => ({
       rule,
@@ -76,21 +93,36 @@ function ChecksTable({ checks }: { readonly checks: HealthView }) {
       }),
     );
   const figuresIn = ({ measured, limit }: CheckRow): number => [measured, limit].filter(Boolean).length;
+  const all = [...passed.toSorted((a, b) => figuresIn(b) - figuresIn(a)), ...running];
+  const measured = all.filter((row) => row.measured !== undefined && !WITHOUT_OWN_FIGURE.includes(row.rule));
+  const canFold = measured.length > 0 && measured.length < all.length;
+  const isFolded = canFold && list !== 'all';
   const name = ({ title, notes, isRunning = false }: CheckRow) => (
-    <span className={css.check} data-passed={!isRunning}>
-      {isRunning ? <Hourglass size={14} /> : <Check size={14} />}
+    <span className={css.check}>
+      <StatusIcon level={isRunning ? 'unknown' : 'ok'} />
       <span>
-        {title} {notes.length === 0 ? null : <span className={css.detail}>{notes.join(' · ')}</span>}
+        {title} {notes.length === 0 ? null : <span className="label">{notes.join(' · ')}</span>}
       </span>
     </span>
   );
   return (
     <Table
       label={t('list.checks')}
-      rows={[...passed.toSorted((a, b) => figuresIn(b) - figuresIn(a)), ...running]}
+      rows={isFolded ? measured : all}
       rowKey={({ rule }) => rule}
       empty={t('passed.none')}
       isUrgent
+      end={
+        canFold && (
+          <Button
+            variant="quiet"
+            aria-expanded={!isFolded}
+            onClick={() => go({ list: isFolded ? 'all' : undefined })}
+          >
+            {t(isFolded ? 'passed.all' : 'passed.fewer')}
+          </Button>
+        )
+      }
       columns={[
         { head: t('column.check'), cell: name, fit: 'wrap' },
         { head: t('column.measured'), cell: ({ measured }) => measured ?? '', variant: 'number' },
@@ -98,7 +130,7 @@ function ChecksTable({ checks }: { readonly checks: HealthView }) {
           head: t('column.limit'),
           cell: ({ limit }) => limit ?? '',
           variant: 'number',
-          className: css.limit,
+          className: 'faint',
         },
       ]}
     />

@@ -10,7 +10,7 @@ import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import { useHealthTexts } from './en.ts';
-import css from './explain-dialog.module.css';
+import css from './health.module.css';
 
 /** Explains pasted lines of a server's log. */
 export function ExplainDialog({ onClose }: { readonly onClose: () => void }) {
@@ -27,7 +27,7 @@ export function ExplainDialog({ onClose }: { readonly onClose: () => void }) {
   const isCurrent = requested === text && !isPending;
   return (
     <Dialog title={t('explain')} onClose={onClose}>
-      <Form className={css.form} onSubmit={onSubmit}>
+      <Form className="field" onSubmit={onSubmit}>
         <textarea
           className="mono"
           rows={8}
@@ -38,14 +38,16 @@ export function ExplainDialog({ onClose }: { readonly onClose: () => void }) {
           value={text}
           onChange={(event) => setText(event.target.value)}
         />
-        <Button type="submit" disabled={isTooLong || isPending || text.trim() === ''}>
-          {t('explain.submit')}
-        </Button>
-        {isTooLong ? (
-          <span role="alert">{t('explain.tooLong', { n: PASTED_CHARS_MAX })}</span>
-        ) : (
-          <span className="caption">{t('explain.private')}</span>
-        )}
+        <div className="row">
+          <Button type="submit" disabled={isTooLong || isPending || text.trim() === ''}>
+            {t('explain.submit')}
+          </Button>
+          {isTooLong ? (
+            <span role="alert">{t('explain.tooLong', { n: PASTED_CHARS_MAX })}</span>
+          ) : (
+            <span className="label">{t('explain.private')}</span>
+          )}
+        </div>
       </Form>
       <div aria-live="polite">
         {isCurrent && fault !== null ? <FaultNote fault={fault} /> : null}
@@ -64,7 +66,7 @@ function Causes({ entries, causes }: ExplainedLines) {
   return causes.map(({ id, text, evidence, consequence, isOver, ...fix }) => (
     <div key={id} className={css.cause}>
       <h3>{local(text)}</h3>
-      <p className={`mono ${css.evidence}`}>{local(evidence)}</p>
+      <p className="mono soft">{local(evidence)}</p>
       {isOver ? <p>{t('explain.over')}</p> : null}
       <p>{local(consequence)}</p>
       <div>

@@ -46,13 +46,13 @@ export function FindingRow({ row, muting, isOpenByDefault, children }: FindingRo
     >
       <div className={css.line}>
         <button type="button" {...ROW_MARK} aria-expanded={isOpen} onClick={() => setChosen(!isOpen)}>
+          <ChevronRight size={15} className={css.chevron} />
           <FindingLevelLabel level={first.level} isPending={isPending} />
           <span className={css.text}>{textOf(row)}</span>
           {isPending ? <PendingLabel problem={first} /> : null}
           {isPending || first.level === 'advice' ? null : <SeenFor sinceMs={first.sinceMs} />}
-          <ChevronRight size={15} className={css.chevron} />
         </button>
-        {isOpen && !isPending ? <MuteButtons items={muting} isIconOnly /> : null}
+        {isPending ? null : <MuteButtons items={muting} />}
       </div>
       <div className={css.details} hidden={!isOpen}>
         <Explanation row={row} />
@@ -67,7 +67,7 @@ function SeenFor({ sinceMs }: Pick<Finding, 'sinceMs'>) {
   const t = useHealthTexts();
   const spanText = useSpanText();
   const time = useClockValue((nowMs) => spanText(nowMs - sinceMs));
-  return <span className={css.age}>{t('seenFor', { time })}</span>;
+  return <span className="label">{t('seenFor', { time })}</span>;
 }
 
 function Explanation({ row }: Pick<FindingRowProps, 'row'>) {
@@ -79,17 +79,16 @@ function Explanation({ row }: Pick<FindingRowProps, 'row'>) {
     ...new Map(row.map((each) => [keyOf(each), each])).values(),
   ];
   const notes = [
-    t('source', { source: short(source) }),
     t('since', { time: formatShortStamp(sinceMs) }),
     ...(dueMs === null ? [] : [t('due', { time: formatShortStamp(dueMs) })]),
   ];
   return (
     <dl>
-      <dt>{t('evidence')}</dt>
+      <dt title={t('source', { source: short(source) })}>{t('evidence')}</dt>
       {row.map((each) => (
         <dd key={each.id}>
           <FindingSubjectLink finding={each} /> · {short(each.evidence)}
-          {each === row.at(-1) ? <small> {notes.join(' · ')}</small> : null}
+          {each === row.at(-1) ? <span className="label"> {notes.join(' · ')}</span> : null}
         </dd>
       ))}
       <dt>{t('impact')}</dt>

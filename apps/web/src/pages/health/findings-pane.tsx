@@ -10,7 +10,6 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { type FindingGroup, joinAlike } from './alike-advice.ts';
 import { useHealthTexts } from './en.ts';
 import { FindingRow } from './finding-row.tsx';
-import css from './findings.module.css';
 import { OutageGaps } from './outage-gaps.tsx';
 import { Symptoms } from './symptoms.tsx';
 import { useHealthSearch } from './use-health-search.ts';
@@ -41,17 +40,15 @@ export function FindingsPane({ checks }: { readonly checks: HealthView | undefin
   useListKeys(list);
   const hasChoice = rows.muted.length > 0 || show === 'muted';
   const choice = hasChoice && (
-    <div className={css.choice}>
-      <SegmentedControl
-        label={t('show')}
-        value={show}
-        options={(['open', 'muted'] as const).map((value) => ({
-          value,
-          text: t(`show.${value}`, { n: rows[value].length }),
-        }))}
-        onChoose={(next) => go({ show: next === 'muted' ? next : undefined })}
-      />
-    </div>
+    <SegmentedControl
+      label={t('show')}
+      value={show}
+      options={(['open', 'muted'] as const).map((value) => ({
+        value,
+        text: t(`show.${value}`, { n: rows[value].length }),
+      }))}
+      onChoose={(next) => go({ show: next === 'muted' ? next : undefined })}
+    />
   );
   const symptomsOf = (cause: Finding) => {
     const symptoms = all.filter(({ symptomOf }) => symptomOf === cause.id);
@@ -60,7 +57,7 @@ export function FindingsPane({ checks }: { readonly checks: HealthView | undefin
   return (
     <>
       {causes.length === 0 && !hasChoice ? null : (
-        <Pane title={t('findings')} head={choice}>
+        <Pane title={t('findings')} end={choice}>
           <FaultNote fault={fault} />
           {show === 'muted' && rows.muted.length === 0 ? <p className="note">{t('none.muted')}</p> : null}
           <ul ref={list}>

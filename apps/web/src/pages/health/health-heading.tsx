@@ -6,22 +6,26 @@ import { useClockValue } from '../../shared/stores/clock.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { useHealthTexts } from './en.ts';
 import { headlineOf } from './headline.ts';
-import css from './health.module.css';
 import { HealthToolbar } from './health-toolbar.tsx';
+
+/** Returns the sentences of the heading. */
+export function useHeadline(checks: HealthView | undefined): string[] {
+  const t = useHealthTexts();
+  const state = useStream(shownStateOf);
+  const health = useStream((stream) => stream.health);
+  return headlineOf(state, health, checks?.unchecked ?? [], t);
+}
 
 export function HealthHeading({ checks }: { readonly checks: HealthView | undefined }) {
   const t = useTranslate();
-  const tHealth = useHealthTexts();
   const state = useStream(shownStateOf);
-  const health = useStream((stream) => stream.health);
-  const [first, ...rest] = headlineOf(state, health, checks?.unchecked ?? [], tHealth);
+  const sentences = useHeadline(checks);
   return (
-    <div className={`heading ${css.heading}`}>
+    <div className="heading">
       <h1 data-testid="health-verdict" data-state={state}>
-        <strong>{first}</strong>
-        {rest.map((sentence) => t('between.sentences') + sentence)}
+        {sentences.join(t('between.sentences'))}
       </h1>
-      <div className={css.tools}>
+      <div className="row">
         {checks === undefined ? null : <CheckedAt atMs={checks.checkedAtMs} />}
         <HealthToolbar />
       </div>
@@ -33,5 +37,5 @@ function CheckedAt({ atMs }: { readonly atMs: number }) {
   const t = useTranslate();
   const tHealth = useHealthTexts();
   const age = useClockValue((nowMs) => formatAge(nowMs - atMs, t));
-  return <span className={`unseen-on-phone ${css.checkedAt}`}>{tHealth('checkedAt', { age })}</span>;
+  return <span className="label unseen-on-phone">{tHealth('checkedAt', { age })}</span>;
 }

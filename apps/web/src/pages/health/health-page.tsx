@@ -3,15 +3,12 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Panes } from '../../shared/ui/pane.tsx';
-import { AlertsCard } from './alerts-card.tsx';
 import { ChecksPane } from './checks-pane.tsx';
 import { ExplainDialog } from './explain-dialog.tsx';
 import { FindingsPane } from './findings-pane.tsx';
-import css from './health.module.css';
 import { HealthHeading } from './health-heading.tsx';
-import { ResolvedCard } from './resolved-card.tsx';
+import { ResolvedPane } from './resolved-pane.tsx';
 import { Tiles } from './tiles.tsx';
-import { UncheckedCard } from './unchecked-card.tsx';
 import { useHealthSearch } from './use-health-search.ts';
 
 /** Shows the verdict, a tile for each area, the problems, and the checks behind them. */
@@ -26,17 +23,9 @@ export function HealthPage() {
       <Panes>
         <ErrorNote error={error} />
         <Tiles checks={error === null ? checks : undefined} />
-        <div className={css.columns}>
-          <div className={css.column}>
-            <FindingsPane checks={checks} />
-            {checks === undefined ? null : <ChecksPane checks={checks} />}
-          </div>
-          <div className={css.column}>
-            <UncheckedCard rules={checks?.unchecked ?? []} />
-            <AlertsCard />
-            {checks?.resolved === undefined ? null : <ResolvedCard {...checks.resolved} />}
-          </div>
-        </div>
+        <FindingsPane checks={checks} />
+        {checks === undefined ? null : <ChecksPane checks={checks} />}
+        {checks?.resolved === undefined ? null : <ResolvedPane {...checks.resolved} />}
       </Panes>
       {dialog === 'explain' ? <ExplainDialog onClose={() => go({ dialog: undefined })} /> : null}
     </>

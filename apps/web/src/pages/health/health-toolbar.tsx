@@ -1,5 +1,5 @@
 import type { Fault } from '@vivarium/contract';
-import { Ellipsis, RefreshCw } from 'lucide-react';
+import { ChevronDown } from 'lucide-react';
 import { checkNowMutation, reportMutation } from '../../shared/api/health.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useReportItems } from '../../shared/health/report-menu.tsx';
@@ -31,10 +31,18 @@ export function HealthToolbar() {
         aria-busy={check.isPending}
         onClick={() => void check.submit(undefined, { onSuccess: () => showToast(t('checked')), onError })}
       >
-        <RefreshCw size={14} />
-        <span className="unseen-on-phone">{t(check.isPending ? 'checking' : 'check')}</span>
+        {t(check.isPending ? 'checking' : 'check')}
       </Button>
-      <Menu label={t('more')} face={<Ellipsis size={14} />} items={items} />
+      <Menu
+        label={t('more')}
+        face={
+          <>
+            {t('more')}
+            <ChevronDown size={14} />
+          </>
+        }
+        items={items}
+      />
     </>
   );
 }

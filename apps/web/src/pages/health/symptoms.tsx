@@ -1,5 +1,4 @@
 import type { Finding } from '@vivarium/contract';
-import { CornerDownRight } from 'lucide-react';
 import { FindingSubjectLink, PendingLabel, useShortText } from '../../shared/health/finding-parts.tsx';
 import { isPendingProblem } from '../../shared/health/findings.ts';
 import { Fix } from '../../shared/health/fix-steps.tsx';
@@ -19,25 +18,22 @@ export function Symptoms({ cause, symptoms }: SymptomsProps) {
   const label = t(others.length === 0 ? 'parts' : 'symptoms');
   return (
     <div className={css.symptoms}>
-      <span className="label">{label}</span>
-      <ul aria-label={label}>
+      <span className="faint">{label}</span>
+      <ul className="field" aria-label={label}>
         {symptoms.map((each) => (
           <li key={each.id} data-symptom={each.rule}>
-            <CornerDownRight size={13} />
-            <div>
-              <strong>{local(each.text)}</strong> <FindingSubjectLink finding={each} />{' '}
-              {isPendingProblem(each) ? <PendingLabel problem={each} /> : null}
-              <p className="soft">{local(each.evidence)}</p>
-              {each.isFixHeld === true ? null : (
-                <div>
-                  <Fix finding={each} />
-                </div>
-              )}
-            </div>
+            <strong>{local(each.text)}</strong> <FindingSubjectLink finding={each} />{' '}
+            {isPendingProblem(each) ? <PendingLabel problem={each} /> : null}
+            <p className="soft">{local(each.evidence)}</p>
+            {each.isFixHeld === true ? null : (
+              <div>
+                <Fix finding={each} />
+              </div>
+            )}
           </li>
         ))}
       </ul>
-      {others.some(({ isFixHeld }) => isFixHeld) ? <small>{t('symptoms.held')}</small> : null}
+      {others.some(({ isFixHeld }) => isFixHeld) ? <p className="label">{t('symptoms.held')}</p> : null}
     </div>
   );
 }

@@ -19,6 +19,9 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { type HealthTranslate, useHealthTexts } from './en.ts';
 
+/** A reading shows its age from here on, ms. */
+export const OLD_MS = 60_000;
+
 export interface TileFigure {
   /** Null if it is not known. */
   readonly value: string | null;

@@ -1,22 +1,24 @@
 import type { HealthArea, HealthView } from '@vivarium/contract';
-import { BellOff, Check, CircleHelp, Hourglass, type LucideIcon } from 'lucide-react';
 import { Sparkline } from '../../shared/charts/sparkline.tsx';
-import { LEVEL_ICONS } from '../../shared/health/finding-parts.tsx';
 import { useFindings, usePendingProblems } from '../../shared/health/findings.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
+import { useClockValue } from '../../shared/stores/clock.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { type AreaState, type AreaSummary, summarizeArea } from './area-state.ts';
-import { type HealthTranslate, useHealthTexts } from './en.ts';
-import { type TileFigure, useTileFigures } from './tile-figures.ts';
+import { StatusIcon, type StatusLevel } from '../../shared/ui/status.tsx';
+import { type AreaState, summarizeArea } from './area-state.ts';
+import { useHealthTexts } from './en.ts';
+import { OLD_MS, type TileFigure, useTileFigures } from './tile-figures.ts';
 import css from './tiles.module.css';
 
 const AREAS: readonly HealthArea[] = ['quorum', 'latency', 'data', 'clients', 'applications', 'security'];
-const ICONS: Readonly<Record<AreaState, LucideIcon>> = {
-  ...LEVEL_ICONS,
-  pending: Hourglass,
-  muted: BellOff,
-  unchecked: CircleHelp,
-  passed: Check,
+const LEVELS: Readonly<Record<AreaState, StatusLevel>> = {
+  now: 'now',
+  soon: 'soon',
+  advice: 'advice',
+  pending: 'unknown',
+  muted: 'unknown',
+  unchecked: 'unknown',
+  passed: 'ok',
 };
 
 /** Shows the state of each area with one figure. */
@@ -28,12 +30,7 @@ export function Tiles({ checks }: { readonly checks: HealthView | undefined }) {
   return (
     <ul className={css.tiles} aria-label={t('tiles')}>
       {AREAS.map((area) => (
-        <Tile
-          key={area}
-          area={area}
-          summary={summarizeArea(area, current, problems)}
-          figure={figures[area]}
-        />
+        <Tile key={area} area={area} state={summarizeArea(area, current, problems)} figure={figures[area]} />
       ))}
     </ul>
   );
@@ -41,13 +38,13 @@ export function Tiles({ checks }: { readonly checks: HealthView | undefined }) {
 
 interface TileProps {
   readonly area: HealthArea;
-  readonly summary: AreaSummary;
+  readonly state: AreaState;
   readonly figure: TileFigure;
 }
 
-function Tile({ area, summary, figure: { value, caption, trend = [], readAtMs } }: TileProps) {
+function Tile({ area, state, figure: { value, caption, trend = [], readAtMs } }: TileProps) {
   const t = useHealthTexts();
-  const Icon = ICONS[summary.state];
+  const isOld = useClockValue((nowMs) => nowMs - (readAtMs ?? nowMs) >= OLD_MS);
   // The recording may be much shorter than the hour that was requested.
   const recorded = trend.slice(
     Math.max(
@@ -57,26 +54,19 @@ function Tile({ area, summary, figure: { value, caption, trend = [], readAtMs } 
   );
   const hasTrend = value !== null && recorded.filter((each) => each !== null).length > 1;
   return (
-    <li className={css.tile} data-testid={`tile-${area}`} data-state={summary.state}>
-      <div className={css.head}>
-        <Icon size={14} role="img" aria-hidden={false} aria-label={t(`state.${summary.state}`)} />
-        <h2>{t(`area.${area}`)}</h2>
-        <span className={css.note}>{noteOf(summary, t)}</span>
+    <li data-testid={`tile-${area}`} data-state={state}>
+      <div className={css.line} title={t(`state.${state}`)}>
+        <h2 className="label">{t(`area.${area}`)}</h2>
+        <StatusIcon level={LEVELS[state]} label={t(`state.${state}`)} />
       </div>
-      <div className={css.figure}>
-        <strong>{value ?? '–'}</strong>
+      <div className={css.line}>
+        <strong className="figure">{value ?? '–'}</strong>
         {hasTrend ? <Sparkline values={recorded} className={css.trend} /> : null}
-        {readAtMs === undefined ? null : (
-          <span className={css.note}>{t('note.asOf', { time: formatTime(readAtMs, 'minutes') })}</span>
-        )}
+        {readAtMs !== undefined && isOld ? (
+          <span className="label">{t('note.asOf', { time: formatTime(readAtMs, 'minutes') })}</span>
+        ) : null}
       </div>
-      <p className={css.caption}>{caption}</p>
+      <p className="label">{caption}</p>
     </li>
   );
-}
-
-function noteOf({ state, count: n, hasMore }: AreaSummary, t: HealthTranslate): string {
-  if (state === 'now' || state === 'soon') return t('note.problems', { n });
-  if (state === 'pending' || state === 'muted') return (hasMore ? '≥ ' : '') + t(`note.${state}`, { n });
-  return n === 0 ? '' : t('note.unchecked', { n });
 }

@@ -2,15 +2,15 @@ import type { LoadRate } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { Curve } from './curve.tsx';
-import css from './load.module.css';
 import { formatRate, formatShare, restOf } from './rates.ts';
 
 /** Returns the columns that can show one rate of the rows: its curve, its figure, and its share of `total`. */
 export function rateColumns<Row>(rateOf: (row: Row) => LoadRate, total: LoadRate) {
   const column =
     (overrides: Partial<Column<Row>>, draw: (rate: LoadRate) => ReactNode) =>
-    (head: string): Column<Row> => ({
+    (head: string, hint?: string): Column<Row> => ({
       head,
+      ...(hint && { hint }),
       ...overrides,
       cell: (row) => draw(rateOf(row)),
       foot: (shown) => draw(restOf(total, shown.map(rateOf))),
@@ -20,13 +20,6 @@ export function rateColumns<Row>(rateOf: (row: Row) => LoadRate, total: LoadRate
     figure: column({ variant: 'number', value: (row) => rateOf(row).perSecond }, ({ perSecond }) =>
       formatRate(perSecond),
     ),
-    share: column({ variant: 'number' }, ({ perSecond }) => (
-      <>
-        <span className={css.bar} aria-hidden="true">
-          <span style={{ width: `${(100 * perSecond) / (total.perSecond || 1)}%` }} />
-        </span>
-        <span className={css.share}>{formatShare(perSecond, total.perSecond)}</span>
-      </>
-    )),
+    share: column({ variant: 'number' }, ({ perSecond }) => formatShare(perSecond, total.perSecond)),
   };
 }

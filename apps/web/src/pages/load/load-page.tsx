@@ -5,21 +5,23 @@ import { useRef } from 'react';
 import { loadQuery } from '../../shared/api/load.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { isBlocked, useIsWithheld } from '../../shared/four-letter/use-blocked-commands.ts';
-import { formatAge, formatTime } from '../../shared/i18n/format.ts';
+import { formatAge } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { BesideTabs } from '../../shared/ui/beside-tabs.tsx';
 import { SegmentedControl } from '../../shared/ui/button.tsx';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { useListKeys } from '../../shared/ui/list-keys.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
+import { Pane } from '../../shared/ui/pane.tsx';
 import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import { LOAD_SPANS, type LoadSearch } from '../../shared/url/page-search.ts';
 import { useClientName } from './client-label.tsx';
 import { useLoadTexts } from './en.ts';
 import css from './load.module.css';
-import { dominantClient, formatRate, formatShare, lastRise } from './rates.ts';
+import { dominantClient, formatRate, formatShare } from './rates.ts';
 import { ClientsPane, HostsPane, PathsPane } from './request-panes.tsx';
 import { WritersPane } from './writers-pane.tsx';
 
@@ -43,9 +45,11 @@ export function LoadPage() {
     return (
       <>
         <PageHeading />
-        <p className="note">
-          {t('unmeasured')} <VisibilityLink />
-        </p>
+        <div className="page">
+          <Pane title={t('title')} head={null}>
+            <EmptyState title={t('unmeasured')} action={<VisibilityLink />} />
+          </Pane>
+        </div>
       </>
     );
   const shared = {
@@ -56,9 +60,8 @@ export function LoadPage() {
   return (
     <>
       <BesideTabs>
-        <div className={css.period}>
+        <div className={`row ${css.period}`}>
           {view?.hasTap === false || view?.blind.some(isBlocked) ? <VisibilityLink /> : null}
-          <span className={`label ${css.scale}`}>{t('scale')}</span>
           <SegmentedControl
             label={t('span')}
             value={span}
@@ -72,10 +75,14 @@ export function LoadPage() {
       <div ref={box} className={`page ${css.page}`}>
         {view === undefined ? null : (
           <>
-            <ClientsPane view={view} {...shared} />
-            <HostsPane view={view} {...shared} />
-            <WritersPane view={view} {...shared} />
-            <PathsPane view={view} {...shared} />
+            <div className="column">
+              <ClientsPane view={view} {...shared} />
+              <WritersPane view={view} {...shared} />
+            </div>
+            <div className="column">
+              <HostsPane view={view} {...shared} />
+              <PathsPane view={view} {...shared} />
+            </div>
           </>
         )}
       </div>
@@ -93,33 +100,21 @@ function Heading({ view }: { readonly view: LoadView | undefined }) {
   const isWhole = clients.unmeasured === 0 && !view.blind.some(({ word }) => word === 'cons');
   const total = clients.requests.perSecond;
   const first = clients.rows.find(({ own, requests }) => !own && requests.perSecond > 0);
-  const rise =
-    first !== undefined && first === dominantClient(clients) ? lastRise(first.requests, view) : null;
   const perSecond = first?.requests.perSecond ?? 0;
   const share = formatShare(perSecond, total);
   return (
     <PageHeading
       answer={
-        <>
-          <strong>
-            {first === undefined
-              ? tLoad(isWhole ? 'heading.none' : 'heading.noneOfSome')
-              : tLoad(isWhole ? 'heading.client' : 'heading.clientOfSome', {
-                  name: nameOf(first),
-                  rate: formatRate(perSecond),
-                  share,
-                })}
-          </strong>
-          {rise &&
-            tLoad('heading.rose', {
-              from: formatRate(rise.from),
-              to: formatRate(perSecond),
-              time: formatTime(rise.atMs, 'minutes'),
-            })}
-        </>
+        first === undefined
+          ? tLoad(isWhole ? 'heading.none' : 'heading.noneOfSome')
+          : tLoad(isWhole ? 'heading.client' : 'heading.clientOfSome', {
+              name: nameOf(first),
+              rate: formatRate(perSecond),
+              share,
+            })
       }
-      caption={
-        <span className="caption">
+      tools={
+        <span className="label">
           {tLoad('caption', { rate: formatRate(total), age: formatAge(nowMs - clients.readAtMs, t) })}
         </span>
       }

@@ -60,10 +60,12 @@ export function Ranking<Row>(props: RankingProps<Row>) {
         testId={`load-${name}`}
         onOpen={onOpen}
       />
-      <footer className={css.foot}>
+      <footer className={`row label ${css.foot}`}>
         <p>
-          {t('average', { s: Math.round(ranking.overMs / 1_000) })}
-          {t(`${name}.source`)} {own}
+          {t(name === 'clients' || name === 'hosts' ? 'averageWithPings' : 'average', {
+            s: Math.round(ranking.overMs / 1_000),
+          })}
+          {own}
         </p>
         {action}
       </footer>

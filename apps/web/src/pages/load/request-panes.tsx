@@ -3,6 +3,7 @@ import { hostOf, type LoadView } from '@vivarium/contract';
 import { UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked-commands.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
+import { formatTime } from '../../shared/i18n/format.ts';
 import { formatInteger } from '../../shared/i18n/plural.ts';
 import { displayPath } from '../../shared/path.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
@@ -13,7 +14,7 @@ import { rateColumns } from './columns.tsx';
 import { useLoadTexts } from './en.ts';
 import css from './load.module.css';
 import { NoRanking, Ranking } from './ranking.tsx';
-import { busiestPath, type ClientRow, formatRate } from './rates.ts';
+import { busiestPath, type ClientRow, dominantClient, formatRate, lastRise } from './rates.ts';
 
 export interface RequestPaneProps extends ClientSelection {
   readonly view: LoadView;
@@ -50,6 +51,8 @@ export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps
     );
   const rate = rateColumns<ClientRow>(({ requests }) => requests, clients.requests);
   const { own } = clients;
+  const dominant = dominantClient(clients);
+  const rise = dominant && lastRise(dominant.requests, view);
   const unmeasured = clients.unmeasured === 0 ? '' : t('clients.unmeasured', { n: clients.unmeasured });
   return (
     <Ranking
@@ -68,24 +71,28 @@ export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps
       columns={[
         client,
         { ...DETAIL, head: t('member'), value: ({ member }) => nameOf(member) },
-        rate.curve(period),
+        rate.curve(period, t('scale')),
         rate.figure(t('requests')),
         rate.share(t('share')),
       ]}
       action={
         chosen && (
-          <Link
-            to="/c/$conn/sessions"
-            params={{ conn: currentEnsemble }}
-            search={{ id: chosen.alias }}
-            className={css.action}
-          >
+          <Link to="/c/$conn/sessions" params={{ conn: currentEnsemble }} search={{ id: chosen.alias }}>
             {t('clients.open', { name: nameOfClient(chosen) })}
           </Link>
         )
       }
     >
       <UnansweredCommands blind={blind} isBrief />
+      {dominant && rise ? (
+        <p className="note">
+          {t('clients.rose', {
+            from: formatRate(rise.from),
+            to: formatRate(dominant.requests.perSecond),
+            time: formatTime(rise.atMs, 'minutes'),
+          })}
+        </p>
+      ) : null}
     </Ranking>
   );
 }
@@ -114,7 +121,7 @@ export function HostsPane({ view, period, chosen }: RequestPaneProps) {
           foot: (shown) =>
             formatInteger(shown.reduce((left, row) => left - row.clients, clients?.count ?? 0)),
         },
-        rate.curve(period),
+        rate.curve(period, t('scale')),
         rate.figure(t('requests')),
         rate.share(t('share')),
       ]}
@@ -150,9 +157,9 @@ export function PathsPane({ view, period }: RequestPaneProps) {
       keyOf={({ path }) => path}
       columns={[
         codeColumn<RowOf<'paths'>>(t('path'), ({ path }) => displayPath(path)),
-        reads.curve(period),
+        reads.curve(period, t('scale')),
         reads.figure(t('reads')),
-        writes.curve(period),
+        writes.curve(period, t('scale')),
         writes.figure(t('writes')),
       ]}
     >

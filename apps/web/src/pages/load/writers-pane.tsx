@@ -1,6 +1,5 @@
 import { Link } from '@tanstack/react-router';
 import type { LoadView } from '@vivarium/contract';
-import { TriangleAlert } from 'lucide-react';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { escapeInvisible } from '../../shared/path.ts';
@@ -64,6 +63,7 @@ export function WritersPane({ view: { writers, hasTap }, period, chosen, onChoos
         },
         {
           head: period,
+          hint: t('scale'),
           hideBelow: 420,
           cell: (row) => <Curve rate={row.writes} isFailure={row.error !== null} />,
         },
@@ -75,7 +75,6 @@ export function WritersPane({ view: { writers, hasTap }, period, chosen, onChoos
           to="/c/$conn/activity"
           params={{ conn: currentEnsemble }}
           search={chosen === undefined ? { kind: 'writes' } : { session: chosen.alias }}
-          className={css.action}
         >
           {t('writers.open')}
         </Link>
@@ -98,7 +97,7 @@ function Target({ row: { path, error } }: { readonly row: WriterRow }) {
   return (
     <>
       <span className={`mono ${css.failure}`} title={error}>
-        <TriangleAlert size={13} /> {error}
+        {error}
       </span>{' '}
       <span className="soft">{t('writers.unknown')}</span>
     </>

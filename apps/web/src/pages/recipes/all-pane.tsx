@@ -9,8 +9,11 @@ import { escapeInvisible, isWithin } from '../../shared/path.ts';
 import { PAGE_OF } from '../../shared/recipes/recipe-kinds.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import type { DetectedRecipes } from '../../shared/recipes/use-detected-recipes.ts';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
 import { SessionName, WrappingPath } from '../../shared/ui/links.tsx';
+import { ManualLink } from '../../shared/ui/manual-link.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { Status } from '../../shared/ui/status.tsx';
 import { Table, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { Confidence } from './confidence.tsx';
 import type { RecipeTranslate } from './en.ts';
@@ -59,60 +62,76 @@ export function AllPane({
       holdTimeText(summary.earliestSinceMs ?? summary.sinceMs, summary.sinceMs, nowMs, tRecipe)
     );
   return (
-    <Pane title={tRecipe(`all.${kind}`)} caption={tRecipe(`all.order.${kind}`)} className={css.all}>
-      <Table
-        label={tRecipe(`all.${kind}`)}
-        rows={list === null ? undefined : recipes}
-        loading={tRecipe(fault === null ? 'found.looking' : 'found.unread')}
-        manual="recipes"
-        empty={<strong>{tRecipe(`none.${kind}`)}</strong>}
-        onOpen={({ path }) => onSelect(path)}
-        rowKey={({ path }) => path}
-        rowData={({ path }) => ({ 'data-key': path })}
-        current={shown}
-        testId="all-recipes"
-        isStacked
-        columns={[
-          {
-            head: tRecipe(`kind.${kind}`),
-            value: ({ path }) => path,
-            cell: link,
-            variant: 'mono',
-            fit: 'wrap',
-          },
-          kind === 'group' && { head: tRecipe('all.application'), cell: ({ path }) => <Owner path={path} /> },
-          (kind === 'lock' || kind === 'election') && {
-            head: tRecipe(`all.by.${kind}`),
-            value: ({ summary }) => summary?.by,
-            cell: ({ summary }) =>
-              summary === undefined ? '…' : <Holder summary={summary} tRecipe={tRecipe} />,
-            fit: 'wrap',
-          },
-          kind !== 'group' && {
-            head: tRecipe(`all.since.${kind}`),
-            value: ageOf,
-            cell: age,
-            variant: 'mono',
-          },
-          kind !== 'configuration' && {
-            head: tRecipe(`all.count.${kind}`),
-            value: ({ summary }) => summary?.waiting,
-            cell: ({ summary }) => (summary === undefined ? '…' : formatCount(summary.waiting)),
-            variant: 'number',
-          },
-          kind === 'queue' && {
-            head: tRecipe('all.growth'),
-            value: ({ summary }) => summary?.perSecond,
-            cell: ({ summary }) => growthText(summary?.perSecond ?? null, tRecipe),
-            variant: 'number',
-          },
-          recipes.some(({ confidence }) => confidence !== 'certain') && {
-            head: tRecipe('column.confidence'),
-            cell: ({ confidence }) => <Confidence confidence={confidence} tRecipe={tRecipe} />,
-            hideBelow: 600,
-          },
-        ]}
-      />
+    <Pane title={tRecipe(`all.${kind}`)} className={css.all}>
+      {list !== null && recipes.length === 0 ? (
+        <EmptyState
+          title={tRecipe(`none.${kind}`)}
+          action={
+            <>
+              <pre className={`mono ${css.sample}`}>{tRecipe(`sample.${kind}`)}</pre>
+              <ManualLink topic="recipes" />
+            </>
+          }
+        >
+          {tRecipe(`looks.${kind}`)}
+        </EmptyState>
+      ) : (
+        <Table
+          label={tRecipe(`all.${kind}`)}
+          rows={list === null ? undefined : recipes}
+          loading={tRecipe(fault === null ? 'found.looking' : 'found.unread')}
+          className={css.rows}
+          onOpen={({ path }) => onSelect(path)}
+          rowKey={({ path }) => path}
+          rowData={({ path }) => ({ 'data-key': path })}
+          current={shown}
+          testId="all-recipes"
+          isStacked
+          columns={[
+            {
+              head: tRecipe(`kind.${kind}`),
+              value: ({ path }) => path,
+              cell: link,
+              variant: 'mono',
+              fit: 'wrap',
+            },
+            kind === 'group' && {
+              head: tRecipe('all.application'),
+              cell: ({ path }) => <Owner path={path} />,
+            },
+            (kind === 'lock' || kind === 'election') && {
+              head: tRecipe(`all.by.${kind}`),
+              value: ({ summary }) => summary?.by,
+              cell: ({ summary }) =>
+                summary === undefined ? '…' : <Holder summary={summary} tRecipe={tRecipe} />,
+              fit: 'wrap',
+            },
+            kind !== 'group' && {
+              head: tRecipe(`all.since.${kind}`),
+              value: ageOf,
+              cell: age,
+              variant: 'mono',
+            },
+            kind !== 'configuration' && {
+              head: tRecipe(`all.count.${kind}`),
+              value: ({ summary }) => summary?.waiting,
+              cell: ({ summary }) => (summary === undefined ? '…' : formatCount(summary.waiting)),
+              variant: 'number',
+            },
+            kind === 'queue' && {
+              head: tRecipe('all.growth'),
+              value: ({ summary }) => summary?.perSecond,
+              cell: ({ summary }) => growthText(summary?.perSecond ?? null, tRecipe),
+              variant: 'number',
+            },
+            recipes.some(({ confidence }) => confidence !== 'certain') && {
+              head: tRecipe('column.confidence'),
+              cell: ({ confidence }) => <Confidence confidence={confidence} tRecipe={tRecipe} />,
+              hideBelow: 600,
+            },
+          ]}
+        />
+      )}
       {children}
     </Pane>
   );
@@ -143,10 +162,10 @@ function Holder({
   if (by === null) return tRecipe('queue.unclaimed');
   const name = recipeName(by);
   return (
-    <>
+    <span className="row">
       {session === null ? name : <SessionName session={session}>{name}</SessionName>}
-      {summary.isBehindOwnLock ? <strong className={css.ownLock}>{tRecipe('ownLock.short')}</strong> : null}
-    </>
+      {summary.isBehindOwnLock ? <Status level="soon">{tRecipe('ownLock.short')}</Status> : null}
+    </span>
   );
 }
 

@@ -1,6 +1,5 @@
 import type { RecipeConfidence } from '@vivarium/contract';
 import type { RecipeTranslate } from './en.ts';
-import css from './recipes.module.css';
 
 interface ConfidenceProps {
   readonly confidence: RecipeConfidence;
@@ -10,5 +9,5 @@ interface ConfidenceProps {
 /** Marks a recipe whose detection is uncertain, or whose type the user chose. */
 export function Confidence({ confidence, tRecipe }: ConfidenceProps) {
   if (confidence === 'certain') return null;
-  return <span className={`label ${css.confidence}`}>{tRecipe(`confidence.${confidence}`)}</span>;
+  return <span className="label">{tRecipe(`confidence.${confidence}`)}</span>;
 }

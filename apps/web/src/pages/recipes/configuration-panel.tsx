@@ -21,7 +21,7 @@ export function ConfigurationPanel({ path, facts, moment, tRecipe }: RecipeViewP
   const isCut = versions.some(({ text }) => text !== null && text.length >= TEXT_MAX);
   return (
     <>
-      <p className={`caption ${css.fact}`}>
+      <p className="note">
         {tRecipe('config.current', { version: current.version })}
         {t('between.clauses')}
         {tRecipe('config.read', { age: spanText(moment.nowMs - current.atMs, tRecipe) })}
@@ -29,7 +29,7 @@ export function ConfigurationPanel({ path, facts, moment, tRecipe }: RecipeViewP
       {moment.isPast ? null : <Watchers path={path} version={current.version} tRecipe={tRecipe} />}
       <h3 className={`label ${css.heading}`}>{tRecipe('config.versions')}</h3>
       {versions.length < 2 && !moment.isPast ? <p className="note">{tRecipe('config.never')}</p> : null}
-      <ol className={css.versions}>
+      <ol>
         {versions.toReversed().map((version, index, newestFirst) => (
           <Version
             key={version.mzxid}
@@ -58,7 +58,7 @@ function Version({ version, before, isOpen, tRecipe }: VersionProps) {
   return (
     <li>
       <details className={css.version} open={isOpen}>
-        <summary className={css.versionHead}>
+        <summary>
           <strong>{tRecipe('config.current', { version: version.version })}</strong>
           <span className="mono">{formatTime(version.atMs)}</span>
           <span className="mono">{version.mzxid}</span>

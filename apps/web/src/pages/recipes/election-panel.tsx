@@ -20,7 +20,7 @@ export function ElectionPanel({ facts, moment, hosts, tRecipe }: RecipeViewProps
   const next = candidates[0];
   return (
     <>
-      <p className={`caption ${css.fact}`}>
+      <p className="note">
         {leader === null
           ? tRecipe('election.none')
           : next === undefined
@@ -81,7 +81,7 @@ function Ribbon({ bands, isUnconfirmed, tRecipe }: RibbonProps) {
       {bands.map((band) => (
         <Fragment key={band.reign.token}>
           {band.emptyMs === 0 ? null : (
-            <li className={css.empty}>
+            <li className={`label ${css.empty}`}>
               {tRecipe('election.between', { age: spanText(band.emptyMs, tRecipe) })}
             </li>
           )}
@@ -98,18 +98,18 @@ function Reign({ band, isUnconfirmed, tRecipe }: Omit<RibbonProps, 'bands'> & { 
   const age = spanText(forMs, tRecipe);
   return (
     <li className={css.reign} data-leads={leads && !isUnconfirmed} style={{ minWidth: widthPx }}>
-      <span className={css.reignName}>
+      <span className="row">
         <ZnodeLink path={reign.path} className="mono" title={reign.path}>
           {recipeName(reign.name)}
         </ZnodeLink>
         {valueText(reign, tRecipe) === null ? null : (
-          <span className={css.reignWho}>{valueText(reign, tRecipe)}</span>
+          <span className={`cut ${css.reignWho}`}>{valueText(reign, tRecipe)}</span>
         )}
       </span>
-      <span className={css.reignAge}>
+      <span className="label">
         {reign.fromKind === 'atLeast' ? tRecipe('election.atLeast', { age }) : age}
       </span>
-      <span className={css.reignAge}>
+      <span className="label">
         {reign.toMs === null
           ? isUnconfirmed
             ? tRecipe('state.unconfirmed.election')
@@ -117,7 +117,7 @@ function Reign({ band, isUnconfirmed, tRecipe }: Omit<RibbonProps, 'bands'> & { 
           : tRecipe('election.ended', { time: formatTime(reign.toMs) })}
       </span>
       {reign.end === null ? null : (
-        <span className={css.reignEnd} data-testid="reign-end" data-how={reign.end.how}>
+        <span className="label" data-testid="reign-end" data-how={reign.end.how}>
           {reign.end.by === null ? (
             tRecipe(`election.end.${reign.end.how}`)
           ) : (

@@ -16,14 +16,8 @@ export const en = {
   'none.group': 'No groups detected.',
   'none.configuration': 'No configuration znodes detected.',
   'none.point': 'To view this znode as a recipe anyway, select a type under “Recipe type” above.',
-  'shows.lock': 'Shows which client holds the lock, which are waiting, and which is next.',
-  'shows.election': 'Shows the current leader, the waiting candidates, and previous leaders.',
-  'shows.queue': 'Shows which items are waiting, for how long, and which clients are processing them.',
-  'shows.group': 'Shows the group’s current members and which ones joined or left.',
-  'shows.configuration':
-    'Shows the data versions, the differences between them, and which clients are watching the znode.',
   'looks.lock':
-    'A lock is a znode with one ephemeral sequential child per client. The client with the lowest number holds the lock. Curator and kazoo locks are recognized by their child names:',
+    'A lock is a znode with one ephemeral sequential child per client, named as Curator or kazoo names it:',
   'looks.election':
     'An election is a znode with one ephemeral sequential child per candidate. The candidate with the lowest number is the leader:',
   'looks.queue':
@@ -64,11 +58,6 @@ export const en = {
   'all.queue': 'All queues',
   'all.group': 'All groups',
   'all.configuration': 'All configuration znodes',
-  'all.order.lock': 'locks with waiters first, then by time held',
-  'all.order.election': 'longest-serving leader first',
-  'all.order.queue': 'oldest item first',
-  'all.order.group': 'largest first',
-  'all.order.configuration': 'most recently changed first',
   'all.by.lock': 'Holder',
   'all.by.election': 'Leader',
   'all.since.lock': 'Held for',
@@ -140,14 +129,14 @@ export const en = {
   'lock.alone': ({ holder }) => `${holder} holds the lock. No clients are waiting.`,
   'lock.free': 'The lock is not held.',
   'lock.and': ' and ',
-  'lock.line': 'Lock queue, holder first',
+  'lock.line': 'Lock queue',
   'thunderingHerd.title': 'Thundering herd.',
   thunderingHerd: ({ n, name }) =>
     `${formatInteger(n)} clients are watching ${name}, and all of them will wake up when it is deleted.`,
   'thunderingHerd.readers': 'This is normal for readers waiting on a read-write lock.',
 
   'election.lineage': 'Leader history',
-  'election.line': 'The leader, then the candidates in order of succession',
+  'election.line': 'Order of succession',
   'election.next': ({ leader, next }) => `If ${leader} leaves, ${next} will become the leader.`,
   'election.alone': ({ leader }) => `${leader} is the leader. There are no other candidates.`,
   'election.none': 'This election has no leader.',
@@ -168,7 +157,7 @@ export const en = {
   'queue.over': ({ age }) => `in the last ${age}`,
   'queue.noRate': 'not known yet',
   'queue.empty': 'The queue is empty.',
-  'queue.items': 'Queue items, head first',
+  'queue.items': 'Queue items',
   'queue.item': 'Item',
   'queue.age': 'Age',
   'queue.data': 'Data',
@@ -177,8 +166,6 @@ export const en = {
   'queue.claimed': ({ session, age }) => `${session} for ${age}`,
   'queue.noData': 'no data',
   'queue.bytes': ({ n }) => plural(n, 'byte', 'bytes'),
-  'queue.strip': ({ n, claimed }) =>
-    `${plural(n, 'item', 'items')}, ${formatInteger(claimed)} being processed`,
   'queue.claims': 'Consumer locks on these items are stored under',
   'queue.grows': ({ n }) => `Backlog is growing by ${n} items/s.`,
 

@@ -23,10 +23,10 @@ export function Finder({ detected: { list, fault }, onPoint, tRecipe }: FinderPr
   return (
     <>
       <FaultNote fault={fault} />
-      <div className={css.finder}>
+      <div className={`row ${css.bar}`}>
         <PointAt onPoint={onPoint} tRecipe={tRecipe} />
         {list === null ? null : (
-          <p className={`label ${css.looked}`}>
+          <p className="row label">
             {list.isPartial && total > list.looked
               ? tRecipe('found.partial', { n: list.looked, total })
               : tRecipe('found.looked', { n: list.looked })}
@@ -62,27 +62,25 @@ function PointAt({ onPoint, tRecipe }: Omit<FinderProps, 'detected'>) {
     if (path.startsWith('/')) onPoint(path);
   };
   return (
-    <Form className={css.point} onSubmit={submit}>
+    <Form className={`row ${css.point}`} onSubmit={submit}>
       <label className="label" htmlFor="recipe-path">
         {tRecipe('point')}
       </label>
-      <span className={css.pointLine}>
-        <input
-          id="recipe-path"
-          className="mono"
-          value={text}
-          placeholder="/"
-          spellCheck={false}
-          autoCapitalize="off"
-          autoComplete="off"
-          aria-invalid={isWrong}
-          aria-describedby={isWrong ? 'recipe-path-wrong' : undefined}
-          onChange={(event) => setText(event.target.value)}
-        />
-        <Button type="submit">{tRecipe('point.go')}</Button>
-      </span>
+      <input
+        id="recipe-path"
+        className="mono"
+        value={text}
+        placeholder="/"
+        spellCheck={false}
+        autoCapitalize="off"
+        autoComplete="off"
+        aria-invalid={isWrong}
+        aria-describedby={isWrong ? 'recipe-path-wrong' : undefined}
+        onChange={(event) => setText(event.target.value)}
+      />
+      <Button type="submit">{tRecipe('point.go')}</Button>
       {isWrong ? (
-        <span id="recipe-path-wrong" role="alert" className={css.wrong}>
+        <span id="recipe-path-wrong" role="alert" className="caution">
           {tRecipe('point.slash')}
         </span>
       ) : null}

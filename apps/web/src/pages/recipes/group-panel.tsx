@@ -15,7 +15,7 @@ export function GroupPanel({ facts, moment, hosts, tRecipe }: RecipeViewProps<Gr
   const strip = presenceStrip(facts, moment.nowMs);
   return (
     <>
-      <p className={`caption ${css.fact}`}>
+      <p className="note">
         {facts.total === 0 ? tRecipe('group.nobody') : tRecipe('group.members', { n: facts.total })}
       </p>
       {strip.rows.length === 0 ? null : <Strip strip={strip} tRecipe={tRecipe} />}
@@ -78,17 +78,17 @@ function Strip({ strip, tRecipe }: { readonly strip: PresenceStrip; readonly tRe
   return (
     <div className={css.presence}>
       <h3 className="label">{tRecipe('group.presence')}</h3>
-      <ul className={css.lanes}>
+      <ul>
         {strip.rows.map((row) => (
-          <li key={row.id} className={css.lane} data-here={row.isHere}>
-            <span className={`mono cut ${css.laneName}`} title={memberName(row.id).full}>
+          <li key={row.id} className={css.lane}>
+            <span className={`mono cut ${row.isHere ? '' : 'faint'}`} title={memberName(row.id).full}>
               {memberName(row.id).short}
             </span>
             <Bands row={row} strip={strip} tRecipe={tRecipe} />
           </li>
         ))}
       </ul>
-      <div className={`mono label ${css.axis}`}>
+      <div className={`label ${css.axis}`}>
         <span>{formatTime(strip.fromMs)}</span>
         <span>{tRecipe('now')}</span>
       </div>

@@ -23,11 +23,11 @@ export function Heading({ kind, recipes, isPartial, tRecipe }: HeadingProps) {
     <PageHeading
       answer={
         <>
-          <strong>{tRecipe(`heading.${kind}`, { n, total })}</strong>
+          {tRecipe(`heading.${kind}`, { n, total })}
           {kind === 'lock' ? tRecipe('heading.waiting', { n: waiting }) : null}
         </>
       }
-      caption={isPartial ? <span className="caption">{tRecipe('heading.partial')}</span> : null}
+      tools={isPartial ? <span className="label">{tRecipe('heading.partial')}</span> : null}
     />
   );
 }

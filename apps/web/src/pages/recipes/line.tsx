@@ -50,34 +50,38 @@ export function Line({ kind, label, rows, total, moment, hosts, tRecipe }: Waiti
         <ol>
           {rows.map((row) => (
             <li key={row.path} className={css.row} data-holds={row.watches === null}>
-              <span className={css.first}>
-                <ZnodeLink path={row.path} className={`mono ${css.name}`} title={row.path}>
+              <span className={css.parts}>
+                <ZnodeLink path={row.path} className="mono" title={row.path}>
                   {recipeName(row.name)}
                 </ZnodeLink>
                 <Who text={valueText(row, tRecipe)} />
                 {row.access === null ? null : (
-                  <span className={css.access}>{tRecipe(`access.${row.access}`)}</span>
+                  <span className="label">{tRecipe(`access.${row.access}`)}</span>
                 )}
                 <span className={css.state} data-look={variantOf(row, moment)}>
                   {stateOf(row, kind, moment, tRecipe)}
                 </span>
               </span>
-              <span className={css.second}>
+              <span className={`soft ${css.parts} ${css.second}`}>
                 <SessionLink session={row.session} hosts={hosts} tRecipe={tRecipe} />
                 {row.watches === null ? (
-                  <span className={css.aside}>
+                  <span className={`label cut ${css.state}`}>
                     {tRecipe('token')} <span className="mono">{row.token}</span>
                   </span>
                 ) : (
-                  <span className={css.aside}>{tRecipe('watches', { name: recipeName(row.watches) })}</span>
+                  <span className={`label cut ${css.state}`}>
+                    {tRecipe('watches', { name: recipeName(row.watches) })}
+                  </span>
                 )}
               </span>
             </li>
           ))}
         </ol>
       </div>
-      {total > rows.length ? <p className={css.note}>{tRecipe('more', { n: total - rows.length })}</p> : null}
-      {arrows.length === 0 ? null : <p className={`label ${css.note}`}>{tRecipe('inferred')}</p>}
+      {total > rows.length ? (
+        <p className={css.heading}>{tRecipe('more', { n: total - rows.length })}</p>
+      ) : null}
+      {arrows.length === 0 ? null : <p className={`label ${css.heading}`}>{tRecipe('inferred')}</p>}
     </div>
   );
 }
@@ -90,7 +94,7 @@ function variantOf({ watches }: RecipeParticipant, { isUnconfirmed }: RecipeCloc
 function Who({ text }: { readonly text: string | null }) {
   if (text === null) return null;
   return (
-    <span className={css.who} title={text}>
+    <span className="cut" title={text}>
       {text}
     </span>
   );

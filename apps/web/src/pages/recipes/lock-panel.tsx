@@ -1,5 +1,4 @@
 import { type LockFacts, waitersBehindOwnLock } from '@vivarium/contract';
-import { TriangleAlert } from 'lucide-react';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import type { RecipeTranslate } from './en.ts';
 import { Line } from './line.tsx';
@@ -11,24 +10,17 @@ export function LockPanel({ facts, moment, hosts, tRecipe }: RecipeViewProps<Loc
   const [blocked] = waitersBehindOwnLock(facts);
   return (
     <>
-      <p className={`caption ${css.fact}`}>{nextSentence(facts, tRecipe)}</p>
+      <p className="note">{nextSentence(facts, tRecipe)}</p>
       {blocked === undefined ? null : (
-        <p className={css.warning} data-testid="own-lock">
-          <TriangleAlert size={16} />
-          <span>
-            <strong>{tRecipe('ownLock.title')}</strong>{' '}
-            {tRecipe('ownLock', { name: recipeName(blocked.name) })}
-          </span>
+        <p className={`caution ${css.warning}`} data-testid="own-lock">
+          <strong>{tRecipe('ownLock.title')}</strong> {tRecipe('ownLock', { name: recipeName(blocked.name) })}
         </p>
       )}
       {facts.herds.map(({ path, waiters }) => (
-        <p key={path} className={css.warning}>
-          <TriangleAlert size={16} />
-          <span>
-            <strong>{tRecipe('thunderingHerd.title')}</strong>{' '}
-            {tRecipe('thunderingHerd', { n: waiters, name: recipeName(path) })}
-            {facts.isReadWrite ? ` ${tRecipe('thunderingHerd.readers')}` : ''}
-          </span>
+        <p key={path} className={`caution ${css.warning}`}>
+          <strong>{tRecipe('thunderingHerd.title')}</strong>{' '}
+          {tRecipe('thunderingHerd', { n: waiters, name: recipeName(path) })}
+          {facts.isReadWrite ? ` ${tRecipe('thunderingHerd.readers')}` : ''}
         </p>
       ))}
       <Line

@@ -1,5 +1,4 @@
 import type { QueueFacts, QueueItem } from '@vivarium/contract';
-import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
@@ -16,8 +15,6 @@ import { valueText } from './value-text.ts';
 
 /** The backlog counts as growing above this rate, items/s. Anything less is normal variation. */
 const GROWS_ABOVE = 0.2;
-/** Maximum number of queue items drawn as cells; the table lists all. */
-const STRIP_MAX = 60;
 
 /** Shows the length of a queue, the waiting time and whether the backlog is growing. */
 export function QueuePanel({ facts, moment, tRecipe }: RecipeViewProps<QueueFacts>) {
@@ -42,21 +39,15 @@ export function QueuePanel({ facts, moment, tRecipe }: RecipeViewProps<QueueFact
         </Fact>
       </Figures>
       {growth > GROWS_ABOVE ? (
-        <p className={css.warning}>
-          <TriangleAlert size={16} />
-          <span>{tRecipe('queue.grows', { n: growth.toFixed(1) })}</span>
-        </p>
+        <p className={`caution ${css.warning}`}>{tRecipe('queue.grows', { n: growth.toFixed(1) })}</p>
       ) : null}
       {depth === 0 ? (
-        <p className={`caption ${css.fact}`}>{tRecipe('queue.empty')}</p>
+        <p className="note">{tRecipe('queue.empty')}</p>
       ) : (
-        <>
-          <Strip items={items} depth={depth} tRecipe={tRecipe} />
-          <Items items={items} depth={depth} nowMs={moment.nowMs} tRecipe={tRecipe} />
-        </>
+        <Items items={items} depth={depth} nowMs={moment.nowMs} tRecipe={tRecipe} />
       )}
       {facts.claimsPath === null ? null : (
-        <p className={`label ${css.fact}`}>
+        <p className={`label ${css.heading}`}>
           {tRecipe('queue.claims')}{' '}
           <ZnodeLink path={facts.claimsPath} className="mono">
             {escapeInvisible(facts.claimsPath)}
@@ -64,34 +55,6 @@ export function QueuePanel({ facts, moment, tRecipe }: RecipeViewProps<QueueFact
         </p>
       )}
     </>
-  );
-}
-
-/**
- * Draws a queue as a row of cells, one per item, with the head at the right. The cells of items that a consumer is
- * processing are filled.
- */
-function Strip({
-  items,
-  depth,
-  tRecipe,
-}: {
-  items: readonly QueueItem[];
-  depth: number;
-  tRecipe: RecipeTranslate;
-}) {
-  const shown = items.slice(0, STRIP_MAX);
-  const claimed = items.filter(({ claimedBy }) => claimedBy !== null).length;
-  const left = depth - shown.length;
-  const text = tRecipe('queue.strip', { n: depth, claimed });
-  return (
-    <div className={css.strip} role="img" aria-label={text}>
-      <span className={`label cut ${css.stripText}`}>{text}</span>
-      {left > 0 ? <span className={`mono ${css.stripMore}`}>+{left}</span> : null}
-      {shown.toReversed().map((item) => (
-        <span key={item.path} className={css.cell} data-claimed={item.claimedBy !== null} />
-      ))}
-    </div>
   );
 }
 
@@ -105,7 +68,6 @@ interface ItemsProps {
 function Items({ items, depth, nowMs, tRecipe }: ItemsProps) {
   return (
     <>
-      <h3 className={`label ${css.heading}`}>{tRecipe('queue.items')}</h3>
       <Table
         label={tRecipe('queue.items')}
         rows={items}

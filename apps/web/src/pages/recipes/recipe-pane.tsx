@@ -10,6 +10,7 @@ import { PAGE_OF } from '../../shared/recipes/recipe-kinds.ts';
 import type { RecipeQueryState } from '../../shared/recipes/use-recipe.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { useSessionAddresses } from '../../shared/stores/session-addresses.ts';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
@@ -39,17 +40,14 @@ export interface RecipePaneProps {
 export function RecipePane({ path, kind, as, followed, onTreat, tRecipe }: RecipePaneProps) {
   const { view, fault, isGone } = followed;
   return (
-    <Pane title={tRecipe(`kind.${kind}`)} head={null} className={css.recipe}>
-      <header className={css.head}>
+    <Pane title={tRecipe(`kind.${kind}`)} head={null}>
+      <header className={`row ${css.bar}`}>
         <h2 className={css.title}>
-          <ZnodeLink path={path} className={`mono ${css.path}`} title={tRecipe('open')}>
+          <ZnodeLink path={path} title={tRecipe('open')}>
             {escapeInvisible(path)}
           </ZnodeLink>
         </h2>
-        {view === null || view.facts.kind === 'none' ? null : (
-          <Confidence confidence={view.confidence} tRecipe={tRecipe} />
-        )}
-        <label className={`label ${css.treat}`}>
+        <label className="row label">
           {tRecipe('treat')}{' '}
           <select value={as ?? ''} onChange={({ target }) => onTreat(kindOf(target.value))}>
             <option value="">{tRecipe('treat.found')}</option>
@@ -60,20 +58,21 @@ export function RecipePane({ path, kind, as, followed, onTreat, tRecipe }: Recip
             ))}
           </select>
         </label>
-        {view === null || view.confidence === 'certain' || view.evidence.length === 0 ? null : (
+        {view === null || view.confidence === 'certain' || view.facts.kind === 'none' ? null : (
           <p className={`label ${css.evidence}`}>
-            {tRecipe('why', {
-              why: view.evidence.map((each) => tRecipe(`evidence.${each}`)).join(tRecipe('why.and')),
-            })}
+            <Confidence confidence={view.confidence} tRecipe={tRecipe} />{' '}
+            {view.evidence.length > 0 &&
+              tRecipe('why', {
+                why: view.evidence.map((each) => tRecipe(`evidence.${each}`)).join(tRecipe('why.and')),
+              })}
           </p>
         )}
       </header>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
-      <section className={css.body} tabIndex={0} aria-label={escapeInvisible(path)} data-testid="recipe">
+      <section className={css.body} aria-label={escapeInvisible(path)} data-testid="recipe">
         <FaultNote fault={fault} />
-        {isGone ? <p className={css.gone}>{tRecipe('gone')}</p> : null}
+        {isGone ? <p className={`caution ${css.inset}`}>{tRecipe('gone')}</p> : null}
         {view === null ? (
-          fault === null && <p className={`note ${css.wait}`}>{tRecipe('reading')}</p>
+          fault === null && <p className="note">{tRecipe('reading')}</p>
         ) : (
           <Drawing view={view} kind={kind} isGone={isGone} tRecipe={tRecipe} />
         )}
@@ -98,18 +97,14 @@ function Drawing({ view, kind, isGone, tRecipe }: DrawingProps) {
   const hosts = useSessionAddresses(sessionsOf(view));
   const { facts } = view;
   if (facts.kind === 'none')
-    return (
-      <p className={`note ${css.wait}`}>
-        <strong>{tRecipe(`none.${kind}`)}</strong> {tRecipe('none.point')}
-      </p>
-    );
+    return <EmptyState title={tRecipe(`none.${kind}`)}>{tRecipe('none.point')}</EmptyState>;
   const shown: RecipeClock = isGone ? { ...moment, nowMs: view.atMs } : moment;
   const shared = { path: view.path, moment: shown, hosts, tRecipe };
   return (
     <>
       {moment.isOld ? <Age atMs={view.atMs} tRecipe={tRecipe} /> : null}
       {facts.kind === kind ? null : (
-        <p className={css.other}>
+        <p className="note">
           {tRecipe('other', { kind: tRecipe(`kind.${facts.kind}`) })}{' '}
           <Link
             to="/c/$conn/recipes/$kind"
@@ -126,7 +121,7 @@ function Drawing({ view, kind, isGone, tRecipe }: DrawingProps) {
       {facts.kind === 'group' ? <GroupPanel {...shared} facts={facts} /> : null}
       {facts.kind === 'configuration' ? <ConfigurationPanel {...shared} facts={facts} /> : null}
       {'observedSinceMs' in facts && !moment.isPast ? (
-        <p className={`label ${css.since}`}>
+        <p className={`label ${css.inset}`}>
           {tRecipe('watched', { age: spanText(shown.nowMs - facts.observedSinceMs, tRecipe) })}
         </p>
       ) : null}
@@ -140,7 +135,7 @@ function Declaration({ view, tRecipe }: Pick<DrawingProps, 'view' | 'tRecipe'>) 
   const lines = declarationOf(view);
   if (lines === null) return null;
   return (
-    <details className={css.declaration} data-testid="declaration">
+    <details className={css.inset} data-testid="declaration">
       <summary>{tRecipe('declare')}</summary>
       <p className="soft">{tRecipe(view.facts.kind === 'group' ? 'declare.group' : 'declare.election')}</p>
       <Copyable text={lines} />
@@ -152,7 +147,7 @@ function Declaration({ view, tRecipe }: Pick<DrawingProps, 'view' | 'tRecipe'>) 
 function Age({ atMs, tRecipe }: { readonly atMs: number; readonly tRecipe: RecipeTranslate }) {
   const nowMs = useServerNowMs();
   return (
-    <p className={css.gone}>
+    <p className={`caution ${css.inset}`}>
       {tRecipe('asOf', { time: formatTime(atMs), age: spanText(nowMs - atMs, tRecipe) })}
       {tRecipe('stop')}
       {tRecipe('unconfirmed.why')}

@@ -7,11 +7,11 @@ import { KIND_OF, recipePageOf, SCENARIO_OF } from '../../shared/recipes/recipe-
 import { useDetectedRecipes } from '../../shared/recipes/use-detected-recipes.ts';
 import { useRecipe } from '../../shared/recipes/use-recipe.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Panes } from '../../shared/ui/pane.tsx';
 import type { RecipeSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { AllPane } from './all-pane.tsx';
-import { type RecipeTranslate, useRecipeTexts } from './en.ts';
+import { useRecipeTexts } from './en.ts';
 import { Finder } from './finder.tsx';
 import { Heading } from './heading.tsx';
 import { inOrder } from './in-order.ts';
@@ -59,13 +59,8 @@ export function RecipesPage() {
           tRecipe={tRecipe}
         />
       )}
-      <div className={`page ${css.page}`}>
-        <div className={`column ${css.side}`}>
-          {hasDemo ? (
-            <ScenarioPane key={page} scenario={SCENARIO_OF[kind]} onShow={(next) => go({ path: next })} />
-          ) : null}
-        </div>
-        <div className={`column ${css.main}`}>
+      <Panes>
+        <div className={css.top}>
           <AllPane
             kind={kind}
             detected={detected}
@@ -76,34 +71,14 @@ export function RecipesPage() {
           >
             <Finder detected={detected} onPoint={(next) => go({ path: next })} tRecipe={tRecipe} />
           </AllPane>
-          {path === null && detected.list !== null ? (
-            <Pane title={tRecipe(`kind.${kind}`)} className={css.recipe}>
-              <LooksLike kind={kind} tRecipe={tRecipe} />
-            </Pane>
+          {hasDemo ? (
+            <ScenarioPane key={page} scenario={SCENARIO_OF[kind]} onShow={(next) => go({ path: next })} />
           ) : null}
-          {path === null ? null : (
-            <RecipePane
-              path={path}
-              kind={kind}
-              as={as}
-              followed={followed}
-              onTreat={treat}
-              tRecipe={tRecipe}
-            />
-          )}
         </div>
-      </div>
+        {path === null ? null : (
+          <RecipePane path={path} kind={kind} as={as} followed={followed} onTreat={treat} tRecipe={tRecipe} />
+        )}
+      </Panes>
     </>
-  );
-}
-
-/** Shown if no recipe of this kind is detected. Explains what the page would show and what the znodes look like. */
-function LooksLike({ kind, tRecipe }: { readonly kind: RecipeKind; readonly tRecipe: RecipeTranslate }) {
-  return (
-    <div className={`note ${css.looks}`}>
-      <p className="caption">{tRecipe(`shows.${kind}`)}</p>
-      <p>{tRecipe(`looks.${kind}`)}</p>
-      <pre className="mono">{tRecipe(`sample.${kind}`)}</pre>
-    </div>
   );
 }

@@ -1,5 +1,4 @@
 import type { ScenarioId } from '@vivarium/contract';
-import { Play } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useDemoTexts } from '../../shared/demo/en.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
@@ -46,12 +45,11 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   const isRunning = run?.state === 'running';
   return (
     <Pane title={t('textbook')} caption={t('textbook.caption')} className={css.pane}>
-      <div className={css.description}>
+      <div className="note field">
         <h3>{t(`scenario.${scenario}`)}</h3>
-        <p>{t(`description.${scenario}`)}</p>
-        <span className={css.act}>
+        {shown === null ? <p>{t(`description.${scenario}`)}</p> : null}
+        <span className="row">
           <Button disabled={isRunning} disabledReason={disabledReason} onClick={() => void submit(scenario)}>
-            <Play size={14} />
             {t(isRunning && shown === null ? 'scenarioRunning' : 'runScenario')}
           </Button>
           {shown?.state === 'running' && stage !== null ? (
@@ -68,7 +66,7 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
       </div>
       <FaultNote fault={fault} />
       {shown?.failure ? (
-        <div className={css.failure}>
+        <div className="caution">
           {t('failure')}
           <details>
             <summary>{t('failure.details')}</summary>

@@ -46,7 +46,7 @@ export function Watchers({ path, version, tRecipe }: WatchersProps) {
       ) : data.watchedBy.length === 0 ? (
         <p className="note">{tRecipe(knowsAllWatches(data.blind) ? 'config.nobody' : 'config.noneListed')}</p>
       ) : (
-        <ul className={css.watchers}>
+        <ul className="note row">
           {data.watchedBy.map((session) => (
             <li key={session}>
               <SessionName session={session} />

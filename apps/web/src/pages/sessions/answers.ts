@@ -10,9 +10,3 @@ export function expiresInS(session: SessionView, readAtMs: number, nowMs: number
   if (expiresMs === null) return null;
   return Math.max(0, Math.ceil((expiresMs - (isSessionLate(session, readAtMs) ? nowMs : readAtMs)) / 1_000));
 }
-
-/** Returns the fraction of its timeout that a session had left when the list was read, 0 to 1. */
-export function shareLeft({ expiresMs, timeoutMs }: SessionView, readAtMs: number): number {
-  if (expiresMs === null || timeoutMs === null) return 0;
-  return Math.min(1, Math.max(0, (expiresMs - readAtMs) / timeoutMs));
-}

@@ -35,10 +35,10 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
           <h3>{t('recipes')}</h3>
           <ul>
             {holdings.map(({ path, part, next }) => (
-              <li key={path}>
+              <li key={path} className="row">
                 {t(part, { path: escapeInvisible(path) })}
                 {next === null ? null : (
-                  <span className={css.aside}> · {t('next', { name: recipeName(next) })}</span>
+                  <span className="soft"> · {t('next', { name: recipeName(next) })}</span>
                 )}
               </li>
             ))}
@@ -51,10 +51,10 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
         </h3>
         <ul>
           {vanishing.slice(0, LISTED).map(({ path, watchedBy }) => (
-            <li key={path}>
+            <li key={path} className="row">
               <PathLink path={path} />
               {watchedBy.length === 0 ? null : (
-                <span className={css.aside}>{t('watchedBy', { names: watchedBy.map(idOf).join(', ') })}</span>
+                <span className="soft">{t('watchedBy', { names: watchedBy.map(idOf).join(', ') })}</span>
               )}
             </li>
           ))}
@@ -68,12 +68,12 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
               ? t(isBlind ? 'toldAtLeast' : 'told', { n: told.length })
               : t(isBlind ? 'toldUnknown' : 'toldNone')}
           </h3>
-          <p className={css.aliases}>
+          <p className="row">
             {told.slice(0, LISTED).map((alias) => (
               <SessionName key={alias} session={alias} />
             ))}
             {told.length > LISTED ? (
-              <span className={css.aside}>{t('more', { n: told.length - LISTED })}</span>
+              <span className="soft">{t('more', { n: told.length - LISTED })}</span>
             ) : null}
           </p>
           {possiblyTold.length === 0 ? null : <p>{t('possiblyTold', { n: possiblyTold.length })}</p>}
@@ -86,7 +86,7 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
           </h3>
           <ul>
             {watches.slice(0, LISTED).map((path) => (
-              <li key={path}>
+              <li key={path} className="row">
                 <PathLink path={path} />
               </li>
             ))}
@@ -100,5 +100,5 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
 
 function More({ n }: { readonly n: number }) {
   const t = useSessionTexts();
-  return n > 0 ? <li className={css.aside}>{t('more', { n })}</li> : null;
+  return n > 0 ? <li className="soft">{t('more', { n })}</li> : null;
 }

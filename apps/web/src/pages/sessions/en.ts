@@ -15,12 +15,7 @@ export const en = {
   'heading.late': ({ n }) => `${plural(n, 'session is', 'sessions are')} about to expire.`,
   'heading.disconnected': ({ n }) =>
     `${plural(n, 'session with ephemeral znodes has lost its connection', 'sessions with ephemeral znodes have lost their connections')}.`,
-  'heading.clients': ({ n }) =>
-    Number(n) === 0 ? 'No clients have a session.' : `${plural(n, 'client has', 'clients have')} a session.`,
-  'heading.atLeast': ({ n }) =>
-    Number(n) === 0
-      ? 'No client sessions are listed, but the list may be incomplete.'
-      : `At least ${plural(n, 'client has', 'clients have')} a session.`,
+  'heading.atLeast': ({ count }) => `At least ${count}`,
   'heading.owners': ({ n }) =>
     Number(n) === 0
       ? 'No sessions own ephemeral znodes.'
@@ -29,14 +24,13 @@ export const en = {
     `At least ${plural(n, 'session owns', 'sessions own')} ephemeral znodes.`,
   'heading.hosts': ({ n, hosts }) =>
     `${plural(n, 'session', 'sessions')} from ${plural(hosts, 'host', 'hosts')}`,
-  'heading.own': ({ n }) => `, including ${n} of Vivarium’s own`,
+  'heading.own': ({ n }) => `Includes ${n} of Vivarium’s own`,
   filter: 'Search sessions',
   filterHint: 'Session ID, host, path, or a pasted log line',
   searching: 'Searching…',
   wholeId: 'Enter the full session ID. Searching by prefix requires permission to close sessions.',
   again: 'Refresh',
   reading: 'Loading sessions…',
-  readAt: ({ age }) => `read ${age}`,
   client: 'Client',
   address: 'Address',
   member: 'Member',
@@ -79,7 +73,6 @@ export const en = {
   'ended.title': 'Sessions ended today',
   'ended.time': 'Time',
   'ended.since': ({ time }) => `since ${time}`,
-  'ended.none': 'No sessions that owned ephemeral znodes have ended.',
   'ended.closed': 'closed',
   'ended.expired': 'expired',
   'ended.held': ({ n }) => `owned ${plural(n, 'ephemeral znode', 'ephemeral znodes')}`,

@@ -1,7 +1,6 @@
-import type { EndedSession, EndedSessions } from '@vivarium/contract';
+import type { EndedSession } from '@vivarium/contract';
 import { type ProductSessionRole, roleText, useRoleLabels } from '../../shared/applications/session-roles.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useNowMs } from '../../shared/stores/clock.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { clientName, useShownId } from './client-name.ts';
@@ -11,29 +10,25 @@ import css from './session-table.module.css';
 const ROWS_MAX = 8;
 
 export interface EndedPaneProps {
-  readonly ended: EndedSessions;
+  readonly today: readonly EndedSession[];
+  /** When the list begins; null if it covers the whole day. */
+  readonly sinceMs: number | null;
   readonly roles: ReadonlyMap<string, ProductSessionRole>;
 }
 
 /** Lists the sessions that ended today, the latest first. */
-export function EndedPane({ ended, roles }: EndedPaneProps) {
+export function EndedPane({ today, sinceMs, roles }: EndedPaneProps) {
   const t = useSessionTexts();
-  const todayMs = new Date(useNowMs()).setHours(0, 0, 0, 0);
-  const today = ended.sessions.filter(({ atMs }) => atMs >= todayMs);
   const present = new Set([...roles.values()].map(({ text }) => text));
-  const since = ended.sinceMs > todayMs ? t('ended.since', { time: formatTime(ended.sinceMs) }) : null;
+  const since = sinceMs === null ? null : t('ended.since', { time: formatTime(sinceMs) });
   return (
-    <Pane
-      title={t('ended.title')}
-      caption={since ?? (today.length === 0 ? null : t('caption', { n: today.length }))}
-    >
+    <Pane title={t('ended.title')} caption={since ?? t('caption', { n: today.length })}>
       <Table
         label={t('ended.title')}
         rows={today}
         rowKey={({ alias, atMs }) => `${alias} ${atMs}`}
         limit={ROWS_MAX}
         isHeadUnseen
-        empty={t('ended.none')}
         end={today.length > ROWS_MAX && t('more', { n: today.length - ROWS_MAX })}
         columns={[
           { head: t('ended.time'), variant: 'mono', cell: ({ atMs }) => formatTime(atMs) },
@@ -64,18 +59,18 @@ function EndedClient({ session, present }: EndedClientProps) {
   return (
     <span className={css.ended}>
       {role !== null ? (
-        <span>{role}</span>
+        <span className="cut">{role}</span>
       ) : (
-        <span className="mono" title={held?.whole}>
+        <span className="mono cut" title={held?.whole}>
           {held?.text ?? id}
         </span>
       )}
-      <small>
+      <span className="label">
         {[t(`ended.${how}`), t('ended.held', { n: ephemeralCount }), isBack ? t('ended.back') : null]
           .filter((part) => part !== null)
           .join(' · ')}
-      </small>
-      {role === null && held === null ? null : <small className="mono">{id}</small>}
+      </span>
+      {role === null && held === null ? null : <span className="mono faint">{id}</span>}
     </span>
   );
 }

@@ -19,7 +19,7 @@ export function MemberConnections() {
         rowKey={({ id }) => id}
         isHeadUnseen
         columns={[{ head: t('member'), variant: 'mono', fit: 'fill', cell: ({ id }) => nameOf(id) }, clients]}
-        end={<span className="soft">{t('members.note')}</span>}
+        end={<span className="label">{t('members.note')}</span>}
       />
     </Pane>
   );

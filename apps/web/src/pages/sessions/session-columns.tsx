@@ -4,7 +4,6 @@ import { formatCount } from '../../shared/i18n/format.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
-import { shareLeft } from './answers.ts';
 import { clientName, useShownId } from './client-name.ts';
 import { useSessionTexts } from './en.ts';
 import { ExpiresIn } from './expires-in.tsx';
@@ -36,7 +35,7 @@ export function useSessionColumns(
           {isLate(session) ? (
             <strong className={css.late}> {t(session.isDisconnected ? 'disconnected' : 'late')}</strong>
           ) : null}
-          {isWide || !hasIds ? null : <span className={`mono ${css.below}`}>{shownId(session)}</span>}
+          {isWide || !hasIds ? null : <div className="mono soft">{shownId(session)}</div>}
         </>
       ),
     },
@@ -64,13 +63,8 @@ export function useSessionColumns(
       head: t('expires'),
       variant: 'number',
       cell: (session) => (
-        <span className={`${css.left} ${isLate(session) ? css.late : ''}`}>
-          <span className={session.expiresMs === null ? undefined : css.bar} aria-hidden="true">
-            <span style={{ width: `${Math.round(shareLeft(session, readAtMs) * 100)}%` }} />
-          </span>
-          <span data-figure="expires">
-            <ExpiresIn session={session} readAtMs={readAtMs} />
-          </span>
+        <span className={isLate(session) ? css.late : undefined} data-figure="expires">
+          <ExpiresIn session={session} readAtMs={readAtMs} />
         </span>
       ),
     },

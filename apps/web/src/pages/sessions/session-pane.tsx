@@ -1,5 +1,5 @@
 import type { BlastRadius, Fault } from '@vivarium/contract';
-import { Copy, RefreshCw } from 'lucide-react';
+import { RefreshCw } from 'lucide-react';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
 import { formatCount, formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
@@ -10,6 +10,7 @@ import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { isLeaderless, useStream } from '../../shared/stores/stream-store.ts';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
+import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Details } from '../../shared/ui/list-page.tsx';
 import { BlastLists } from './blast-lists.tsx';
@@ -59,14 +60,14 @@ export function SessionPane(props: SessionPaneProps) {
       ) : (
         <>
           {role === undefined ? null : (
-            <p className={css.impact} data-testid="impact">
-              {role.impact}
+            <p className={css.part} data-testid="impact">
+              <strong>{role.impact}</strong>
             </p>
           )}
-          <Facts blast={blast} />
+          <SessionFacts blast={blast} />
           <BlastLists blast={blast} />
           <UnansweredCommands blind={blast.blind} isBrief />
-          <div className={css.acts}>
+          <div className={`row ${css.tools}`}>
             {fault === null ? <CloseButton onClose={onClose} /> : null}
             {blast.session.id === null ? null : <CopyId id={blast.session.id} />}
             {hasLink ? <BlockedLink blind={blast.blind} /> : null}
@@ -77,7 +78,7 @@ export function SessionPane(props: SessionPaneProps) {
   );
 }
 
-function Facts({ blast: { session } }: { readonly blast: BlastRadius }) {
+function SessionFacts({ blast: { session } }: { readonly blast: BlastRadius }) {
   const t = useSessionTexts();
   const nameOfMember = useMemberName();
   const name = session.member === null ? null : nameOfMember(session.member);
@@ -96,27 +97,25 @@ function Facts({ blast: { session } }: { readonly blast: BlastRadius }) {
     ],
   ];
   return (
-    <dl className={css.facts}>
-      {rows
-        .filter(([, value]) => value !== null)
-        .map(([label, value, hint]) => (
-          <div key={label} title={hint}>
-            <dt>{label}</dt>
-            <dd className="mono">{value}</dd>
-          </div>
-        ))}
-    </dl>
+    <div className={css.part}>
+      <Facts>
+        {rows
+          .filter(([, value]) => value !== null)
+          .map(([label, value, hint]) => (
+            <Fact key={label} name={label}>
+              <span className="mono" title={hint}>
+                {value}
+              </span>
+            </Fact>
+          ))}
+      </Facts>
+    </div>
   );
 }
 
 function CopyId({ id }: { readonly id: string }) {
   const t = useSessionTexts();
-  return (
-    <Button onClick={() => copyText(id, t('copied'))}>
-      <Copy size={14} />
-      {t('copyId')}
-    </Button>
-  );
+  return <Button onClick={() => copyText(id, t('copied'))}>{t('copyId')}</Button>;
 }
 
 /** Button that closes a session. For an external ensemble, where that is impossible, shows a note instead. */
@@ -124,13 +123,13 @@ function CloseButton({ onClose }: { readonly onClose: () => void }) {
   const t = useSessionTexts();
   const canClose = useCapability('closeSessions');
   const disabledReason = useWriteDisabledReason('operate');
-  if (!canClose) return <span className={css.aside}>{t('notOurs')}</span>;
+  if (!canClose) return <span className="soft">{t('notOurs')}</span>;
   return (
     <>
       <Button variant="danger" disabledReason={disabledReason} onClick={onClose}>
         {t('close')}
       </Button>
-      {disabledReason === null ? null : <span className={css.aside}>{disabledReason}</span>}
+      {disabledReason === null ? null : <span className="soft">{disabledReason}</span>}
     </>
   );
 }

@@ -1,20 +1,18 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { readSessionSearch, type SessionPage, type SessionSearch } from '@vivarium/contract';
-import { RefreshCw } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { blastQuery } from '../../shared/api/sessions.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
+import { ReadAt } from '../../shared/four-letter/read-at.tsx';
 import { isBlocked } from '../../shared/four-letter/use-blocked-commands.ts';
 import { faultOf } from '../../shared/http/fault.ts';
-import { formatAge, formatTime } from '../../shared/i18n/format.ts';
-import { useTranslate } from '../../shared/i18n/language.ts';
+import { formatTime } from '../../shared/i18n/format.ts';
 import { useStore } from '../../shared/store.ts';
-import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { storedChoice } from '../../shared/stores/stored-choice.ts';
 import { isLeaderless, useStream } from '../../shared/stores/stream-store.ts';
-import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
+import { SegmentedControl } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { SearchField } from '../../shared/ui/field.tsx';
 import { ListPage } from '../../shared/ui/list-page.tsx';
@@ -76,33 +74,16 @@ export function SessionsPage() {
   });
   return (
     <>
-      <SessionsHeading list={list === undefined || list.isLastKnown ? null : list} />
+      <SessionsHeading
+        list={list === undefined || list.isLastKnown ? null : list}
+        tools={<ReadAt atMs={list?.readAtMs} onAgain={() => void sessions.refetch()} />}
+      />
       <ListPage current={search.id} onClose={back} search={field}>
-        <Pane
-          title={t('title')}
-          caption={<BlockedLink blind={list?.blind ?? []} />}
-          end={<ReadAt atMs={list?.readAtMs} onAgain={() => void sessions.refetch()} />}
-        >
-          {search.of === undefined ? null : (
-            <ZnodeNote path={search.of} hasLink={!hasLink} onClose={() => go({ of: undefined }, true)} />
-          )}
-          <div className={css.tools} hidden={isUnreported && text === ''}>
-            <SearchField
-              ref={field}
-              className={css.filter}
-              label={t('filter')}
-              placeholder={t('filterHint')}
-              title={t('filterHint')}
-              value={text}
-              onText={type}
-              onKeyDown={(event) => {
-                if (event.key === 'Enter' && !event.nativeEvent.isComposing && text.trim() !== '')
-                  void sessions.firstMatch().then((first) => first && go({ id: first.alias }, false));
-              }}
-            />
-            {isOfOwners(list) ? null : (
+        <Pane title={t('title')} head={null}>
+          <div className={`row ${css.tools}`}>
+            {isOfOwners(list) || isUnreported ? null : (
               <>
-                <span className={`label ${css.by}`} aria-hidden="true">
+                <span className="faint unseen-on-phone" aria-hidden="true">
                   {t('by')}
                 </span>
                 <SegmentedControl
@@ -116,7 +97,29 @@ export function SessionsPage() {
                 />
               </>
             )}
+            {isUnreported && text === '' ? null : (
+              <SearchField
+                ref={field}
+                className={css.filter}
+                label={t('filter')}
+                placeholder={t('filterHint')}
+                title={t('filterHint')}
+                value={text}
+                onText={type}
+                onKeyDown={(event) => {
+                  if (event.key === 'Enter' && !event.nativeEvent.isComposing && text.trim() !== '')
+                    void sessions.firstMatch().then((first) => first && go({ id: first.alias }, false));
+                }}
+              />
+            )}
+            {list?.counts.own ? (
+              <span className="label">{t('heading.own', { n: list.counts.own })}</span>
+            ) : null}
+            <BlockedLink blind={list?.blind ?? []} />
           </div>
+          {search.of === undefined ? null : (
+            <ZnodeNote path={search.of} hasLink={!hasLink} onClose={() => go({ of: undefined }, true)} />
+          )}
           {list === undefined ? null : <Notes list={list} />}
           <ErrorNote error={sessions.error} />
           {isUnreported ? null : list === undefined ? (
@@ -161,23 +164,6 @@ export function SessionsPage() {
           onClose={() => setClosing(false)}
         />
       ) : null}
-    </>
-  );
-}
-
-function ReadAt({ atMs, onAgain }: { readonly atMs: number | undefined; readonly onAgain: () => void }) {
-  const t = useTranslate();
-  const tSession = useSessionTexts();
-  const nowMs = useServerNowMs();
-  return (
-    <>
-      {atMs === undefined ? null : (
-        <span className={`label ${css.age}`}>{tSession('readAt', { age: formatAge(nowMs - atMs, t) })}</span>
-      )}
-      <Button variant="quiet" onClick={onAgain}>
-        <RefreshCw size={14} />
-        {tSession('again')}
-      </Button>
     </>
   );
 }

@@ -1,6 +1,7 @@
 import { type ConnectionLimit, hostOf, type SessionPage, type SessionView } from '@vivarium/contract';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
+import { useClockValue } from '../../shared/stores/clock.ts';
 import { answersCss, RankingList } from '../../shared/ui/ranking-list.tsx';
 import { clientName, useShownId } from './client-name.ts';
 import { type SessionTranslate, useSessionTexts } from './en.ts';
@@ -26,6 +27,8 @@ export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
   const t = useSessionTexts();
   const shownId = useShownId();
   const { counts, limits = [], ended } = list;
+  const midnightMs = useClockValue((nowMs) => new Date(nowMs).setHours(0, 0, 0, 0));
+  const today = ended?.sessions.filter(({ atMs }) => atMs >= midnightMs) ?? [];
   const isLong = counts.all > FEW_SESSIONS;
   const holders = isLong ? list.holders : [];
   const hosts = list.hosts.filter(({ isNearLimit }) => isLong || isNearLimit);
@@ -36,7 +39,7 @@ export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
   const connections = counts.withAddress;
   // The table names no member unless `cons` is answered.
   const needsMembers = connections === 0;
-  if (holders.length === 0 && hosts.length === 0 && ended === undefined && !needsMembers) return null;
+  if (holders.length === 0 && hosts.length === 0 && today.length === 0 && !needsMembers) return null;
   return (
     <div className={`${answersCss} ${css.summary}`} data-testid="answers">
       {needsMembers ? <MemberConnections /> : null}
@@ -63,7 +66,9 @@ export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
           figure: formatCount(each.count),
         }))}
       />
-      {ended === undefined ? null : <EndedPane ended={ended} roles={roles} />}
+      {ended === undefined || today.length === 0 ? null : (
+        <EndedPane today={today} sinceMs={ended.sinceMs > midnightMs ? ended.sinceMs : null} roles={roles} />
+      )}
     </div>
   );
 }

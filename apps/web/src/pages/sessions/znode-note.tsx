@@ -22,7 +22,7 @@ export function ZnodeNote({ path, hasLink, onClose }: ZnodeNoteProps) {
   const { data, error } = useQuery(freshNodeSessionsQuery(path));
   return (
     <section
-      className={css.znode}
+      className={`row ${css.znode}`}
       aria-label={t('of', { path: escapeInvisible(path) })}
       data-testid="znode-note"
     >
@@ -39,7 +39,7 @@ export function ZnodeNote({ path, hasLink, onClose }: ZnodeNoteProps) {
               </>
             )}
           </span>
-          <span className={css.watchers}>
+          <span className="row">
             {data.watchedBy === null
               ? t('of.watchesUnknown')
               : data.watchedBy.length === 0

@@ -1,5 +1,4 @@
 import { hostOf, type WatchList } from '@vivarium/contract';
-import { TriangleAlert } from 'lucide-react';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { displayPath } from '../../shared/path.ts';
@@ -40,7 +39,6 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
         names: paths,
         count,
       }));
-  const wordsOf = (name: string): string => `${name} ${roles.get(name)?.text ?? displayPath(name)}`;
   const link = (name: string, isPath: boolean) =>
     isPath ? (
       <PathLink key={name} path={name} />
@@ -63,7 +61,6 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
         rowData={({ key }) => ({ 'data-key': key })}
         question={by}
         sort={{ by: 'count', isDescending: true }}
-        filterLabel={t('filter')}
         manual="lists"
         empty={t('empty')}
         isStacked
@@ -72,7 +69,6 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
             head: t(isByPath ? 'path' : 'session'),
             fit: 'wrap',
             value: ({ key }) => roles.get(key)?.text ?? key,
-            searchText: ({ key }) => wordsOf(key),
             cell: ({ key }) => link(key, isByPath),
           },
           !isByPath &&
@@ -94,9 +90,8 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
           {
             head: t(isByPath ? 'sessions' : 'path'),
             fit: 'wrap',
-            searchText: ({ names }) => names.map(wordsOf).join(' '),
             cell: ({ names, count }) => (
-              <span className={css.names}>
+              <span className={`row ${css.names}`}>
                 {names.slice(0, namesMax).map((name) => link(name, !isByPath))}
                 {count > namesMax ? <span>{t('and', { n: formatCount(count - namesMax) })}</span> : null}
               </span>
@@ -134,13 +129,10 @@ function ThunderingHerds({ list }: { readonly list: WatchList }) {
   );
   if (crowded.length === 0) return null;
   return (
-    <ul className={css.thunderingHerds} data-testid="thundering-herds">
+    <ul className="note field" data-testid="thundering-herds">
       {crowded.slice(0, 5).map(({ path, sessions }) => (
-        <li key={path}>
-          <TriangleAlert size={15} />
-          <span>
-            {t('thunderingHerd', { n: sessions.length, path: displayPath(path) })} {t('thunderingHerdAdvice')}
-          </span>
+        <li key={path} className={`caution ${css.herd}`}>
+          {t('thunderingHerd', { n: sessions.length, path: displayPath(path) })} {t('thunderingHerdAdvice')}
         </li>
       ))}
     </ul>

@@ -1,15 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { WatchList } from '@vivarium/contract';
-import { RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { watchesQuery } from '../../shared/api/watches.ts';
 import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
+import { ReadAt } from '../../shared/four-letter/read-at.tsx';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked-commands.ts';
-import { formatAge, formatCount } from '../../shared/i18n/format.ts';
-import { useTranslate } from '../../shared/i18n/language.ts';
-import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import { ListPage } from '../../shared/ui/list-page.tsx';
@@ -29,7 +27,6 @@ const LISTED_AT_ONCE = 2_000;
 
 /** Shows which sessions are notified when a node changes. */
 export function WatchesPage() {
-  const t = useTranslate();
   const tWatch = useWatchTexts();
   usePageTitle(tWatch('title'));
   const search: WatchesSearch = useSearch({ from: '/c/$conn/watches', shouldThrow: false }) ?? {};
@@ -41,39 +38,26 @@ export function WatchesPage() {
   const by = search.by ?? (path !== undefined || isFew ? 'path' : null);
   const rows = useQuery({ ...watchesQuery(by, path ?? null), enabled: by !== null });
   const data = by === null ? totals.data : (rows.data ?? totals.data);
-  const { error, isFetching, refetch } = by === null ? totals : rows;
-  const nowMs = useServerNowMs();
+  const { error, refetch } = by === null ? totals : rows;
+  const headline = useHeadline(data, path !== undefined);
   const isWithheld = useIsWithheld();
   const blind = data?.blind ?? [];
   const isUnlisted = isWithheld(blind, 'wchc') || (by === null && isWithheld(blind, 'wchs'));
   return (
     <>
-      <Heading list={data} />
+      <PageHeading
+        answer={headline}
+        tools={<ReadAt atMs={data?.readAtMs} onAgain={() => void refetch({ cancelRefetch: false })} />}
+      />
       <ListPage>
         <Pane
           title={tWatch('title')}
-          caption={<BlockedLink blind={blind} />}
-          className={`${css.pane} ${by === null || isUnlisted ? css.short : ''}`}
-          end={
-            <>
-              <span className={`label ${css.age}`}>
-                {data === undefined ? null : tWatch('readAt', { age: formatAge(nowMs - data.readAtMs, t) })}
-              </span>
-              <Button variant="quiet" disabled={isFetching} onClick={() => void refetch()}>
-                <RefreshCw size={14} />
-                {tWatch('again')}
-              </Button>
-            </>
-          }
+          head={null}
+          className={by === null || isUnlisted ? undefined : css.long}
         >
-          <Totals list={data} isFiltered={path !== undefined} />
-          <ErrorNote error={error} />
-          <UnansweredCommands blind={blind} isBrief />
-          {isWithheld(blind, 'wchc') ? <p className="note">{tWatch('unlisted')}</p> : null}
-          {isUnlisted ? null : (
-            <div className={css.ask}>
-              {by === null ? <p>{tWatch('unasked')}</p> : null}
-              <div className={css.tools}>
+          <div className={`row ${css.tools}`}>
+            {isUnlisted ? null : (
+              <>
                 <SegmentedControl
                   label={tWatch('list')}
                   value={by}
@@ -92,17 +76,28 @@ export function WatchesPage() {
                     })
                   }
                 />
-              </div>
-              {by === null ? <p className="soft">{tWatch('costly')}</p> : null}
-            </div>
-          )}
+              </>
+            )}
+            {data === undefined ? null : (
+              <span className="label">{tWatch(data.totals === null ? 'noTotals' : 'uncounted')}</span>
+            )}
+            <BlockedLink blind={blind} />
+          </div>
+          <ErrorNote error={error} />
+          <UnansweredCommands blind={blind} isBrief />
+          {isUnlisted ? <EmptyState title={tWatch('unlisted')} /> : null}
+          {!isUnlisted && by === null && data !== undefined ? (
+            <EmptyState title={tWatch('unasked')}>{tWatch('costly')}</EmptyState>
+          ) : null}
           {isUnlisted ? null : by !== null && rows.data !== undefined ? (
             <WatchRows list={rows.data} by={by} />
-          ) : by !== null && error === null ? (
+          ) : (by !== null || data === undefined) && error === null ? (
             <Loading>{tWatch('reading')}</Loading>
           ) : null}
         </Pane>
-        {rows.data === undefined || isUnlisted ? null : <WatchAnswers list={rows.data} />}
+        {by === 'path' && !isUnlisted && rows.data?.topSessions?.length ? (
+          <WatchAnswers list={rows.data} />
+        ) : null}
       </ListPage>
     </>
   );
@@ -115,7 +110,7 @@ function PathForm({ path, onAsk }: { readonly path: string; readonly onAsk: (pat
   return (
     <Form className={css.form} onSubmit={() => onAsk(text.trim())}>
       <input
-        className={`mono ${css.field}`}
+        className="mono"
         aria-label={t('onlyPath')}
         placeholder={`${t('onlyPath')}: /a/b`}
         value={text}
@@ -131,44 +126,10 @@ function PathForm({ path, onAsk }: { readonly path: string; readonly onAsk: (pat
   );
 }
 
-/** Page heading that says how many sessions have watches. */
-function Heading({ list }: { readonly list: WatchList | undefined }) {
+/** Says how many sessions have watches, and on how many paths if that is known. These totals are cheap to fetch. */
+function useHeadline(list: WatchList | undefined, isFiltered: boolean): string | undefined {
   const t = useWatchTexts();
-  const totals = list?.totals ?? null;
-  if (totals === null) return <PageHeading />;
-  return (
-    <PageHeading answer={<strong>{t('heading', { n: totals.sessions, watches: totals.watches })}</strong>} />
-  );
-}
-
-/** Shows the total numbers of watches, watched paths and watching sessions. These totals are cheap to fetch. */
-function Totals({
-  list,
-  isFiltered,
-}: {
-  readonly list: WatchList | undefined;
-  readonly isFiltered: boolean;
-}) {
-  const t = useWatchTexts();
-  if (list === undefined) return <p className="note">{t('reading')}</p>;
-  const { totals } = list;
-  if (totals === null) return <p className="note">{t('noTotals')}</p>;
-  const paths = exactPathCount(list, isFiltered);
-  const figures = { ...totals, paths: paths ?? totals.paths };
-  return (
-    <dl className={css.totals} data-testid="watch-totals">
-      {(['watches', 'paths', 'sessions'] as const).map((each) => (
-        <div key={each}>
-          <dt className="label">{t(`total.${each}`)}</dt>
-          <dd className="mono" data-figure={each}>
-            {each === 'paths' && paths === null ? '≤' : null}
-            {formatCount(figures[each])}
-          </dd>
-        </div>
-      ))}
-      <div>
-        <dd className="label">{t('fromWchs')}</dd>
-      </div>
-    </dl>
-  );
+  if (!list?.totals) return undefined;
+  const { sessions: n, watches } = list.totals;
+  return t('heading', { n, watches, paths: exactPathCount(list, isFiltered) ?? 0 });
 }

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { Finding, FindingLevel, LocalText, PendingProblem } from '@vivarium/contract';
-import { CircleAlert, Copy, Info, TriangleAlert } from 'lucide-react';
+import { Copy } from 'lucide-react';
 import { currentEnsemble } from '../http/address.ts';
 import { useLanguage } from '../i18n/language.ts';
 import { escapeInvisible } from '../path.ts';
@@ -12,8 +12,6 @@ import { SessionName, WrappingPath } from '../ui/links.tsx';
 import { Status } from '../ui/status.tsx';
 import { useFindingTexts } from './en.ts';
 import css from './finding-parts.module.css';
-
-export const LEVEL_ICONS = { now: TriangleAlert, soon: CircleAlert, advice: Info } as const;
 
 /** Returns a function that picks the page's language from a text of the server, which can contain names of znodes. */
 export function useLocalText(): (text: LocalText) => string {
@@ -60,7 +58,7 @@ export function PendingLabel({ problem }: { readonly problem: Pick<PendingProble
   const t = useFindingTexts();
   const spanText = useSpanText();
   const text = useClockValue((nowMs) => t('pending.seen', { time: spanText(nowMs - problem.sinceMs) }));
-  return <span className={css.pending}>{text}</span>;
+  return <span className="label">{text}</span>;
 }
 
 /** Names the subject of a finding, as a link to the page that shows it. A session is named by its role. */

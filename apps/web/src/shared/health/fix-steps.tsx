@@ -2,8 +2,8 @@ import type { Finding, FixStep, Procedure } from '@vivarium/contract';
 import { useLanguage } from '../i18n/language.ts';
 import { manualAddress } from '../ui/manual-link.tsx';
 import { useFindingTexts } from './en.ts';
+import css from './finding-parts.module.css';
 import { Copyable, useLocalText } from './finding-parts.tsx';
-import css from './fix-steps.module.css';
 
 /** The fix of a finding: what should be different, a command that shows more, and the procedure to read. */
 export function Fix({

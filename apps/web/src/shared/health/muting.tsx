@@ -1,11 +1,10 @@
 import type { Finding, MuteView } from '@vivarium/contract';
-import { Bell, BellOff } from 'lucide-react';
 import { unmuteMutation } from '../api/health.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { formatShortStamp } from '../i18n/format.ts';
 import { escapeInvisible } from '../path.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
-import { Button, IconButton } from '../ui/button.tsx';
+import { Button } from '../ui/button.tsx';
 import type { MenuItem } from '../ui/menu.tsx';
 import { showToast } from '../ui/toast.ts';
 import { useMuteTexts } from './mute-en.ts';
@@ -27,25 +26,13 @@ export function useMuting(onMute: (finding: Finding) => void) {
   return { muting, fault: unmute.fault };
 }
 
-interface MuteButtonsProps {
-  readonly items: readonly MenuItem[];
-  readonly isIconOnly?: boolean;
-}
-
-export function MuteButtons({ items, isIconOnly = false }: MuteButtonsProps) {
-  return items.map(({ id, text, disabledReason = null, run }, index) => {
-    const Icon = id === 'mute' ? BellOff : Bell;
-    const props = { variant: 'quiet', disabledReason, onClick: run } as const;
+export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) {
+  return items.map(({ id, text, disabledReason = null, run }, index) => (
     // The first button keeps its key, and so the focus, when it turns from Mute into Unmute.
-    const key = index === 0 ? 'first' : id;
-    if (isIconOnly) return <IconButton key={key} icon={Icon} label={text} {...props} />;
-    return (
-      <Button key={key} {...props}>
-        <Icon size={13} />
-        {text}
-      </Button>
-    );
-  });
+    <Button key={index === 0 ? 'first' : id} variant="quiet" disabledReason={disabledReason} onClick={run}>
+      {text}
+    </Button>
+  ));
 }
 
 /** Says who muted a finding or some of its units, until when and why. */

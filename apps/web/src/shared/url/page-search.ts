@@ -51,7 +51,7 @@ export type EnsembleSearch = ReturnType<typeof validateEnsembleSearch>;
 /** State of the Health page: muted instead of open findings, alert rules instead of checks, and the open dialog. */
 export const validateHealthSearch = searchValidator({
   show: oneOf('muted'),
-  list: oneOf('alerts'),
+  list: oneOf('alerts', 'all'),
   dialog: oneOf('explain'),
 });
 export type HealthSearch = ReturnType<typeof validateHealthSearch>;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { withLeaders } from '../../../src/pages/applications/heading.tsx';
 import { claimOf, levelOf, shownProblems } from '../../../src/pages/applications/shown-problems.ts';
+import { withoutRepeats } from '../../../src/pages/applications/without-repeats.ts';
 import { details, finding, problem, text } from './samples.ts';
 
 const mute = { reason: 'known', who: 'ann', atMs: 0, untilMs: 1 };
@@ -42,8 +42,15 @@ it('says that all is well only of a live application that was read in full and l
   expect(claimOf(details(), shownProblems(details(), [finding('a', { mute })]), 'live')).toBe('muted');
 });
 
-it('marks the names of leaders in a summary, but no count and no part of another name', () => {
-  expect(withLeaders('pg-10 follows. pg-1 leads.', ['pg-1'])).toEqual(['pg-10 follows. ', 'pg-1', ' leads.']);
-  expect(withLeaders('3 brokers are live. 3 leads.', ['3'])).toHaveLength(1);
-  expect(withLeaders('a(b leads.', ['a(b'])).toEqual(['', 'a(b', ' leads.']);
+it.each([
+  ['1 server is live. There is no active master.', 'HBase: there is no active master', '1 server is live.'],
+  ['1 台服务器在线。没有活动的 master。', 'HBase：没有活动的 master', '1 台服务器在线。'],
+  ['No broker is live.', 'No broker is live', ''],
+  [
+    '1 broker is live. a.example leads.',
+    'Kafka: only 11 broker is live',
+    '1 broker is live. a.example leads.',
+  ],
+])('leaves out of the summary "%s" what the problem "%s" says', (summary, title, rest) => {
+  expect(withoutRepeats(summary, [title])).toBe(rest);
 });

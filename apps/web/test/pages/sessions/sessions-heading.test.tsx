@@ -17,15 +17,18 @@ function headingOf(clients: number, blind: readonly object[], inDanger = {}): st
 }
 
 it.each([
-  [0, 'No clients have a session.'],
-  [2, '2 clients have a session.'],
-])('counts %i clients if all members have listed their sessions', (clients, heading) => {
-  expect(headingOf(clients, [])).toBe(heading);
-});
+  [0, '1 session from 1 host'],
+  [2, '3 sessions from 1 host'],
+])(
+  'counts the sessions of %i clients and its own if all members have listed their sessions',
+  (clients, heading) => {
+    expect(headingOf(clients, [])).toBe(heading);
+  },
+);
 
 it.each([
-  [0, 'No client sessions are listed, but the list may be incomplete.'],
-  [2, 'At least 2 clients have a session.'],
+  [0, 'At least 1 session from 1 host'],
+  [2, 'At least 3 sessions from 1 host'],
 ])('does not take %i listed clients for all if a member has refused to list its own', (clients, heading) => {
   expect(headingOf(clients, [{ member: 2, word: 'cons' }])).toBe(heading);
 });
@@ -37,7 +40,7 @@ it.each([
     [],
     '2 sessions with ephemeral znodes have lost their connections. 1 session is about to expire.',
   ],
-  [{ late: 1 }, [{ member: 2, word: 'cons' }], 'At least 5 clients have a session.'],
+  [{ late: 1 }, [{ member: 2, word: 'cons' }], 'At least 6 sessions from 1 host'],
 ])('says nothing about the other sessions, given %j and the gaps %j', (inDanger, blind, heading) => {
   expect(headingOf(5, blind, inDanger)).toBe(heading);
 });

@@ -1,4 +1,5 @@
 import type { CheckKind } from '@vivarium/applications';
+import { span } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { RULE_IDS } from '../../../features/applications/views/problems.ts';
@@ -36,11 +37,16 @@ function withEnsemble(
   const isLongWatched = sinceMs - past.fromMs > USUAL_TIMEOUT_MS + EXPIRY_LATE_MS;
   if (!isLongWatched && ![...leftAtMs.values()].some((atMs) => atMs >= past.fromMs && atMs <= sinceMs))
     return finding;
-  const { en, zh } = describeEnsembleAt(ensembleAt(past, sinceMs)).text;
+  const then = ensembleAt(past, sinceMs);
+  const { en, zh } = describeEnsembleAt(then).text;
+  const english =
+    then.state === 'led'
+      ? `ZooKeeper had no election or quorum loss in the ${span(then.forMs, 'en')} before this started.`
+      : `When this started: ${en}`;
   return {
     ...finding,
     texts: {
-      en: { ...texts.en, evidence: `${texts.en.evidence} When this started: ${en}` },
+      en: { ...texts.en, evidence: `${texts.en.evidence} ${english}` },
       zh: { ...texts.zh, evidence: `${texts.zh.evidence}问题开始时：${zh}` },
     },
   };

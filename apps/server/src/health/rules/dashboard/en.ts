@@ -1,7 +1,7 @@
 import { bytes, type FindingText } from '@vivarium/base';
 
 export const en = {
-  title: 'Free disk space for Vivarium’s data',
+  title: 'Vivarium’s free disk space',
   found: (freeBytes: number, isFull: boolean): FindingText => ({
     text: `The disk that holds Vivarium’s data directory is ${isFull ? 'full' : 'almost full'}`,
     evidence: `It has ${bytes(freeBytes)} free.`,

@@ -6,43 +6,37 @@ import { alertsQuery } from '../../shared/api/alerts.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { useHealthTexts } from './en.ts';
-import css from './health.module.css';
 
-/** Says where alerts go, and whether they arrive. */
-export function AlertsCard() {
+/** Says whether alerts are firing or cannot be delivered and, with `hasSetup`, where they go. */
+export function AlertLinks({ hasSetup }: { readonly hasSetup: boolean }) {
   const t = useTranslate();
   const tHealth = useHealthTexts();
   const tAlerts = useAlertTexts();
   const { data, error } = useQuery(alertsQuery);
   if (data === undefined) return <ErrorNote error={error} />;
   const { destinations, firing } = data;
-  const isSetUp = destinations.length > 0;
   const kinds = [...new Set(destinations.map(({ kind }) => tAlerts(`kind.${kind}`)))];
   const failing = destinations.filter(({ fault }) => fault !== null).length;
+  const sentence =
+    kinds.length === 0
+      ? tHealth('alerts.setUp')
+      : tHealth('alerts.sent', { kinds: kinds.join(t('between.items')) });
   const params = { conn: currentEnsemble };
+  if (!hasSetup && error === null && failing + firing.length === 0) return null;
   return (
-    <Pane title={tAlerts('title')}>
+    <div className="row">
       <ErrorNote error={error} />
-      <div className={css.card}>
-        <p>
-          {isSetUp
-            ? tHealth('alerts.sent', { kinds: kinds.join(t('between.items')) })
-            : tHealth('alerts.notSent')}{' '}
-          <Link to="/c/$conn/connections" params={params} hash={ALERTS_HASH}>
-            {tHealth(isSetUp ? 'alerts.manage' : 'alerts.setUp')}
-          </Link>
-        </p>
-        {failing === 0 ? null : <p className={css.fault}>{tHealth('alerts.failing', { n: failing })}</p>}
-        {firing.length === 0 ? null : (
-          <p>
-            <Link to="/c/$conn/health" params={params} search={{ list: 'alerts' }}>
-              {tHealth('alerts.firing', { n: firing.length })}
-            </Link>
-          </p>
-        )}
-      </div>
-    </Pane>
+      {firing.length === 0 ? null : (
+        <Link to="/c/$conn/health" params={params} search={{ list: 'alerts' }}>
+          {tHealth('alerts.firing', { n: firing.length })}
+        </Link>
+      )}
+      {failing === 0 ? null : <StatusIcon level="now" />}
+      <Link to="/c/$conn/connections" params={params} hash={ALERTS_HASH}>
+        {failing === 0 ? sentence : tHealth('alerts.failing', { n: failing })}
+      </Link>
+    </div>
   );
 }
