@@ -12,18 +12,22 @@ test('a backup is made, pinned and downloaded, restores a deleted subtree, and i
   const headline = page.getByTestId('backups-headline');
   const dialog = page.getByRole('dialog');
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
-  await expect(headline).toHaveText('No backups yet. No schedule is set.');
-  await press('Set a schedule…');
-  await expect(dialog.locator('code')).toHaveText('--backup-every 6h --backup-keep 2d,7d,4w');
-  await page.keyboard.press('Escape');
+  const choose = async (name: string) => {
+    await press('Actions');
+    await page.getByRole('menuitem', { name, exact: true }).click();
+  };
+  await expect(page.getByRole('main')).toContainText('No backups yet');
+  await page.getByText('How to set a schedule').click();
+  await expect(page.getByText('--backup-every 6h --backup-keep 2d,7d,4w')).toBeVisible();
 
   await press('Back up now');
   await expect(headline).toContainText(/The last backup is .* old and verified/);
   for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
-  await press('Pin');
-  await expect(page.getByRole('button', { name: 'Delete…' })).toBeDisabled();
-  await press('Unpin');
-  const [download] = await Promise.all([page.waitForEvent('download'), press('Download')]);
+  await choose('Pin');
+  await press('Actions');
+  await expect(page.getByRole('menuitem', { name: 'Delete…' })).toBeDisabled();
+  await page.getByRole('menuitem', { name: 'Unpin' }).click();
+  const [download] = await Promise.all([page.waitForEvent('download'), choose('Download')]);
   expect(await download.failure()).toBeNull();
 
   await other.delete('/saved/config');
@@ -45,7 +49,7 @@ test('a backup is made, pinned and downloaded, restores a deleted subtree, and i
 
   await page.getByRole('link', { name: 'Backups' }).click();
   await page.locator('[data-backup]').getByRole('rowheader').click();
-  await press('Delete…');
+  await choose('Delete…');
   await expect(dialog).toContainText('This is the only verified backup.');
   await press('Cancel');
   await inBothStyles(page, async (style) => {

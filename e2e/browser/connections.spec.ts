@@ -12,8 +12,13 @@ test('all data sources of the embedded ensemble are on, and a server is tested s
   for (const name of ['member-feed', 'status-poll', 'election-probe', 'observer-tap']) {
     await expect(page.getByTestId(`data-source-${name}`)).toHaveAttribute('data-state', 'on');
   }
+  await page.getByRole('tab', { name: 'Safe mode' }).click();
   await expect(page.getByTestId('safe-mode')).toHaveText('Direct');
+  await page.getByRole('tab', { name: 'Disk usage' }).click();
+  await expect(page).toHaveURL(/\/connections#storage$/);
+  await page.reload();
   await expect(page.getByTestId('storage-members')).toHaveText(/^[\d.]+ [KMG]iB$/);
+  await page.getByRole('tab', { name: 'Test a server' }).click();
   await page.getByLabel('Hosts (comma-separated host:port').fill(`${vivarium.members[0]},127.0.0.1:1`);
   await page.getByRole('button', { name: 'Test', exact: true }).click();
   const [reached, refused] = [page.getByTestId('reach-host').nth(0), page.getByTestId('reach-host').nth(1)];
@@ -67,6 +72,7 @@ test('an ensemble that runs elsewhere hides what its data sources cannot provide
     await expect(page.getByTestId('unseen-commands')).toBeVisible();
     await expect(page.getByTestId('unseen-commands')).toContainText(/whitelist=srvr, mntr, .*cons, dump/);
     await expect(page.getByTestId('unseen-election-probe')).toContainText('--probe');
+    await page.getByRole('tab', { name: 'Safe mode' }).click();
     await expect(page.getByTestId('safe-mode')).toHaveText('Confirm first');
   } finally {
     await client.close();

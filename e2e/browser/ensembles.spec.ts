@@ -82,19 +82,24 @@ test('an ensemble can be added, found, switched to, changed and removed @release
   await expect(page).toHaveURL(payments);
   await expect(page.getByRole('button', { name: /Payments 线上$/ })).toBeVisible();
   await runCommand(page, 'Connect your ensemble');
+  const actions = page.getByRole('button', { name: 'Actions: Payments' });
+  const choose = async (name: string) => {
+    await actions.click();
+    await page.getByRole('menuitem', { name }).click();
+  };
   const downloading = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Export' }).click();
+  await choose('Export');
   expect(await readFile(await (await downloading).path(), 'utf8')).toContain('title: Payments 线上');
-  await page.getByRole('button', { name: 'Disconnect' }).click();
+  await choose('Disconnect');
   await expect(page.getByTestId('saved-connection')).toContainText('Disconnected.');
   await page.goto(`${payments}/tree`);
   await page.getByRole('button', { name: 'Connect', exact: true }).click();
   await expect(row(page, '/zookeeper')).toBeVisible();
 
   await page.goto(`${vivarium.origin}/add`);
-  await page.getByRole('button', { name: 'Remove Payments' }).click();
+  await choose('Remove');
   await page.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).click();
-  await expect(page.getByRole('button', { name: 'Remove Payments' })).toHaveCount(0);
+  await expect(actions).toHaveCount(0);
   await page.goto(vivarium.origin);
   await expect(page).toHaveURL(/\/c\/local$/);
 });

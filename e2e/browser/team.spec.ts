@@ -32,6 +32,7 @@ access:
   - { role: admin, to: [user:ada], on: ['*'] }
   - { role: editor, to: [user:eve], on: ['*'], below: [/pay/config] }
   - { role: viewer, to: [user:vic], on: ['*'] }
+  - { role: viewer, to: [user:pat], on: [pay] }
 `,
   );
   stop = await serve(config, { PROXY_SECRET: SECRET }, 2);
@@ -101,9 +102,7 @@ test('actions that a role lacks are disabled and say why @ci', async ({ page }) 
   await expectClean(page);
   await screenshots(page, 'viewer');
   await page.getByRole('link', { name: 'Backups' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-    'You do not have permission to use backups.',
-  );
+  await expect(page.getByRole('main')).toContainText('You do not have permission to use backups.');
   await expect(button(page, 'Back up now')).toHaveCount(0);
 
   await openAs(page, 'eve', '/c/pay/tree?path=/pay');
@@ -195,4 +194,15 @@ test('an admin is warned about a mask that matches no znode, and can dismiss the
   await expect(warnings).toContainText('The mask “/kyes” does not match any znode');
   await button(warnings, 'Dismiss').click();
   await expect(warnings).toBeHidden();
+});
+
+test('an ensemble that the user may not view shows one message', async ({ page }) => {
+  await openAs(page, 'pat', '/c/pay');
+  await page.goto(`${origin}/c/prod/tree`);
+  await expect(page.getByRole('alert')).toHaveText(/You do not have access to prod.*viewer role/);
+  await expect(page.getByRole('navigation')).toHaveCount(0);
+  await expect(page.getByRole('banner')).not.toContainText('Connecting');
+  await expectClean(page);
+  await page.getByRole('link', { name: 'Why is this not allowed?' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('You cannot view this ensemble.');
 });

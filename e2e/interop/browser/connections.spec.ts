@@ -94,10 +94,12 @@ async function connectAndEdit(page: Page, url: string): Promise<void> {
   await expectAllModes(page);
 
   await openPage(page, 'Settings');
+  await page.getByRole('tab', { name: 'Visibility' }).click();
   await expect(page.getByTestId('unseen-observer-tap')).toContainText(
     'The leader sends the tap a full copy of the tree',
   );
   await Promise.all([page.waitForEvent('load'), press(page, 'Turn on the tap')]);
+  await page.getByRole('tab', { name: 'Connection' }).click();
   await expect(page.getByTestId('data-source-observer-tap')).toHaveAttribute('data-state', 'on');
 
   await openPage(page, 'Tree');

@@ -68,6 +68,7 @@ test('modes are those of zkServer.sh status @release', async ({ page }) => {
 
 test('the page says what it cannot see @release', async ({ page }) => {
   await vivarium.open(page, '/c/local/connections');
+  await page.getByRole('tab', { name: 'Visibility' }).click();
   const main = page.getByRole('main');
   await expect(page.getByTestId('unseen-election-probe')).toContainText('--probe');
   await expect(page.getByTestId('unseen-observer-tap')).toContainText('--tap');

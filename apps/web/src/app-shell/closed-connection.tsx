@@ -7,9 +7,9 @@ import { SavedStatus } from '../shared/connection/saved-status.tsx';
 import { currentEnsemble, pageAddress } from '../shared/http/address.ts';
 import { Button, buttonClass } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
+import { Heading } from '../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../shared/ui/page-title.ts';
-import { Pane } from '../shared/ui/pane.tsx';
-import css from './not-found.module.css';
+import { Pane, Panes } from '../shared/ui/pane.tsx';
 
 /** Shown at the address of a saved connection that is disconnected, cannot start, or leads to another ensemble now. */
 export function ClosedConnection({ saved: { name, title, status } }: { readonly saved: SavedConnection }) {
@@ -20,25 +20,28 @@ export function ClosedConnection({ saved: { name, title, status } }: { readonly 
   const connect = () =>
     submit({ name, part: 'connection', isOn: true }, { onSuccess: () => location.reload() });
   return (
-    <div className={css.page}>
-      <Pane title={title} className={css.pane}>
-        <div className={css.body}>
-          {name === currentEnsemble ? <SavedStatus status={status} /> : <p>{t('moved')}</p>}
-          <div className="row">
-            {isClosed ? (
-              <Button variant="primary" disabled={isPending} onClick={() => void connect()}>
-                {t('connect')}
-              </Button>
-            ) : (
-              <a href={pageAddress(`/c/${name}`)} className={buttonClass('primary')}>
-                {t('open')}
-              </a>
-            )}
-            <EditConnectionLink />
+    <>
+      <Heading>{title}</Heading>
+      <Panes>
+        <Pane title={title}>
+          <div className="note column">
+            {name === currentEnsemble ? <SavedStatus status={status} /> : <p>{t('moved')}</p>}
+            <div className="row">
+              {isClosed ? (
+                <Button variant="primary" disabled={isPending} onClick={() => void connect()}>
+                  {t('connect')}
+                </Button>
+              ) : (
+                <a href={pageAddress(`/c/${name}`)} className={buttonClass('primary')}>
+                  {t('open')}
+                </a>
+              )}
+              <EditConnectionLink />
+            </div>
+            <FaultNote fault={fault} />
           </div>
-          <FaultNote fault={fault} />
-        </div>
-      </Pane>
-    </div>
+        </Pane>
+      </Panes>
+    </>
   );
 }

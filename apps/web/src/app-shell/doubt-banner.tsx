@@ -1,5 +1,4 @@
 import type { TreeDoubt } from '@vivarium/contract';
-import { ShieldAlert } from 'lucide-react';
 import { useGuardTexts } from '../shared/guard/en.ts';
 import css from '../shared/guard/guard.module.css';
 import { useGuardChange } from '../shared/guard/use-guard-change.ts';
@@ -9,6 +8,7 @@ import { useRightDisabledReason } from '../shared/stores/disabled-reason.ts';
 import { useStream } from '../shared/stores/stream-store.ts';
 import { Button } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
+import { StatusIcon } from '../shared/ui/status.tsx';
 
 /**
  * Banner shown when the ensemble's znode tree does not match the one that the dashboard saw earlier. It asks whether
@@ -31,9 +31,9 @@ function Doubt({ doubt: { expected, found } }: { readonly doubt: TreeDoubt }) {
     return expected.node === null ? t('doubt.zxid', { zxid }) : t('doubt.gone', { zxid, path });
   };
   return (
-    <section className={css.doubt} aria-labelledby="doubt" data-testid="doubt">
-      <strong id="doubt" role="alert">
-        <ShieldAlert size={16} />
+    <section className={`field caution ${css.doubt}`} aria-labelledby="doubt" data-testid="doubt">
+      <strong id="doubt" className="row" role="alert">
+        <StatusIcon level="soon" />
         {t('doubt.title')}
       </strong>
       <dl>

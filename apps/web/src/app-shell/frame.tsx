@@ -20,7 +20,7 @@ import { DoubtBanner } from './doubt-banner.tsx';
 import { JobsButton } from './jobs/jobs-button.tsx';
 import { LinkBanner } from './link-banner.tsx';
 import { NarrowedNote } from './narrowed-note.tsx';
-import { NoEnsemble } from './not-found.tsx';
+import { NoAccess, NoEnsemble } from './not-found.tsx';
 import { usePageKeys } from './page-keys.ts';
 import { PageTabs } from './page-tabs.tsx';
 import { usePagesAhead } from './pages-ahead.ts';
@@ -60,6 +60,9 @@ export function Frame() {
   const isLost = useStream(isQuorumLost);
   const isDark = useStream(isLeaderless);
   const isMissing = useStream(({ link }) => link.state === 'refused' && link.fault.code === 'NOT_FOUND');
+  const denial = useStream(({ link }) =>
+    link.state === 'refused' && link.fault.code === 'NO_RIGHT' ? link.fault : null,
+  );
   const indicators = useStatusIndicators();
   const isLoud = useStream((state) => state.guard?.tag === LOUD_TAG);
   const isPhone = useIsPhone();
@@ -67,6 +70,12 @@ export function Frame() {
   const { isMoving } = useMotion();
   usePageKeys();
   usePagesAhead();
+  if (denial !== null)
+    return (
+      <Shell bar={<Switcher />} rail={<div />} phoneTabs={null} timeline={null}>
+        <NoAccess fault={denial} />
+      </Shell>
+    );
   const page = (
     <>
       <PageTabs />

@@ -1,14 +1,17 @@
 import { Link, useLocation } from '@tanstack/react-router';
+import type { Fault } from '@vivarium/contract';
 import { Suspense } from 'react';
 import { useSavedConnections } from '../shared/connection/use-saved.ts';
 import { useEnsembles, worstFirst } from '../shared/ensembles/use-ensembles.ts';
 import { currentEnsemble, isHome, pageAddress } from '../shared/http/address.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { escapeInvisible } from '../shared/path.ts';
+import { EmptyState } from '../shared/ui/empty-state.tsx';
 import { lazyComponent } from '../shared/ui/lazy-component.tsx';
+import { Heading } from '../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../shared/ui/page-title.ts';
-import { Pane } from '../shared/ui/pane.tsx';
-import css from './not-found.module.css';
+import { Pane, Panes } from '../shared/ui/pane.tsx';
+import { whyAddress } from '../shared/url/access-search.ts';
 
 const ClosedConnection = lazyComponent(
   async () => (await import('./closed-connection.tsx')).ClosedConnection,
@@ -63,22 +66,48 @@ export function NoEnsemble() {
   );
 }
 
+/** The only content of an ensemble that the user may not view. */
+export function NoAccess({ fault }: { readonly fault: Fault }) {
+  const t = useTranslate();
+  const title = t('noAccess', { name: escapeInvisible(currentEnsemble) });
+  const { role = 'viewer', helpers = [] } = fault.needs ?? {};
+  usePageTitle(title);
+  return (
+    <div className="page" role="alert" data-testid="no-access">
+      <h1 className="unseen">{t('nav.access')}</h1>
+      <EmptyState title={title} action={<a href={pageAddress(whyAddress(fault))}>{t('fault.why')}</a>}>
+        {t('noAccess.role', { role: t(`role.${role}`) })}
+        {helpers.length === 0
+          ? null
+          : t('between.sentences') + t('fault.helpers', { names: helpers.join(', ') })}
+      </EmptyState>
+    </div>
+  );
+}
+
 function Missing({ text, children }: { readonly text: string; readonly children?: React.ReactNode }) {
   const t = useTranslate();
   usePageTitle(t('notFound.title'));
   return (
-    <div className={css.page}>
-      <Pane title={t('notFound.title')} className={css.pane}>
-        <div className={css.body} data-testid="not-found">
-          <p>{text}</p>
-          <ul className={css.ways}>
-            {children}
-            <li>
-              <a href={pageAddress('/')}>{t('nav.ensembles')}</a>
-            </li>
-          </ul>
-        </div>
-      </Pane>
-    </div>
+    <>
+      <Heading>{t('notFound.title')}</Heading>
+      <Panes>
+        <Pane title={t('notFound.title')} head={null}>
+          <div data-testid="not-found">
+            <EmptyState
+              title={text}
+              action={
+                <ul className="row">
+                  {children}
+                  <li>
+                    <a href={pageAddress('/')}>{t('nav.ensembles')}</a>
+                  </li>
+                </ul>
+              }
+            />
+          </div>
+        </Pane>
+      </Panes>
+    </>
   );
 }

@@ -74,9 +74,9 @@ describe('the list of backups', () => {
 describe('the setting for a schedule', () => {
   it('adds a retention only if there is none', () => {
     const retention = { allMs: 1, dailyMs: 0, weeklyMs: 0 };
-    expect(scheduleSetting({ configuredBy: 'flags', retention }, '6h', '02:00')).toBe('--backup-every 6h');
-    expect(scheduleSetting({ configuredBy: 'file', retention: null }, 'daily', '03:30')).toBe(
-      'backups:\n  at: "03:30"\n  keep: "2d,7d,4w"',
+    expect(scheduleSetting({ configuredBy: 'flags', retention })).toBe('--backup-every 6h');
+    expect(scheduleSetting({ configuredBy: 'file', retention: null })).toBe(
+      'backups:\n  every: "6h"\n  keep: "2d,7d,4w"',
     );
   });
 });

@@ -1,10 +1,10 @@
-import { shownState } from '../../shared/ensembles/card-sentence.ts';
+import { levelOf } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { lastOpened } from '../../shared/ensembles/last-opened.ts';
-import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
 import { pageAddress } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { useIsNarrow } from '../../shared/ui/use-is-phone.ts';
 import css from '../rail.module.css';
 import { HomePages } from './home-pages.tsx';
@@ -32,7 +32,7 @@ export function HomeRail() {
               className={css.entry}
               title={card.title}
             >
-              <StateIcon state={shownState(card)} size={16} />
+              <StatusIcon level={levelOf(card)} />
               <span className={`${css.name} ${css.long}`}>{card.title}</span>
             </a>
           ))}

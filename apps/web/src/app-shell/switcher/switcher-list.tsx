@@ -2,14 +2,14 @@ import { useLocation } from '@tanstack/react-router';
 import type { EnsembleCard } from '@vivarium/contract';
 import { Layers, Plus, Search } from 'lucide-react';
 import { type MouseEvent, useState } from 'react';
-import { shortText, shownState } from '../../shared/ensembles/card-sentence.ts';
+import { levelOf, shortText } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
-import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { needsAttention, useEnsembles, worstFirst } from '../../shared/ensembles/use-ensembles.ts';
 import { currentEnsemble, isHome, pageAddress } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { useCombobox } from '../../shared/ui/use-combobox.ts';
 import { pageAt } from '../pages.ts';
 import { openThere, samePage } from './same-page.ts';
@@ -107,7 +107,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
                   </>
                 ) : (
                   <>
-                    <StateIcon state={shownState(card)} />
+                    <StatusIcon level={levelOf(card)} />
                     <span className={css.name}>{card.title}</span>
                     <span
                       className={css.note}

@@ -1,12 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { accessQuery } from '../../shared/api/access.ts';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import { type AccessSearch, validateAccessSearch } from '../../shared/url/access-search.ts';
 import css from './access.module.css';
-import { AnswerPane } from './answer-pane.tsx';
+import { AnswerHeading, AnswerPane } from './answer-pane.tsx';
 import { useAccessTexts } from './en.ts';
 import { AccessRules, LastActions, UserIdentity } from './facts.tsx';
 import { RightsTable } from './rights-table.tsx';
@@ -24,21 +26,29 @@ export function AccessPage() {
   if (data === undefined) return null;
   if (data.who === null && data.people.length === 0)
     return (
-      <Pane title={t('title')} className={css.alone}>
-        <p className="note">{t('everything')}</p>
-      </Pane>
+      <>
+        <Heading>{t('title')}</Heading>
+        <Panes>
+          <Pane title={t('title')} head={null}>
+            <EmptyState title={t('everything')} />
+          </Pane>
+        </Panes>
+      </>
     );
   return (
-    <div className={css.page} data-testid="access">
-      <div className={css.wide}>
-        <AnswerPane view={data} search={search} onAsk={ask} />
-        <RightsTable rows={data.rows} asked={search} />
-        <LastActions actions={data.actions} />
+    <>
+      <AnswerHeading view={data} search={search} />
+      <div className={`page ${css.page}`} data-testid="access">
+        <div className="column">
+          <AnswerPane view={data} search={search} onAsk={ask} />
+          <RightsTable rows={data.rows} asked={search} />
+          {data.actions.length === 0 ? null : <LastActions actions={data.actions} />}
+        </div>
+        <div className="column">
+          <UserIdentity who={data.who} />
+          <AccessRules lines={data.lines} />
+        </div>
       </div>
-      <div className={css.narrow}>
-        <UserIdentity who={data.who} />
-        <AccessRules lines={data.lines} />
-      </div>
-    </div>
+    </>
   );
 }

@@ -1,12 +1,13 @@
 import type { AccessAnswer, AccessPage, AccessStep, Right } from '@vivarium/contract';
-import { Check, Copy, X } from 'lucide-react';
+import { Copy } from 'lucide-react';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { initialsOf } from '../../shared/initials.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import type { AccessSearch } from '../../shared/url/access-search.ts';
 import css from './access.module.css';
 import { useAccessTexts } from './en.ts';
@@ -29,7 +30,7 @@ export interface AnswerPaneProps {
   readonly onAsk: (changed: Partial<AccessSearch>) => void;
 }
 
-/** Form for an access check, laid out as a sentence, with the result as the page heading. */
+/** Form for an access check, laid out as a sentence, and its result. */
 export function AnswerPane({ view, search, onAsk }: AnswerPaneProps) {
   const t = useAccessTexts();
   const ensembles = view.rows.flatMap((row) => row.ensembles);
@@ -37,97 +38,91 @@ export function AnswerPane({ view, search, onAsk }: AnswerPaneProps) {
   const { answer, who, people } = view;
   const title = ensembles.find(({ name }) => name === on)?.title ?? on;
   return (
-    <>
-      <Heading view={view} search={search} />
-      <Pane title={t('title')} head={null}>
-        <div className={css.question}>
-          {people.length === 0 ? (
-            <span>{t('ask.mayI')}</span>
-          ) : (
-            <>
-              <span>{t('ask.may')}</span>
-              <select
-                aria-label={t('ask.who')}
-                value={search.who ?? ''}
-                onChange={({ target }) => onAsk({ who: target.value })}
-              >
-                <option value="">{t('me')}</option>
-                {people.map(({ id, name }) => (
-                  <option key={id} value={id}>
-                    {name}
-                  </option>
-                ))}
-              </select>
-            </>
-          )}
-          <select
-            aria-label={t('ask.right')}
-            value={search.right ?? ''}
-            onChange={({ target }) => onAsk({ right: target.value as Right, on })}
-          >
-            {search.right === undefined ? <option value="">…</option> : null}
-            {ASKED.map((right) => (
-              <option key={right} value={right}>
-                {t(`do.${right}`)}
-              </option>
-            ))}
-          </select>
-          <span>{t('ask.in')}</span>
-          <select
-            aria-label={t('ensemble')}
-            value={on}
-            onChange={({ target }) => onAsk({ on: target.value })}
-          >
-            {ensembles.map(({ name, title: shown }) => (
-              <option key={name} value={name}>
-                {shown ?? name}
-              </option>
-            ))}
-          </select>
-          <span>{t('ask.at')}</span>
-          <input
-            key={search.at}
-            className="mono"
-            aria-label={t('ask.path')}
-            defaultValue={search.at ?? '/'}
-            spellCheck={false}
-            onBlur={({ target }) => target.value.startsWith('/') && onAsk({ at: target.value })}
-            onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
-          />
-        </div>
-        {answer === null ? null : (
-          <div className={css.answer}>
-            <section aria-label={t(answer.isAllowed ? 'why' : 'whyNot')}>
-              <h3>{t(answer.isAllowed ? 'why' : 'whyNot')}</h3>
-              <ul>
-                {answer.steps.map((step) => (
-                  <Step key={step.kind} step={step} on={title} />
-                ))}
-              </ul>
-            </section>
-            {answer.isAllowed ? null : (
-              <Helpers answer={answer} search={search} who={who?.name ?? ''} on={title} />
-            )}
-          </div>
+    <Pane title={t('title')} head={null}>
+      <div className={`row ${css.question}`}>
+        {people.length === 0 ? (
+          <span>{t('ask.mayI')}</span>
+        ) : (
+          <>
+            <span>{t('ask.may')}</span>
+            <select
+              aria-label={t('ask.who')}
+              value={search.who ?? ''}
+              onChange={({ target }) => onAsk({ who: target.value })}
+            >
+              <option value="">{t('me')}</option>
+              {people.map(({ id, name }) => (
+                <option key={id} value={id}>
+                  {name}
+                </option>
+              ))}
+            </select>
+          </>
         )}
-      </Pane>
-    </>
+        <select
+          aria-label={t('ask.right')}
+          value={search.right ?? ''}
+          onChange={({ target }) => onAsk({ right: target.value as Right, on })}
+        >
+          {search.right === undefined ? <option value="">…</option> : null}
+          {ASKED.map((right) => (
+            <option key={right} value={right}>
+              {t(`do.${right}`)}
+            </option>
+          ))}
+        </select>
+        <span>{t('ask.in')}</span>
+        <select aria-label={t('ensemble')} value={on} onChange={({ target }) => onAsk({ on: target.value })}>
+          {ensembles.map(({ name, title: shown }) => (
+            <option key={name} value={name}>
+              {shown ?? name}
+            </option>
+          ))}
+        </select>
+        <span>{t('ask.at')}</span>
+        <input
+          key={search.at}
+          className="mono"
+          aria-label={t('ask.path')}
+          defaultValue={search.at ?? '/'}
+          spellCheck={false}
+          onBlur={({ target }) => target.value.startsWith('/') && onAsk({ at: target.value })}
+          onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
+        />
+      </div>
+      {answer === null ? null : (
+        <div className={css.answer}>
+          <section aria-label={t(answer.isAllowed ? 'why' : 'whyNot')}>
+            <h2>{t(answer.isAllowed ? 'why' : 'whyNot')}</h2>
+            <ul>
+              {answer.steps.map((step) => (
+                <Step key={step.kind} step={step} on={title} />
+              ))}
+            </ul>
+          </section>
+          {answer.isAllowed ? null : (
+            <Helpers answer={answer} search={search} who={who?.name ?? ''} on={title} />
+          )}
+        </div>
+      )}
+    </Pane>
   );
 }
 
-function Heading({ view, search }: Pick<AnswerPaneProps, 'view' | 'search'>) {
+export function AnswerHeading({ view, search }: Pick<AnswerPaneProps, 'view' | 'search'>) {
   const t = useAccessTexts();
+  const tCommon = useTranslate();
   const { answer, who } = view;
-  if (answer === null || search.right === undefined) return <h1 className={css.heading}>{t('title')}</h1>;
+  if (answer === null || search.right === undefined) return <Heading>{t('title')}</Heading>;
   const what = t(`do.${search.right}`);
   const isOther = (search.who ?? '') !== '';
   const key = answer.isAllowed ? 'yes' : 'no';
   const [helper] = answer.helpers;
   return (
-    <h1 className={css.heading}>
-      <strong>{isOther ? t(`${key}.other`, { who: who?.name ?? '', what }) : t(key, { what })}</strong>{' '}
-      {helper === undefined ? null : t('can', { who: helper.name })}
-    </h1>
+    <Heading>
+      {isOther ? t(`${key}.other`, { who: who?.name ?? '', what }) : t(key, { what })}
+      {helper === undefined ? null : tCommon('between.sentences') + t('can', { who: helper.name })}
+    </Heading>
   );
 }
 
@@ -155,18 +150,12 @@ function Step({ step, on }: { readonly step: AccessStep; readonly on: string }) 
         return [t('step.path', { below: step.below.map(escapeInvisible).join(', ') }), null];
     }
   })();
-  const Icon = step.isMet ? Check : X;
   return (
     <li data-met={step.isMet}>
-      <Icon
-        className={step.isMet ? css.met : css.unmet}
-        size={15}
-        strokeWidth={2}
-        aria-label={t(step.isMet ? 'granted' : 'refused')}
-      />
+      <StatusIcon level={step.isMet ? 'ok' : 'now'} label={t(step.isMet ? 'granted' : 'refused')} />
       <span>
         {text}
-        {source === null ? null : <small>{source}</small>}
+        {source === null ? null : <small className="label">{source}</small>}
       </span>
     </li>
   );
@@ -190,17 +179,14 @@ function Helpers({ answer, search, who, on }: HelpersProps) {
   };
   return (
     <section aria-label={t('help')}>
-      <h3>{t('help')}</h3>
+      <h2>{t('help')}</h2>
       {first === undefined ? <p>{t('noHelp')}</p> : null}
       <ul>
         {answer.helpers.map(({ id, name, role, isHere, seenMs }) => (
           <li key={id}>
-            <span className={css.face} aria-hidden="true">
-              {initialsOf(name)}
-            </span>
             <span>
               {name}
-              <small>
+              <small className="label">
                 {tCommon(`role.${role}`)}
                 {isHere
                   ? `${tCommon('between.clauses')}${t('here')}`

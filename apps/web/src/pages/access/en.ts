@@ -47,7 +47,6 @@ export const en = {
   request: ({ what, on, who, role, url }) =>
     `Please allow ${who} to ${what} in ${on}. This requires the ${role} role. ${url}`,
   rows: 'Permissions by ensemble',
-  'rows.caption': 'ensembles with the same permissions share a row',
   ensemble: 'Ensemble',
   role: 'Role',
   'col.view': 'View',
@@ -75,8 +74,6 @@ export const en = {
   unused: 'Groups without a rule',
   'unused.note': 'Users have signed in with these groups, but no access rule mentions them',
   actions: 'Recent actions',
-  'actions.caption': 'from the audit log',
-  noActions: 'No actions yet.',
   everything:
     'You have full access because you signed in with the link that Vivarium printed in its terminal.',
   'column.line': 'No.',

@@ -4,6 +4,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { displayPath, escapeInvisible } from '../../shared/path.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { Status } from '../../shared/ui/status.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import css from './access.module.css';
 import { useAccessTexts } from './en.ts';
@@ -21,11 +22,11 @@ export function UserIdentity({ who }: Pick<AccessPage, 'who'>) {
           <Fact name={t('groups')}>
             {who.groups.length === 0
               ? t(who.areGroupsOmitted ? 'groups.omitted' : 'none')
-              : who.groups.map(chip)}
+              : who.groups.join(', ')}
           </Fact>
           {who.unusedGroups.length === 0 ? null : (
             <Fact name={t('unused')}>
-              <span title={t('unused.note')}>{who.unusedGroups.map(chip)}</span>
+              <span title={t('unused.note')}>{who.unusedGroups.join(', ')}</span>
             </Fact>
           )}
         </Facts>
@@ -33,12 +34,6 @@ export function UserIdentity({ who }: Pick<AccessPage, 'who'>) {
     </Pane>
   );
 }
-
-const chip = (group: string) => (
-  <span key={group} className={`mono ${css.chip}`}>
-    {group}
-  </span>
-);
 
 export function AccessRules({ lines }: Pick<AccessPage, 'lines'>) {
   const t = useAccessTexts();
@@ -78,12 +73,11 @@ export function LastActions({ actions }: Pick<AccessPage, 'actions'>) {
   const t = useAccessTexts();
   const tCommon = useTranslate();
   return (
-    <Pane title={t('actions')} caption={t('actions.caption')}>
+    <Pane title={t('actions')}>
       <Table
         label={t('actions')}
         rows={actions}
         rowKey={({ seq }) => seq}
-        empty={t('noActions')}
         isStacked
         columns={[
           { head: t('column.time'), value: ({ at }) => formatTimestamp(Date.parse(at)), variant: 'mono' },
@@ -94,7 +88,12 @@ export function LastActions({ actions }: Pick<AccessPage, 'actions'>) {
             cell: ({ op, path, outcome }) => (
               <>
                 <strong>{op}</strong> <span className="mono">{path === null ? '' : displayPath(path)}</span>
-                {outcome === 'ok' || outcome === null ? null : <span className={css.unmet}> {outcome}</span>}
+                {outcome === 'ok' || outcome === null ? null : (
+                  <>
+                    {' '}
+                    <Status level="soon">{outcome}</Status>
+                  </>
+                )}
               </>
             ),
           },

@@ -1,9 +1,10 @@
 import type { AccessRow, Right } from '@vivarium/contract';
-import { Check, Minus } from 'lucide-react';
+import { Minus } from 'lucide-react';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import type { AccessSearch } from '../../shared/url/access-search.ts';
 import css from './access.module.css';
@@ -25,14 +26,14 @@ export function RightsTable({ rows, asked }: RightsTableProps) {
       {!row.rights.includes(right) ? (
         <Minus className="faint" size={15} aria-label={t('refused')} />
       ) : right === 'edit' && row.below.length > 0 ? (
-        <small>{t('below', { paths: row.below.map(escapeInvisible).join(', ') })}</small>
+        <small className="label">{t('below', { paths: row.below.map(escapeInvisible).join(', ') })}</small>
       ) : (
-        <Check className={css.met} size={15} strokeWidth={2} aria-label={t('granted')} />
+        <StatusIcon level="ok" label={t('granted')} />
       )}
     </span>
   );
   return (
-    <Pane title={t('rows')} caption={t('rows.caption')}>
+    <Pane title={t('rows')}>
       <Table
         label={t('rows')}
         rows={rows}
@@ -58,12 +59,12 @@ function Names({ row: { ensembles, through } }: { readonly row: AccessRow }) {
   const names = ensembles.map(({ name, title }) => title ?? name);
   const source =
     through.length === 0 ? null : (
-      <small>{t('through', { names: through.join(', ').replace(/group:/g, '') })}</small>
+      <small className="label">{t('through', { names: through.join(', ').replace(/group:/g, '') })}</small>
     );
   if (names.length === 1)
     return (
       <>
-        <span className={css.named}>
+        <span>
           <strong>{names[0]}</strong> {badges}
         </span>
         {source}
@@ -72,7 +73,7 @@ function Names({ row: { ensembles, through } }: { readonly row: AccessRow }) {
   return (
     <details>
       <summary>
-        <span className={css.named}>
+        <span>
           <strong>{t('ensembles', { n: names.length })}</strong> {badges}
         </span>
         {source}

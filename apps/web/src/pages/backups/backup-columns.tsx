@@ -1,12 +1,13 @@
 import type { BackupView } from '@vivarium/contract';
-import { Check, Equal, EqualApproximately, Lock, Pin, TriangleAlert } from 'lucide-react';
+import { Lock, Pin } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatBytes, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { Status, StatusIcon } from '../../shared/ui/status.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
+import css from './backups.module.css';
 import { useBackupTexts } from './en.ts';
-import css from './list.module.css';
 import { useBackupLabels } from './use-backup-labels.ts';
 
 /** Returns the columns of the list of backups. The Tab key skips their buttons, which the details repeat. */
@@ -42,7 +43,7 @@ export function useBackupColumns(
       variant: 'mono',
       value: ({ atMs }) => atMs,
       cell: ({ atMs, isPinned, isEncrypted }) => (
-        <span className={css.mark}>
+        <span className="row">
           {formatTimestamp(atMs, 'minutes')}
           {isEncrypted ? <Lock size={13} role="img" aria-label={t('encrypted')} /> : null}
           {isPinned ? <Pin size={13} role="img" aria-label={t('pinned')} /> : null}
@@ -64,27 +65,23 @@ export function useBackupColumns(
     {
       head: t('column.verified'),
       value: verdictOf,
+      fit: 'wrap',
       cell: (backup) => {
         const isSound =
           backup.state === 'verified' &&
           backup.treeChange === undefined &&
           backup.transactions?.problem == null;
-        const variant = isSound ? 'verified' : backup.state === 'damaged' ? 'damaged' : 'incomplete';
-        return (
-          <span className={css.mark} data-state={variant}>
-            {isSound ? <Check size={13} /> : <TriangleAlert size={13} />}
-            {verdictOf(backup)}
-          </span>
-        );
+        const level = isSound ? 'ok' : backup.state === 'damaged' ? 'now' : 'soon';
+        return <Status level={level}>{verdictOf(backup)}</Status>;
       },
     },
     {
       head: t('column.source'),
       value: source,
       cell: (backup) => (
-        <span className={css.mark} data-state={backup.isExact ? 'verified' : 'incomplete'}>
-          {backup.isExact ? <Equal size={13} /> : <EqualApproximately size={13} />}
+        <span className="row">
           {source(backup)}
+          {backup.isExact ? null : <StatusIcon level="soon" label={t('fuzzy')} />}
         </span>
       ),
     },

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import { type BackupsView, type BackupView, backupMoment } from '@vivarium/contract';
-import { Download, Pin, PinOff, Trash2 } from 'lucide-react';
+import { ChevronDown, Download } from 'lucide-react';
 import { useState } from 'react';
 import { backupFileMutation, deleteBackupMutation, pinBackupMutation } from '../../shared/api/backups.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
@@ -14,6 +14,7 @@ import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Callout, Fact, Facts } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
+import { Menu } from '../../shared/ui/menu.tsx';
 import { saveFrom } from '../../shared/ui/save-file.ts';
 import { showToast } from '../../shared/ui/toast.ts';
 import { changedBackup, isOnlyVerified } from './backup-state.ts';
@@ -41,7 +42,7 @@ export function BackupActions({ backup, onRestore }: BackupActionsProps) {
   const at = backupMoment(backup.id);
   const tree = { to: '/c/$conn/tree', params: { conn: currentEnsemble }, className: buttonClass() } as const;
   return (
-    <div className={css.buttons}>
+    <div className="row">
       {/* This server has no secret key, so it cannot show an encrypted tree. */}
       {backup.isEncrypted === true ? null : (
         <>
@@ -58,12 +59,13 @@ export function BackupActions({ backup, onRestore }: BackupActionsProps) {
   );
 }
 
-/** The facts of one backup, its warnings, and the buttons that pin, download and delete it. */
+/** The facts of one backup, its warnings, and the menu that pins, downloads and deletes it. */
 export function BackupDetails({ backup, view }: BackupProps) {
   const t = useBackupTexts();
   const tCommon = useTranslate();
   const kindName = useKindName();
   const pin = useSubmit(pinBackupMutation);
+  const download = useDownload(backup.id);
   const [isDeleting, setDeleting] = useState(false);
   const { id, isPinned, znodes, verifiedAtMs, checkedAtMs = 0, keptUntilMs, state, server } = backup;
   const names = backup.applications.map(kindName);
@@ -111,21 +113,36 @@ export function BackupDetails({ backup, view }: BackupProps) {
           {t('holds.why')}
         </Callout>
       )}
-      <div className={css.buttons}>
-        <Button onClick={() => void pin.submit({ id, isPinned: !isPinned })}>
-          {isPinned ? <PinOff size={13} /> : <Pin size={13} />}
-          {t(isPinned ? 'unpin' : 'pin')}
-        </Button>
-        <DownloadButton backup={backup} view={view} />
-        <Button
-          variant="danger"
-          disabledReason={isPinned ? t('delete.pinned') : null}
-          onClick={() => setDeleting(true)}
-        >
-          <Trash2 size={13} />
-          {t('delete')}
-        </Button>
-      </div>
+      <p className="soft">{t(backup.isEncrypted ? 'download.encrypted' : 'download.hint')}</p>
+      <Menu
+        label={t('column.actions')}
+        face={
+          <>
+            {t('column.actions')}
+            <ChevronDown size={14} />
+          </>
+        }
+        items={[
+          {
+            id: 'pin',
+            text: t(isPinned ? 'unpin' : 'pin'),
+            run: () => void pin.submit({ id, isPinned: !isPinned }),
+          },
+          {
+            id: 'download',
+            text: t('download'),
+            disabledReason: view.mayDownload ? null : t('download.masked'),
+            run: download,
+          },
+          {
+            id: 'delete',
+            text: t('delete'),
+            isDangerous: true,
+            disabledReason: isPinned ? t('delete.pinned') : null,
+            run: () => setDeleting(true),
+          },
+        ]}
+      />
       <FaultNote fault={pin.fault} />
       {isDeleting ? <DeleteDialog backup={backup} view={view} onClose={() => setDeleting(false)} /> : null}
     </div>
@@ -194,15 +211,19 @@ export function ProblemCallout({ tone, problem }: ProblemCalloutProps) {
   );
 }
 
-export function DownloadButton({ backup: { id, isEncrypted }, view }: BackupProps) {
-  const t = useBackupTexts();
+function useDownload(id: string): () => void {
   const faultText = useFaultText();
   const { submit } = useSubmit(backupFileMutation);
-  const download = () =>
+  return () =>
     void submit(id, {
       onSuccess: (address) => saveFrom(address, archiveName(id)),
       onError: (fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`),
     });
+}
+
+export function DownloadButton({ backup: { id, isEncrypted }, view }: BackupProps) {
+  const t = useBackupTexts();
+  const download = useDownload(id);
   return (
     <Button
       title={t(isEncrypted ? 'download.encrypted' : 'download.hint')}

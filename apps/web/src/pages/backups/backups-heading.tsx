@@ -1,16 +1,15 @@
 import type { BackupsView } from '@vivarium/contract';
-import { Archive, TriangleAlert } from 'lucide-react';
-import { backUpMutation } from '../../shared/api/backups.ts';
-import { useSubmit } from '../../shared/api/use-submit.ts';
+import type { ReactNode } from 'react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { formatBytes, formatShortStamp, formatTimestamp } from '../../shared/i18n/format.ts';
+import { formatBytes, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
-import { Button } from '../../shared/ui/button.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Heading } from '../../shared/ui/page-heading.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
 import { ProgressBar } from '../../shared/ui/progress-bar.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { ProblemCallout } from './backup-details.tsx';
 import { changedBackup, headlineOf, openFailure } from './backup-state.ts';
 import css from './backups.module.css';
@@ -18,41 +17,32 @@ import { useBackupTexts } from './en.ts';
 import { TreeChangeNotice } from './tree-change.tsx';
 import { useBackupLabels } from './use-backup-labels.ts';
 
-/** Says how old the last verified backup is and when the next one starts, beside the button that starts one. */
-export function BackupsHeading({ view }: { readonly view: BackupsView }) {
+interface BackupsHeadingProps {
+  readonly view: BackupsView;
+  /** The button that starts a backup. Without backups, the list shows it instead. */
+  readonly start: ReactNode;
+}
+
+/** Says how old the last verified backup is. */
+export function BackupsHeading({ view, start }: BackupsHeadingProps) {
   const t = useBackupTexts();
   const tCommon = useTranslate();
   const { period } = useBackupLabels();
-  const nowMs = useServerNowMs();
-  const { submit, isPending, fault } = useSubmit(backUpMutation);
-  const headline = headlineOf(view, nowMs);
+  const headline = headlineOf(view, useServerNowMs());
   const { kind } = headline;
-  const { schedule, running } = view;
   const age = 'ageMs' in headline ? period(headline.ageMs) : '';
-  const next =
-    schedule === null ? t('next.none') : t('next', { time: formatShortStamp(schedule.nextAtMs, nowMs) });
-  const isBusy = isPending || running !== null;
   return (
-    <>
-      <div className={`heading ${css.heading}`}>
-        <h1 data-testid="backups-headline" data-state={kind}>
-          {kind === 'verified' || kind === 'none' ? null : <TriangleAlert size={20} />}
-          <strong>{t(`head.${kind}`, { age })}</strong>
-          {tCommon('between.sentences')}
-          {kind === 'failed' ? t('head.lastGood', { age }) : next}
-        </h1>
-        {/* A disabled button would lose the keyboard focus. */}
-        <Button variant="primary" aria-disabled={isBusy} onClick={() => isBusy || void submit(undefined)}>
-          <Archive size={14} />
-          {t(isBusy ? 'start.busy' : 'start')}
-        </Button>
-      </div>
-      {fault === null ? null : (
-        <div className={css.refusal}>
-          <FaultNote fault={fault} />
-        </div>
-      )}
-    </>
+    <Heading tools={view.backups.length > 0 && start}>
+      <span data-testid="backups-headline" data-state={kind}>
+        {kind === 'verified' || kind === 'none' ? null : (
+          <>
+            <StatusIcon level="soon" />{' '}
+          </>
+        )}
+        {kind === 'none' ? tCommon('nav.backups') : t(`head.${kind}`, { age })}
+        {kind === 'failed' ? tCommon('between.sentences') + t('head.lastGood', { age }) : null}
+      </span>
+    </Heading>
   );
 }
 
@@ -95,10 +85,11 @@ function Progress({ step, source, bytes, startedAtMs }: NonNullable<BackupsView[
     spanText(tookMs, t),
   ];
   return (
-    <div className={css.progress}>
-      <strong role="status">{t(`step.${step}`)}</strong>
-      <span>{facts.filter(Boolean).join(' · ')}</span>
-      <ProgressBar label={t('start.busy')} share={null} />
-    </div>
+    <Pane title={t('start.busy')} caption={facts.filter(Boolean).join(' · ')}>
+      <div className={css.body}>
+        <p role="status">{t(`step.${step}`)}</p>
+        <ProgressBar label={t('start.busy')} share={null} />
+      </div>
+    </Pane>
   );
 }

@@ -2,14 +2,18 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { BackupsView, BackupView } from '@vivarium/contract';
 import { useState } from 'react';
-import { backupsQuery } from '../../shared/api/backups.ts';
+import { backUpMutation, backupsQuery } from '../../shared/api/backups.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
 import { currentEnsemble, pageAddress } from '../../shared/http/address.ts';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import { Button } from '../../shared/ui/button.tsx';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
+import { ErrorNote, FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Details, ListPage } from '../../shared/ui/list-page.tsx';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import { BackupActions, BackupDetails } from './backup-details.tsx';
@@ -18,8 +22,7 @@ import { BackupsHeading, Notices } from './backups-heading.tsx';
 import { useBackupTexts } from './en.ts';
 import { ListPane } from './list-pane.tsx';
 import { RestoreChoice } from './restore-choice.tsx';
-import { ScheduleDialog } from './schedule-dialog.tsx';
-import { SchedulePane, SourcesPane } from './side-panes.tsx';
+import { SchedulePane } from './schedule-pane.tsx';
 
 /** Lists the backups with their schedule and sources, and makes, opens and restores them. */
 export function BackupsPage() {
@@ -30,29 +33,19 @@ export function BackupsPage() {
   const isDenied = useRightDisabledReason('backup') !== null;
   const { data: view, error } = useQuery({ ...backupsQuery, enabled: areRightsKnown && !isDenied });
   if (view !== undefined && !isDenied) return <Backups view={view} error={error} />;
+  const why = pageAddress(`/access?${new URLSearchParams({ right: 'backup', on: currentEnsemble })}`);
   return (
     <>
-      <div className={`heading ${css.heading}`}>
-        <h1>
-          <strong>{t(isDenied ? 'denied' : error === null ? 'loading' : 'head.unlisted')}</strong>
-        </h1>
-      </div>
+      <Heading>{isDenied || error === null ? tCommon('nav.backups') : t('head.unlisted')}</Heading>
       <Panes>
         {isDenied ? (
-          <Pane title={tCommon('nav.backups')}>
-            <div className={css.body}>
-              <p>{t('denied.why')}</p>
-              <p>
-                <a
-                  href={pageAddress(
-                    `/access?${new URLSearchParams({ right: 'backup', on: currentEnsemble })}`,
-                  )}
-                >
-                  {tCommon('fault.why')}
-                </a>
-              </p>
-            </div>
+          <Pane title={tCommon('nav.backups')} head={null}>
+            <EmptyState title={t('denied')} action={<a href={why}>{tCommon('fault.why')}</a>}>
+              {t('denied.why')}
+            </EmptyState>
           </Pane>
+        ) : error === null ? (
+          <p className="soft">{t('loading')}</p>
         ) : (
           <ErrorNote error={error} />
         )}
@@ -66,29 +59,36 @@ function Backups({ view, error }: { readonly view: BackupsView; readonly error: 
   const t = useBackupTexts();
   const id = useSearch({ from: '/c/$conn/backups', shouldThrow: false })?.id;
   const navigate = useNavigate({ from: '/c/$conn/backups' });
-  const [isScheduling, setScheduling] = useState(false);
   const [restoring, setRestoring] = useState<BackupView | null>(null);
   const selected = view.backups.find((each) => each.id === id);
   const close = () => void navigate({ search: {}, replace: true });
+  const { submit, isPending, fault } = useSubmit(backUpMutation);
+  const isBusy = isPending || view.running !== null;
+  // A disabled button would lose the keyboard focus.
+  const start = (
+    <Button variant="primary" aria-disabled={isBusy} onClick={() => isBusy || void submit(undefined)}>
+      {t(isBusy ? 'start.busy' : 'start')}
+    </Button>
+  );
   return (
     <>
-      <BackupsHeading view={view} />
+      <BackupsHeading view={view} start={start} />
       <ListPage current={selected?.id} onClose={close}>
-        <div className={`column ${css.list}`}>
+        <div className="column">
           <ErrorNote error={error} />
+          <FaultNote fault={fault} />
           <Notices view={view} />
           <ListPane
             view={view}
             selectedId={selected?.id}
             onSelect={(next) => void navigate({ search: { id: next }, replace: true })}
             onRestore={setRestoring}
-            onSchedule={() => setScheduling(true)}
+            start={start}
           />
         </div>
         {selected === undefined ? (
-          <div className={`column ${css.summary}`}>
-            <SchedulePane view={view} onSchedule={() => setScheduling(true)} />
-            <SourcesPane sources={view.sources} />
+          <div className="column">
+            <SchedulePane view={view} />
           </div>
         ) : (
           <Details
@@ -107,7 +107,6 @@ function Backups({ view, error }: { readonly view: BackupsView; readonly error: 
       {restoring === null ? null : (
         <RestoreChoice backup={restoring} view={view} onClose={() => setRestoring(null)} />
       )}
-      {isScheduling ? <ScheduleDialog view={view} onClose={() => setScheduling(false)} /> : null}
     </>
   );
 }

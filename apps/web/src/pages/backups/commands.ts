@@ -20,22 +20,15 @@ export function restoreCommand(
   return `vivarium restore ${quoted(backup)} ${target}${isEncrypted ? ' --identity key.txt' : ''}`;
 }
 
-export const INTERVALS = ['1h', '6h', '12h', 'daily'] as const;
-export type Interval = (typeof INTERVALS)[number];
-
 const USUAL_RETENTION = '2d,7d,4w';
 
 /**
- * Returns the flags of `up` or the keys of vivarium.yaml that set a schedule. `time` is used for daily backups. It adds
- * a retention unless there is one, because the backups would otherwise fill the disk.
+ * Returns the flags of `up` or the keys of vivarium.yaml for a typical schedule. It adds a retention unless there is
+ * one, because the backups would otherwise fill the disk.
  */
-export function scheduleSetting(
-  view: Pick<BackupsView, 'configuredBy' | 'retention'>,
-  interval: Interval,
-  time: string,
-): string {
+export function scheduleSetting(view: Pick<BackupsView, 'configuredBy' | 'retention'>): string {
   const keys = Object.entries({
-    ...(interval === 'daily' ? { at: time } : { every: interval }),
+    every: '6h',
     ...(view.retention === null && { keep: USUAL_RETENTION }),
   });
   if (view.configuredBy === 'flags') return keys.map(([key, value]) => `--backup-${key} ${value}`).join(' ');

@@ -1,17 +1,16 @@
 import type { BackupsView, BackupView } from '@vivarium/contract';
-import { Archive } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { formatBytes } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { ManualLink } from '../../shared/ui/manual-link.tsx';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { useBackupColumns } from './backup-columns.tsx';
 import { groupByTier } from './backup-state.ts';
+import css from './backups.module.css';
 import { useBackupTexts } from './en.ts';
-import css from './list.module.css';
 import { MomentChooser } from './moment-chooser.tsx';
 import { useBackupLabels } from './use-backup-labels.ts';
 
@@ -24,10 +23,10 @@ interface TableProps {
   readonly onRestore: (backup: BackupView) => void;
 }
 
-export function ListPane({ onSchedule, ...table }: TableProps & { readonly onSchedule: () => void }) {
+export function ListPane({ start, ...table }: TableProps & { readonly start: ReactNode }) {
   const t = useBackupTexts();
   const tCommon = useTranslate();
-  const { backups, storeProblem, schedule } = table.view;
+  const { backups, storeProblem } = table.view;
   const totals = t('totals', {
     n: backups.length,
     verified: backups.filter(({ state }) => state === 'verified').length,
@@ -37,23 +36,18 @@ export function ListPane({ onSchedule, ...table }: TableProps & { readonly onSch
     ),
   });
   return (
-    <Pane title={tCommon('nav.backups')} caption={backups.length > 0 && totals}>
+    <Pane title={tCommon('nav.backups')} caption={totals} head={backups.length > 0 ? undefined : null}>
       {backups.length > 0 ? (
         <BackupTable {...table} />
       ) : (
-        <div className={css.empty}>
-          <Archive size={28} strokeWidth={1.25} aria-hidden="true" />
-          <p>{t(storeProblem === null ? 'empty' : 'empty.unknown')}</p>
-          <ManualLink topic="backups" />
-          {storeProblem === null && schedule === null ? (
-            <Button onClick={onSchedule}>{t('schedule.set')}</Button>
-          ) : null}
-        </div>
+        <EmptyState title={t(storeProblem === null ? 'head.none' : 'empty.unknown')} action={start}>
+          {t('empty')}
+        </EmptyState>
       )}
       <div className={css.foot}>
         <MomentChooser />
-        <div>
-          <span>{t('elsewhere')}</span>
+        <div className="row">
+          <span className="label">{t('elsewhere')}</span>
           <Copyable text="vivarium open DIR" />
         </div>
       </div>
@@ -96,7 +90,6 @@ function BackupTable({ view, selectedId, onSelect, onRestore }: TableProps) {
       rowKey={({ id }) => id}
       rowData={({ id }) => ({ 'data-backup': id })}
       current={selectedId}
-      className={css.table}
       isStacked
       onOpen={({ id }) => onSelect(id)}
       end={

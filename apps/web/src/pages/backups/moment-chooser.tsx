@@ -24,8 +24,8 @@ export function MomentChooser() {
     void navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { at } });
   };
   return (
-    <div>
-      <span>{t('moment.since', { time: formatShortStamp(fromMs) })}</span>
+    <div className="row">
+      <span className="label">{t('moment.since', { time: formatShortStamp(fromMs) })}</span>
       <Button onClick={() => setTime(formatInputTime(Date.now()))}>
         <History size={14} />
         {t('moment.choose')}

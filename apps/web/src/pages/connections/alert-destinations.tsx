@@ -7,8 +7,9 @@ import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { useFaultText } from '../../shared/i18n/language.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import css from './alerts.module.css';
 
 const EXAMPLE = 'alerts:\n  to:\n    - webhook: https://example.com/hook';
 
@@ -16,16 +17,14 @@ const EXAMPLE = 'alerts:\n  to:\n    - webhook: https://example.com/hook';
 export function Destinations({ destinations }: Pick<AlertsView, 'destinations'>) {
   const t = useAlertTexts();
   return (
-    <section aria-label={t('destinations')} className={css.section}>
-      <h3 className="label">{t('destinations')}</h3>
+    <Pane title={t('destinations')}>
       <Table
         label={t('destinations')}
         rows={destinations.map((destination, to) => ({ destination, to }))}
-        isFlush
         isStacked
         manual="alerts"
         empty={
-          <div>
+          <div className="field">
             <p>{t('noDestinations')}</p>
             <Copyable text={EXAMPLE} />
             <p>{t('noDestinations.restart')}</p>
@@ -38,7 +37,7 @@ export function Destinations({ destinations }: Pick<AlertsView, 'destinations'>)
           { head: t('column.delivery'), cell: (row) => <Test {...row} />, fit: 'wrap' },
         ]}
       />
-    </section>
+    </Pane>
   );
 }
 
@@ -59,7 +58,10 @@ function Test({ to, destination: { fault, reason } }: DestinationProps) {
       <Button disabledReason={disabledReason} disabled={test.isPending} onClick={() => void test.submit(to)}>
         {t(test.isPending ? 'testing' : 'test')}
       </Button>
-      <span role="status" className={css.result} data-failed={fault !== null}>
+      {fault === null && result === null ? null : (
+        <StatusIcon level={fault === null && test.fault === null ? 'ok' : 'now'} />
+      )}
+      <span role="status" data-failed={fault !== null}>
         {fault === null ? result : t('fault', { cause: deliveryCauseText(fault, reason, t) })}
       </span>
     </div>

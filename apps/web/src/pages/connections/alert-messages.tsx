@@ -3,8 +3,9 @@ import { alertSentence } from '../../shared/alerts/alert-sentence.ts';
 import { deliveryCauseText } from '../../shared/alerts/delivery-cause.ts';
 import { useAlertTexts } from '../../shared/alerts/en.ts';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
+import { Pane } from '../../shared/ui/pane.tsx';
+import { StatusIcon } from '../../shared/ui/status.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import css from './alerts.module.css';
 
 const SHOWN = 10;
 
@@ -18,14 +19,11 @@ export function Messages({ messages, destinations }: Pick<AlertsView, 'messages'
     return t(`delivery.${what}`, { kind, cause: deliveryCauseText(cause ?? '', reason, t) });
   };
   return (
-    <section aria-label={t('messages')} className={css.section}>
-      <h3 className="label">{t('messages')}</h3>
+    <Pane title={t('messages')}>
       <Table
         label={t('messages')}
         rows={messages.slice(0, SHOWN)}
         rowKey={({ id }) => id}
-        empty={t('noMessages')}
-        isFlush
         isStacked
         columns={[
           { head: t('column.time'), cell: ({ atMs }) => formatTimestamp(atMs), variant: 'mono' },
@@ -35,13 +33,14 @@ export function Messages({ messages, destinations }: Pick<AlertsView, 'messages'
             fit: 'wrap',
             cell: ({ deliveries }) =>
               deliveries.map((delivery) => (
-                <p key={delivery.to} className={css.delivery} data-state={delivery.state}>
+                <p key={delivery.to} className="row soft" data-state={delivery.state}>
+                  {delivery.state === 'failed' ? <StatusIcon level="now" /> : null}
                   {deliveryText(delivery)}
                 </p>
               )),
           },
         ]}
       />
-    </section>
+    </Pane>
   );
 }

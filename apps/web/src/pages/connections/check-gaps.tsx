@@ -8,7 +8,6 @@ import { Copyable, useShortText } from '../../shared/health/finding-parts.tsx';
 import { groupUnchecked } from '../../shared/health/unchecked-groups.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import css from './connections.module.css';
 import type { VisibilityGap } from './gap.ts';
 
 const LOG_FLAG = '--server-log ';
@@ -25,6 +24,7 @@ const BUDGETED = [
 
 /** Returns a gap for each thing that checks of Health lack, and one that says how much the others have read. */
 export function useCheckGaps(): VisibilityGap[] {
+  const t = useConnectionTexts();
   const local = useShortText();
   const { unchecked = [], coverage = [] } = useQuery(healthQuery).data ?? {};
   const gaps = groupUnchecked(unchecked.filter(({ isPending }) => !isPending)).map(
@@ -32,11 +32,12 @@ export function useCheckGaps(): VisibilityGap[] {
       kind: 'checks',
       key,
       detail: (
-        <ul className={css.names}>
+        <details>
+          <summary>{t('sight.checks.count', { n: rules.length })}</summary>
           {rules.map(({ rule, title }) => (
-            <li key={rule}>{local(title)}</li>
+            <p key={rule}>{local(title)}</p>
           ))}
-        </ul>
+        </details>
       ),
       change: (
         <>

@@ -1,6 +1,9 @@
+import { useLocation, useNavigate } from '@tanstack/react-router';
+import { ALERTS_HASH } from '../../shared/alerts/alerts-hash.ts';
 import { EditConnectionLink } from '../../shared/connection/edit-link.tsx';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
+import { TEST_HASH } from '../../shared/connection/test-hash.ts';
 import { useConnection } from '../../shared/connection/use-connection.ts';
 import { useGuardTexts } from '../../shared/guard/en.ts';
 import { GuardButton } from '../../shared/guard/guard-button.tsx';
@@ -12,46 +15,82 @@ import { useStream } from '../../shared/stores/stream-store.ts';
 import { useEnsembleLabel } from '../../shared/stores/use-ensemble-label.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
+import { Tabs } from '../../shared/ui/tabs.tsx';
+import { VISIBILITY_HASH } from '../../shared/ui/visibility-link.tsx';
 import { AlertsPane } from './alerts-pane.tsx';
 import css from './connections.module.css';
 import { DataSourceList } from './data-source-list.tsx';
 import { ReachPane } from './reach-pane.tsx';
 import { StoragePane } from './storage-pane.tsx';
-import { VisibilityPane } from './visibility-pane.tsx';
+import { VisibilityPanes } from './visibility-pane.tsx';
 
-/** Shows the connection, its safe mode, where alerts go, what it cannot see, and its data sources. */
+/** The tabs, by the fragment of their address. */
+const TABS = {
+  connection: ConnectionTab,
+  [VISIBILITY_HASH]: VisibilityTab,
+  'safe-mode': GuardPane,
+  [ALERTS_HASH]: AlertsPane,
+  [TEST_HASH]: ReachPane,
+  storage: StoragePane,
+};
+type Tab = keyof typeof TABS;
+const NAMES = Object.keys(TABS) as Tab[];
+
+/** Settings, with one tab for each subject. */
 export function ConnectionsPage() {
-  const t = useTranslate();
-  const tConnection = useConnectionTexts();
-  const { data, error } = useConnection();
-  usePageTitle(t('nav.connections'));
+  const title = useTranslate()('nav.connections');
+  const t = useConnectionTexts();
+  const navigate = useNavigate();
+  const tab = useLocation({ select: ({ hash }) => NAMES.find((name) => name === hash) ?? 'connection' });
+  const Content = TABS[tab];
+  usePageTitle(title);
   return (
     <>
-      <UnseenHeading />
-      <Panes className={css.columns}>
-        <WhatPane />
-        <GuardPane />
-        <AlertsPane />
-        {error === null ? null : (
-          <div className={css.wide}>
-            <ErrorNote error={error} />
-          </div>
-        )}
+      <Heading>{title}</Heading>
+      <Tabs
+        label={title}
+        value={tab}
+        options={NAMES.map((value) => ({ value, text: t(`tab.${value}`) }))}
+        onChoose={(hash) => void navigate({ to: '.', hash, replace: true })}
+      >
+        <Panes key={tab}>
+          <Content />
+        </Panes>
+      </Tabs>
+    </>
+  );
+}
+
+function ConnectionTab() {
+  const t = useConnectionTexts();
+  const { data, error } = useConnection();
+  return (
+    <>
+      <ErrorNote error={error} />
+      <div className={css.columns}>
+        <div className="column">
+          <WhatPane />
+          <ReplicaPane />
+        </div>
         {data === undefined ? null : (
-          <>
-            <VisibilityPane view={data} />
-            <Pane title={tConnection('sources')} className={css.wide}>
-              <DataSourceList view={data} />
-            </Pane>
-          </>
+          <Pane title={t('sources')}>
+            <DataSourceList view={data} />
+          </Pane>
         )}
-        <ReplicaPane />
-        <ReachPane />
-        <StoragePane />
-      </Panes>
+      </div>
+    </>
+  );
+}
+
+function VisibilityTab() {
+  const { data, error } = useConnection();
+  return (
+    <>
+      <ErrorNote error={error} />
+      {data === undefined ? null : <VisibilityPanes view={data} />}
     </>
   );
 }
@@ -61,11 +100,10 @@ function WhatPane() {
   const ensemble = useStream((state) => state.ensemble);
   const label = useEnsembleLabel() ?? '';
   if (ensemble === null) return null;
-  const { embedded, members, client } = ensemble;
+  const { members, client } = ensemble;
   return (
     <Pane title={t('what')} end={<EditConnectionLink />}>
       <div className={css.body}>
-        {embedded ? <p>{t('embedded')}</p> : null}
         <Facts>
           <Fact name={t('label')}>
             <span className="mono">{broken(label)}</span>
@@ -97,7 +135,7 @@ function GuardPane() {
   const guard = useStream((state) => state.guard);
   if (guard === null) return null;
   return (
-    <Pane title={t('guard')} end={<GuardButton />}>
+    <Pane title={t('tab.safe-mode')} end={<GuardButton />} className={css.narrow}>
       <div className={css.body}>
         <p className="row">
           <strong data-testid="safe-mode">{tGuard(`mode.${guard.mode}`)}</strong>
@@ -114,14 +152,14 @@ function GuardPane() {
 
 function PathList({ label, paths }: { readonly label: string; readonly paths: readonly string[] }) {
   return (
-    <>
+    <div>
       <p className="label">{label}</p>
-      <ul className={`mono row ${css.prefixes}`}>
+      <ul className="mono">
         {paths.map((path) => (
           <li key={path}>{escapeInvisible(path)}</li>
         ))}
       </ul>
-    </>
+    </div>
   );
 }
 
@@ -136,7 +174,7 @@ function ReplicaPane() {
   const name = leader === null ? '?' : nameOfMember(leader);
   const { history } = data;
   return (
-    <Pane title={tConnection('replica')} className={css.wide}>
+    <Pane title={tConnection('replica')}>
       <TapBehindNote />
       <div className={css.body}>
         <Facts>

@@ -1,5 +1,4 @@
 import type { ConnectionView, DataSourceView } from '@vivarium/contract';
-import { DataSourceMark } from '../../shared/connection/data-source-chips.tsx';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { stateName } from '../../shared/connection/source-state.ts';
 import { SourceSwitch } from '../../shared/connection/source-switch.tsx';
@@ -7,42 +6,47 @@ import { whyNotOn } from '../../shared/connection/why-not-on.ts';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
+import { Status, StatusIcon } from '../../shared/ui/status.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import css from './connections.module.css';
+
+const levelOf = (state: DataSourceView['state']) =>
+  state === 'on' ? 'ok' : state === 'failed' ? 'soon' : 'advice';
 
 /** Lists all data sources. Each shows its state, the reason if it is not fully available, and its state per member. */
 export function DataSourceList({ view }: { readonly view: ConnectionView }) {
   const t = useConnectionTexts();
   const treeMeans = useStream(({ ensemble }) => ensemble?.treeMeans);
-  const stateOf = (source: DataSourceView): string => {
+  const stateOf = (source: DataSourceView) => {
     const { state, resolutionMs: every } = source;
-    const text = stateName(source, t);
-    if (state !== 'on' || every === null) return text;
-    return `${text} · ${t(every.idle === every.busy ? 'every' : 'everyBusy', { ms: every.idle, busy: every.busy })}`;
+    return (
+      <>
+        <Status level={levelOf(state)}>{stateName(source, t)}</Status>
+        {state !== 'on' || every === null ? null : (
+          <p className="label">
+            {t(every.idle === every.busy ? 'every' : 'everyBusy', { ms: every.idle, busy: every.busy })}
+          </p>
+        )}
+      </>
+    );
   };
   return (
     <>
-      {treeMeans === undefined ? null : <p className="note">{t(`tree.${treeMeans}`)}</p>}
-      {view.embedded ? null : <p className="note">{t('cost')}</p>}
       <Table
         label={t('sources')}
         rows={view.means}
         rowData={({ name, state }) => ({ 'data-testid': `data-source-${name}`, 'data-state': state })}
         isStacked
         columns={[
-          {
-            head: t('column.source'),
-            cell: ({ name, state }) => (
-              <strong className={css.marked}>
-                <DataSourceMark state={state} />
-                {t(`source.${name}`)}
-              </strong>
-            ),
-          },
+          { head: t('column.source'), cell: ({ name }) => <strong>{t(`source.${name}`)}</strong> },
           { head: t('column.state'), cell: stateOf },
           { head: t('column.gives'), cell: (source) => <Details source={source} />, fit: 'wrap' },
         ]}
       />
+      <details className="note">
+        <summary>{t('cost.title')}</summary>
+        {treeMeans === undefined ? null : <p>{t(`tree.${treeMeans}`)}</p>}
+        {view.embedded ? null : <p>{t('cost')}</p>}
+      </details>
     </>
   );
 }
@@ -56,15 +60,17 @@ function Details({ source }: { readonly source: DataSourceView }) {
   return (
     <div className="soft">
       <p>{tConnection(`gives.${name}`)}</p>
-      {cause === null ? null : <p>{whyNotOn(source, tConnection, explain)}</p>}
+      {cause === null || source.reason?.code.endsWith('NotStarted') ? null : (
+        <p>{whyNotOn(source, tConnection, explain)}</p>
+      )}
       {source.state !== 'off' && (name === 'observer-tap' || name === 'election-probe') ? (
         <SourceSwitch source={name === 'observer-tap' ? 'tap' : 'probe'} isOff={false} />
       ) : null}
-      {seen.length === 0 ? null : (
+      {seen.every(({ state }) => state === 'on') ? null : (
         <ul className="row" aria-label={t('members.title')}>
           {seen.map((each) => (
-            <li key={each.id} className={css.marked}>
-              <DataSourceMark state={each.state} />
+            <li key={each.id} className="row">
+              <StatusIcon level={levelOf(each.state)} />
               <span className="mono">{nameOf(each.id)}</span>
               {each.cause === null ? null : <span>{explain(each)}</span>}
             </li>

@@ -4,7 +4,6 @@ import { reachMutation } from '../../shared/api/connection.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
-import { TEST_HASH } from '../../shared/connection/test-hash.ts';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
 import { pageAddress } from '../../shared/http/address.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
@@ -14,9 +13,9 @@ import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
 import css from './connections.module.css';
 import { ensembleYaml } from './ensemble-yaml.ts';
-import { LinkedPane } from './linked-pane.tsx';
 
 /** Tests whether ZooKeeper answers at an address. Each host is tested up to the first step that fails. */
 export function ReachPane() {
@@ -33,7 +32,7 @@ export function ReachPane() {
   const test = () => void submit(hosts.trim(), { onSuccess: setResult, onError: () => setResult(null) });
   const copy = (reached: ReachResult) => copyText(ensembleYaml(reached), t('copiedYaml'));
   return (
-    <LinkedPane title={t('reach')} hash={TEST_HASH}>
+    <Pane title={t('tab.test')} className={css.narrow}>
       <div className={css.body}>
         <Form className={`fields ${css.form}`} onSubmit={test}>
           <Field
@@ -53,10 +52,10 @@ export function ReachPane() {
         </Form>
         {disabledReason === null ? null : <p>{disabledReason}</p>}
         <FaultNote fault={fault} />
-        <ul className={css.hosts} aria-live="polite">
+        <ul className="column" aria-live="polite">
           {result?.hosts.map(({ host, steps }) => (
             <li key={host} data-testid="reach-host">
-              <span className="mono">{host}</span>
+              <strong className="mono">{host}</strong>
               <ReachSteps host={host} steps={steps} place={place} />
               {steps.every(({ ok }) => ok) && !isOwn(steps) ? (
                 <p className="soft">
@@ -70,10 +69,12 @@ export function ReachPane() {
           ))}
         </ul>
         {result?.hosts.every(({ steps }) => steps.every(({ ok }) => ok) && !isOwn(steps)) === true ? (
-          <Button onClick={() => void copy(result)}>{t('copyYaml')}</Button>
+          <div>
+            <Button onClick={() => void copy(result)}>{t('copyYaml')}</Button>
+          </div>
         ) : null}
       </div>
-    </LinkedPane>
+    </Pane>
   );
 }
 

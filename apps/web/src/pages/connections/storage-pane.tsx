@@ -3,7 +3,7 @@ import { storageQuery } from '../../shared/api/connection.ts';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { formatBytes } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Fact, Figures } from '../../shared/ui/facts.tsx';
+import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import css from './connections.module.css';
@@ -17,23 +17,25 @@ export function StoragePane() {
   const { data, error } = useQuery(storageQuery);
   if (data === undefined)
     return error === null ? null : (
-      <Pane title={tConnection('storage')} className={css.wide}>
+      <Pane title={tConnection('storage')} className={css.narrow}>
         <ErrorNote error={error} />
       </Pane>
     );
   const all = PARTS.reduce((sum, part) => sum + data[part], 0);
   return (
-    <Pane title={tConnection('storage')} caption={formatBytes(all, t)} className={css.wide}>
-      <p className="note mono">{data.folder}</p>
-      <Figures>
-        {PARTS.map((part) => (
-          <Fact key={part} name={tConnection(`storage.${part}`)}>
-            <span data-testid={`storage-${part}`}>{formatBytes(data[part], t)}</span>
-          </Fact>
-        ))}
-        <Fact name={tConnection('storage.all')}>{formatBytes(all, t)}</Fact>
-      </Figures>
-      <p className="note">{tConnection('storage.free', { size: formatBytes(data.freeBytes, t) })}</p>
+    <Pane title={tConnection('storage')} className={css.narrow}>
+      <div className={css.body}>
+        <p className="mono soft">{data.folder}</p>
+        <Facts>
+          {PARTS.map((part) => (
+            <Fact key={part} name={tConnection(`storage.${part}`)}>
+              <span data-testid={`storage-${part}`}>{formatBytes(data[part], t)}</span>
+            </Fact>
+          ))}
+          <Fact name={tConnection('storage.all')}>{formatBytes(all, t)}</Fact>
+        </Facts>
+        <p className="soft">{tConnection('storage.free', { size: formatBytes(data.freeBytes, t) })}</p>
+      </div>
     </Pane>
   );
 }

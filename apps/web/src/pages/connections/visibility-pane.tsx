@@ -13,11 +13,11 @@ import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { VISIBILITY_HASH } from '../../shared/ui/visibility-link.tsx';
+import { Fact } from '../../shared/ui/facts.tsx';
+import { Pane } from '../../shared/ui/pane.tsx';
 import { useCheckGaps } from './check-gaps.tsx';
 import css from './connections.module.css';
 import type { VisibilityGap } from './gap.ts';
-import { LinkedPane } from './linked-pane.tsx';
 
 /** The commands of the proposed line, by what they add to the pages. */
 const ADDITIONS = [
@@ -29,25 +29,42 @@ const ADDITIONS = [
 ] as const satisfies readonly (readonly [string, readonly Word[]])[];
 
 /** Lists what this connection cannot see, the greatest loss first. Other pages link here. */
-export function VisibilityPane({ view }: { readonly view: ConnectionView }) {
+export function VisibilityPanes({ view }: { readonly view: ConnectionView }) {
   const t = useConnectionTexts();
   const external = [...useMemberGaps(), ...useCommandGaps(view), ...useSourceGaps(view)];
-  const gaps = [...(view.embedded ? [] : external), ...useCheckGaps()];
+  const all = [...(view.embedded ? [] : external), ...useCheckGaps()];
+  const checks = all.filter(({ kind }) => kind === 'checks');
+  const others = all.filter(({ kind }) => kind !== 'checks');
   return (
-    <LinkedPane title={t('sight')} hash={VISIBILITY_HASH}>
-      {gaps.length === 0 ? <p className="note">{t('sight.none')}</p> : null}
-      <ul>
-        {gaps.map(({ kind, key = kind, detail, change }) => (
-          <li key={key} className={css.gap} data-testid={`unseen-${kind}`}>
-            <div>
-              <h3>{t(`sight.${kind}`)}</h3>
-              <div className="soft">{detail}</div>
-            </div>
-            <div>{change}</div>
-          </li>
-        ))}
-      </ul>
-    </LinkedPane>
+    <>
+      {others.length === 0 && checks.length > 0 ? null : (
+        <Pane title={t('sight')}>
+          {others.length === 0 ? <p className="note">{t('sight.none')}</p> : <GapList gaps={others} />}
+        </Pane>
+      )}
+      {checks.length === 0 ? null : (
+        <Pane title={t('sight.checks')}>
+          <GapList gaps={checks} />
+        </Pane>
+      )}
+    </>
+  );
+}
+
+function GapList({ gaps }: { readonly gaps: readonly VisibilityGap[] }) {
+  const t = useConnectionTexts();
+  return (
+    <ul>
+      {gaps.map(({ kind, key = kind, detail, change }) => (
+        <li key={key} className={css.gap} data-testid={`unseen-${kind}`}>
+          <div>
+            {kind === 'checks' ? null : <h3>{t(`sight.${kind}`)}</h3>}
+            <div className="soft">{detail}</div>
+          </div>
+          <div>{change}</div>
+        </li>
+      ))}
+    </ul>
   );
 }
 
@@ -82,10 +99,9 @@ function useCommandGaps(view: ConnectionView): VisibilityGap[] {
       {t('sight.commands.which', { names: namesOf(blocked) })}
       <dl className={css.additions}>
         {ADDITIONS.filter(([, words]) => words.some(isMissing)).map(([name, words]) => (
-          <div key={name}>
-            <dt className="mono">{words.filter(isMissing).join(', ')}</dt>
-            <dd>{t(`adds.${name}`)}</dd>
-          </div>
+          <Fact key={name} name={words.filter(isMissing).join(', ')}>
+            {t(`adds.${name}`)}
+          </Fact>
         ))}
       </dl>
     </>

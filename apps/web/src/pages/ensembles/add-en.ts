@@ -101,7 +101,6 @@ export const en = {
   list: 'Saved connections',
   edit: 'Edit',
   export: 'Export',
-  exportNote: 'Downloads a vivarium.yaml without secrets',
   remove: 'Remove',
   removeIt: ({ name }) => `Remove ${name}`,
   removeNote:

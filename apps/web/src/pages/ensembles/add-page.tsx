@@ -2,6 +2,7 @@ import { useSearch } from '@tanstack/react-router';
 import { useSavedConnections } from '../../shared/connection/use-saved.ts';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Panes } from '../../shared/ui/pane.tsx';
 import { useAddTexts } from './add-en.ts';
@@ -23,11 +24,13 @@ export function AddPage() {
       <EditForm key={edit} name={edit} servers={servers} />
     );
   return (
-    <Panes>
-      <h1>{title}</h1>
-      {data?.canAdd === false ? <p className={css.note}>{t('fromFile')}</p> : form}
-      <AddedList className={css.pane} />
-    </Panes>
+    <>
+      <Heading>{title}</Heading>
+      <Panes>
+        {data?.canAdd === false ? <p className="soft">{t('fromFile')}</p> : form}
+        <AddedList className={css.pane} />
+      </Panes>
+    </>
   );
 }
 
@@ -36,6 +39,6 @@ function EditForm({ name, servers }: { readonly name: string; readonly servers: 
   const { connections, error } = useSavedConnections();
   if (connections === undefined) return <ErrorNote error={error} />;
   const saved = connections.find((each) => each.name === name);
-  if (saved === undefined) return <p className={css.note}>{t('gone')}</p>;
+  if (saved === undefined) return <p className="soft">{t('gone')}</p>;
   return <ConnectionForm saved={servers === '' ? saved : { ...saved, connect: servers }} />;
 }

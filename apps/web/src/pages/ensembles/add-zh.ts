@@ -97,7 +97,6 @@ export const zh: Record<keyof typeof en, Message> = {
   list: '已保存的连接',
   edit: '编辑',
   export: '导出',
-  exportNote: '下载不含密码和私钥的 vivarium.yaml',
   remove: '移除',
   removeIt: ({ name }) => `移除 ${name}`,
   removeNote:

@@ -1,11 +1,13 @@
 import type { SavedConnection } from '@vivarium/contract';
+import { ChevronDown } from 'lucide-react';
 import { useSavedTexts } from '../../shared/connection/saved-en.ts';
 import { SavedStatus } from '../../shared/connection/saved-status.tsx';
 import { useSavedConnections } from '../../shared/connection/use-saved.ts';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { pageAddress } from '../../shared/http/address.ts';
-import { Button } from '../../shared/ui/button.tsx';
+import { Menu } from '../../shared/ui/menu.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { useTableTexts } from '../../shared/ui/table/en.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 import { useSavedActions } from './use-saved-actions.tsx';
@@ -34,14 +36,14 @@ export function AddedList({ className, except = [] }: AddedListProps) {
 }
 
 function Row({ saved, isStale }: { readonly saved: SavedConnection; readonly isStale: boolean }) {
-  const t = useAddTexts();
+  const menu = useTableTexts()('actions');
   const tSaved = useSavedTexts();
   const actions = useSavedActions();
   const { name, title, tag, connect, status, options } = saved;
   const via = options.kubeContext ?? options.ssh;
   const address = via === undefined ? connect : `${options.kube ?? connect} (${via})`;
   return (
-    <li data-testid="saved-connection" data-status={status.kind}>
+    <li className="row" data-testid="saved-connection" data-status={status.kind}>
       <div className={css.about}>
         <p className="row">
           <a href={pageAddress(`/c/${name}`)}>{title}</a>
@@ -51,19 +53,16 @@ function Row({ saved, isStale }: { readonly saved: SavedConnection; readonly isS
         {isStale ? <p className="soft">{tSaved('status.unknown')}</p> : <SavedStatus status={status} />}
         {actions.feedback}
       </div>
-      <div className="row">
-        {actions.of(saved).map(({ id, text, disabled, run }) => (
-          <Button
-            key={id}
-            title={id === 'export' ? t('exportNote') : undefined}
-            aria-label={id === 'remove' ? t('removeIt', { name: title }) : undefined}
-            disabled={disabled}
-            onClick={run}
-          >
-            {text}
-          </Button>
-        ))}
-      </div>
+      <Menu
+        label={`${menu}: ${title}`}
+        face={
+          <>
+            {menu}
+            <ChevronDown size={14} />
+          </>
+        }
+        items={actions.of(saved)}
+      />
     </li>
   );
 }

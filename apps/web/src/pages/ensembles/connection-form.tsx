@@ -69,7 +69,7 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
         {fields.route === 'ssh' ? (
           <div className={css.pair}>
             <Line form={form} field="ssh" placeholder="ada@jump.example.com" />
-            <p className={css.aside}>{t('note.ssh')}</p>
+            <p className="soft">{t('note.ssh')}</p>
           </div>
         ) : null}
         {fields.route === 'kube' ? (
@@ -84,13 +84,13 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
               onKeyDown={submitOnEnter}
             />
             <div aria-live="polite">
-              {read === undefined ? <p className={css.note}>{t('formats')}</p> : <PasteSummary read={read} />}
+              {read === undefined ? <p className="soft">{t('formats')}</p> : <PasteSummary read={read} />}
             </div>
           </>
         )}
         <div className={css.pair}>
           <Line form={form} field="title" maxLength={80} />
-          <div className={css.field}>
+          <div className={`field ${css.tag}`}>
             <span className="label">{t('field.tag')}</span>
             <SegmentedControl
               label={t('field.tag')}
@@ -103,7 +103,7 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
         {saved?.secrets.map(({ kind, user }) => (
           <Checkbox
             key={kind}
-            className={css.check}
+            className="check"
             checked={keep.includes(kind)}
             onCheck={(isOn) => setKeep(isOn ? [...keep, kind] : keep.filter((each) => each !== kind))}
           >
@@ -111,7 +111,7 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
           </Checkbox>
         ))}
         <OptionGroups form={form} />
-        <p className={css.note}>{saved === undefined ? t('kept') : tSaved('reconnects')}</p>
+        <p className="soft">{saved === undefined ? t('kept') : tSaved('reconnects')}</p>
         <div className="row">
           <Button type="submit" variant="primary" disabled={isBusy || !isComplete(sent)}>
             {isBusy ? t('testing') : t(saved === undefined ? 'add' : 'save')}
@@ -124,7 +124,7 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
         </div>
       </Form>
       {fault === null ? null : (
-        <div ref={reveal} className={css.result}>
+        <div ref={reveal} className={css.form}>
           {fault.code === 'BAD_REQUEST' && read?.connect === null ? (
             <p role="alert">{t('unreadable')}</p>
           ) : (
@@ -174,7 +174,7 @@ function NotSaved({ result: { hosts, refusal }, onTrust, onCancel }: NotSavedPro
       </Dialog>
     );
   return (
-    <div ref={reveal} className={css.result}>
+    <div ref={reveal} className={css.form}>
       <p role="alert">
         {refusal === undefined ? t('notSaved.failed') : null}
         {refusal?.kind === 'foreign'

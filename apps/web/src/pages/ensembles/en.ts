@@ -16,13 +16,8 @@ export const en = {
   'head.well': ({ n }) =>
     Number(n) === 1 ? 'The ensemble is healthy.' : `All ${formatInteger(n)} ensembles are healthy.`,
   'head.unconfirmed': 'No problems found so far.',
-  unchecked: ({ n }) => `; ${plural(n, 'check', 'checks')} could not run`,
   'head.none': 'No ensembles to show',
   'head.reading': 'Loading ensembles…',
-  noProblems: ({ n, all, members }) =>
-    `No problems found in ${formatInteger(n)} of ${plural(all, 'ensemble', 'ensembles')}, ${plural(members, 'member', 'members')} in total`,
-  well: ({ n, all, members }) =>
-    `${formatInteger(n)} of ${plural(all, 'ensemble', 'ensembles')} ${Number(n) === 1 ? 'is' : 'are'} healthy, ${plural(members, 'member', 'members')} in total`,
 
   tag: 'Tag',
   allTags: 'All',
@@ -37,7 +32,7 @@ export const en = {
   newAbove: ({ n }) => plural(n, 'new problem above', 'new problems above'),
 
   open: 'Open',
-  list: 'Ensembles, worst first',
+  list: 'Ensembles',
   name: 'Ensemble',
   state: 'State',
   for: 'Duration',

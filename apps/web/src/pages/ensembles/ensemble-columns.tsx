@@ -2,19 +2,19 @@ import type { EnsembleCard } from '@vivarium/contract';
 import { isPartlySeen } from '@vivarium/timeline';
 import {
   formatRoughDuration,
-  shownState,
+  levelOf,
   sinceWhen,
   stateText,
   whyText,
 } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
-import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useHourlyWriteRates } from '../../shared/ensembles/use-ensembles.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { pageAddress } from '../../shared/http/address.ts';
 import { formatInteger } from '../../shared/i18n/plural.ts';
 import { shortenerOf } from '../../shared/short-names.ts';
+import { Status, StatusIcon } from '../../shared/ui/status.tsx';
 import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { useListTexts } from './en.ts';
@@ -28,17 +28,19 @@ const lagOf = ({ lag, state }: EnsembleCard) => (state === 'unknown' ? null : (l
 const rateOf = ({ writesPerSecond, state }: EnsembleCard) => (state === 'unknown' ? null : writesPerSecond);
 const figure = (n: number | null) => (n === null ? <UnknownValue /> : formatInteger(Math.round(n)));
 
-/** Returns the columns of the list of ensembles. `nowMs` is the time by the server's clock. */
-export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false)[] {
+/** Returns the columns of the list of ensembles, except those that would be empty. `nowMs` is the time by the server's clock. */
+export function useEnsembleColumns(
+  cards: readonly EnsembleCard[],
+  nowMs: number,
+): (Column<EnsembleCard> | false)[] {
   const t = useListTexts();
   const tEnsembles = useEnsemblesTexts();
   const isPhone = useIsPhone();
   const hours = useHourlyWriteRates();
-  const tag = (card: EnsembleCard) =>
-    card.tag !== null && <Tag tag={card.tag} isPlain={card.state === 'well'} />;
+  const tag = (card: EnsembleCard) => card.tag !== null && <Tag tag={card.tag} />;
   const name = (card: EnsembleCard) => (
     <a className={css.name} href={addressOf(card)} title={card.title} tabIndex={-1}>
-      <StateIcon state={shownState(card)} />
+      <StatusIcon level={levelOf(card)} />
       <span className="cut">{card.title}</span>
       {isPhone && tag(card)}
     </a>
@@ -46,7 +48,7 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
   const leader = ({ leader: leads, verdict, state, members }: EnsembleCard) => {
     if (leads !== null)
       return (
-        <span className={state === 'unknown' ? 'faint' : css.leader} title={leads}>
+        <span className={state === 'unknown' ? 'faint' : undefined} title={leads}>
           {shortenerOf(members.map((each) => each.name))(leads)}
         </span>
       );
@@ -54,9 +56,12 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
     if (state === 'unknown') return <UnknownValue />;
     return t(verdict.kind === 'leaderUnseen' || isPartlySeen(verdict) ? 'unseen' : 'noLeader');
   };
-  const lag = (card: EnsembleCard) => (
-    <span data-high={card.members.some(({ isBehind }) => isBehind)}>{figure(lagOf(card))}</span>
-  );
+  const lag = (card: EnsembleCard) =>
+    card.members.some(({ isBehind }) => isBehind) ? (
+      <Status level="soon">{figure(lagOf(card))}</Status>
+    ) : (
+      figure(lagOf(card))
+    );
   const chart = (card: EnsembleCard) => {
     const values = hours?.hours[card.name];
     return (
@@ -69,19 +74,20 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
       )
     );
   };
+  const duration = ({ state, sinceMs }: EnsembleCard) => {
+    if (state === 'well') return null;
+    return sinceMs === null ? <UnknownValue /> : formatRoughDuration(nowMs - sinceMs, tEnsembles);
+  };
   const alerts = (card: EnsembleCard) =>
     card.alerts.length > 0 && (
-      <a
-        className={css.alerts}
-        href={`${addressOf(card)}/health`}
-        aria-label={t('alertCount', { n: card.alerts.length })}
-      >
-        {card.alerts.length}
+      <a href={`${addressOf(card)}/health`} aria-label={t('alertCount', { n: card.alerts.length })}>
+        <Status level="soon">{card.alerts.length}</Status>
       </a>
     );
   return [
     { head: t('name'), value: ({ title }) => title, cell: name },
-    !isPhone && { head: t('tag'), value: (card) => card.tag, cell: tag },
+    !isPhone &&
+      cards.some((card) => card.tag !== null) && { head: t('tag'), value: (card) => card.tag, cell: tag },
     {
       head: t('state'),
       isHeadUnseen: isPhone,
@@ -89,19 +95,23 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
       fit: 'wrap',
       className: css.state,
     },
-    {
+    cards.some(({ state }) => state !== 'well') && {
       head: t('for'),
-      value: ({ sinceMs }) => sinceMs && -sinceMs,
-      cell: ({ sinceMs }) =>
-        sinceMs === null ? <UnknownValue /> : formatRoughDuration(nowMs - sinceMs, tEnsembles),
+      value: ({ state, sinceMs }) => (state === 'well' ? null : sinceMs && -sinceMs),
+      cell: duration,
     },
     { head: t('members'), isHeadUnseen: isPhone, cell: (card) => <MemberMarks card={card} lt={t} /> },
     { head: t('leader'), cell: leader, variant: 'mono', className: css.leads },
     { head: t('version'), value: ({ versions }) => versions?.join(', ') || null, className: css.version },
-    { head: t('lag'), value: lagOf, cell: lag, variant: 'number', className: css.lag, hideBelow: 700 },
+    { head: t('lag'), value: lagOf, cell: lag, variant: 'number', hideBelow: 700 },
     { head: t('writes'), value: rateOf, cell: (card) => figure(rateOf(card)), variant: 'number' },
     { head: t('hour'), cell: chart, hideBelow: 1100 },
-    { head: t('alerts'), value: (card) => card.alerts.length, cell: alerts, variant: 'number' },
+    cards.some((card) => card.alerts.length > 0) && {
+      head: t('alerts'),
+      value: (card) => card.alerts.length,
+      cell: alerts,
+      variant: 'number',
+    },
   ];
 }
 

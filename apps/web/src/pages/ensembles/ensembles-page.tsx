@@ -8,7 +8,9 @@ import { GuardWarnings } from '../../shared/guard/guard-warnings.tsx';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
 import { useListKeys } from '../../shared/ui/list-keys.ts';
+import { ManualLink } from '../../shared/ui/manual-link.tsx';
 import type { MenuItem } from '../../shared/ui/menu.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -21,9 +23,6 @@ import { filtered } from './list-filter.ts';
 import { ListHeading } from './list-heading.tsx';
 import { ServerLost } from './server-lost.tsx';
 import { useSavedActions } from './use-saved-actions.tsx';
-
-/** With at least this many ensembles, healthy ones get compact rows. */
-const MANY = 21;
 
 /** All ensembles in one table, worst first. */
 export function EnsemblesPage() {
@@ -39,7 +38,7 @@ export function EnsemblesPage() {
   // Freeze all durations while the list cannot be fetched, because the current state is unknown.
   const nowMs = (list?.nowMs ?? 0) + Math.max(0, isError ? 0 : clockMs - dataUpdatedAt);
   const cards = worstFirst(list?.ensembles ?? []);
-  const columns = useEnsembleColumns(nowMs);
+  const columns = useEnsembleColumns(cards, nowMs);
   // The table holds its order under the pointer, so announce the problems that began after the pointer entered.
   const bad = cards.filter(needsAttention).map(({ name }) => name);
   const [badBefore, setBadBefore] = useState<readonly string[] | null>(null);
@@ -54,65 +53,63 @@ export function EnsemblesPage() {
     ...connections.filter(({ name }) => name === card.name).flatMap(actions.of),
   ];
   return (
-    <div className={css.page}>
+    <>
       {isError ? <ServerLost query={query} /> : null}
       {list === undefined ? null : <GuardWarnings of={list} />}
       <ListHeading list={list} nowMs={nowMs} />
-      {cards.length < 2 ? null : <FilterBar cards={cards} search={search} nameOf={nameOf} input={input} />}
-      <Pane title={t('list')} className={css.list} head={null}>
-        {actions.feedback}
-        <div
-          ref={scroll}
-          className={css.scroll}
-          data-many={cards.length >= MANY}
-          onPointerEnter={() => setBadBefore(bad)}
-          onPointerLeave={() => setBadBefore(null)}
-        >
-          {newAbove === 0 ? null : (
-            <Button
-              variant="danger"
-              className={css.newAbove}
-              onClick={() => {
-                setBadBefore(bad);
-                scroll.current?.querySelector('table')?.scrollIntoView();
-              }}
-            >
-              {t('newAbove', { n: newAbove })}
-            </Button>
-          )}
-          <Table
-            label={t('list')}
-            rows={list && shown}
-            columns={columns}
-            rowKey={({ name }) => name}
-            className={css.table}
-            isStacked
-            rowData={({ name, state, health }) => ({
-              'data-testid': `ensemble-${name}`,
-              'data-state': state,
-              'data-level': health?.state,
-            })}
-            onOpen={open}
-            menu={connections.length > 0 ? menu : undefined}
-            manual="ensembles"
-            empty={
-              cards.length > 0 ? (
-                <p>
-                  {t('none')} <Link to="/">{t('clear')}</Link>
-                </p>
-              ) : list?.canAdd ? (
-                <>
-                  <p>{t('emptyOwn')}</p>
-                  <ConnectLink />
-                </>
-              ) : (
-                t('emptyTeam')
-              )
-            }
-          />
-        </div>
-      </Pane>
-      <AddedList className={css.saved} except={cards.map(({ name }) => name)} />
-    </div>
+      <div className={`column ${css.page}`}>
+        {cards.length < 2 ? null : <FilterBar cards={cards} search={search} nameOf={nameOf} input={input} />}
+        <Pane title={t('list')} head={null}>
+          {actions.feedback}
+          <div
+            ref={scroll}
+            className={css.scroll}
+            onPointerEnter={() => setBadBefore(bad)}
+            onPointerLeave={() => setBadBefore(null)}
+          >
+            {newAbove === 0 ? null : (
+              <Button
+                variant="danger"
+                className={css.newAbove}
+                onClick={() => {
+                  setBadBefore(bad);
+                  scroll.current?.querySelector('table')?.scrollIntoView();
+                }}
+              >
+                {t('newAbove', { n: newAbove })}
+              </Button>
+            )}
+            <Table
+              label={t('list')}
+              rows={list && shown}
+              columns={columns}
+              rowKey={({ name }) => name}
+              isStacked
+              rowData={({ name, state, health }) => ({
+                'data-testid': `ensemble-${name}`,
+                'data-state': state,
+                'data-level': health?.state,
+              })}
+              onOpen={open}
+              menu={connections.length > 0 ? menu : undefined}
+              className={css.table}
+              empty={
+                cards.length > 0 ? (
+                  <p>
+                    {t('none')} <Link to="/">{t('clear')}</Link>
+                  </p>
+                ) : (
+                  <EmptyState title={t('head.none')} action={list?.canAdd ? <ConnectLink /> : null}>
+                    {t(list?.canAdd ? 'emptyOwn' : 'emptyTeam')}
+                    <ManualLink topic="ensembles" />
+                  </EmptyState>
+                )
+              }
+            />
+          </div>
+        </Pane>
+        <AddedList className={css.saved} except={cards.map(({ name }) => name)} />
+      </div>
+    </>
   );
 }

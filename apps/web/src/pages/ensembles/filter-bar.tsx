@@ -1,10 +1,11 @@
 import { useNavigate } from '@tanstack/react-router';
 import type { EnsembleCard } from '@vivarium/contract';
-import { TriangleAlert } from 'lucide-react';
 import type { RefObject } from 'react';
+import { levelOf } from '../../shared/ensembles/card-sentence.ts';
 import { needsAttention, tagOrder } from '../../shared/ensembles/use-ensembles.ts';
 import { SegmentedControl } from '../../shared/ui/button.tsx';
 import { SearchField } from '../../shared/ui/field.tsx';
+import { Status } from '../../shared/ui/status.tsx';
 import type { EnsemblesSearch } from '../../shared/url/page-search.ts';
 import { useListTexts } from './en.ts';
 import css from './ensembles.module.css';
@@ -38,7 +39,7 @@ export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
     ]),
   ].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   return (
-    <div className={css.tools}>
+    <div className={`row ${css.tools}`}>
       {tags.length < 2 ? null : (
         <SegmentedControl
           label={t('tag')}
@@ -50,12 +51,9 @@ export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
             const text = (
               <>
                 {tag === undefined ? t('allTags') : (tag ?? t('noTag'))}
-                <span className="mono">{own.length}</span>
+                <span className="faint">{own.length}</span>
                 {bad === 0 ? null : (
-                  <span className={`mono ${css.ill}`}>
-                    <TriangleAlert size={11} />
-                    {bad}
-                  </span>
+                  <Status level={own.some((card) => levelOf(card) === 'now') ? 'now' : 'soon'}>{bad}</Status>
                 )}
               </>
             );

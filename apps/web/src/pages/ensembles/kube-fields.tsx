@@ -57,7 +57,7 @@ export function KubeFields({ form, choices }: KubeFieldsProps) {
   const { contexts, namespaces, chosen, error } = choices;
   return (
     <>
-      <div className={css.triple}>
+      <div className={css.pair}>
         <Select
           label={t('field.kubeContext')}
           value={chosen.kubeContext}
@@ -81,7 +81,7 @@ export function KubeFields({ form, choices }: KubeFieldsProps) {
           <option key={name} value={name} />
         ))}
       </datalist>
-      <div aria-live="polite" className={css.found} data-testid="kube-found">
+      <div aria-live="polite" className={`row ${css.found}`} data-testid="kube-found">
         {error === null ? (
           <DiscoveryStatus form={form} choices={choices} />
         ) : (
@@ -95,7 +95,7 @@ export function KubeFields({ form, choices }: KubeFieldsProps) {
 
 function DiscoveryStatus({ form, choices: { found, reload } }: KubeFieldsProps) {
   const t = useAddTexts();
-  if (found === undefined) return <span className={css.note}>{t('kube.asking')}</span>;
+  if (found === undefined) return <span className="soft">{t('kube.asking')}</span>;
   const { names, namespace, failure } = found;
   if (failure !== null && names.length === 0)
     return (
@@ -106,7 +106,7 @@ function DiscoveryStatus({ form, choices: { found, reload } }: KubeFieldsProps) 
     );
   return (
     <>
-      <span className={css.note}>{t(names.length === 0 ? 'kube.none' : 'kube.found', { namespace })}</span>
+      <span className="soft">{t(names.length === 0 ? 'kube.none' : 'kube.found', { namespace })}</span>
       {names.map((kubeName) => (
         <Button key={kubeName} onClick={() => form.change({ kubeName })}>
           {kubeName}

@@ -2,9 +2,10 @@ import type { EnsembleCard, EnsembleList } from '@vivarium/contract';
 import { formatRoughDuration } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { needsAttention, worstFirst } from '../../shared/ensembles/use-ensembles.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { useListTexts } from './en.ts';
-import css from './ensembles.module.css';
 
 /** A card is also `well` while its first checks run, or while the finding of a silent member is muted. */
 const hasNoProblem = ({ state, health, members }: EnsembleCard): boolean =>
@@ -22,19 +23,17 @@ export function ListHeading({
   readonly nowMs: number;
 }) {
   const t = useListTexts();
+  const tCommon = useTranslate();
   const tEnsembles = useEnsemblesTexts();
   const cards: readonly EnsembleCard[] = list?.ensembles ?? [];
   const bad = worstFirst(cards).filter(needsAttention);
   const [worst] = bad;
-  const members = cards.reduce((sum, each) => sum + each.members.length, 0);
-  const unchecked = cards.reduce((sum, { health }) => sum + (health?.unchecked ?? 0), 0);
   const healthy = cards.filter(isHealthy).length;
-  const withoutProblem = cards.filter(hasNoProblem).length;
   const calm =
     list === undefined
       ? t('head.reading')
       : cards.length === 0
-        ? t('head.none')
+        ? tCommon('nav.ensembles')
         : healthy < cards.length
           ? t('head.unconfirmed')
           : t('head.well', { n: cards.length });
@@ -47,32 +46,16 @@ export function ListHeading({
   const what = headline();
   usePageTitle(what);
   return (
-    <div className={`heading ${css.verdict}`}>
-      <h1 data-testid="worst" data-state={worst?.state ?? 'well'} data-level={worst?.health?.state}>
-        {worst === undefined ? (
-          what
-        ) : (
-          <>
-            <strong>{what}</strong>
-            {worst.sinceMs === null || worst.state === 'soon'
-              ? t('head.end')
-              : t('head.for', {
-                  time: formatRoughDuration(nowMs - worst.sinceMs, tEnsembles, true),
-                })}
-            {bad.length === 1 ? null : t('head.more', { n: bad.length - 1 })}
-          </>
-        )}
-      </h1>
-      {cards.length === 0 ? null : (
-        <span className="caption">
-          {t(withoutProblem > healthy ? 'noProblems' : 'well', {
-            n: withoutProblem,
-            all: cards.length,
-            members,
-          })}
-          {unchecked === 0 ? null : t('unchecked', { n: unchecked })}
-        </span>
-      )}
-    </div>
+    <Heading>
+      <span data-testid="worst" data-state={worst?.state ?? 'well'} data-level={worst?.health?.state}>
+        {what}
+        {worst === undefined
+          ? null
+          : worst.sinceMs === null || worst.state === 'soon'
+            ? t('head.end')
+            : t('head.for', { time: formatRoughDuration(nowMs - worst.sinceMs, tEnsembles, true) })}
+        {bad.length > 1 ? t('head.more', { n: bad.length - 1 }) : null}
+      </span>
+    </Heading>
   );
 }

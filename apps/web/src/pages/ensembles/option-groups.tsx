@@ -56,7 +56,7 @@ export function OptionGroups({ form }: { readonly form: FormState }) {
         ) : null}
         <div>
           <Check form={form} field="trustFoundMembers" />
-          <p className={css.note}>{tSaved('cost.trustFoundMembers')}</p>
+          <p className="soft">{tSaved('cost.trustFoundMembers')}</p>
         </div>
       </Group>
       <Group title="TLS" isSet={isTls}>
@@ -84,12 +84,12 @@ export function OptionGroups({ form }: { readonly form: FormState }) {
         {(['tap', 'probe'] as const).map((source) => (
           <div key={source}>
             <Check form={form} field={source} />
-            <p className={css.note}>{tSaved(`cost.${source}`)}</p>
+            <p className="soft">{tSaved(`cost.${source}`)}</p>
           </div>
         ))}
         <div>
           <Check form={form} field="backgroundReads" />
-          <p className={css.note}>{t('note.backgroundReads')}</p>
+          <p className="soft">{t('note.backgroundReads')}</p>
         </div>
         <div className={css.pair}>
           <Lines form={form} field="serverLog" placeholder="zk1:2181=/var/log/zookeeper.log" />
@@ -113,7 +113,7 @@ function Group({ title, isSet, children }: GroupProps) {
     // A browser cannot point to an invalid field in a folded group.
     <details className={css.group} onInvalidCapture={(event) => event.currentTarget.setAttribute('open', '')}>
       <summary>
-        {title} {isSet ? <span className={css.note}>· {t('group.isSet')}</span> : null}
+        {title} {isSet ? <span className="soft">· {t('group.isSet')}</span> : null}
       </summary>
       <div>{children}</div>
     </details>
@@ -143,7 +143,7 @@ export function Lines({
 }: InputProps<string> & Omit<ComponentProps<'textarea'>, 'form'>) {
   const t = useAddTexts();
   return (
-    <label>
+    <label className="field">
       <span className="label">{t(`field.${field}`)}</span>
       <textarea
         className="mono"
@@ -161,7 +161,7 @@ function Check({ form, field }: InputProps<boolean>) {
   const t = useAddTexts();
   return (
     <Checkbox
-      className={css.check}
+      className="check"
       checked={form.fields[field]}
       onCheck={(isOn) => form.change({ [field]: isOn })}
     >

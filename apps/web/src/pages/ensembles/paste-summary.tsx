@@ -9,7 +9,7 @@ export function PasteSummary({ read }: { readonly read: ReadConnectionResult }) 
   const { connect, isTls, digestUser, saslUser, skipped, mistake } = read;
   if (mistake !== null)
     return (
-      <p className={css.note} data-testid="understood">
+      <p className="soft" data-testid="understood">
         {t('mistake')} <span lang="en">{mistake}</span>
       </p>
     );
@@ -24,7 +24,7 @@ export function PasteSummary({ read }: { readonly read: ReadConnectionResult }) 
         <Row label={t('read.skipped')}>
           {skipped.map(({ key, why }) => (
             <div key={key}>
-              <span className="mono">{key}</span> <span className={css.note}>{t(`why.${why}`)}</span>
+              <span className="mono">{key}</span> <span className="soft">{t(`why.${why}`)}</span>
             </div>
           ))}
         </Row>

@@ -14,13 +14,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'head.more': ({ n }) => `另有 ${formatInteger(n)} 个集群需要处理。`,
   'head.well': ({ n }) => (Number(n) === 1 ? '集群正常。' : `${formatInteger(n)} 个集群全部正常。`),
   'head.unconfirmed': '目前尚未发现问题。',
-  unchecked: ({ n }) => `；${formatInteger(n)} 项无法检查`,
   'head.none': '没有可显示的集群',
   'head.reading': '正在读取集群…',
-  noProblems: ({ n, all, members }) =>
-    `${formatInteger(all)} 个集群中 ${formatInteger(n)} 个未发现问题，共 ${formatInteger(members)} 个成员`,
-  well: ({ n, all, members }) =>
-    `${formatInteger(all)} 个集群中 ${formatInteger(n)} 个正常，共 ${formatInteger(members)} 个成员`,
 
   tag: '标签',
   allTags: '全部',
@@ -35,7 +30,7 @@ export const zh: Record<keyof typeof en, Message> = {
   newAbove: ({ n }) => `上方有 ${formatInteger(n)} 个新问题`,
 
   open: '打开',
-  list: '集群，问题最严重的在前',
+  list: '集群',
   name: '集群',
   state: '状态',
   for: '持续',

@@ -92,7 +92,7 @@ function Choice({ entry, text, variant, onRun, children }: ChoiceProps) {
   return (
     <>
       <p>{text}</p>
-      <div className={css.permit}>
+      <div className="row">
         <Button variant={variant} onClick={(event) => isFirstClick(event) && onRun()}>
           {children}
         </Button>
@@ -140,7 +140,7 @@ function Prefix({ entry, prefix }: EntryProps & { readonly prefix: string }) {
   const [typed, setTyped] = useState('');
   return (
     <Form
-      className={css.permit}
+      className="row"
       onSubmit={() => {
         if (typed === prefix) confirm(entry, { reviewed: true, confirm: prefix });
       }}
@@ -161,7 +161,7 @@ function Why({ entry }: EntryProps) {
   const [reason, setReason] = useState(unlock?.reason ?? '');
   const [ticket, setTicket] = useState(unlock?.ticket ?? '');
   return (
-    <Form className={css.permit} onSubmit={() => confirm(entry, { reviewed: true, reason, ticket })}>
+    <Form className="row" onSubmit={() => confirm(entry, { reviewed: true, reason, ticket })}>
       <Field className={css.confirm} label={t('reason')} value={reason} onText={setReason} />
       <Field className={css.confirm} label={t('ticket')} value={ticket} onText={setTicket} />
       <Button

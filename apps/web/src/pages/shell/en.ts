@@ -5,7 +5,7 @@ import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 export const en = {
   title: 'Shell',
   caption:
-    'run zkCli.sh commands in this page’s own session, or four-letter commands such as mntr | grep watch',
+    'Run zkCli.sh commands in this page’s own session, or four-letter commands such as mntr | grep watch.',
   badPipeline:
     'A four-letter command can only be piped to grep, with -i, -v, or -E and one valid pattern. Example: mntr | grep -i watch',
   log: 'Commands and output',

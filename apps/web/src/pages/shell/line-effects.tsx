@@ -20,7 +20,7 @@ export function Undo({ id }: { readonly id: string }) {
   const [isRequested, setRequested] = useState(false);
   const isUndone = useStore(undoneWrites, (ids) => ids.includes(id));
   return (
-    <div className={css.undo}>
+    <div className={css.note}>
       {isUndone ? (
         <span className="label">{t('undone')}</span>
       ) : (

@@ -120,7 +120,7 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
   return (
     <Form className={css.form} onSubmit={() => run()}>
       {offer === null ? null : <Offers id={list} offer={offer} onChoose={choose} />}
-      <div className={css.prompt}>
+      <div className={css.line}>
         <span className={`mono ${css.mark}`} aria-hidden="true">
           &gt;
         </span>
@@ -155,13 +155,17 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
         </Button>
       </div>
       {commands.length > 1 ? (
-        <p role="status" className={isRequested ? css.ask : `label ${css.nothing}`} data-testid="block">
+        <p
+          role="status"
+          className={isRequested ? `${css.note} ${css.ask}` : `label ${css.note}`}
+          data-testid="block"
+        >
           {isRequested
             ? t('block.ask', { n: commands.length, writes: commands.filter(mayWrite).length })
             : t('block', { n: commands.length })}
         </p>
       ) : (
-        <p className={`label ${css.keys}`}>{t('keys')}</p>
+        <p className={`label ${css.note} ${css.keys}`}>{t('keys')}</p>
       )}
     </Form>
   );
@@ -177,7 +181,7 @@ function Offers({ id, offer, onChoose }: OffersProps) {
   const t = useShellTexts();
   if (offer.words.length === 0) {
     return (
-      <p role="status" className={`label ${css.nothing}`}>
+      <p role="status" className={`label ${css.note}`}>
         {t('noCompletion')}
       </p>
     );
@@ -200,7 +204,7 @@ function Offers({ id, offer, onChoose }: OffersProps) {
           </div>
         ))}
       </div>
-      {hidden === 0 ? null : <p className={`label ${css.nothing}`}>{t('more', { n: hidden })}</p>}
+      {hidden === 0 ? null : <p className={`label ${css.note}`}>{t('more', { n: hidden })}</p>}
     </>
   );
 }

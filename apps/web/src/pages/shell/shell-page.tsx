@@ -4,7 +4,7 @@ import { fetchShellEvents } from '../../shared/api/shell.ts';
 import { useStore } from '../../shared/store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { isTyping } from '../../shared/ui/is-typing.ts';
-import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
+import { Heading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
@@ -47,23 +47,24 @@ export function ShellPage() {
   };
   return (
     <>
-      <UnseenHeading />
+      <Heading
+        tools={
+          <Button variant="quiet" onClick={clear} title="Ctrl+L">
+            <Eraser size={14} />
+            {t('clear')}
+          </Button>
+        }
+      >
+        {t('title')}
+      </Heading>
       <div className="page">
-        <Pane
-          title={t('title')}
-          caption={t('caption')}
-          className={css.pane}
-          end={
-            <Button variant="quiet" onClick={clear} title="Ctrl+L">
-              <Eraser size={14} />
-              {t('clear')}
-            </Button>
-          }
-        >
+        <Pane title={t('title')} head={null}>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
           <div role="log" aria-label={t('log')} className={css.log} tabIndex={0}>
             {entries.length > 0 ? null : (
-              <p className={css.note}>
+              <p className="soft">
+                {t('caption')}
+                <br />
                 {t('empty')}{' '}
                 <button type="button" className={`mono ${css.command}`} onClick={() => runLines(['help'])}>
                   help

@@ -41,7 +41,7 @@ export const EntryView = memo(function EntryView({ entry, onWrite }: EntryProps)
     <article className={css.entry} data-failed={hasFailed}>
       <header className={css.line}>
         {line === null ? (
-          <span className={`label ${css.watch}`}>
+          <span className={`row label ${css.typed}`}>
             <Eye size={14} /> {t('watch')}
           </span>
         ) : (
@@ -68,7 +68,7 @@ export const EntryView = memo(function EntryView({ entry, onWrite }: EntryProps)
         </p>
       ) : null}
       {result !== null && hasFailed && !isStated && failure === null ? (
-        <p className={`label ${css.exit}`}>{t('exit', { code: result.exitCode })}</p>
+        <p className={`label ${css.note}`}>{t('exit', { code: result.exitCode })}</p>
       ) : null}
       <FaultNote fault={failure} />
       {isAsking ? null : <FaultNote fault={fault} />}
@@ -90,7 +90,7 @@ function Answer({ entry, lines, onWrite }: EntryProps & { readonly lines: readon
     // output stays visible.
     const [command = ''] = line?.trim().split(/\s/, 1) ?? [];
     return (
-      <p className={css.unknown}>
+      <p className={css.note}>
         {t('unknown', { command })}{' '}
         <button type="button" className={`mono ${css.command}`} onClick={() => onWrite('help')}>
           help
@@ -165,7 +165,7 @@ function EntryToolbar({
   const t = useShellTexts();
   const copy = () => copyText(`${lines.map(textOf).join('\n')}\n`, t('copied'));
   return (
-    <span className={css.tools}>
+    <span className="row">
       {line === null ? null : (
         <IconButton icon={CornerUpLeft} label={t('again')} variant="quiet" onClick={() => onWrite(line)} />
       )}
@@ -183,10 +183,12 @@ function EntryToolbar({
 function NotRun({ lines, onWrite }: { readonly lines: readonly string[] } & Pick<EntryProps, 'onWrite'>) {
   const t = useShellTexts();
   return (
-    <div className={css.notRun} data-testid="not-run">
+    <div className={css.asks} data-testid="not-run">
       <p>{t('notRun', { n: lines.length })}</p>
-      <pre className="mono">{lines.join('\n')}</pre>
-      <Button onClick={() => onWrite(lines.join('\n'))}>{t('notRun.write')}</Button>
+      <pre className={`mono ${css.row}`}>{lines.join('\n')}</pre>
+      <div>
+        <Button onClick={() => onWrite(lines.join('\n'))}>{t('notRun.write')}</Button>
+      </div>
     </div>
   );
 }

@@ -3,7 +3,7 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: '命令行',
-  caption: '与 zkCli.sh 相同的命令，在本页自己的会话中执行；也支持四字命令，如 mntr | grep watch',
+  caption: '在本页自己的会话中执行 zkCli.sh 命令，也可以执行四字命令，如 mntr | grep watch。',
   badPipeline: '四字命令后面只能接 grep，可带 -i、-v、-E 和一个有效的模式，例如：mntr | grep -i watch',
   log: '命令与输出',
   line: '命令',

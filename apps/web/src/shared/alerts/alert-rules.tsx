@@ -1,10 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import type { AlertsView, AlertView, HealthView } from '@vivarium/contract';
-import { CircleAlert } from 'lucide-react';
 import { alertsQuery } from '../api/alerts.ts';
 import { formatTimestamp } from '../i18n/format.ts';
+import { Status } from '../ui/status.tsx';
 import { Table } from '../ui/table/table.tsx';
-import css from './alert-rules.module.css';
 import { alertSentence, ruleSentence } from './alert-sentence.ts';
 import { useAlertTexts } from './en.ts';
 import { quietStateOf } from './quiet-state.ts';
@@ -35,9 +34,9 @@ export function AlertRules({ checks }: { readonly checks: HealthView }) {
     firing.length === 0 ? (
       <span className="soft">{t(quietStateOf(rule, checks))}</span>
     ) : (
-      <span>
-        <CircleAlert size={15} /> {t('firing')}
-      </span>
+      <Status level={firing.some(({ level = 'now' }) => level === 'now') ? 'now' : 'soon'}>
+        {t('firing')}
+      </Status>
     );
   return (
     <Table
@@ -48,7 +47,6 @@ export function AlertRules({ checks }: { readonly checks: HealthView }) {
         'data-testid': `alert-${rule.rule}`,
         'data-firing': firing.length > 0,
       })}
-      className={css.rules}
       columns={[
         { head: t('column.rule'), cell: problem, fit: 'wrap' },
         { head: t('column.state'), cell: state },

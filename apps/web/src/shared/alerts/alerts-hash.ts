@@ -1,2 +1,2 @@
-/** The fragment of the address of Settings that shows the destinations of alerts. */
+/** The fragment of the address of Settings that opens the Alerts tab. */
 export const ALERTS_HASH = 'alerts';

@@ -81,7 +81,6 @@ export const en = {
   fault: ({ cause }) => `last attempt failed: ${cause}`,
 
   messages: 'Recent alert messages',
-  noMessages: 'No alert messages yet.',
   over: ({ text }) => `Resolved: ${text}`,
   unconfirmed: ({ text }) => `Closed (could not be verified): ${text}`,
   'delivery.sent': ({ kind }) => `${kind}: sent`,

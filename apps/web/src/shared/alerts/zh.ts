@@ -76,7 +76,6 @@ export const zh: Record<keyof typeof en, Message> = {
   fault: ({ cause }) => `上次发送失败：${cause}`,
 
   messages: '最近的告警消息',
-  noMessages: '还没有告警消息。',
   over: ({ text }) => `已恢复：${text}`,
   unconfirmed: ({ text }) => `无法继续检查，告警已关闭：${text}`,
   'delivery.sent': ({ kind }) => `${kind}：已发送`,

@@ -1,19 +1,17 @@
 import { formatSpan } from '../i18n/format.ts';
 import type { Catalogue } from '../i18n/message.ts';
+import { plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
-  title: 'Connection',
-  seenBy: 'Data sources',
   'source.member-feed': 'Messages between members',
   'source.status-poll': 'Status poll',
   'source.election-probe': 'Elections (probe)',
   'source.observer-tap': 'Transactions (tap)',
   'gives.member-feed': 'Every message between the members, in real time.',
-  'gives.status-poll': 'Mode, zxid, latency, and counts from srvr and mntr.',
+  'gives.status-poll': 'Each member’s mode, zxid, latency, and counts.',
   'gives.election-probe': 'Each member’s phases and final vote in an election.',
-  'gives.observer-tap':
-    'Vivarium connects as a ZooKeeper observer and receives every transaction. It keeps a copy of the tree, so it does not need to read from the members.',
+  'gives.observer-tap': 'Every transaction, received as a ZooKeeper observer.',
   'state.on': 'on',
   'state.off': 'off',
   'state.waiting': 'waiting',
@@ -38,10 +36,16 @@ export const en = {
   'waiting.cutOff': ({ minutes }) =>
     `The leader closed the connection while Vivarium was copying the tree. A tree of this size may require a higher initLimit. Next attempt in ${minutes} min.`,
   cost: 'Load on each server: one session with one read per second (ten on the leader), and one srvr or mntr command about every 6 s (every 50 ms during an election, and every second while the server is joining). Each command adds a line to the server’s log.',
+  'cost.title': 'Load on the ensemble',
   every: ({ ms }) => `time resolution ${formatSpan(Number(ms))}`,
   everyBusy: ({ ms, busy }) => `resolution ${formatSpan(Number(ms))} (election: ${formatSpan(Number(busy))})`,
   what: 'Connected ensemble',
-  embedded: 'The members run inside Vivarium. You can stop them and cut the network links between them.',
+  'tab.connection': 'Connection',
+  'tab.unseen': 'Visibility',
+  'tab.safe-mode': 'Safe mode',
+  'tab.alerts': 'Alerts',
+  'tab.test': 'Test a server',
+  'tab.storage': 'Disk usage',
   label: 'Name',
   addresses: 'Members',
   session: 'Vivarium’s session',
@@ -58,7 +62,6 @@ export const en = {
   history: 'Transaction history',
   historyFrom: ({ size, from }) => `${size}, recorded since ${from}`,
   historyEmpty: ({ size }) => `${size} used, no transactions recorded yet`,
-  reach: 'Test a server',
   hosts: 'Hosts (comma-separated host:port pairs)',
   test: 'Test',
   testing: 'Testing…',
@@ -86,7 +89,6 @@ export const en = {
   'storage.log': 'Vivarium’s log',
   'storage.all': 'Total',
   'storage.free': ({ size }) => `${size} free on this disk`,
-  guard: 'Safe mode',
   needsApproval: 'Writes to a subtree require a second person’s approval.',
   needsReason: 'Every write requires a reason and a ticket.',
   masks: 'Masked paths',
@@ -135,6 +137,7 @@ export const en = {
   'coverage.comparison of members': 'Member comparison',
   'coverage.server logs': 'Server logs',
   'sight.checks': 'Health checks that could not run',
+  'sight.checks.count': ({ n }) => plural(n, 'check', 'checks'),
   'sight.checks.line':
     'To enable these checks, add this line to zoo.cfg. The change takes effect after a restart:',
   'sight.checks.logField': 'To enable these checks, add the log files to this connection:',

@@ -17,7 +17,7 @@ export function LoginPrompt(): ReactNode {
   const { submit, isPending, fault } = useSubmit(cancelKubeLoginMutation);
   if (!login) return null;
   return (
-    <div ref={scrollIntoView} className={css.prompt} data-testid="login-prompt">
+    <div ref={scrollIntoView} className={`row caution ${css.prompt}`} data-testid="login-prompt">
       <p>
         <b>{t('login.title', { context: login.context })}</b> {linkify(login.prompt || t('login.silent'))}
       </p>

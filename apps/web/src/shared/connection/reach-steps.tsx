@@ -1,5 +1,5 @@
 import type { ReachStep, SettingsPlace } from '@vivarium/contract';
-import { Check, X } from 'lucide-react';
+import { StatusIcon } from '../ui/status.tsx';
 import { useConnectionTexts } from './en.ts';
 import { ProblemText } from './problem-note.tsx';
 import css from './reach-steps.module.css';
@@ -13,7 +13,7 @@ export interface ReachStepsProps {
 /** Lists the steps of a server's connection test up to the first failure, and how to fix that failure. */
 export function ReachSteps({ host, steps, place }: ReachStepsProps) {
   return (
-    <ol className={css.steps}>
+    <ol>
       {steps.map((step) => (
         <Step key={step.step} host={host} step={step} place={place} />
       ))}
@@ -31,18 +31,17 @@ function Step({
   readonly step: ReachStep;
 }) {
   const t = useConnectionTexts();
-  const Icon = ok ? Check : X;
   // For srvr show only the version and the mode.
   const message = text === null ? null : step === 'srvr' ? versionAndMode(text) : text;
   return (
-    <li data-ok={ok} data-step={step}>
-      <Icon size={14} strokeWidth={2} aria-hidden="true" />
+    <li className={css.step} data-ok={ok} data-step={step}>
+      <StatusIcon level={ok ? 'ok' : 'now'} />
       <span>{t(`step.${step}`)}</span>
-      <span className={`mono ${css.took}`}>{t('took', { ms: tookMs })}</span>
+      <span className="soft">{t('took', { ms: tookMs })}</span>
       {ok ? (
-        <span className={`mono ${css.told}`}>{message}</span>
+        <span className="mono">{message}</span>
       ) : (
-        <span className={css.told}>
+        <span>
           {problem === undefined ? (
             t(step === 'resolve' ? 'fix.resolve' : 'fix.srvr')
           ) : (

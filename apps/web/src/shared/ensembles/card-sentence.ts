@@ -1,6 +1,7 @@
 import type { EnsembleCard, LocalText } from '@vivarium/contract';
 import { isPartlySeen, marginOf } from '@vivarium/timeline';
 import { shortenerOf, shortNames } from '../short-names.ts';
+import type { StatusLevel } from '../ui/status.tsx';
 import type { EnsemblesTranslate } from './en.ts';
 
 type Localize = (text: LocalText) => string;
@@ -43,6 +44,15 @@ const silentIn = (card: EnsembleCard): string[] => namesIn(card, ({ isDown }) =>
 /** Returns the state for an ensemble's icon. One without a finding is not shown as well until its checks have settled. */
 export function shownState({ state, health }: EnsembleCard): EnsembleCard['state'] | 'checking' {
   return state === 'well' && health?.state === 'checking' ? 'checking' : state;
+}
+
+/** Returns the level of an ensemble's icon. An ensemble that is still being checked is unknown. */
+export function levelOf(card: EnsembleCard): StatusLevel {
+  const state = shownState(card);
+  if (state === 'attention') return card.health?.state === 'now' ? 'now' : 'soon';
+  return ({ noQuorum: 'now', soon: 'soon', well: 'ok', unknown: 'unknown', checking: 'unknown' } as const)[
+    state
+  ];
 }
 
 /** Returns the state of an ensemble in a few words. If much could not be checked, it says so first. */

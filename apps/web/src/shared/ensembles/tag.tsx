@@ -1,9 +1,9 @@
 import css from './tag.module.css';
 
-/** Shows an ensemble's tag, such as PROD, as a badge. With `isPlain`, used for healthy ensembles, it is plain text. */
-export function Tag({ tag, isPlain = false }: { readonly tag: string; readonly isPlain?: boolean }) {
+/** Shows an ensemble's tag, such as PROD, as a badge. */
+export function Tag({ tag }: { readonly tag: string }) {
   return (
-    <span className={css.tag} data-tag={tag.toUpperCase()} data-plain={isPlain}>
+    <span className={css.tag} data-tag={tag.toUpperCase()}>
       {tag}
     </span>
   );

@@ -34,7 +34,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
   };
   return (
     <Dialog title={t('title')} onClose={onClose}>
-      <div className={css.modes}>
+      <div>
         <SegmentedControl
           label={t('mode.label')}
           value={mode}
@@ -51,7 +51,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
       {disabledReason === null ? null : <p className="soft">{t('onlyOperators')}</p>}
       {guard.isFileDamaged ? <p className="soft">{t('fileDamaged')}</p> : null}
       {isLocked && guard.unlock !== undefined ? (
-        <div className={css.row}>
+        <div className="row">
           <Button
             variant="primary"
             disabledReason={disabledReason}
@@ -77,7 +77,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
         </Form>
       ) : null}
       {unlockedUntilMs === null ? null : (
-        <div className={css.row}>
+        <div className="row">
           <span>{t('unlocked', { left: formatCountdown(unlockedUntilMs - nowMs) })}</span>
           <Button onClick={() => void ask({ action: 'lock' })}>{t('lock')}</Button>
         </div>
@@ -86,9 +86,9 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
       <section className={css.part} aria-label={t('prefixes')}>
         <h3>{t('prefixes')}</h3>
         <p className="soft">{t('prefixes.note')}</p>
-        <ul className={css.prefixes}>
+        <ul>
           {prefixes.map((prefix) => (
-            <li key={prefix}>
+            <li key={prefix} className={css.prefix}>
               <span className="mono">{escapeInvisible(prefix)}</span>
               {prefix === '/zookeeper' ? null : (
                 <IconButton

@@ -102,9 +102,9 @@ export function GuardFields({ draft }: { readonly draft: GuardDraft }) {
   // A dialog covers the banner that has this button.
   const isSignedOut = useIsSignedOut();
   return (
-    <div className={css.fields} data-writes="true">
+    <div className="field" data-writes="true">
       {disabledReason === null ? null : (
-        <div className={css.guarded}>
+        <div className="field caution">
           <span>{disabledReason}</span>
           {isSignedOut ? (
             <span>
@@ -119,7 +119,7 @@ export function GuardFields({ draft }: { readonly draft: GuardDraft }) {
         </div>
       )}
       {prefix === null ? null : (
-        <div className={css.guarded} data-testid="protected">
+        <div className="field caution" data-testid="protected">
           <span>{t('protected.is', { prefix: escapeInvisible(prefix) })}</span>
           <Field
             label={t('protected.type', { prefix: escapeInvisible(prefix) })}

@@ -43,14 +43,14 @@ export function PerUserLock({ guard, nowMs, onSettings }: PerUserLockProps) {
   return (
     <>
       <span className={css.own} data-open={leftMs !== null} data-testid="own-lock">
-        <Button className={css.state} onClick={onSettings} data-testid="guard" title={t('title')}>
+        <Button variant="quiet" onClick={onSettings} data-testid="guard" title={t('title')}>
           {leftMs === null ? <Lock size={14} /> : <LockOpen size={14} />}
           <span className={css.long}>{t(leftMs === null ? 'own.locked' : 'own.open')}</span>
           {leftMs === null ? null : <span className="mono">{formatCountdown(leftMs)}</span>}
         </Button>
         {leftMs === null ? (
           <Button
-            className={css.turn}
+            variant="quiet"
             disabledReason={missingRightReason === null ? null : (disabledReason ?? missingRightReason)}
             onClick={() => unlockStep.set({ next: () => undefined })}
           >
@@ -58,14 +58,14 @@ export function PerUserLock({ guard, nowMs, onSettings }: PerUserLockProps) {
           </Button>
         ) : isEnding ? (
           <Button
-            className={css.turn}
+            variant="quiet"
             disabledReason={missingRightReason}
             onClick={() => void submitChange({ action: 'unlock', name: connection, ...unlock })}
           >
             {t('own.longer')}
           </Button>
         ) : (
-          <Button className={css.turn} onClick={() => void submitChange({ action: 'lock' })}>
+          <Button variant="quiet" onClick={() => void submitChange({ action: 'lock' })}>
             {t('lock')}
           </Button>
         )}

@@ -1,6 +1,6 @@
 import { type GuardView, REASON_MIN, UNLOCKED_MS } from '@vivarium/contract';
 import { clientCountOf } from '@vivarium/timeline';
-import { LockOpen, ShieldCheck, UsersRound } from 'lucide-react';
+import { LockOpen } from 'lucide-react';
 import { useState } from 'react';
 import { formatTime } from '../i18n/format.ts';
 import { escapeInvisible } from '../path.ts';
@@ -12,7 +12,6 @@ import { FaultNote } from '../ui/fault-note.tsx';
 import { Field } from '../ui/field.tsx';
 import { Form } from '../ui/form.tsx';
 import { useGuardTexts } from './en.ts';
-import css from './guard.module.css';
 import { useGuardChange } from './use-guard-change.ts';
 
 export interface UnlockDialogProps {
@@ -69,19 +68,11 @@ export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) 
           />
         </div>
         {own.length === 0 && needsApproval !== true ? null : (
-          <ul className={css.stays}>
+          <ul className="soft">
             {own.length === 0 ? null : (
-              <li>
-                <ShieldCheck size={16} />
-                {t('unlock.protected', { paths: own.map(escapeInvisible).join(', ') })}
-              </li>
+              <li>{t('unlock.protected', { paths: own.map(escapeInvisible).join(', ') })}</li>
             )}
-            {needsApproval === true ? (
-              <li>
-                <UsersRound size={16} />
-                {t('unlock.approval')}
-              </li>
-            ) : null}
+            {needsApproval === true ? <li>{t('unlock.approval')}</li> : null}
           </ul>
         )}
         <FaultNote fault={fault} />

@@ -2,7 +2,6 @@ import { Lock, type LucideIcon } from 'lucide-react';
 import { sourceHas } from '../source.ts';
 import { useWriteDisabledReason } from '../stores/disabled-reason.ts';
 import { Button, type ButtonProps } from '../ui/button.tsx';
-import css from './guard.module.css';
 import { useUnlockPrompt } from './unlock-step.ts';
 
 export interface WriteButtonProps extends Omit<ButtonProps, 'onClick'> {
@@ -25,7 +24,6 @@ export function WriteButton({ icon, path, onWrite, variant, children, ...rest }:
     <Button
       {...rest}
       variant={hold === null ? variant : undefined}
-      className={hold === null ? rest.className : css.held}
       disabledReason={hold === null ? disabledReason : null}
       title={disabledReason ?? undefined}
       onClick={() => (hold === null ? onWrite() : hold(onWrite))}

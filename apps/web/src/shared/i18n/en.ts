@@ -356,6 +356,8 @@ export const en = {
   'fault.next': 'What to do:',
   'fault.role': ({ role }) => `This action requires the ${role} role.`,
   'fault.helpers': ({ names }) => `People with this role: ${names}.`,
+  noAccess: ({ name }) => `You do not have access to ${name}`,
+  'noAccess.role': ({ role }) => `Viewing it requires the ${role} role.`,
   'fault.withoutUnlock':
     'Ask an operator or admin to make the change. Editors can write only if vivarium.yaml sets “writes: { mode: review }” for this ensemble and the safe mode has not been set to Locked.',
   'fault.ask': ({ names }) => `You can ask ${names}.`,

@@ -340,6 +340,8 @@ export const zh = {
   'fault.next': '处理方法：',
   'fault.role': ({ role }) => `此操作需要“${role}”角色。`,
   'fault.helpers': ({ names }) => `拥有该角色的人：${names}。`,
+  noAccess: ({ name }) => `你没有 ${name} 的访问权限`,
+  'noAccess.role': ({ role }) => `查看它需要“${role}”角色。`,
   'fault.withoutUnlock':
     '请运维或管理员代为修改。若要让编辑者写入，须在 vivarium.yaml 中为此集群设置“writes: { mode: review }”，且安全模式未被选为“锁定”。',
   'fault.ask': ({ names }) => `可以联系：${names}。`,

@@ -1,31 +1,28 @@
 import type { BackupsView } from '@vivarium/contract';
-import { Check, CircleHelp, Minus } from 'lucide-react';
-import { useLocalText } from '../../shared/health/finding-parts.tsx';
+import { useCurrentSavedConnection } from '../../shared/connection/use-saved.ts';
+import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../shared/path.ts';
-import { Button } from '../../shared/ui/button.tsx';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
+import { ManualLink } from '../../shared/ui/manual-link.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { Status } from '../../shared/ui/status.tsx';
 import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import css from './backups.module.css';
+import { scheduleSetting } from './commands.ts';
 import { useBackupTexts } from './en.ts';
 import { useBackupLabels } from './use-backup-labels.ts';
 
-const SOURCE_ICONS = { yes: Check, no: Minus, maybe: CircleHelp } as const;
+const SOURCE_LEVELS = { yes: 'ok', no: 'advice', maybe: 'unknown' } as const;
 
-interface SchedulePaneProps {
-  readonly view: BackupsView;
-  readonly onSchedule: () => void;
-}
-
-export function SchedulePane({ view, onSchedule }: SchedulePaneProps) {
+/** Shows when backups are made, how long they are kept and where they come from. */
+export function SchedulePane({ view }: { readonly view: BackupsView }) {
   const { schedule, retention, store, transactions, isEncrypting } = view;
   const t = useBackupTexts();
   const { period } = useBackupLabels();
-  const button = <Button onClick={onSchedule}>{t('schedule.change')}</Button>;
   return (
-    <Pane title={t('schedule')} end={button}>
-      <div className={css.body}>
+    <Pane title={t('schedule')}>
+      <div className={`${css.body} ${css.scroll}`}>
         <Facts>
           <Fact name={t('schedule.every')}>
             {schedule === null
@@ -34,6 +31,9 @@ export function SchedulePane({ view, onSchedule }: SchedulePaneProps) {
                 ? t('every', { span: period(schedule.everyMs) })
                 : t('dailyAt', { time: schedule.at, zone: schedule.timeZone })}
           </Fact>
+          {schedule === null ? null : (
+            <Fact name={t('next')}>{formatTimestamp(schedule.nextAtMs, 'minutes')}</Fact>
+          )}
           {retention === null ? (
             <Fact name={t('keep.all')}>{t('keep.forever')}</Fact>
           ) : (
@@ -59,36 +59,56 @@ export function SchedulePane({ view, onSchedule }: SchedulePaneProps) {
             <Fact name={t('alert')}>{t('alert.after', { span: period(schedule.alertAfterMs) })}</Fact>
           )}
         </Facts>
-        <p className={css.soft}>{t(isEncrypting ? 'secrets.encrypted' : 'secrets')}</p>
+        <p className="soft">{t(isEncrypting ? 'secrets.encrypted' : 'secrets')}</p>
+        <ScheduleHelp view={view} />
+        <Sources sources={view.sources} />
       </div>
     </Pane>
   );
 }
 
-export function SourcesPane({ sources }: Pick<BackupsView, 'sources'>) {
+/** Shows the flags or the yaml for a schedule. Backups hold every secret, so the page cannot set anything. */
+function ScheduleHelp({ view }: { readonly view: BackupsView }) {
+  const t = useBackupTexts();
+  // The flags for backups apply only to the ensemble of the command line.
+  const saved = useCurrentSavedConnection();
+  const setting = scheduleSetting(view);
+  return (
+    <details>
+      <summary>{t(view.schedule === null ? 'schedule.set' : 'schedule.change')}</summary>
+      <p className="soft">{t(saved ? 'schedule.saved' : `schedule.${view.configuredBy}`)}</p>
+      <Copyable text={saved ? `--connect-config vivarium.yaml ${setting}` : setting} />
+      <p className="soft">
+        {view.retention === null ? t('schedule.keep') : null}
+        <ManualLink topic="backups" />
+      </p>
+    </details>
+  );
+}
+
+function Sources({ sources }: Pick<BackupsView, 'sources'>) {
   const t = useBackupTexts();
   const local = useLocalText();
   return (
-    <Pane title={t('sources')} caption={sources.length > 1 && t('sources.order')}>
-      <ul className={`${css.body} ${css.sources}`}>
+    <details>
+      <summary>{t('sources')}</summary>
+      <ol className={css.stack}>
         {sources.map(({ source, isUsable, note }) => {
           const usable = isUsable === null ? 'maybe' : isUsable ? 'yes' : 'no';
-          const Icon = SOURCE_ICONS[usable];
           return (
             <li key={source} data-usable={usable}>
-              <strong>{t(`source.${source}`)}</strong>
-              <span>
-                <Icon size={13} />
-                {t(`usable.${usable}`)}
-              </span>
-              <p className={css.soft}>
+              <p className="row">
+                <strong>{t(`source.${source}`)}</strong>
+                <Status level={SOURCE_LEVELS[usable]}>{t(`usable.${usable}`)}</Status>
+              </p>
+              <p className="soft">
                 {t(`about.${source}`)} {note === null ? null : local(note)}{' '}
                 {source === 'tap' && isUsable === false ? <VisibilityLink /> : null}
               </p>
             </li>
           );
         })}
-      </ul>
-    </Pane>
+      </ol>
+    </details>
   );
 }
