@@ -1,6 +1,5 @@
 import { Outlet } from '@tanstack/react-router';
 import { lacksOtherAddresses } from '@vivarium/timeline';
-import { Suspense } from 'react';
 import { DemoFeed } from '../shared/demo/demo-store.ts';
 import { GuardButton } from '../shared/guard/guard-button.tsx';
 import { useMotion } from '../shared/stores/motion.ts';
@@ -136,11 +135,11 @@ function Banners() {
       <LinkBanner />
       <DoubtBanner />
       <NarrowedNote />
-      <Suspense fallback={null}>{lacksOthers ? <OtherMembersNote /> : null}</Suspense>
-      <Suspense fallback={null}>{hasProblem ? <ProblemNote /> : null}</Suspense>
-      <Suspense fallback={null}>{isShared ? <SharedNote /> : null}</Suspense>
-      <Suspense fallback={null}>{hasFileProblems ? <FileProblems /> : null}</Suspense>
-      <Suspense fallback={null}>{warned === null ? null : <GuardWarnings of={warned} />}</Suspense>
+      {lacksOthers ? <OtherMembersNote /> : null}
+      {hasProblem ? <ProblemNote /> : null}
+      {isShared ? <SharedNote /> : null}
+      {hasFileProblems ? <FileProblems /> : null}
+      {warned === null ? null : <GuardWarnings of={warned} />}
       <VersionNote />
       <GapNote />
     </>

@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import { cancelJob } from '../api/jobs.ts';
 import { faultOf } from '../http/fault.ts';
 import { noteJob, streamStore } from '../stores/stream-store.ts';
+import { getTypingDelay } from '../ui/typing-delay.ts';
 import { useJob } from './use-job.ts';
 
 /** Pause in typing after which a preview starts, ms. */
@@ -31,8 +32,8 @@ interface Answer {
 }
 
 /**
- * Keeps a preview job in line with `request`; null means that there is nothing to plan. The job starts once the request
- * has stayed the same for `delayMs`, and is cancelled if the request changes or the component unmounts.
+ * Keeps a preview job in line with `request`; null means that there is nothing to plan. The job starts once typing
+ * has paused for `delayMs`, and is cancelled if the request changes or the component unmounts.
  */
 export function usePreview<Request>(
   start: (request: Request) => Promise<JobResult>,
@@ -61,7 +62,7 @@ export function usePreview<Request>(
         if (isCurrent) setAnswer({ key, id: null, fault: faultOf(error) });
       }
     };
-    const timer = setTimeout(send, delayMs);
+    const timer = setTimeout(send, getTypingDelay(delayMs));
     delayed.current = send;
     return () => {
       isCurrent = false;

@@ -1,5 +1,6 @@
 import { Component, type ReactNode, Suspense, useEffect } from 'react';
 import { useTranslate } from '../i18n/language.ts';
+import { LazyFallback } from './lazy-component.tsx';
 import { showToast } from './toast.ts';
 import { TypedAhead } from './typed-ahead.tsx';
 
@@ -15,9 +16,13 @@ export interface LazyBoundaryProps {
 
 /** Loading and error boundary for a lazily loaded component. If loading fails, the rest of the page keeps working. */
 export function LazyBoundary({ fallback, takesKeys = false, onCancel, children }: LazyBoundaryProps) {
+  const loading = takesKeys ? <TypedAhead onCancel={onCancel} /> : fallback;
   return (
     <Catch fallback={<Missing>{fallback}</Missing>}>
-      <Suspense fallback={takesKeys ? <TypedAhead onCancel={onCancel} /> : fallback}>{children}</Suspense>
+      <LazyFallback value={loading}>
+        {/* Chinese texts suspend if they were not loaded with the code. */}
+        <Suspense fallback={loading}>{children}</Suspense>
+      </LazyFallback>
     </Catch>
   );
 }
