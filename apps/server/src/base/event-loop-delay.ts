@@ -2,8 +2,6 @@ import { SUSPENDED_MS, watchStalls } from '@vivarium/observe';
 
 /** Least length of a period. A stall can make it longer, but never ends more than one. */
 const PERIOD_MS = 15_000;
-/** The longest delay is that of the current period and of this many before it. */
-const PERIODS_KEPT = 3;
 /** A period is overloaded if late ticks cover this share of it. */
 const OVERLOADED_SHARE = 0.75;
 /** An overload begins or ends after this many periods in a row. */
@@ -47,9 +45,9 @@ export class EventLoopDelay {
     // A suspension, such as a laptop's sleep, is no load.
     if (lateMs > 0 && lateMs < SUSPENDED_MS) period.lateMs += gapMs;
     if (period.lengthMs < PERIOD_MS) return;
-    this.#earlier = [...this.#earlier, period].slice(-PERIODS_KEPT);
+    this.#earlier = [...this.#earlier, period].slice(-PERIODS_TO_CHANGE);
     this.#current = newPeriod();
-    const recent = this.#earlier.slice(-PERIODS_TO_CHANGE);
+    const recent = this.#earlier;
     const overloaded = recent.filter(({ lateMs, lengthMs }) => lateMs >= OVERLOADED_SHARE * lengthMs);
     if (overloaded.length === PERIODS_TO_CHANGE) this.#overloadedSinceMs ??= overloaded[0]?.startMs ?? null;
     if (overloaded.length === 0) this.#overloadedSinceMs = null;
