@@ -1,7 +1,7 @@
-import { statfs } from 'node:fs/promises';
 import { isSystemError } from '@vivarium/platform';
 import { FaultError } from '../../base/faults.ts';
 import type { Collector } from '../engine/collector.ts';
+import { readDiskState } from './disk-state.ts';
 
 const EVERY_MS = 60_000;
 
@@ -13,13 +13,14 @@ export const canAudit: Collector<boolean> = {
     let openedMs: number | null = null;
     return {
       everyMs: EVERY_MS,
-      async read({ nowMs }) {
+      async read(round) {
+        const { nowMs } = round;
         openedMs ??= nowMs;
         try {
           // The log has just been opened at the start, and checking it would create its file.
           if (nowMs - openedMs >= EVERY_MS) await audit.check();
           // `audit.check()` writes zero bytes, and so succeeds even on a full disk.
-          return { value: (await statfs(dataDir)).bavail > 0 };
+          return { value: (await readDiskState(dataDir, round)).bavail > 0 };
         } catch (error) {
           if (!(error instanceof FaultError || isSystemError(error))) throw error;
           return { value: false };

@@ -1,5 +1,5 @@
-import { statfs } from 'node:fs/promises';
 import type { Collector } from '../engine/collector.ts';
+import { readDiskState } from './disk-state.ts';
 
 /** Free space on the disk of the dashboard's data folder; null if its file system reports no size. */
 export const freeSpace: Collector<{ readonly freeBytes: number | null }> = {
@@ -7,8 +7,8 @@ export const freeSpace: Collector<{ readonly freeBytes: number | null }> = {
   cost: 'none',
   open: ({ dataDir }) => ({
     everyMs: 5_000,
-    async read() {
-      const { blocks, bavail, bsize } = await statfs(dataDir);
+    async read(round) {
+      const { blocks, bavail, bsize } = await readDiskState(dataDir, round);
       return { value: { freeBytes: blocks === 0 ? null : bavail * bsize } };
     },
   }),

@@ -50,11 +50,13 @@ export class EntryStore {
   #connection: unknown;
   /** When the last answered check was sent. `zxid` includes every transaction up to then. */
   #zxidAtMs = Number.NEGATIVE_INFINITY;
+  #restructuredAtMs: number;
 
   constructor(deps: EntryStoreDeps) {
     this.wallMs = deps.wallMs;
     this.#deps = deps;
     this.#queue = new ReadQueue(deps);
+    this.#restructuredAtMs = deps.wallMs();
     this.#bytesMax = deps.memoryBytesMax ?? MEMORY_BYTES_MAX;
   }
 
@@ -76,6 +78,12 @@ export class EntryStore {
 
   get isFollowed(): boolean {
     return this.#feed !== null;
+  }
+
+  get structure(): { readonly changedAtMs: number; readonly ageMs: number } {
+    this.checkFeed();
+    const changedAtMs = this.isFollowed ? this.#restructuredAtMs : this.wallMs();
+    return { changedAtMs, ageMs: this.wallMs() - changedAtMs };
   }
 
   /** Makes everything stale if events may have been lost since the last call, or the clock was set back. */
@@ -103,6 +111,7 @@ export class EntryStore {
   }
 
   changed(path: string, isCreatedOrDeleted: boolean): void {
+    if (isCreatedOrDeleted) this.#restructuredAtMs = this.wallMs();
     for (const each of isCreatedOrDeleted && path !== '/' ? [path, parentOf(path)] : [path]) {
       const entry = this.#entries.get(each);
       if (entry !== undefined) this.outdate(entry, this.wallMs(), path);
@@ -110,6 +119,8 @@ export class EntryStore {
   }
 
   outdate(entry: IndexEntry, sinceMs: number, cause: string | null): void {
+    // Without a known cause, anything may have changed.
+    if (cause === null) this.#restructuredAtMs = this.wallMs();
     entry.isDue = true;
     // Reuse the entry's string, so that an event leaves no second copy of the path behind.
     entry.cause = cause === null || cause === entry.path ? entry.path : cause;

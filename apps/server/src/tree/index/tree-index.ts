@@ -53,6 +53,11 @@ export class TreeIndex {
     return this.#deps.feed?.() ?? null;
   }
 
+  /** When a znode was last created or deleted, or changes may last have been missed. */
+  get structure(): EntryStore['structure'] {
+    return this.#store.structure;
+  }
+
   /** The number of znodes held, and an estimate of their memory. */
   get size(): EntryStore['size'] {
     return this.#store.size;

@@ -12,6 +12,10 @@ export const SEARCH_READS = 600;
 const SEARCH_READS_FROM_MEMORY = 5_000;
 const EAGER = { pauseMs: 5_000, pollMs: 30_000 };
 const AT_REST = { pauseMs: 30_000, pollMs: 600_000 };
+/** New values rarely reveal an application, so a tree in which only values change is searched this seldom. */
+const SETTLED = { pauseMs: 600_000, pollMs: 600_000 };
+/** An application may fill its znodes after it has created them. A tree counts as settled after this long, ms. */
+const SETTLED_AFTER_MS = 2 * AT_REST.pauseMs;
 
 /** Knows which applications a tree has, and searches again when a znode that it has examined changes. */
 export class ApplicationSearch {
@@ -20,6 +24,8 @@ export class ApplicationSearch {
   #last: DetectedApplications | null = null;
   #age: Age | null = null;
   #didReadFromMemory = false;
+  /** The time of the last change of the structure, once the tree has settled after it. */
+  #settledChangeMs: number | null = null;
 
   constructor(index: TreeIndex) {
     this.#index = index;
@@ -45,7 +51,7 @@ export class ApplicationSearch {
     // The replica allows a wider search.
     if (this.#index.readsFromMemory && !this.#didReadFromMemory) this.#view.invalidate();
     this.#didReadFromMemory = this.#index.readsFromMemory;
-    const pace = priority === 'user' || this.#index.readsFromMemory ? EAGER : AT_REST;
+    const pace = priority === 'user' || this.#index.readsFromMemory ? EAGER : this.#paceAtRest();
     const result = await this.#view.read({ priority, ...(isForced ? { pollMs: 0 } : pace) });
     // After a failed search, the applications that were found before are still followed.
     if (!('value' in result)) throw failureOf(result);
@@ -60,6 +66,14 @@ export class ApplicationSearch {
       ...declared,
     ];
     return { ...detectedApplications, applications: applications.sort(byRoot) };
+  }
+
+  #paceAtRest(): typeof AT_REST {
+    const { changedAtMs, ageMs } = this.#index.structure;
+    if (changedAtMs === this.#settledChangeMs) return SETTLED;
+    // This call still has the short pause, so some search begins after the change, however seldom it is asked for.
+    if (ageMs >= SETTLED_AFTER_MS) this.#settledChangeMs = changedAtMs;
+    return AT_REST;
   }
 
   async #search(tree: TreeReader): Promise<DetectedApplications> {
