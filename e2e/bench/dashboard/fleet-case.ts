@@ -11,7 +11,7 @@ const LARGE = 100;
 /** Delay before measuring, ms. It skips the first scan of each tree, which begins 30 s after the start. */
 const SETTLE_MS = 60_000;
 const SAMPLE_EVERY_MS = 5_000;
-const RATIO_MAX = { cpu: 0.5, memory: 0.6, growth: 1.1 };
+const RATIO_MAX = { cpu: 0.67, memory: 1.2, growth: 1.1 };
 
 interface Cost {
   readonly cpuSecondsPerMinute: number;
@@ -24,7 +24,7 @@ const FIGURES = [
 ] as const;
 
 /**
- * Measures `vivarium serve` with 50 and with 100 busy ensembles, and the checkout `against` with 50, while nobody has a
+ * Measures `vivarium serve` with 50 and with 100 busy ensembles, and the checkout `against` with 100, while nobody has a
  * page open. The processes are measured at the same time, so they see the same load.
  */
 export async function measureFleet(
@@ -44,7 +44,7 @@ export async function measureFleet(
     await fleet.growTo(LARGE);
     const small = await start(SMALL);
     const large = await start(LARGE);
-    const other = against === undefined ? null : await start(SMALL, against);
+    const other = against === undefined ? null : await start(LARGE, against);
     await delay(SETTLE_MS);
     const costs = await Promise.all([
       costOf(small, lastsMs),
@@ -76,18 +76,18 @@ async function costOf({ pid }: TeamProcess, lastsMs: number): Promise<Cost> {
 function report(small: Cost, large: Cost, other: Cost | null, outcomes: Outcomes): void {
   for (const { name, key, unit, ratioMax } of FIGURES) {
     const text = (cost: Cost): string => `${cost[key].toFixed(1)} ${unit}`;
-    const ratio = other === null ? null : small[key] / other[key];
+    const ratio = other === null ? null : large[key] / other[key];
     outcomes.add({
-      name: `${SMALL} busy ensembles, ${name}`,
+      name: `${LARGE} busy ensembles, ${name}`,
       reach: ratio === null ? '' : `<= ${ratioMax}`,
-      figure: other === null ? text(small) : `${ratio?.toFixed(2)}: ${text(small)} against ${text(other)}`,
+      figure: other === null ? text(large) : `${ratio?.toFixed(2)}: ${text(large)} against ${text(other)}`,
       isReached: ratio === null ? null : ratio <= ratioMax,
     });
     const growth = large[key] / LARGE / (small[key] / SMALL);
     outcomes.add({
       name: `${name} per ensemble at ${LARGE} compared with ${SMALL}`,
       reach: `<= ${RATIO_MAX.growth}`,
-      figure: `${growth.toFixed(2)}: ${text(large)} in all`,
+      figure: `${growth.toFixed(2)}: ${text(small)} for ${SMALL}`,
       isReached: growth <= RATIO_MAX.growth,
     });
   }

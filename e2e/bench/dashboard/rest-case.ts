@@ -1,59 +1,104 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, CDPSession } from 'playwright';
+import { freshDirectory } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Outcomes } from './outcome.ts';
 import { PlainTab } from './plain-tab.ts';
+import { launchChromium } from './stage.ts';
 
 const SIZE = { width: 1_440, height: 900 };
 const SETTLE_MS = 3_000;
 /** CPU limits of an idle page, as a fraction of a core: animated, with animations paused, and in a hidden tab. */
 const LIMITS = { moving: 0.1, paused: 0.02, hidden: 0.01 };
 
-type Mode = keyof typeof LIMITS;
+const MODES = ['moving', 'paused', 'hidden'] as const;
+
+type Mode = (typeof MODES)[number];
+type Shares = Record<Mode, number>;
 
 /**
  * Measures the CPU time that all processes of Chromium use while a page is open and nobody touches it. The demo
- * changes the ensemble all the time.
+ * changes the ensemble all the time. The checkout `against` shows the same page at the same time in its own browser.
  */
-export async function measureRest(browser: Browser, restMs: number, outcomes: Outcomes): Promise<void> {
-  const vivarium = await Vivarium.up();
-  const control = await browser.newBrowserCDPSession();
-  const { browserContextId } = await control.send('Target.createBrowserContext');
+export async function measureRest(
+  restMs: number,
+  against: string | undefined,
+  outcomes: Outcomes,
+): Promise<void> {
+  const cleanups: (() => Promise<void>)[] = [];
+  const open = async (checkout?: string): Promise<Viewer> => {
+    const vivarium = await Vivarium.ofCheckout(freshDirectory('rest'), checkout);
+    cleanups.push(() => vivarium.discard());
+    const browser = await launchChromium();
+    cleanups.push(() => browser.close());
+    return openViewer(browser, vivarium);
+  };
+  const text = ({ moving, paused, hidden }: Shares): string =>
+    `${percent(moving)}, paused ${percent(paused)}, hidden ${percent(hidden)}`;
   try {
-    const tab = await PlainTab.open(control, browserContextId);
-    const other = await PlainTab.open(control, browserContextId);
-    await tab.activate();
-    await tab.setSize(SIZE.width, SIZE.height);
-    await tab.goto(vivarium.url);
-    await tab.waitFor('nav a');
-    const links = await linksToPages(tab);
+    const own = await open();
+    const other = against === undefined ? null : await open(against);
+    const links = await linksToPages(own.tab);
     // Keep one link per page; all recipe links lead to the same page.
     const pages = new Map(links.toReversed().map((link) => [new URL(link.url).pathname.split('/')[3], link]));
     for (const { title, url } of [...pages.values()].reverse()) {
-      const shares = {} as Record<Mode, number>;
-      for (const mode of ['moving', 'paused', 'hidden'] as const) {
-        await tab.evaluate(
-          `localStorage.setItem('vivarium.motion', '${mode === 'paused' ? 'paused' : 'moving'}')`,
-        );
-        await tab.goto(url);
-        await tab.waitFor('main h1');
-        if (mode === 'hidden') await other.activate();
-        await delay(SETTLE_MS);
-        shares[mode] = await coreShare(control, restMs);
-        if (mode === 'hidden') await tab.activate();
-      }
-      const percent = (mode: Mode): string => `${(100 * shares[mode]).toFixed(1)} %`;
+      const path = url.slice(own.origin.length);
+      const [ours, theirs] = await Promise.all([
+        measureShares(own, path, restMs),
+        other && measureShares(other, path, restMs),
+      ]);
       outcomes.add({
         name: `${title.replace(/ \(.*/, '')} left open, share of a core`,
         reach: '<= 10 %, paused 2 %, hidden 1 %',
-        figure: `${percent('moving')}, paused ${percent('paused')}, hidden ${percent('hidden')}`,
-        isReached: (Object.keys(LIMITS) as Mode[]).every((mode) => shares[mode] <= LIMITS[mode]),
+        figure: text(ours) + (theirs === null ? '' : ` against ${text(theirs)}`),
+        isReached: MODES.every((mode) => ours[mode] <= LIMITS[mode]),
       });
     }
   } finally {
-    await control.send('Target.disposeBrowserContext', { browserContextId });
-    await vivarium.discard();
+    for (const cleanup of cleanups.reverse()) await cleanup();
   }
+}
+
+const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
+
+/** A browser with a tab that is signed in to a dashboard, and an empty one behind it. */
+interface Viewer {
+  readonly control: CDPSession;
+  readonly tab: PlainTab;
+  readonly blank: PlainTab;
+  readonly origin: string;
+}
+
+async function openViewer(browser: Browser, { url, origin }: Vivarium): Promise<Viewer> {
+  const control = await browser.newBrowserCDPSession();
+  const { browserContextId } = await control.send('Target.createBrowserContext');
+  const tab = await PlainTab.open(control, browserContextId);
+  const blank = await PlainTab.open(control, browserContextId);
+  await tab.activate();
+  await tab.setSize(SIZE.width, SIZE.height);
+  await tab.goto(url);
+  await tab.waitFor('nav a');
+  return { control, tab, blank, origin };
+}
+
+async function measureShares(
+  { control, tab, blank, origin }: Viewer,
+  path: string,
+  restMs: number,
+): Promise<Shares> {
+  const shares = {} as Shares;
+  for (const mode of MODES) {
+    await tab.evaluate(
+      `localStorage.setItem('vivarium.motion', '${mode === 'paused' ? 'paused' : 'moving'}')`,
+    );
+    await tab.goto(origin + path);
+    await tab.waitFor('main h1');
+    if (mode === 'hidden') await blank.activate();
+    await delay(SETTLE_MS);
+    shares[mode] = await coreShare(control, restMs);
+    if (mode === 'hidden') await tab.activate();
+  }
+  return shares;
 }
 
 /** Returns the share of a core that all processes of the browser use. */

@@ -6,6 +6,7 @@ import { measureBusy, measureCrowd, measureDeaf, measureMemory, prepareHot } fro
 import { Comparison } from './comparison.ts';
 import { measureFailover } from './failover-case.ts';
 import { measureFar } from './far-case.ts';
+import { measureFirstUse } from './first-use-case.ts';
 import { measureFleet } from './fleet-case.ts';
 import { measureFirstRows, measureFollowing } from './following-cases.ts';
 import { measureImports } from './import-case.ts';
@@ -16,6 +17,7 @@ import { measureOpening } from './opening-case.ts';
 import { measureOutages } from './outage-cases.ts';
 import { Outcomes } from './outcome.ts';
 import { measurePageDelete } from './page-delete-case.ts';
+import { measurePageImport } from './page-import-case.ts';
 import { measurePast } from './past-case.ts';
 import { measureRest } from './rest-case.ts';
 import { measureSearch } from './search-case.ts';
@@ -30,6 +32,7 @@ import { measureTeam } from './team-case.ts';
 import { measureChildren, measureJson, measurePixels, measureValue } from './tree-cases.ts';
 import { measureVerdict } from './verdict-case.ts';
 import { measureFarVisit, measureVisit } from './visit-cases.ts';
+import { measureVisitSize } from './visit-size-case.ts';
 
 const FULL = {
   children: 100_000,
@@ -85,6 +88,8 @@ const ALL_CASES = [
   'visit',
   'latency',
   'opening',
+  'first-use',
+  'first-bytes',
   'rest',
   'overview',
   'failover-cpu',
@@ -96,6 +101,7 @@ const ALL_CASES = [
   'status',
   'subtree',
   'delete',
+  'upload',
   'latest',
   'names',
   'far',
@@ -132,7 +138,9 @@ export async function measureDashboard(
     if (wanted('visit')) await measureVisit(browser, comparison);
     if (wanted('latency')) await measureFarVisit(browser, comparison);
     if (wanted('opening')) await measureOpening(browser, comparison);
-    if (wanted('rest')) await measureRest(browser, sizes.restMs, outcomes);
+    if (wanted('first-use')) await measureFirstUse(browser, comparison);
+    if (wanted('first-bytes')) await measureVisitSize(browser, against, outcomes);
+    if (wanted('rest')) await measureRest(sizes.restMs, against, outcomes);
     if (wanted('overview')) await measureOpenPage('Overview', 6 * sizes.restMs, comparison);
     if (wanted('failover-cpu')) await measureOpenPage('Failover', 6 * sizes.restMs, comparison);
     if (wanted('team')) await measureTeam(sizes.teamMs, outcomes);
@@ -142,6 +150,7 @@ export async function measureDashboard(
     if (wanted('status')) await measureStatus(comparison);
     if (wanted('subtree')) await measureSubtree(comparison);
     if (wanted('delete')) await measurePageDelete(browser, comparison);
+    if (wanted('upload')) await measurePageImport(browser, comparison);
     if (wanted('latest')) await measureLatestActivity(comparison);
     if (wanted('names')) await measureNameSearch(sizes.nodes / 2, comparison);
     if (wanted('far')) await measureFar(browser, sizes.repetitions, against, outcomes);

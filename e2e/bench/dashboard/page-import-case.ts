@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { JobView } from '@vivarium/contract';
+import type { Browser } from 'playwright';
+import { DashboardClient } from '../../harness/dashboard-client.ts';
+import { undoJob } from '../bulk/jobs.ts';
+import { DAILY_TREE } from '../daily-tree.ts';
+import type { Comparison } from './comparison.ts';
+import { compareOnDailyTree } from './daily-comparison.ts';
+
+const { root: ROOT, folders, children } = DAILY_TREE.bulk;
+/** Time that the user needs to find the file, ms. */
+const PAUSE_MS = 2_000;
+const TIMEOUT_MS = 120_000;
+const IMPORT = { name: `import ${folders * children} znodes from the page`, ratioMax: 0.8 };
+
+/** Imports an export into a typed target on Apache's server, from choosing the file until the page offers the undo. */
+export async function measurePageImport(browser: Browser, comparison: Comparison): Promise<void> {
+  await compareOnDailyTree(comparison, async (vivarium, note) => {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+    const dialog = page.getByRole('dialog');
+    const choose = async (name: string): Promise<void> => {
+      await page.locator('#node-acts').click();
+      await page.getByRole('menuitem', { name }).click();
+    };
+    try {
+      page.setDefaultTimeout(TIMEOUT_MS);
+      await vivarium.open(page, `/c/local/tree?path=${ROOT}`);
+      await choose('Export…');
+      const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        dialog.getByRole('button', { name: /^Export/ }).click(),
+      ]);
+      const file = await download.path();
+      await choose('Import…');
+      await dialog.getByLabel('Target path').fill('/imported');
+      await delay(PAUSE_MS);
+      const startedMs = performance.now();
+      await dialog.getByLabel('File').setInputFiles(file);
+      const [response] = await Promise.all([
+        page.waitForResponse((each) => each.url().endsWith('/transfer/import')),
+        // Playwright's own wait for an enabled button pauses for up to 500 ms between its attempts.
+        page
+          .waitForFunction(
+            `document.querySelector('dialog [data-count=create]') && document.querySelector('dialog [data-main]:enabled:not([aria-disabled=true])')`,
+          )
+          .then(() => dialog.getByRole('button', { name: /^Import \(/ }).click()),
+      ]);
+      await page.waitForFunction(
+        `document.querySelector('[data-testid=toast]').textContent.includes('Undo')`,
+      );
+      note(IMPORT, performance.now() - startedMs);
+      const { job } = (await response.json()) as { job: JobView };
+      const api = DashboardClient.beside(vivarium);
+      assert.equal((await api.untilDone(job.id)).undo?.writes, 1 + folders + folders * children);
+      await undoJob(api, job.id);
+    } finally {
+      await page.close();
+    }
+  });
+}
