@@ -1,10 +1,10 @@
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useState } from 'react';
-import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
 import { currentEnsemble, isHome } from '../../shared/http/address.ts';
 import { displayPath } from '../../shared/path.ts';
 import { useBookmarks } from '../../shared/stores/bookmarks.ts';
 import { Dialog } from '../../shared/ui/dialog.tsx';
+import { focusAfter } from '../../shared/ui/navigation-focus.ts';
 import { useCombobox } from '../../shared/ui/use-combobox.ts';
 import { type PaletteCommand, recentCommands } from './commands.ts';
 import { usePaletteTexts } from './en.ts';

@@ -4,10 +4,11 @@ import { useMemo } from 'react';
 import { askControl } from '../../shared/control/ask-control.ts';
 import { controlText, effectOf } from '../../shared/control/effect.ts';
 import { type ControlTranslate, useControlTexts } from '../../shared/control/en.ts';
+import { listMemberControls } from '../../shared/control/member-controls.ts';
 import { needsIntent, type SendControls, useSendControls } from '../../shared/control/use-control.ts';
 import { currentEnsemble, isHome } from '../../shared/http/address.ts';
 import { switchLanguage, useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { hasCapability } from '../../shared/stores/capabilities.ts';
+import { isLeadingMember } from '../../shared/member/appearance.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
@@ -116,27 +117,23 @@ function memberCommands(
   faultText: ReturnType<typeof useFaultText>,
   send: SendControls,
 ): PaletteCommand[] {
-  if (ensemble === null || !hasCapability(ensemble, 'controls')) return [];
-  const command = (control: ControlBody): PaletteCommand => ({
-    id: JSON.stringify(control),
-    text: controlText('act', ensemble, [control], t),
+  if (ensemble === null) return [];
+  const command = (control: ControlBody, name: string): PaletteCommand => ({
+    id: `control ${name}`,
+    text: control.action === 'isolate' ? t('asPartition', { action: name }) : name,
     note: effectOf(ensemble, [control], t).text,
     run: () => {
       if (needsIntent(ensemble, control)) askControl(control);
       else void send(ensemble, [control], (fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`));
     },
   });
-  return ensemble.members.flatMap(({ id, thread, isolated }) => {
-    if (thread === 'killed') return [command({ action: 'restart', member: id })];
-    return [
-      command({ action: 'kill', member: id }),
-      command({ action: 'restart', member: id }),
-      command(
-        thread === 'paused'
-          ? { action: 'resume', member: id }
-          : { action: 'pause', member: id, forMs: 15_000 },
-      ),
-      command({ action: isolated ? 'rejoin' : 'isolate', member: id }),
-    ];
-  });
+  return ensemble.members.flatMap((member) =>
+    listMemberControls(ensemble, member).flatMap((control) => {
+      const { action } = control;
+      const names = [controlText('act', ensemble, [control], t)];
+      if ((action === 'kill' || action === 'isolate') && isLeadingMember(member, ensemble.standing))
+        names.push(t(`${action}Leader`));
+      return names.map((name) => command(control, name));
+    }),
+  );
 }

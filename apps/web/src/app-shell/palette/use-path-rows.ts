@@ -1,11 +1,11 @@
 import { useNavigate } from '@tanstack/react-router';
 import { isPublicSearch } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
-import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
 import { pastedPath, resolvePath } from '../../pages/tree/workbench/pasted-path.ts';
 import { fetchChildren, nodeExists } from '../../shared/api/tree.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { displayPath, joinPath, nameMatcher, nameOf, parentOf } from '../../shared/path.ts';
+import { focusAfter } from '../../shared/ui/navigation-focus.ts';
 import type { PaletteCommand } from './commands.ts';
 
 const SHOWN_MAX = 50;

@@ -1,13 +1,13 @@
 import { useNavigate } from '@tanstack/react-router';
 import { isPublicSearch } from '@vivarium/contract';
 import { useSessionPage } from '../../pages/sessions/use-session-page.ts';
-import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { currentEnsemble, isHome } from '../../shared/http/address.ts';
 import { displayPath } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
+import { focusAfter } from '../../shared/ui/navigation-focus.ts';
 import { useNodeSearch } from '../../shared/ui/use-node-search.ts';
 import type { TreeSearch } from '../../shared/url/tree-search.ts';
 import type { PaletteCommand } from './commands.ts';

@@ -1,5 +1,6 @@
 import type { EnsembleView, MemberView, SeriesPage } from '@vivarium/contract';
 import { isAnswering, isInSync, isStoppedOnRequest, isUnreachable, judgeStop } from '@vivarium/timeline';
+import { isVivariums } from '../../shared/control/member-controls.ts';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import {
   glyphOf,
@@ -20,7 +21,6 @@ import { StatusIcon } from '../../shared/ui/status.tsx';
 import { Table, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { Age } from './answer-age.tsx';
 import { ClientPortsForm, SpareAddresses } from './connection-advice.tsx';
-import { isVivariums } from './details/member-actions.tsx';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { useTrendColumns } from './member-trends.tsx';

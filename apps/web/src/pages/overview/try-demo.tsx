@@ -12,6 +12,7 @@ import { useRecipe } from '../../shared/recipes/use-recipe.ts';
 import { useStore } from '../../shared/store.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button } from '../../shared/ui/button.tsx';
+import { focusAfter } from '../../shared/ui/navigation-focus.ts';
 import { showToast } from '../../shared/ui/toast.ts';
 import { useOverviewTexts } from './en.ts';
 
@@ -35,11 +36,13 @@ export function TryDemo({ onSelect }: { readonly onSelect: (path: string) => voi
         <Button
           title={t('edit.will', { path: CONFIG })}
           onClick={() =>
-            void navigate({
-              to: '/c/$conn/tree',
-              params: { conn: currentEnsemble },
-              search: { path: CONFIG, pane: 'node' },
-            })
+            void focusAfter(
+              navigate({
+                to: '/c/$conn/tree',
+                params: { conn: currentEnsemble },
+                search: { path: CONFIG, pane: 'node' },
+              }),
+            )
           }
         >
           {t('edit')}

@@ -29,6 +29,7 @@ export const en = {
   'link.down': 'down',
   killLeader: 'Kill the leader',
   isolateLeader: 'Isolate the leader',
+  asPartition: ({ action }) => `${action} (network partition)`,
   'short.kill': 'Kill',
   'short.pause': ({ s }) => `Pause ${s} s`,
   'short.resume': 'Resume',

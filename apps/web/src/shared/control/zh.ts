@@ -25,6 +25,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'link.down': '未连接',
   killLeader: '终止 leader',
   isolateLeader: '隔离 leader',
+  asPartition: ({ action }) => `${action}（网络分区）`,
   'short.kill': '终止',
   'short.pause': ({ s }) => `暂停 ${s} 秒`,
   'short.resume': '恢复',

@@ -1,16 +1,10 @@
-import { type ControlBody, type EnsembleView, type MemberView, PAUSES_MS } from '@vivarium/contract';
+import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { ChevronDown } from 'lucide-react';
-import { type ControlTranslate, useControlTexts } from '../../../shared/control/en.ts';
+import { useControlTexts } from '../../../shared/control/en.ts';
+import { listMemberControls, type MemberControl } from '../../../shared/control/member-controls.ts';
 import type { useControl } from '../../../shared/control/use-control.ts';
-import { isInQuorum, isLeadingMember } from '../../../shared/member/appearance.ts';
-import { hasCapability } from '../../../shared/stores/capabilities.ts';
+import { isLeadingMember } from '../../../shared/member/appearance.ts';
 import { Menu } from '../../../shared/ui/menu.tsx';
-
-interface Action {
-  readonly key: string;
-  readonly text: string;
-  readonly control: ControlBody;
-}
 
 interface MemberActionsProps {
   readonly ensemble: EnsembleView;
@@ -18,16 +12,19 @@ interface MemberActionsProps {
   readonly sender: ReturnType<typeof useControl>;
 }
 
-/** The menu of a member's actions. The only action for an external member is handing over leadership. */
+/** The menu of a member's actions. */
 export function MemberActions({ ensemble, member, sender }: MemberActionsProps) {
   const t = useControlTexts();
-  const hasCuts = ensemble.standing.cuts.some(({ a, b }) => a === member.id || b === member.id);
-  const isLeader = isLeadingMember(member, ensemble.standing);
-  const actions = [
-    ...(isLeader && isVivariums(member) && hasSuccessor(ensemble) ? [handOver(member, t)] : []),
-    ...(hasCapability(ensemble, 'controls') ? actionsOf(member, hasCuts, t) : []),
-  ];
-  if (actions.length === 0) return null;
+  const controls = listMemberControls(ensemble, member);
+  if (controls.length === 0) return null;
+  const getText = (control: MemberControl): string => {
+    const { action } = control;
+    if (action === 'pause') return t('short.pause', { s: (control.forMs ?? 0) / 1_000 });
+    if (action === 'restart' && member.thread === 'killed') return t('short.start');
+    return action === 'isolate' && isLeadingMember(member, ensemble.standing)
+      ? t('isolateLeader')
+      : t(`short.${action}`);
+  };
   return (
     <Menu
       label={t('actions')}
@@ -37,58 +34,14 @@ export function MemberActions({ ensemble, member, sender }: MemberActionsProps) 
           <ChevronDown size={14} />
         </>
       }
-      items={actions.map(({ key, text, control }) => ({
-        id: key,
-        text: key === 'isolate' && isLeader ? t('isolateLeader') : text,
-        isDangerous: key === 'kill',
+      items={controls.map((control) => ({
+        id: JSON.stringify(control),
+        text: getText(control),
+        isDangerous: control.action === 'kill',
         disabled: sender.isSending,
         disabledReason: sender.disabledReason,
         run: () => sender.act(control),
       }))}
     />
   );
-}
-
-/** Whether another voter is in sync, so that it can take over. */
-function hasSuccessor({ members, standing }: EnsembleView): boolean {
-  return members.some(
-    (each) =>
-      each.weight !== 0 && isInQuorum(each, { members, standing }) && !isLeadingMember(each, standing),
-  );
-}
-
-/** Whether the member is a Vivarium server, judging by its version. Only those can hand over leadership. */
-export function isVivariums({ version }: MemberView): boolean {
-  return version?.includes('-vivarium-') === true;
-}
-
-function handOver({ id }: MemberView, t: ControlTranslate): Action {
-  return {
-    key: 'handOver',
-    text: t('short.handOver'),
-    control: { action: 'handOver', member: id, to: null },
-  };
-}
-
-/** Returns the actions that make sense in the member's current state. */
-function actionsOf(member: MemberView, hasCuts: boolean, t: ControlTranslate): Action[] {
-  const { id, thread, isolated } = member;
-  const plain = (action: 'kill' | 'restart' | 'resume' | 'isolate' | 'rejoin'): Action => ({
-    key: action,
-    text: t(action === 'restart' && thread === 'killed' ? 'short.start' : `short.${action}`),
-    control: { action, member: id },
-  });
-  if (thread === 'killed') return [plain('restart')];
-  const pauses = PAUSES_MS.map((forMs) => ({
-    key: `pause-${forMs}`,
-    text: t('short.pause', { s: forMs / 1_000 }),
-    control: { action: 'pause', member: id, forMs } as const,
-  }));
-  return [
-    plain('restart'),
-    ...(thread === 'paused' ? [plain('resume')] : pauses),
-    ...(isolated ? [] : [plain('isolate')]),
-    ...(hasCuts ? [plain('rejoin')] : []),
-    plain('kill'),
-  ];
 }

@@ -1,13 +1,13 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { isAnswering, servesClients, startBoundsOf } from '@vivarium/timeline';
+import { isVivariums } from '../../../shared/control/member-controls.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { formatCount } from '../../../shared/i18n/format.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
 import { isLeadingMember } from '../../../shared/member/appearance.ts';
 import { Fact, Facts } from '../../../shared/ui/facts.tsx';
 import { useEnsembleTexts } from '../en.ts';
-import { isVivariums } from './member-actions.tsx';
 import { recentTime } from './member-events.tsx';
 
 interface MemberFactsProps {

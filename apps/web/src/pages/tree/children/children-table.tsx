@@ -13,6 +13,7 @@ import { displayPath, joinPath, nameOf, parentOf } from '../../../shared/path.ts
 import { registrationInName } from '../../../shared/registration.ts';
 import { cellsOf } from '../../../shared/sibling-labels.ts';
 import { useStore } from '../../../shared/store.ts';
+import { focusAfter } from '../../../shared/ui/navigation-focus.ts';
 import { SiblingName } from '../../../shared/ui/sibling-name.tsx';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
@@ -28,7 +29,6 @@ import css from '../sheet/sheet.module.css';
 import { Sheet } from '../sheet/sheet.tsx';
 import type { SheetRow } from '../sheet/sheet-row.ts';
 import { cellControl } from '../sheet/value-cell.tsx';
-import { focusAfter } from '../workbench/navigation-focus.ts';
 import { useChildrenTexts } from './en.ts';
 import { useLiveRows } from './use-live-rows.ts';
 

@@ -3,11 +3,11 @@ import { isMultiline, lineEndOf, withoutLineEnd } from '../../../shared/line-end
 import { displayPath, nameOf } from '../../../shared/path.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
 import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
+import { focusAfter } from '../../../shared/ui/navigation-focus.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { continuedDrafts } from '../node/draft.ts';
 import { draftOver, keepDraft } from '../save/conflicts.ts';
-import { focusAfter } from '../workbench/navigation-focus.ts';
 import css from './sheet.module.css';
 import { type SheetRow, storedOf } from './sheet-row.ts';
 import { type PointedText, wordAt } from './use-text-drag.ts';

@@ -7,12 +7,12 @@ import { siblingLabels } from '../../../shared/sibling-labels.ts';
 import { setBookmark, useBookmarks, useIsBookmarked } from '../../../shared/stores/bookmarks.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { ContextMenu, type ContextMenuProps, type MenuItem } from '../../../shared/ui/menu.tsx';
+import { focusAfter } from '../../../shared/ui/navigation-focus.ts';
 import { usePopup } from '../../../shared/ui/popup.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { NO_SEARCH } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
-import { focusAfter } from './navigation-focus.ts';
 
 /** Returns the function that opens a znode and ends the search, which could hide its row. */
 export function useJump(): (path: string) => Promise<void> {

@@ -3,12 +3,12 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { createStore, useStore } from '../../../shared/store.ts';
 import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
+import { useNavigationFocus } from '../../../shared/ui/navigation-focus.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import type { Pane } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { isMaximised } from '../maximised.ts';
 import { Divider, nodeShare } from './divider.tsx';
-import { useNavigationFocus } from './navigation-focus.ts';
 import css from './workbench.module.css';
 
 /** The place of the node pane while it shows the results of a search. */

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import { createStore, useStore } from '../../../shared/store.ts';
-import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
+import { createStore, useStore } from '../store.ts';
+import { isFocusLost } from './keep-focus.ts';
 
 const TABLE = '[data-sheet] table';
 /** Excludes the plain text area, which the code editor does not replace while it has the focus. */
