@@ -1,6 +1,5 @@
 import { Link, useLocation } from '@tanstack/react-router';
 import type { Fault } from '@vivarium/contract';
-import { Suspense } from 'react';
 import { useSavedConnections } from '../shared/connection/use-saved.ts';
 import { useEnsembles, worstFirst } from '../shared/ensembles/use-ensembles.ts';
 import { currentEnsemble, isHome, pageAddress } from '../shared/http/address.ts';
@@ -49,12 +48,7 @@ export function NoEnsemble() {
   const saved = connections?.find(
     ({ name, formerName }) => currentEnsemble === name || currentEnsemble === formerName,
   );
-  if (saved !== undefined)
-    return (
-      <Suspense>
-        <ClosedConnection saved={saved} />
-      </Suspense>
-    );
+  if (saved !== undefined) return <ClosedConnection saved={saved} />;
   return (
     <Missing text={t('notFound.connection', { name: escapeInvisible(currentEnsemble) })}>
       {worstFirst(data?.ensembles ?? []).map(({ name, title }) => (

@@ -4,6 +4,7 @@ import { sessionAliasMutation } from '../../shared/api/activity.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useFaultText } from '../../shared/i18n/language.ts';
 import { SearchField } from '../../shared/ui/field.tsx';
+import { getTypingDelay } from '../../shared/ui/typing-delay.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import css from './activity.module.css';
 import { useFeedTexts } from './en.ts';
@@ -60,7 +61,7 @@ export function FeedSearchField({ ref, search, onGo }: FeedSearchFieldProps) {
   const applyDraft = useEffectEvent((text: string) => text.trim() !== applied && apply(text, false));
   useEffect(() => {
     if (draft === null) return;
-    const timer = setTimeout(() => applyDraft(draft), TYPING_MS);
+    const timer = setTimeout(() => applyDraft(draft), getTypingDelay(TYPING_MS));
     return () => clearTimeout(timer);
   }, [draft]);
   return (

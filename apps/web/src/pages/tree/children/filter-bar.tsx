@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import { Button } from '../../../shared/ui/button.tsx';
 import { SearchField } from '../../../shared/ui/field.tsx';
 import { Menu } from '../../../shared/ui/menu.tsx';
+import { getTypingDelay } from '../../../shared/ui/typing-delay.ts';
 import type { TreeSearch } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import css from './children.module.css';
@@ -87,7 +88,7 @@ function TextFilter({ text, onText }: { readonly text: string; readonly onText: 
   // biome-ignore lint/correctness/useExhaustiveDependencies: only typing restarts the pause.
   useEffect(() => {
     if (typed === null) return;
-    const timer = setTimeout(() => onText(typed), TYPING_MS);
+    const timer = setTimeout(() => onText(typed), getTypingDelay(TYPING_MS));
     return () => clearTimeout(timer);
   }, [typed]);
   return (

@@ -69,7 +69,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const hasAcls = ACL_FORMATS.includes(sent?.format ?? 'vivarium');
   const keepAcls = !hasAcls || !overwrite || !replacesAcls;
   const request = sent === undefined || target === null ? null : { upload: sent.upload, target, keepAcls };
-  const preview = usePreview(planImport, request, typed === null ? 0 : TYPING_MS);
+  const preview = usePreview(planImport, request, TYPING_MS);
   const importing = usePlanJob(preview, importMutation, {
     paths: [target ?? path],
     doneText: (job) => t('import.done', { n: countOf(job, 'created') + countOf(job, 'changed') }),
