@@ -47,8 +47,12 @@ test('an ensemble that runs elsewhere hides what its data sources cannot provide
 
     const card = page.locator('[data-testid^=member-card-]').first();
     await expect(card.getByTestId('stop')).toHaveAttribute('data-outcome', /safe|newElection/);
-    await card.getByRole('rowheader').click();
-    await expect(page.getByTestId('member-details').getByRole('button', { name: 'Kill' })).toHaveCount(0);
+    await page
+      .locator('[data-testid^=member-card-][data-kind=follower]')
+      .first()
+      .getByRole('rowheader')
+      .click();
+    await expect(page.getByTestId('member-details').getByRole('button', { name: 'Actions' })).toHaveCount(0);
     await page.getByLabel('Command', { exact: true }).selectOption('mntr');
     await expect(page.getByTestId('member-panel')).toContainText(/Blocked on .*: mntr\. How to see more/);
     await page.getByLabel('Command', { exact: true }).selectOption('srvr');
@@ -57,8 +61,9 @@ test('an ensemble that runs elsewhere hides what its data sources cannot provide
     await page.getByTitle('Failover (G F)').click();
     await expect(page.getByText('No elections observed since Vivarium connected.')).toBeVisible();
     await expect(page.getByRole('button', { name: 'Kill the leader' })).toHaveCount(0);
-    await expect(page.getByRole('button', { name: 'Simulate a network partition' })).toHaveCount(0);
-    await expect(page.getByRole('button', { name: 'Pause animation' })).toHaveCount(0);
+    await page.getByRole('button', { name: 'More actions' }).click();
+    await expect(page.getByRole('menuitem')).toHaveText(['Open a saved election…']);
+    await page.keyboard.press('Escape');
     await openPage(page, 'Clients');
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('1 session owns ephemeral znodes.');
     await expect(page.getByRole('table', { name: 'Clients by member' }).locator('tbody tr')).toHaveCount(3);

@@ -71,7 +71,7 @@ export async function replaceMember(
       await expect(page.getByTestId(`step-${step}`)).toHaveAttribute('data-done', 'true');
     };
     await next('join');
-    await expect(stateOf(4)).toContainText('observer');
+    await expect(stateOf(4)).toContainText('Observer');
     await next('vote');
     await expect(stateOf(1)).toHaveCount(0);
     // Only an observer has its role after its id.

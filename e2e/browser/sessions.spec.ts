@@ -1,3 +1,4 @@
+import { actOnMember } from './member-actions.ts';
 import { openPage } from './menu.ts';
 import { accessibilityProblems, expectFitting, inBothStyles, PHONE, WIDE } from './page-checks.ts';
 import { confirm, expect, keepMessages, test, treeUrl } from './vivarium.ts';
@@ -218,9 +219,7 @@ test('the last known sessions are shown with their age without a quorum, and can
   await openPage(page, 'Ensemble');
   await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
   const isolate = async (name: string, stopsWrites: boolean) => {
-    const card = page.getByTestId(`member-card-${name}`);
-    await card.getByRole('rowheader').click();
-    await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Isolate' }).click();
+    await actOnMember(page, name, 'Isolate');
     await confirm(page, stopsWrites);
   };
   await isolate('zk-1', false);
@@ -234,10 +233,7 @@ test('the last known sessions are shown with their age without a quorum, and can
   await expect(page.getByText('The list is incomplete, so the session may still exist.')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Close session' })).toHaveCount(0);
   await openPage(page, 'Ensemble');
-  for (const name of ['zk-1', 'zk-2']) {
-    await page.getByTestId(`member-card-${name}`).getByRole('rowheader').click();
-    await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Rejoin' }).click();
-  }
+  for (const name of ['zk-1', 'zk-2']) await actOnMember(page, name, 'Rejoin');
   await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
 });
 

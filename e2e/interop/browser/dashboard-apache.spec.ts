@@ -1,4 +1,5 @@
 import type { ZooKeeper } from '@vivarium/client';
+import { modeWordOf } from '../../browser/member-actions.ts';
 import { replaceMember } from '../../browser/replace-member.ts';
 import { editor, row, treeUrl } from '../../browser/vivarium.ts';
 import { type Ensemble, NEWEST_KIND, startEnsemble } from '../../harness/index.ts';
@@ -62,7 +63,7 @@ test('modes are those of zkServer.sh status @release', async ({ page }) => {
   for (const { sid, server } of ensemble.members) {
     const mode = theirs.get(sid);
     const shown = page.getByTestId(`member-card-${server.address}`).getByTestId('mode');
-    await expect(shown).toHaveText(`Mode: ${mode}`);
+    await expect(shown).toHaveText(modeWordOf(`Mode: ${mode}`));
   }
 });
 

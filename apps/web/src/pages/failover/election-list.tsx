@@ -34,9 +34,11 @@ export function ElectionList({ ensemble, outages, error, current, onChoose }: El
   if (rows.length === 0 && error === null)
     return (
       <Pane title={tFailover('history')} className={css.records}>
-        <EmptyState
-          title={tFailover(ensemble.standing.verdict.kind === 'standalone' ? 'none.standalone' : 'none')}
-        />
+        {ensemble.standing.verdict.kind === 'standalone' ? (
+          <EmptyState title={tFailover('none.standalone')} />
+        ) : (
+          <EmptyState title={tFailover('none')}>{tFailover('none.hint')}</EmptyState>
+        )}
       </Pane>
     );
   const open = ({ key }: ElectionRow): void => {
@@ -63,9 +65,11 @@ export function ElectionList({ ensemble, outages, error, current, onChoose }: El
       title={tFailover('history')}
       className={css.records}
       end={
-        <span className="label" aria-hidden="true">
-          {tFailover('column.downtime')}
-        </span>
+        rows.some(({ downtime }) => downtime) && (
+          <span className="label" aria-hidden="true">
+            {tFailover('column.downtime')}
+          </span>
+        )
       }
     >
       <Table

@@ -43,6 +43,7 @@ export const en = {
   missed: ({ leader }) => `Not observed: ${leader} became leader`,
   'unobserved.lasts': 'Not monitored since then',
   'unobserved.leader': 'The leader has not responded since then',
+  'none.hint': 'Elections and outages will appear here.',
   'none.standalone': 'A standalone server has no elections.',
   figures: 'Durations measured by the members',
   'figures.member': 'Measured by',

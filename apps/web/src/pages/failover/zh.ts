@@ -40,6 +40,7 @@ export const zh: Record<keyof typeof en, Message> = {
   missed: ({ leader }) => `未观测到的选举：${leader} 成为 leader`,
   'unobserved.lasts': '此后一直未观测',
   'unobserved.leader': '此后 leader 一直无响应',
+  'none.hint': '选举和故障会显示在这里。',
   'none.standalone': '单机服务器没有选举。',
   figures: '成员自己测得的耗时',
   'figures.member': '测量方',

@@ -72,21 +72,25 @@ function Legend({ hasOthers }: { readonly hasOthers: boolean }) {
   const t = useFilesTexts();
   return (
     <div className="label row" aria-hidden="true">
-      <svg width="13" height="14" aria-hidden="true">
-        <path className={css.snapshot} d="M6 1l6 6-6 6-6-6z" />
-      </svg>
-      {t('legend.snapshot')}
-      <svg width="18" height="14" className={css.log} aria-hidden="true">
-        <rect x="0.5" y="1.5" width="17" height="11" />
-      </svg>
-      {t('legend.log')}
+      <span className="row">
+        <svg width="13" height="14" aria-hidden="true">
+          <path className={css.snapshot} d="M6 1l6 6-6 6-6-6z" />
+        </svg>
+        {t('legend.snapshot')}
+      </span>
+      <span className="row">
+        <svg width="18" height="14" className={css.log} aria-hidden="true">
+          <rect x="0.5" y="1.5" width="17" height="11" />
+        </svg>
+        {t('legend.log')}
+      </span>
       {hasOthers ? (
-        <>
+        <span className="row">
           <svg width="18" height="14" aria-hidden="true">
             <rect className={css.missing} x="0.5" y="1.5" width="17" height="11" />
           </svg>
           {t('legend.missing')}
-        </>
+        </span>
       ) : null}
     </div>
   );

@@ -13,8 +13,6 @@ import { type TimeWindow, windowOfPage } from './time-window.ts';
 const TOP_PX = 8;
 /** Room below the plot for the marks of outages and the times. */
 const FOOT_PX = 24;
-/** At the chart's cursor, the highest line gets a label if its value exceeds the second highest by this factor. */
-const STANDS_OUT = 3;
 
 export interface TimeChartProps {
   readonly label: string;
@@ -92,14 +90,15 @@ export function TimeChart({ label, chart, page, marks, step, selected = null, ..
   );
 }
 
-interface TagProps {
+interface CursorProps {
+  readonly height: number;
   readonly lines: readonly ChartLine[];
   readonly step: number;
   readonly x: number;
   readonly yOfValue: (value: number) => number;
 }
 
-function Cursor({ lines, step, x, yOfValue, height }: TagProps & { readonly height: number }) {
+function Cursor({ lines, step, x, yOfValue, height }: CursorProps) {
   return (
     <>
       <path className={css.cursor} d={`M${x} 0V${height}`} />
@@ -116,25 +115,6 @@ function Cursor({ lines, step, x, yOfValue, height }: TagProps & { readonly heig
           />
         );
       })}
-      <Tag {...{ lines, step, x, yOfValue }} />
     </>
-  );
-}
-
-/** Labels the highest line at the cursor if it is far above the others. */
-function Tag({ lines, step, x, yOfValue }: TagProps) {
-  const values = lines
-    .map(({ name, values: all }) => ({ name, value: all[step] ?? 0 }))
-    .sort((a, b) => b.value - a.value);
-  const [highest, next] = values;
-  if (highest === undefined || next === undefined || highest.value <= STANDS_OUT * next.value) return null;
-  const y = yOfValue(highest.value);
-  // Omit the label near the bottom of the plot, where it would cover the other lines.
-  if (yOfValue(0) - y < 14) return null;
-  const isLeft = x > SCALE_PX + 60;
-  return (
-    <text className={css.tag} x={x + (isLeft ? -8 : 8)} y={y + 3} textAnchor={isLeft ? 'end' : 'start'}>
-      {highest.name}
-    </text>
   );
 }
