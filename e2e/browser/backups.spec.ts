@@ -57,7 +57,8 @@ test('a backup is made, pinned and downloaded, restores a deleted subtree, and i
     await expectClean(page);
   });
   await page.setViewportSize(WIDE);
-  await press('删除…');
+  await press('操作');
+  await page.getByRole('menuitem', { name: '删除…' }).click();
   await press('删除备份');
-  await expect(headline).toContainText('还没有备份');
+  await expect(page.getByRole('main')).toContainText('还没有备份');
 });

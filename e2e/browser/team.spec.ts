@@ -196,7 +196,7 @@ test('an admin is warned about a mask that matches no znode, and can dismiss the
   await expect(warnings).toBeHidden();
 });
 
-test('an ensemble that the user may not view shows one message', async ({ page }) => {
+test('an ensemble that the user may not view shows one message @release', async ({ page }) => {
   await openAs(page, 'pat', '/c/pay');
   await page.goto(`${origin}/c/prod/tree`);
   await expect(page.getByRole('alert')).toHaveText(/You do not have access to prod.*viewer role/);

@@ -32,7 +32,7 @@ test('a problem is shown with its messages, and each destination can be tested @
     await vivarium.open(page, '/c/local/health?list=alerts');
     const rule = page.getByTestId('alert-member-silent');
     await expect(rule).toHaveAttribute('data-firing', 'false');
-    const destinations = page.getByRole('link', { name: 'Show destinations' });
+    const destinations = page.getByRole('link', { name: /Webhook/ });
     await destinations.click();
     await page.getByRole('button', { name: 'Send a test' }).click();
     await expect(page.getByText('Test message delivered')).toBeVisible();
