@@ -162,10 +162,10 @@ function Holder({
   if (by === null) return tRecipe('queue.unclaimed');
   const name = recipeName(by);
   return (
-    <span className="row">
-      {session === null ? name : <SessionName session={session}>{name}</SessionName>}
+    <>
+      {session === null ? name : <SessionName session={session}>{name}</SessionName>}{' '}
       {summary.isBehindOwnLock ? <Status level="soon">{tRecipe('ownLock.short')}</Status> : null}
-    </span>
+    </>
   );
 }
 

@@ -76,7 +76,12 @@ export function SessionsPage() {
     <>
       <SessionsHeading
         list={list === undefined || list.isLastKnown ? null : list}
-        tools={<ReadAt atMs={list?.readAtMs} onAgain={() => void sessions.refetch()} />}
+        tools={
+          <>
+            <OwnCount list={list} />
+            <ReadAt atMs={list?.readAtMs} onAgain={() => void sessions.refetch()} />
+          </>
+        }
       />
       <ListPage current={search.id} onClose={back} search={field}>
         <Pane title={t('title')} head={null}>
@@ -112,9 +117,6 @@ export function SessionsPage() {
                 }}
               />
             )}
-            {list?.counts.own ? (
-              <span className="label">{t('heading.own', { n: list.counts.own })}</span>
-            ) : null}
             <BlockedLink blind={list?.blind ?? []} />
           </div>
           {search.of === undefined ? null : (
@@ -166,6 +168,13 @@ export function SessionsPage() {
       ) : null}
     </>
   );
+}
+
+/** Says how many sessions are Vivarium's, unless the heading counts only those in danger. */
+function OwnCount({ list }: { readonly list: SessionPage | undefined }) {
+  const t = useSessionTexts();
+  if (!list?.counts.own || list.counts.late > 0) return null;
+  return <span className="label unseen-on-phone">{t('heading.own', { n: list.counts.own })} ·</span>;
 }
 
 /** Says why a search found nothing. It claims an end or an absence only if the list is complete. */
