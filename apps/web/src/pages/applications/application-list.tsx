@@ -46,7 +46,7 @@ export function ApplicationList({ applications, error, isPartial, preview }: App
         <ErrorNote error={error} />
         {rows.length === 0 ? (
           isStale || (
-            <Pane title={t('nav.applications')} head={null}>
+            <Pane title={t('nav.applications')} head={null} className={css.long}>
               <EmptyState title={tApplications('none')}>{tApplications('none.why')}</EmptyState>
             </Pane>
           )

@@ -45,6 +45,8 @@ export const en = {
   'heading.ok': ({ n }) => `No problems found in ${plural(n, 'application', 'applications')}.`,
   sentence: ({ text }) => `${text}.`,
   'claim.well': 'No problems found.',
+  'claim.problem': 'Problem found.',
+  'claim.pending': 'A problem is pending.',
   'claim.muted': ({ n }) => `${plural(n, 'finding is', 'findings are')} muted.`,
   'claim.stale': 'The current state is unknown. Last known state:',
   'claim.unread': 'Only part of the data was read.',

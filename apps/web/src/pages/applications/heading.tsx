@@ -42,10 +42,9 @@ export function Heading({ details, problems, hasFailed }: HeadingProps) {
   const worst = problems.find((each) => !isMuted(each));
   const claim = claimOf(details, problems, isPast ? 'past' : isCut || hasFailed ? 'stale' : 'live');
   const isPending = useIsJudgedByHealth() && worst?.finding === null;
-  const first =
-    worst && claim === 'muted'
-      ? null
-      : claim && tApplications(`claim.${claim}`, { name: local(details.name), n: problems.length });
+  const openClaim = worst?.level === 'advice' ? null : isPending ? 'pending' : 'problem';
+  const key = worst && claim === 'muted' ? openClaim : claim;
+  const first = key && tApplications(`claim.${key}`, { name: local(details.name), n: problems.length });
   const titles = problems.map(({ text }) => local(text));
   const summary = withoutRepeats(local(details.summary), titles);
   return (

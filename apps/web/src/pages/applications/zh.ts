@@ -42,6 +42,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'heading.ok': ({ n }) => `${formatInteger(n)} 个应用均未发现问题。`,
   sentence: ({ text }) => `${text}。`,
   'claim.well': '未发现问题。',
+  'claim.problem': '发现问题。',
+  'claim.pending': '有待确认的问题。',
   'claim.muted': ({ n }) => `${formatInteger(n)} 个问题已静默。`,
   'claim.stale': '当前状态未知。最近一次读取时：',
   'claim.unread': '只读取了一部分。',

@@ -73,13 +73,14 @@ function SeenFor({ sinceMs }: Pick<Finding, 'sinceMs'>) {
 function Explanation({ row }: Pick<FindingRowProps, 'row'>) {
   const t = useHealthTexts();
   const short = useShortText();
-  const [{ source, dueMs }] = row;
+  const [{ source, dueMs, level }] = row;
   const sinceMs = Math.min(...row.map((each) => each.sinceMs));
   const distinct = (keyOf: (finding: Finding) => string): Finding[] => [
     ...new Map(row.map((each) => [keyOf(each), each])).values(),
   ];
   const notes = [
-    t('since', { time: formatShortStamp(sinceMs) }),
+    // The line of a problem already has its age.
+    ...(level === 'advice' ? [t('since', { time: formatShortStamp(sinceMs) })] : []),
     ...(dueMs === null ? [] : [t('due', { time: formatShortStamp(dueMs) })]),
   ];
   return (
@@ -88,7 +89,7 @@ function Explanation({ row }: Pick<FindingRowProps, 'row'>) {
       {row.map((each) => (
         <dd key={each.id}>
           <FindingSubjectLink finding={each} /> · {short(each.evidence)}
-          {each === row.at(-1) ? <span className="label"> {notes.join(' · ')}</span> : null}
+          {each === row.at(-1) ? <span className="label">{notes.map((note) => ` · ${note}`)}</span> : null}
         </dd>
       ))}
       <dt>{t('impact')}</dt>

@@ -55,37 +55,39 @@ export function WatchesPage() {
           head={null}
           className={by === null || isUnlisted ? undefined : css.long}
         >
-          <div className={`row ${css.tools}`}>
-            {isUnlisted ? null : (
-              <>
-                <SegmentedControl
-                  label={tWatch('list')}
-                  value={by}
-                  onChoose={(next) => go({ by: next, ...(path === undefined ? {} : { path }) })}
-                  options={[
-                    { value: 'path', text: tWatch('by.path') },
-                    { value: 'session', text: tWatch('by.session') },
-                  ]}
-                />
-                <PathForm
-                  path={path ?? ''}
-                  onAsk={(next) =>
-                    go({
-                      ...(search.by === undefined ? {} : { by: search.by }),
-                      ...(next === '' ? {} : { path: next }),
-                    })
-                  }
-                />
-              </>
-            )}
-            {data === undefined ? null : (
-              <span className="label">{tWatch(data.totals === null ? 'noTotals' : 'uncounted')}</span>
-            )}
-            <BlockedLink blind={blind} />
-          </div>
+          {isUnlisted ? null : (
+            <div className={`row ${css.tools}`}>
+              <SegmentedControl
+                label={tWatch('list')}
+                value={by}
+                onChoose={(next) => go({ by: next, ...(path === undefined ? {} : { path }) })}
+                options={[
+                  { value: 'path', text: tWatch('by.path') },
+                  { value: 'session', text: tWatch('by.session') },
+                ]}
+              />
+              <PathForm
+                path={path ?? ''}
+                onAsk={(next) =>
+                  go({
+                    ...(search.by === undefined ? {} : { by: search.by }),
+                    ...(next === '' ? {} : { path: next }),
+                  })
+                }
+              />
+              {data === undefined ? null : (
+                <span className="label">{tWatch(data.totals === null ? 'noTotals' : 'uncounted')}</span>
+              )}
+              <BlockedLink blind={blind} />
+            </div>
+          )}
           <ErrorNote error={error} />
           <UnansweredCommands blind={blind} isBrief />
-          {isUnlisted ? <EmptyState title={tWatch('unlisted')} /> : null}
+          {isUnlisted ? (
+            <EmptyState title={tWatch('unlisted')} action={<BlockedLink blind={blind} />}>
+              {data?.totals ? tWatch('uncounted') : null}
+            </EmptyState>
+          ) : null}
           {!isUnlisted && by === null && data !== undefined ? (
             <EmptyState title={tWatch('unasked')}>{tWatch('costly')}</EmptyState>
           ) : null}

@@ -12,7 +12,8 @@ afterEach(cleanup);
 const mute = { reason: 'known', who: 'ann', atMs: 0, untilMs: 1 };
 
 it.each([
-  ['', [finding('No leader')], false],
+  ['Problem found. ', [finding('No leader')], false],
+  ['', [finding('Few replicas', { level: 'advice' })], false],
   ['The current state is unknown. Last known state: ', [finding('No leader')], true],
   ['1 finding is muted. ', [finding('No leader', { mute })], false],
   ['No problems found. ', [], false],
