@@ -40,11 +40,11 @@ test('a problem is shown with its messages, and each destination can be tested @
     const control = `${vivarium.origin}/api/ensemble/control`;
     const headers = { origin: vivarium.origin };
     await page.request.post(control, { data: { action: 'kill', member: 4 }, headers });
-    await expect(rule).toContainText('zk-4 is not responding');
+    await expect(rule).toContainText('zk-4 is down');
     await destinations.click();
     const messages = page.getByRole('region', { name: 'Messages' }).getByRole('row');
     // On a busy machine, zk-4 may have been silent during its start too.
-    const newest = messages.filter({ hasText: 'zk-4 is not responding' }).first();
+    const newest = messages.filter({ hasText: 'zk-4 is down' }).first();
     await expect(newest).toContainText('Webhook: sent');
     expect(received.slice(received.indexOf('test'))).toEqual(['test', 'firing']);
     await inBothStyles(page, () => expectClean(page));
