@@ -48,7 +48,7 @@ test('Enter in the palette does not pause a member before it is confirmed @relea
 }) => {
   await vivarium.open(page, '/c/local/ensemble');
   await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters');
-  await runCommand(page, 'Pause zk-1');
+  await runCommand(page, 'Pause zk-1 for 15 s');
   const dialog = page.getByRole('dialog', { name: 'Pause zk-1 for 15 s?' });
   await expect(dialog).toContainText('zk-1 will not respond for 15 s.');
   await expect(page.getByTestId('member-card-zk-1')).not.toHaveAttribute('data-kind', 'paused');

@@ -72,7 +72,9 @@ test.beforeEach(async ({ page }) => {
   demo = await Vivarium.up();
   await page.setViewportSize(LAPTOP);
   await demo.open(page, '/c/local');
-  await expect(page.getByRole('region', { name: 'Applications' }).getByText('Kafka').first()).toBeVisible();
+  await expect(
+    page.getByRole('region', { name: 'Tree', exact: true }).getByText('Kafka').first(),
+  ).toBeVisible();
   pages = await addresses(page, '/demo/config/app.json');
 });
 test.afterEach(() => demo.discard());

@@ -1,5 +1,5 @@
 import type { ControlBody, EnsembleView, FailoverView, MemberView } from '@vivarium/contract';
-import type { ReactNode } from 'react';
+import type { MouseEvent, ReactNode } from 'react';
 import { controlText } from '../../shared/control/effect.ts';
 import { useControlTexts } from '../../shared/control/en.ts';
 import { KillLeader } from '../../shared/control/kill-leader.tsx';
@@ -60,6 +60,11 @@ export function DiagramPane(props: DiagramPaneProps) {
     setCutting(false);
     act(...controls);
   };
+  const stopCutting = ({ currentTarget }: MouseEvent): void => {
+    // The clicked button is about to disappear.
+    currentTarget.closest('header')?.querySelector('button')?.focus();
+    setCutting(false);
+  };
   const beside = ({ member }: ChartLane): ReactNode =>
     member !== undefined && hasControls ? (
       <PowerButton {...{ ensemble, member, disabledReason }} onControl={control} />
@@ -71,7 +76,7 @@ export function DiagramPane(props: DiagramPaneProps) {
         {isCutting && live !== null ? (
           <>
             <span role="status">{t('links.draw')}</span>
-            <Button onClick={() => setCutting(false)}>{tFailover('cancel')}</Button>
+            <Button onClick={stopCutting}>{tFailover('cancel')}</Button>
           </>
         ) : (
           live && <LaneLegend chart={chart} />

@@ -41,7 +41,7 @@ export function FilesPage() {
             ? t(isLive ? 'head.live' : state === 'failed' ? 'head.failed' : 'head.reading')
             : [local(verdict.headline.lead), local(verdict.headline.rest)].join(tCommon('between.sentences'))}
         </h1>
-        {isLive ? null : <span className={`label unseen-on-phone ${css.aside}`}>{t('onDisk')}</span>}
+        {isLive ? null : <span className={`label ${css.aside}`}>{t('onDisk')}</span>}
       </div>
       {verdict !== null ? (
         <Panes className={css.page}>
