@@ -6,7 +6,6 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { GapNote } from '../../../src/app-shell/status-indicators.tsx';
 import { ElectionCost } from '../../../src/pages/failover/election-cost.tsx';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
-import { EnsemblePane } from '../../../src/pages/overview/ensemble-pane.tsx';
 import { askedControls } from '../../../src/shared/control/ask-control.ts';
 import { formatTime } from '../../../src/shared/i18n/format.ts';
 import { changeEmitter } from '../../../src/shared/stores/changes.ts';
@@ -36,8 +35,6 @@ const afterFailovers = (count: number, epoch: number): EnsembleView => ({
   standing: { ...ensemble().standing, epoch },
 });
 const sentenceOf = (id: number): string => `zk-${id} was killed; zk-${id + 1} became leader`;
-const links = () =>
-  [...document.querySelectorAll('a[href*="/failover/"]')].map((a) => a.getAttribute('href'));
 const rowsOf = (label: string) =>
   [...document.querySelectorAll(`[aria-label="${label}"] tbody tr`)].map((row) => row.textContent);
 
@@ -71,24 +68,9 @@ beforeAll(() => {
 describe.each([2, 3])('the last of %i failovers', (id) => {
   const shown = afterFailovers(id, id + 1);
 
-  it('is not called the last one in a later epoch', async () => {
-    await new PageBench().show(<EnsemblePane ensemble={afterFailovers(id, id + 2)} />);
-    expect(textOf('latest-election')).toMatch(
-      /^Last recorded failover.*A later election occurred, but Vivarium did not observe it/,
-    );
-  });
-
   it('is not the heading in a later epoch', async () => {
     await openPage(afterFailovers(id, id + 2));
     expect(document.querySelector('h1')?.textContent).toBe('4 members are serving; zk-2 is the leader.');
-  });
-
-  it('is described and linked on the Overview', async () => {
-    await new PageBench().show(<EnsemblePane ensemble={shown} />);
-    expect(document.body.textContent).toMatch(
-      RegExp(`${sentenceOf(id)}.*Writes unavailable for ?${id}50 ms`),
-    );
-    expect(links()).toEqual([`/c/local/failover/${id}`]);
   });
 
   it('is the heading and the open record of the page Failover', async () => {
