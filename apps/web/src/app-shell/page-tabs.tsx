@@ -67,9 +67,7 @@ function Tabs({ entry, current, search }: TabsProps) {
             className={tabsCss.tabs}
           >
             {entry.pages
-              .filter(
-                (page) => !page.hasNoTab && (!page.isAside || page === current),
-              )
+              .filter((page) => !page.hasNoTab && (!page.isAside || page === current))
               .map((page) => (
                 <Link
                   key={page.name}

@@ -80,7 +80,7 @@ export function useDeleteConsent(plan: JobView | undefined, isHarmful: boolean):
       ) : null}
       {ephemerals === 0 ? null : (
         <Checkbox
-          className={`${css.consent} caution`}
+          className="check caution"
           checked={ephemeralsToo}
           onCheck={(isOn) => setHeld({ ...given, ephemeralsToo: isOn })}
         >
