@@ -135,7 +135,7 @@ test('the demo’s Kafka data are shown and labelled as simulated @release', asy
   await expect(page.getByRole('region', { name: 'Brokers' }).locator('tr[data-state=gone]')).toContainText(
     /^2/,
   );
-  await expect(partitions.getByTitle('2: down').first()).toBeVisible();
+  await expect(partitions).toContainText('2 (down)');
 });
 
 test('deleting the demo lists its data first and then removes them @release', async ({ page }) => {
