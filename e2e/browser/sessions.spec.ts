@@ -240,7 +240,9 @@ test('the last known sessions are shown with their age without a quorum, and can
 test('sessions, watches and four-letter commands of a member have no accessibility problems @release', async ({
   page,
   vivarium,
+  other,
 }) => {
+  await other.create('/busy');
   for (const path of [
     SESSIONS,
     '/c/local/watches?by=path',
@@ -257,7 +259,14 @@ test('sessions, watches and four-letter commands of a member have no accessibili
     await inBothStyles(page, async () => {
       if (path === SESSIONS) await expect(page.getByTestId('vanishing')).toBeVisible();
       if (path.includes('mntr')) await expect(page.getByTestId('word-pairs')).toBeVisible();
-      if (path.includes('load')) await expect(page.getByTestId('load-paths')).toContainText('/');
+      // Load lists a path only once a client has used it between two measurements.
+      if (path.includes('load'))
+        await expect
+          .poll(async () => {
+            await other.setData('/busy', 'x');
+            return (await page.getByTestId('load-paths').allTextContents()).join();
+          })
+          .toContain('/busy');
       if (path.includes('watches')) await expect(page.getByTestId('watch-rows')).toBeVisible();
       expect(await accessibilityProblems(page), path).toEqual([]);
       await page.setViewportSize(PHONE);
