@@ -27,6 +27,7 @@ async function withheld(
   const fact: Collector<1> = { name: 'fact', cost: 'reads', open: () => ({ everyMs: 1_000, read }) };
   const rule = defineRule({
     id: 'rule',
+    area: null,
     level: 'now',
     title: text(''),
     when: '',

@@ -33,7 +33,16 @@ const ruleOf = (
   check: () => RuleOutcome,
   more: Partial<Pick<Rule, 'pendingMs' | 'isOutage' | 'level'>> = {},
 ) =>
-  defineRule({ id: 'rule', level: 'now', title: plain('Title'), when: '', needs: { fact }, check, ...more });
+  defineRule({
+    id: 'rule',
+    area: null,
+    level: 'now',
+    title: plain('Title'),
+    when: '',
+    needs: { fact },
+    check,
+    ...more,
+  });
 
 /** Returns the health at each of the times. */
 function healthAt(rule: Rule, times: number[], reading: Reading<number> = { value: 1 }, waitMaxMs?: number) {

@@ -18,7 +18,13 @@ function failingRule(options: Options, length = 1): Rule {
     copy: 'command',
   }));
   const declaration = { id: 'rule', level: 'now', title: plain('Title'), when: '', needs: {} } as const;
-  return defineRule({ ...declaration, pendingMs: 5_000, ...options, check: () => ({ findings }) });
+  return defineRule({
+    ...declaration,
+    area: null,
+    pendingMs: 5_000,
+    ...options,
+    check: () => ({ findings }),
+  });
 }
 
 function healthAt(rules: readonly Rule[], times: readonly number[], isMuted: IsMuted = () => false) {

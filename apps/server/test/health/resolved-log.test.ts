@@ -18,6 +18,7 @@ function logAfter(steps: readonly (readonly [atMs: number, RuleOutcome])[]) {
   let outcome: RuleOutcome = {};
   const rule = defineRule({
     id: 'rule',
+    area: null,
     level: 'now',
     title: plain(''),
     when: '',

@@ -41,6 +41,7 @@ async function secondsOfRuns<T>(
   const fact = collectorOf(() => ({ value: valueAt(second) }));
   const rule = defineRule({
     ...declaration,
+    area: null,
     pendingMs: 5_000,
     needs: { fact },
     check(facts, context) {
@@ -120,6 +121,7 @@ it('gives the results of running every rule in every step, for generated units, 
   );
   const rule = defineRule({
     ...declaration,
+    area: null,
     pendingMs: 8_000,
     needs: { fact },
     check: ({ fact: { untilMs, ...draft } }, context) => ({

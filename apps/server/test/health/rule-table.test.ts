@@ -1,6 +1,6 @@
 import { span } from '@vivarium/base';
-import { expect, it } from 'vitest';
-import { AREAS } from '../../src/health/engine/areas.ts';
+import { expect, expectTypeOf, it } from 'vitest';
+import type { Explanation } from '../../src/health/engine/causes.ts';
 import { en } from '../../src/health/engine/en.ts';
 import { alertOf } from '../../src/health/rule-settings.ts';
 import { RULES } from '../../src/health/rules/all-rules.ts';
@@ -36,6 +36,13 @@ it('lists the rules in docs/reference/health-rules.md; renew it with --update', 
 });
 
 it('gives every rule about the ensemble an area', () => {
-  const ids = RULES.map(({ id }) => id).filter((id) => id !== 'audit' && id !== 'dashboard-disk');
-  expect(Object.keys(AREAS).sort()).toEqual(ids.sort());
+  const ids = RULES.filter(({ area }) => area === null).map(({ id }) => id);
+  expect(ids).toEqual(['audit', 'dashboard-disk']);
+});
+
+it('rejects an unknown rule ID in the table of causes at compile time', () => {
+  type RuleName = Explanation['causes' | 'symptoms'][number];
+  expectTypeOf<'no-leader' | 'application-gone' | 'log-warnings:pause'>().toExtend<RuleName>();
+  expectTypeOf<'no-such-rule'>().not.toExtend<RuleName>();
+  expectTypeOf<'no-such-rule:pause'>().not.toExtend<RuleName>();
 });

@@ -49,7 +49,7 @@ export class Scene {
         findings: (this.#moment.findings ?? []).filter(({ rule }) => rule === id),
         gaps: this.#moment.gaps?.[id] ?? [],
       });
-      const rule = defineRule({ id, level, title: plain(id), when: '', needs: {}, check });
+      const rule = defineRule({ id, area: null, level, title: plain(id), when: '', needs: {}, check });
       return { rule, limit: null, alertAfterMs: 60_000, ...setting };
     });
     this.#checks = new CheckRunner(settings, waitMaxMs);

@@ -21,6 +21,7 @@ it('suggests the current whitelist, even if no reading has changed', () => {
   };
   const rule = defineRule({
     id: 'rule',
+    area: null,
     level: 'now',
     title: plain('Title'),
     when: '',

@@ -1,4 +1,5 @@
 import type { Finding } from '@vivarium/contract';
+import type { RuleId } from '../rules/all-rules.ts';
 
 /**
  * Which findings a cause reaches.
@@ -11,9 +12,11 @@ import type { Finding } from '@vivarium/contract';
 export type CauseScope = 'subject' | 'count' | 'application' | 'ensemble' | 'quorum';
 
 /** A rule is named by its id, or as `id:key` to match only the findings with that key. */
+type RuleName = RuleId | `${RuleId}:${string}` | typeof APPLICATIONS;
+
 export interface Explanation {
-  readonly causes: readonly string[];
-  readonly symptoms: readonly string[];
+  readonly causes: readonly RuleName[];
+  readonly symptoms: readonly RuleName[];
   readonly scope: CauseScope;
   /** Restricts the causes to some of their findings. */
   readonly only?: (cause: Finding) => boolean;
@@ -25,13 +28,29 @@ export interface Explanation {
 export const APPLICATIONS = 'application-*';
 
 /** Faults that keep a member from serving. */
-const MEMBER_FAULTS = ['oversized-transaction', 'cannot-load', 'epoch-files', 'member-fault', 'last-error'];
-const OUT = ['member-silent', 'not-serving'];
-const SLOW = ['lag', 'outstanding', 'slow-requests'];
-const REFUSED = ['refused-clients', 'reconnect-loop', 'server-refusals', 'session-churn'];
+const MEMBER_FAULTS: readonly RuleName[] = [
+  'oversized-transaction',
+  'cannot-load',
+  'epoch-files',
+  'member-fault',
+  'last-error',
+];
+const OUT: readonly RuleName[] = ['member-silent', 'not-serving'];
+const SLOW: readonly RuleName[] = ['lag', 'outstanding', 'slow-requests'];
+const REFUSED: readonly RuleName[] = [
+  'refused-clients',
+  'reconnect-loop',
+  'server-refusals',
+  'session-churn',
+];
 const FAILED_HANDSHAKES = 'server-refusals:unsuccessful_handshake';
 const OWN_HOST = 'host-connections:own-host';
-const CUT_OFF = ['silent-session', 'stale-owner', 'session-expired', 'log-warnings:session-expired'];
+const CUT_OFF: readonly RuleName[] = [
+  'silent-session',
+  'stale-owner',
+  'session-expired',
+  'log-warnings:session-expired',
+];
 
 const hasExpired = ({ value, subject }: Finding): boolean => subject.kind === 'member' && (value ?? 0) < 0;
 const needsAction = ({ level }: Finding): boolean => level !== 'advice';
@@ -45,10 +64,17 @@ export const EXPLANATIONS: readonly Explanation[] = [
   {
     causes: ['not-one-ensemble', 'two-leaders'],
     symptoms: [
-      ...['two-leaders', 'no-leader', 'leader-changes', 'not-serving', 'lag', 'peer-unreachable'],
-      ...['member-identity', 'member-set-up', 'config-drift', 'even-voters', 'next-election', 'join-loop'],
-      ...['data-differs', 'data-lost', 'later-zxid', 'no-session', 'log-warnings:digest-mismatch'],
-      ...['failed-writes', 'failing-client', 'shared-address'],
+      ...(['two-leaders', 'no-leader', 'leader-changes', 'not-serving', 'lag', 'peer-unreachable'] as const),
+      ...([
+        'member-identity',
+        'member-set-up',
+        'config-drift',
+        'even-voters',
+        'next-election',
+        'join-loop',
+      ] as const),
+      ...(['data-differs', 'data-lost', 'later-zxid', 'no-session', 'log-warnings:digest-mismatch'] as const),
+      ...(['failed-writes', 'failing-client', 'shared-address'] as const),
       ...REFUSED,
       ...CUT_OFF,
     ],
@@ -90,8 +116,8 @@ export const EXPLANATIONS: readonly Explanation[] = [
   {
     causes: ['no-leader'],
     symptoms: [
-      ...['failed-writes', 'failing-client', 'held-lock', 'growing-queue'],
-      ...['replication-queue', 'shrunk-isr', APPLICATIONS],
+      ...(['failed-writes', 'failing-client', 'held-lock', 'growing-queue'] as const),
+      ...(['replication-queue', 'shrunk-isr', APPLICATIONS] as const),
       ...REFUSED,
       ...CUT_OFF,
     ],
@@ -159,7 +185,7 @@ export const EXPLANATIONS: readonly Explanation[] = [
   {
     causes: ['stalled-writes'],
     symptoms: [
-      ...['outstanding', 'slow-requests', 'no-session', 'host-connections', 'refused-clients'],
+      ...(['outstanding', 'slow-requests', 'no-session', 'host-connections', 'refused-clients'] as const),
       ...CUT_OFF,
     ],
     scope: 'ensemble',

@@ -4,7 +4,6 @@ import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { memoizedLast } from '../../base/memoized.ts';
 import type { StreamHub } from '../../stream/hub.ts';
-import { AREAS } from './areas.ts';
 import { CheckRunner, collectorsOf, type RuleResult, type RuleSetting } from './checks.ts';
 import type { CollectionPace, CollectorDeps } from './collector.ts';
 import { FactStore } from './fact-store.ts';
@@ -37,6 +36,7 @@ export class HealthEngine {
   readonly #options: EngineOptions;
   readonly #facts: FactStore;
   readonly #checks: CheckRunner;
+  readonly #areas: NonNullable<HealthView['areas']>;
   readonly #listeners = new Set<StepListener>();
   readonly #timer: ReturnType<typeof setInterval>;
   readonly #summaryOf = memoizedLast(
@@ -61,6 +61,9 @@ export class HealthEngine {
     this.#options = options;
     this.#facts = new FactStore(collectorsOf(settings), deps, wallMs);
     this.#checks = new CheckRunner(settings, checkUpMs / 2);
+    this.#areas = Object.fromEntries(
+      settings.flatMap(({ rule: { id, area } }) => (area === null ? [] : [[id, area]])),
+    );
     this.#resolved = new ResolvedLog(wallMs());
     this.#view = this.evaluate();
     // An aligned timer can tick after 999 ms, which would put off a read or a finding until the next step.
@@ -170,7 +173,7 @@ export class HealthEngine {
       ...health,
       checkedAtMs,
       coverage: this.#facts.coverage(),
-      areas: AREAS,
+      areas: this.#areas,
       figures: figuresOf(this.#facts.peek),
       resolved: this.#resolved.step(results, health.findings, checkedAtMs),
     };

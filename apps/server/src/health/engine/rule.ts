@@ -4,6 +4,7 @@ import type {
   FindingLevel,
   FindingLink,
   FindingSubject,
+  HealthArea,
   LocalText,
   Procedure,
 } from '@vivarium/contract';
@@ -116,9 +117,11 @@ export interface RuleContext extends RuleClock {
 type Collectors = Readonly<Record<string, Collector<unknown>>>;
 type FactsOf<C> = { readonly [Name in keyof C]: C[Name] extends Collector<infer T> ? T : never };
 
-interface Declaration {
+interface Declaration<Id extends string> {
   /** Name in reports, metrics and `vivarium.yaml`. */
-  readonly id: string;
+  readonly id: Id;
+  /** The area of the Health page that shows the rule; null if the rule is about Vivarium's own files. */
+  readonly area: HealthArea | null;
   readonly level: FindingLevel;
   /** The name of the check, in a few words: "Disk sync time". */
   readonly title: LocalText;
@@ -152,7 +155,7 @@ interface Declaration {
   readonly isAboutDashboard?: boolean;
 }
 
-export interface Rule extends Declaration {
+export interface Rule<Id extends string = string> extends Declaration<Id> {
   readonly needs: Collectors;
   readonly uses: Collectors;
   /** The highest cost of its facts. */
@@ -165,13 +168,17 @@ export interface Rule extends Declaration {
  * fact of `needs` it does not run; the gaps of these facts become the rule's. A fact of `uses` is undefined
  * while it is missing, which is no gap.
  */
-export function defineRule<Needs extends Collectors, Uses extends Collectors = Record<never, never>>(
-  rule: Declaration & {
+export function defineRule<
+  Id extends string,
+  Needs extends Collectors,
+  Uses extends Collectors = Record<never, never>,
+>(
+  rule: Declaration<Id> & {
     readonly needs: Needs;
     readonly uses?: Uses;
     check(facts: FactsOf<Needs> & Partial<FactsOf<Uses>>, context: RuleContext): RuleOutcome;
   },
-): Rule {
+): Rule<Id> {
   const uses = rule.uses ?? {};
   const costs = Object.values<Collector<unknown>>({ ...rule.needs, ...uses }).map(({ cost }) => cost);
   const cost = (['reads', 'commands'] as const).find((each) => costs.includes(each)) ?? 'none';

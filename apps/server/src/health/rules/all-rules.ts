@@ -12,8 +12,7 @@ import { TREE_RULES } from './tree/list.ts';
 import { lastError } from './unexplained/last-error.ts';
 import { repeatedWarning } from './unexplained/repeated-warning.ts';
 
-/** All rules. Findings of the same level appear in this order. */
-export const RULES: readonly Rule[] = [
+const DECLARED_RULES = [
   filesMissing,
   ...LOG_RULES,
   lastError,
@@ -26,4 +25,9 @@ export const RULES: readonly Rule[] = [
   ...CLIENT_RULES,
   ...APPLICATION_RULES,
   ...TREE_RULES,
-];
+] as const;
+
+/** All rules. Findings of the same level appear in this order. */
+export const RULES: readonly Rule[] = DECLARED_RULES;
+
+export type RuleId = (typeof DECLARED_RULES)[number]['id'];

@@ -10,6 +10,7 @@ const MAY_GROW_BY = 0.05;
 
 export const growingQueue = defineRule({
   id: 'growing-queue',
+  area: 'applications',
   level: 'soon',
   title: localize((t) => t.growingQueue.title),
   when: 'a queue has reached the limit and keeps growing',

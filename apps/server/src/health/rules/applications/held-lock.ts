@@ -11,6 +11,7 @@ const REGULAR_HOLDS = 10;
 
 export const heldLock = defineRule({
   id: 'held-lock',
+  area: 'applications',
   level: 'now',
   title: localize((t) => t.heldLock.title),
   when: 'clients are waiting for a lock that has been held ten times longer than usual; Advice unless the lock was seen changing owners regularly',

@@ -1,4 +1,3 @@
-import type { Rule } from '../../engine/rule.ts';
 import { growingQueue } from './growing-queue.ts';
 import { heldLock } from './held-lock.ts';
 import { replicationQueue } from './replication-queue.ts';
@@ -7,11 +6,11 @@ import { shrunkIsr } from './shrunk-isr.ts';
 import { unmaskedSecrets } from './unmasked-secrets.ts';
 
 /** Most urgent first. */
-export const APPLICATION_RULES: readonly Rule[] = [
+export const APPLICATION_RULES = [
   ...SHARED_RULES,
   replicationQueue,
   shrunkIsr,
   heldLock,
   growingQueue,
   unmaskedSecrets,
-];
+] as const;

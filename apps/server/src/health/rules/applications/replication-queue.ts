@@ -10,6 +10,7 @@ const ID = 'replication-queue';
 /** The shared rule for backlogs, under the id and the limit that ClickHouse's queues have. */
 export const replicationQueue = defineRule({
   id: ID,
+  area: 'applications',
   level: 'now',
   title: localize((t) => t.replicationQueue),
   when: 'a ClickHouse replica’s lag in entries reaches the limit, or stays at 100 or more for 5 min without shrinking, or its queue is stuck',

@@ -52,10 +52,11 @@ function withEnsemble(
   };
 }
 
-function sharedRule(kind: CheckKind, level: FindingLevel, when: string): Rule {
+function sharedRule(kind: CheckKind, level: FindingLevel, when: string): Rule<(typeof RULE_IDS)[CheckKind]> {
   const id = RULE_IDS[kind];
   return defineRule({
     id,
+    area: 'applications',
     level,
     title: localize((t) => t.titles[kind]),
     when,
@@ -72,7 +73,7 @@ function sharedRule(kind: CheckKind, level: FindingLevel, when: string): Rule {
 }
 
 /** The rules over the model that every application shares. Most urgent first. */
-export const SHARED_RULES: readonly Rule[] = [
+export const SHARED_RULES = [
   sharedRule('gone', 'now', 'an application has had no live processes for 30 s; Advice after 7 days'),
   sharedRule('noLeader', 'now', 'an application has had no leader, such as a master or primary, for 30 s'),
   sharedRule(
@@ -106,4 +107,4 @@ export const SHARED_RULES: readonly Rule[] = [
     "an application's queue or lag is stalled, is old, exceeds its limit for 2 min, or grows for 5 min",
   ),
   sharedRule('failoverOff', 'soon', "an application's automatic failover or recovery is disabled"),
-];
+] as const;

@@ -12,6 +12,7 @@ const LAG_MIN_MS = 60_000;
 /** The shared rule for missing copies, under the id and at the level that Kafka's partitions have. */
 export const shrunkIsr = defineRule({
   id: ID,
+  area: 'applications',
   level: 'now',
   title: localize((t) => t.shrunkIsr),
   when: 'Kafka partition replicas have been out of sync for 5 min',

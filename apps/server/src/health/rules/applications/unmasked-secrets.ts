@@ -14,6 +14,7 @@ const secretsMasked: Collector<boolean | null> = {
 
 export const unmaskedSecrets = defineRule({
   id: 'unmasked-secrets',
+  area: 'security',
   level: 'advice',
   title: localize((t) => t.unmaskedSecrets.title),
   when: '`serve` detects an application that may store keys or passwords, and `maskSecrets` is not set',

@@ -18,6 +18,7 @@ const FAILED = /^NA$/;
 
 export const failedWrites = defineRule({
   id: 'failed-writes',
+  area: 'clients',
   level: 'soon',
   title: localize((t) => t.failedWrites.title),
   when: 'failed writes per second exceed the limit, make up most of a client’s or the ensemble’s writes, and are not spread across moderately active sessions; without `cons` and `mntr`, transactions that change no znode are counted instead',

@@ -23,6 +23,7 @@ const USUAL = /^(NodeExists|NoNode|BadVersion|NotEmpty)$/;
 
 export const failingClient = defineRule({
   id: 'failing-client',
+  area: 'clients',
   level: 'soon',
   title: localize((t) => t.failingClient.title),
   when: 'a client’s most recent request is nearly always a failed write; Advice if its requests per second are below the limit or recipes expect the error; not reported when three or more sessions fail the same way at a moderate rate, unless the tap shows an error other than NodeExists',

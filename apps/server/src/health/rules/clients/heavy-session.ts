@@ -19,6 +19,7 @@ const parentOfAll = memoized(commonParent);
 
 export const heavySession = defineRule({
   id: 'heavy-session',
+  area: 'clients',
   level: 'soon',
   title: localize((t) => t.heavySession.title),
   when: 'one session’s ephemeral paths add up to this percentage of `jute.maxbuffer`',

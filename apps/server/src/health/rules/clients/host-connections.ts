@@ -19,6 +19,7 @@ const USUAL_LIMIT = 60;
 
 export const hostConnections = defineRule({
   id: 'host-connections',
+  area: 'clients',
   level: 'soon',
   title: localize((t) => t.hostConnections.title),
   when: 'a host uses at least this percentage of `maxClientCnxns` on one member, or a member keeps rejecting connections',

@@ -1,4 +1,3 @@
-import type { Rule } from '../../engine/rule.ts';
 import { failedWrites } from './failed-writes.ts';
 import { failingClient } from './failing-client.ts';
 import { heavySession } from './heavy-session.ts';
@@ -15,7 +14,7 @@ import { staleOwner } from './stale-owner.ts';
 import { timeoutCapped } from './timeout-capped.ts';
 
 /** Most urgent first. */
-export const CLIENT_RULES: readonly Rule[] = [
+export const CLIENT_RULES = [
   heavySession,
   refusedClients,
   silentSession,
@@ -30,4 +29,4 @@ export const CLIENT_RULES: readonly Rule[] = [
   failingClient,
   readStorm,
   sessionChurn,
-];
+] as const;

@@ -13,6 +13,7 @@ const PROMETHEUS_NAME = /^zk_quota_(?<what>\w+)_per_namespace\{key="(?<top>.+)",
 
 export const quota = defineRule({
   id: 'quota',
+  area: 'clients',
   level: 'now',
   title: localize((t) => t.quota.title),
   when: 'a hard quota rejected a write in the last 2 minutes; Advice if a subtree uses this percentage of its quota',

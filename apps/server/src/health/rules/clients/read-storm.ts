@@ -24,6 +24,7 @@ const STANDS_OUT = 10;
 
 export const readStorm = defineRule({
   id: 'read-storm',
+  area: 'clients',
   level: 'soon',
   title: localize((t) => t.readStorm.title),
   when: 'a host’s reads per second exceed the limit and are ten times the median client’s',

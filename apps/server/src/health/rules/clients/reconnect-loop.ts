@@ -22,6 +22,7 @@ const SEARCH = diagnostic("grep -sE 'Len error|Unreasonable length|Packet len|De
 
 export const reconnectLoop = defineRule({
   id: 'reconnect-loop',
+  area: 'clients',
   level: 'now',
   title: localize((t) => t.reconnectLoop.title),
   when: 'session reconnects per minute stay above the limit; Warning if a third as many sessions reconnect together twice in 200 s, or if the logs show a session losing its connection three times in 15 minutes',

@@ -14,6 +14,7 @@ const OWN_PER_MINUTE = 120;
 
 export const refusedClients = defineRule({
   id: 'refused-clients',
+  area: 'clients',
   level: 'now',
   title: localize((t) => t.refusedClients.title),
   when: 'most session requests keep being rejected, and rejections per minute exceed the limit',

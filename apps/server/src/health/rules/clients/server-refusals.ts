@@ -35,6 +35,7 @@ interface CounterIncrease {
 
 export const serverRefusals = defineRule({
   id: 'server-refusals',
+  area: 'clients',
   level: 'soon',
   title: localize((t) => t.serverRefusals.title),
   when: 'an `mntr` rejection or error counter that no other rule covers increased in the last minute, or a log keeps showing failed TLS handshakes',

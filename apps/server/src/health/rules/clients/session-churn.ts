@@ -14,6 +14,7 @@ const SOON_FACTOR = 3;
 
 export const sessionChurn = defineRule({
   id: 'session-churn',
+  area: 'clients',
   level: 'soon',
   title: localize((t) => t.sessionChurn.title),
   when: 'sessions opened and closed per minute exceed three times the limit; Advice if they exceed the limit',

@@ -38,6 +38,7 @@ const SEARCH = diagnostic(inServerLog('Expiring session'));
 
 export const sessionExpired = defineRule({
   id: 'session-expired',
+  area: 'clients',
   level: 'soon',
   title: localize((t) => t.sessionExpired.title),
   when: 'any of the following: a session expired in the last 10 minutes while its client was connected but silent; one host’s sessions keep expiring; sessions keep expiring although their clients did not disconnect; the logs show a host reconnecting too late twice; or an ephemeral znode was recreated by a new session 4 times. Other expirations are Advice; sessions with no connection and no ephemeral znodes are reported only if 15 expire in 80 s',

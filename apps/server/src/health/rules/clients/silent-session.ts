@@ -8,6 +8,7 @@ import { inOneLine } from './one-line.ts';
 
 export const silentSession = defineRule({
   id: 'silent-session',
+  area: 'clients',
   level: 'now',
   title: localize((t) => t.silentSession.title),
   when: 'a session with a timeout of at least 15 s has sent no heartbeat for two-thirds of that time; Advice if its connection has closed and it owns ephemeral znodes',

@@ -15,6 +15,7 @@ const LINGERS_MS = 45_000;
 
 export const staleOwner = defineRule({
   id: 'stale-owner',
+  area: 'clients',
   level: 'now',
   title: localize((t) => t.staleOwner.title),
   when: 'an ephemeral znode’s owner has no connection, has sent no heartbeat for 8 s, and has at least 45 s left before its session expires',

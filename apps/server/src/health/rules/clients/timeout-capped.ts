@@ -18,6 +18,7 @@ const SEARCH = diagnostic("grep -sE 'sessionTimeout=|negotiated timeout' *.out *
 
 export const timeoutCapped = defineRule({
   id: 'timeout-capped',
+  area: 'clients',
   level: 'soon',
   title: localize((t) => t.timeoutCapped.title),
   when: 'sessions have a timeout of exactly `maxSessionTimeout`, and one of them expired while connected; Advice if `maxSessionTimeout` is below 40 s or `minSessionTimeout` is above 10 s',

@@ -9,6 +9,7 @@ const FULL_BYTES = 2 * MIB;
 
 export const dashboardDisk = defineRule({
   id: 'dashboard-disk',
+  area: null,
   level: 'soon',
   title: localize((t) => t.title),
   when: 'free space for the dashboard’s data directory is below the limit, in MiB; Critical below 2 MiB',

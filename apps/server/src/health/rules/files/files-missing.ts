@@ -53,6 +53,7 @@ function looksEmptied(files: StoredFiles): boolean {
 
 export const filesMissing = defineRule({
   id: 'files-missing',
+  area: 'data',
   level: 'now',
   title: localize((t) => t.title),
   when: 'an Apache ZooKeeper member is serving requests, but its data directories are too small to contain its tree',

@@ -9,6 +9,7 @@ const lacksSnapshot = ({ cause }: { cause: string }): boolean => cause.includes(
 
 export const cannotLoad = defineRule({
   id: 'cannot-load',
+  area: 'data',
   level: 'now',
   title: localize((t) => t.cannotLoad.title),
   when: 'a member is not serving requests, and its log shows that it cannot load a transaction log or snapshot',

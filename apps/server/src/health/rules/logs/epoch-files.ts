@@ -7,6 +7,7 @@ import { logRuleOutcome, unresolvedProblems } from './logged.ts';
 
 export const epochFiles = defineRule({
   id: 'epoch-files',
+  area: 'data',
   level: 'now',
   title: localize((t) => t.epochFiles.title),
   when: 'a member is not serving requests, and its log shows an invalid currentEpoch or acceptedEpoch',

@@ -11,6 +11,7 @@ const REFUSALS_MIN = 2;
 
 export const laterZxid = defineRule({
   id: 'later-zxid',
+  area: 'clients',
   level: 'now',
   title: localize((t) => t.laterZxid.title),
   when: "a member's log shows that it keeps rejecting a client that has seen a newer zxid than the member has",

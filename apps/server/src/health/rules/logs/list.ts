@@ -1,4 +1,3 @@
-import type { Rule } from '../../engine/rule.ts';
 import { cannotLoad } from './cannot-load.ts';
 import { epochFiles } from './epoch-files.ts';
 import { laterZxid } from './later-zxid.ts';
@@ -11,7 +10,7 @@ import { repeatedElections } from './repeated-elections.ts';
 import { restarts } from './restarts.ts';
 
 /** Rules that read the members' logs. They name causes, so they precede the rules that see the consequences. */
-export const LOG_RULES: readonly Rule[] = [
+export const LOG_RULES = [
   oversizedTransaction,
   cannotLoad,
   epochFiles,
@@ -22,4 +21,4 @@ export const LOG_RULES: readonly Rule[] = [
   restarts,
   repeatedElections,
   logWarnings,
-];
+] as const;

@@ -47,6 +47,7 @@ const isTls = ({ event }: LogFindingInput<Warning>): boolean =>
 
 export const logWarnings = defineRule({
   id: 'log-warnings',
+  area: 'quorum',
   level: 'advice',
   title: localize((t) => t.logWarnings.title),
   when: "a member's log has a known warning in the last 10 minutes, such as a slow fsync, a pause, a failed TLS handshake or TLS on the plaintext port; action is needed for a recurring warning, a digest mismatch, or a stall of at least 4 s",

@@ -18,6 +18,7 @@ const RECENT_MS = 300_000;
 
 export const memberFault = defineRule({
   id: 'member-fault',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.memberFault.title),
   when: "a member's log reports a full disk, a full heap or a port that it cannot open, either in the last 5 minutes, repeatedly, or since it last served requests",

@@ -10,6 +10,7 @@ const RECENT_MS = 300_000;
 
 export const oversizedRequest = defineRule({
   id: 'oversized-request',
+  area: 'clients',
   level: 'now',
   title: localize((t) => t.oversizedRequest.title),
   when: "a member's log shows that it disconnected a client for a request larger than jute.maxbuffer, either in the last 5 minutes or repeatedly",

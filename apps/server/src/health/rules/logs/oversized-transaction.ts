@@ -10,6 +10,7 @@ const RECENT_MS = 60_000;
 
 export const oversizedTransaction = defineRule({
   id: 'oversized-transaction',
+  area: 'data',
   level: 'now',
   title: localize((t) => t.oversizedTransaction.title),
   when: "a member's log shows a transaction larger than jute.maxbuffer, either in the last minute or since it last served requests",

@@ -57,6 +57,7 @@ function unreachedBy(
 
 export const peerUnreachable = defineRule({
   id: 'peer-unreachable',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.peerUnreachable.title),
   when: 'a member has been running without serving requests for 10 s, and the logs show that it cannot connect to other members or that they cannot connect to it',

@@ -12,6 +12,7 @@ const RESOLVE_AFTER_MS = 600_000;
 /** Unlike `leader-changes`, it sees the elections before Vivarium started. Without logs, only that rule is listed. */
 export const repeatedElections = defineRule({
   id: 'repeated-elections',
+  area: 'quorum',
   level: 'soon',
   title: localize((t) => t.repeatedElections.title),
   when: 'elections per hour reach the limit in most members’ logs and are still occurring',

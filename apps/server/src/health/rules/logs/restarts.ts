@@ -13,6 +13,7 @@ const RESOLVE_AFTER_MS = 600_000;
 
 export const restarts = defineRule({
   id: 'restarts',
+  area: 'quorum',
   level: 'soon',
   title: localize((t) => t.restarts.title),
   when: "a member's logged starts or observed outages per hour reach the limit and are still occurring",

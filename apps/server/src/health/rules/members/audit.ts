@@ -4,6 +4,7 @@ import { localize } from './localize.ts';
 
 export const audit = defineRule({
   id: 'audit',
+  area: null,
   level: 'now',
   title: localize((t) => t.audit.title),
   when: 'the dashboard’s audit log cannot be written',

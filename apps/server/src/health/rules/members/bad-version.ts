@@ -10,6 +10,7 @@ const lineOf = (release: string): number => Math.floor(releaseOrdinal(release) /
 
 export const badVersion = defineRule({
   id: 'bad-version',
+  area: 'security',
   level: 'soon',
   title: localize((t) => t.badVersion.title),
   when: `a member runs ${LOSES_DATA} or an older release line than another member; Advice if its release is unsupported, vulnerable or outdated (as of ${LISTED_IN})`,

@@ -8,6 +8,7 @@ const URGENT_DAYS = 2;
 
 export const certificate = defineRule({
   id: 'certificate',
+  area: 'security',
   level: 'soon',
   title: localize((t) => t.certificate.title),
   when: 'a server’s or the dashboard’s TLS certificate expires in fewer days than the limit',

@@ -36,6 +36,7 @@ interface Drift {
 
 export const configDrift = defineRule({
   id: 'config-drift',
+  area: 'quorum',
   level: 'soon',
   title: localize((t) => t.configDrift.title),
   when: 'a member’s timeouts, connection limit or heap size differ from the other members’',

@@ -8,6 +8,7 @@ import { localize } from './localize.ts';
 
 export const evenVoters = defineRule({
   id: 'even-voters',
+  area: 'quorum',
   level: 'advice',
   title: localize((t) => t.evenVoters.title),
   when: 'the number of voters is even',

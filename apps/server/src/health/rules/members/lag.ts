@@ -11,6 +11,7 @@ const POLL_SKEW_S = 10;
 
 export const lag = defineRule({
   id: 'lag',
+  area: 'latency',
   level: 'now',
   title: localize((t) => t.lag.title),
   when: 'a member is behind by more transactions than the limit and by more than 10 s of writes',

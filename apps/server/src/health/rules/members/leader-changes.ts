@@ -12,6 +12,7 @@ const WINDOW_MS = 600_000;
 
 export const leaderChanges = defineRule({
   id: 'leader-changes',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.leaderChanges.title),
   when: 'leader changes in 10 min exceed the limit, excluding those triggered through Vivarium; Warning if stopped members explain them',

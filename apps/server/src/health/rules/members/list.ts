@@ -1,4 +1,3 @@
-import type { Rule } from '../../engine/rule.ts';
 import { audit } from './audit.ts';
 import { badVersion } from './bad-version.ts';
 import { certificate } from './certificate.ts';
@@ -22,7 +21,7 @@ import { slowRequests } from './slow-requests.ts';
 import { twoLeaders } from './two-leaders.ts';
 
 /** Most urgent first. */
-export const MEMBER_RULES: readonly Rule[] = [
+export const MEMBER_RULES = [
   proxyDown,
   noLeader,
   twoLeaders,
@@ -44,4 +43,4 @@ export const MEMBER_RULES: readonly Rule[] = [
   evenVoters,
   sharedAddress,
   audit,
-];
+] as const;

@@ -23,6 +23,7 @@ const AWAITED_POLLS = 20;
 /** Needs `jvm.pause.monitor=true`. Without it, late answers can show pauses, but cannot rule them out. */
 export const memberPauses = defineRule({
   id: 'member-pauses',
+  area: 'latency',
   level: 'now',
   title: localize((t) => t.memberPauses.title),
   when: 'the percentage of time that a member is paused exceeds the limit, or one pause lasts 4 s; without the pause monitor, it responds 1 s late twice in 2 min or 4 s late once (Advice if all members do)',

@@ -14,6 +14,7 @@ import { localize } from './localize.ts';
 
 export const memberSetUp = defineRule({
   id: 'member-set-up',
+  area: 'quorum',
   level: 'soon',
   title: localize((t) => t.memberSetUp.title),
   when: 'members have different server lists, share an ID, or reject each other',

@@ -32,6 +32,7 @@ const SLOW_MS = 15_000;
 
 export const memberSilent = defineRule({
   id: 'member-silent',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.memberSilent.title),
   when: 'a member is down or unreachable from Vivarium; the delay is 15 s if it accepts connections and the other members have not dropped it',

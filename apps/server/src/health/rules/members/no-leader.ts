@@ -20,6 +20,7 @@ import { localize } from './localize.ts';
 
 export const noLeader = defineRule({
   id: 'no-leader',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.noLeader.title),
   when: 'there is no leader, or the ensemble’s status is unknown',

@@ -8,6 +8,7 @@ import { localize } from './localize.ts';
 
 export const noSession = defineRule({
   id: 'no-session',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.noSession.title),
   when: 'Vivarium cannot open a session or read through it',

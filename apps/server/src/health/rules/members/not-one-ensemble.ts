@@ -7,6 +7,7 @@ import { localize } from './localize.ts';
 
 export const notOneEnsemble = defineRule({
   id: 'not-one-ensemble',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.notOneEnsemble.title),
   when: 'one of several servers is running in standalone mode',

@@ -10,6 +10,7 @@ import { localize } from './localize.ts';
 
 export const notServing = defineRule({
   id: 'not-serving',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.notServing.title),
   when: 'a member responds but is not serving requests, even though there is a leader',

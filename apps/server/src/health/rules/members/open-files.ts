@@ -10,6 +10,7 @@ const FULL = 98;
 
 export const openFiles = defineRule({
   id: 'open-files',
+  area: 'clients',
   level: 'soon',
   title: localize((t) => t.openFiles.title),
   when: 'the percentage of file descriptors that a member uses exceeds the limit',

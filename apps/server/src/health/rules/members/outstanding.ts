@@ -6,6 +6,7 @@ import { localize } from './localize.ts';
 
 export const outstanding = defineRule({
   id: 'outstanding',
+  area: 'latency',
   level: 'now',
   title: localize((t) => t.outstanding.title),
   when: 'a member’s outstanding requests exceed the limit',

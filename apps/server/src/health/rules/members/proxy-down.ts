@@ -7,6 +7,7 @@ const PROXY_PROBLEMS = { down: 'proxyDown', 'not-socks': 'proxyNotSocks', login:
 
 export const proxyDown = defineRule({
   id: 'proxy-down',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.proxyDown.title),
   when: 'the SOCKS proxy, jump host or Kubernetes cluster is not responding or rejects Vivarium',

@@ -5,6 +5,7 @@ import { localize } from './localize.ts';
 
 export const sharedAddress = defineRule({
   id: 'shared-address',
+  area: 'quorum',
   level: 'advice',
   title: localize((t) => t.sharedAddress.title),
   when: 'multiple servers respond at one address, for example behind a load balancer',

@@ -17,6 +17,7 @@ const DISK_LOAD = diagnostic('iostat -x 1');
 
 export const slowDisk = defineRule({
   id: 'slow-disk',
+  area: 'latency',
   level: 'now',
   title: localize((t) => t.slowDisk.title),
   when: 'the average fsync time over the last minute exceeds the limit in ms, or one fsync took at least 4 s',

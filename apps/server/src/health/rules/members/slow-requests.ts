@@ -12,6 +12,7 @@ const POLLS_MIN = 4;
 
 export const slowRequests = defineRule({
   id: 'slow-requests',
+  area: 'latency',
   level: 'now',
   title: localize((t) => t.slowRequests.title),
   when: 'recent request latency exceeds the limit in ms on a member that does not report its fsync time, or one request took at least 4 s on any member',

@@ -7,6 +7,7 @@ import { localize } from './localize.ts';
 
 export const twoLeaders = defineRule({
   id: 'two-leaders',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.twoLeaders.title),
   when: 'two members claim to be the leader',

@@ -24,6 +24,7 @@ const WATCHING = /^(?:EXIS|GETD|GETC|ADDW)/i;
 
 export const heapUse = defineRule({
   id: 'heap-use',
+  area: 'data',
   level: 'soon',
   title: localize((t) => t.title),
   when: 'the tree and watches use an estimated 80% of a member’s heap; or watches use 20%, and either they are growing or the total exceeds the limit',

@@ -24,6 +24,7 @@ const OF_LIMIT_IN_COUNTS = 0.6;
 
 export const joinLoop = defineRule({
   id: 'join-loop',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.joinLoop.title),
   when: 'a member has failed to join the leader twice in a row, or has disconnected from the same leader 3 times in 10 minutes',

@@ -13,6 +13,7 @@ const SERVER_LINES = diagnostic("grep '^server\\.' zoo.cfg");
 
 export const memberIdentity = defineRule({
   id: 'member-identity',
+  area: 'quorum',
   level: 'soon',
   title: localize((t) => t.memberIdentity.title),
   when: 'two members have the same myid, or a server line points to a machine other than the member with that ID',

@@ -17,6 +17,7 @@ const LISTENERS = diagnostic('ss -ltnp');
 
 export const nextElection = defineRule({
   id: 'next-election',
+  area: 'quorum',
   level: 'soon',
   title: localize((t) => t.nextElection.title),
   when: 'a voter is serving requests, but its peers cannot connect to its election port, or it could not open its quorum port',

@@ -12,6 +12,7 @@ const GROWTH_MIN = 2;
 
 export const stalledWrites = defineRule({
   id: 'stalled-writes',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.stalledWrites.title),
   when: 'the members are serving requests, but nothing is being committed and requests are piling up',

@@ -11,6 +11,7 @@ const timeOf = (ms: number): string => `${new Date(ms).toISOString().slice(0, 16
 
 export const backup = defineRule({
   id: 'backup',
+  area: 'data',
   level: 'now',
   title: localize((t) => t.backup.title),
   when: 'scheduled backups only: no backup has been verified for two intervals plus an hour, or the backed-up tree was lost, was replaced or has shrunk; Warning if the last backup failed, a stored backup is corrupt, or transaction copying is 2 minutes behind',

@@ -14,6 +14,7 @@ const NAMED_MAX = 10;
 
 export const dataDiffers = defineRule({
   id: 'data-differs',
+  area: 'data',
   level: 'now',
   title: localize((t) => t.dataDiffers.title),
   when: 'members have different digests or znode counts at the same zxid, or different znodes after a sync',

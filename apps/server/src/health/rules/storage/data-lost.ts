@@ -8,6 +8,7 @@ import { localize } from './localize.ts';
 /** Needs an earlier view of the tree, so `doctor` reports only a loss that happens while it watches. */
 export const dataLost = defineRule({
   id: 'data-lost',
+  area: 'data',
   level: 'now',
   title: localize((t) => t.dataLost.title),
   when: 'the servers have a different tree than the one Vivarium saw before',

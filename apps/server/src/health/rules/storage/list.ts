@@ -1,4 +1,3 @@
-import type { Rule } from '../../engine/rule.ts';
 import { backup } from './backup.ts';
 import { dataDiffers } from './data-differs.ts';
 import { dataLost } from './data-lost.ts';
@@ -8,7 +7,7 @@ import { temporaryFolder } from './temporary-folder.ts';
 import { zxidRollover } from './zxid-rollover.ts';
 
 /** Rules about the data that the members hold. Most urgent first. */
-export const STORAGE_RULES: readonly Rule[] = [
+export const STORAGE_RULES = [
   dataLost,
   dataDiffers,
   zxidRollover,
@@ -16,4 +15,4 @@ export const STORAGE_RULES: readonly Rule[] = [
   noPurge,
   temporaryFolder,
   smallHeap,
-];
+] as const;

@@ -34,6 +34,7 @@ const totalOf = ({ dataBytes, logBytes }: Sizes): number =>
  */
 export const noPurge = defineRule({
   id: 'no-purge',
+  area: 'data',
   level: 'soon',
   title: localize((t) => t.noPurge.title),
   when: 'a member’s files add up to more snapshots than the limit, with no sign of purging',

@@ -9,6 +9,7 @@ import { localize } from './localize.ts';
 
 export const smallHeap = defineRule({
   id: 'small-heap',
+  area: 'data',
   level: 'advice',
   title: localize((t) => t.smallHeap.title),
   when: 'the estimated percentage of a member’s Java heap that the tree needs exceeds the limit',

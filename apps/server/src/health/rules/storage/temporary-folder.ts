@@ -11,6 +11,7 @@ const isTemporary = (folder: string): boolean => TEMPORARY.test(folder);
 
 export const temporaryFolder = defineRule({
   id: 'temporary-folder',
+  area: 'data',
   level: 'advice',
   title: localize((t) => t.temporaryFolder.title),
   when: 'a member stores snapshots or logs in `/tmp` or a similar directory',

@@ -18,6 +18,7 @@ const LAST = 1_000_000;
 
 export const zxidRollover = defineRule({
   id: 'zxid-rollover',
+  area: 'data',
   level: 'soon',
   title: localize((t) => t.zxidRollover.title),
   when: 'the percentage of the 32-bit zxid counter in use exceeds the limit, or the counter will run out within 30 days',

@@ -13,6 +13,7 @@ const NEARLY_USED_UP = 1_000_000;
 
 export const counterOverflow = defineRule({
   id: 'counter-overflow',
+  area: 'data',
   level: 'soon',
   title: localize((t) => t.counterOverflow.title),
   when: 'a znode’s version or sequence number has reached this percentage of 2^31, or will reach 2^31 within 30 days',

@@ -21,6 +21,7 @@ const largestValueIn = memoized(({ nodes }: TreeWalk): number =>
 
 export const largeZnode = defineRule({
   id: 'large-znode',
+  area: 'data',
   level: 'soon',
   title: localize((t) => t.largeZnode.title),
   when: 'a znode’s value or the names of its children reach 75% of `jute.maxbuffer`',

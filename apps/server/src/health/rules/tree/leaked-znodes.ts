@@ -23,6 +23,7 @@ const LENGTH_BYTES = 4;
 
 export const leakedZnodes = defineRule({
   id: 'leaked-znodes',
+  area: 'data',
   level: 'soon',
   title: localize((t) => t.leakedZnodes.title),
   when: 'outside known applications, a znode has more lock parents unused for 7 days than the limit, or has five times that many children and is still growing',

@@ -1,4 +1,3 @@
-import type { Rule } from '../../engine/rule.ts';
 import { counterOverflow } from './counter-overflow.ts';
 import { largeZnode } from './large-znode.ts';
 import { leakedZnodes } from './leaked-znodes.ts';
@@ -7,11 +6,4 @@ import { unreadTree } from './unread-tree.ts';
 import { znodes } from './znodes.ts';
 
 /** Most urgent first. */
-export const TREE_RULES: readonly Rule[] = [
-  counterOverflow,
-  largeZnode,
-  leakedZnodes,
-  znodes,
-  openAcls,
-  unreadTree,
-];
+export const TREE_RULES = [counterOverflow, largeZnode, leakedZnodes, znodes, openAcls, unreadTree] as const;

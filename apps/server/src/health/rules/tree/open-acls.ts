@@ -11,6 +11,7 @@ const SHOWN_MAX = 5;
 
 export const openAcls = defineRule({
   id: 'open-acls',
+  area: 'security',
   level: 'advice',
   title: localize((t) => t.openAcls.title),
   when: '`world:anyone` has more than read permission, except in the demo; one finding for each of the five largest affected subtrees',

@@ -11,6 +11,7 @@ const INTENDED = ['backgroundOff', 'private'];
 
 export const unreadTree = defineRule({
   id: 'unread-tree',
+  area: 'data',
   level: 'advice',
   title: localize((t) => t.unreadTree.title),
   when: 'never; it only lists the subtrees that ACLs hide',

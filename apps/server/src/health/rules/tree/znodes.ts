@@ -11,6 +11,7 @@ const ZNODES_MIN = 50_000;
 
 export const znodes = defineRule({
   id: 'znodes',
+  area: 'data',
   level: 'soon',
   title: localize((t) => t.znodes.title),
   when: 'daily growth in the number of znodes exceeds the limit, as a percentage, in a tree of at least 50,000 znodes',

@@ -27,6 +27,7 @@ const CAUSES = [
 
 export const lastError = defineRule({
   id: 'last-error',
+  area: 'quorum',
   level: 'now',
   title: localize((t) => t.title),
   when: 'a member is not serving requests, and its log has a fatal error or a repeated warning that no other rule recognizes; for a member that is not polled, only a fatal error counts',

@@ -7,6 +7,7 @@ import { localize } from './localize.ts';
 
 export const repeatedWarning = defineRule({
   id: 'repeated-warning',
+  area: 'quorum',
   level: 'soon',
   title: localize((t) => t.repeatedTitle),
   when: 'a serving member keeps logging a warning that no other rule reports and that is not known to be harmless',
