@@ -1,5 +1,5 @@
 // `npm run check`: checks types, lint, formatting, unused code, the repository rules (imports between packages and
-// layers, purity, file size) and commit subjects.
+// layers, purity, file size) and, in a pull request, commit subjects.
 import { checkSubjects } from './steps/commit-subjects.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { bin, must, node } from './steps/run.mjs';
