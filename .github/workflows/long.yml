@@ -31,7 +31,9 @@ jobs:
           init-shell: none
       # Any interop suite installs the Debian packages that the soaks need too.
       - run: npm run test:interop -- workflow
-      - run: npm run release-check -- --long --for 3h --part ${{ matrix.part }}
+      # Exit code 3 means that the time ran out without a failure, which is how this search normally ends.
+      - name: Search for failures for three hours
+        run: npm run release-check -- --long --for 3h --part ${{ matrix.part }} || [ $? -eq 3 ]
       - name: Keep the logs, which name the failed seeds
         if: failure()
         uses: actions/upload-artifact@v7

@@ -3,7 +3,7 @@ name: Release
 on:
   push:
     tags: ['v[0-9]*', '[0-9]*']
-  # Builds and starts everything, but makes no release of a branch.
+  # Checks, builds and starts everything, but makes no release of a branch.
   workflow_dispatch:
 
 permissions:
@@ -14,6 +14,9 @@ defaults:
     shell: bash
 
 jobs:
+  gate:
+    uses: ./.github/workflows/release-check.yml
+
   archive:
     strategy:
       fail-fast: false
@@ -90,7 +93,7 @@ jobs:
 
   release:
     if: github.ref_type == 'tag'
-    needs: [archive, package, image]
+    needs: [gate, archive, package, image]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:

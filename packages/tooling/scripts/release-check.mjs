@@ -6,23 +6,35 @@ import { testBrowser } from './steps/browser.mjs';
 import { ensureBuilt } from './steps/build.mjs';
 import { environmentWithNode, findNode, SHIPPED_NODE } from './steps/find-node.mjs';
 import { ensureInstalled } from './steps/install.mjs';
+import { isAffected } from './steps/release-impact.mjs';
 import { runInLanes } from './steps/release-lanes.mjs';
-import { describeGate, describeStage, failuresOf, isComplete, openUnits } from './steps/release-progress.mjs';
+import {
+  describeStage,
+  dropOutdated,
+  failuresOf,
+  getVerdict,
+  isComplete,
+  openUnits,
+  SELECTION,
+} from './steps/release-progress.mjs';
 import { GATE_STAGES, stagesNamed } from './steps/release-stages.mjs';
 import {
   addResult,
+  changedPaths,
   commitsFrom,
   currentCommit,
+  currentTree,
   forgetResults,
   logOf,
   readResults,
 } from './steps/release-state.mjs';
 import { isInterrupted, run } from './steps/run.mjs';
 
-/** @import { Stage, Unit } from './steps/release-types.ts' */
+/** @import { Result, Stage, Unit } from './steps/release-types.ts' */
 
 const HELP = `Runs the gate of a release: the suites and drills that CI leaves out, the kills, and fixed seeds of the simulators.
 It can be stopped at any time and resumes where it stopped. Units that failed run again first, with the same seeds.
+After a change, it repeats the stages that the changed files can affect. The last line is the verdict.
 The stages for the dashboard run on Node.js ${SHIPPED_NODE}: this one, $VIVARIUM_NODE_${SHIPPED_NODE}, or one that micromamba installs.
   --half NAME    only the stages for the dashboard, or those for the server: dashboard or server
   --long         run the long forms instead: fresh seeds, long runs under load, and soaks
@@ -30,10 +42,10 @@ The stages for the dashboard run on Node.js ${SHIPPED_NODE}: this one, $VIVARIUM
   --only TEXT    only stages whose name contains this; may be given more than once
   --part K/N     only every Nth stage, beginning with the Kth
   --at-once N    stages side by side, from 1 to 8; default: 3. Some stages always run alone
-  --since REV    count the results of this commit and of later ones; default: only those of the current commit
+  --since REV    do not repeat stages that passed at this commit or later; the verdict still requires the affected ones
   --restart      forget the results of all earlier calls
   --list         the stages and how far they are, and nothing else
-Exit codes: 0 nothing failed (complete or not), 1 something failed, 2 usage.`;
+Exit codes: 0 all chosen stages passed (with --list: none failed), 1 something failed, 2 usage, 3 incomplete.`;
 const HALVES = ['dashboard', 'server'];
 const TAIL_LINES = 40;
 const MINUTE_MS = 60_000;
@@ -90,6 +102,8 @@ function chosenStages({ only, long, part, half }) {
   if (stages.length === 0) usage(`no stage's name contains ${only.join(' or ')}`);
   const [, first = 0, parts = 0] = /^(\d+)\/(\d+)$/.exec(part)?.map(Number) ?? [];
   if (first < 1 || first > parts) usage(`--part ${part}: must be K/N, with K from 1 to N`);
+  if (first > stages.length)
+    usage(`--part ${part}: K must be at most ${stages.length}, the number of stages`);
   return stages.filter((_, at) => at % parts === first - 1);
 }
 
@@ -124,8 +138,8 @@ async function runUnit(unit, lane) {
   const seconds = secondsSince(startedMs);
   console.log(`== ${stage.name}: exit code ${code} after ${seconds} s`);
   if (code !== 0) console.log(readFileSync(log, 'utf8').split('\n').slice(-TAIL_LINES).join('\n'));
-  if (currentCommit() === commit)
-    addResult({ stage: stage.name, isGate: stage.isGate, seed, commit, seconds, code });
+  if (currentTree() === tree)
+    addResult({ stage: stage.name, isGate: stage.isGate, seed, commit, tree, seconds, code });
   else {
     console.error(
       'release-check: the checkout has changed, so the running stages do not count. Call it again.',
@@ -135,22 +149,46 @@ async function runUnit(unit, lane) {
   }
 }
 
+/** @type {Map<string, string[] | null>} */
+const changesByTree = new Map();
+
+/**
+ * Whether no file that can affect the stage has changed since it passed.
+ * @param {Stage} stage
+ * @param {Result} pass
+ */
+function isUpToDate(stage, pass) {
+  const tested = pass.tree ?? pass.commit;
+  if (!changesByTree.has(tested)) changesByTree.set(tested, changedPaths(tested, tree));
+  return changesByTree.get(tested)?.every((path) => !isAffected(stage, path)) ?? false;
+}
+
+/** @param {Stage[]} stages */
+function getTitle(stages) {
+  /** @param {Stage[]} all */
+  const areChosen = (all) => all.length === stages.length && all.every((stage) => stages.includes(stage));
+  if (areChosen(GATE_STAGES)) return 'gate';
+  const half = HALVES.find((name) => areChosen(GATE_STAGES.filter((stage) => stage.half === name)));
+  return half === undefined ? SELECTION : `${half}'s half`;
+}
+
 /** @param {Stage[]} stages */
 function exitWithSummary(stages) {
-  const results = readResults(commits);
+  const all = readResults();
+  const results = dropOutdated(stages, all, isUpToDate);
   console.log(`\nCommit ${commit}`);
-  for (const stage of stages) console.log(describeStage(stage, results).join('\n'));
-  if (!values.long) {
-    for (const half of HALVES) {
-      const ofHalf = GATE_STAGES.filter((stage) => stage.half === half);
-      console.log(describeGate(ofHalf, results, commit, `${half}'s half`));
-    }
-    console.log(describeGate(GATE_STAGES, results, commit));
+  for (const stage of stages) {
+    const isOutdated = isComplete(stage, all) && !isComplete(stage, results);
+    if (isOutdated)
+      console.log(`- ${stage.name}: must run again, because files have changed since it passed`);
+    else console.log(describeStage(stage, results).join('\n'));
   }
   const complete = stages.filter((stage) => isComplete(stage, results));
   const failed = stages.filter((stage) => failuresOf(stage, results).length > 0);
   console.log(`${complete.length} of ${stages.length} stages are complete, ${failed.length} failed`);
-  process.exit(failed.length === 0 ? (process.exitCode ?? 0) : 1);
+  const { code, text } = getVerdict(stages, results, commit, getTitle(stages));
+  console.log(text);
+  process.exit(values.list && failed.length === 0 ? 0 : (process.exitCode ?? code));
 }
 
 let hasCheckoutChanged = false;
@@ -164,9 +202,9 @@ const limitMs = durationMs(values.for);
 const lanes = laneCount(values['at-once']);
 const startedMs = performance.now();
 const commit = currentCommit();
+const tree = currentTree();
 const earlier = values.since === undefined ? [] : commitsFrom(values.since);
 if (earlier === null) usage(`--since ${values.since}: must be the current commit or one of its ancestors`);
-const commits = [commit, ...earlier];
 const wanted = chosenStages(values);
 if (values.restart) forgetResults();
 if (values.list) exitWithSummary(wanted);
@@ -177,6 +215,11 @@ await testBrowser();
 const needsShippedNode = wanted.some(({ half }) => half === 'dashboard');
 const shippedNode = needsShippedNode ? await findNode(SHIPPED_NODE) : process.execPath;
 const isOver = () => isStopped() || performance.now() - startedMs > limitMs;
-await runInLanes(openUnits(wanted, readResults(commits)), lanes, runUnit, isOver);
+const kept = dropOutdated(
+  wanted,
+  readResults(),
+  (stage, pass) => earlier.includes(pass.commit) || isUpToDate(stage, pass),
+);
+await runInLanes(openUnits(wanted, kept), lanes, runUnit, isOver);
 console.log(`\nThis call took ${secondsSince(startedMs)} s.`);
 exitWithSummary(wanted);

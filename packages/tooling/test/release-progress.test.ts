@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import {
-  describeGate,
   describeStage,
+  dropOutdated,
   failuresOf,
+  getVerdict,
   isComplete,
   openUnits,
 } from '../scripts/steps/release-progress.mjs';
@@ -100,19 +101,35 @@ describe('the gate', () => {
   it('names the stages that passed only when repeated, in each verdict', () => {
     const repeated = [run(kills, 1, 1), run(kills, 1)];
     for (const others of [[], [run(pods, 1)], [run(pods, 1, 1), run(pods, 1, 0, SECOND)]])
-      expect(describeGate(gate, [...repeated, ...others], FIRST)).toMatch(
+      expect(getVerdict(gate, [...repeated, ...others], FIRST).text).toMatch(
         /\. Passed only when repeated: "kills"\.$/,
       );
   });
 
-  it('passes only if every stage has passed at one unmodified commit', () => {
-    const verdict = (...more: Result[]): string => describeGate(gate, [run(kills, 1), ...more], FIRST);
-    expect(verdict(run(pods, 1))).toBe('The gate has passed at aaaaaaaa.');
-    expect(verdict()).toBe('The gate has not passed: it lacks 1 of its 2 stages.');
-    expect(verdict(run(pods, 1, 1))).toBe(verdict());
-    expect(verdict(run(pods, 1, 0, SECOND))).toContain('but 1 of them at an earlier commit');
+  it('passes only if every stage has passed and all changes are committed', () => {
+    const verdict = (...more: Result[]) => getVerdict(gate, [run(kills, 1), ...more], FIRST);
+    expect(verdict(run(pods, 1))).toEqual({ code: 0, text: 'The gate has passed at aaaaaaaa.' });
+    expect(verdict()).toEqual({
+      code: 3,
+      text: 'The gate has not passed: 1 of its 2 stages must still run.',
+    });
+    expect(verdict(run(pods, 1, 1))).toEqual({
+      code: 1,
+      text: 'The gate has not passed: 1 of its 2 stages failed.',
+    });
     const modified = `${FIRST} with changes`;
     const results = gate.map((stage) => run(stage, 1, 0, modified));
-    expect(describeGate(gate, results, modified)).toContain('but 2 of them');
+    expect(getVerdict(gate, results, modified)).toEqual({
+      code: 3,
+      text: expect.stringContaining('has not passed: commit'),
+    });
+  });
+
+  it('keeps an earlier failure until its stage passes, and does not revive it when that pass is outdated', () => {
+    const keep = (...results: Result[]) => dropOutdated(gate, results, (_, { commit }) => commit === SECOND);
+    const failure = run(kills, 1, 1);
+    expect(keep(failure, run(pods, 1))).toEqual([failure]);
+    expect(keep(failure, run(kills, 1))).toEqual([]);
+    expect(keep(failure, run(kills, 1), run(kills, 1, 0, SECOND))).toHaveLength(3);
   });
 });

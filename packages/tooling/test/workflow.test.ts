@@ -16,3 +16,14 @@ it('the release check uses the Node.js of the image and of the archives', () => 
   const ofArchives = text('.github/workflows/release.yml').match(/(?<=node-version: )\d+/g);
   for (const versions of [ofImage, ofArchives]) expect([...new Set(versions)]).toEqual([SHIPPED_NODE]);
 });
+
+it('a release waits for every part of the release check', () => {
+  const { jobs } = parse(text('.github/workflows/release.yml'));
+  expect(jobs.release.needs).toContain('gate');
+  const { strategy, steps } = parse(text(jobs.gate.uses.replace('./', ''))).jobs.part;
+  const parts: string[] = strategy.matrix.part;
+  expect(parts).toEqual(parts.map((_, index) => `${index + 1}/${parts.length}`));
+  expect(steps).toContainEqual({
+    run: expect.stringMatching(/^npm run release-check -- --part \$\{\{ matrix\.part \}\}$/),
+  });
+});

@@ -6,6 +6,10 @@ import { randomInt } from 'node:crypto';
 /** The seed of the gate. It is fixed, so that a run can be repeated, and differs from the seeds of CI. */
 const GATE_SEED = 1_001;
 const SEED_MAX = 2 ** 30;
+/** The exit code when nothing has failed, but the stages have not all passed. */
+const INCOMPLETE = 3;
+/** The title of stages that are neither the gate nor one of its halves. */
+export const SELECTION = 'selection';
 
 /**
  * Returns the runs of each unit of a stage, oldest first. A unit is identified by its seed.
@@ -36,6 +40,21 @@ function isFlaky(runs) {
   const { commit } = lastRun(runs);
   if (hasFailed(runs) || commit.endsWith(' with changes')) return false;
   return runs.some((run) => run.code !== 0 && run.commit === commit);
+}
+
+/**
+ * Returns the results of these stages without the units whose last pass no longer counts, so that those run again.
+ * A failure counts until its unit passes, whatever has changed since.
+ * @param {readonly Stage[]} stages
+ * @param {readonly Result[]} results
+ * @param {(stage: Stage, pass: Result) => boolean} stillCounts
+ */
+export function dropOutdated(stages, results, stillCounts) {
+  return stages.flatMap((stage) =>
+    unitsOf(stage, results)
+      .filter((runs) => hasFailed(runs) || stillCounts(stage, lastRun(runs)))
+      .flat(),
+  );
 }
 
 /**
@@ -112,34 +131,42 @@ export function describeStage(stage, results) {
 }
 
 /**
- * Returns the verdict on all stages of the gate or of a half, and names those that passed only when repeated.
+ * Returns the verdict on the chosen stages, with its exit code. Its text names the stages that passed only when repeated.
  * @param {readonly Stage[]} stages
- * @param {readonly Result[]} results
+ * @param {readonly Result[]} results those that still count
  * @param {string} commit
+ * @param {string} title "gate", the name of a half, or `SELECTION`
  */
-export function describeGate(stages, results, commit, title = 'gate') {
-  const verdict = verdictOf(stages, results, commit, title);
+export function getVerdict(stages, results, commit, title = 'gate') {
+  const { code, text } = judgeStages(stages, results, commit, title);
   const flaky = stages
     .filter((stage) => unitsOf(stage, results).some(isFlaky))
     .map(({ name }) => `"${name}"`);
-  return flaky.length === 0 ? verdict : `${verdict} Passed only when repeated: ${flaky.join(', ')}.`;
+  return {
+    code,
+    text: flaky.length === 0 ? text : `${text} Passed only when repeated: ${flaky.join(', ')}.`,
+  };
 }
 
 /**
- * Only the results of one unmodified commit let the gate pass.
  * @param {readonly Stage[]} stages
  * @param {readonly Result[]} results
  * @param {string} commit
  * @param {string} title
  */
-function verdictOf(stages, results, commit, title) {
-  /** @param {readonly Result[]} counted */
-  const countOpen = (counted) => stages.filter((stage) => !isComplete(stage, counted)).length;
-  const open = countOpen(results);
-  if (open > 0) return `The ${title} has not passed: it lacks ${open} of its ${stages.length} stages.`;
-  const [hash = ''] = commit.split(' ');
-  const elsewhere = countOpen(results.filter((each) => each.commit === hash));
-  return elsewhere === 0
-    ? `The ${title} has passed at ${shortName(hash)}.`
-    : `All stages of the ${title} have passed, but ${elsewhere} of them at an earlier commit or with changes.`;
+function judgeStages(stages, results, commit, title) {
+  const failed = stages.filter((stage) => failuresOf(stage, results).length > 0).length;
+  const open = stages.filter((stage) => !isComplete(stage, results)).length;
+  const notPassed = `The ${title} has not passed:`;
+  if (failed > 0) return { code: 1, text: `${notPassed} ${failed} of its ${stages.length} stages failed.` };
+  if (open > 0)
+    return { code: INCOMPLETE, text: `${notPassed} ${open} of its ${stages.length} stages must still run.` };
+  const passed = `The ${title} has passed at ${shortName(commit)}.`;
+  if (title === SELECTION) return { code: 0, text: `${passed} This is not a verdict on the gate.` };
+  if (commit.endsWith(' with changes'))
+    return {
+      code: INCOMPLETE,
+      text: `${notPassed} commit your changes, and run it again. The results are kept.`,
+    };
+  return { code: 0, text: passed };
 }

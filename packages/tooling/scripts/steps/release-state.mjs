@@ -1,7 +1,8 @@
 // The results of the release check. Each finished unit appends one line, so calls can run side by side.
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { appendFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
 import { root } from './run.mjs';
 
 /** @import { Result, Unit } from './release-types.ts' */
@@ -10,13 +11,44 @@ import { root } from './run.mjs';
 const FILE = join(root, '.cache', 'release-check.jsonl');
 const LOGS = join(root, '.cache', 'release-check');
 
+/** @type {import('node:child_process').ExecFileSyncOptionsWithStringEncoding} */
+const GIT_OPTIONS = { cwd: root, encoding: 'utf8', stdio: 'pipe' };
+
 /** @param {string[]} args */
-const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: 'pipe' }).trim();
+export const git = (...args) => execFileSync('git', args, GIT_OPTIONS).trim();
 
 /** Returns the hash of HEAD, followed by " with changes" if files are modified or not tracked. */
 export function currentCommit() {
   const commit = git('rev-parse', 'HEAD');
   return git('status', '--porcelain') === '' ? commit : `${commit} with changes`;
+}
+
+/** Returns the hash of a Git tree with the current files, including uncommitted changes. Leaves the index as it is. */
+export function currentTree() {
+  const folder = mkdtempSync(join(tmpdir(), 'vivarium-index-'));
+  const index = join(folder, 'index');
+  const options = { ...GIT_OPTIONS, env: { ...process.env, GIT_INDEX_FILE: index } };
+  try {
+    // Git compares the time of the index with that of each file to decide whether it must read the file.
+    cpSync(resolve(root, git('rev-parse', '--git-path', 'index')), index, { preserveTimestamps: true });
+    execFileSync('git', ['add', '--all'], options);
+    return execFileSync('git', ['write-tree'], options).trim();
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/**
+ * Returns the paths that differ between two trees or commits; null if Git cannot compare them.
+ * @param {string} from
+ * @param {string} to
+ */
+export function changedPaths(from, to) {
+  try {
+    return git('diff', '--name-only', '--no-renames', '-z', from, to, '--').split('\0').filter(Boolean);
+  } catch {
+    return null;
+  }
 }
 
 /**
@@ -34,17 +66,13 @@ export function commitsFrom(first) {
 }
 
 /**
- * Returns the results of these commits, oldest first. Failures of their modified trees count too, so that they run again.
- * @param {string[]} commits
+ * Returns the results of all earlier calls, oldest first.
  * @returns {Result[]}
  */
-export function readResults(commits) {
-  /** @param {Result} result */
-  const counts = ({ commit, code }) =>
-    commits.includes(commit) || (code !== 0 && commits.includes(commit.replace(' with changes', '')));
+export function readResults() {
   if (!existsSync(FILE)) return [];
   const lines = readFileSync(FILE, 'utf8').split('\n').filter(Boolean);
-  return lines.map((line) => JSON.parse(line)).filter(counts);
+  return lines.map((line) => JSON.parse(line));
 }
 
 /** @param {Result} result */

@@ -36,6 +36,8 @@ export interface Result {
   readonly isGate?: boolean;
   readonly seed: number;
   readonly commit: string;
+  /** The Git tree of the tested files, including uncommitted changes. Without it, the commit stands for the files. */
+  readonly tree?: string;
   readonly seconds: number;
   readonly code: number;
 }
