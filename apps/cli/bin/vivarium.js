@@ -30,7 +30,13 @@ async function load(entry) {
 }
 
 if (writtenMs(main) === 0 && writtenMs(packed) === 0) {
-  process.stderr.write('vivarium is not built yet: run "npm run build" in its folder first\n');
+  // A package has no source, so it cannot be built where it is installed.
+  const isClone = writtenMs(join(__dirname, '..', 'src')) > 0;
+  process.stderr.write(
+    isClone
+      ? 'vivarium is not built yet: run "npm run build" in its folder first\n'
+      : 'vivarium: this package was packed without a build. Run "npm run package" in a clone of the repository, and install the vivarium-*.tgz that it creates.\n',
+  );
   process.exit(1);
 }
 load(newest())

@@ -133,3 +133,16 @@ it('starts the program from a path that is no valid URL', async () => {
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   expect((await run(process.execPath, [join(folder, 'bin', 'vivarium.js')])).stdout).toBe('started\n');
 });
+
+it.each([
+  ['a clone', 'src', 'npm run build'],
+  ['a package', 'conf', 'npm run package'],
+])('says how to get a working program if %s has no build', async (_, subfolder, command) => {
+  const folder = join(longFolder(), subfolder);
+  cpSync(BIN, join(folder, 'bin'), { recursive: true });
+  mkdirSync(join(folder, subfolder));
+  await expect(run(process.execPath, [join(folder, 'bin', 'vivarium.js')])).rejects.toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining(command),
+  });
+});
