@@ -1,5 +1,7 @@
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { condaProgram } from '../../../harness/conda.ts';
+import { installOnce } from '../../../harness/install-once.ts';
 import { Vivarium } from '../../../harness/vivarium-up.ts';
 import type { Suite } from '../../report.ts';
 import { command } from '../packed.ts';
@@ -8,6 +10,8 @@ import { checkMainUses } from './main-uses.ts';
 import { underWine } from './wine.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
+/** Installing Debian's package would start a Prometheus server, and conda-forge's package has no promtool. */
+const UNPACK_PROMETHEUS = 'mkdir -p "$0"; cd "$0"; apt-get download prometheus; dpkg -x prometheus_*.deb .';
 
 /** Checks the browsers and systems that the other suites do not use. */
 export const platformSuites: readonly Suite[] = [
@@ -17,10 +21,16 @@ export const platformSuites: readonly Suite[] = [
   {
     name: 'workflow',
     tag: 'release',
-    run: (report) =>
-      report.check('actionlint accepts the workflows', async () => {
+    async run(report) {
+      await report.check('actionlint accepts the workflows', async () => {
         await command(await condaProgram('actionlint', 'actionlint'), [], { cwd: root });
-      }),
+      });
+      await report.check('the Prometheus alert rules pass their promtool tests', async () => {
+        const folder = await installOnce('promtool', (target) => ['sh', '-ec', UNPACK_PROMETHEUS, target]);
+        const tests = 'apps/server/prometheus/alerts.test.yml';
+        await command(join(folder, 'usr/bin/promtool'), ['test', 'rules', tests], { cwd: root });
+      });
+    },
   },
 ];
 

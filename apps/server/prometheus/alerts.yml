@@ -1,0 +1,66 @@
+# Prometheus alert rules for Vivarium. Add this file to rule_files in prometheus.yml.
+# VivariumDown expects a scrape job whose name contains "vivarium".
+groups:
+  - name: vivarium-ensembles
+    rules:
+      - alert: ZooKeeperQuorumLost
+        expr: vivarium_quorum == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'No member of {{ or $labels.ensemble $labels.instance }} is serving requests.'
+
+      # Symptoms are left out, so that the alert names the cause.
+      - alert: ZooKeeperCriticalFinding
+        expr: vivarium_finding{level="now", muted="false"} unless ignoring (level, muted, cause) vivarium_symptom
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ or $labels.ensemble $labels.instance }} has the critical finding {{ $labels.rule }}. See the Health page.'
+
+      - alert: ZooKeeperUnhealthy
+        expr: vivarium_healthy == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ or $labels.ensemble $labels.instance }} has a warning or a critical finding. See the Health page.'
+
+  - name: vivarium-server
+    rules:
+      # The first part finds a single ensemble without a verdict. The second applies when no ensemble is reported at all.
+      - alert: VivariumHealthUnknown
+        expr: |
+          (max without (state) (vivarium_ensemble_startup{state!="failed"}) == 1 unless vivarium_healthy)
+          or on () absent(vivarium_healthy)
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Vivarium has not reported the health of {{ or $labels.ensemble $labels.instance "any ensemble" }} for 10 minutes.'
+
+      - alert: VivariumMonitoringFailed
+        expr: vivarium_ensemble_startup{state="failed"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Vivarium could not start monitoring {{ $labels.ensemble }}. See its log.'
+
+      - alert: VivariumConfigInvalid
+        expr: vivarium_config_ok == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} is using its previous settings because its file is invalid. Run vivarium check.'
+
+      - alert: VivariumDown
+        expr: up{job=~".*vivarium.*"} == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Prometheus cannot scrape Vivarium at {{ $labels.instance }}.'
