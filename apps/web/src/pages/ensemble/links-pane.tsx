@@ -29,12 +29,12 @@ export function LinksPane({ ensemble }: { readonly ensemble: EnsembleView }) {
             <Button
               key={`${a}-${b}`}
               variant={cut ? 'danger' : 'plain'}
-              aria-label={`${tControl(state)}: ${label}`}
+              aria-label={`${label} ${tControl(state)}`}
               title={label}
               onClick={() => act({ action: cut ? 'heal' : 'cut', a, b })}
             >
               {cut || isDown ? <Unlink2 size={14} /> : <Link2 size={14} />}
-              {`${names.a} – ${names.b}`}
+              {`${names.a} – ${names.b} `}
               <span className="label">{tControl(state)}</span>
             </Button>
           );
