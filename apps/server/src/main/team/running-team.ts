@@ -1,5 +1,5 @@
 import type { CloseStack } from '@vivarium/base';
-import { limitHeapGrowth } from '../../base/heap-growth.ts';
+import { tuneForFleet } from '../../base/garbage-collection.ts';
 import type { EventLogger } from '../../base/log-event.ts';
 import { hasSignIn } from '../../http/session/no-session.ts';
 import { openServerLog, type ServerLog } from '../../storage/files/server-log.ts';
@@ -111,7 +111,7 @@ export class RunningTeam {
     if (!hasSignIn(this.#server.shared)) this.#print(`Vivarium is at ${this.#server.newUrl()}`);
     await this.#ensembles.follow(team);
     if (this.#server.isStopping) return;
-    limitHeapGrowth();
+    tuneForFleet();
     this.#isStarted = true;
     this.#settings.watch(() => void this.reload());
   }

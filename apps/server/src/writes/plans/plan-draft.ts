@@ -1,5 +1,5 @@
 import { type JobKind, type PlanCount, UNDO_WARNINGS } from '@vivarium/contract';
-import { limitHeapGrowth } from '../../base/heap-growth.ts';
+import { limitHeapGrowth } from '../../base/garbage-collection.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import type { ExpectedStat, LeftOut, PlannedStep } from './step.ts';
