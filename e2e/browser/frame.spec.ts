@@ -9,19 +9,19 @@ test('the navigation can be collapsed, stays collapsed after a reload, and keeps
   await vivarium.open(page, '/c/local');
   const rail = page.getByRole('navigation', RAIL);
   const width = async () => (await rail.boundingBox())?.width;
-  await expect.poll(width).toBe(196);
+  await expect.poll(width).toBe(176);
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect.poll(() => rail.evaluate((menu) => menu.scrollHeight - menu.clientHeight)).toBe(0);
   await page.getByRole('button', { name: 'Collapse the sidebar' }).click();
-  await expect.poll(width).toBe(52);
+  await expect.poll(width).toBe(40);
   await page.reload();
   await expect(page.getByTestId('verdict')).toContainText('voters · leader');
-  await expect.poll(width).toBe(52);
+  await expect.poll(width).toBe(40);
   // The links of the collapsed sidebar keep their accessible names.
   await rail.getByRole('link', { name: /^Tree/ }).click();
   await expect(page).toHaveURL(/\/c\/local\/tree/);
   await page.getByRole('button', { name: 'Expand the sidebar' }).click();
-  await expect.poll(width).toBe(196);
+  await expect.poll(width).toBe(176);
 });
 
 test('a tab marks its menu entry, and keeps its selection while another tab is open @release', async ({

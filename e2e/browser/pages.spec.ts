@@ -91,7 +91,8 @@ for (const half of [0, 1]) {
   }, info) => {
     await vivarium.open(page, '/c/local');
     await furnish(page, vivarium, other);
-    await expect(page.getByRole('link', { name: /^Applications\s*[1-9]/ })).toBeVisible();
+    await visit(page, '/c/local/applications');
+    await expect(page.getByTestId('application-list')).toContainText('Kafka');
     const all = await addresses(page, '/app/config');
     const wrong: string[] = [];
     for (const address of all.filter((_, at) => at % 2 === half))
@@ -109,7 +110,8 @@ test('no page scrolls sideways or has a needless scrollbar at 1366 by 650 @ci', 
   await page.setViewportSize(LAPTOP);
   await vivarium.open(page, '/c/local');
   await furnish(page, vivarium, other);
-  await expect(page.getByRole('link', { name: /^Applications\s*[1-9]/ })).toBeVisible();
+  await visit(page, '/c/local/applications');
+  await expect(page.getByTestId('application-list')).toContainText('Kafka');
   const applications = ['kafka:/kafka', 'dubbo:/dubbo/dubbo'].map((id) => `/c/local/applications?app=${id}`);
   const wrong: string[] = [];
   for (const address of [...(await addresses(page, '/app/config')), ...applications]) {

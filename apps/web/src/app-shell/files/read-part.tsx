@@ -141,7 +141,7 @@ function LastBand({ last, hasLogs }: { readonly last: LastTree; readonly hasLogs
     <>
       <Band title={title}>
         {atMs === null ? null : (
-          <span className={`caption ${pastCss.caption}`}>
+          <span className={pastCss.caption}>
             {hasLogs ? `${formatDate(atMs, language)}, zxid ${zxid}` : formatTimestamp(atMs)}
           </span>
         )}

@@ -31,9 +31,7 @@ export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
     <section aria-label={tJob('title')}>
       <div className={css.line}>
         <strong>{tJob('title')}</strong>
-        <span className="caption">
-          {isKnown ? jobsHeading(jobs, tJob).join(t('between.sentences')) : null}
-        </span>
+        <span className="label">{isKnown ? jobsHeading(jobs, tJob).join(t('between.sentences')) : null}</span>
         <Link to="/c/$conn/jobs" params={{ conn: currentEnsemble }} className={css.end} onClick={onClose}>
           {tJob('showAll')}
         </Link>

@@ -18,7 +18,7 @@ import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { SessionName } from '../../shared/ui/links.tsx';
 import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';
-import { showToast } from '../../shared/ui/toast.ts';
+import { showDoneToast, showToast } from '../../shared/ui/toast.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import css from './applications.module.css';
 import {
@@ -128,7 +128,7 @@ function Forget({ id, process }: { readonly id: string; readonly process: string
     submit(
       { id, process },
       {
-        onSuccess: () => showToast(t('forget.done', { name })),
+        onSuccess: () => showDoneToast(t('forget.done', { name })),
         onError: ({ code }) => showToast(t('forget.failed', { name, code })),
       },
     );

@@ -16,7 +16,7 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
 import { Menu } from '../../shared/ui/menu.tsx';
 import { saveFrom } from '../../shared/ui/save-file.ts';
-import { showToast } from '../../shared/ui/toast.ts';
+import { showDoneToast, showToast } from '../../shared/ui/toast.ts';
 import { changedBackup, isOnlyVerified } from './backup-state.ts';
 import css from './backups.module.css';
 import { archiveName } from './commands.ts';
@@ -241,7 +241,7 @@ function DeleteDialog({ backup, view, onClose }: BackupProps & { readonly onClos
   const { submit, isPending, fault } = useSubmit(deleteBackupMutation);
   const time = formatTimestamp(backup.atMs, 'minutes');
   const onSuccess = (): void => {
-    showToast(t('delete.done', { time }));
+    showDoneToast(t('delete.done', { time }));
     onClose();
   };
   return (

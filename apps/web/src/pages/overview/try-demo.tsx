@@ -13,7 +13,7 @@ import { useStore } from '../../shared/store.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { focusAfter } from '../../shared/ui/navigation-focus.ts';
-import { showToast } from '../../shared/ui/toast.ts';
+import { showDoneToast, showToast } from '../../shared/ui/toast.ts';
 import { useOverviewTexts } from './en.ts';
 
 const DEMO_ROOT = '/demo';
@@ -103,7 +103,7 @@ function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
       {
         onSuccess: (made) => {
           onSelect(made.path);
-          showToast(t('take.taken', { name: recipeName(made.path) }));
+          showDoneToast(t('take.taken', { name: recipeName(made.path) }));
         },
         onError,
       },
@@ -114,7 +114,7 @@ function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
       {
         onSuccess: () => {
           onSelect(LOCK);
-          showToast(t('take.left'));
+          showDoneToast(t('take.left'));
         },
         onError,
       },

@@ -8,7 +8,7 @@ import { useMemberName } from '../../shared/stores/member-names.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { showToast } from '../../shared/ui/toast.ts';
+import { showDoneToast } from '../../shared/ui/toast.ts';
 import { useShownId } from './client-name.ts';
 import { useSessionTexts } from './en.ts';
 
@@ -36,7 +36,7 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
       { alias, guard: draft.guard },
       {
         onSuccess: ({ vanished }) => {
-          showToast(
+          showDoneToast(
             vanished === null
               ? tSession('closed', { alias: id })
               : tSession('closedVanished', { alias: id, n: vanished }),

@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import { controlMutation } from '../api/members.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
-import { showToast } from '../ui/toast.ts';
+import { showDoneToast, showToast } from '../ui/toast.ts';
 import { askControl } from './ask-control.ts';
 import { controlText, isRunning } from './effect.ts';
 import { useControlTexts } from './en.ts';
@@ -29,7 +29,7 @@ export function useSendControls() {
     (ensemble, controls, onError) =>
       submit(controls, {
         // Build the success message from the state that the members had before the actions.
-        onSuccess: (gapMs) => showToast(controlText('did', ensemble, controls, t, Math.ceil(gapMs))),
+        onSuccess: (gapMs) => showDoneToast(controlText('did', ensemble, controls, t, Math.ceil(gapMs))),
         onError: (fault) => onError?.(fault),
       }),
     [submit, t],

@@ -5,7 +5,7 @@ import { faultOf } from '../http/fault.ts';
 import { useFaultText } from '../i18n/language.ts';
 import { displayPath } from '../path.ts';
 import { streamStore } from '../stores/stream-store.ts';
-import { showErrorToast, showToast, type ToastAction } from '../ui/toast.ts';
+import { showDoneToast, showErrorToast, showToast, type ToastAction } from '../ui/toast.ts';
 import { useGuardTexts } from './en.ts';
 import { undoneText } from './undone-text.ts';
 import { endOf, failedItemsOf, isOutcomeUnknown, wroteNothing } from './write-outcome.ts';
@@ -27,7 +27,7 @@ export function useOfferUndo() {
   };
   const showOutcome = async (job: JobView | null, doneText: string, retry: ToastAction): Promise<void> => {
     if (job === null) return showErrorToast(t('undo.unknown'));
-    if (job.state === 'done' && job.fault === null) return showToast(doneText);
+    if (job.state === 'done' && job.fault === null) return showDoneToast(doneText);
     const failedItems = await failedItemsOf(job);
     if (failedItems === null) return showErrorToast(t('undo.unknown'));
     if (job.state === 'cancelled' && wroteNothing(job, failedItems)) return showToast(t('undo.canceled'));
@@ -43,7 +43,7 @@ export function useOfferUndo() {
   };
   return (text: string, offer: UndoOffer | null | undefined, guard: WriteGuard = {}, path?: string): void => {
     if (!offer) {
-      showToast(text);
+      showDoneToast(text);
       return;
     }
     const retry = { text: t('undo.retry'), run: () => void undo() };
@@ -56,7 +56,7 @@ export function useOfferUndo() {
         // Undo needs no second review. The user already confirmed the original write, which includes typing the
         // path prefix if the path is protected.
         const { job } = await sendUndo({ id: offer.id, guard: { ...guard, reviewed: true } });
-        if (job === null) return showToast(undoneText(view, t, text));
+        if (job === null) return showDoneToast(undoneText(view, t, text));
         showToast(t(streamStore.get().guard?.needsApproval ? 'undo.requested' : 'undoing'));
         await showOutcome(await endOf(job), undoneText(view, t, text), retry);
       } catch (error) {
@@ -71,6 +71,6 @@ export function useOfferUndo() {
           );
       }
     };
-    showToast(text, { text: t('undo'), run: () => void undo() }, UNDO_OFFER_MS);
+    showDoneToast(text, { text: t('undo'), run: () => void undo() }, UNDO_OFFER_MS);
   };
 }

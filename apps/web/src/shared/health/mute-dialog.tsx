@@ -9,7 +9,7 @@ import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Field, Select } from '../ui/field.tsx';
 import { Form } from '../ui/form.tsx';
-import { showToast } from '../ui/toast.ts';
+import { showDoneToast } from '../ui/toast.ts';
 import { useLocalText } from './finding-parts.tsx';
 import { useMuteTexts } from './mute-en.ts';
 
@@ -35,7 +35,7 @@ export function MuteDialog({ finding, alike = [], text, onClose }: MuteDialogPro
   const units = alike.length === 0 ? (finding.units ?? []) : [];
   const { submit, isPending, fault } = useSubmit(muteMutation);
   const onSuccess = (): void => {
-    showToast(unit === '' ? t('mute.done') : t('mute.unitDone', { unit: escapeInvisible(unit) }));
+    showDoneToast(unit === '' ? t('mute.done') : t('mute.unitDone', { unit: escapeInvisible(unit) }));
     onClose();
   };
   const onSubmit = (): void => {

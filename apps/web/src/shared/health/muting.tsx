@@ -6,7 +6,7 @@ import { escapeInvisible } from '../path.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { Button } from '../ui/button.tsx';
 import type { MenuItem } from '../ui/menu.tsx';
-import { showToast } from '../ui/toast.ts';
+import { showDoneToast } from '../ui/toast.ts';
 import { useMuteTexts } from './mute-en.ts';
 
 const UNITS_SHOWN = 3;
@@ -17,7 +17,8 @@ export function useMuting(onMute: (finding: Finding) => void) {
   const disabledReason = useRightDisabledReason('operate');
   const unmute = useSubmit(unmuteMutation);
   const muting = (finding: Finding): MenuItem[] => {
-    const end = (): void => void unmute.submit(finding.id, { onSuccess: () => showToast(t('unmute.done')) });
+    const end = (): void =>
+      void unmute.submit(finding.id, { onSuccess: () => showDoneToast(t('unmute.done')) });
     const muteItem = { id: 'mute', text: t('mute'), disabledReason, run: () => onMute(finding) };
     const unmuteItem = { id: 'unmute', text: t('unmute'), disabledReason, run: end };
     if (finding.mute !== null) return [unmuteItem];

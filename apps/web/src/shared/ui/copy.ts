@@ -1,9 +1,10 @@
 import { currentTranslate } from '../i18n/language.ts';
-import { showToast } from './toast.ts';
+import { showDoneToast, showToast } from './toast.ts';
 
 /** Copies text, and shows `confirmation` or the browser's refusal. */
 export async function copyText(text: string, confirmation: string): Promise<void> {
-  showToast((await writeClipboard(text)) ? confirmation : currentTranslate()('path.copyFailed'));
+  if (await writeClipboard(text)) showDoneToast(confirmation);
+  else showToast(currentTranslate()('path.copyFailed'));
 }
 
 /**
@@ -18,7 +19,7 @@ export async function copyPendingText(
   blob.catch(() => undefined);
   try {
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
-    showToast((await reading).confirmation);
+    showDoneToast((await reading).confirmation);
   } catch {
     const { text, confirmation } = await reading;
     await copyText(text, confirmation);

@@ -7,7 +7,6 @@ import { pageName } from './page-title.ts';
 export interface PageHeadingProps {
   /** The page's summary. It is left out while a voter is missing, because its figures may then be partial or old. */
   readonly answer?: ReactNode;
-  readonly caption?: ReactNode;
   readonly tools?: ReactNode;
 }
 
@@ -22,7 +21,7 @@ export function Heading({ tools, children }: { readonly tools?: ReactNode; reado
 }
 
 /** Heads a page about a running ensemble with its summary, or else with its name. */
-export function PageHeading({ answer, caption, tools = caption }: PageHeadingProps) {
+export function PageHeading({ answer, tools }: PageHeadingProps) {
   const name = useStore(pageName, (state) => state);
   const isComplete = useStream(({ ensemble }) => isWhole(ensemble?.standing.verdict));
   if (!sourceHas('status')) return null;

@@ -7,6 +7,8 @@ import { StatusIcon } from './status.tsx';
 import { dismissToast, pinnedToasts, type Toast, toast } from './toast.ts';
 import css from './toast-line.module.css';
 
+const LEVELS = { done: 'ok', error: 'now', note: 'advice' } as const;
+
 /** Shows the latest toast message, below the latest one whose action is still offered. */
 export function ToastLine() {
   const t = useTranslate();
@@ -22,7 +24,7 @@ export function ToastLine() {
   };
   const line = (message: Toast) => (
     <div className={css.toast} data-variant={message.variant}>
-      {message.variant === 'error' && <StatusIcon level="now" />}
+      <StatusIcon level={LEVELS[message.variant ?? 'note']} />
       <span>{message.text}</span>
       {message.action && (
         <Button

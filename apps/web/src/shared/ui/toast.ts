@@ -11,7 +11,7 @@ export interface ToastAction {
 export interface Toast {
   readonly text: string;
   readonly action: ToastAction | null;
-  readonly variant?: 'error';
+  readonly variant?: 'done' | 'error';
   /** The znode that caused the error. Tables mark its row. */
   readonly path?: string | undefined;
 }
@@ -35,11 +35,19 @@ export function dismissToast(message: Toast | null): void {
   else if (message?.action?.isPinned) pinnedToasts.set(pinnedToasts.get().filter((each) => each !== message));
 }
 
-/** Shows a message for `forMs`. */
-export function showToast(text: string, action: ToastAction | null = null, forMs = SAID_MS): void {
-  const message = { text, action };
+function displayBriefly(message: Toast, forMs: number): void {
   displayToast(message);
   setTimeout(() => dismissToast(message), forMs);
+}
+
+/** Shows a message for `forMs`. */
+export function showToast(text: string, action: ToastAction | null = null, forMs = SAID_MS): void {
+  displayBriefly({ text, action }, forMs);
+}
+
+/** Like `showToast`, for an action that has succeeded in full. */
+export function showDoneToast(text: string, action: ToastAction | null = null, forMs = SAID_MS): void {
+  displayBriefly({ text, action, variant: 'done' }, forMs);
 }
 
 /** Shows a failure until it is closed or replaced. */

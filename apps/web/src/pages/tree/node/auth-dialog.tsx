@@ -7,7 +7,7 @@ import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dial
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
-import { showToast } from '../../../shared/ui/toast.ts';
+import { showDoneToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 
 export interface AuthDialogProps {
@@ -33,7 +33,7 @@ export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
         onSuccess: ({ identities }) => {
           changeEmitter.emit({ kind: 'reread' });
           const who = identities?.map(({ scheme: by, id }) => `${by}:${id}`).join(', ') ?? scheme;
-          showToast(t('auth.done', { who }));
+          showDoneToast(t('auth.done', { who }));
           onClose();
         },
       },

@@ -12,7 +12,7 @@ import { dialogCss } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
-import { showToast } from '../../../shared/ui/toast.ts';
+import { showDoneToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 import { FailedSheet, Sheet } from './sheet.tsx';
@@ -94,7 +94,7 @@ function Limits({ quota, canWrite }: LimitsProps) {
   const send = (limits: QuotaLimits | null) =>
     setQuota(
       { path: quota.path, limits, guard: guard.guard },
-      { onSuccess: () => showToast(t(limits === null ? 'quota.gone' : 'quota.set')) },
+      { onSuccess: () => showDoneToast(t(limits === null ? 'quota.gone' : 'quota.set')) },
     );
   const limits = limitsOf(typed);
   const isReady = canWrite && guard.isReady;

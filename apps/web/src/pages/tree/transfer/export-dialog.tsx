@@ -7,7 +7,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Select } from '../../../shared/ui/field.tsx';
-import { showToast } from '../../../shared/ui/toast.ts';
+import { showDoneToast } from '../../../shared/ui/toast.ts';
 import { useExport } from './use-export.ts';
 
 export interface ExportDialogProps extends Scope {
@@ -21,7 +21,7 @@ export function ExportDialog({ onClose, ...requested }: ExportDialogProps) {
   const t = useTransferTexts();
   const [format, setFormat] = useState<'jsonl' | 'zip'>('jsonl');
   const { start, job, fault } = useExport((saved) => {
-    showToast(t('export.done', { n: countOf(saved, 'nodes') }));
+    showDoneToast(t('export.done', { n: countOf(saved, 'nodes') }));
     if (saved.items === 0) onClose();
   });
   const title = t(isSelection(requested) ? 'export.selected' : 'export.title', {
