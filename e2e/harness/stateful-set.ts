@@ -41,12 +41,12 @@ export interface Layout {
   /** Set if all members run on one host, with client ports in a row. */
   readonly isOneHost?: true;
   /** Returns the lines of a member's zoo.cfg that name its client port and the members. */
-  linesOf(own: Pod, pods: readonly Pod[], settings: readonly string[]): string[];
+  buildConfigLines(own: Pod, pods: readonly Pod[], settings: readonly string[]): string[];
 }
 
 export const BITNAMI: Layout = {
   names: [0, 1, 2].map((n) => `${SERVICE}-${n}.${HEADLESS}.${DOMAIN}`),
-  linesOf(own, pods, settings) {
+  buildConfigLines(own, pods, settings) {
     // A dynamic configuration is the same on all members, so no member can have its own line in it.
     const isDynamic = settings.includes('reconfigEnabled=true');
     return pods.map(
@@ -93,7 +93,8 @@ export class StatefulSet {
         server: null,
       });
     }
-    for (const pod of pods) writeConfiguration(pod, [...settings, ...layout.linesOf(pod, pods, settings)]);
+    for (const pod of pods)
+      writeConfiguration(pod, [...settings, ...layout.buildConfigLines(pod, pods, settings)]);
     const set = new StatefulSet(await NetworkHost.hub(), pods, kind, layout);
     // Without this, the kernel limits the refusals of a stopped DNS server, and most queries time out instead.
     await set.#hub.shell('echo 0 > /proc/sys/net/ipv4/icmp_ratemask || true');

@@ -51,7 +51,7 @@ async function changeMembers(report: SuiteReport, members: readonly ServerKind[]
   const ports = ensemble.members.map(({ server }) => server.port);
   const options = { ports, apachePorts: ports, sessionTimeoutMs: 20_000, silenceMs: 3_000 };
   const load = new EnsembleLoad({ ...options, root: '/load', clients: 6, registers: 5 });
-  const lines = linesOf(ensemble);
+  const lines = readServerLines(ensemble);
   const change = (what: string, request: (leader: EnsembleMember) => RawReconfig): Promise<void> =>
     report.check(`${name}: ${what}`, async () => {
       await load.acknowledge(WRITES);
@@ -119,7 +119,7 @@ async function versionAt(ensemble: Ensemble): Promise<string | undefined> {
 }
 
 /** Returns the line of each server without its role, such as `server.3=127.0.0.1:quorumPort:electionPort`. */
-function linesOf(ensemble: Ensemble): Map<number, string> {
+function readServerLines(ensemble: Ensemble): Map<number, string> {
   const { dir } = ensemble.member(1).server;
   const main = readFileSync(join(dir, 'zoo.cfg'), 'utf8');
   const moved = /^dynamicConfigFile=(.*)$/m.exec(main)?.[1];

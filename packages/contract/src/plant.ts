@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { noExtraKeys, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 
-/** A znode drawn in the background of the overview. */
+/** A znode in the stream's `plant` message or in the tree outline. */
 export const plantNode = Type.Object(
   {
     path: znodePath,
@@ -13,7 +13,7 @@ export const plantNode = Type.Object(
     ]),
     /** The session that owns an ephemeral node. */
     owner: orNull(sessionName),
-    /** Number of all children, including those that are not drawn individually. */
+    /** Total number of children, including those that are not listed. */
     children: Type.Integer(),
     /** Whether an ACL forbids the dashboard to list this znode's children. */
     isClosed: Type.Boolean(),
@@ -27,9 +27,9 @@ export const plantNode = Type.Object(
 export type PlantNode = Static<typeof plantNode>;
 
 /**
- * The znodes drawn in the background of the Overview page, parents first. They are the most recently changed znodes and
- * the znodes near the root.
+ * The stream's `plant` message: recently changed znodes and those near the root, parents first. It is kept for API
+ * clients; the dashboard does not read it.
  */
 export const plantView = Type.Object({ nodes: Type.Array(plantNode), readAtMs: wallMs }, noExtraKeys);
-/** Recently changed znodes and those near the root, for the Overview page. */
+/** Recently changed znodes and those near the root, for API clients. */
 export type PlantView = Static<typeof plantView>;

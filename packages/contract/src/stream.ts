@@ -76,7 +76,7 @@ export const lookMessage = Type.Object(
     inView: Type.Optional(inView),
     /** Recipes to subscribe to. The server sends the current state of each, then every change. Default: none. */
     recipes: Type.Optional(Type.Array(followedRecipe, { maxItems: RECIPES_FOLLOWED_MAX })),
-    /** Whether to send `plant` changes: the znodes drawn in the background of the Overview page. Default: no. */
+    /** Whether to send `plant` changes, which list recently changed znodes and those near the root. Default: no. */
     plant: Type.Optional(Type.Boolean()),
     /** Whether the page shows the overview, and so needs `outline` changes (the tree summary). Default: no. */
     outline: Type.Optional(Type.Boolean()),
@@ -156,9 +156,7 @@ export const change = Type.Union([
   Type.Object({ kind: Type.Literal('health'), health: healthState }, noExtraKeys),
   /** All stored files that could not be read whole, after another one was found. */
   Type.Object({ kind: Type.Literal('fileProblems'), fileProblems: Type.Array(fileProblem) }, noExtraKeys),
-  /**
-   * The znodes drawn in the background of the Overview page. Sent to pages that draw them, at most 4 times a second.
-   */
+  /** Recently changed znodes and those near the root. Sent on request, at most 4 times a second. */
   Type.Object({ kind: Type.Literal('plant'), plant: plantView }, noExtraKeys),
   /** Current summary of the tree, for pages that show the overview; sent at most once a second. */
   Type.Object({ kind: Type.Literal('outline'), outline: outlineView }, noExtraKeys),

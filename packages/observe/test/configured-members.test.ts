@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { configuredMembers, setUpFaults } from '../src/index.ts';
 
-const linesOf = (count: number): string[] =>
+const buildServerLines = (count: number): string[] =>
   Array.from({ length: count }, (_, at) => `server.${at + 1}=zk${at + 1}:2888:3888:participant`);
-const THREE = linesOf(3).join('\n');
+const THREE = buildServerLines(3).join('\n');
 const ids = (...all: number[]) => all.map((id) => ({ id }));
 
 it('lists the configured members that are not polled under ids that no polled member has', () => {

@@ -7,7 +7,7 @@ import { STREAMS } from './java-streams.ts';
 
 const bytes = (hex: string) => new Uint8Array(Buffer.from(hex.replaceAll(' ', ''), 'hex'));
 const stream = (name: keyof typeof STREAMS) => new Uint8Array(Buffer.from(STREAMS[name], 'base64'));
-const linesOf = (name: keyof typeof STREAMS) => javaOutline(stream(name))?.text.split('\n');
+const getOutlineLines = (name: keyof typeof STREAMS) => javaOutline(stream(name))?.text.split('\n');
 
 describe('serialized Java object', () => {
   it('is shown by its values', () => {
@@ -24,7 +24,7 @@ describe('serialized Java object', () => {
   });
 
   it('shows the keys and values of a HashMap with a list in it', () => {
-    expect(linesOf('map')?.slice(4)).toEqual([
+    expect(getOutlineLines('map')?.slice(4)).toEqual([
       '  key: "host"',
       '  value: "db1"',
       '  key: "ports"',
@@ -39,11 +39,11 @@ describe('serialized Java object', () => {
   });
 
   it('reads the strings of an ArrayList as modified UTF-8', () => {
-    expect(linesOf('list')?.slice(3)).toEqual(['  "Köln"', '  "配置"', '  "😀\\u0000"']);
+    expect(getOutlineLines('list')?.slice(3)).toEqual(['  "Köln"', '  "配置"', '  "😀\\u0000"']);
   });
 
   it('shows a class with a parent, arrays, an enum and a reference to itself', () => {
-    expect(linesOf('job')?.slice(0, 11)).toEqual([
+    expect(getOutlineLines('job')?.slice(0, 11)).toEqual([
       'W$Job',
       '  id: 9007199254740993',
       '  load: 0.1',

@@ -1,7 +1,7 @@
 import { type Fault, type Right, right } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
+import { isAllowed } from '../auth/access/access-rules.ts';
 import { helpersFor, pathOf } from '../auth/access/explain.ts';
-import { isAllowed } from '../auth/access/lines.ts';
 import type { PeopleStore } from '../auth/access/people.ts';
 import { roleFor } from '../auth/access/roles.ts';
 import { matchesSchema } from '../base/matches-schema.ts';

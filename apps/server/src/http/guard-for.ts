@@ -1,5 +1,5 @@
 import type { AccessHere, GuardView, Role } from '@vivarium/contract';
-import { isAllowed, isOn, linesOf, writeLimits } from '../auth/access/lines.ts';
+import { getAccessRules, isAllowed, isOn, writeLimits } from '../auth/access/access-rules.ts';
 import { highestRole, roleGrants } from '../auth/access/roles.ts';
 import { seenFrom } from '../base/chroot.ts';
 import { type EnsembleAuthorizer, type Person, type Principal, RIGHTS } from '../base/principal.ts';
@@ -52,7 +52,7 @@ function accessHere({ may, team, name }: GuardViewDeps, principal: Principal, pe
   const current = team?.current();
   const declared = current?.ensembles.find((each) => each.name === name);
   if (current === undefined || declared === undefined) return { role: null, rights, below: [] };
-  const lines = linesOf(current, person).filter((line) => isOn(line, current, name));
+  const lines = getAccessRules(current, person).filter((line) => isOn(line, current, name));
   const role: Role | null = highestRole(lines.map((line) => line.role));
   const root = declared.chroot ?? '/';
   const below = writeLimits(lines).flatMap((top) => seenFrom(root, top));

@@ -60,7 +60,7 @@ export async function compareCopies({
         ),
         isExact,
       );
-      for (const line of linesOf(source, 'the ensemble', byOutcome, isDamaged)) print(line);
+      for (const line of formatComparison(source, 'the ensemble', byOutcome, isDamaged)) print(line);
       outcomes.push(outcomeOf(byOutcome));
     } catch (error) {
       throw error instanceof ZooKeeperError
@@ -85,7 +85,7 @@ export async function compareWithFolder(
   for (const source of sources) {
     const { znodes, isDamaged } = await readCopy(source, signal);
     const byOutcome = outcomesBetween(znodes, restored.znodes, isExact);
-    for (const line of linesOf(source, folder, byOutcome, isDamaged)) print(line);
+    for (const line of formatComparison(source, folder, byOutcome, isDamaged)) print(line);
     outcomes.push(outcomeOf(byOutcome));
   }
   return outcomes;
@@ -117,7 +117,12 @@ function verdictOf(
     : 'nothing is missing';
 }
 
-function linesOf(source: string, target: string, outcomes: ZnodesByOutcome, isDamaged: boolean): string[] {
+function formatComparison(
+  source: string,
+  target: string,
+  outcomes: ZnodesByOutcome,
+  isDamaged: boolean,
+): string[] {
   const { same, changed, missing, different, acl, counter, undeleted, unreadable, unchecked } = outcomes;
   const restore = `vivarium restore ${shellWord(source)}${isDamaged ? ' --accept-loss' : ''} --subtree PATH --connect …`;
   return [

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { CloseStack } from '@vivarium/base';
-import { authorizerForLines } from '../auth/access/lines.ts';
+import { authorizerForLines } from '../auth/access/access-rules.ts';
 import { PeopleStore } from '../auth/access/people.ts';
 import { newUrlPrinter } from '../auth/entry-url.ts';
 import { openTeamLogin, type TeamLogin } from '../auth/login/team-login.ts';

@@ -30,7 +30,7 @@ export interface Subscriber {
   /** Name of the signed-in user; missing if the page was opened with a sign-in URL from the terminal. */
   readonly person?: string | undefined;
   readonly znodes?: ShownZnodes;
-  /** Whether the page shows the drawing of the znode tree (the "plant") on the Overview. */
+  /** Whether the client has subscribed to `plant` messages. */
   seesPlant(): boolean;
   /** Whether the page shows the summary of the tree's largest subtrees (`OutlineView`). Default: false. */
   seesOutline?(): boolean;

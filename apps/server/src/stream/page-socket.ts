@@ -51,7 +51,7 @@ export interface PageSocketOptions {
   readonly seesJob: (job: JobView) => boolean;
   /** Returns a job without the parts that the user may not see. */
   readonly shownJob: (job: JobView) => JobView;
-  /** Called when the page starts to show the drawing of the znode tree (the "plant") on the Overview. */
+  /** Called when the client subscribes to `plant` messages. */
   readonly onPlant?: () => void;
   /** Called when the page starts to show the outline: the Overview's summary of the largest subtrees. */
   readonly onOutline?: () => void;

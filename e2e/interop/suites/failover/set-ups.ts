@@ -17,7 +17,7 @@ type Named = Omit<SetUp, 'ways' | 'events'>;
 export function machines(count: number, observer?: number): Layout {
   return {
     names: Array.from({ length: count }, (_, at) => `zk${at + 1}`),
-    linesOf: (own, pods) => [
+    buildConfigLines: (own, pods) => [
       `clientPort=${CLIENT_PORT}`,
       ...(own.sid === observer ? ['peerType=observer'] : []),
       ...pods.map(({ sid, name }) => `server.${sid}=${name}:2888:3888${sid === observer ? ':observer' : ''}`),
@@ -41,7 +41,8 @@ export const COMPOSE: Named = {
   name: 'compose',
   layout: {
     names: ['zoo1', 'zoo2', 'zoo3'],
-    linesOf: (_, pods) => pods.map(({ sid, name }) => `server.${sid}=${name}:2888:3888;${CLIENT_PORT}`),
+    buildConfigLines: (_, pods) =>
+      pods.map(({ sid, name }) => `server.${sid}=${name}:2888:3888;${CLIENT_PORT}`),
   },
   settings: ['initLimit=5', 'syncLimit=2'],
   hasContainers: true,
@@ -49,7 +50,7 @@ export const COMPOSE: Named = {
 const ONE_HOST: Layout = {
   ...machines(3),
   isOneHost: true,
-  linesOf: (own, pods) => [
+  buildConfigLines: (own, pods) => [
     `clientPort=${own.clientPort}`,
     ...pods.map(({ sid }) => `server.${sid}=127.0.0.1:${2887 + sid}:${3887 + sid}`),
   ],
@@ -126,14 +127,14 @@ export const COMMON_SET_UPS: readonly SetUp[] = [
   {
     ...STOCK,
     name: "Kafka's standalone",
-    layout: { names: ['kafka'], linesOf: () => [`clientPort=${CLIENT_PORT}`, 'maxClientCnxns=0'] },
+    layout: { names: ['kafka'], buildConfigLines: () => [`clientPort=${CLIENT_PORT}`, 'maxClientCnxns=0'] },
     ways: ['localhost'],
     events: ['rest', 'given member stopped'],
   },
   {
     ...COMPOSE,
     name: "Docker's standalone",
-    layout: { names: ['zoo'], linesOf: () => [`server.1=localhost:2888:3888;${CLIENT_PORT}`] },
+    layout: { names: ['zoo'], buildConfigLines: () => [`server.1=localhost:2888:3888;${CLIENT_PORT}`] },
     ways: ['published ports'],
     events: ['rest', 'given member stopped'],
   },

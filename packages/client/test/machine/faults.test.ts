@@ -106,7 +106,7 @@ describe('a stream of replies that is split at any byte', () => {
   ];
   const stream = Uint8Array.from(speech.flatMap((bytes) => [...bytes]));
 
-  function linesOf(chunks: readonly Uint8Array[]): string[] {
+  function traceChunks(chunks: readonly Uint8Array[]): string[] {
     const rig = new Rig(HOSTS);
     rig.step({ type: 'start' });
     rig.up();
@@ -117,12 +117,12 @@ describe('a stream of replies that is split at any byte', () => {
   }
 
   it('gives the same results as the whole stream', () => {
-    const whole = linesOf([stream]);
+    const whole = traceChunks([stream]);
     expect(whole.filter((line) => line.startsWith('settled'))).toHaveLength(4);
     for (let cut = 1; cut < stream.length; cut++) {
-      expect(linesOf([stream.subarray(0, cut), stream.subarray(cut)])).toEqual(whole);
+      expect(traceChunks([stream.subarray(0, cut), stream.subarray(cut)])).toEqual(whole);
     }
-    expect(linesOf([...stream].map((byte) => Uint8Array.of(byte)))).toEqual(whole);
+    expect(traceChunks([...stream].map((byte) => Uint8Array.of(byte)))).toEqual(whole);
   });
 
   it('never causes an exception or a second result, whichever byte is changed', () => {
@@ -130,7 +130,7 @@ describe('a stream of replies that is split at any byte', () => {
       for (const mask of [0x01, 0x80, 0xff]) {
         const bent = stream.slice();
         bent[at] = (bent[at] as number) ^ mask;
-        const settled = linesOf([bent]).filter((line) => line.startsWith('settled'));
+        const settled = traceChunks([bent]).filter((line) => line.startsWith('settled'));
         expect(settled.length).toBe(new Set(settled).size);
       }
     }

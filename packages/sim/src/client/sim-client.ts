@@ -12,7 +12,7 @@ import {
   ZERO_ZXID,
   type Zxid,
 } from '@vivarium/jute';
-import type { EventQueue } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/event-queue.ts';
 import { isRead, NONE, type SimCall } from '../history/call.ts';
 import type { Operation, RunHistory, SessionRecord } from '../history/history.ts';
 import type { Network } from '../links/network.ts';

@@ -8,7 +8,7 @@ import {
   type Ticket,
 } from '@vivarium/engine';
 import { ByteWriter, epochOf, FILE_HEADER_BYTES, fileHeader, LOG_MAGIC, type Zxid } from '@vivarium/jute';
-import type { EventQueue } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/event-queue.ts';
 import { writeConfiguration } from './configuration-files.ts';
 import type { DiskFaults } from './disk-faults.ts';
 import { renameTemporary, writeTemporary } from './epoch-files.ts';

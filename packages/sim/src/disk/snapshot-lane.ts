@@ -7,7 +7,7 @@ import {
   snapshotName,
 } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
-import type { EventQueue } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/event-queue.ts';
 import type { DiskFaults } from './disk-faults.ts';
 import type { SimDirectory } from './sim-directory.ts';
 import type { SimFile } from './sim-file.ts';

@@ -13,8 +13,8 @@ import {
   type SessionView,
 } from '@vivarium/engine';
 import type { SessionId, Zxid } from '@vivarium/jute';
+import type { EventQueue } from '../clock/event-queue.ts';
 import type { MachineClock } from '../clock/machine-clock.ts';
-import type { EventQueue } from '../clock/schedule.ts';
 import { withStoredConfiguration } from '../disk/configuration-files.ts';
 import type { DiskFaults } from '../disk/disk-faults.ts';
 import { settleEpochs } from '../disk/epoch-files.ts';

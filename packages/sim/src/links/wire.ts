@@ -1,4 +1,4 @@
-import type { EventQueue } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/event-queue.ts';
 import type { SimPrng } from '../prng/prng.ts';
 
 /** Callbacks for one end of a wire. */

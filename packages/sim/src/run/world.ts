@@ -1,6 +1,6 @@
 import { SimClient } from '../client/sim-client.ts';
+import { EventQueue } from '../clock/event-queue.ts';
 import { MachineClock } from '../clock/machine-clock.ts';
-import { EventQueue } from '../clock/schedule.ts';
 import { DiskFaults } from '../disk/disk-faults.ts';
 import { RunHistory } from '../history/history.ts';
 import { type HostObserver, type MemberFactory, MemberHost } from '../host/member-host.ts';

@@ -1,6 +1,6 @@
 import { ErrorCode } from '@vivarium/jute';
 import type { SimClient } from '../client/sim-client.ts';
-import type { EventQueue } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/event-queue.ts';
 import type { CreateCall, DeleteCall, OneCall, SetAclCall, SimCall } from '../history/call.ts';
 import type { Operation } from '../history/history.ts';
 import type { SimPrng } from '../prng/prng.ts';

@@ -12,7 +12,7 @@ import {
 import { describe, expect, test } from 'vitest';
 import { InvariantChecker } from '../../src/checkers/invariant-checker.ts';
 import { SentTrees } from '../../src/checkers/sent-trees.ts';
-import { EventQueue } from '../../src/clock/schedule.ts';
+import { EventQueue } from '../../src/clock/event-queue.ts';
 import { DiskFaults } from '../../src/disk/disk-faults.ts';
 import { type RecoveredDisk, recover } from '../../src/disk/recover.ts';
 import { settle } from '../../src/disk/settle.ts';

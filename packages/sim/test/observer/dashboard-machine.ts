@@ -1,5 +1,5 @@
 import type { Clock } from '@vivarium/observe';
-import type { EventQueue } from '../../src/clock/schedule.ts';
+import type { EventQueue } from '../../src/clock/event-queue.ts';
 
 /** Name of the dashboard's machine in the simulated network. */
 export const DASHBOARD = 'dashboard';

@@ -67,11 +67,12 @@ export class StatusPort {
       wire.sendWhole(1, Buffer.from(String(zxid)));
       return;
     }
-    if (request !== READ) wire.sendWhole(1, Buffer.from(`${this.#linesOf(member, request).join('\n')}\n`));
+    if (request !== READ)
+      wire.sendWhole(1, Buffer.from(`${this.#buildResponseLines(member, request).join('\n')}\n`));
     wire.close(1);
   }
 
-  #linesOf(member: SimMember, command: string): string[] {
+  #buildResponseLines(member: SimMember, command: string): string[] {
     if (!this.#setUp.whitelist.includes(command))
       return [`${command} is not executed because it is not in the whitelist.`];
     if (!this.#isOpen) return ['This ZooKeeper instance is not currently serving requests'];

@@ -24,17 +24,17 @@ export function diffLineLists(a: readonly string[], b: readonly string[]): DiffL
   let end = 0;
   while (end < a.length - start && end < b.length - start && a.at(-1 - end) === b.at(-1 - end)) end += 1;
   const middle = diffMiddle(a.slice(start, a.length - end), b.slice(start, b.length - end));
-  return linesOf('same', a.slice(0, start)).concat(middle, linesOf('same', a.slice(a.length - end)));
+  return markLines('same', a.slice(0, start)).concat(middle, markLines('same', a.slice(a.length - end)));
 }
 
 function diffMiddle(a: string[], b: string[]): DiffLine[] {
   const maxEditLength = Math.min(EDITS_MAX, COMPARISONS_MAX / (a.length + b.length));
   const changes = diffArrays(a, b, { maxEditLength });
-  if (changes === undefined) return linesOf('removed', a).concat(linesOf('added', b));
+  if (changes === undefined) return markLines('removed', a).concat(markLines('added', b));
   return changes.flatMap(({ added, removed, value }) =>
-    linesOf(added ? 'added' : removed ? 'removed' : 'same', value),
+    markLines(added ? 'added' : removed ? 'removed' : 'same', value),
   );
 }
 
-const linesOf = (kind: DiffLine['kind'], texts: readonly string[]): DiffLine[] =>
+const markLines = (kind: DiffLine['kind'], texts: readonly string[]): DiffLine[] =>
   texts.map((text) => ({ kind, text }));

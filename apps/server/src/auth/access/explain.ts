@@ -10,14 +10,14 @@ import type {
 import { isWrite, type Person, RIGHTS } from '../../base/principal.ts';
 import {
   coversPath,
+  getAccessRules,
   isAllowed,
   isLimited,
   isOn,
   lineGrants,
-  linesOf,
   matcherOf,
   writeLimits,
-} from './lines.ts';
+} from './access-rules.ts';
 import type { KnownPerson } from './people.ts';
 import { highestRole, roleFor } from './roles.ts';
 
@@ -32,7 +32,7 @@ export interface Question {
 /** Returns the steps of the access check for a person, each marked as passed or failed. */
 export function explain(team: DeclaredTeam, person: Person, question: Question): AccessStep[] {
   const { right, ensemble, path } = question;
-  const named = linesOf(team, person);
+  const named = getAccessRules(team, person);
   const onEnsemble = named.filter((line) => isOn(line, team, ensemble));
   const able = onEnsemble.filter((line) => lineGrants(line, right));
   const line =
@@ -107,7 +107,7 @@ export function helpersFor(
 }
 
 const linesOn = (team: DeclaredTeam, person: Person, ensemble: string): DeclaredAccess[] =>
-  linesOf(team, person).filter((line) => isOn(line, team, ensemble));
+  getAccessRules(team, person).filter((line) => isOn(line, team, ensemble));
 
 /** Returns a table of the person's rights on each ensemble. Ensembles on which the rights are equal share a row. */
 export function rowsOf(team: DeclaredTeam, person: Person): AccessRow[] {

@@ -134,7 +134,8 @@ export class WriteTally {
   #endWindow(): void {
     if (this.#window === null) return;
     const { filter, base } = this.#window;
-    for (const counter of this.#counters.values()) this.#lines.push(...linesOf(counter, filter, base));
+    for (const counter of this.#counters.values())
+      this.#lines.push(...buildChangeLines(counter, filter, base));
     this.#counters.clear();
     if (this.#lines.length <= LINES_MAX) return;
     const dropped = this.#lines.splice(0, LINES_MAX / 2);
@@ -142,7 +143,7 @@ export class WriteTally {
   }
 }
 
-function linesOf(counter: Counter, filter: RowFilter, base: number): ChangeLine[] {
+function buildChangeLines(counter: Counter, filter: RowFilter, base: number): ChangeLine[] {
   const { listed, lastRow, isChildrenOnly, count, created, deleted } = counter;
   const levelsUp = counter.isOneZnode ? 0 : counter.levelsUp;
   const { times, ops } = filter.rows;

@@ -1,6 +1,6 @@
 import type { AccessPage } from '@vivarium/contract';
+import { getAccessRules, isAllowed } from '../../auth/access/access-rules.ts';
 import { explainDecision, rowsOf, whoIs } from '../../auth/access/explain.ts';
-import { isAllowed, linesOf } from '../../auth/access/lines.ts';
 import type { PeopleStore } from '../../auth/access/people.ts';
 import { apiError } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Person } from '../../base/principal.ts';
@@ -52,7 +52,7 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
       return {
         who: whoIs(current, requested),
         rows: rowsOf(current, requested),
-        lines: linesOf(current, requested).map(({ to, on: ensembles, below, ...rest }) => ({
+        lines: getAccessRules(current, requested).map(({ to, on: ensembles, below, ...rest }) => ({
           ...rest,
           to: [...to],
           on: [...ensembles],

@@ -1,5 +1,5 @@
 import type { AuditQuery, AuditRecord } from '@vivarium/contract';
-import { isAllowed } from '../../auth/access/lines.ts';
+import { isAllowed } from '../../auth/access/access-rules.ts';
 import { maskPredicateFor } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';

@@ -1,5 +1,5 @@
 import type { DeclaredBackups, DeclaredEnsemble, DeclaredTeam } from '@vivarium/config';
-import { isLimited, isOn } from '../../auth/access/lines.ts';
+import { isLimited, isOn } from '../../auth/access/access-rules.ts';
 import { roleGrants } from '../../auth/access/roles.ts';
 import { seenFrom } from '../../base/chroot.ts';
 import { ALWAYS_PROTECTED } from '../../writes/guard/always-protected.ts';

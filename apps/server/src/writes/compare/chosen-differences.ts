@@ -72,7 +72,7 @@ export async function storeChosen(
     yield text([{ format: 'vivarium-znodes', version: 2, root, connection: other.connection() }]);
     let nodes = 0;
     for (const item of items)
-      for await (const { found } of linesOf(choice, item)) {
+      for await (const { found } of readExportLines(choice, item)) {
         nodes += found.length;
         for (const { path } of found)
           if (isMasked(movedPath(path, compared.path, compared.otherPath))) masked.add(path);
@@ -107,7 +107,7 @@ async function permitMasked(
 }
 
 /** Yields the export lines of one item: of the znode if it differs, of its subtree if it is missing. */
-async function* linesOf(
+async function* readExportLines(
   choice: DifferenceSelection,
   { what, path: top, detail }: JobItem,
 ): AsyncGenerator<{ found: { path: string }[] }> {

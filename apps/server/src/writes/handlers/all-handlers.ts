@@ -22,7 +22,7 @@ import { exportTree } from '../read-only/export-tree.ts';
 import { exportZip } from '../read-only/export-zip.ts';
 import { searchTree } from '../read-only/search-tree.ts';
 import { sizeTree } from '../read-only/size-tree.ts';
-import { executePlan } from '../writer/carry-out.ts';
+import { executePlan } from '../writer/execute-plan.ts';
 import { deleteAll } from './delete-all.ts';
 import { undoAll } from './undo-all.ts';
 

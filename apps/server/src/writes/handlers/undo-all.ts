@@ -11,7 +11,7 @@ import type { WriteStep } from '../plans/step.ts';
 import { storedParents } from '../undo/emptied-ancestors.ts';
 import { permitUndo } from '../undo/permit-undo.ts';
 import { rebaseSteps } from '../undo/rebase.ts';
-import { executePlan, type SparedPaths } from '../writer/carry-out.ts';
+import { executePlan, type SparedPaths } from '../writer/execute-plan.ts';
 
 /** Kinds of jobs that delete nothing. */
 const ADDING: readonly JobKind[] = ['copy', 'import', 'restore'];

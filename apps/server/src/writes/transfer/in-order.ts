@@ -1,6 +1,6 @@
 import { isWithin, parentOrNull } from '@vivarium/jute';
+import type { Slice } from './import-sink.ts';
 import type { ImportSize } from './import-size.ts';
-import type { Slice } from './intake.ts';
 
 /** A node to import, as `inOrder` yields it. `slice` is null if the file only implies that the node exists. */
 export interface OrderedNode {

@@ -1,5 +1,5 @@
 import { MalformedEscape, parseProperties } from '@vivarium/config';
-import { isPath } from './intake.ts';
+import { isPath } from './import-sink.ts';
 import type { Findings, FormatReader } from './parsed-node.ts';
 import { addValueTree, childPath } from './plain-tree.ts';
 import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';

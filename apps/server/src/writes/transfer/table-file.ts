@@ -1,4 +1,4 @@
-import { isPath } from './intake.ts';
+import { isPath } from './import-sink.ts';
 import { type Findings, type FormatReader, plainNode, type UploadChoice } from './parsed-node.ts';
 import { childPath } from './plain-tree.ts';
 import { FENCE, syntaxFault } from './syntax-fault.ts';

@@ -11,12 +11,12 @@ import {
 } from '@vivarium/contract';
 import { apiError, tooLarge } from '../../base/faults.ts';
 import { cleanText } from './clean-text.ts';
+import { detectFormat, readerFor, START_BYTES } from './detect-format.ts';
+import { ImportSink, type Slice } from './import-sink.ts';
 import { inOrder } from './in-order.ts';
-import { ImportSink, type Slice } from './intake.ts';
 import { type LegacyEncoding, NotUtf8, sampleOf } from './legacy-encoding.ts';
 import { aclOf } from './node-line.ts';
 import type { FormatReader, ParsedNode, UploadChoice } from './parsed-node.ts';
-import { detectFormat, readerFor, START_BYTES } from './recognise.ts';
 import type { UploadHead } from './upload-head.ts';
 
 const WINDOW_BYTES = 1_048_576;

@@ -3,7 +3,7 @@ import { ARCHIVE_ENTRIES_MAX, UPLOAD_BYTES_MAX, type UploadResult } from '@vivar
 import { hasCode } from '@vivarium/platform';
 import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
 import { DATA_FILE, EXPORT_COMMENT, isHiddenName, MAC_FOLDER } from './folder-layout.ts';
-import { isPath } from './intake.ts';
+import { isPath } from './import-sink.ts';
 import { type Findings, plainNode, type UploadChoice } from './parsed-node.ts';
 
 /** The `line` of findings, because an archive has no lines. */

@@ -1,5 +1,5 @@
 import { joinPath } from '@vivarium/jute';
-import { isPath } from './intake.ts';
+import { isPath } from './import-sink.ts';
 import { LineReader } from './line-reader.ts';
 import { type Findings, type FormatReader, plainNode } from './parsed-node.ts';
 

@@ -32,8 +32,8 @@ import {
 } from './evaluate-step.ts';
 import { WRITES_AT_ONCE } from './job-writes.ts';
 import { NewParents } from './new-parents.ts';
-import type { StepResults } from './outcome.ts';
 import { ReapedParents } from './reaped-parents.ts';
+import type { StepResults } from './step-results.ts';
 import { dataWrite, deleteWrite, isIrreversible } from './step-writes.ts';
 import type { TreeMaker } from './tree-maker.ts';
 import type { JobWritten } from './write-tracker.ts';

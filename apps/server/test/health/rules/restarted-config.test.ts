@@ -23,7 +23,7 @@ interface Server {
   readonly changes: StateChangeView[];
 }
 
-const linesOf = (size: number): [string, string][] =>
+const buildServerEntries = (size: number): [string, string][] =>
   Array.from({ length: size }, (_, index) => [`server.${index + 1}`, `zk${index + 1}:2888:3888`]);
 const isUp = ({ changes }: Server): boolean => changes.at(-1)?.state === 'serving';
 
@@ -45,7 +45,11 @@ class Ensemble {
       askAll: async () => ({
         replies: all()
           .filter(answers)
-          .map(({ id, size }) => ({ member: id, list: new Map(linesOf(size)), atMs: this.#nowMs })),
+          .map(({ id, size }) => ({
+            member: id,
+            list: new Map(buildServerEntries(size)),
+            atMs: this.#nowMs,
+          })),
         blind: all()
           .filter((server) => !answers(server))
           .map((server) => ({
@@ -112,7 +116,7 @@ function viewOf(server: Server): MemberView {
 }
 
 function clientOf(server: Server, timeoutMs: number): object {
-  const lines = linesOf(server.znodeSize).map((line) => line.join('='));
+  const lines = buildServerEntries(server.znodeSize).map((line) => line.join('='));
   return {
     state: { timeoutMs },
     async connect() {

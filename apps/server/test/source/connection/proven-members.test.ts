@@ -11,9 +11,9 @@ import { ProvenMembers } from '../../../src/source/connection/proven-members.ts'
 import { kindByRecord } from '../../../src/source/connection/same-ensemble.ts';
 import type { TreeObservation } from '../../../src/storage/state/tree-facts.ts';
 
-const linesOf = (...hosts: string[]): string[] =>
+const buildServerLines = (...hosts: string[]): string[] =>
   hosts.map((host, index) => `server.${index + 1}=${host}:2888:3888`);
-const config = linesOf('0.0.0.0', 'zk2', 'zk3').join('\n');
+const config = buildServerLines('0.0.0.0', 'zk2', 'zk3').join('\n');
 const LIST: MemberList = {
   config,
   members: [1, 2, 3].map((sid) => ({
@@ -74,7 +74,7 @@ const TREE: TreeObservation = {
   zxid: '0x10',
   nodes: [APP],
   isComplete: true,
-  servers: linesOf('zk1', '0.0.0.0', 'zk3'),
+  servers: buildServerLines('zk1', '0.0.0.0', 'zk3'),
   isSynced: true,
 };
 
@@ -83,7 +83,7 @@ it.each<[string, string, Partial<TreeObservation>, Partial<TreeObservation>]>([
   ['a tree that is still empty', 'member', { nodes: [] }, { nodes: [] }],
   ['staging with the same lines', 'foreign', {}, { nodes: [{ ...APP, ctimeMs: 2 }] }],
   ['only newer znodes', 'foreign', {}, { zxid: '0x20', nodes: [{ ...APP, czxid: '0x15' }] }],
-  ['a copy on other hosts', 'foreign', {}, { servers: linesOf('a', 'zk2', 'c') }],
+  ['a copy on other hosts', 'foreign', {}, { servers: buildServerLines('a', 'zk2', 'c') }],
   ['a standalone copy', 'foreign', {}, { servers: [] }],
   ['an older copy', 'foreign', {}, { zxid: '0x8' }],
   ['a tree that needs a login', 'unknown', {}, { nodes: [], isComplete: false }],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LeaderConfig } from '../../../src/source/ensemble/members/leader-config.ts';
 
-const linesOf = (length = 0): string =>
+const buildConfig = (length = 0): string =>
   Array.from({ length }, (_, index) => `server.${index + 1}=zk${index + 1}:2888:3888`).join('\n');
 
 /** A dashboard with a session at one member. */
@@ -11,7 +11,7 @@ class Reader {
   readonly #session: number;
   readonly #config = new LeaderConfig(async ({ port }) => {
     this.reads += 1;
-    return { kind: 'member', idByte: port, config: linesOf(this.#sizes[port - 1]) };
+    return { kind: 'member', idByte: port, config: buildConfig(this.#sizes[port - 1]) };
   });
 
   constructor(session: number) {
@@ -23,7 +23,7 @@ class Reader {
     this.#sizes = sizes;
     // Other lines come with a restart.
     const whereOf = (sid: number) => ({ host: 'zk', port: sid, sinceMs: sizes[sid - 1] ?? null });
-    const text = await this.#config.of(linesOf(sizes[this.#session - 1]), {
+    const text = await this.#config.of(buildConfig(sizes[this.#session - 1]), {
       epoch,
       leader: leader === null ? null : whereOf(leader),
       followers: sizes.flatMap((size, index) =>

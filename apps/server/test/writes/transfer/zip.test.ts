@@ -6,7 +6,8 @@ import { read, refusal } from './read-upload.ts';
 const named = { name: 'books.zip' };
 const files = (...names: string[]): Packed[] =>
   names.map((name) => ({ name, content: /[/\\]$/.test(name) ? '' : 'x' }));
-const linesOf = async (entries: readonly Packed[]) => [...(await read(zip(entries), named)).lines].sort();
+const readZipLines = async (entries: readonly Packed[]) =>
+  [...(await read(zip(entries), named)).lines].sort();
 
 describe('a ZIP archive', () => {
   it('gives a znode for each file and folder, and zknode.data to its folder', async () => {
@@ -15,7 +16,7 @@ describe('a ZIP archive', () => {
       { name: 'empty.txt' },
       { name: 'windows.txt', content: '\ufeffa\r\n' },
     ];
-    expect(await linesOf(entries)).toEqual([
+    expect(await readZipLines(entries)).toEqual([
       '/books = x',
       '/books/empty.txt = ',
       '/books/lang = x',
@@ -35,7 +36,7 @@ describe('a ZIP archive', () => {
     ['as conf', files('conf/solrconfig.xml', 'conf/lang/en.txt')],
     ['with conf inside', files('books/conf/solrconfig.xml', 'books/conf/lang/en.txt', 'books/README')],
   ])('gives the same znodes if it is packed %s', async (_, entries) => {
-    expect(await linesOf(entries)).toEqual([
+    expect(await readZipLines(entries)).toEqual([
       '/books',
       '/books/lang',
       '/books/lang/en.txt = x',

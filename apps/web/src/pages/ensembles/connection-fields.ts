@@ -92,8 +92,8 @@ export function bodyOf(fields: ConnectionFields): AddEnsembleBody {
 
 function optionsOf(fields: ConnectionFields): ConnectionOptions {
   const { probe, tap, adminPort, isKerberos, principal, keytab, ticketCache, servicePrincipal } = fields;
-  const serverLog = linesOf(fields.serverLog);
-  const zookeeperAudit = linesOf(fields.zookeeperAudit);
+  const serverLog = splitNonEmptyLines(fields.serverLog);
+  const zookeeperAudit = splitNonEmptyLines(fields.zookeeperAudit);
   const options: ConnectionOptions = { probe, tap };
   if (!fields.backgroundReads) options.backgroundReads = false;
   if (fields.trustFoundMembers) options.trustFoundMembers = true;
@@ -127,7 +127,7 @@ function filledIn<Texts extends Record<string, string>>(texts: Texts): Partial<T
   return Object.fromEntries(entries.filter(([, text]) => text !== ''));
 }
 
-function linesOf(text: string): string[] {
+function splitNonEmptyLines(text: string): string[] {
   return text
     .split('\n')
     .map((line) => line.trim())

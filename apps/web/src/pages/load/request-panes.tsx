@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import { hostOf, type LoadView } from '@vivarium/contract';
-import { UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
+import { UnansweredCommands } from '../../shared/four-letter/unanswered-commands.tsx';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked-commands.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatTime } from '../../shared/i18n/format.ts';

@@ -1,7 +1,7 @@
 import type { BlastRadius, Fault } from '@vivarium/contract';
 import { RefreshCw } from 'lucide-react';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
-import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
+import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/unanswered-commands.tsx';
 import { formatCount, formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useCapability } from '../../shared/stores/capabilities.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';

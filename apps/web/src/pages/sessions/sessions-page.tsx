@@ -4,8 +4,8 @@ import { readSessionSearch, type SessionPage, type SessionSearch } from '@vivari
 import { useEffect, useRef, useState } from 'react';
 import { blastQuery } from '../../shared/api/sessions.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
-import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
 import { ReadAt } from '../../shared/four-letter/read-at.tsx';
+import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/unanswered-commands.tsx';
 import { isBlocked } from '../../shared/four-letter/use-blocked-commands.ts';
 import { faultOf } from '../../shared/http/fault.ts';
 import { formatTime } from '../../shared/i18n/format.ts';

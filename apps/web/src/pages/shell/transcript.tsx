@@ -8,7 +8,7 @@ import {
 } from '@vivarium/contract';
 import { Copy, CornerUpLeft, Eye } from 'lucide-react';
 import { memo, type ReactNode } from 'react';
-import { UnansweredCommands } from '../../shared/four-letter/blind-list.tsx';
+import { UnansweredCommands } from '../../shared/four-letter/unanswered-commands.tsx';
 import { ImpactNote } from '../../shared/impact/impact.tsx';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';

@@ -30,7 +30,7 @@ export function chartsOf(
   );
   return recorded.map((kind) => ({
     kind,
-    lines: linesOf(page, kind, isAggregated),
+    lines: buildChartLines(page, kind, isAggregated),
     limit: kind.rule === undefined ? limitOf(page, kind) : (thresholds[kind.rule] ?? null),
   }));
 }
@@ -38,10 +38,14 @@ export function chartsOf(
 /** Returns the chart of one metric, with one line for all members of `page`. */
 export function chartOf(page: SeriesPage, name: ChartName): MetricChartData {
   const kind = CHARTS.find((each) => each.name === name) as ChartKind;
-  return { kind, lines: linesOf(page, kind, true), limit: limitOf(page, kind) };
+  return { kind, lines: buildChartLines(page, kind, true), limit: limitOf(page, kind) };
 }
 
-function linesOf({ members }: SeriesPage, kind: ChartKind, isAggregated: boolean): readonly ChartLine[] {
+function buildChartLines(
+  { members }: SeriesPage,
+  kind: ChartKind,
+  isAggregated: boolean,
+): readonly ChartLine[] {
   const { name, isShared } = kind;
   if (isShared !== true && !isAggregated)
     return members.map((member) => ({

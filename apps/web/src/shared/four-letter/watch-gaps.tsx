@@ -1,8 +1,8 @@
 import type { BlindSpot, ZnodeSessions } from '@vivarium/contract';
 import { SessionName } from '../ui/links.tsx';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
-import { UnansweredCommands } from './blind-list.tsx';
 import { useFourLetterTexts } from './en.ts';
+import { UnansweredCommands } from './unanswered-commands.tsx';
 import { isBlocked } from './use-blocked-commands.ts';
 
 /** Whether the members have reported every watch with its kind, so that an empty list means that nobody watches. */

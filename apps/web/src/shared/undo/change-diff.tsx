@@ -70,7 +70,7 @@ export function ChangeDiff({ id, path, isReversed = false, isCompact = false, ch
       )}
       <FaultNote fault={fault} />
       {data?.before || data?.after ? <DataDiff {...sides(data.before ?? '', data.after ?? '')} /> : null}
-      {acl === null ? null : <Diff {...sides(linesOf(acl.before), linesOf(acl.after ?? []))} />}
+      {acl === null ? null : <Diff {...sides(formatAcl(acl.before), formatAcl(acl.after ?? []))} />}
       {children?.(data, revealed !== undefined)}
     </div>
   );
@@ -94,4 +94,4 @@ function noteOn({
   return data.after === null ? 'null' : data.after === '' ? 'empty' : null;
 }
 
-const linesOf = (acl: readonly AclView[]): string => acl.map((entry) => aclText([entry])).join('\n');
+const formatAcl = (acl: readonly AclView[]): string => acl.map((entry) => aclText([entry])).join('\n');

@@ -1,5 +1,5 @@
 import type { Fault, Right } from '@vivarium/contract';
-import { oneOf, path, searchValidator, text } from './parameters.ts';
+import { oneOf, path, searchValidator, text } from './search-validator.ts';
 
 const RIGHTS: readonly Right[] = [
   'view',

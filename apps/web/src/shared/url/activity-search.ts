@@ -1,5 +1,5 @@
 import type { ActivityKind } from '@vivarium/contract';
-import { matching, oneOf, pathBelowRoot, rangeEnd, searchValidator, text } from './parameters.ts';
+import { matching, oneOf, pathBelowRoot, rangeEnd, searchValidator, text } from './search-validator.ts';
 
 export const ACTIVITY_KINDS = [
   'writes',

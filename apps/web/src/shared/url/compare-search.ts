@@ -1,4 +1,4 @@
-import { searchValidator, text } from './parameters.ts';
+import { searchValidator, text } from './search-validator.ts';
 
 /** URL parameters of the Compare page. */
 export const validateCompareSearch = searchValidator({

@@ -1,4 +1,4 @@
-import { epochMs, oneOf, rangeEnd, searchValidator } from './parameters.ts';
+import { epochMs, oneOf, rangeEnd, searchValidator } from './search-validator.ts';
 
 /** Time ranges that end now. */
 export const METRIC_RANGES = ['1h', '6h', '24h', '7d', '90d'] as const;

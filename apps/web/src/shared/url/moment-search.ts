@@ -1,5 +1,5 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import { matching } from './parameters.ts';
+import { matching } from './search-validator.ts';
 
 const MOMENT =
   /^(0x[0-9a-f]{1,16}|\d{1,15}|\d{4}-\d{2}-\d{2}T[0-9:.]{5,12}(Z|[+-]\d{2}:\d{2})|backup:[^\W_][\w.-]{0,79})$/;

@@ -1,6 +1,6 @@
 import { RECIPE_KINDS, WORDS } from '@vivarium/contract';
 import { moment } from './moment-search.ts';
-import { matching, oneOf, path, searchValidator, text } from './parameters.ts';
+import { matching, oneOf, path, searchValidator, text } from './search-validator.ts';
 
 const integer = matching(/^\d{1,9}$/);
 const decimal = matching(/^-?\d{1,9}(\.\d{1,3})?$/);

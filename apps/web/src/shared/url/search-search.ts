@@ -1,5 +1,5 @@
 import { moment } from './moment-search.ts';
-import { flag, matching, oneOf, pathBelowRoot, searchValidator } from './parameters.ts';
+import { flag, matching, oneOf, pathBelowRoot, searchValidator } from './search-validator.ts';
 
 /** URL parameters of the Search page. */
 export const validateSearchSearch = searchValidator({

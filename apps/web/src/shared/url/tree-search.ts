@@ -8,7 +8,7 @@ import {
   pathBelowRoot,
   searchValidator,
   text,
-} from './parameters.ts';
+} from './search-validator.ts';
 
 export const TABS = ['data', 'children', 'stat', 'acl', 'history', 'watches', 'quota'] as const;
 export type Tab = (typeof TABS)[number];

@@ -112,7 +112,10 @@ export const SCENES: readonly Scene[] = [
   },
   {
     name: 'standalone',
-    ...inNamespaces({ ...VMS, layout: { names: ['zk1'], linesOf: () => [`clientPort=${CLIENT_PORT}`] } }),
+    ...inNamespaces({
+      ...VMS,
+      layout: { names: ['zk1'], buildConfigLines: () => [`clientPort=${CLIENT_PORT}`] },
+    }),
     incidents: ['all restarted'],
   },
 ];

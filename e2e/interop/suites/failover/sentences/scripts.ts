@@ -52,7 +52,7 @@ export const SCRIPTED_SCENES: readonly ScriptedScene[] = [
     name: 'scaled standalone',
     deployment: {
       ...VMS,
-      layout: { ...BITNAMI, linesOf: () => [`clientPort=${CLIENT_PORT}`] },
+      layout: { ...BITNAMI, buildConfigLines: () => [`clientPort=${CLIENT_PORT}`] },
       isIdle: true,
     },
     way: 'headless name',

@@ -1,8 +1,8 @@
 import { bytes, count, type FindingText, plural, span } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import { limitsEn } from './limits-en.ts';
-import { truncatedNames } from './listing.ts';
 import type { Cuts } from './repeated-disconnects.ts';
+import { truncatedNames } from './truncated-names.ts';
 
 export interface ClientHost {
   readonly host: string;

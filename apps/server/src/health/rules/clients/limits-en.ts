@@ -1,6 +1,6 @@
 import { bytes, count, type FindingText, plural, span } from '@vivarium/base';
-import { truncatedNames } from './listing.ts';
 import type { RefusalCounterName } from './refusal-counters.ts';
+import { truncatedNames } from './truncated-names.ts';
 
 export type LimitText = Pick<FindingText, 'text' | 'consequence' | 'fix'>;
 

@@ -1,7 +1,7 @@
 import { bytes, count, span } from '@vivarium/base';
 import type { LimitText, limitsEn } from './limits-en.ts';
-import { truncatedNames } from './listing.ts';
 import type { RefusalCounterName } from './refusal-counters.ts';
+import { truncatedNames } from './truncated-names.ts';
 
 const MEANINGS: Record<RefusalCounterName, LimitText> = {
   ensemble_auth_fail: {

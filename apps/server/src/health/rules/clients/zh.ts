@@ -2,7 +2,7 @@ import { bytes, count, span } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import type { en } from './en.ts';
 import { limitsZh } from './limits-zh.ts';
-import { truncatedNames } from './listing.ts';
+import { truncatedNames } from './truncated-names.ts';
 
 const who = (v: { host: string; processes: readonly LocalText[] }): string =>
   `位于 ${v.host} 的${v.processes.length === 0 ? '客户端' : ` ${truncatedNames(v.processes, 'zh')} `}`;

@@ -1,7 +1,7 @@
 import { bytes, count, type FindingText, plural, span } from '@vivarium/base';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
-import { truncatedNames } from '../clients/listing.ts';
+import { truncatedNames } from '../clients/truncated-names.ts';
 
 /** The member's name or else its log, the log, and the entry. */
 export type LogLocation = Readonly<Record<'name' | 'path' | 'line', string>> & {

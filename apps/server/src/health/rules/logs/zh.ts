@@ -1,6 +1,6 @@
 import { bytes, count, type FindingText, span } from '@vivarium/base';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
-import { truncatedNames } from '../clients/listing.ts';
+import { truncatedNames } from '../clients/truncated-names.ts';
 import type { en, LogLocation, Warning } from './en.ts';
 
 const out = ({ isOutage }: LogLocation): string =>

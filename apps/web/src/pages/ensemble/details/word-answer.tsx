@@ -3,8 +3,8 @@ import { COSTLY_WORDS, type MemberView, WORDS, type Word, type WordView } from '
 import { Copy, RefreshCw } from 'lucide-react';
 import { useState } from 'react';
 import { wordQuery } from '../../../shared/api/members.ts';
-import { UnansweredCommands } from '../../../shared/four-letter/blind-list.tsx';
 import { useFourLetterTexts } from '../../../shared/four-letter/en.ts';
+import { UnansweredCommands } from '../../../shared/four-letter/unanswered-commands.tsx';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useServerNowMs } from '../../../shared/stores/clock.ts';

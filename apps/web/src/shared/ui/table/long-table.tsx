@@ -1,7 +1,7 @@
 import { type Ref, useEffect, useImperativeHandle, useRef, useSyncExternalStore } from 'react';
 import { useIsPhone } from '../use-is-phone.ts';
 import { useRowWindow } from '../use-row-window.ts';
-import { linesOf } from './table.tsx';
+import { indexLines } from './table.tsx';
 import { TableFrame, TableStates } from './table-frame.tsx';
 import { isGridOf, TableLine, type TableLineProps, type TableView } from './table-line.tsx';
 import type { CommonProps, Lines } from './types.ts';
@@ -47,7 +47,7 @@ export function LongTable<Row>(props: LongTableProps<Row>) {
   const local = rows === undefined || 'onRange' in rows ? [] : rows;
   const model = useTableModel(props, local);
   const hold = usePointerHold(model.entries);
-  const lines: Lines<Row> = paged ? pagedLines(paged, props.rowKey) : linesOf(hold.rows);
+  const lines: Lines<Row> = paged ? pagedLines(paged, props.rowKey) : indexLines(hold.rows);
   return (
     <TableStates
       props={props}

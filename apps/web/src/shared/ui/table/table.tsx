@@ -22,7 +22,7 @@ export interface TableProps<Row> extends CommonProps<Row> {
   readonly details?: (row: Row) => ReactNode;
 }
 
-export function linesOf<Row>(lines: readonly CursorLine<Row>[]): Lines<Row> {
+export function indexLines<Row>(lines: readonly CursorLine<Row>[]): Lines<Row> {
   return {
     count: lines.length,
     at: (index) => lines[index],
@@ -50,7 +50,7 @@ export function Table<Row>(props: TableProps<Row>) {
     return [...(head ? [{ key: `\0head ${key}`, band: head }] : []), ...entries, ...last];
   });
   const lines = sections.flat();
-  const cursor = useCursor(props, linesOf(lines));
+  const cursor = useCursor(props, indexLines(lines));
   const view: TableView<Row> = { props, model, cursor, isGrid: isGridOf(props) };
   const box = useRef<HTMLDivElement>(null);
   let at = 0;

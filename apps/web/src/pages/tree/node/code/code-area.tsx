@@ -167,7 +167,7 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
   useLayoutEffect(() => {
     lastText.current = latest.current.text;
     const { extension, flush } = passingOn(latest, lastText);
-    const doc = linesOf(lastText.current, lineBreak);
+    const doc = createDocument(lastText.current, lineBreak);
     const state = EditorState.create({
       doc,
       extensions: [
@@ -216,7 +216,7 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
     if (editor === null) return;
     if (received.current !== text && lastText.current !== text) {
       lastText.current = text;
-      const changes = changeTo(editor.state.doc, linesOf(text, lineBreak));
+      const changes = changeTo(editor.state.doc, createDocument(text, lineBreak));
       editor.dispatch({ changes, annotations: RECEIVED.of(true) });
     }
     received.current = text;
@@ -291,7 +291,7 @@ function takeOver(editor: EditorView, { anchor, head }: Caret): void {
   editor.focus();
 }
 
-const linesOf = (text: string, lineBreak: string): Text => Text.of(text.split(lineBreak));
+const createDocument = (text: string, lineBreak: string): Text => Text.of(text.split(lineBreak));
 
 /** Returns the change that leaves the equal ends of two texts alone, so that folds and the scroll position stay. */
 function changeTo(old: Text, next: Text) {

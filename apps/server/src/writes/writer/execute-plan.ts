@@ -19,8 +19,8 @@ import { auditUnmasking } from '../plans/unmasking.ts';
 import { UndoFull, type UndoLedger } from '../undo/undo-ledger.ts';
 import { stepsToCache } from './checked-nodes.ts';
 import { changedObstacle, type Obstacle } from './evaluate-step.ts';
-import { StepResults } from './outcome.ts';
 import { STEPS_MAX, StepBatch } from './step-batch.ts';
+import { StepResults } from './step-results.ts';
 import { StepRunner } from './step-runner.ts';
 import { TreeMaker } from './tree-maker.ts';
 

@@ -1,6 +1,6 @@
 import { type Right, right } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { authorizerForLines } from '../../../src/auth/access/lines.ts';
+import { authorizerForLines } from '../../../src/auth/access/access-rules.ts';
 import { declared, line, signedIn, TestSettings } from './team.ts';
 
 const RIGHTS = right.anyOf.map((each) => each.const);

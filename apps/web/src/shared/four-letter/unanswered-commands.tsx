@@ -3,9 +3,9 @@ import { useExplainReason } from '../i18n/language.ts';
 import { useMemberName, useShortenNames } from '../stores/member-names.ts';
 import { StatusIcon } from '../ui/status.tsx';
 import { VisibilityLink } from '../ui/visibility-link.tsx';
-import css from './blind-list.module.css';
 import { useFourLetterTexts } from './en.ts';
 import { joinBlind } from './join-blind.ts';
+import css from './unanswered-commands.module.css';
 import { isBlocked, useIsWithheld } from './use-blocked-commands.ts';
 
 interface UnansweredCommandsProps {

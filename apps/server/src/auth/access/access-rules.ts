@@ -22,7 +22,7 @@ function lowerCase(name: string): string {
 }
 
 /** Returns the access rules that name a person or one of their groups. */
-export function linesOf({ access }: DeclaredTeam, person: Person): DeclaredAccess[] {
+export function getAccessRules({ access }: DeclaredTeam, person: Person): DeclaredAccess[] {
   const matches = matcherOf(person);
   return access.filter(({ to }) => to.some(matches));
 }
@@ -96,7 +96,7 @@ export function isAllowed(
   ensemble: string | null,
   path: string | undefined,
 ): boolean {
-  return linesOf(team, person).some(
+  return getAccessRules(team, person).some(
     (line) =>
       lineGrants(line, right) && isOn(line, team, ensemble) && coversPath(line, team, right, ensemble, path),
   );
