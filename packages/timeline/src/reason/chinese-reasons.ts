@@ -77,7 +77,7 @@ export const zhReasons: ReasonTexts = {
   memberStopped: () => '该成员当前未运行',
   memberNotPolled: () => 'Vivarium 没有它的可用地址',
   membersUnknown: () => '成员列表未知，可能还有成员未被查询',
-  watchesIncomplete: () => 'wchc 不列出子节点 watch，也不标明哪些 watch 是递归的：实际会通知的会话可能更多',
+  watchesIncomplete: () => '列表不含子节点 watch，也不标明哪些 watch 是递归的：实际会通知的会话可能更多',
   serverIdKnown: () => '已得知它的 server id',
 
   statusBlocked: () => '任何成员的 4lw.commands.whitelist 中都没有 srvr',

@@ -97,7 +97,7 @@ const PLAIN: Omit<ReasonTexts, ClearCode | keyof typeof PREFIXES> = {
   memberNotPolled: () => 'Vivarium has no working address for it',
   memberStopped: () => 'the member is not running',
   watchesIncomplete: () =>
-    'wchc omits child watches and does not mark recursive ones, so more sessions may be notified',
+    'child watches are not listed and recursive ones are not marked, so more sessions may be notified',
   serverIdKnown: () => 'its server ID has been identified',
 
   noConfiguration: () => 'the servers report no configuration: they are standalone or not responding yet',

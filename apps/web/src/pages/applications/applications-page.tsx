@@ -38,7 +38,9 @@ export function ApplicationsPage() {
       applications={listed}
       error={error}
       isPartial={isPartial}
-      preview={(id) => <Preview key={id} id={id} search={search} />}
+      preview={(id) => (
+        <Preview key={id} id={id} shown={listed.find((each) => each.id === id)} search={search} />
+      )}
     />
   );
 }
@@ -62,7 +64,7 @@ function useApplication(id: string) {
   return { of, details, error, problems, level, go };
 }
 
-function Preview({ id, search }: Pick<ApplicationProps, 'id' | 'search'>) {
+function Preview({ id, shown, search }: Omit<ApplicationProps, 'isPartial'>) {
   const { of, details, error, level, go } = useApplication(id);
   return (
     <>
@@ -70,7 +72,7 @@ function Preview({ id, search }: Pick<ApplicationProps, 'id' | 'search'>) {
       {details === undefined ? null : (
         <LevelContext value={level}>
           {of.at === null ? <AgedNote readAtMs={details.readAtMs} /> : null}
-          <Notes details={details} isProbable={false} />
+          <Notes details={details} isProbable={shown?.certainty === 'probable'} />
           <Tables {...{ of, details, search, go }} />
         </LevelContext>
       )}

@@ -45,7 +45,8 @@ export function Heading({ details, problems, hasFailed }: HeadingProps) {
   const openClaim = worst?.level === 'advice' ? null : isPending ? 'pending' : 'problem';
   const key = worst && claim === 'muted' ? openClaim : claim;
   const first = key && tApplications(`claim.${key}`, { name: local(details.name), n: problems.length });
-  const titles = problems.map(({ text }) => local(text));
+  // After "Last known state:", the summary must not be empty.
+  const titles = claim === 'stale' ? [] : problems.map(({ text }) => local(text));
   const summary = withoutRepeats(local(details.summary), titles);
   return (
     <div className="heading">

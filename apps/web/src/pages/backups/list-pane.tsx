@@ -26,7 +26,8 @@ interface TableProps {
 export function ListPane({ start, ...table }: TableProps & { readonly start: ReactNode }) {
   const t = useBackupTexts();
   const tCommon = useTranslate();
-  const { backups, storeProblem } = table.view;
+  const { backups, storeProblem, leftOut } = table.view;
+  const isListWhole = storeProblem === null && leftOut === undefined;
   const totals = t('totals', {
     n: backups.length,
     verified: backups.filter(({ state }) => state === 'verified').length,
@@ -40,7 +41,7 @@ export function ListPane({ start, ...table }: TableProps & { readonly start: Rea
       {backups.length > 0 ? (
         <BackupTable {...table} />
       ) : (
-        <EmptyState title={t(storeProblem === null ? 'head.none' : 'empty.unknown')} action={start}>
+        <EmptyState title={t(isListWhole ? 'head.none' : 'empty.unknown')} action={start}>
           {t('empty')}
         </EmptyState>
       )}

@@ -81,7 +81,7 @@ export function useEnsembleColumns(
   const alerts = (card: EnsembleCard) =>
     card.alerts.length > 0 && (
       <a href={`${addressOf(card)}/health`} aria-label={t('alertCount', { n: card.alerts.length })}>
-        <Status level="soon">{card.alerts.length}</Status>
+        <Status level={levelOf(card) === 'now' ? 'now' : 'soon'}>{card.alerts.length}</Status>
       </a>
     );
   return [

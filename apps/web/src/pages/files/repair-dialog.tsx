@@ -98,7 +98,7 @@ function Losses({ plan: { summary, changes, lost, lostCount, unreadable } }: { r
                 <span className="mono">{zxid}</span>
                 <strong>{op}</strong>
                 <span className="label">{local(why)}</span>
-                <time className={`mono $"label"`}>{formatTimestamp(atMs)}</time>
+                <time className="mono label">{formatTimestamp(atMs)}</time>
                 {paths.map((path) => (
                   <p key={path} className="mono" title={escapeInvisible(path)}>
                     <WrappingPath path={path} charsMax={64} />

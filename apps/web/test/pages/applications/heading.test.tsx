@@ -3,7 +3,7 @@ import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { Heading } from '../../../src/pages/applications/heading.tsx';
 import { shownProblems } from '../../../src/pages/applications/shown-problems.ts';
-import { details, finding } from './samples.ts';
+import { details, finding, text } from './samples.ts';
 
 vi.mock('../../../src/shared/url/past-moment.ts', () => ({ usePastMoment: () => null }));
 vi.mock('../../../src/pages/applications/use-is-outdated.ts', () => ({ useIsOutdated: () => false }));
@@ -21,4 +21,10 @@ it.each([
   const shown = details({ units: null });
   render(<Heading details={shown} problems={shownProblems(shown, findings)} hasFailed={hasFailed} />);
   expect(screen.getByRole('heading').textContent).toBe(start + shown.summary.en);
+});
+
+it('keeps the last known state even if a problem says the same', () => {
+  const shown = details({ summary: text('No node is live.') });
+  render(<Heading details={shown} problems={shownProblems(shown, [finding('No node is live')])} hasFailed />);
+  expect(screen.getByRole('heading').textContent).toMatch(/Last known state: No node is live\.$/);
 });
