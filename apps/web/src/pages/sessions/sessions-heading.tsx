@@ -15,24 +15,43 @@ export interface SessionsHeadingProps {
 export function SessionsHeading({ list, tools }: SessionsHeadingProps) {
   const t = useSessionTexts();
   const between = useTranslate()('between.sentences');
-  const sentences = list === null ? [] : sentencesOf(list, t);
-  return <PageHeading answer={sentences.length === 0 ? undefined : sentences.join(between)} tools={tools} />;
+  const dangers = list === null ? [] : listDangers(list, t);
+  const total = list === null || dangers.length > 0 ? undefined : describeTotal(list, t);
+  const own = total === undefined ? 0 : (list?.counts.own ?? 0);
+  return (
+    <PageHeading
+      answer={dangers.length > 0 ? dangers.join(between) : total}
+      tools={
+        <>
+          {own === 0 ? null : <span className="label unseen-on-phone">{t('heading.own', { n: own })} ·</span>}
+          {tools}
+        </>
+      }
+    />
+  );
 }
 
-function sentencesOf(list: SessionPage, t: SessionTranslate): string[] {
-  const { all: n, late, disconnected = 0, hosts } = list.counts;
-  if (list.owners?.state === 'current' && isOfOwners(list)) {
-    if (!list.owners.isPartial) return [t('heading.owners', { n })];
-    return n === 0 ? [] : [t('heading.ownersAtLeast', { n })];
-  }
+const countsOwners = (list: SessionPage): boolean => list.owners?.state === 'current' && isOfOwners(list);
+
+function listDangers(list: SessionPage, t: SessionTranslate): string[] {
   // Sessions do not expire while there is no leader.
-  if (!list.timeoutsCount) return [];
+  if (countsOwners(list) || !list.timeoutsCount) return [];
+  const { late, disconnected = 0 } = list.counts;
   const sentences: string[] = [];
   if (disconnected > 0) sentences.push(t('heading.disconnected', { n: disconnected }));
   if (late > disconnected && list.blind.every(({ word }) => word !== 'cons'))
     sentences.push(t('heading.late', { n: late - disconnected }));
-  if (sentences.length > 0) return sentences;
+  return sentences;
+}
+
+function describeTotal(list: SessionPage, t: SessionTranslate): string | undefined {
+  const { all: n, hosts } = list.counts;
+  if (countsOwners(list)) {
+    if (!list.owners?.isPartial) return t('heading.owners', { n });
+    return n === 0 ? undefined : t('heading.ownersAtLeast', { n });
+  }
+  if (!list.timeoutsCount) return undefined;
   const count = hosts === 0 ? t('caption', { n }) : t('heading.hosts', { n, hosts });
-  if (isWhole(list)) return [count];
-  return n === 0 ? [] : [t('heading.atLeast', { count })];
+  if (isWhole(list)) return count;
+  return n === 0 ? undefined : t('heading.atLeast', { count });
 }

@@ -76,12 +76,7 @@ export function SessionsPage() {
     <>
       <SessionsHeading
         list={list === undefined || list.isLastKnown ? null : list}
-        tools={
-          <>
-            <OwnCount list={list} />
-            <ReadAt atMs={list?.readAtMs} onAgain={() => void sessions.refetch()} />
-          </>
-        }
+        tools={<ReadAt atMs={list?.readAtMs} onAgain={() => void sessions.refetch()} />}
       />
       <ListPage current={search.id} onClose={back} search={field}>
         <Pane title={t('title')} head={null}>
@@ -168,13 +163,6 @@ export function SessionsPage() {
       ) : null}
     </>
   );
-}
-
-/** Says how many sessions are Vivarium's, unless the heading counts only those in danger. */
-function OwnCount({ list }: { readonly list: SessionPage | undefined }) {
-  const t = useSessionTexts();
-  if (!list?.counts.own || list.counts.late > 0) return null;
-  return <span className="label unseen-on-phone">{t('heading.own', { n: list.counts.own })} ·</span>;
 }
 
 /** Says why a search found nothing. It claims an end or an absence only if the list is complete. */

@@ -44,3 +44,15 @@ it.each([
 ])('says nothing about the other sessions, given %j and the gaps %j', (inDanger, blind, heading) => {
   expect(headingOf(5, blind, inDanger)).toBe(heading);
 });
+
+it.each([
+  [{}, [], true],
+  [{ late: 1 }, [{ member: 2, word: 'cons' }], true],
+  [{ late: 1 }, [], false],
+])(
+  'mentions its own sessions only beside a total, given %j and the gaps %j',
+  (inDanger, blind, isMentioned) => {
+    headingOf(5, blind, inDanger);
+    expect(screen.queryByText(/Includes 1 of Vivarium’s own/) !== null).toBe(isMentioned);
+  },
+);
