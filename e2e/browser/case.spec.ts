@@ -15,7 +15,7 @@ test('the overview shows znodes created by other clients and links to the tree @
   const members = page.getByRole('table').filter({ hasText: 'Clients' });
   await expect(members.getByRole('link').first()).toBeVisible();
   const overhang = await members.evaluate((table) => {
-    const name = table.querySelector('a .mono') as HTMLElement;
+    const name = table.querySelector('tbody a') as HTMLElement;
     name.style.width = '20em';
     const right = (table.parentElement as HTMLElement).getBoundingClientRect().right;
     const beyond = table.getBoundingClientRect().right - right;

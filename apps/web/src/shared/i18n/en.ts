@@ -152,7 +152,7 @@ export const en = {
   'kind.ttl-sequential': 'Persistent sequential with TTL',
 
   'member.noMode': 'Mode: unknown',
-  'member.age': ({ s }) => `responded ${s} s ago`,
+  'member.age': ({ s }) => `last responded ${s} s ago`,
   'member.ageNow': 'responded just now',
   'member.never': 'has not responded yet',
 
