@@ -97,12 +97,12 @@ test('the page is live again after the network has silently dropped all its conn
     await vivarium.open(page, '/favicon.svg');
     await page.goto(`http://${network.address}${treeUrl('/silent')}`);
     await expect(page.locator('.cm-content')).toHaveText('before');
-    await expect(page.getByText('live', { exact: true })).toBeVisible();
+    await expect(page.getByText('Live', { exact: true })).toBeVisible();
     for (const socket of sockets) socket.removeAllListeners('data').removeAllListeners('end');
     await other.setData('/silent', 'after');
     // Chromium itself gives the socket up only after 75 s.
     await expect(page.locator('.cm-content')).toHaveText('after', { timeout: 60_000 });
-    await expect(page.getByText('live', { exact: true })).toBeVisible();
+    await expect(page.getByText('Live', { exact: true })).toBeVisible();
   } finally {
     await network.close();
   }
@@ -123,7 +123,7 @@ test('the page connects again by itself after a busy server did not answer in ti
   };
   await page.route('**/api/c/local/ticket', refuse, { times: 1 });
   await vivarium.open(page, treeUrl('/patient'));
-  await expect(page.getByText('live', { exact: true })).toBeVisible();
+  await expect(page.getByText('Live', { exact: true })).toBeVisible();
   expect(refused).toBe(1);
   await expect(page.getByRole('alert')).toHaveCount(0);
 });

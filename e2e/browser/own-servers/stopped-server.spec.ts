@@ -7,13 +7,13 @@ test('the page shows a server that stops answering as stale, and as live when it
   const vivarium = await Vivarium.start('--members', '1');
   try {
     await vivarium.open(page);
-    await expect(page.getByText('live', { exact: true })).toBeVisible();
+    await expect(page.getByText('Live', { exact: true })).toBeVisible();
     vivarium.process.kill('SIGSTOP');
     await expect(
       page.getByRole('alert').filter({ hasText: /Updates are delayed.* \d+ s ago/ }),
     ).toBeVisible();
     vivarium.process.kill('SIGCONT');
-    await expect(page.getByText('live', { exact: true })).toBeVisible();
+    await expect(page.getByText('Live', { exact: true })).toBeVisible();
     await expect(page.getByRole('alert')).toHaveCount(0);
   } finally {
     vivarium.process.kill('SIGCONT');

@@ -66,7 +66,7 @@ export async function checkProxyFaults(report: SuiteReport, page: Page, member: 
     await report.check('a proxy without WebSockets is named, and the advised lines mend it', async () => {
       lines += await adviceFor('PROXY_NO_WEBSOCKET');
       await restart();
-      await expect(page.getByText('live', { exact: true }).first()).toBeVisible();
+      await expect(page.getByText('Live', { exact: true }).first()).toBeVisible();
     });
     await report.check('a body limit is named, and the advised line mends it', async () => {
       await restart('client_max_body_size 1k;');
