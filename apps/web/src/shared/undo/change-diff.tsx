@@ -28,12 +28,21 @@ interface ChangeDiffProps {
   readonly isReversed?: boolean;
   /** Shows the change of a one-line text on one line. */
   readonly isCompact?: boolean;
+  /** Leaves out the other part of the change. */
+  readonly only?: 'data' | 'acl' | undefined;
   /** Returns the buttons for the data. */
   readonly children?: (data: ChangedData | null, isRevealed: boolean) => ReactNode;
 }
 
 /** Shows a znode's data and ACL before and after a change that was made through Vivarium. */
-export function ChangeDiff({ id, path, isReversed = false, isCompact = false, children }: ChangeDiffProps) {
+export function ChangeDiff({
+  id,
+  path,
+  isReversed = false,
+  isCompact = false,
+  only,
+  children,
+}: ChangeDiffProps) {
   const t = useUndoTexts();
   const disabledReason = useRightDisabledReason('reveal');
   const { data: stored, error } = useQuery(changedValuesQuery(id, path));
@@ -41,18 +50,20 @@ export function ChangeDiff({ id, path, isReversed = false, isCompact = false, ch
   const values = revealed ?? stored;
   if (error !== null) return <ErrorNote error={error} />;
   if (values === undefined) return <p className="soft">{t('values.reading')}</p>;
-  const { data, acl } = values;
+  const data = only === 'acl' ? null : values.data;
+  const acl = only === 'data' ? null : values.acl;
   const sides = (before: string, after: string) =>
     isReversed
       ? { before: after, after: before, beforeLabel: t('values.written'), afterLabel: t('values.undone') }
       : { before, after, beforeLabel: t('values.before'), afterLabel: t('values.after') };
-  const note = noteOn(values);
+  const note = noteOn({ data, acl });
   const lines = isCompact && note === null ? [data?.before, data?.after].flatMap(singleLineOf) : [];
   const [lineBefore, lineAfter] = lines;
   if (lineBefore !== undefined && lineAfter !== undefined)
     return <LineChange {...sides(lineBefore, lineAfter)} />;
   // The row of a znode that is created or deleted says so itself, and needs only the value.
-  if (isCompact && (data?.change === 'created' || data?.change === 'deleted') && data.withheld === null) {
+  const isWholeZnode = data?.change === 'created' || data?.change === 'deleted';
+  if (isCompact && isWholeZnode && data.withheld === null && note !== 'noAfter') {
     const [line] = singleLineOf(data.before ?? data.after ?? '');
     if (line !== undefined) return <span className="mono soft">{escapeInvisible(line)}</span>;
   }

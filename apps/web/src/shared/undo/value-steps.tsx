@@ -20,6 +20,8 @@ export function ValueSteps({
 }) {
   const t = useUndoTexts();
   const [count, setCount] = useState(PAGE_ROWS);
+  // A job may have changed both the data and the ACL of a znode, which then has two rows.
+  const partOf = (op: string) => (writes === 1 ? undefined : op === 'setACL' ? 'acl' : 'data');
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
     <ul className={css.values} aria-label={t('steps')} tabIndex={0} data-testid="undo-steps">
@@ -32,7 +34,9 @@ export function ValueSteps({
             </strong>{' '}
             {isWider ? <Status level="now">{t('step.wider')}</Status> : null}
           </span>
-          {op === 'setQuota' ? null : <ChangeDiff {...{ id, path }} isReversed isCompact={writes > 1} />}
+          {op === 'setQuota' ? null : (
+            <ChangeDiff {...{ id, path }} isReversed isCompact={writes > 1} only={partOf(op)} />
+          )}
         </li>
       ))}
       {count < steps.length ? (

@@ -9,6 +9,7 @@ import { UndoDialog } from '../../../src/shared/jobs/undo-dialog.tsx';
 import { useUndoState } from '../../../src/shared/jobs/use-job.ts';
 import { showToast, toast } from '../../../src/shared/ui/toast.ts';
 import { ToastLine } from '../../../src/shared/ui/toast-line.tsx';
+import { en as undoTexts } from '../../../src/shared/undo/en.ts';
 import { button, fill, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
 import { heldJob } from './held-job.ts';
 
@@ -84,6 +85,29 @@ describe('the dialog of an undo', () => {
     await open(bench);
     await settle();
     expect(textOf('undo-steps')).toBe('Create /old db1Delete /new db2');
+  });
+
+  it('shows the value and the ACL of one znode each in its own row', async () => {
+    const bench = benchOf({ writes: 2, steps: [STEP, { ...STEP, op: 'setACL' }] });
+    const aclOf = (id: string) => [{ scheme: 'ip', id, perms: 31 }];
+    bench.answers['/undo/values'] = () => ({
+      data: { change: 'changed', before: btoa('old'), after: btoa('new'), withheld: null },
+      acl: { before: aclOf('10.0.0.1'), after: aclOf('10.0.0.2') },
+    });
+    await open(bench);
+    await settle();
+    const [value, acl] = [...screen.getByTestId('undo-steps').children].map((row) => row.textContent);
+    expect(value).toBe('/app/db new → old');
+    expect(acl).toMatch(/10\.0\.0\.2.*10\.0\.0\.1/s);
+    expect(acl).not.toContain('old');
+  });
+
+  it('does not show a value that was not kept as empty', async () => {
+    const bench = benchOf({ writes: 2, steps: [{ ...STEP, op: 'delete' }] });
+    bench.answers['/undo/values'] = () => ({ data: { change: 'created', withheld: null }, acl: null });
+    await open(bench);
+    await settle();
+    expect(textOf('change-diff')).toContain(undoTexts['values.noAfter']);
   });
 
   it('warns of wider ACLs and of a final undo, and waits for a protected path to be typed', async () => {
