@@ -158,3 +158,11 @@ it('opens only the job at its link, without the feed and its filters', async () 
   screen.getByTestId('job-plan');
   expect([screen.queryByRole('tablist'), screen.queryByTestId('activity-list')]).toEqual([null, null]);
 });
+
+it('reports at the link of a dropped job that its audit record cannot be read', async () => {
+  const bench = new PageBench();
+  bench.answers['/audit'] = fail;
+  bench.answers['/activity'] = () => quiet;
+  await bench.show(<ActivityPage />, 'jobs/dropped');
+  screen.getByRole('alert');
+});

@@ -7,6 +7,7 @@ import { UndoDialog } from '../../../shared/jobs/undo-dialog.tsx';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import { buttonClass } from '../../../shared/ui/button.tsx';
 import { EmptyState } from '../../../shared/ui/empty-state.tsx';
+import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { Heading } from '../../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../../shared/ui/pane.tsx';
@@ -24,7 +25,7 @@ const ALL_JOBS = { kind: 'job', last: 'all' } as const;
 export function JobPage({ id }: { readonly id: string }) {
   const t = useChangesTexts();
   const tJob = useJobTexts();
-  const { audit, page } = useFeed(ALL_JOBS);
+  const { audit, page, error } = useFeed(ALL_JOBS);
   const row = useOpenChange(audit.rows, { job: id });
   const isKnown = useStream((state) => state.ensemble !== null) && audit.rows !== undefined;
   const [undoId, setUndoId] = useState<string | null>(null);
@@ -42,7 +43,9 @@ export function JobPage({ id }: { readonly id: string }) {
         <span className={css.wraps}>{title}</span>
       </Heading>
       <Panes className={css.job}>
-        {row === undefined ? (
+        {row === undefined && error !== null ? (
+          <ErrorNote error={error} />
+        ) : row === undefined ? (
           isKnown && <EmptyState title={tJob('gone')} />
         ) : (
           <Pane title={t('detail')} head={null} className={css.inset}>
