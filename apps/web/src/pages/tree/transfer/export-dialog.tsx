@@ -7,7 +7,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Select } from '../../../shared/ui/field.tsx';
-import { showDoneToast } from '../../../shared/ui/toast.ts';
+import { showDoneToast, showToast } from '../../../shared/ui/toast.ts';
 import { useExport } from './use-export.ts';
 
 export interface ExportDialogProps extends Scope {
@@ -21,8 +21,11 @@ export function ExportDialog({ onClose, ...requested }: ExportDialogProps) {
   const t = useTransferTexts();
   const [format, setFormat] = useState<'jsonl' | 'zip'>('jsonl');
   const { start, job, fault } = useExport((saved) => {
-    showDoneToast(t('export.done', { n: countOf(saved, 'nodes') }));
-    if (saved.items === 0) onClose();
+    const text = t('export.done', { n: countOf(saved, 'nodes') });
+    // The dialog stays open to list what the file lacks.
+    if (saved.items > 0) return showToast(text);
+    showDoneToast(text);
+    onClose();
   });
   const title = t(isSelection(requested) ? 'export.selected' : 'export.title', {
     path: titlePath(requested.path),
