@@ -78,7 +78,7 @@ export async function printLog(file: string, print: PrintLine): Promise<LogFileE
   // The server's reader judges the damage as a start would, but stops there. Only a scan finds the records behind it.
   const printBehind = async (offset: number): Promise<void> => {
     const records = await printFrom(await scanLog(listed, WITHOUT_LIMIT), offset, print);
-    if (records > 0) print(`${records} transactions behind the damage at offset ${offset}`);
+    if (records > 0) print(`${records} transactions after the corruption at offset ${offset}`);
   };
   const end = await printUpToDamage(file, print).catch(async (error: unknown) => {
     if (error instanceof LogError) await printBehind(error.offset);

@@ -45,9 +45,9 @@ export const en = {
       : `Electing a leader: ${voters(n, all)} ${answer(n)}`,
   'state.uncertain': 'No reachable member has a leader',
   'state.leaderUnobserved': 'The leader’s status is unknown',
-  'state.partly': ({ n, all }) => `Quorum held, status unknown for ${voters(n, all)}`,
-  'state.leaderUnseen': 'Quorum held, leader not seen',
-  'state.unlisted': 'Quorum held, other members unknown',
+  'state.partly': ({ n, all }) => `Has a quorum, status unknown for ${voters(n, all)}`,
+  'state.leaderUnseen': 'Has a quorum, leader not seen',
+  'state.unlisted': 'Has a quorum, other members unknown',
   'state.led': ({ n, all }) => `${voters(n, all)} in sync`,
   'state.observers': ({ text, n }) => `${text}, ${plural(n, 'observer', 'observers')}`,
   'state.partial': ({ text, n, all }) =>
