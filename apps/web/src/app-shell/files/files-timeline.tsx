@@ -34,7 +34,7 @@ export function FilesTimeline() {
         <span className={`label ${barCss.detail} cut ${css.name}`}>
           {t('timeline.zxid', { name: currentEnsemble })}
         </span>
-        <span className={'mono'} data-testid="timeline-zxid">
+        <span className="mono" data-testid="timeline-zxid">
           {logs?.lastZxid ?? '—'}
         </span>
         {logs === null || bars.length === 0 ? null : (

@@ -44,11 +44,6 @@ export function trendOf(page: SeriesPage | undefined, name: ChartName): Trend {
   return { values, current: recent.findLast((value) => value !== null) ?? null };
 }
 
-/** Returns the start of the last step in which a trend has a value. */
-export function sampledAtMs({ fromMs, stepMs }: SeriesPage, values: Values): number {
-  return fromMs + stepMs * values.findLastIndex((value) => value !== null);
-}
-
 /** Returns the metric that shows the current latency. `srvr` has only an average since the server started. */
 export function latencyMetricOf(page: SeriesPage | undefined): 'latencyMs' | 'answerMs' {
   const members = page?.members ?? [];

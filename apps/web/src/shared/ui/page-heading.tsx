@@ -27,8 +27,3 @@ export function PageHeading({ answer, tools }: PageHeadingProps) {
   if (!sourceHas('status')) return null;
   return <Heading tools={tools}>{answer !== undefined && isComplete ? answer : name}</Heading>;
 }
-
-/** Names a page for screen readers, if the titles of its panes say enough on the screen. */
-export function UnseenHeading() {
-  return <h1 className="unseen">{useStore(pageName, (state) => state)}</h1>;
-}

@@ -67,4 +67,3 @@ export const en = {
 } satisfies Catalogue;
 
 export const usePastTreeTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
-export type PastTreeTranslate = ReturnType<typeof usePastTreeTexts>;
