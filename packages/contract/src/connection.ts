@@ -83,7 +83,7 @@ export const problemKind = Type.Union([
 ]);
 export type ProblemKind = Static<typeof problemKind>;
 
-/** Where the user sets up a connection: in the dashboard's form, in vivarium.yaml, or with flags and the files they name. */
+/** The source of a connection's settings: the dashboard's form, vivarium.yaml, or flags and the files they name. */
 export const settingsPlace = Type.Union([Type.Literal('form'), Type.Literal('file'), Type.Literal('flags')]);
 export type SettingsPlace = Static<typeof settingsPlace>;
 
@@ -113,7 +113,7 @@ export const connectionProblem = Type.Object(
     ...problem,
     step: connectionStep,
     server: Type.String(),
-    /** Found members that serve, but may not get the login. */
+    /** Discovered members that are serving, but are not trusted with the credentials. */
     withheldFrom: Type.Optional(Type.Array(Type.String())),
   },
   noExtraKeys,

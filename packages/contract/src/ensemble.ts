@@ -331,7 +331,7 @@ export const ensembleView = Type.Object(
     label: Type.String(),
     embeddedSize: Type.Optional(embeddedSize),
     embedded: Type.Boolean(),
-    /** Where the connection is set up, so that advice can name its settings. */
+    /** The source of the connection settings, so that advice can name the right setting. */
     configuredIn: Type.Optional(settingsPlace),
     /** Set if Kubernetes lists the members, so that the user has given no addresses. */
     isKube: Type.Optional(Type.Literal(true)),

@@ -1,7 +1,7 @@
 import type { Reason } from '@vivarium/timeline';
 import type { InputMistake, ProblemKind, ReachStep, SettingsPlace } from './connection.ts';
 
-/** What went wrong with a connection, and what to do. Both are complete sentences. */
+/** The cause of a connection problem and its fix. Both are complete sentences. */
 export interface Diagnosis {
   readonly cause: string;
   readonly fix: string;

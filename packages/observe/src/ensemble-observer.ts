@@ -1,3 +1,17 @@
+// No single source shows the whole state of an ensemble. The observer merges the events of all data sources into one
+// sequence, and applies them to one `EnsembleView` with `foldEvent`. It runs the status poll itself. Embedded members,
+// the election probe and the observer tap pass their events to `accept`.
+//
+// - A link is a monitoring session at one member. It reveals a failure between two polls.
+// - A survey detects several servers behind one address, such as a load balancer.
+// - A census counts each member's client connections, excluding those of this process.
+// - A suspension is a period in which this process did not run, as when a laptop sleeps. Responses to requests from
+//   before it are dropped, because they cannot be dated.
+//
+// For example, when the leader is killed, its link closes. The observer records a `sessionSilent` event and speeds up
+// the poll. The polls then produce `statusUnavailable` for the old leader and `statusPolled` for the new one.
+// Subscribers get each event together with the updated view.
+
 import { epochOf, type Zxid } from '@vivarium/jute';
 import {
   answersOf,
@@ -64,11 +78,7 @@ export type Updates =
 
 export type EnsembleListener = (entry: HistoryEntry, view: EnsembleView) => void;
 
-/**
- * Monitors one ensemble from outside. Merges the events of all data sources into one sequence, and applies them to one
- * `EnsembleView`. Other data sources add their events through `accept`: members that run in this process, and the
- * connections to the election port and the quorum port.
- */
+/** Monitors one ensemble from outside. */
 export class EnsembleObserver {
   private readonly options: EnsembleObserverOptions;
   private readonly given: readonly string[];
@@ -113,7 +123,7 @@ export class EnsembleObserver {
       stalledMs: () => this.suspensions?.stalledMs ?? 0,
       ask: (where, word) => {
         if (word === 'srvr') census?.asking(addressOf(where));
-        // Notice a suspension before an answer from before it is taken for news.
+        // Check for a suspension first, so that a response from before it is not treated as current.
         return this.confirmed(where, ask(where, word)).then((answer) => {
           this.suspensions?.check();
           if ('reason' in answer && answer.reason.code === 'connectionFailed')
@@ -168,10 +178,10 @@ export class EnsembleObserver {
     return survey;
   }
 
-  /** Whether each server id has an address of its own, and sessions have shown nothing else for this one. */
+  /** Whether an address is known to be a single server: every server ID has its own address, and the survey agrees. */
   private isOneServer(where: Where): boolean {
     const { members } = this.current;
-    // ZooKeeper 3.4 lists no members, so the given addresses are taken for them.
+    // ZooKeeper 3.4 does not list its members, so assume that each given address is one member.
     const isComplete =
       members.some(({ version }) => version?.startsWith('3.4.')) ||
       members.every(({ server, isPolled }) => server != null && isPolled !== false);
@@ -198,7 +208,7 @@ export class EnsembleObserver {
         this.suspensions?.check();
         this.poller.heard(id, askedAtMs);
         const member = this.current.members.find((each) => each.id === id);
-        // An unchanged zxid is news only if the leader is ahead.
+        // An unchanged zxid matters only if the leader is ahead.
         if (zxid === null || (member?.zxid === zxid && !lacksWrites(member, this.current))) return;
         this.accept({ ...stamp(id), askedAtMs, type: 'zxidSeen', zxid });
       },
@@ -299,7 +309,7 @@ export class EnsembleObserver {
     this.current = foldEvent(this.current, event);
     const { verdict } = this.current;
     this.links?.led(verdict.kind === 'led' ? verdict.leader : null);
-    // Answers from before a new epoch prove no margin.
+    // After an epoch change, poll again: earlier responses do not show which members have joined the new leader.
     const isEpochNew = epoch !== null && epoch !== this.current.epoch;
     if (isLeaderInDoubt || isEpochNew || isFailingOver(this.current)) this.poller.hurry();
     for (const listener of [...this.listeners]) listener(entry, this.current);
@@ -349,7 +359,7 @@ function showsChange({ members, epoch }: EnsembleView, event: TimelineEvent): bo
   }
 }
 
-/** Whether an event rests on a request from before the latest suspension, and so cannot be dated. */
+/** Whether an event comes from a request that was sent before the latest suspension ended, and so cannot be dated. */
 function predatesSuspension({ suspension }: EnsembleView, event: TimelineEvent): boolean {
   const { type, atMs, askedAtMs, sinceAtMs = atMs, resolutionMs = 0 } = event;
   // A vote can have waited in its socket until the election is over.

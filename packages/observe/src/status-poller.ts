@@ -1,3 +1,15 @@
+// Polls each member with `srvr` and `mntr`, and emits the responses as events. Polls must be rare enough not to burden
+// the members, yet frequent enough to time an election, so the rate rises when something changes.
+//
+// - A turn is one poll of a member at the normal rate. "Busy" polls are the additional, fast ones (see `PollPace`).
+// - With `busyIntervalMs`, members are "spared": a turn usually sends one command (`srvr`, `mntr` or a queued one).
+// - The monitoring session is a session at each member (see `MemberLinks`). It reveals a failure between polls.
+// - To "shake" a member is to note a sign of a change, which starts fast polling of all members.
+//
+// For example, the dashboard polls every 6 seconds by default. When the leader is killed, its monitoring session closes
+// and `silent` is called. The members are then polled every 50 ms, less often if the outage drags on, until the
+// election is over. The outage is dated to the closed session, not to the poll that confirmed it.
+
 import { because, type DataSourceState } from '@vivarium/timeline';
 import type { PollResult, SessionSign } from './address-survey.ts';
 import { between, type EstimatedStart } from './estimated-start.ts';
@@ -17,15 +29,17 @@ const SPARED_ROUNDS_BETWEEN_REFUSED_ASKS = 5;
  * member that has refused it.
  */
 const TURNS_BETWEEN_MNTR = 4;
-/** After a break of its session or its role, a member that runs is polled fast for up to this time, ms. */
+/** Maximum time for which a running member is polled fast after it loses its session or stops serving, ms. */
 const UNSETTLED_MS = 5_000;
 /** Apache's servers publish the durations of an election a moment after they begin to serve, ms. */
 const PUBLISHED_MS = 200;
-/** Intervals at which a closed port is tried, and a member that does not serve, which logs each request, ms. */
+/** Retry intervals for a closed port and for a member that is not serving, ms. The latter logs every request. */
 const [CLOSED_RETRY_MS, JOINING_RETRY_MS] = [500, 1_000];
-/** They apply for `RECENT_MS`. A closed port is then tried at `LATE_RETRY_MS`, and the other is polled as usual. */
+/** After `RECENT_MS`, a closed port is retried every `LATE_RETRY_MS`, and a non-serving member at the normal rate. */
 const [RECENT_MS, LATE_RETRY_MS] = [300_000, 3_000];
-/** One restart changes a member's answer this often. Further changes, as in a crash loop, cause no fast polling. */
+/**
+ * A restart changes a member's response up to this many times. More changes, as in a crash loop, are not polled fast.
+ */
 const CHANGES_MAX = 4;
 /** Docker's port accepts and drops connections while the server behind it starts, for up to this time, ms. */
 const STARTING_MS = 30_000;
@@ -35,9 +49,8 @@ const ASK_AGAIN_MS = [1_000, 2_000];
 const SAME_MOMENT_MS = 150;
 
 /**
- * Sends `srvr` to every member, and `mntr` if it is allowed, and emits the answers as events. Members are polled
- * independently: one that hangs does not delay the others, and gets no new command until its previous one has ended.
- * The one exception is `askStarting`.
+ * Polls the members independently: one that hangs does not delay the others, and gets no new command until its previous
+ * one has ended. The one exception is `askStarting`.
  */
 export class StatusPoller {
   private readonly options: StatusPollerOptions;
@@ -188,7 +201,9 @@ export class StatusPoller {
     }
   }
 
-  /** Asks out of turn for what no session shows: the return of a member that does not serve, or that of clients. */
+  /**
+   * Schedules an extra poll for changes that no session reveals: a member that comes back, or clients that reconnect.
+   */
   private askAgainSoon(each: PollState): void {
     each.cancelRetry?.();
     const { clock } = this.options;
@@ -219,7 +234,9 @@ export class StatusPoller {
     return { answer, askedAtMs, answeredAtMs: clock.nowMs(), stalledMs: stalledMs() - stalledBeforeMs };
   }
 
-  /** Repeats a request that hangs. Apache's standalone server can leave one from its start open while it answers others. */
+  /**
+   * Retries a hanging `srvr`. Apache's standalone server may never respond to a request that arrived during startup.
+   */
   private askStarting(each: PollState): Promise<PollResult> {
     return new Promise((resolve) => {
       const timers = ASK_AGAIN_MS.map((ms) =>
@@ -278,7 +295,7 @@ export class StatusPoller {
 
   private take(each: PollState, { answer, askedAtMs, answeredAtMs, stalledMs = 0 }: PollResult): void {
     if (this.awaitsOthers(each, answer, askedAtMs)) return;
-    // A server that stops serving closes our session, so "not serving" beside a live session came from another server.
+    // A server that stops serving closes our session. If the session is alive, "not serving" came from another server.
     const isOfAnother = answer.outcome === 'not-serving' && this.options.surveyOf !== undefined;
     if ((isMissed(answer) || isOfAnother) && this.sessionSign(each) === 'held') return;
     if ('reason' in answer && answer.reason.code === 'proxyFailed') {
@@ -301,7 +318,7 @@ export class StatusPoller {
     this.events.tell(each, answer, Math.max(0, answeredAtMs - askedAtMs - stalledMs), seen);
     each.changes = answer.outcome === 'text' ? 0 : each.changes + Number(hasChanged);
     if (answer.outcome === 'text') each.session.served(askedAtMs);
-    // The other members are the witnesses of a change, so ask them now.
+    // Poll the other members now, because their responses show what the change means for the quorum.
     else if (hasChanged && each.changes <= CHANGES_MAX) this.shake(each);
     this.updateState(answer);
   }
@@ -314,7 +331,7 @@ export class StatusPoller {
     else for (const { backOff } of this.watched) backOff.reset();
   }
 
-  /** A member that leaves its role closes a pending command unanswered, so ask once more before calling it silent. */
+  /** A member that changes mode drops pending commands, so poll once more before reporting it as unresponsive. */
   private mayBeLeaving(each: PollState, { outcome, ...answer }: Answer): boolean {
     const isDropped =
       outcome === 'unreachable' && 'reason' in answer && answer.reason.code !== 'nothingListens';
@@ -325,8 +342,8 @@ export class StatusPoller {
   }
 
   /**
-   * Holds back the news that a member is absent until the other absent members were asked again. They may be back, as
-   * in a rolling restart, and the old answers together with the new one would look like a lost quorum.
+   * Delays reporting a member as absent until the other absent members have been polled again. In a rolling restart
+   * they may be back, and their outdated responses together with the new one would look like a lost quorum.
    */
   private awaitsOthers(each: PollState, { outcome }: Answer, askedAtMs: number): boolean {
     const hasChanged = isAbsent(outcome) && !isAbsent(each.last) && this.options.busyIntervalMs !== undefined;

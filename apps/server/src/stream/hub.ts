@@ -1,3 +1,15 @@
+// Every open browser tab must stay up to date, even if it is slow or briefly disconnected. The hub numbers the changes
+// of one ensemble and keeps the latest 5,000, so that each tab can read them at its own pace.
+//
+// - A change is one update for the browser, such as a created znode. `seq` is its sequence number.
+// - A batch is a group of changes that are sent together, usually at most every 50 ms.
+// - A reset is a message with the complete state. A tab gets one when the changes that it needs are no longer kept.
+// - A subscriber is the WebSocket of one tab (a "page"). A follower is a listener inside the server, and has nothing to
+//   do with ZooKeeper's followers.
+//
+// For example, a tab loses its connection at `seq` 120 and reconnects when the hub is at 130. It catches up from
+// changes 121 to 130. If the hub had reached 6,000, or the server had restarted, the tab would get a reset.
+
 import { randomBytes } from 'node:crypto';
 import {
   BATCH_MS,
@@ -47,7 +59,7 @@ export type PageState = Pick<
   'ensemble' | 'strata' | 'jobs' | 'guard' | 'means' | 'fileProblems' | 'health'
 >;
 
-/** Gives each change a sequence number and broadcasts it to all connected pages. Each page receives at its own pace. */
+/** Numbers the changes and broadcasts them to all connected pages. */
 export class StreamHub {
   /** Id of this run of the server. Sequence numbers from another run are invalid here. */
   readonly stream = randomBytes(9).toString('base64url');
@@ -64,7 +76,9 @@ export class StreamHub {
   readonly #events: EventView[] = [];
   #eventId = 0;
   #second = { startMs: 0, listed: 0, thinned: null as EventView | null };
-  /** The line that counts unlisted events, while no page can have received it. */
+  /**
+   * The entry that counts the events over the rate limit. It can be updated in place until a page may have received it.
+   */
   #unsentLine: EventView | null = null;
   #batch: ReturnType<typeof setTimeout> | undefined;
   #isRenewed = false;

@@ -1,3 +1,15 @@
+// The server side of one browser tab's WebSocket. It sends the tab (the "page") only the changes that it needs and has
+// permission to see, and keeps a slow tab from using unlimited memory.
+//
+// - The page sends `hello` with a single-use ticket, `look` to say what it is showing, and `ping`.
+// - The server sends a `batch` of changes, a `reset` with the complete state, `pong`, and the heartbeat `alive`.
+// - Changes are held while the socket has unsent bytes. They remain the objects that all pages share, not copies.
+// - The socket is stuck when a reset is waiting for those bytes to be sent.
+//
+// For example, a tab on a slow network stops reading, so its changes are held. If it catches up soon, it gets them in
+// one batch. If they exceed 512 KiB, they are dropped, and the tab gets a reset once the socket has drained. A socket
+// that is stuck for 30 seconds is closed, and the tab reconnects.
+
 import { parseObject } from '@vivarium/base';
 import {
   type Change,
@@ -59,11 +71,7 @@ export interface PageSocketOptions {
   readonly onRecipes?: () => void;
 }
 
-/**
- * WebSocket connection to one browser page. While the socket has unsent bytes, further changes wait as the objects that
- * all pages share, so a slow page holds no copy of them. If they exceed `QUEUE_BYTES_MAX`, they are dropped, and the
- * page receives the complete state in one reset message once the socket has drained.
- */
+/** The WebSocket connection to one browser page. */
 export class PageSocket implements Subscriber {
   readonly #options: PageSocketOptions;
   #znodes = new ShownZnodes();
@@ -348,7 +356,7 @@ export class PageSocket implements Subscriber {
     return this.#second.messages > MESSAGES_PER_SECOND_MAX;
   }
 
-  /** Rights end with the sign-in, which may have ended since it was last checked. */
+  /** Reports an ended sign-in session instead of a missing permission if the session has ended since the last check. */
   #refuseAccess(): void {
     const { isWelcome, noSession } = this.#options;
     this.#refuse(isWelcome() ? 'NO_RIGHT' : noSession);

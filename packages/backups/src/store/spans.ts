@@ -1,3 +1,16 @@
+// A backup is a snapshot, and the transactions that follow it can be copied to the same storage location. This module
+// works out which points in time can be restored from them, and whether copied transactions have been lost. Restores,
+// checks and the dashboard all rely on its result.
+//
+// - A position is a zxid with its time.
+// - A piece is one stored file of consecutive transactions (see pieces.ts).
+// - A record notes how far the transactions have been copied (see records.ts). It is stored separately from the pieces,
+//   so it reveals missing ones.
+// - A span is the restorable range of one backup: from its snapshot to the end of its unbroken chain of pieces.
+//
+// For example, a backup at zxid 100 has pieces for 101 to 150 and for 151 to 200, so its span is 100 to 200. If the
+// second piece is deleted, `until` drops to 150. The record keeps `stored` at 200, and `problem` reports the loss.
+
 import { grouped } from '@vivarium/base';
 import type { BackupProblem, LocalText } from '@vivarium/contract';
 import type { Position } from '@vivarium/observe';
@@ -10,13 +23,15 @@ import { isDamagedRecord } from './records.ts';
 
 /** Age from which a copy of the transactions counts as late, ms. */
 export const LATE_MS = 120_000;
-/** Clocks of two machines may differ by so much, ms. */
+/** Tolerated clock difference between two machines, ms. */
 export const SKEW_MS = 300_000;
 
-/** The moments that a backup and its transactions can restore. Commands and pages ask nothing else about that. */
+/** The range of points in time that a backup and its transactions can restore. */
 export interface Span {
   readonly backup: StoredBackup;
-  /** Public keys of age, of which one secret key is needed; empty if it is not encrypted. */
+  /**
+   * The age public keys that the backup is encrypted to; any one matching secret key decrypts it. Empty if unencrypted.
+   */
   readonly recipients: readonly string[];
   readonly from: Position;
   /** The usable pieces that follow the backup without a gap. */
@@ -25,7 +40,7 @@ export interface Span {
   readonly until: Position;
   /** No write up to this time is missing. On a quiet ensemble, it is long after `until`. */
   readonly completeMs: number;
-  /** How far the span once reached, by its records and the names of its pieces. */
+  /** The last position that was ever stored, according to the records and the file names of the pieces. */
   readonly stored: Position;
   /** Set if stored transactions cannot be restored, or cannot be listed. */
   readonly problem: BackupProblem | null;
@@ -38,7 +53,7 @@ export type PieceFaults = ReadonlyMap<string, LocalText>;
  * Returns the span of each backup, in the same order.
  *
  * @param listed the result of `listPieces`. List the backups first, or their records may be ahead of the pieces.
- * @param faults default: the damage that the place remembers
+ * @param faults default: the pieces that are marked as corrupt in the storage location
  */
 export function spansOf(
   backups: readonly StoredBackup[],
@@ -80,13 +95,13 @@ export function spanOf(
   return { backup, recipients, from, pieces, until, completeMs, stored, problem };
 }
 
-/** Whether the transactions of a span lead to the tree of another backup, so that those of that one continue them. */
+/** Whether a span reaches the snapshot of `next`, so that a restore can continue with the transactions of `next`. */
 export function leadsTo({ backup, until }: Pick<Span, 'backup' | 'until'>, next: Span): boolean {
   const [start, goal] = [startOf(backup), startOf(next.backup)];
   return start !== null && goal !== null && passes(start, until, goal);
 }
 
-/** Extends each span of one ensemble by those that it leads to, whose snapshots are then not needed. */
+/** Extends each span with the transactions of the later spans that it reaches. Their snapshots are then not needed. */
 export function extended(spans: readonly Span[]): Span[] {
   const inOrder = spans.toSorted((a, b) => a.from.zxid - b.from.zxid);
   return spans.map((span) => {
@@ -110,7 +125,7 @@ export function isAfter({ zxid, timeMs }: Position, wanted: RestoreMoment): bool
   return 'zxid' in wanted ? zxid > wanted.zxid : zxid >= wanted.before;
 }
 
-/** Whether a span gives exactly the tree of a moment. A backup that was read while the tree changed has no moment. */
+/** Whether a span can restore the exact tree at `wanted`. Never true if the tree changed while the backup was read. */
 export function covers(
   { backup, from, until, completeMs }: Span,
   wanted: NonNullable<RestoreMoment>,

@@ -1,3 +1,16 @@
+// Rebuilds the tree at a given zxid from a member's snapshots and transaction logs. Another program wrote these files,
+// so they may be corrupt or incomplete. Unreadable snapshots are skipped, and a replay ends at the last valid
+// transaction.
+//
+// - The base is the tree that a replay starts from: a snapshot, or an empty tree if the logs start at the first zxid.
+// - A tree is fuzzy if it may include later changes. ZooKeeper writes a snapshot while the tree keeps changing, so the
+//   tree is exact only once the log has been replayed past the last change in the snapshot.
+// - A torn record is an incomplete last record in a log, as a crash or a running server leaves it.
+//
+// For example, a snapshot was started at zxid 100 and contains changes up to 120. For zxid 150, replaying 101 to 150
+// gives an exact tree. For zxid 110 the result is fuzzy, so `stateAt` tries older snapshots. If none of them gives an
+// exact tree, it returns the fuzzy one with `isExact` set to false.
+
 import { LogError, logsAfter, Replay, TxnLogReader, zxidOfEntry } from '@vivarium/engine';
 import { epochOf, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import type { HistoryFiles, StoredFile } from './history-files.ts';
@@ -8,7 +21,7 @@ import { readChunks } from './read-chunks.ts';
 
 const LAST = Number.MAX_SAFE_INTEGER as Zxid;
 
-/** A place in a file from which on nothing could be used. */
+/** The position in a file after which nothing could be used. */
 export interface FileDamage {
   readonly path: string;
   readonly offset: number;
@@ -28,7 +41,7 @@ export interface FileState extends PastState {
   readonly snapshot: StoredFile | null;
   /** The damage at which the replay ended before it reached the requested zxid; null if there is none. */
   readonly damage: FileDamage | null;
-  /** Paths of the znodes that are closed to everybody, because the snapshot lacks their ACL and no log has it. */
+  /** Paths of the znodes whose ACL is in neither the snapshot nor the logs. They grant no permissions. */
   readonly unknownAcls: readonly string[];
 }
 
@@ -38,13 +51,10 @@ export interface FileHistoryOptions {
   readonly unpack: Unpack;
 }
 
-/** Receives the size of each chunk that was read. May throw, to end the reading. */
+/** Receives the size of each chunk that was read. It can throw to cancel the read. */
 export type OnRead = (bytes: number) => void;
 
-/**
- * The history in files that another program wrote, and that may be damaged. Unreadable snapshots are skipped, and a
- * replay ends at the last good transaction.
- */
+/** The past trees in a set of snapshots and logs. */
 export class FileHistory extends HistoryReader {
   readonly #files: HistoryFiles;
   readonly #options: FileHistoryOptions;
@@ -97,18 +107,19 @@ export class FileHistory extends HistoryReader {
 
   async #load(file: StoredFile, hashSeed: number, onRead?: OnRead): Promise<Base | null> {
     if (this.#unreadable.has(file)) return null;
-    let isEnded = false;
+    // Stays true if `onRead` throws. That cancels the read, and does not mean that the snapshot is corrupt.
+    let isInCallback = false;
     const unpack: Unpack = (each, visit) =>
       this.#options.unpack(each, (chunk) => {
-        isEnded = true;
+        isInCallback = true;
         onRead?.(chunk.length);
-        isEnded = false;
+        isInCallback = false;
         visit(chunk);
       });
     try {
       return await loadSnapshot(file, hashSeed, unpack);
     } catch (error) {
-      if (isEnded) throw error;
+      if (isInCallback) throw error;
       this.#unreadable.add(file);
       return null;
     }
@@ -154,7 +165,7 @@ async function replayLogs(
   let error: LogError | null = null;
   let isTorn = false;
   for (const { path, zxid: first } of logs) {
-    // A later epoch follows any zxid, so only the very next zxid proves that the damage hid no transaction.
+    // After corruption, continue only at the very next zxid. A jump to a later epoch could hide lost transactions.
     if (error !== null && !isTorn && first !== replay.lastZxid + 1) break;
     const reader = new TxnLogReader(path);
     try {
@@ -174,7 +185,7 @@ async function replayLogs(
       isTorn = error !== null;
     } catch (thrown) {
       if (!(thrown instanceof LogError)) throw thrown;
-      // A gap after a torn record is its consequence.
+      // A gap after a torn record results from that record, so keep the original error.
       if (!(isTorn && thrown.code === 'gap')) error = thrown;
       isTorn = false;
     }

@@ -1,5 +1,16 @@
-// Each outage gets one record with two measurements: the client connections before it, and the latest total.
-// Connections are counted, not identified, so a record cannot say which clients have reconnected.
+// After a failover or a member outage, operators want to know whether the clients came back. This module compares the
+// number of client connections before and after each outage. Connections are counted, not identified, so it cannot say
+// which clients have reconnected.
+//
+// - A total is the sum of the members' client connections at one time.
+// - A record (`ClientRecovery`) describes one outage. `before` is the lowest total in the 30 seconds before it, and
+//   `after` is the latest total. `fluctuation` is the largest difference that is ignored.
+// - A record is open while `observation` is set, and final afterward. Only the newest record can be open.
+//
+// For example, the total is 100 before a failover and 80 when service resumes. The verdict is `counting` for 15
+// seconds, and then `missing`. If the total returns to 100 and stays there for 20 seconds, the record becomes final
+// with the verdict `back`. Otherwise, it becomes final two minutes after service resumed.
+
 import type {
   ClientHistory,
   ClientObservation,
@@ -16,17 +27,21 @@ import { LATE_MS, RESIGNED_MS } from '../model/waiting-times.ts';
 import { hasNoClients, isFormerLeader } from './client-counts.ts';
 import { lowestTotal, ROUND_MS, reachedMs, totalOf, withTotal } from './client-totals.ts';
 
-/** A record is final at the latest this long after service resumes: three of the longest default session timeouts, ms. */
+/**
+ * Maximum time that a record stays open after service resumes, ms. It is three times the default `maxSessionTimeout`.
+ */
 export const OBSERVED_MS = 2 * MINUTE_MS;
 /** `before` is the lowest total of this period, so that short-lived connections are not part of it, ms. */
 const BEFORE_MS = 30_000;
-/** Clients can begin to move this long before the time to which an outage is dated, ms. */
+/** Clients may start to disconnect this long before the recorded start of an outage, ms. */
 const EARLY_MS = 3_000;
 /** Clients have this long to reconnect after service resumes, before a lower total causes a warning, ms. */
 const RECONNECT_MS = 15_000;
 /** A record is final once the total has been back at `before` for this long, ms. */
 const BACK_MS = 20_000;
-/** Followers that keep serving for this long beside a silent leader can still reach it, ms. */
+/**
+ * If followers keep serving for this long while the leader is unresponsive, assume that they can still reach it, ms.
+ */
 const REPLACED_MS = MINUTE_MS;
 const RECOVERIES_KEPT = 10;
 
@@ -85,7 +100,7 @@ function isServing(member: MemberView): boolean {
   return servesClients(member) && member.condition.state !== 'silent' && !isFormerLeader(member);
 }
 
-/** Whether a member has closed its connections, or has been silent for long enough to get an event. */
+/** Whether a member has closed its client connections, or has been unresponsive for at least `LATE_MS`. */
 function isAbsent(member: MemberView, nowMs: number): boolean {
   const { state, sinceMs } = member.condition;
   return hasNoClients(member) || (state === 'silent' && nowMs - (sinceMs ?? nowMs) >= LATE_MS);
@@ -122,7 +137,7 @@ function serviceResumedMs(
       nowMs - (member.condition.sinceMs ?? 0) < REPLACED_MS,
   );
   if (isLeaderAbsent && verdict.kind !== 'unreachable') return null;
-  // Losing sight of the ensemble does not interrupt its service.
+  // If Vivarium cannot observe the ensemble, that alone does not mean that service was interrupted.
   if (verdict.kind === 'unreachable' || hasQuorum(verdict) === null) return gap === null ? resumedMs : null;
   return hasQuorum(verdict) && gap === null && !isFailingOver ? (resumedMs ?? nowMs) : null;
 }
@@ -152,7 +167,8 @@ function withNewRecord(known: ClientHistory, startMs: number): ClientHistory {
     before,
     ...(beforeOn && { beforeOn }),
     after: null,
-    // A difference is clear from 10% and three connections. Among a few clients, such as three brokers, each one counts.
+    // A change counts if it is at least 10% and at least three connections. With very few clients, such as three brokers,
+    // every connection counts.
     fluctuation: Math.max(Math.ceil(before / 10), Math.min(3, Math.ceil(before / 4)), 1) - 1,
     transient: 0,
     unconfirmed: 0,

@@ -1,3 +1,17 @@
+// A rule only says what is wrong right now. This module adds the history: it decides when a problem has lasted long
+// enough to report, and keeps it listed when missing data makes it impossible to tell whether it has ended.
+//
+// - A subject is the thing that a problem is about, such as a member. A unit is one of several items in a single
+//   finding, such as a shard.
+// - A course is the history of one failing subject or unit (see `LifeCycle`). It is `pending` at first, then `firing`.
+// - A check groups the courses of one rule and subject. A firing check is a finding.
+// - A gap is missing data. A witness is the member that must respond before its finding can end.
+// - A check-up is a run of `vivarium doctor`, which shortens the pending times.
+//
+// For example, zk1 exceeds the limit of the `outstanding` rule. Its check is pending for 30 seconds and then fires. If
+// zk1 stops responding, the rule no longer reports the problem, but the finding stays with `isUnconfirmed` set. It ends
+// when zk1 responds with a value within the limit.
+
 import { grouped } from '@vivarium/base';
 import { type FindingLevel, type PartialMute, UNITS_NAMED_MAX } from '@vivarium/contract';
 import { HOUR_MS, isAnswering, isSilent } from '@vivarium/timeline';
@@ -13,13 +27,16 @@ import { localizeCommon } from './localize.ts';
 import type { FindingDraft, Rule, RuleContext, RuleOutcome, UnitCheck } from './rule.ts';
 import { type FactLookup, type MuteOfUnit, type RuleInputs, RuleRun } from './rule-run.ts';
 
-/** A rule that runs with a new gap may have it for good, so the gap keeps a failure only for this long, ms. */
+/** Maximum time for which a new gap keeps an earlier failure listed, ms. The gap may be permanent. */
 export const HIDDEN_MAX_MS = { pending: 60_000, firing: HOUR_MS };
 /** Once a rule has had its facts, it may wait this long for newer ones without withholding the verdict, ms. */
 const CATCH_UP_MS = 30_000;
-/** Gaps that further answers close. A dashboard polls too rarely to withhold its verdict for them, but a check-up waits. */
+/** Gaps that later responses will fill. A check-up waits for them, but the dashboard polls too rarely to do so. */
 const COMING = ['measuring', 'slowAdmin'];
-/** A check-up waits for them for at most `untilMs`, unless `waitMaxMs` shows that it is too short for any rate. */
+/**
+ * A check-up waits up to `untilMs` for those gaps, unless its `waitMaxMs` is below `fromWaitMaxMs`. Such a run is too
+ * short to measure a rate.
+ */
 const AWAITED = { untilMs: 120_000, fromWaitMaxMs: 5_000 };
 
 /** A rule with its settings for one ensemble. */
@@ -28,7 +45,7 @@ export interface RuleSetting {
   readonly limit: number | null;
   /** How long a problem must last before an alert is sent, ms; null if the rule sends none. */
   readonly alertAfterMs: number | null;
-  /** Whether its findings of the level advice send alerts too. */
+  /** Whether findings at the Advice level also send alerts. */
   readonly alertsAdvice?: boolean | undefined;
 }
 
@@ -40,7 +57,7 @@ export function sendsAlerts({ alertAfterMs, alertsAdvice }: RuleSetting, level: 
 export interface HealthCheck
   extends Readonly<Pick<ProblemState<unknown>, 'phase' | 'sinceMs' | 'lastSeenMs'>> {
   readonly id: string;
-  /** The subject and the key; null for the whole ensemble. Members appear by name, which outlasts their port. */
+  /** The subject and the key; null for the whole ensemble. Members are identified by name, because ports can change. */
   readonly about: string | null;
   readonly found: FindingDraft;
   /** The names of the units that `found` describes. */
@@ -52,7 +69,7 @@ export interface HealthCheck
   readonly confirmAtMs: number;
   /** Whether it consists only of load that is often exceeded for a moment. */
   readonly isSpike: boolean;
-  /** Whether its rule has lost sight of the subject, so that this is the last known state. */
+  /** Whether the rule lacks current data for the subject, so that this is the last known state. */
   readonly isUnconfirmed: boolean;
   /** How often it has fired in a check-up. */
   readonly times: number;
@@ -60,7 +77,7 @@ export interface HealthCheck
 
 export interface RuleResult extends RuleSetting, Pick<RuleOutcome, 'summary' | 'summaryLimit' | 'isUnused'> {
   readonly checks: readonly HealthCheck[];
-  /** The findings that a reading has refuted. They are kept only in a check-up. */
+  /** The findings that have ended. They are kept only in a check-up. */
   readonly ended: readonly HealthCheck[];
   readonly gaps: readonly MissingData[];
   /** Whether it had the facts that it needs, even if only those of some members. */
@@ -78,14 +95,14 @@ export function collectorsOf(settings: readonly RuleSetting[]): Collector<unknow
 
 type Group = [ProblemState<UnitCheck>, ...ProblemState<UnitCheck>[]];
 
-/** The memory of one rule. */
+/** The state that is kept for one rule between runs. */
 interface Track {
   setting: RuleSetting;
   readonly cycle: LifeCycle<UnitCheck>;
   readonly ended: Map<string, HealthCheck>;
   checks: readonly HealthCheck[];
   resets: number;
-  /** The course of its pending gaps; null until it has once had none. */
+  /** Tracks how long each pending gap has lasted; null until the rule has run once without any. */
   waits: LifeCycle<MissingData> | null;
   last: { readonly run: RuleRun; readonly result: RuleResult } | null;
 }
@@ -135,7 +152,9 @@ export class CheckRunner {
     this.expireAll();
   }
 
-  /** From now on, a rate or a slow answer that has not come leaves its rule unchecked, and withholds no verdict. */
+  /**
+   * Stops waiting for rates and slow responses. Their rules then count as unchecked, and no longer delay the verdict.
+   */
   endGracePeriod(): void {
     this.#maxWaitMs = Number.NEGATIVE_INFINITY;
     this.expireAll();
@@ -184,7 +203,7 @@ export class CheckRunner {
       const result = this.#evaluate(track, run, nowMs);
       run.expireAt(track.cycle.nextChangeMs(nowMs));
       if (this.#isCheckUp) return this.#inCheckUp(result, run);
-      // A wait for the leader may be an outage.
+      // Outage rules get no time to catch up, because waiting for a leader may itself be an outage.
       if (track.setting.rule.isOutage) return result;
       result.isSettled = followWaits(track, result.gaps, nowMs);
       run.expireAt(track.waits?.nextChangeMs(nowMs) ?? Number.POSITIVE_INFINITY);
@@ -260,7 +279,7 @@ function unitChecksOf(
 ): UnitCheck[] {
   const { rule, alertAfterMs } = setting;
   const about = aboutOf(finding);
-  // Whatever has sent an alert is a finding too.
+  // Cap the pending time at the alert delay, so that every alert has a finding.
   const alertMs = sendsAlerts(setting, finding.level ?? rule.level) ? alertAfterMs : null;
   const pendingMs = finding.pendingMs ?? rule.pendingMs ?? 0;
   const forMs = rule.isOrdinaryAtFirst ? pendingMs : Math.min(waitMs(pendingMs), alertMs ?? Infinity);
@@ -275,13 +294,13 @@ function unitChecksOf(
   return finding.units?.map((unit) => ({ ...check, key: `${check.key} ${unit}`, unit })) ?? [check];
 }
 
-/** Whether a finding is about a member that does not answer. Silence refutes nothing, whatever the rule says. */
+/** Whether a finding is about an unresponsive member. Such a finding stays open, whatever the rule returns. */
 function lacksWitness({ value: { witness }, phase }: ProblemState<UnitCheck>, run: RuleRun): boolean {
   if (witness === undefined || phase !== 'firing') return false;
   return run.factOf(status)?.members.some((each) => each.name === witness && isSilent(each)) === true;
 }
 
-/** Describes the firing units of a group that are not muted; failing that the muted ones, or else the pending ones. */
+/** Builds the check of a group from its unmuted firing units. Falls back to the muted units, then the pending ones. */
 function checkOf(
   identity: Pick<HealthCheck, 'id' | 'about' | 'times'>,
   courses: Group,

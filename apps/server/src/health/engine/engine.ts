@@ -1,3 +1,16 @@
+// The Health page, `vivarium doctor` and alerts must agree on what is wrong with an ensemble, so they all use this
+// engine. Once a second, it starts the reads that are due and applies the rules to the latest data, without waiting for
+// those reads. It publishes the result if that has changed.
+//
+// - A fact is data about the ensemble, such as the members' status. A collector reads one fact.
+// - A rule is a pure function of facts. A problem that it reports becomes a finding once it has lasted long enough.
+// - A gap is data that a rule needed but did not get. A rule with a gap has not passed.
+// - The pace says how often facts are read: `rest` by default, `watched` while someone views the findings, and
+//   `hurried` for "Check now" and during a check-up, which is a run of `vivarium doctor`.
+//
+// For example, the `outstanding` rule needs the members' status. If zk1 has more than 10 outstanding requests for 30
+// seconds, the engine publishes a finding for zk1. If zk1 does not respond, the rule reports a gap instead of passing.
+
 import { setTimeout as delay } from 'node:timers/promises';
 import type { HealthState, HealthView, MuteBody, PassedCheck } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
@@ -25,7 +38,10 @@ export interface EngineOptions {
   readonly hub: Pick<StreamHub, 'publish' | 'isOutlineSeen'>;
   readonly mutes: MuteStore;
   readonly wallMs: () => number;
-  /** Length of a run of `vivarium doctor`, ms. Facts are then read often, and a problem must last half of it at most. */
+  /**
+   * Duration of a `vivarium doctor` run, ms. Facts are then read more often, and pending times are capped at half of
+   * it.
+   */
   readonly checkUpMs?: number | undefined;
 }
 
@@ -66,7 +82,7 @@ export class HealthEngine {
     );
     this.#resolved = new ResolvedLog(wallMs());
     this.#view = this.evaluate();
-    // An aligned timer can tick after 999 ms, which would put off a read or a finding until the next step.
+    // Use a plain interval. A timer aligned to the clock can fire after 999 ms, delaying a read or finding by one step.
     this.#timer = setInterval(() => this.#step(), STEP_MS);
   }
 
@@ -95,14 +111,14 @@ export class HealthEngine {
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Starts the reads that are due for somebody who looks, and returns what is known so far. */
+  /** Switches to the `watched` pace, starts the reads that are due, and returns the current results. */
   watch(): HealthView {
     this.#watchedAtMs = this.#options.wallMs();
     this.#step();
     return this.#withAges(this.#view);
   }
 
-  /** Evaluates for the verdict of a check-up, which can wait no longer for rates and slow answers. */
+  /** Runs the final evaluation of a check-up, without waiting any longer for rates or slow responses. */
   conclude(): HealthView {
     this.#checks.endGracePeriod();
     return this.evaluate();
@@ -140,13 +156,13 @@ export class HealthEngine {
     return this.evaluate();
   }
 
-  /** Applies other limits and alert delays to the same rules. */
+  /** Applies new limits and alert delays to the same rules. */
   reconfigure(settings: readonly RuleSetting[]): void {
     this.#checks.reconfigure(settings);
     this.evaluate();
   }
 
-  /** Drops what was read under the earlier masks, and looks again. */
+  /** Discards the data that was read before the masks changed, and reads it again. */
   forgetValues(): void {
     this.#facts.forgetValues();
     this.#checks.forgetValues();
@@ -159,7 +175,8 @@ export class HealthEngine {
     if (this.#isClosed) return this.#view;
     const { deps, mutes, wallMs } = this.#options;
     const checkedAtMs = wallMs();
-    // The gaps of blocked commands look this line up when they are used, so no reading shows that it has changed.
+    // Gaps for blocked commands quote the whitelist line. It is not a fact, so a change must rerun the rules
+    // explicitly.
     const { line } = deps.source.sessions.fourLetter.whitelist();
     if (line !== this.#whitelistLine) this.#checks.expireAll();
     this.#whitelistLine = line;
@@ -194,7 +211,7 @@ export class HealthEngine {
     return hub.isOutlineSeen() || wallMs() - this.#watchedAtMs < WATCHED_MS ? 'watched' : 'rest';
   }
 
-  /** Adds to each passed check the time of its oldest slow reading. Only a request needs them. */
+  /** Adds the time of the oldest underlying reading to each passed check. Only API responses need these times. */
   #withAges(view: HealthView): HealthView {
     const rules = new Map(this.#results.map(({ rule }) => [rule.id, rule]));
     const dated = (check: PassedCheck): PassedCheck => {

@@ -1,3 +1,14 @@
+// Health rules look for large znodes, open ACLs and leaked znodes, but reading a whole production tree would overload
+// the ensemble. This collector reads the stats and ACLs of a limited number of znodes, spread across the tree.
+//
+// - The budget is the maximum number of znodes to visit. It is higher when the in-memory replica serves the reads.
+// - A family is the set of children of one znode. Only a sample of a very large family is visited.
+// - The rank decides the order of visits, lowest first. A child's rank is roughly its parent's rank times its position
+//   among its siblings, so a wide subtree cannot use up the budget before a deep, narrow one is read.
+//
+// For example, with a budget of 3,000 znodes, at most 100 of the 50,000 children of /locks are visited, and `isWhole`
+// is false. A chain of only children such as /app/config/db keeps the rank of /app, so it is read to the end early.
+
 import { setImmediate as pause } from 'node:timers/promises';
 import type { AclRead } from '@vivarium/client';
 import { joinPath, type Stat } from '@vivarium/jute';
@@ -11,30 +22,30 @@ import { BACKGROUND_OFF, indexDemandFor } from './indexed.ts';
 /** Budgets in znodes, for the replica and for the ensemble. A znode costs up to three reads. */
 const FROM_MEMORY = 20_000;
 const FROM_ENSEMBLE = 3_000;
-/** Of a family with more than this share of the budget, only a sample is read. */
+/** A family that is larger than this fraction of the budget is sampled, with `SAMPLE` children. */
 const FAMILY_SHARE = 1 / 3;
 const SAMPLE = 100;
-/** This many children of a znode count as equally likely to have a finding. */
+/** The first siblings share one rank: their average position among at most this many, rather than 1, 2, 3 and so on. */
 const EQUALS = 8;
-/** In a sampled family, which is a finding if it leaks, this many children are read as early as their parent. */
+/** This many children of a sampled family inherit their parent's rank, so that the leak check gets a sample early. */
 const EARLY = 24;
 /** Longer lists of children are not requested, because the reply would burden the member. */
 export const LISTED_MAX = 200_000;
 const BATCH = 500;
-/** At rest, a znode without any event is checked at this age, ms. */
+/** While nobody is viewing the findings, a znode that has had no event is read again after this time, ms. */
 const RECHECK_MS = DAY_MS;
 
 export interface ScannedNode {
   readonly path: string;
   readonly stat: Stat;
-  /** Null if it may not be read. */
+  /** Null if Vivarium does not have permission to read the ACL. */
   readonly acl: AclRead['acl'] | null;
 }
 
 export interface TreeWalk {
-  /** Parents come before their children. Of a large family there is an even sample. */
+  /** Parents come before their children. A large family is represented by an evenly spaced sample. */
   readonly nodes: readonly ScannedNode[];
-  /** Whether every znode that may be listed is there. */
+  /** Whether `nodes` includes every znode that Vivarium has permission to list. */
   readonly isWhole: boolean;
   /** Paths whose ACL forbids listing them. */
   readonly refused: readonly string[];
@@ -56,9 +67,9 @@ export const treeWalk: Collector<TreeWalk> = {
         const { nowMs: atMs, pace } = round;
         const demand = indexDemandFor(round, index);
         if (demand === null) return BACKGROUND_OFF;
-        // A change of an ACL sends no event, so check each znode for somebody who looks.
+        // ACL changes trigger no watch event, so read every znode again when someone is viewing the findings.
         const maxAgeMs = pace === 'rest' ? RECHECK_MS : 0;
-        // The budget depends on the tap.
+        // Run the walk again, because the budget changes when the replica becomes available or is lost.
         walk.invalidate();
         const result = await walk.read({ ...demand, maxAgeMs });
         return mapResult(result, ({ nodes, isWhole, refused, budget }): Reading<TreeWalk> => {
@@ -74,13 +85,13 @@ export const treeWalk: Collector<TreeWalk> = {
   },
 };
 
-/** A znode to visit. Its `rank` is the product of its own and its ancestors' places among their siblings. */
+/** A znode that is waiting to be visited. */
 interface Candidate {
   readonly path: string;
   readonly rank: number;
 }
 
-/** Visits low ranks first, so that a wide subtree cannot use up the budget before a deep and narrow one is read. */
+/** Visits at most `budget` znodes, lowest rank first. */
 async function walkWithin(
   tree: TreeReader,
   budget: number,
@@ -103,10 +114,14 @@ async function walkWithin(
     const names = listed.children.sort();
     const isSampled = names.length > FAMILY_SHARE * budget;
     if (isSampled) isWhole = false;
+    const factorMin = Math.min(names.length, EQUALS) / 2;
+    const getRank = (index: number): number => {
+      if (isSampled && index < EARLY) return rank;
+      return rank * Math.max(index + 1, factorMin);
+    };
     return spread(names, isSampled ? SAMPLE : names.length).map((name, index) => ({
       path: joinPath(path, name),
-      rank:
-        isSampled && index < EARLY ? rank : rank * Math.max(index + 1, Math.min(names.length, EQUALS) / 2),
+      rank: getRank(index),
     }));
   };
   let waiting: Candidate[] = [{ path: '/', rank: 1 }];
@@ -122,7 +137,7 @@ async function walkWithin(
   return { nodes, isWhole, refused };
 }
 
-/** Returns `size` evenly spaced names, in an order of which every beginning is spread over the whole list too. */
+/** Returns `size` evenly spaced names, ordered so that any prefix of the result also covers the whole list. */
 function spread(names: readonly string[], size: number): string[] {
   const golden = (at: number): number => (at * 0.618_033_988_75) % 1;
   const places = Array.from({ length: size }, (_, index) => golden(index)).map((place, index) => ({

@@ -1,3 +1,15 @@
+// Without `reconfig`, adding, removing or replacing a server means editing zoo.cfg on every member and restarting the
+// members one by one. A restart at the wrong moment loses the quorum. This module works out which servers are affected,
+// which edits they need, and how safe the restarts are.
+//
+// - A turnover divides the servers into those that stay, the one that leaves and the one that joins.
+// - The margin is the number of additional voters that can fail without losing the quorum. During the restarts, one
+//   voter is down and both the old and the new server list are in use, so the lower of their margins applies.
+//
+// For example, removing a follower from six voters leaves five. The follower keeps voting until the end, so each
+// restart leaves 5 of 6 voters on the old list and 4 of 5 on the new one: a margin of 1 on both. If the leader is
+// removed instead, it must stop first, which leaves 4 of 6 on the old list: a margin of 0.
+
 import type { FixStep, QuorumMargins } from '@vivarium/contract';
 import { neededOf } from '@vivarium/timeline';
 import type { MemberIdentity } from '../engine/subjects.ts';
@@ -7,7 +19,7 @@ import { localize } from './localize.ts';
 import { inRestartOrder, isHead, isWorking, type MembershipContext, votes } from './membership-context.ts';
 import { byHand, configure } from './steps.ts';
 
-/** The operator's wish to add, remove or replace one server, in an ensemble without `reconfig`. */
+/** A request to add, remove or replace one server in an ensemble without `reconfig`. */
 export interface MembershipChange {
   readonly server: number;
   /** Whether the member that has this id should leave. */
@@ -16,7 +28,7 @@ export interface MembershipChange {
   readonly joinsAt: string | null;
 }
 
-/** The parts that the servers play in a change of the members. At most one leaves, and at most one joins. */
+/** The servers that a membership change affects. At most one leaves, and at most one joins. */
 export interface Turnover {
   /** In the order of their restarts. */
   readonly staying: readonly MemberState[];
@@ -38,7 +50,7 @@ export function hasPlainLines(members: readonly MemberState[]): boolean {
   );
 }
 
-/** During a change, the members may already have the new list. Then nobody is left to leave or join. */
+/** Plans a membership change. If the members already have the new server list, no server leaves or joins. */
 export function turnoverOf(
   { server, leaves, joinsAt }: MembershipChange,
   { members, confs }: MembershipContext,
@@ -69,12 +81,15 @@ export function turnoverOf(
   const retained = staying.filter(votes).length;
   const after = retained + Number(isNew && isVoter);
   const servingOfBefore = isNew || leavesLast ? before : retained;
-  const during = Math.min(marginOf(servingOfBefore - 1, before), marginOf(after - 1, after));
+  // One voter is down during each restart.
+  const oldListMargin = marginOf(servingOfBefore - 1, before);
+  const newListMargin = marginOf(after - 1, after);
+  const during = Math.min(oldListMargin, newListMargin);
   const margins = { during, after: marginOf(after, after), voters: after };
   return { staying, leaving, joining, edits, leavesLast, margins };
 }
 
-/** The margin of a server list that is not in use yet, and so has no verdict. */
+/** Returns how many more voters can fail without losing the quorum; negative if there is no quorum. */
 function marginOf(serving: number, voters: number): number {
   return serving - neededOf(voters);
 }

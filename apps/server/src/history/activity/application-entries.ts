@@ -77,7 +77,7 @@ function foldBursts(changes: readonly Change[]): Change[] {
   const bursts: Change[][] = [];
   for (const change of changes) {
     const { application, what, how, zookeeper } = change;
-    // Changes of leaders and units are few, and the last one says what holds.
+    // Fold only joins and leaves. Leader and unit changes are rare, and the last one shows the current state.
     const key =
       what === 'left' || what === 'joined' ? [application, what, how, zookeeper.state].join(' ') : null;
     const burst = key === null ? undefined : open.get(key);

@@ -3,7 +3,10 @@ import type { EventLevel } from '@vivarium/contract';
 const CONFIG_NAME =
   /(^|[^a-z])(conf|configs?|configuration|settings|flags)([^a-z]|$)|^(clusterprops|security|aliases)\.json$/i;
 const RECIPE_NAME = /(^|[^a-z])(locks?|queues?|leases|mutex)([^a-z]|$)/i;
-/** ZooKeeper appends ten digits to the name of a sequential znode. The first is 0 for a billion children. */
+/**
+ * ZooKeeper appends ten digits to the name of a sequential znode. The first digit is 0 until the counter reaches a
+ * billion.
+ */
 const SEQUENTIAL = /\/[^/]*0\d{9}(?:\/|$)/;
 
 /** Returns the parent of the first sequential znode in a path; null if it has none. */
@@ -17,7 +20,7 @@ export function topOf(path: string): string {
   return path.split('/', 2).join('/');
 }
 
-/** Whether a name in a path says that it holds configuration. Encoded URLs, as Dubbo has them, say nothing. */
+/** Whether a name in the path suggests configuration. Ignores names that are encoded URLs, such as Dubbo's. */
 export function isConfigPath(path: string): boolean {
   return path.split('/').some((name) => !name.includes('%') && CONFIG_NAME.test(name));
 }

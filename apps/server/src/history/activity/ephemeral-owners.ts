@@ -5,7 +5,9 @@ import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { sequenceParentOf } from './change-levels.ts';
 
-/** By default no session expires sooner, so a younger sequential znode is the ordinary traffic of a lock, ms. */
+/**
+ * The default minimum session timeout, ms. A sequential znode that is deleted sooner is treated as normal lock traffic.
+ */
 const SEQUENTIAL_AGE_MIN_MS = 4_000;
 
 type TimedDump = Pick<MemberReply<Pick<Dump, 'ephemerals'>>, 'atMs' | 'list'>;

@@ -63,9 +63,9 @@ export type LoggedFacts =
   | { readonly kind: 'watching'; readonly pausedMs: number | null }
   /** The watch ended, and the log has all that it saw. */
   | { readonly kind: 'stopped' }
-  /** Lines of the watch up to this time are no longer in the log. */
+  /** Watched changes up to this time have been dropped from the log. */
   | { readonly kind: 'dropped' }
-  /** This many applications were read from before an election until their sessions could have expired after it. */
+  /** The number of applications that were observed from before an election until their sessions could have expired. */
   | { readonly kind: 'electionWatched'; readonly failover: number; readonly applications: number }
   /** An event about an ensemble member. `failover` is the id of the related election record. */
   | { readonly kind: 'notice'; readonly facts: NoticeFacts; readonly failover?: number }
@@ -75,7 +75,7 @@ export type LoggedFacts =
   | { readonly kind: 'leader'; readonly name: string; readonly epoch: number }
   /** A change from the observer's list, at its own time. A later line with that time corrects it. */
   | ({ readonly kind: 'state'; readonly name: string } & Pick<StateChange, 'state' | 'reason' | 'mode'>)
-  /** The states before this line hold until its time at most, because Vivarium stopped. */
+  /** Vivarium stopped, so the member states that were logged earlier are unknown after this time. */
   | { readonly kind: 'statesEnd' }
   | { readonly kind: 'alert'; readonly alert: AlertView }
   /**
@@ -235,6 +235,6 @@ function shareOf(
   if (['notice', 'leader', 'watching', 'stopped'].includes(event.kind)) return 'members';
   if (event.kind === 'state' || event.kind === 'statesEnd') return 'states';
   if (event.kind === 'client') return event.role === undefined ? 'addresses' : 'roles';
-  // The proof that an election was watched must not outlast the changes that followed it.
+  // Put both in one category, so that `electionWatched` is not kept longer than the changes that it vouches for.
   return event.kind === 'application' || event.kind === 'electionWatched' ? 'changes' : 'others';
 }

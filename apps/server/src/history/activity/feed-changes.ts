@@ -30,7 +30,7 @@ export interface FeedRequest extends TimeRange {
 export interface FeedChanges {
   /** The ordinary changes that match the filters. */
   readonly lines: readonly ChangeLine[];
-  /** The lines that count changes without their names, whatever the filters. */
+  /** All lines that count changes without naming the znodes. The filters do not apply to them. */
   readonly folded: readonly ChangeLine[];
   readonly removals: readonly Removal[];
   /** Number of matching changes, including those that have an entry of another kind. */
@@ -57,7 +57,7 @@ export function watchedChanges(
     (line) => !isFiltered || (isLineWithin(line, path) && isVisible(line) && isOfClient(line)),
   );
   const folded = all.filter(({ isBelow }) => isBelow);
-  // A deleted subtree stands for its deletes only if the search finds it too.
+  // Replace individual deletes with a "subtree deleted" entry only if that entry also matches the search.
   const isSearched = (event: LoggedEvent): boolean =>
     event.kind !== 'highlight' ||
     event.facts?.what !== 'subtreeDeleted' ||

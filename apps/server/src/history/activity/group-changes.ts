@@ -34,7 +34,7 @@ export interface LineGroup {
   readonly lines: readonly ChangeLine[];
 }
 
-/** A group on its way up the tree, with the folder in which it looks for others. */
+/** A group that may be merged with others under `folder`. If it is not, `folder` moves up one level. */
 interface Candidate extends LineGroup {
   readonly folder: string;
   readonly variant: string;

@@ -22,7 +22,7 @@ export interface GroupContext {
   /** Null if the time range has ended. */
   readonly nowMs: number | null;
   readonly gaps: readonly UnwatchedPeriod[];
-  /** All lines that count changes without their names, whatever the filters. */
+  /** All lines that count changes without naming the znodes. The filters do not apply to them. */
   readonly folded: readonly ChangeLine[];
   /** The deletes that are counted in the rows of their sessions. */
   readonly removals: readonly Removal[];
@@ -69,7 +69,7 @@ function countsOf(lines: readonly ChangeLine[], shareOf: (line: ChangeLine) => n
   return counts;
 }
 
-/** Moves a time back to the start of the lines that it cuts, because their changes may not be evenly spread. */
+/** Returns the start of the period for the rate. It includes whole lines, because a line's changes may be uneven. */
 function rateStartOf({ lines, firstAtMs }: LineGroup, latestMs: number): number {
   return lines.reduce(
     (fromMs, line) => (line.atMs >= latestMs ? Math.min(fromMs, line.firstAtMs) : fromMs),

@@ -8,9 +8,9 @@ const ONE_ENTRY_MS = 60_000;
 const CAUSED_MS = 5_000;
 /** Members share one entry if its time and its length are this close to their own, ms. */
 const TOGETHER_MS = 1_000;
-/** One fault of our link shows at the members up to this far apart, ms. */
+/** One failure of Vivarium's own network can be detected at different members up to this far apart, ms. */
 const ONE_LINK_MS = 5_000;
-/** A later event that dates the fault of a member this closely corrects the earlier one, ms. */
+/** A later event corrects an earlier one if their times for a member's failure are this close, ms. */
 const CORRECTED_MS = 2_000;
 const STOPPING = ['kill', 'restart', 'pause'];
 

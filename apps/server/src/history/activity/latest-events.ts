@@ -21,7 +21,7 @@ export function latestEvents(
     .sort((a, b) => b.atMs - a.atMs);
   const folded = foldRepeats(wanted.map(({ told }) => told));
   const entries = least === 'routine' ? folded.filter(isNoFurtherBreak) : foldBursts(folded);
-  // A gap says something only between two entries.
+  // Drop trailing gaps, because a gap is only informative between two entries.
   while (entries.at(-1)?.kind === 'gap') entries.pop();
   return { entries: entries.slice(0, ACTIVITY_PAGE), more: entries.length > ACTIVITY_PAGE };
 }

@@ -1,3 +1,39 @@
+// Activity shows what happened in an ensemble, and who did it. A busy ensemble has millions of writes, so most of this
+// directory condenses them into a short list. This file connects the parts.
+//
+// There are three stores:
+// - The transaction index (`TxnIndex`) has a row for each write, with its session. It needs the observer tap.
+// - The event log has member events, alerts and application changes. It also has the znode changes that the dashboard's
+//   watch reported, called "seen" or "watched" changes. They have no author, so they are used for the periods that the
+//   index does not cover.
+// - The audit log has the actions that people took in Vivarium.
+//
+// Terms:
+// - An entry is one item in a response.
+// - A line counts the changes to one znode, or below one. A group is a set of lines that is shown as one entry.
+// - A fold is a run of consecutive ordinary writes, collapsed into one entry. Notable writes get their own entries.
+// - A gap is a period without a watch. A removal is the deletion of a session's ephemeral znodes.
+//
+// For example, a client sets /app/heartbeat every second for ten minutes. With the tap, a query counts those 600 rows
+// of the index into lines. Without it, the lines are already in the event log. Either way, `groupChanges` merges them
+// into one entry.
+//
+// The files, by job (start with the first of each):
+// - Storing events: event-log, compressed-list.
+// - Recording: watch-events (members, alerts), state-log, record-changes (applications), watch-changes and seen-changes
+//   (the watch), ephemeral-owners, feed-index (the tap).
+// - Identifying authors: client-registry, audit-addresses, person-actions, find-action, first-writes.
+// - Answering queries: activity-reader, activity-sources, files-activity (for opened log files).
+// - Building entries: list-parts (their types), listed-events, join-outages, application-entries, election-cost,
+//   seen-entries, gaps, first-deletes, entry-view (their form in the API).
+// - Scanning the index: activity-list, row-filter, write-tally (into lines), fold-maker (into folds).
+// - The grouped feed of the Activity page: activity-feed, feed-content, feed-changes, feed-search, feed-totals,
+//   group-changes, group-entry, session-end-entries.
+// - Shortening and expanding lists: join-entries, fold-groups, count-folds (estimates when writes are not observed).
+// - The latest events: latest-reader, recent-events, latest-events.
+// - The list of outages: outage-reader, not-serving-reader.
+// - Helpers: chains, change-levels, count-changes.
+
 import { join } from 'node:path';
 import type { CloseStack } from '@vivarium/base';
 import type {

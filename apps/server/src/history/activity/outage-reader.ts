@@ -10,7 +10,7 @@ import { NotServingReader } from './not-serving-reader.ts';
 
 /** The outages that caused the recorded elections are among these, so more are kept than there are records. */
 const OUTAGES_KEPT = 3 * FAILOVERS_KEPT;
-/** The epoch of the leader that a run finds in place is logged within this time of its first state, ms. */
+/** After Vivarium starts, it logs the existing leader's epoch within this time of the first member state, ms. */
 const FIRST_LEADER_MS = 30_000;
 
 /** Builds the list of outages from the event log. After the first call it reads only the events that were added. */

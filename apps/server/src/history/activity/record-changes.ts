@@ -15,7 +15,7 @@ import type { EventLog, LoggedChange } from './event-log.ts';
 
 /** A change is stored after this long, because the news of an election or an expiry can come after it, ms. */
 const SETTLE_MS = 2_000;
-/** Of one kind of change that one read has found, this many are stored. The others are counted. */
+/** Maximum number of changes of one kind that are stored from one read. The rest are only counted. */
 const STORED_MAX = 50;
 /** Without recursive watches, a change can be noticed this late, ms. */
 const POLLED_LATE_MS = 60_000;
@@ -36,13 +36,15 @@ interface ObservedChange {
   readonly more: number;
 }
 
-/** Stores the changes of applications with what ZooKeeper did before each, and which elections it saw all changes of. */
+/**
+ * Logs each application change with the ensemble's state before it, and marks the elections that were fully observed.
+ */
 export class ChangeRecorder {
   readonly #deps: ChangeRecorderDeps;
   #noticed: ObservedChange[] = [];
   /** When each application was first read whole, by id. */
   readonly #readFromMs = new Map<string, number>();
-  /** The elections whose cost is still open, each with the applications that were known before it. */
+  /** The elections whose effects are still being observed, each with the applications that were known before it. */
   readonly #watched = new Map<number, readonly string[]>();
   #lastElection: number;
 
@@ -75,7 +77,7 @@ export class ChangeRecorder {
       if (!past.elections.some((each) => each.id === id)) this.#watched.delete(id);
   }
 
-  /** Stores the changes that still wait. */
+  /** Stores the pending changes. */
   flush(): void {
     this.#store(this.#deps.past(), Number.POSITIVE_INFINITY);
   }
@@ -131,7 +133,7 @@ export class ChangeRecorder {
     const applications = this.#watched.get(id);
     if (applications === undefined || endedAtMs === null) return;
     const untilMs = endedAtMs + this.#longestTimeoutMs(applications) + this.#lateMs + EXPIRY_LATE_MS;
-    // A change that the index finds after this time is not put down to the election, so the cost stays unknown.
+    // A change that the index finds later is not attributed to the election, so its effects remain unknown.
     const isBehind = states.some((each) => applications.includes(each.id) && isOverdue(each));
     const isRead = applications.every((application) => {
       const state = states.find((each) => each.id === application);

@@ -5,7 +5,10 @@ import type { EventLog, LoggedZnode } from './event-log.ts';
 
 /** Repeats within one window share a line, ms. */
 export const WINDOW_MS = 60_000;
-/** Lines of one window for single znodes. Configuration and ephemeral znodes with a known owner each get as many again. */
+/**
+ * Maximum number of single-znode lines per window. Configuration znodes and ephemeral znodes with a known owner each
+ * have a separate allowance of the same size.
+ */
 const ZNODES_MAX = 200;
 /**
  * The last of those lines are reserved, so that a flood cannot hide a rare change: first for parents with fewer than
@@ -117,7 +120,7 @@ export class SeenChanges {
     return open('rest', null, true);
   }
 
-  /** Takes a line for a single znode, if there is room. */
+  /** Reserves a line for a single znode. Returns false if the limit has been reached. */
   #takeZnodeLine(path: string): boolean {
     const kind = isConfigPath(path) ? 'config' : 'plain';
     const scopes = [`${kind} in ${parentOrNull(path)}`, `${kind} below ${topOf(path)}`];

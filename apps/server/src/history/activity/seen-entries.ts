@@ -7,7 +7,7 @@ import type { TimedEntry } from './list-parts.ts';
 import type { PersonAction } from './person-actions.ts';
 import { WINDOW_MS } from './seen-changes.ts';
 
-/** Two lines about one path tell the same change if they are this close, ms. Recipes are read with a delay. */
+/** Two lines about one path describe the same change if they are this close, ms. Recipes are read with a delay. */
 export const SAME_MS = WINDOW_MS + 15_000;
 const OF_OTHERS: readonly unknown[] = [
   'configured',
@@ -33,7 +33,7 @@ type Highlight = Extract<LoggedEvent, { kind: 'highlight' }> & {
   facts: Extract<NoticeFacts, { path: string }>;
 };
 
-/** Returns the entries for what other clients did to the tree. Each change is told once, in the best words for it. */
+/** Returns the entries for other clients' changes to the tree. Each change appears once, in its most specific form. */
 export function seenEntries(request: SeenRequest): TimedEntry[] {
   const { events, actions, path = '/', masksBelow, maySee = () => true } = request;
   const lines = events.filter((event) => event.kind === 'znode');

@@ -37,7 +37,7 @@ const END_GAP_MS = 12_000;
 const BURST_MAX_MS = 30_000;
 /** Fewer removals than this keep their own rows if nothing shows that their sessions have ended. */
 const UNEXPLAINED_MIN = 3;
-/** A row with more sessions leaves their effects to the rows of the applications. */
+/** If a row has more sessions than this, their effects are listed in the applications' own rows instead. */
 const EFFECT_SESSIONS_MAX = 100;
 
 /** Ephemeral znodes of one session that were deleted together. */

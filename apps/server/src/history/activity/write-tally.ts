@@ -116,7 +116,7 @@ export class WriteTally {
     removal.count += 1;
     const isMatch = filter.fits(row);
     if (isMatch) this.removed += 1;
-    // A hidden znode must not answer a filter by path, but its session's end is no secret.
+    // A hidden znode must not match a path filter. Without such a filter, the end of its session can be shown.
     removal.isMatch ||= isMatch && !filter.hasPath;
     const isFirstMatch = isMatch && !removal.isMatch;
     const path = isFirstMatch || removal.paths.length < PATHS_MAX ? filter.pathOf(row) : null;

@@ -1,3 +1,15 @@
+// The dashboard opens many ZooKeeper sessions to one ensemble, for the tree, for monitoring and for shells. They are
+// all created here, so that they use the same servers, chroot, proxy, TLS settings and credentials. This module also
+// decides which servers may receive those credentials.
+//
+// - Given servers are the addresses in the connect string.
+// - Found members are additional members that the dashboard has discovered.
+// - A confined session connects only to given servers. A session with credentials is confined unless
+//   `trustFoundMembers` is set, because anyone who can add a member to the ensemble could capture them.
+//
+// For example, the connect string is zk1:2181, and the dashboard discovers zk2 and zk3. If zk1 stops, a session without
+// credentials moves to zk2 or zk3. A session with a digest password waits for zk1.
+
 import {
   type ClientState,
   type ConnectString,
@@ -44,11 +56,11 @@ export interface EnsembleClientOptions {
   readonly networks?: readonly string[];
   /** Whether logins may go to members that are not in the connect string. Default: false. */
   readonly trustFoundMembers?: boolean;
-  /** Where the user has set up the connection. Default: flags. */
+  /** The source of the connection settings. Default: `flags`. */
   readonly configuredIn?: SettingsPlace;
 }
 
-/** Creates every ZooKeeper client of the dashboard, so that all have the same servers, chroot, proxy, TLS and logins. */
+/** Creates the dashboard's ZooKeeper clients for one ensemble. */
 export class EnsembleClients {
   readonly servers: readonly Endpoint[];
   /** Chroot path from the connect string; "" if there is no chroot. */
@@ -68,7 +80,7 @@ export class EnsembleClients {
   };
   /** Shared like `own`. */
   readonly resolver: MemberResolver;
-  /** The members that sessions use besides `servers`; null unless a dashboard looks for them. */
+  /** The discovered members that sessions can use in addition to `servers`; null if discovery is not running. */
   found: FoundServers | null = null;
   /** Lists the members that must accept a large write; null unless a dashboard watches them. */
   roster: ((config: string) => Promise<Roster>) | null = null;
@@ -120,7 +132,10 @@ export class EnsembleClients {
     return this.route.proxy instanceof ManagedTunnel ? this.route.proxy : null;
   }
 
-  /** The addresses by which stored records know the ensemble. Two clusters or jump hosts can have the same host names. */
+  /**
+   * The addresses that identify the ensemble in stored records. They include the tunnel, because the same host names
+   * can exist in two Kubernetes clusters or behind two jump hosts.
+   */
   get addresses(): string[] {
     const { tunnel } = this;
     if (tunnel?.kind === 'kube') return [tunnel.name];
@@ -148,7 +163,7 @@ export class EnsembleClients {
     );
   }
 
-  /** Whether a host name has an address. Only the proxy, if there is one, resolves names; so all count as known. */
+  /** Whether a host name resolves. Always true with a proxy, because only the proxy can resolve names. */
   readonly resolves = async (host: string): Promise<boolean> =>
     this.route.proxy !== undefined || (await this.addressesOf(host).catch(() => null)) !== null;
 
@@ -193,9 +208,9 @@ export class EnsembleClients {
   }
 
   /**
-   * Call before a user's login is added to a session. Without consent, the session returns to the given servers and
-   * stays there.
-   * @throws FOUND_MEMBER if none of them serves
+   * Call before adding a user's credentials to a session. Unless found members are trusted, this moves the session back
+   * to the given servers and confines it.
+   * @throws FOUND_MEMBER if the session must move, but no given server is serving
    */
   async beforeLogin(client: ZooKeeper): Promise<void> {
     const choice = this.#choices.get(client);
@@ -209,7 +224,7 @@ export class EnsembleClients {
     if (isAway) await client.reconnect();
   }
 
-  /** Returns the found members that a session does not use only because of its login. */
+  /** Returns the found members that a session avoids because it is confined. */
   withheldFrom(client: ZooKeeper): readonly Endpoint[] {
     return this.#choices.get(client)?.isConfined === true ? (this.found?.addresses ?? []) : [];
   }
@@ -219,7 +234,10 @@ export class EnsembleClients {
     return this.#open(server + this.chroot, { ...options, serverChoice: new SessionServers(this, true) });
   }
 
-  /** Creates a client that only shows whether a server answers. It skips the proof, so a found server gets no login. */
+  /**
+   * Creates a client that only tests whether a server responds. It does not verify that the server belongs to the
+   * ensemble, so it sends no credentials to a found member.
+   */
   openLink(where: Where, options: ZooKeeperOptions): ZooKeeper {
     const address = formatEndpoint(where);
     return this.isGiven(address)
@@ -227,7 +245,9 @@ export class EnsembleClients {
       : this.anonymousAt(where).open(options);
   }
 
-  /** Like `openLink`, but asks for this timeout even if the servers were seen to grant another. */
+  /**
+   * Like `openLink`, but requests exactly this session timeout, even if the servers are known to grant a different one.
+   */
   openAsking(where: Where, timeoutMs: number): ZooKeeper {
     const address = formatEndpoint(where);
     return (this.isGiven(address) ? this : this.anonymousAt(where)).#open(address, {}, timeoutMs);
@@ -243,7 +263,7 @@ export class EnsembleClients {
     });
   }
 
-  /** Somebody who can add a member could capture the login, so it goes to found members only with consent. */
+  /** Whether new sessions are confined to the given servers. */
   get #isConfined(): boolean {
     const { auth = [], sasl, kerberos } = this.login;
     return !this.#trustsFound && (auth.length > 0 || sasl !== undefined || kerberos !== undefined);

@@ -18,7 +18,7 @@ export interface ActionOutcome {
   readonly path: string | null;
 }
 
-/** What the log says about actions after their own records, by the sequence numbers of those. */
+/** The outcomes and approvals that were logged after an action, keyed by the sequence number of its record. */
 export interface FollowUps {
   readonly outcomes: Map<number, ActionOutcome>;
   /** When each job was approved, ISO 8601. */

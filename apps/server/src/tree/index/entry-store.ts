@@ -1,3 +1,17 @@
+// Several features read the same znodes repeatedly. This cache shares those reads, and reads a znode again only when it
+// may have changed. It also keeps the tree index within its memory limit.
+//
+// - An entry is the cached state of one znode. Its facets (stat, value, child names and ACL) are read on demand.
+// - A user of an entry is a computation that has read it, not a person. The entry is dropped with its last user.
+// - A view is a cached function of the tree. It can be split into parts, such as one for each Dubbo service.
+// - A sweep reads all parts of a view: at the start, after watch events were lost, or as a periodic poll.
+// - The feed is the stream of watch events. While it works, the tree is "followed"; otherwise views must poll.
+// - A refusal is a NOAUTH response. It is cached too.
+//
+// For example, two views read the value of /config, which costs one entry. When a client sets that value, `changed`
+// marks the entry and both views as stale. The first view to call `fill` reads the znode again, and the second one gets
+// the new value from the cache.
+
 import { parentOf } from '@vivarium/jute';
 import type { TreeReader } from '../tree-reader.ts';
 import { type EntryUser, type Facet, IndexEntry, isList } from './entry.ts';
@@ -6,22 +20,25 @@ import { ReplySizes } from './reply-sizes.ts';
 import { SMALL_BYTES, ValueSizes } from './value-sizes.ts';
 
 const MEMORY_BYTES_MAX = 256 * 1024 * 1024;
-/** Shares of the memory at which no further part is begun, and at which sweeps fail. The rest is for what decides. */
+/** No new part is read once this fraction of the memory limit is in use. */
 const PARTS_SHARE = 0.8;
+/** Sweeps may fill this fraction of the limit. The rest is reserved for other reads, such as those of a changed part. */
 const SWEEPS_SHARE = 0.9;
-/** A smaller step back of the clock only delays a poll, ms. */
+/** Setting the clock back by more than this invalidates the cache, ms. A smaller step only delays a poll. */
 const CLOCK_STEP_MS = 5_000;
 
 export interface EntryStoreDeps extends ReadQueueDeps {
   readonly wallMs: () => number;
   /**
-   * Identifies the present unbroken run of events: another result means that some may be lost. Null while changes are
-   * not reported. Absent if none is ever lost.
+   * Returns a token for the current uninterrupted stream of watch events. A new token means that events may have been
+   * lost, and null means that none are being delivered. Omit it if events are never lost.
    */
   readonly feed?: () => object | null;
-  /** Identifies the connection. Another one may have other permissions and another speed. */
+  /** Returns a token for the current connection. A new connection may have different permissions and bandwidth. */
   readonly connection?: () => unknown;
-  /** Returns the newest zxid in any reply to `tree`; null if it is unknown. While it stays the same, so do all znodes. */
+  /**
+   * Returns the highest zxid in any response to `tree`, or null if it is unknown. If it has not changed, no znode has.
+   */
   readonly zxid?: () => number | null;
   readonly memoryBytesMax?: number;
 }
@@ -32,13 +49,13 @@ export class IndexFullError extends Error {
   }
 }
 
-/** Holds each znode that a computation uses, and reads it when it is missing or has changed. */
+/** Caches the znodes that computations use, and reads those that are missing or stale. */
 export class EntryStore {
   readonly wallMs: () => number;
   readonly #deps: EntryStoreDeps;
   readonly #queue: ReadQueue;
   readonly #entries = new Map<string, IndexEntry>();
-  /** The entries that hold a refusal, in the order of their next checks. */
+  /** The entries with a NOAUTH response, in the order in which they will be checked again. */
   readonly #refused = new Set<IndexEntry>();
   readonly #masked = new Set<IndexEntry>();
   readonly #sizes = new ReplySizes();
@@ -48,7 +65,7 @@ export class EntryStore {
   #feed: object | null | undefined;
   #feedSeenAtMs = 0;
   #connection: unknown;
-  /** When the last answered check was sent. `zxid` includes every transaction up to then. */
+  /** Send time of the last completed check. `zxid` covers every transaction up to that time. */
   #zxidAtMs = Number.NEGATIVE_INFINITY;
   #restructuredAtMs: number;
 
@@ -159,7 +176,7 @@ export class EntryStore {
   }
 
   /**
-   * Reads what an entry lacks to answer for `facet`. Checks it first if it has changed, or was read before `fromMs`.
+   * Loads `facet` into an entry. First revalidates the entry if it has changed or was read before `fromMs`.
    * @throws errors of the ZooKeeper reads, IndexFullError
    */
   async fill(entry: IndexEntry, facet: Facet, priority: Priority, fromMs: number): Promise<void> {
@@ -200,15 +217,17 @@ export class EntryStore {
     });
   }
 
-  /** Whether a read of an unread znode begins with its stat. Only a fast link gets values of unknown size. */
+  /** Whether the first read of a znode should be its stat. Values of unknown size are requested only on a fast link. */
   #needsFirstStat({ stat }: IndexEntry, facet: Facet): boolean {
     return stat === undefined && facet !== 'names' && (facet !== 'data' || !this.#queue.isFast);
   }
 
-  /** Chooses the read that checks an entry. A stat is small, but values and names can share a request. */
+  /**
+   * Chooses the read that revalidates an entry. A stat is the smallest, but reads of values and names can be batched.
+   */
   #checkOf(entry: IndexEntry, facet: Facet, priority: Priority): Facet {
     const { path, stat, data, names } = entry;
-    // Beside a replica, an ACL comes from a member, whose stat may be of another moment.
+    // When the replica serves reads, ACLs still come from a member, whose stat may not match the replica.
     if (facet === 'acl' && stat === undefined && this.#deps.readsFromMemory?.() !== true) return facet;
     if (this.#needsFirstStat(entry, facet) && !this.#queue.isSlow && this.#values.isProbablySmall(path))
       return 'data';

@@ -1,8 +1,21 @@
+// The tree index may need many thousands of reads. They use the same ZooKeeper session as the watch events, which keeps
+// the two in order, and as the user's edits. Sent all at once over a slow network, they would delay both. This queue
+// therefore limits how much is in flight.
+//
+// - The link is the network connection to the ensemble. Its delay is the round-trip time, without the transfer time.
+// - A round is a group of reads that are sent together. The next round starts when all of them have finished.
+// - A lane holds the waiting reads of one priority. Every fourth round serves the lane with the oldest read first, so
+//   that low priorities are not starved.
+// - `aside` is an optional second connection for responses that are too large for a round.
+//
+// For example, the first round requests about 4 KiB. On a link that carries 100 kB/s, rounds grow to about 25 kB, which
+// takes 250 ms. The queue then pauses for about as long after each round, leaving the link free for edits.
+
 import { performance } from 'node:perf_hooks';
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import { bulkReader, type TreeReader } from '../tree-reader.ts';
 
-/** Most urgent first. A `sweep` goes through all parts of a view: at first, after lost events, or as a poll. */
+/** Most urgent first. A `sweep` reads all parts of a view: at the start, after lost events, or as a periodic poll. */
 const PRIORITIES = ['user', 'verdict', 'sweep', 'background'] as const;
 export type Priority = (typeof PRIORITIES)[number];
 
@@ -10,9 +23,9 @@ const ROUND_READS = 512;
 /** A round is sized to occupy the link for this long, which is how long an edit may wait behind it, ms. */
 const ROUND_MS = 250;
 const ROUND_BYTES = { least: 4 * 1024, slow: 48 * 1024, fast: 128 * 1024, most: 2 * 1024 * 1024 };
-/** A round shows what the link can carry only up to this multiple of its own size. */
+/** One measurement can raise the round size to at most this multiple of the bytes that it transferred. */
 const GROWTH_MAX = 4;
-/** A link with a rate limit may pass a smaller round at once, so that it proves no speed. */
+/** A rate limiter may let a smaller round through as a burst, so such a round does not prove that the link is fast. */
 const BURST_BYTES = ROUND_BYTES.fast / GROWTH_MAX;
 /** Smaller replies are not worth a second connection. */
 const ASIDE_BYTES = 24 * 1024;
@@ -21,7 +34,7 @@ const FAIR_EVERY = 4;
 
 export interface Read {
   readonly expectedBytes: () => number;
-  /** Sends the read, and returns the bytes that it has moved; null if it has failed. */
+  /** Sends the read, and returns the number of bytes transferred; null if it failed. */
   readonly send: (tree: TreeReader) => Promise<number | null>;
 }
 
@@ -45,12 +58,7 @@ const SYSTEM_CLOCK: QueueClock = {
   rest: (ms) => delay(ms),
 };
 
-/**
- * Sends the reads of the index in rounds, one at a time, so a server never holds more than a round for us. This class
- * fits a round to the link; the bulk reader below it slows down for a slow server.
- *
- * The reads share their session with the watch events, which keeps both in order, and with the user's edits.
- */
+/** Sends the index's reads one round at a time, sized for the link. `bulkReader` also slows down for a slow server. */
 export class ReadQueue {
   readonly #tree: TreeReader;
   readonly #aside: TreeReader | undefined;
@@ -61,7 +69,7 @@ export class ReadQueue {
   #round = 0;
   #roundBytes = ROUND_BYTES.least;
   #isSlow = true;
-  /** The fastest round so far, which counts as the delay of the link. */
+  /** Duration of the fastest round so far, used as the link's round-trip time. */
   #delayMs = Number.POSITIVE_INFINITY;
   #isRunning = false;
   #isAsideBusy = false;
@@ -79,8 +87,8 @@ export class ReadQueue {
   }
 
   /**
-   * Whether one unexpected value of 1 MiB might occupy the link until requests time out. The best round counts, because a
-   * busy server slows rounds down too, and needs batches most.
+   * Whether an unexpected 1 MiB value could block the link until requests time out. One fast round clears this until
+   * the next connection, because a busy server also makes rounds slow, and benefits most from batched reads.
    */
   get isSlow(): boolean {
     return this.#isSlow;
@@ -150,7 +158,7 @@ export class ReadQueue {
     if (!this.#isRunning) void this.#run();
   }
 
-  /** Sizes the next round. If the link limits the reads, leaves it free for a while. */
+  /** Sizes the next round. If the link is the bottleneck, pauses so that other requests can use it. */
   async #pace(bytes: number, tookMs: number): Promise<void> {
     const busyMs = tookMs - (this.#delayMs <= tookMs ? this.#delayMs : 0);
     if (this.#showsDelay(bytes, tookMs)) this.#delayMs = Math.min(this.#delayMs, tookMs);
@@ -162,8 +170,8 @@ export class ReadQueue {
   }
 
   /**
-   * Whether a round's time can count as the delay of the link. Reads that are abandoned or served from memory do not
-   * cross it. The latter also enlarge the rounds, whose time on the link is then mostly that of their bytes.
+   * Whether a round's duration can be used as the round-trip time. Abandoned reads and reads from memory never cross
+   * the link. Reads from memory also inflate the round size, and a large round mostly measures transfer time.
    */
   #showsDelay(bytes: number, tookMs: number): boolean {
     if (bytes === 0) return false;

@@ -64,7 +64,7 @@ describe('the applications of a tree', () => {
   });
 });
 
-it('draws the parts of a part that holds almost everything, and always the clients', async () => {
+it('splits a subtree that holds almost all znodes, and includes a small subtree of ephemeral znodes', async () => {
   const tree = treeOf({
     '/kafka/brokers/topics': 900,
     '/kafka/brokers/ids*': 3,

@@ -1,3 +1,16 @@
+// Closing a session deletes its ephemeral znodes, which can release locks and notify other clients. These lists show
+// that effect, the session's "blast radius". The data can be incomplete, and the lists must not then suggest that
+// nothing would happen.
+//
+// - `vanishing` lists the ephemeral znodes that would be deleted.
+// - `told` lists the sessions that would get a watch notification. Those in `possiblyTold` watch an ancestor with a
+//   watch of unknown type.
+// - `blind` lists the data that members did not provide, for example because `wchc` is not whitelisted.
+// - Holdings are the session's roles in recipes, such as a lock that it holds.
+//
+// For example, a session owns /brokers/ids/1, and one other session watches that znode. The lists show one deleted
+// znode and one notified session. If some watches are unknown, the heading says "At least 1 session".
+
 import type { BlastRadius } from '@vivarium/contract';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked-commands.ts';
 import { knowsAllWatches } from '../../shared/four-letter/watch-gaps.tsx';
@@ -24,8 +37,12 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
   const isWithheld = useIsWithheld();
   const count = session.ephemeralCount;
   const vanish = blast.owners?.isPartial === true ? 'vanishAtLeast' : 'vanish';
+  // The list of notified sessions may be incomplete if some ephemeral znodes or watches are unknown.
   const isBlind =
     count !== 0 && (count === null || blast.owners?.isPartial === true || !knowsAllWatches(blast.blind));
+  const hasWatchers = told.length + possiblyTold.length > 0;
+  // If the members block `wchc`, the section on notifications would have nothing to report.
+  const hidesNotifications = isBlind && !hasWatchers && isWithheld(blast.blind, 'wchc');
   const recipes = useHeldRecipes(vanishing.map(({ path }) => path));
   const holdings = holdingsOf(session.alias, recipes);
   return (
@@ -61,7 +78,7 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
           <More n={(count ?? 0) - Math.min(vanishing.length, LISTED)} />
         </ul>
       </section>
-      {isBlind && told.length + possiblyTold.length === 0 && isWithheld(blast.blind, 'wchc') ? null : (
+      {hidesNotifications ? null : (
         <section className={css.part} data-testid="told">
           <h3>
             {told.length > 0

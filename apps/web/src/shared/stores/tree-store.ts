@@ -1,3 +1,15 @@
+// The browser's copy of the expanded part of the znode tree. Lists of children arrive over HTTP, while changes arrive
+// over the WebSocket, and either can overtake the other. This store requests the lists, subscribes to their changes,
+// and applies both to a `TreeModel`. It can also show the tree at a past time.
+//
+// - A folder is a znode with children. Its children are loaded in pages.
+// - A list is current while the stream reports its changes. A list that is no longer current is read again when it
+//   comes back into view.
+// - A pinned row is a child that is loaded on its own, because it is beyond the pages that have been loaded.
+//
+// For example, the user expands /app, and a client creates /app/new before the response arrives. The response may lack
+// that child, so the store records the change on the pending request and applies it again after the response.
+
 import type { ChildrenPage, ChildrenQuery } from '@vivarium/contract';
 import { fetchPastChildren } from '../api/past.ts';
 import { fetchChildLists, fetchChildren } from '../api/tree.ts';
@@ -42,9 +54,7 @@ interface Load {
   readonly missed: MissedChange[];
 }
 
-/**
- * Client-side store of the znode tree. Loads children when a node is expanded and applies changes from the WebSocket.
- */
+/** Loads the children of expanded znodes and keeps them up to date. */
 export class TreeStore {
   readonly model: TreeModel;
   readonly session = new StreamSession();
@@ -68,7 +78,7 @@ export class TreeStore {
   #revealed = '/';
   #settling: ReturnType<typeof setTimeout> | undefined;
   #isSettlingSoon = false;
-  /** Aborts when everything is read again, which outdates the further pages that are on their way. */
+  /** Aborted when everything is reloaded, to discard the additional pages that are still in flight. */
   #paging = new AbortController();
   readonly #loads = new Set<Load>();
   /** First pages that were requested together. They are used in place of single requests. */
@@ -143,7 +153,10 @@ export class TreeStore {
     }
   }
 
-  /** Returns the store's clock for a `#fetch` that begins now. Nothing overtakes a response about the past. */
+  /**
+   * Returns the znode store's clock for a `#fetch` that starts now; Infinity for a past tree, which no change can
+   * outdate.
+   */
   #requestClock(): number {
     if (this.#at !== null) return Infinity;
     return this.#lists === null ? znodes.clock : this.#listsRequestedAt;
@@ -212,7 +225,7 @@ export class TreeStore {
     await this.#load(path, this.model.lastName(path), this.#paging.signal).catch(() => null);
   }
 
-  /** Reads the children of the expanded znodes again; of those out of view, when they return. */
+  /** Reloads the children of the expanded znodes. Those out of view are reloaded when they come back into view. */
   reread(): void {
     this.#view.restart();
   }
@@ -277,7 +290,8 @@ export class TreeStore {
       this.#settle();
       return page;
     } catch (error) {
-      // A znode that its parent no longer lists must not keep the fault for when it is created again.
+      // Do not store the error for a znode that is no longer listed, or it would reappear if the znode is created
+      // again.
       if (!signal.aborted && this.model.has(path)) this.model.failed(path, faultOf(error));
       throw error;
     } finally {

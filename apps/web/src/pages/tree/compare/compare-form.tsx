@@ -1,3 +1,12 @@
+// The form that chooses the two sides of a comparison: `path` in the current ensemble, and `other` in the same or
+// another ensemble. Users type short names and paste paths from logs, so the form must resolve its inputs to paths.
+//
+// A bare name has no slashes or spaces. In the first field, it means a child of the path in the URL. In the second
+// field, it means a sibling of the first path. Other text is interpreted as in the path bar (see `pastedPath`).
+//
+// For example, if the first path is /app/prod, typing "staging" in the second field compares it with /app/staging.
+// Leaving that field empty means /app/prod again, which is allowed only if another ensemble is selected.
+
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
@@ -23,7 +32,7 @@ interface CompareFormProps {
   readonly onStart: (sides: ComparisonSides) => void;
 }
 
-/** A bare name lies in `folder`. The other side's is a sibling, as the target of a copy is. */
+/** Resolves a bare name relative to `folder`, and any other text as a pasted path. Returns undefined for blank text. */
 function meantPath(folder: string, typed: string): string | undefined {
   return /^[^/\s]+$/.test(typed) ? resolvedPath(folder, typed) : pastedPath(typed)?.likeliest;
 }
@@ -34,9 +43,9 @@ export function CompareForm({ search, onStart }: CompareFormProps) {
   const [typedOther, setOther] = useState(search.other ?? '');
   const [ensemble, setEnsemble] = useState(search.ensemble ?? '');
   const others = useEnsembles().data?.ensembles.filter(({ name }) => name !== currentEnsemble) ?? [];
-  // A path from the address is exact; it may end with a blank.
+  // Use an unedited path from the URL as it is, because a znode name can end with a space.
   const path = typedPath === search.path ? typedPath : (meantPath(search.path ?? '/', typedPath) ?? '/');
-  // In another ensemble, the same path is the usual choice.
+  // An empty field means the same path, which is the usual choice when comparing with another ensemble.
   const other = typedOther === search.other ? typedOther : (meantPath(parentOf(path), typedOther) ?? path);
   const isReady = ensemble !== '' || other !== path;
   const submit = (): void => {

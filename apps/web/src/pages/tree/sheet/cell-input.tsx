@@ -1,3 +1,13 @@
+// The text field for editing a value in a table cell. The table removes rows that scroll out of view, so the field
+// cannot own the edit. Every keystroke is stored in the shared drafts, which the full editor and the Save bar also use.
+//
+// - A draft is an unsaved value, together with the version of the znode that it is based on.
+// - `OpenCell` is the state of the cell that is being edited. `opened` is its draft at the time it was opened.
+//
+// For example, a znode contains "10\n". The cell shows "10", and replacing that with "20" stores the draft "20\n".
+// Enter keeps the draft and moves down one row, while Esc discards the edit. Pasting several lines moves the draft to
+// the full editor. This component never writes to ZooKeeper.
+
 import { type ClipboardEvent, type KeyboardEvent, type MouseEvent, useLayoutEffect, useRef } from 'react';
 import { isMultiline, lineEndOf, withoutLineEnd } from '../../../shared/line-end.ts';
 import { displayPath, nameOf } from '../../../shared/path.ts';
@@ -19,7 +29,7 @@ export interface OpenCell {
   readonly hadDraft: boolean;
   /** Whether typing has begun. The text cannot tell, because the first key may equal the old value. */
   readonly isTyped: boolean;
-  /** Excludes the final line break of the value, which the edit keeps. */
+  /** The text in the field. A trailing line break in the value is hidden here, but kept in the draft. */
   readonly text: string;
   /** The text under the mouse gesture that opened the cell. */
   readonly pointed?: PointedText | null | undefined;
@@ -38,7 +48,7 @@ interface CellInputProps {
   readonly row: SheetRow;
   readonly cell: OpenCell;
   readonly onChange: (next: OpenCell | null) => void;
-  /** Closes the cell, and moves the cursor by so many rows. */
+  /** Closes the cell and moves the cursor by `by` rows. */
   readonly onStep: (by: number) => void;
 }
 
@@ -57,7 +67,7 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
     if (pointed?.isDrag && !isTyped) field.setSelectionRange(...pointed.range);
     else field.setSelectionRange(isTyped ? field.value.length : 0, field.value.length);
     return () => {
-      // Pass the focus on only if the row scrolls away while it is typed in. After a click, it belongs to the target.
+      // If the focused row scrolls out of view, focus the table. After a click, leave the focus on the clicked element.
       if (document.activeElement !== field) return;
       queueMicrotask(() => isFocusLost() && table?.focus({ preventScroll: true }));
     };
@@ -84,7 +94,7 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
     else if (by === 0) drafts.delete(row.path);
     onStep(by);
   };
-  // A cell holds one line. A last line break only comes from copying a whole line.
+  // Multiline text continues in the full editor. One trailing line break does not count: it comes from copying a line.
   const onPaste = (event: ClipboardEvent<HTMLTextAreaElement>): void => {
     const pasted = event.clipboardData.getData('text');
     if (!isMultiline(pasted)) return;
@@ -103,11 +113,12 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
     const { currentTarget: field, detail, button, shiftKey } = event;
     if (button !== 0 || shiftKey) return;
     if (detail === 2 && !wasPressed.current) {
-      // The first click opened the field, whose text may lie elsewhere. Beside the text, everything stays selected.
+      // The first click of this double-click opened the field, and the text may have shifted. Select the word that was
+      // originally clicked. If the click missed the text, keep everything selected.
       event.preventDefault();
       if (cell.pointed) field.setSelectionRange(...wordAt(field.value, cell.pointed.range[0]));
     } else if (detail === 1) {
-      // A drag that begins on selected text would move that text.
+      // Clear the selection, so that dragging selects text instead of moving it.
       field.setSelectionRange(0, 0);
     }
     wasPressed.current = true;

@@ -1,3 +1,15 @@
+// The table that shows a znode's children or the results of a search. It works like a spreadsheet: rows can be
+// selected, and short values can be edited in place. `LongTable` renders and scrolls the rows; this component adds the
+// columns, the selection and the editing.
+//
+// - The cursor is the keyboard position: a row, and either its name or its value.
+// - The open cell is the one value that is being edited (see cell-input.tsx).
+// - Picking means selecting rows for a bulk action. It is independent of the cursor.
+// - Facts are the additional columns, such as the time of the last change.
+//
+// For example, clicking the value of /app/timeout opens its cell, and typing creates a draft that is written when the
+// user saves. Clicking a multiline value opens the znode instead, because a cell holds only one line.
+
 import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import { useStore } from '../../../shared/store.ts';
 import { treeLocation } from '../../../shared/stores/tree-location.ts';
@@ -24,15 +36,18 @@ const RETAINED_TABLES_MAX = 30;
 
 interface SheetProps extends Omit<LongTableProps<SheetRow>, 'columns'> {
   readonly rows: PagedRows<SheetRow> | undefined;
+  /** Identifies the listing or search. The scroll position is remembered under this key. */
   readonly question: string;
   readonly name: Column<SheetRow>;
-  /** The ids of further columns. */
+  /** The IDs of the additional columns. */
   readonly facts: readonly unknown[];
-  /** The text to mark in the values. */
+  /** The text to highlight in the values. */
   readonly mark?: string;
   readonly picking: PickSource;
   readonly onOpen: (row: SheetRow) => void;
-  /** Receives the index of the last row that is pointed at, edited or has its menu open; -1 if there is none. */
+  /**
+   * Receives the highest index among the rows that are hovered, being edited or showing a menu; -1 if there are none.
+   */
   readonly onUse: (index: number) => void;
 }
 
@@ -51,7 +66,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
   const inUse = Math.max(pointed, indexOf(cell?.path), indexOf(useStore(rowMenu, (state) => state?.path)));
   useEffect(() => onUse(inUse), [onUse, inUse]);
   useEffect(() => {
-    // React reports no leave if the element under the pointer was just removed, as the field of a cell is.
+    // React fires no `pointerleave` if the hovered element was just removed, as happens when a cell's input closes.
     const onOver = ({ target }: Event) => (target as Element).closest('[data-sheet]') ?? setPointed(-1);
     document.body.addEventListener('pointerover', onOver);
     return () => document.body.removeEventListener('pointerover', onOver);
@@ -115,7 +130,8 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
         scroll={rememberedScroll(table.question)}
         {...(!isPast && {
           selection,
-          // Del would act on one row instead of the many that are still being read.
+          // Ignore keys while the selection is loading. Otherwise, Delete would act on one row instead of all selected
+          // rows.
           onKey: (event, row) => selection.isPending || cells.onKey(event, row),
           onMenu: (row, at) =>
             rowMenu.set({
