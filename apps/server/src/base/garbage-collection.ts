@@ -18,10 +18,13 @@ const ONE_THREAD = [
 const TUNING_FLAG =
   /^--\S*(threaded|parallel|concurrent|scaveng|semi.space|heap.growing|minor.m[sc]|optimize.for.size)/;
 
+function isTunedByUser(execArgv: readonly string[], nodeOptions = ''): boolean {
+  return [...execArgv, ...nodeOptions.split(/[\s"]+/)].some((flag) => TUNING_FLAG.test(flag));
+}
+
 /** Returns the flags with which a team server collects garbage; none if the user has tuned the collector. */
 export function chooseFleetFlags(execArgv: readonly string[], nodeOptions = ''): string[] {
-  const given = [...execArgv, ...nodeOptions.split(/[\s"]+/)];
-  return given.some((flag) => TUNING_FLAG.test(flag)) ? [] : [...ONE_THREAD, '--heap-growing-percent=80'];
+  return isTunedByUser(execArgv, nodeOptions) ? [] : [...ONE_THREAD, '--heap-growing-percent=80'];
 }
 
 /** Collects garbage on one thread. A fleet makes many small collections, in which helper threads mostly wait for each other. */
@@ -34,5 +37,6 @@ export function tuneForFleet(): void {
  * live size, and a large job fills all of that.
  */
 export function limitHeapGrowth(): void {
-  setFlagsFromString('--heap-growing-percent=40');
+  if (!isTunedByUser(process.execArgv, process.env.NODE_OPTIONS))
+    setFlagsFromString('--heap-growing-percent=40');
 }
