@@ -11,7 +11,7 @@ import css from './attention.module.css';
 import { useAttentionTexts } from './en.ts';
 
 /** The Health page lists the others. */
-const SHOWN_MAX = 5;
+const SHOWN_MAX = 10;
 
 /** Gives each problem one line, which opens Health. Renders nothing if there are no problems. */
 export function AttentionPane({ problems }: { readonly problems: readonly Finding[] }) {
