@@ -40,7 +40,8 @@ Explains why a user is allowed or denied an action, showing the matching name or
 Without PERMISSION, it lists the user's permissions. The Access page shows the same information.
 
   USER            user name as in FILE, such as local:ada or just ada
-  PERMISSION      view, export, edit, operate, unlock, reveal, audit or admin
+  PERMISSION      one of view, edit, operate, maintain, inspect, connections, export,
+                  unlock, reveal, audit, admin, backup
   ENSEMBLE        ensemble name (default: the first in FILE)
   --config FILE   the configuration file
   --group NAME    add a group to those from the user's last sign-in

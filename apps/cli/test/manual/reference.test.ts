@@ -1,7 +1,9 @@
 import { KERBEROS_FLAGS, ROUTE_FLAGS, WATCH_FLAGS } from '@vivarium/config';
+import { RIGHTS } from '@vivarium/server';
 import { expect, it } from 'vitest';
 import { sources, text } from '../../../../packages/tooling/test/sources.ts';
 import { COMMANDS } from '../../src/commands.ts';
+import { ACCESS_HELP } from '../../src/team/team-help.ts';
 import { FURTHER_OPTIONS, flagsIn, flagsOf } from './flags.ts';
 
 /** The files in apps/cli/src that declare the flags of each command. */
@@ -87,6 +89,10 @@ it('explains every environment variable that the product reads', () => {
     .filter((file) => /^(apps\/(cli|server)|packages\/\w+)\/src\//.test(file))
     .flatMap((file) => text(file).match(/(?<=\benv\.)[A-Z][A-Z\d_]+\b/g) ?? []);
   expect(read.filter((name) => !VARIABLES.some(([known]) => known === name))).toEqual([]);
+});
+
+it('lists every permission in the help of vivarium access', () => {
+  expect(ACCESS_HELP.replace(/\s+/g, ' ')).toContain(`PERMISSION one of ${RIGHTS.join(', ')} ENSEMBLE`);
 });
 
 it('lists the commands in docs/reference/commands.md; renew it with --update', async () => {
