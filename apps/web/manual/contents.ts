@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import type { Language, Page } from './pages.ts';
 
 export interface Chapter {
@@ -5,35 +6,31 @@ export interface Chapter {
   readonly pages: readonly Page[];
 }
 
+/** The source of the manual's navigation and of the tables of contents in docs/README.md and docs/zh/README.md. */
 const CHAPTERS = [
   {
     en: 'Get started',
     zh: '上手',
-    topics: [
-      'first-steps',
-      'modes',
-      'failovers',
-      'pages',
-      'glossary',
-      'install',
-      'upgrading',
-      'troubleshooting',
-    ],
+    topics: ['first-steps', 'install', 'running', 'troubleshooting', 'upgrading', 'glossary'],
   },
-  { en: 'Connect', zh: '连接', topics: ['connecting', 'kerberos', 'library', 'compatibility'] },
+  {
+    en: 'Connect',
+    zh: '连接',
+    topics: ['connecting', 'kerberos', 'probe-and-tap', 'tree-index', 'compatibility'],
+  },
   {
     en: 'Work with znodes',
     zh: '操作 znode',
-    topics: ['tree', 'values', 'bulk-writes', 'import', 'history', 'dashboard'],
+    topics: ['tree', 'values', 'bulk-writes', 'import', 'dashboard'],
   },
+  { en: 'Watch the ensemble', zh: '观察集群', topics: ['modes', 'failovers', 'pages', 'history'] },
   {
     en: 'Find and fix problems',
     zh: '发现并解决问题',
-    topics: ['health', 'applications', 'fixes', 'alerts', 'tree-index', 'data-folders'],
+    topics: ['health', 'applications', 'alerts', 'fixes', 'data-folders'],
   },
-  { en: 'Protect the data', zh: '保护数据', topics: ['backups', 'restore', 'migration'] },
+  { en: 'Protect your data', zh: '保护数据', topics: ['backups', 'restore', 'migration'] },
   { en: 'Share the dashboard', zh: '团队共用', topics: ['team', 'variables', 'kubernetes', 'security'] },
-  { en: 'Run Vivarium’s server', zh: '运行 Vivarium 的服务端', topics: ['server', 'operations'] },
   {
     en: 'Reference',
     zh: '查阅',
@@ -42,37 +39,60 @@ const CHAPTERS = [
       'limits',
       'configuration',
       'team-reference',
-      'zoo-cfg',
-      'server-reference',
       'health-rules',
       'findings',
-      'watching',
       'application-reference',
       'job-reference',
       'backup-reference',
-      'library-reference',
       'http-api',
       'error-codes',
       'stored-formats',
+      'performance',
     ],
   },
   {
-    en: 'Develop',
-    zh: '参与开发',
-    topics: ['contributing', 'architecture', 'observer', 'protocol', 'performance'],
+    en: 'Vivarium’s ZooKeeper server',
+    zh: 'Vivarium 的服务端',
+    topics: ['server', 'operations', 'zoo-cfg', 'server-reference'],
   },
+  { en: 'Node.js library', zh: 'Node.js 客户端库', topics: ['library', 'library-reference'] },
 ];
 
-/** Returns the table of contents. It has the English page where a translation is missing, and unlisted pages last. */
-export function contentsOf(pages: readonly Page[], language: Language): Chapter[] {
+/** These pages keep their addresses in the product, but its navigation and search omit them. */
+const DEVELOPMENT = {
+  en: 'Develop',
+  zh: '参与开发',
+  topics: ['contributing', 'architecture', 'observer', 'protocol'],
+};
+
+/** Fills in the pages of each chapter. The English page stands in for a missing translation. */
+function fillChapters(chapters: typeof CHAPTERS, pages: readonly Page[], language: Language): Chapter[] {
   const find = (topic: string, wanted: Language): Page | undefined =>
     pages.find((page) => page.topic === topic && page.language === wanted);
-  const listed = ['README', ...CHAPTERS.flatMap(({ topics }) => topics)];
-  const others = new Set(pages.map(({ topic }) => topic).filter((topic) => !listed.includes(topic)));
-  return [...CHAPTERS, { en: 'More', zh: '更多', topics: [...others] }]
+  return chapters
     .map((chapter) => ({
       title: chapter[language],
       pages: chapter.topics.flatMap((topic) => find(topic, language) ?? find(topic, 'en') ?? []),
     }))
     .filter((chapter) => chapter.pages.length > 0);
+}
+
+/** Returns the table of contents of the manual in the product. */
+export const contentsOf = (pages: readonly Page[], language: Language): Chapter[] =>
+  fillChapters(CHAPTERS, pages, language);
+
+/** Returns the table of contents for the repository's index page in a language, as a Markdown table. */
+export function formatContentsTable(pages: readonly Page[], language: Language): string {
+  const isChinese = language === 'zh';
+  const formatLinks = (listed: readonly Page[], wanted: Language): string =>
+    listed
+      .filter((page) => page.language === wanted)
+      .map(({ title, path }) => `[${title}](${posix.relative(isChinese ? 'zh' : '.', path)})`)
+      .join('; ');
+  const rows = fillChapters([...CHAPTERS, DEVELOPMENT], pages, language).map((chapter) => {
+    const chinese = isChinese ? ` ${formatLinks(chapter.pages, 'zh')} |` : '';
+    return `| ${chapter.title} |${chinese} ${formatLinks(chapter.pages, 'en')} |\n`;
+  });
+  const header = isChinese ? '| 目的 | 中文 | 英文 |\n|---|---|---|\n' : '| Topic | Pages |\n|---|---|\n';
+  return header + rows.join('');
 }

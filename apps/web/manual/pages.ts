@@ -9,6 +9,8 @@ export interface Page extends Rendered {
   readonly topic: string;
   readonly language: Language;
   readonly address: string;
+  /** The file's path inside docs/. */
+  readonly path: string;
   readonly title: string;
 }
 
@@ -35,6 +37,6 @@ export function readPages(docs: string): Page[] {
     .map((path) => {
       const markdown = readFileSync(join(docs, path), 'utf8');
       const rendered = render(markdown, (target) => addressOf(target, posix.dirname(path)));
-      return { ...identityOf(path), ...rendered, title: rendered.sections[0]?.heading ?? path };
+      return { ...identityOf(path), ...rendered, path, title: rendered.sections[0]?.heading ?? path };
     });
 }

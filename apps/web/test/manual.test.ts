@@ -1,9 +1,15 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
+import { formatContentsTable } from '../manual/contents.ts';
 import { manualFiles } from '../manual/files.ts';
 import { render } from '../manual/markdown.ts';
-import { addressOf } from '../manual/pages.ts';
+import { addressOf, readPages } from '../manual/pages.ts';
 
+const DOCS = fileURLToPath(new URL('../../../docs', import.meta.url));
 const files = manualFiles();
+const pages = readPages(DOCS);
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 /** Addresses that releases have served, and that people may have saved. Add to them; never remove one. */
@@ -81,6 +87,32 @@ it('keeps the pages of earlier releases, and the sections that they linked to', 
     return !isServed(file, anchor);
   });
   expect(lost).toEqual([]);
+});
+
+it.each([
+  ['README.md', 'en'],
+  ['zh/README.md', 'zh'],
+] as const)('has the table of contents in docs/%s; renew it with --update', async (name, language) => {
+  const file = join(DOCS, name);
+  const table = formatContentsTable(pages, language);
+  const renewed = readFileSync(file, 'utf8').replace(/^\| (Topic|目的) \|.*\n(\|.*\n)+/m, table);
+  expect(renewed).toContain(table);
+  await expect(renewed).toMatchFileSnapshot(file);
+});
+
+it('lists every page in the table of contents', () => {
+  const tables = `${formatContentsTable(pages, 'en')}${formatContentsTable(pages, 'zh')}`;
+  const unlisted = pages.filter(
+    ({ topic, path }) => topic !== 'README' && !tables.includes(`(${path.replace('zh/', '')})`),
+  );
+  expect(unlisted.map(({ path }) => path)).toEqual([]);
+});
+
+it('leaves the development pages out of the navigation and the search', () => {
+  for (const name of ['glossary.html', 'search.en.json']) {
+    expect(files.get(name)).toContain('tree-index.html');
+    expect(files.get(name)).not.toContain('contributing.html');
+  }
 });
 
 it('escapes markup, and gives repeated headings the anchors that GitHub does', () => {

@@ -55,7 +55,7 @@ async function onceConnected(...request: Parameters<typeof shell>): Promise<stri
 }
 
 async function tryUp(): Promise<void> {
-  const [starting = '', connecting = ''] = example('guide/dashboard.md', 'vivarium up --connect').split('\n');
+  const [starting = '', connecting = ''] = example('guide/running.md', 'vivarium up --connect').split('\n');
   const flagsOf = (line: string) => line.replace(/ +#.*/, '').split(' ').slice(2);
   const first = await Vivarium.up(...flagsOf(starting));
   let second: Vivarium | undefined;
