@@ -2,7 +2,7 @@ import { PLANT_SIBLINGS_MAX } from '@vivarium/contract';
 import type { RecencyTracker } from '../features/outline/recency.ts';
 
 /**
- * Chooses which children of a znode to draw, and returns them sorted by name. Prefers the most recently changed
+ * Chooses which children of a znode to include, and returns them sorted by name. Prefers the most recently changed
  * subtrees and breaks ties by name. `/zookeeper` has the lowest priority.
  */
 export function chooseChildren(

@@ -13,10 +13,10 @@ import type { KindSource } from '../tree/node-kind.ts';
 import { collectFromTree } from '../tree/walk.ts';
 import { chooseChildren } from './plant-choice.ts';
 
-/** Shortest time between two updates of the tree drawing, ms. */
+/** Shortest time between two `plant` messages, ms. */
 const REDRAW_MS = 250;
 const READS_IN_FLIGHT = 16;
-/** The drawing gives priority to this many of the most recently changed znodes, and to their ancestors. */
+/** The message gives priority to this many of the most recently changed znodes, and to their ancestors. */
 const LIVELY_MAX = 80;
 const DEPTH_MAX = 8;
 
@@ -47,7 +47,7 @@ export class RecentZnodesPublisher {
     });
   }
 
-  /** Call when a page starts to show the tree drawing. Sends the last drawing at once and schedules an update. */
+  /** Call when a program subscribes. Sends the last message at once and schedules an update. */
   refresh(): void {
     if (this.#view !== null) this.#hub.publish({ kind: 'plant', plant: this.#view });
     this.#redrawer.refresh();
