@@ -16,7 +16,7 @@ const NAMES: SettingNames = {
     file: ' tls.cert 和 tls.key ',
     flags: ' --client-config 文件中的 key store ',
   },
-  credentials: { form: '“登录”下', file: '配置文件的 auth 下', flags: ' --client-config 文件中' },
+  credentials: { form: '“凭据”下', file: '配置文件的 auth 下', flags: ' --client-config 文件中' },
   servicePrincipal: {
     form: '“服务器的 principal”',
     file: ' kerberos.servicePrincipal ',
@@ -52,7 +52,7 @@ export const zhProblems: ProblemTexts = {
         : '请检查拼写，以及运行 Vivarium 的机器的 DNS 和 VPN。Kubernetes 中的域名只能在其集群内部解析。',
   }),
   noNameServer: ({ server }) => ({
-    cause: `查询 ${server} 时没有 DNS 服务器应答。`,
+    cause: `查询 ${server} 时没有 DNS 服务器响应。`,
     fix: '请检查运行 Vivarium 的机器的 DNS 和 VPN。',
   }),
   refused: ({ server, about, reason }) => {
@@ -68,7 +68,7 @@ export const zhProblems: ProblemTexts = {
     };
   },
   noAnswer: ({ server, about }) => ({
-    cause: `${server} 没有应答。`,
+    cause: `${server} 没有响应。`,
     fix:
       about === 'accepted'
         ? '该端口已接受连接。请检查服务器是否过载或暂停，以及此连接的 TLS 设置是否与该端口一致。'
@@ -100,7 +100,7 @@ export const zhProblems: ProblemTexts = {
   }),
   wrongName: ({ server, about, asked, place }) => ({
     cause: `${server} 的证书属于 ${about}，而不是 ${asked}。`,
-    fix: `请用证书中列出的主机名连接${{ form: '，或把它填入“服务器证书中的名称”', file: '，或把 tls.serverName 设为该名称', flags: '' }[place]}。`,
+    fix: `请用证书中列出的主机名连接${{ form: '，或把它填入“服务器证书中的主机名”', file: '，或把 tls.serverName 设为该名称', flags: '' }[place]}。`,
   }),
   clientCertificate: ({ server, about, place }) =>
     describeExpiry(server, about, place) ?? {
@@ -121,11 +121,11 @@ export const zhProblems: ProblemTexts = {
   }),
   closed: ({ server, about, place }) =>
     describeExpiry(server, about, place) ?? {
-      cause: `${server} 没有应答就关闭了连接。`,
+      cause: `${server} 没有响应就关闭了连接。`,
       fix: '请统计本机发起的连接数，maxClientCnxns 默认允许 60 个。服务器日志中出现“Too many connections”即可确认。如果端口经隧道、代理或 Docker 转发，也可能是后面的服务器已停止。',
     },
   notZooKeeper: ({ server }) => ({
-    cause: `在 ${server} 应答的不是 ZooKeeper。`,
+    cause: `${server} 上的服务不是 ZooKeeper。`,
     fix: '请检查端口。客户端端口通常是 2181。',
   }),
   notServing: ({ server }) => ({
@@ -133,11 +133,11 @@ export const zhProblems: ProblemTexts = {
     fix: '请检查是否有过半数成员在运行。如果是，请在它们的日志中查找选不出 leader 的原因。',
   }),
   credentials: ({ server, place }) => ({
-    cause: `${server} 拒绝登录：用户名或密码错误。`,
+    cause: `${server} 拒绝了凭据：用户名或密码错误。`,
     fix: `请在${NAMES.credentials[place]}更正用户名或密码。`,
   }),
   noSasl: ({ server }) => ({
-    cause: `${server} 不提供 SASL DIGEST-MD5 登录。`,
+    cause: `${server} 不支持 SASL DIGEST-MD5 认证。`,
     fix: '请在服务器的 JAAS 文件中添加 "Server" 配置段；ZooKeeper 3.9.6 及以上版本还需要 -Dzookeeper.fips-mode=false。',
   }),
   kerberosModule: () => ({
@@ -169,7 +169,7 @@ export const zhProblems: ProblemTexts = {
     fix: '请同步两者的时钟，例如使用 NTP。Kerberos 通常只允许 5 分钟的偏差。',
   }),
   kerberosNoKdc: ({ about }) => ({
-    cause: `没有 Kerberos KDC 应答：${about}`,
+    cause: `没有 Kerberos KDC 响应：${about}`,
     fix: '请检查 krb5.conf 中的 realm 及其 kdc，并检查网络。',
   }),
   kerberosRefused: ({ server, about }) => ({
@@ -177,27 +177,27 @@ export const zhProblems: ProblemTexts = {
     fix: '请对照服务器的 JAAS 文件检查该 principal，并检查服务器的 keytab 和时钟。',
   }),
   kerberosNotOffered: ({ server }) => ({
-    cause: `${server} 不提供 Kerberos 登录，或忽略了本次登录。`,
+    cause: `${server} 不支持 Kerberos 认证，或忽略了 Vivarium 的请求。`,
     fix: '请检查服务器 JAAS 文件的 "Server" 配置段和服务器日志，或不使用 Kerberos 连接。',
   }),
   kerberosOther: ({ server, about }) => ({
-    cause: `在 ${server} 的 Kerberos 登录失败：${about}`,
-    fix: '请设置 KRB5_TRACE=/dev/stderr 后启动 Vivarium，查看登录的各个步骤。',
+    cause: `与 ${server} 的 Kerberos 认证失败：${about}`,
+    fix: '请设置 KRB5_TRACE=/dev/stderr 后启动 Vivarium，查看认证的各个步骤。',
   }),
   loginRequired: ({ server, place }) => ({
-    cause: `${server} 不处理未登录客户端的请求。`,
-    fix: `请在${NAMES.credentials[place]}填写登录信息，或使用 Kerberos。scheme 须在服务器的 enforce.auth.schemes 之中。`,
+    cause: `${server} 要求认证。`,
+    fix: `请在${NAMES.credentials[place]}添加凭据，或使用 Kerberos。scheme 须在服务器的 enforce.auth.schemes 之中。`,
   }),
   noChroot: ({ about }) => ({
     cause: `集群中不存在 chroot ${about}。`,
     fix: '请更正 chroot，或新建这个节点。',
   }),
   mayNotRead: ({ about }) => ({
-    cause: `当前登录身份无权读取 ${about}。`,
-    fix: '请检查用户名和密码：密码错误时，ZooKeeper 仍会接受 digest 登录，之后才拒绝访问。如果两者无误，请申请读取权限。',
+    cause: `当前凭据无权读取 ${about}。`,
+    fix: '请检查用户名和密码：密码错误时，ZooKeeper 仍会接受 digest 凭据，之后才拒绝访问。如果两者无误，请申请读取权限。',
   }),
   proxyDown: ({ about }) => ({
-    cause: `代理 ${about} 没有应答，因此服务器状态未知。`,
+    cause: `代理 ${about} 没有响应，因此服务器状态未知。`,
     fix: '请启动代理或 ssh -D 隧道，Vivarium 会自动重连。',
   }),
   proxyNotSocks: ({ about }) => ({
@@ -205,7 +205,7 @@ export const zhProblems: ProblemTexts = {
     fix: '请检查代理端口。使用 ssh 时，即 -D 后面的端口。',
   }),
   proxyLogin: ({ about }) => ({
-    cause: `代理 ${about} 拒绝登录。`,
+    cause: `代理 ${about} 拒绝了凭据。`,
     fix: '请检查代理地址中的用户名及其密码。',
   }),
   tunnel: ({ about }) => ({
@@ -221,7 +221,7 @@ export const zhProblems: ProblemTexts = {
       : { cause: `${about}。`, fix: '请确认主机名和端口在跳板机上可用，且 ZooKeeper 正在运行。' },
   other: ({ server, about }) => ({
     cause: `连接 ${server} 失败：${about}`,
-    fix: '服务器日志里可能有更多信息。',
+    fix: '详情请查看服务器日志。',
   }),
 };
 

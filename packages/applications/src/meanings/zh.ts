@@ -10,7 +10,7 @@ export const zh: typeof en = {
     is: '它的一个 znode。',
     ifDeleted: `Vivarium 不知道缺少这个 znode 时 ${name} 会怎样，因此将它视为正在使用。`,
   }),
-  ifChanged: (name) => `${name} 会读取这个值。它可能立即按新值行事，可能覆盖它，也可能因此出错。`,
+  ifChanged: (name) => `${name} 会读取这个值。修改后，它可能立即应用新值、覆盖新值，或因此出错。`,
   ifAclChanged: (name) => `如果新的 ACL 不包含 ${name} 自己的身份，它访问这个 znode 时会失败。`,
   inside: (name, root) => `${name}：它的 znode 位于 ${root}。`,
 };

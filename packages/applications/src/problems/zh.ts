@@ -34,7 +34,7 @@ export const zh: typeof en = {
     atLeast: (n, noun) => joined('至少', counted(n, noun), '在线。'),
     held: (by, role) => joined(role, '是', by, '。'),
     vacant: (role) => joined('当前没有', role, '。'),
-    masked: (role) => joined(role, '的名称已被遮蔽。'),
+    masked: (role) => joined(role, '的名称已被隐藏。'),
     unread: (role) => joined(role, '未知。'),
   },
   leads: (role) => joined('它是', role, '，如果有备用进程，将由其接管。'),
@@ -42,9 +42,9 @@ export const zh: typeof en = {
   unread: {
     parts: (read, of) => `${count(of)} 个子树中目前只读取了 ${count(read)} 个，其余的状态未知。`,
     stale: (seconds) => `正在重新读取它的 znode，最近 ${count(seconds)} 秒内的变更可能尚未显示。`,
-    units: (n, noun) => joined(counted(n, noun), '的状态未知：相关 znode 被遮蔽、不可读或格式未知。'),
+    units: (n, noun) => joined(counted(n, noun), '的状态未知：相关 znode 被隐藏、不可读或格式未知。'),
     tooMany: (path, max) => `${path} 的子节点超过 ${count(max)} 个，因此未被读取，状态未知。`,
-    znodes: '它的部分 znode 被遮蔽、不可读或格式未知。',
+    znodes: '它的部分 znode 被隐藏、不可读或格式未知。',
     outdated: 'ZooKeeper 没有响应，这里显示的是最后已知的状态。',
   },
   status: {
@@ -67,11 +67,11 @@ export const zh: typeof en = {
     evidence: (names) =>
       names === null ? '它的 znode 还在，但没有进程持有对应的会话。' : `已离线：${names}。`,
     consequence: '应用已停止，或者连不上 ZooKeeper。',
-    fix: '请确认它正在运行。如果已经停止，日志中会有原因。',
-    retired: '如果它已经下线不用，请在“应用”页面选择“忽略”。',
+    fix: '请确认该应用正在运行。如果已停止，请在其日志中查找原因。',
+    retired: '如果它已经下线不用，请在“应用”页面点击“忽略”。',
   },
   unused: {
-    text: ([noun]) => joined('从未有', noun, '加入过这棵树，原有数据可能已丢失或在别处'),
+    text: ([noun]) => joined('从未有', noun, '在这棵树中注册过，原有数据可能已丢失或在别处'),
     evidence: (age) => `它的 znode 创建于 ${age}前，此后没有任何进程注册过。`,
     fix: '如果它以前运行过，请检查 ZooKeeper 是否以空的数据目录启动，或连接串及其 chroot 是否有变。',
   },
@@ -79,13 +79,13 @@ export const zh: typeof en = {
     text: (role) => joined('没有', role),
     evidence: (path) => `${path} 显示没有进程处于活动状态。`,
     consequence: '依赖它的工作都无法进行。',
-    fix: '确认至少有一个候选进程在运行，并查看它的日志。',
+    fix: '请确认至少有一个候选进程在运行，并查看它的日志。',
   },
   leaderChanges: {
     text: (role) => joined(role, '频繁切换'),
     evidence: (n, minutes) => `${minutes} 分钟内切换了 ${count(n)} 次。`,
     consequence: '每次切换都会中断应用。',
-    fix: '在候选进程的日志中查找原因，例如崩溃、长时间停顿或会话过期。',
+    fix: '请在候选进程的日志中查找原因，例如崩溃、长时间停顿或会话过期。',
   },
   unitsDown: {
     text: (n, unit, lacks) => joined(counted(n, unit), lacks),
@@ -114,7 +114,7 @@ export const zh: typeof en = {
   },
   units: {
     evidence: (names, gone) => `受影响：${names}。${gone === null ? '' : `已离线：${gone}。`}`,
-    fix: (gone) => (gone === null ? '查看负责它们的进程的日志。' : `请确认 ${gone} 正在运行。`),
+    fix: (gone) => (gone === null ? '请查看负责它们的进程的日志。' : `请确认 ${gone} 正在运行。`),
   },
   backlog: {
     text: {
@@ -129,13 +129,13 @@ export const zh: typeof en = {
     stopped: (why) => `原因：${why}。`,
     others: (names) => `同样积压的还有：${names}。`,
     consequence: '工作被延迟，积压还会占用 ZooKeeper 的空间。',
-    fix: '确认处理它的进程在运行，并查看该进程的日志。',
+    fix: '请确认处理该积压的进程正在运行，并查看该进程的日志。',
   },
   failoverOff: {
-    text: '自动故障转移已关闭',
+    text: '自动故障切换已关闭',
     evidence: (path) => `依据是 ${path}。`,
     consequence: '进程发生故障时，不会有其他进程接管。',
-    fix: '维护结束后重新开启。',
+    fix: '维护结束后请重新开启自动故障切换。',
   },
 
   change: {

@@ -269,7 +269,7 @@ export const zh: FileTexts = {
     tooLarge: (path, size) =>
       `${path} 有 ${count(size)} 字节，ZooKeeper 无法加载。请用 --without 略去写入它的事务，或在服务器上调大限制并用 --jute-maxbuffer 传入。`,
     exists: (to) => `${to} 已存在，修复不会覆盖任何内容。请指定新目录。`,
-    inside: (to) => `${to} 位于已打开的文件之中，这些文件不会被改动。请指定别处的目录。`,
+    inside: (to) => `${to} 位于源文件的目录之中，这些文件不会被改动。请指定别处的目录。`,
     failed: (to, cause) => `未能写入 ${to}：${cause}。请腾出空间，或指定其他目录。`,
   },
   unreadable: (cause) => `无法读取文件：${cause}。如果该成员正在运行，请复制其目录，再打开副本。`,

@@ -18,7 +18,7 @@ export const zh: typeof en = {
   adminRefused: (at, status) =>
     `${at} 上的 AdminServer ${
       {
-        401: '不接受此连接的登录信息；使用 TLS 时不会向它发送密码',
+        401: '不接受此连接的凭据；使用 TLS 时不会向它发送密码',
         403: '要求拥有 / 上的全部权限',
         404: '没有 snapshot 命令，该命令需要 ZooKeeper 3.9',
         429: '在 admin.rateLimiterIntervalInMS 内只允许一次快照',
@@ -30,7 +30,7 @@ export const zh: typeof en = {
   walkBroke: (path, cause) => `客户端遍历在 ${path} 处中断：${cause}。`,
   noSession: (servers, cause) => [
     '无法连接',
-    `未能备份，因为无法与 ${servers} 建立会话：${cause}。请检查服务器和登录信息。`,
+    `未能备份，因为无法与 ${servers} 建立会话：${cause}。请检查服务器和凭据。`,
   ],
   noKey: () => [
     '缺少密钥',
@@ -57,9 +57,9 @@ export const zh: typeof en = {
     const [title, next] = {
       damaged: [
         'manifest 已损坏',
-        '请检查存储，并从副本放回 manifest.json；否则请在有了更新的备份之后，到存储中删除该备份。',
+        '请检查存储，并用完好的副本替换 manifest.json。如果没有副本，请在有了更新的备份之后，到存储中删除该备份。',
       ],
-      newer: ['manifest 来自更新的版本', '请使用写入它的那个较新的 Vivarium。'],
+      newer: ['manifest 来自更新的版本', '请使用创建该备份的新版 Vivarium。'],
       archived: ['manifest 已归档', '如果需要该备份，请先在 S3 中恢复 manifest.json。'],
       unreadable: ['manifest 无法读取', '请检查存储及其权限。'],
     }[why] as [string, string];
@@ -92,6 +92,6 @@ export const zh: typeof en = {
   ],
   incomplete: (n, paths) => [
     '不完整',
-    `备份缺少 ${count(n)} 个 znode 的数据、子节点或 ACL${listed(n, paths)}。请用对它们有 read 和 admin 权限的身份登录，或改用 tap、AdminServer。`,
+    `备份缺少 ${count(n)} 个 znode 的数据、子节点或 ACL${listed(n, paths)}。请使用对它们有 read 和 admin 权限的凭据，或改用 tap、AdminServer。`,
   ],
 };

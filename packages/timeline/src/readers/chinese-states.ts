@@ -25,7 +25,7 @@ export const zhStates: StateWords = {
     were: ['以单机模式运行', '均以单机模式运行'],
     became: ['以单机模式恢复服务'],
   },
-  silent: { label: '无应答', are: ['无应答', '均无应答'], were: ['无应答'], became: ['停止应答'] },
+  silent: { label: '无响应', are: ['无响应', '均无响应'], were: ['无响应'], became: ['停止响应'] },
   paused: { label: '已暂停', are: ['已暂停', '均已暂停'], were: ['已暂停', '均已暂停'], became: ['被暂停'] },
   down: { label: '已停止', are: ['已停止', '均已停止'], were: ['已停止', '均已停止'], became: ['停止运行'] },
   unreachable: {
@@ -38,6 +38,6 @@ export const zhStates: StateWords = {
     label: '状态未知',
     are: ['状态未知', '状态均未知'],
     were: ['状态未知', '状态均未知'],
-    became: ['脱离观测'],
+    became: ['无法继续监控'],
   },
 };

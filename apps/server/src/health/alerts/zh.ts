@@ -15,7 +15,7 @@ export const zh: typeof en = {
   others: (n, rule) => `检查项 ${rule} 另有 ${count(n)} 个问题`,
   dropped: (n) => `等待发送的消息过多，${count(n)} 条告警的消息已被丢弃`,
   overloaded: 'Vivarium 已过载，所有集群的检查都会延迟。请为它分配更多 CPU',
-  longFix: '解决办法较长，这条消息放不下，请在“健康”页面查看。',
+  longFix: '处理方法较长，这条消息放不下，请在“健康”页面查看。',
   open: '打开 Vivarium',
   test: (ensemble) => `来自 Vivarium 的测试消息：${ensemble}`,
 };

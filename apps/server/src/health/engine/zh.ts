@@ -17,7 +17,7 @@ export const zh: typeof en = {
   behind: (source, ms) => `${source} 的读取已滞后 ${span(ms, 'zh')}。`,
   noSession: 'Vivarium 上次尝试读取 znode 时没有会话。',
   outage: '成员恢复服务后才能进行这些检查。',
-  memberOut: (members) => `${members} 恢复应答后才能完成这些检查。`,
+  memberOut: (members) => `${members} 恢复响应后才能完成这些检查。`,
   ruleFailed: (error) => `规则执行失败：${error}。这是 Vivarium 的缺陷。`,
   suspected: (text) => `${text}。若持续存在则会报告。`,
   unconfirmed: (evidence) => `${evidence}这是最后已知的状态，目前无法再次检查。`,
@@ -25,8 +25,8 @@ export const zh: typeof en = {
   tooMany: (n) => `此规则另有 ${count(n)} 个问题未列出。`,
   blocked: (words, members) => `${members} 禁用了 ${words.join('、')} 命令。`,
   onlySrvr: (members) => `在检查所用的命令中，${members} 只允许 srvr。`,
-  slowAdmin: (members) => `${members} 的 AdminServer 应答缓慢，稍后会重试。`,
-  unanswered: (word, members) => `${members} 没有应答 ${word}。`,
+  slowAdmin: (members) => `${members} 的 AdminServer 响应缓慢，稍后会重试。`,
+  unanswered: (word, members) => `${members} 未响应 ${word}。`,
   notPolled: (members) => `Vivarium 没有轮询 ${members}。`,
   notReported: (what, members) => `${members} 不报告 ${what}。`,
   logUnreadable: (path, error) => `无法读取 ${path}：${FILE_FAULTS[error] ?? error}。`,
@@ -38,7 +38,7 @@ export const zh: typeof en = {
     `${path} 中的 ${count(entries)} 条日志${ageMs === null ? '' : `，最后一条在 ${span(ageMs, 'zh')}前`}`,
   noStatus: '尚未轮询任何成员。',
   connecting: 'Vivarium 正在建立会话。',
-  noLeader: '没有观察到正在服务的 leader。',
+  noLeader: 'Vivarium 未发现正在服务的 leader。',
   walked: (n, isWhole, budget) =>
     isWhole
       ? `全部 ${count(n)} 个可读的 znode`
@@ -46,12 +46,12 @@ export const zh: typeof en = {
   followed: (n, most) => `计数器最高或子节点最多的 ${count(n)} 个 znode（最多 ${count(most)} 个）`,
   dumped: (sessions, members) =>
     `${count(members)} 个成员的 dump 中的 ${count(sessions)} 个会话（每份最多 16 MiB）`,
-  rootRefused: '/ 的 ACL 不允许 Vivarium 列出节点树，请为它配置登录凭据。',
+  rootRefused: '/ 的 ACL 不允许 Vivarium 列出节点树，请为它配置凭据。',
   measuring: '采样不足，暂时无法计算速率。',
   compared: (n, isWhole) =>
     isWhole ? `各成员上的全部 ${count(n)} 个 znode` : `各成员上的 ${count(n)} 个 znode，从顶层开始`,
-  backgroundOff: '后台读取已关闭，只有打开页面时才会检查节点树。',
-  surveyed: '最多搜索 10,000 个 znode（页面列出配方时为 50,000 个）、12 层，每个 znode 最多 200 个子节点',
+  backgroundOff: '后台读取已关闭，只有打开控制台时才会检查节点树。',
+  surveyed: '最多搜索 10,000 个 znode（查看“应用场景”时为 50,000 个）、12 层，每个 znode 最多 200 个子节点',
   report: {
     title: (ensemble) => `${ensemble} 的健康状况`,
     levels: { now: '严重', soon: '警告', advice: '建议' },
@@ -60,7 +60,7 @@ export const zh: typeof en = {
     healthy: '健康。',
     partial: (passed, all) => `${count(all)} 项检查中，已完成的 ${count(passed)} 项未发现问题。`,
     checking: '暂未发现问题，检查尚未完成。',
-    unknown: '无法检查：没有成员应答。',
+    unknown: '无法检查：没有成员响应。',
     counts: (passed, unchecked) => `${count(passed)} 项检查通过，${count(unchecked)} 项无法检查。`,
     rest: (unchecked) => `${count(unchecked)} 项无法检查。`,
     endedCount: (n) => `${count(n)} 个问题已在检查期间结束。`,
@@ -73,7 +73,7 @@ export const zh: typeof en = {
     subject: '对象',
     evidence: '依据',
     source: '来源',
-    consequence: '后果',
+    consequence: '影响',
     due: '预计日期',
     ended: '最后出现',
     fix: '处理方法',

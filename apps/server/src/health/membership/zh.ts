@@ -18,8 +18,8 @@ export const zh: typeof en = {
       .filter(Boolean)
       .join('，并')}。`,
   exportTree: (name) =>
-    `保存 ${name} 上的树。请在一个新的空目录中操作，带 --connect 的命令都要加上登录和 TLS 所需的选项。`,
-  exported: '备份显示为已验证。如果不完整，请换用能读取全部 znode 的账号重做。',
+    `保存 ${name} 上的树。请在一个新的空目录中操作，带 --connect 的命令都要加上认证和 TLS 所需的选项。`,
+  exported: '备份显示为已验证。如果不完整，请换用能读取全部 znode 的凭据重新备份。',
   unknownLines:
     'Vivarium 无法判断 zoo.cfg 中的哪一行对应哪个成员。请用各行中的主机名连接每个成员，或允许“conf”命令。',
   lastVoter: '这样就没有投票成员能把节点树传下去。请先添加一个成员。',

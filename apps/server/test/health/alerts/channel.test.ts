@@ -14,7 +14,7 @@ const SILENT = {
   about: 'zk-2',
   level: 'now',
   value: null,
-  text: { en: 'zk-2 is not responding', zh: 'zk-2 无应答' },
+  text: { en: 'zk-2 is not responding', zh: 'zk-2 无响应' },
   sinceMs: SINCE,
   endedMs: null,
 } as const;

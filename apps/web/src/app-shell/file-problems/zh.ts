@@ -26,7 +26,7 @@ export const zh: Record<keyof typeof en, Message> = {
       fix: '请从备份恢复；或将它移走，再用“vivarium token add”创建新令牌。',
     },
     addedEnsembles: {
-      lost: '在页面上添加的集群不会显示。',
+      lost: '在控制台中添加的集群不会显示。',
       fix: '请从备份恢复并重启 Vivarium，或重新添加这些集群。',
     },
     people: { lost: '此前登录过的用户的姓名和所属组已丢失。', fix: RESTORE },
@@ -40,7 +40,7 @@ export const zh: Record<keyof typeof en, Message> = {
     },
     ensemble: { lost: 'Vivarium 无法识别此集群，其目录中的记录可能不会显示。', fix: RESTORE },
     alerts: { lost: '此前的告警消息已丢失，尚未解决的问题会再次告警。', fix: RESTORE },
-    mutes: { lost: '已静音的问题会重新显示并告警。', fix: RESTORE },
+    mutes: { lost: '已静默的问题会重新显示并告警。', fix: RESTORE },
     events: { lost: '此前的事件已部分或全部丢失。', fix: RESTORE },
     metrics: { lost: '其中的历史指标已丢失。', fix: RESTORE },
     job: {

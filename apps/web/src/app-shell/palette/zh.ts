@@ -43,7 +43,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'keys.cell': '在名称和值之间移动；直接输入会替换值',
   'keys.keep': '打开节点或编辑值；编辑时保留修改并下移',
   'keys.copy': '复制值或路径',
-  'keys.revert': '撤回未保存的修改',
+  'keys.revert': '放弃未保存的修改',
   'keys.discard': '放弃刚才输入的内容',
   'keys.save': '一起保存所有修改',
   'keys.editor': '在编辑器中',

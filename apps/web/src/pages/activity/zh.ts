@@ -51,7 +51,7 @@ export const zh: Record<keyof typeof en, Message> = {
   empty: '这段时间内没有任何记录。',
   'empty.noMatch': '这段时间内没有符合筛选条件的记录。',
   'empty.unwatched': 'Vivarium 没有这段时间的记录。',
-  'empty.outage': 'Vivarium 目前看不到正常工作的集群，也没有符合条件的记录。详情请查看“健康”页面。',
+  'empty.outage': 'Vivarium 连接不到正常工作的集群，也没有符合条件的记录。详情请查看“健康”页面。',
   more: ({ time }) => `${time} 之前的条目未列出，但已计入总数。`,
   older: '显示更早的条目',
   'limit.watch': '没有 tap 时，Vivarium 看不到变更来自哪个客户端，也看不到数据内容和 ACL 的修改。',
@@ -64,7 +64,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'limit.sessions':
     '没有 tap 时，会话结束不一定能被发现。这里只列出成员报告过的会话，以及 Vivarium 读取过的临时节点被移除时所属的会话。',
   'limit.unnamed': ({ n }) =>
-    `繁忙目录中有 ${formatInteger(n)} 次变更只统计了次数、未记录名称，因此无法搜索。`,
+    `繁忙的子树中有 ${formatInteger(n)} 次变更只统计了次数、未记录名称，因此无法搜索。`,
   estimated: ({ n }) => `约 ${formatInteger(n)} 次写入`,
   unseen: ({ n }) => `${formatInteger(n)} 次写入未被记录`,
   'unseen.why': 'Vivarium 当时没有连接',
@@ -148,8 +148,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'verb.create': '创建',
   'verb.setData': '修改',
   'verb.delete': '删除',
-  'verb.setACL': '修改权限',
-  'verb.reconfig': '修改成员',
+  'verb.setACL': '修改 ACL',
+  'verb.reconfig': '变更成员',
   'verb.createSession': '会话建立',
   'verb.closeSession': '会话结束',
   change: '修改前后',

@@ -60,7 +60,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'forget.title': ({ name, root }) => `忽略 ${root} 的 ${name}？`,
   'forget.effect':
     '请仅在它已停用时执行。此后在它的某个进程重新上线之前，不再向任何人报告它的问题或发送告警。它的 znode 保持不变。',
-  'forget.hint': ({ name }) => `${name} 已停用，将它从列表中移除。不会修改任何 znode。`,
+  'forget.hint': ({ name }) => `如果 ${name} 已停用，可将它从列表中移除。不会修改任何 znode。`,
   'forget.done': ({ name }) => `已忽略 ${name}`,
   'forget.failed': ({ name, code }) => `无法忽略 ${name}：${code}`,
 

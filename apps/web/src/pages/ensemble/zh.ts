@@ -58,8 +58,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'reason.evenVoters': ({ voters, fewer, spare }) =>
     `${voters} 个投票成员并不比 ${fewer} 个更能容错：都只能容忍 ${spare} 个故障。请增加一个投票成员，或把其中一个改为 observer。`,
   'reason.sidTwice': ({ sid, address }) =>
-    `有两台服务器使用 id ${sid}，其中一台报告的地址是 ${address}。请检查 myid 文件。`,
-  'reason.sidTwiceSilent': ({ sid }) => `有两台服务器使用 id ${sid}。请检查 myid 文件。`,
+    `有两台服务器使用 ID ${sid}，其中一台报告的地址是 ${address}。请检查 myid 文件。`,
+  'reason.sidTwiceSilent': ({ sid }) => `有两台服务器使用 ID ${sid}。请检查 myid 文件。`,
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
     `关于 server ${sid} 的配置不一致：${by} 上为 ${theirs}，${seers} 上为 ${ours}。`,
   'reason.uncounted': ({ names }) =>
@@ -67,14 +67,14 @@ export const zh: Record<keyof typeof en, Message> = {
   uncounted: '不在 leader 配置中',
   'reason.noLine': '空（没有 server 行）',
   'reason.memberRefused': ({ seers, at, why }) => `${seers} 与 ${at} 处的成员之间无法建立连接：${why}。`,
-  'spare.wrong': ({ address }) => `${address} 没有响应，而且每个成员都另有地址。请更正连接串。`,
+  'spare.wrong': ({ address }) => `${address} 没有响应，且与所有成员的地址都不匹配。请更正连接串。`,
   'spare.unknown': ({ address }) => `${address} 没有响应。它可能是写错的地址，也可能属于某个状态未知的成员。`,
   'spare.unlisted': ({ address }) => `${address} 不在集群的配置中。如果它已被移除，请把它从连接串中删去。`,
   'spare.duplicate': ({ address }) => `${address} 指向的成员在连接串中已有另一个地址。`,
   'ports.label': ({ host }) => `${host} 上其他成员的客户端端口`,
   'ports.find': '查找成员',
   'ports.invalid': ({ n }) => `请输入 1 到 65535 之间的端口，用逗号分隔，最多 ${n} 个。`,
-  'ports.none': ({ ports }) => `端口 ${ports} 上没有本集群的成员在服务。请查看其 zoo.cfg 中的 clientPort。`,
+  'ports.none': ({ ports }) => `端口 ${ports} 上未找到此集群的成员。请查看该成员 zoo.cfg 中的 clientPort。`,
   'stop.safe': '可以',
   'stop.observer': '可以，它不参与投票',
   'stop.newElection': '可以，但会触发选举',
@@ -85,6 +85,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'stop.noQuorum': '请勿停止：现在没有多数派',
   cannotHandOver:
     '只有 Vivarium 自带的 ZooKeeper 服务器可以移交 leader 角色。如需维护，请直接停止此 leader：其他成员会选出新的 leader，它的客户端会重新连接。',
-  'stop.ownTree': '请勿停止：其他服务器没有它的节点树',
+  'stop.ownTree': '请勿停止：其他服务器没有它的数据',
   'stop.onlyServer': '请勿停止：未发现其他服务器',
 };

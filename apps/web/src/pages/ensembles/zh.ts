@@ -4,7 +4,7 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   'head.noQuorum': ({ name }) => `${name} 失去多数派`,
-  'head.unknown': ({ name }) => `${name} 无应答`,
+  'head.unknown': ({ name }) => `${name} 无响应`,
   'head.attention': ({ name }) => `${name} 需要处理`,
   'head.soon': ({ name }) => `${name} 有警告`,
   'head.failed': ({ name }) => `${name} 的监控启动失败`,
@@ -45,17 +45,17 @@ export const zh: Record<keyof typeof en, Message> = {
   since: '始于',
   noLeader: '无',
   standalone: '单机',
-  unseen: '看不到',
+  unseen: '未发现',
   'is.unobserved': ({ name }) => `${name}：状态未知`,
   alertCount: ({ n }) => `${formatInteger(n)} 个告警`,
   openBy: ({ name }) => `${name} 正在查看此集群`,
-  'is.silent': ({ name }) => `${name}：无应答`,
+  'is.silent': ({ name }) => `${name}：无响应`,
   'is.unknown': ({ name }) => `${name}：状态未知`,
   'is.behind': ({ name, mode }) => `${name}：${mode}，落后`,
   'is.mode': ({ name, mode }) => `${name}：${mode}`,
 
   emptyTeam: '你已登录，但没有任何集群的访问权限。请联系此 Vivarium 服务器的管理员。',
   emptyOwn: '只需一台 ZooKeeper 服务器的地址。',
-  lost: ({ time }) => `无法连接 Vivarium 服务器。最后一次应答：${time}。`,
+  lost: ({ time }) => `无法连接 Vivarium 服务器。最后一次响应：${time}。`,
   retry: ({ s }) => `${s} 秒后重试。`,
 };

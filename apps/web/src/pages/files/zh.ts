@@ -53,7 +53,7 @@ export const zh: Record<keyof typeof en, Message> = {
   repair: '修复到副本…',
   'repair.title': ({ name }) => `把 ${name} 修复到副本`,
   'repair.planning': '正在确定会丢失哪些内容…',
-  'repair.untouched': '已打开的文件保持不变。',
+  'repair.untouched': '原文件保持不变。',
   'repair.to': '新目录（位于运行 Vivarium 的机器上）',
   'repair.command': '在终端中执行',
   'repair.submit': '写入副本',

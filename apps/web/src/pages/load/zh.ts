@@ -10,7 +10,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'heading.none': '没有客户端在发送请求。',
   'heading.noneOfSome': '已测得的客户端都没有发送请求。',
   caption: ({ rate, age }) => `每秒 ${rate} 个请求，${age}读取`,
-  span: '曲线的时间范围',
+  span: '时间范围',
   'span.15m': '15 分钟',
   'span.1h': '1 小时',
   'span.6h': '6 小时',

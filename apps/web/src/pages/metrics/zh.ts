@@ -18,7 +18,7 @@ export const zh: Record<keyof typeof en, Message> = {
   zoomOut: '重置缩放',
   reading: '正在加载指标…',
   none: '暂无指标',
-  'none.hint': '刚开始采集，20 秒内即可看到数据。',
+  'none.hint': '20 秒内即可看到第一批数据。',
   valuesAt: ({ time }) => `数值取自 ${time}。`,
   since: ({ time }) => `自 ${time} 起采集。`,
   step: ({ span }) => `数据粒度为 ${span}：速率、耗时和大小取平均值，积压请求数和连接数取最大值。`,

@@ -36,7 +36,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'found.partial': ({ n, total }) => `已扫描 ${formatInteger(n)} / ${formatInteger(total)} 个 znode`,
   'found.all': '扫描全部 znode',
 
-  'heading.lock': ({ n }) => (n === 0 ? '没有锁被占用。' : `${formatInteger(n)} 个锁正被持有。`),
+  'heading.lock': ({ n }) => (n === 0 ? '没有锁被持有。' : `${formatInteger(n)} 个锁正被持有。`),
   'heading.waiting': ({ n }) => (n === 0 ? '无人等待。' : `${formatInteger(n)} 个加锁请求在等待。`),
   'heading.election': ({ n, total }) =>
     total === 1 && n === 1
@@ -103,7 +103,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'state.standsBy': ({ age }) => `已等待 ${age}`,
   'state.unconfirmed.lock': '最后已知的持有者',
   'state.unconfirmed.election': '最后已知的主节点',
-  'unconfirmed.why': '本机能连接到的成员都不在服务，无法读取当前状态。',
+  'unconfirmed.why': '可达的成员都未提供服务，无法读取当前状态。',
   'access.read': '读',
   'access.write': '写',
   watches: ({ name }) => `watch ${name}`,
@@ -118,7 +118,7 @@ export const zh: Record<keyof typeof en, Message> = {
   ownLock: ({ name }) => `${name} 与锁的持有者属于同一会话。如果两次申请来自同一线程，则已发生死锁。`,
   'ownLock.short': '正在等待自己持有的锁',
   'heading.partial': '仅统计已扫描的部分',
-  'lock.next': ({ holder, next }) => `如果 ${holder} 离开，由 ${next} 获得锁。`,
+  'lock.next': ({ holder, next }) => `${holder} 释放锁后，由 ${next} 获得锁。`,
   'lock.nextOfMany': ({ next }) => `所有读者都释放锁后，由 ${next} 获得锁。`,
   'lock.alone': ({ holder }) => `${holder} 持有锁，无人等待。`,
   'lock.free': '无人持有锁。',

@@ -29,7 +29,7 @@ export const zh: Record<keyof typeof en, Message> = {
   exit: ({ code }) => `退出码 ${code}`,
   cutLines: ({ n }) => `只显示前 ${n} 行。请缩小命令的范围，或在终端中运行 vivarium cli。`,
   cutTime: ({ read, write }) =>
-    `命令已超时停止：本页限时 ${read} 秒，写入命令限时 ${write} 秒。已做的更改列在“活动”中。耗时更长的命令请在终端中用 vivarium cli 执行。`,
+    `命令已超时停止：控制台限时 ${read} 秒，写入命令限时 ${write} 秒。已做的更改列在“活动”中。耗时更长的命令请在终端中用 vivarium cli 执行。`,
   terminalOnly: ({ command }) => `${command} 只能在终端中使用。此页面会自动建立会话，并在空闲时关闭。`,
   sessionAnew: '此页面之前的会话已结束。其身份（addauth）和 watch 不会带到新会话。',
   watch: 'Watch 事件',

@@ -21,7 +21,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'chart.watches': 'watch 数量',
   'chart.sessions': '会话数',
   'chart.ephemerals': '临时节点数',
-  'chart.openFiles': '文件句柄数',
+  'chart.openFiles': '打开的文件数',
   'chart.busiestHost': '单主机最大连接数',
   'chart.largestZnodeBytes': '最大 znode 大小',
   'chart.connections': '连接数',

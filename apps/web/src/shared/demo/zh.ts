@@ -17,7 +17,7 @@ export const zh: Record<keyof typeof en, Message> = {
   switchAll: ({ actor }) => `运行“${actor}”`,
   switchOne: ({ client }) => `运行 ${client}`,
   clients: '客户端',
-  simulated: '模拟：只有 znode，没有运行该软件',
+  simulated: '模拟：只有 znode，没有真实进程',
   removing: '正在删除演示节点',
   trouble: '无法写入，正在重试',
   taken: ({ path }) => `无法运行：${path} 已存在，且不是演示数据`,

@@ -17,12 +17,12 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   NOTEMPTY: { meaning: '该节点仍有子节点，无法删除。', next: '打开它，先删除子节点。' },
   NOAUTH: {
-    meaning: '此节点的 ACL 没有授予控制台所需的权限。',
+    meaning: '此节点的 ACL 未授予 Vivarium 所需的权限。',
     next: '以有权限的身份认证，或请其所有者授予权限。',
   },
   NOCHILDRENFOREPHEMERALS: { meaning: '父节点是临时节点，不能有子节点。', next: '请在持久节点下创建。' },
   INVALIDACL: {
-    meaning: 'ACL 为空，或包含服务器不接受的 scheme 或 id。',
+    meaning: 'ACL 为空，或包含服务器不接受的 scheme 或 ID。',
     next: '使用服务器支持的 scheme：world、auth、digest、ip。',
   },
   BADARGUMENTS: {
@@ -33,12 +33,12 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '服务器不支持此操作。',
     next: '在 ZooKeeper 上，容器节点需要 3.5.1，TTL 节点需要 3.5.3 且 extendedTypesEnabled=true。在 ClickHouse Keeper 上，请启用 create_container 或 create_ttl 功能开关，并允许 ftfl 命令。',
   },
-  QUOTAEXCEEDED: { meaning: '此操作会超出上级节点的硬配额。', next: '提高配额，或删除其下的内容。' },
+  QUOTAEXCEEDED: { meaning: '此次写入会超出硬配额。', next: '请调高配额，或删除该子树中的节点。' },
   NOTREADONLY: { meaning: '该成员暂时只读：它失去了多数派。', next: '等多数派恢复后再试。' },
-  CONNECTIONLOSS: { meaning: '请求发出之前，与成员的连接已断开。', next: '正在重新连接；成员应答后再试。' },
-  SESSIONEXPIRED: { meaning: '控制台的 ZooKeeper 会话已过期。', next: '正在建立新的会话；请稍后再试。' },
-  OPERATIONTIMEOUT: { meaning: '成员没有及时应答。', next: '请检查该成员的状态，然后重试。' },
-  AUTHFAILED: { meaning: '成员拒绝了控制台的凭据。', next: '检查 scheme 和所填的凭据。' },
+  CONNECTIONLOSS: { meaning: '请求发出之前，与成员的连接已断开。', next: '正在重新连接；成员响应后再试。' },
+  SESSIONEXPIRED: { meaning: 'Vivarium 的 ZooKeeper 会话已过期。', next: '正在建立新的会话；请稍后再试。' },
+  OPERATIONTIMEOUT: { meaning: '成员没有及时响应。', next: '请检查该成员的状态，然后重试。' },
+  AUTHFAILED: { meaning: '成员拒绝了 Vivarium 的凭据。', next: '检查 scheme 和所填的凭据。' },
   MARSHALLINGERROR: {
     meaning: '请求过大，或成员无法读取该请求。',
     next: '如果数据很大，请检查成员和客户端配置中的 jute.maxbuffer。',
@@ -86,19 +86,19 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请打开该地址。如果前面有代理，它必须转发 Host 请求头：nginx 用 `proxy_set_header Host $http_host;`，Apache 用 `ProxyPreserveHost On`。',
   },
   OTHER_ORIGIN: {
-    meaning: '配置文件中的页面地址是 {about}，而浏览器使用了另一种协议。',
+    meaning: '配置的控制台地址是 {about}，而浏览器使用了另一种协议。',
     next: '请把浏览器地址栏中的地址写入 `server:` 下的 `publicUrl`，然后重新启动 Vivarium。',
   },
   BAD_ORIGIN: { meaning: '请求来自其他网站。', next: '请通过此服务器的地址打开控制台。' },
-  BAD_REQUEST: { meaning: '服务器无法识别此请求。', next: '请重新加载页面；页面版本可能比服务器旧。' },
+  BAD_REQUEST: { meaning: '请求无效。', next: '请重新加载页面；页面版本可能比服务器旧。' },
   TOO_MANY: {
     meaning: '同时打开的页面、命令行或发出的请求过多。',
-    next: '关闭此控制台的其他页面，再试一次。',
+    next: '请关闭控制台的其他标签页后重试。',
   },
   NOT_FOUND: { meaning: '此地址没有内容。', next: '返回节点树。' },
   NOT_EMBEDDED: {
     meaning: '这些成员不是由此 Vivarium 启动的，因此不能停止它们或切断其链路。',
-    next: '请使用它们所在机器上的工具。',
+    next: '请到它们所在的主机上操作。',
   },
   CANNOT_HAND_OVER: {
     meaning: '只有运行 Vivarium 自带 ZooKeeper 服务器的 leader 才能移交 leader 角色。',
@@ -108,7 +108,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: 'leader 没有改变，因为没有其他投票成员接手。',
     next: '请确认有其他投票成员正在运行并已同步，然后重试。',
   },
-  NO_SUCH_MEMBER: { meaning: '集群中没有这个 id 的成员。', next: '重新加载页面；成员列表可能已过时。' },
+  NO_SUCH_MEMBER: { meaning: '集群中没有这个 ID 的成员。', next: '请重新加载页面以刷新成员列表。' },
   MEMBER_NOT_RUNNING: { meaning: '该成员没有运行，无法暂停或继续。', next: '请先重新启动它。' },
   MEMBER_CANNOT_START: { meaning: '无法重新启动该成员。', next: '原因见数据目录中的 vivarium.log。' },
   AUDIT_FAILED: { meaning: '无法写入审计记录，因此没有发送更改。', next: '检查数据目录所在磁盘，再试一次。' },
@@ -146,7 +146,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请在有人可以批准时重新发起。',
   },
   OWN_PLAN: {
-    meaning: '这是你自己发起的，须由他人批准。',
+    meaning: '你不能批准自己发起的任务。',
     next: '请找有写入权限的人。紧急情况下，管理员可以使用“跳过审批…”。',
   },
   PERSON_NEEDED: {
@@ -170,8 +170,8 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请使用“节点树”或“命令行”页：任务会在那里等待他人批准。',
   },
   IDENTITY_SHARED: {
-    meaning: '所有用户共用此页面的连接，因此不能为它添加凭据。',
-    next: '请在页面的 zkCli 中使用 `addauth`：那个会话只属于你。',
+    meaning: '所有用户共用控制台的连接，因此不能为它添加凭据。',
+    next: '请在“命令行”页使用 `addauth`：那个会话只属于你。',
   },
   PROTECTED: { meaning: '该路径是受保护的前缀，或位于其下。', next: '请输入该前缀以确认写入。' },
   SET_AT_START: {
@@ -180,7 +180,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   OTHER_ENSEMBLE: {
     meaning: '这属于另一个集群：{about}。没有写入任何内容。',
-    next: '请为那个集群启动 Vivarium，并在那里操作。',
+    next: '请用 Vivarium 连接那个集群后重试。',
   },
   FILE_DAMAGED: {
     meaning: 'Vivarium 数据目录中的文件 {about} 已损坏或无法读取，因此不会被使用。',
@@ -191,7 +191,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请使用更新版本的 Vivarium。',
   },
   FOUND_MEMBER: {
-    meaning: '你填写的服务器已宕机，且未允许向其他成员发送登录信息，因此没有发送。',
+    meaning: '你填写的服务器已宕机，且未允许向其他成员发送凭据。凭据未被发送。',
     next: '请在其中一台恢复后重试；或者编辑连接、使用 --trust-found-members，允许发送给自动找到的成员。',
   },
   OTHER_TREE: {
@@ -200,16 +200,16 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   LOCKS_EVERYBODY: {
     meaning: '设置后再也没有人能修改此 ACL：它没有把 admin 权限授予任何可用的身份。',
-    next: '请添加带 admin 权限的条目，或确认此 ACL 今后不再修改。digest 的 id 格式为 user:hash。',
+    next: '请添加带 admin 权限的条目，或确认此 ACL 今后不再修改。digest 的 ID 格式为 user:hash。',
   },
   LOCKS_DASHBOARD: {
-    meaning: '设置后控制台可能无法再修改此 ACL，也无法撤销这次更改。',
-    next: '为控制台添加一个条目，或先以此 ACL 中的用户身份认证；也可以直接确认。',
+    meaning: '设置后 Vivarium 可能无法再修改此 ACL，也无法撤销这次更改。',
+    next: '请为 Vivarium 添加一个条目，或先以此 ACL 中的用户身份认证；也可以直接确认。',
   },
   LIMIT_UNKNOWN: {
     meaning:
       '这次写入超过了 ZooKeeper 默认的大小上限，而 Vivarium 未能检查 {about} 的 jute.maxbuffer。上限较低的成员可能因此停止服务。',
-    next: '请确保每个成员都在运行且已写入连接串，或自行核实其 jute.maxbuffer。',
+    next: '请确认每个成员都在运行且已列入连接串，或自行核实其 jute.maxbuffer。',
   },
   JAVA_READ_LIMIT: {
     meaning: 'zkCli 等 Java 客户端默认无法读取超过 1,048,487 字节的值。',
@@ -239,10 +239,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   PAST_NOT_KEPT: { meaning: 'Vivarium 没有这一时刻的记录。', next: '请选择更晚的时刻，或返回实时视图。' },
   LISTING_GONE: { meaning: '子节点列表已过期。', next: '请重新选择子节点。' },
   START_FAILED: {
-    meaning: '此集群的面板未能启动。',
+    meaning: '此集群的控制台未能启动。',
     next: '原因见 Vivarium 的输出。排除后请重新加载配置，或重新保存该集群的设置。',
   },
-  STARTING: { meaning: 'Vivarium 正在启动此集群的面板。', next: '请稍等几秒。' },
+  STARTING: { meaning: 'Vivarium 正在启动此集群的控制台。', next: '请稍等几秒。' },
   PARTLY_DONE: { meaning: '任务只完成了一部分写入。', next: '结果中列出了每个未处理的节点及其原因。' },
   NOTHING_WRITTEN: { meaning: '任务的所有写入都未能完成。', next: '结果中列出了每个节点及其原因。' },
   CHILDREN_UNREADABLE: {
@@ -292,12 +292,12 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   SLOW_DOWN: { meaning: '此页面的请求过于频繁。', next: '请稍等一秒再试。' },
   UNREACHABLE: {
-    meaning: 'Vivarium 服务没有应答。',
+    meaning: 'Vivarium 服务器没有响应。',
     next: '检查 Vivarium 是否仍在运行；页面会自动重连。正在进行的写入有可能已经生效。',
   },
   PROXY_NO_WEBSOCKET: {
     meaning:
-      'Vivarium 有应答，但 WebSocket 无法建立，因此页面收不到更新，且处于只读状态。很可能是代理没有转发 WebSocket。',
+      'Vivarium 有响应，但 WebSocket 无法建立，因此页面收不到更新，且处于只读状态。很可能是代理没有转发 WebSocket。',
     next: '在 nginx 中添加 `proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection $http_connection;`',
   },
   PROXY_BODY_LIMIT: {
@@ -306,10 +306,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   WRITE_CANCELED: { meaning: '已取消写入，没有做任何修改。', next: '准备好后可以重试。' },
   PROXY_TIMEOUT: {
-    meaning: '代理等待 Vivarium 的应答超时。写入仍有可能已经生效。',
+    meaning: '代理等待 Vivarium 的响应超时。写入仍有可能已经生效。',
     next: '重试前请先确认结果。如果 Vivarium 仍在运行，请调高代理的超时时间。在 nginx 中设置 `proxy_read_timeout 1h;`',
   },
-  INTERNAL: { meaning: 'Vivarium 服务发生内部错误。', next: '详情见其输出。没有任何写入得到确认。' },
+  INTERNAL: { meaning: 'Vivarium 服务器发生内部错误。', next: '详情见其输出。没有任何写入得到确认。' },
 };
 
 /** Chinese texts for the limits that TOO_LARGE names. */

@@ -24,7 +24,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'early.title': ({ day, time }) => `Vivarium 对此集群的记录始于 ${day} ${time}`,
   'early.none': 'Vivarium 还没有此集群的记录',
   'early.go': '显示最早的状态',
-  'gap.title': '那一时刻 Vivarium 没有在记录',
+  'gap.title': 'Vivarium 当时没有记录',
   'gap.why': 'Vivarium 的历史中缺少当时的事务。',
   'noTap.title': '未记录历史状态',
   'noTap.why': '当前显示的是实时节点树。记录历史状态需要 tap。通过 Vivarium 所做的更改见“活动”页。',

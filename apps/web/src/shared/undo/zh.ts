@@ -43,7 +43,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'values.null': '此版本没有数据（null）。',
   'values.empty': '此版本的数据为空（0 字节）。',
   'values.deletedEmpty': '被删除的节点没有值。',
-  'values.acl': '按现在或当时的 ACL，Vivarium 的登录身份无权读取此值。',
+  'values.acl': '按现在或当时的 ACL，Vivarium 无权读取此值。',
   'values.masked': 'Vivarium 的配置隐藏了此值。每次查看都会记入审计日志。',
   'values.reveal': '显示',
   overtaken: ({ code }) =>

@@ -5,7 +5,7 @@ import { translate } from '../../../src/shared/i18n/message.ts';
 
 it.each([
   [{ code: 'redirected', status: 307 }, 'HTTP 307：不跟随重定向'],
-  [{ code: 'timedOut', seconds: 5 }, '5 秒内没有应答'],
+  [{ code: 'timedOut', seconds: 5 }, '5 秒内没有响应'],
   [{ code: 'queueFull' }, '排队的消息过多'],
   [
     { code: 'badAddress', place: 'alerts.to[0]', error: 'no such file' },

@@ -23,7 +23,7 @@ const texts: ApplicationMessages<BookkeeperZnode> = {
   advice: {
     gone: () => ({
       consequence: '所有 ledger 都无法读写。',
-      fix: '请确认 bookie 正在运行。已停止的 bookie 会在日志中写明原因，例如 cookie 不匹配。',
+      fix: '请确认 bookie 正在运行。如果有 bookie 已停止，请在其日志中查找原因，例如 cookie 不匹配。',
     }),
     noLeader: () => ({
       consequence: '故障 bookie 上的 ledger 不会被复制到其他 bookie。',
@@ -57,7 +57,7 @@ const texts: ApplicationMessages<BookkeeperZnode> = {
       ifChanged: '如果它与磁盘上的 cookie 不一致，该 bookie 将拒绝启动。',
     }),
     instance: () => ({
-      is: '集群的 id，每个 cookie 都包含它。',
+      is: '集群的 ID，每个 cookie 都包含它。',
       ifDeleted: 'cookie 不再匹配，bookie 将拒绝启动。',
     }),
     layout: () => ({
@@ -65,8 +65,8 @@ const texts: ApplicationMessages<BookkeeperZnode> = {
       ifDeleted: '配置不同的进程可能选用另一种布局，从而找不到任何 ledger。',
     }),
     ids: () => ({
-      is: 'ledger id 的计数器。它虽然是空的，但仍在使用。',
-      ifDeleted: 'id 会被重复分配，与旧的 ledger 冲突。',
+      is: 'ledger ID 的计数器。它虽然是空的，但仍在使用。',
+      ifDeleted: 'ID 会被重复分配，与旧的 ledger 冲突。',
     }),
     recoveryOff: () => ({
       is: '关闭自动恢复的开关。',
@@ -84,7 +84,7 @@ const texts: ApplicationMessages<BookkeeperZnode> = {
     ledger,
     longLedger: ledger,
     folder: () => ({
-      is: '存放 ledger 的目录。一个目录下有多达 10,000 个旧 ledger 是正常的。',
+      is: 'ledger 的父节点。其下有多达 10,000 个旧 ledger 是正常的。',
       ifDeleted: `这些 ledger 将无法打开。${ERASED}`,
     }),
   },

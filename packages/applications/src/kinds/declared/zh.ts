@@ -46,7 +46,7 @@ export const zh: typeof en = {
     evidence: `${path} 有 ${count(n)} 个临时子节点。`,
     source: `${path} 的子节点`,
     consequence: `${name} 的成员数低于 vivarium.yaml 中声明的下限。`,
-    fix: `${name} 还应当再有 ${count(atLeast - n)} 个成员。如果是有意缩容，请在 vivarium.yaml 中调低 atLeast。`,
+    fix: `请查明 ${name} 为何缺少 ${count(atLeast - n)} 个成员。如果是有意缩容，请在 vivarium.yaml 中调低 atLeast。`,
   }),
   notEphemeral: (path) => `${path} 不是临时节点，无法据此判断 leader 是否在运行。`,
 };

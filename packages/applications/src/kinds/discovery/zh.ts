@@ -23,7 +23,7 @@ export const zh: ApplicationMessages<DiscoveryZnode> = {
         consequence: `客户端找不到可调用的实例，发往${units.length > 1 ? '这些服务' : ` ${name} `}的请求会失败。`,
         fix:
           disabled === undefined
-            ? `${name} 应当有实例在运行。如果该服务已停用，请在“应用”页面忘记它的实例。`
+            ? `请确认 ${name} 至少有一个实例正在运行。如果该服务已停用，请在“应用”页面点击“忽略”，移除它的实例。`
             : `${name} 的实例 ${disabled.process} 已下线。如果并非有意如此，请${ENABLE}。`,
       };
     },

@@ -35,7 +35,7 @@ const texts: ApplicationMessages<DruidZnode> = {
         role === 'coordinator'
           ? '新的 segment 不会被加载，故障服务器上的 segment 也不会补齐。'
           : '无法提交或启动摄入任务。',
-      fix: `应当有一个 ${role} 在运行。如果已有在运行的，请查看其日志，并确认它能连上元数据库。`,
+      fix: `请确认有 ${role} 正在运行。如果已在运行，请查看其日志，并确认它能连上元数据库。`,
     }),
     backlog: () => ({
       consequence: '这些 segment 暂时还不能在该服务器上查询。',
@@ -82,14 +82,14 @@ export const zh: typeof en = {
       evidence: '其他服务器已注册，但没有 broker。',
       source: SOURCE,
       consequence: '查询会失败。',
-      fix: '应当有一个 broker 在运行。它加载完 segment 列表后才会注册。',
+      fix: '请确认有 broker 正在运行。它加载完 segment 列表后才会注册。',
     },
     historical: {
       text: '没有运行中的 Historical 服务器',
       evidence: '其他服务器已注册，但没有 Historical 服务器。',
       source: SOURCE,
       consequence: '查询会漏掉所有已发布的 segment，摄入任务也无法移交 segment。',
-      fix: '应当有一台 Historical 服务器在运行。它加载完缓存的 segment 后才会注册。',
+      fix: '请确认有 Historical 服务器正在运行。它加载完缓存的 segment 后才会注册。',
     },
   },
 };

@@ -41,21 +41,21 @@ const noProvider: Adviser['noProvider'] = ({ units }) => {
       text,
       evidence: `${service} 的提供者全部被禁用，例如 ${disabled}。`,
       consequence: FAILS,
-      fix: `至少应当有一个提供者处于启用状态。请在 Dubbo Admin 及其自身配置中检查 ${disabled}。`,
+      fix: `调用至少需要一个已启用的提供者。请检查 Dubbo Admin 和 ${disabled} 的配置，查明它为何被禁用。`,
     };
   if (offered === null)
     return {
       text,
       evidence: `这里没有注册 ${first.name} 的任何提供者，而${consumers}正在引用它。`,
       consequence: `${FAILS}如果消费者还订阅了其他注册中心，它可能在那里找到提供者。`,
-      fix: `应当有 ${service} 的提供者在运行。如果已在运行，请检查它的注册中心地址和分组。`,
+      fix: `请确认有 ${service} 的提供者正在运行。如果已在运行，请检查它的注册中心地址和分组。`,
     };
   const [asked, other] = [wanted, offered].map((key) => key || '无版本号的服务');
   return {
     text: `${first.name} 的消费者需要 ${asked}，但提供者只有 ${other}${more}`,
     evidence: `${consumers}的版本和分组与所有提供者都不匹配。`,
     consequence: FAILS,
-    fix: `应当有 ${asked} 的提供者在运行。如果现有的提供者兼容，也可以把${consumers}的引用配置改为 ${setting}。`,
+    fix: `请确认有 ${asked} 的提供者正在运行。如果现有的提供者兼容，也可以把${consumers}的引用配置改为 ${setting}。`,
   };
 };
 

@@ -28,8 +28,8 @@ const plan = ({ job }: Names) => ({
     '下次切换 leader 后，作业不会被恢复；JobManager 也可能立即停止它。Flink 自带的命令会取消作业，默认还会丢弃它的 checkpoint。',
 });
 const counter = ({ job }: Names) => ({
-  is: `作业 ${job} 的下一个 checkpoint 的 id。`,
-  ifDeleted: 'checkpoint 会失败，或者 id 从头开始，与已保存的冲突。',
+  is: `作业 ${job} 的下一个 checkpoint 的 ID。`,
+  ifDeleted: 'checkpoint 会失败，或者 ID 从头开始，与已保存的冲突。',
 });
 const checkpoints = ({ job }: Names) => ({
   is: `指向作业 ${job} 已完成的 checkpoint。`,
@@ -62,7 +62,7 @@ export const zh: ApplicationMessages<FlinkZnode> = {
   advice: {
     gone: ({ model: { units } }) => ({
       consequence: '所有作业都没有运行，也无法提交新作业。',
-      fix: `应当有一个 JobManager 在运行。${ifUnrecoverable(units)}`,
+      fix: `请确认有 JobManager 正在运行。${ifUnrecoverable(units)}`,
     }),
     noLeader: ({ model: { units } }) => ({
       consequence: '所有作业都没有运行，也无法提交新作业。',

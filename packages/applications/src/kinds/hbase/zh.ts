@@ -41,7 +41,7 @@ export const zh: ApplicationMessages<HBaseZnode> = {
       consequence: '已打开的 region 仍可服务，但故障服务器上的 region 会一直离线，也无法建表或改表。',
       fix: hasLive(model, 'standby')
         ? '备用 master 已注册，却没有接管。请查看它的日志。'
-        : '应当有一个 master 在运行。已停止的 master 会在日志中写明原因。',
+        : '请确认有 master 正在运行。如果已停止，请在其日志中查找原因。',
     }),
     leaderChanges: () => ({
       consequence: 'master 启动期间，region 不会被重新分配。',
@@ -63,7 +63,7 @@ export const zh: ApplicationMessages<HBaseZnode> = {
       if (!hasLive(model, 'master'))
         return {
           consequence,
-          fix: '应当有一个 master 在运行，它会把 hbase:meta 分配给在线的服务器。',
+          fix: '请确认有 master 正在运行，它会把 hbase:meta 分配给在线的服务器。',
         };
       return {
         consequence,
@@ -121,12 +121,12 @@ export const zh: ApplicationMessages<HBaseZnode> = {
       ifDeleted: '在 master 重新写入之前，通过 ZooKeeper 查找它的客户端将找不到任何表。',
     }),
     id: () => ({
-      is: '集群的 id。',
-      ifDeleted: '新启动的客户端和 region server 读不到 id，直到有 master 启动并重新写入。',
+      is: '集群的 ID。',
+      ifDeleted: '新启动的客户端和 region server 读不到 ID，直到有 master 启动并重新写入。',
     }),
     table: ({ table }) => ({
       is: `表 ${table} 是否已启用。在 HBase 2 中，它只是给旧客户端看的副本。`,
-      ifDeleted: 'HBase 1 将不再知道这张表是否已禁用。表和数据不受影响。',
+      ifDeleted: 'HBase 1 将无法得知这张表是否已禁用。表和数据不受影响。',
     }),
     transition: () => ({
       is: 'HBase 1 正在打开、关闭或拆分的 region。',
@@ -156,7 +156,7 @@ export const zh: ApplicationMessages<HBaseZnode> = {
     }),
     tokenKeys: () => ({
       is: '用于签发 delegation token 的密钥。',
-      ifDeleted: '用这些密钥签发的 token 登录的作业会被拒绝。',
+      ifDeleted: '使用这些密钥所签发的 token 进行认证的作业会被拒绝。',
     }),
   },
   oldTree: '旧的树里，hbase:meta 的位置和复制队列可能已经过时。请先停止 HBase；它启动时会重建大部分 znode。',

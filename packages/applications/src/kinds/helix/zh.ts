@@ -42,12 +42,12 @@ const texts: ApplicationMessages<HelixZnode> = {
     }),
     noLeader: () => ({
       consequence: '故障后没有副本接管。external view 不再更新，客户端可能被引向已下线的 participant。',
-      fix: '该集群应当有一个 controller 在运行。如果已有在运行的，请查看其日志。',
+      fix: '请确认该集群有 controller 正在运行。如果已在运行，请查看其日志。',
     }),
     unitsDown: ({ units, gone, model }) => ({
       consequence: '对这些分区的请求会失败。',
       ...(model.leaders?.[0]?.holder.is === 'vacant'
-        ? { fix: '应当有 controller 在运行，它会把这些分区交给在线的 participant。' }
+        ? { fix: '请确认有 controller 正在运行，它会把这些分区交给在线的 participant。' }
         : causeOf(units, gone)),
     }),
     copiesMissing: ({ units, gone }) => ({
@@ -92,7 +92,7 @@ const texts: ApplicationMessages<HelixZnode> = {
     }),
     current: ({ instance }) => ({
       is: `${instance} 上各副本的状态，按会话存放。旧会话的状态由它自行清理。`,
-      ifDeleted: 'controller 不再知道这些副本，可能再选出第二个 leader。',
+      ifDeleted: 'controller 会丢失这些副本的记录，可能再选出第二个 leader。',
     }),
     messages: ({ instance }) => ({
       is: `${instance} 尚待执行的 controller 指令。`,
@@ -119,7 +119,7 @@ const texts: ApplicationMessages<HelixZnode> = {
       ifDeleted: '该应用会丢失这些数据。',
     }),
     folder: () => ({
-      is: '集群的一个目录，即使为空也必须存在。',
+      is: '集群结构的一部分，即使为空也必须存在。',
       ifDeleted: '其内容会丢失，进程也可能因“Cluster structure is not set up”而无法加入。',
     }),
   },

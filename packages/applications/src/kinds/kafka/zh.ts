@@ -51,14 +51,14 @@ const texts: ApplicationMessages<KafkaZnode> = {
       fix:
         model.unusedSinceMs === undefined
           ? '请确认 broker 正在运行。如果它们仍在运行，请在 server.log 中查找无法注册的原因。'
-          : '带有旧数据的 broker 会因 cluster id 不同而退出。请保留它的 meta.properties：这棵树中没有它的任何 topic。',
+          : '带有旧数据的 broker 会因 cluster ID 不同而退出。请保留它的 meta.properties：这棵树中没有它的任何 topic。',
     }),
     noLeader: () => ({
       consequence: '分区无法选出新的 leader，也无法创建或删除 topic。',
       fix: '请在各 broker 的 controller.log 中查找选举失败的原因。',
     }),
     leaderChanges: () => ({
-      consequence: '每个新 controller 都要重新加载全部元数据，其间分区无法故障转移。',
+      consequence: '每个新 controller 都要重新加载全部元数据，分区的故障切换因此延迟。',
       fix: '请在 broker 的日志中查找 ZooKeeper 会话过期和长时间的垃圾回收。',
     }),
     unitsDown: ({ units, gone }) => {
@@ -67,7 +67,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
         return {
           text,
           consequence: 'ISR 少于 min.insync.replicas，acks=all 的生产者会收到 NotEnoughReplicas。',
-          fix: `${gone.length === 0 ? '请检查不在 ISR 中的 broker' : `ISR 需要 ${brokers(gone)} 处于运行状态`}。列出这些分区：`,
+          fix: `${gone.length === 0 ? '请检查不在 ISR 中的 broker' : `请确认不在 ISR 中的 ${brokers(gone)} 正在运行`}。列出这些分区：`,
         };
       const needed = neededBrokers(units, gone);
       return {
@@ -76,7 +76,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
         fix:
           needed.length === 0
             ? '请检查相关 broker 的日志目录是否故障，并在 controller 的 state-change.log 中查找失败的选举。列出这些分区：'
-            : `这些分区需要 ${brokers(needed)} 处于运行状态。用 unclean 选举选出未同步的副本会丢失消息。列出这些分区：`,
+            : `请确认这些分区所需的 ${brokers(needed)} 正在运行。用 unclean 选举选出未同步的副本会丢失消息。列出这些分区：`,
       };
     },
     copiesMissing: ({ units, gone }) => ({
@@ -86,7 +86,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
       fix:
         gone.length === 0
           ? '请检查不在 ISR 中的 broker：'
-          : `ISR 需要 ${brokers(gone)} 处于运行状态。列出这些分区：`,
+          : `请确认不在 ISR 中的 ${brokers(gone)} 正在运行。列出这些分区：`,
     }),
     backlog: ({ backlog }) =>
       backlog.name === 'delete_topics'
@@ -118,12 +118,12 @@ const texts: ApplicationMessages<KafkaZnode> = {
     }),
     topic: ({ topic }) => ({
       is: `topic ${topic}，记录每个分区位于哪些 broker。`,
-      ifDeleted: 'controller 不再知道该 topic，但 broker 不会删除它的消息。',
+      ifDeleted: 'controller 会丢失该 topic 的记录，但 broker 不会删除它的消息。',
       ifChanged: 'controller 不会因这样的修改而迁移副本。请使用 kafka-reassign-partitions.sh。',
     }),
     partition: ({ topic, partition }) => ({
       is: `${topic} 的分区 ${partition} 的 leader 和 ISR，由 controller 写入。`,
-      ifDeleted: 'Kafka 不再知道哪些副本已同步，可能选出落后的副本而丢失消息。',
+      ifDeleted: 'Kafka 将无法得知哪些副本已同步，可能选出落后的副本而丢失消息。',
       ifChanged: 'ISR 有误时，Kafka 可能选出落后的副本而丢失消息。',
     }),
     controller: () => ({
@@ -137,8 +137,8 @@ const texts: ApplicationMessages<KafkaZnode> = {
       ifChanged: 'controller 会在下次写入时卸任。broker 会忽略 epoch 更小的 controller。',
     }),
     clusterId: () => ({
-      is: '集群的 id。每个 broker 也把它保存在 meta.properties 中。',
-      ifDeleted: '下一个启动的 broker 会生成新的 id，带有数据的 broker 随后将拒绝启动。',
+      is: '集群的 ID。每个 broker 也把它保存在 meta.properties 中。',
+      ifDeleted: '下一个启动的 broker 会生成新的 ID，带有数据的 broker 随后将拒绝启动。',
     }),
     deletion: ({ topic }) => ({
       is: `删除 topic ${topic} 的请求。`,
@@ -151,11 +151,11 @@ const texts: ApplicationMessages<KafkaZnode> = {
     topicConfig: ({ topic }) => ({
       is: `topic ${topic} 的配置，由 kafka-configs.sh 写入。`,
       ifDeleted: 'broker 重启后会使用默认配置。如果保留时间变短或不再 compact，消息会被删除。',
-      ifChanged: 'broker 重启后才会察觉这一修改。请使用 kafka-configs.sh。',
+      ifChanged: '这一修改在 broker 重启后才会生效。请使用 kafka-configs.sh。',
     }),
     user: ({ user }) => ({
       is: `用户 ${user} 的 SCRAM 凭据和配额。`,
-      ifDeleted: '该用户无法再通过 SCRAM 登录此后重启过的 broker。',
+      ifDeleted: '在此后重启过的 broker 上，该用户将无法通过 SCRAM 认证。',
     }),
     brokerConfig: ({ id }) => ({
       is: `broker ${id} 的动态配置，可能含有加密的密码。`,
@@ -163,13 +163,13 @@ const texts: ApplicationMessages<KafkaZnode> = {
     }),
     token: () => ({
       is: '一个委托令牌（delegation token）。',
-      ifDeleted: '客户端无法再用它登录此后重启过的 broker。',
+      ifDeleted: '在此后重启过的 broker 上，客户端将无法用此令牌认证。',
     }),
     acls: () => ACLS,
     prefixedAcls: () => ACLS,
     producerIds: () => ({
-      is: '最近分配的一段 producer id。',
-      ifDeleted: 'producer id 会被重复分配，broker 可能拒绝消息，或把它们当作重复消息丢弃。',
+      is: '最近分配的一段 producer ID。',
+      ifDeleted: 'producer ID 会被重复分配，broker 可能拒绝消息，或把它们当作重复消息丢弃。',
     }),
     consumerGroup: ({ group }) => ({
       is: `消费组 ${group} 的成员和 offset，其消费者直接使用 ZooKeeper。`,
@@ -181,7 +181,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
     }),
   },
   oldTree:
-    '旧的树里没有此后的 topic、分区迁移、配置和 ACL。controller 和 leader 的 epoch 会回退，producer id 可能重复分配。请先停止所有 broker，核对 topic 与日志目录后再启动。',
+    '旧的树里没有此后的 topic、分区迁移、配置和 ACL。controller 和 leader 的 epoch 会回退，producer ID 可能重复分配。请先停止所有 broker，核对 topic 与日志目录后再启动。',
 };
 
 export const zh: typeof en = {

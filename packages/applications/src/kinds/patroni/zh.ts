@@ -71,7 +71,7 @@ export const zh: ApplicationMessages<PatroniZnode> = {
     gone: ({ model, root }) => {
       const { isPaused, last } = candidatesOf(model, root);
       return {
-        consequence: '没有成员报告 PostgreSQL 在运行，也不会发生故障转移。',
+        consequence: '没有成员报告 PostgreSQL 在运行，也无法进行故障切换。',
         fix: recovery(last, isPaused),
       };
     },
@@ -100,7 +100,7 @@ export const zh: ApplicationMessages<PatroniZnode> = {
       fix: `请查看 ${name} 上 PostgreSQL 的日志，并检查它的磁盘以及到 leader 的连接。`,
     }),
     failoverOff: () => ({
-      text: '集群已暂停，自动故障转移已关闭',
+      text: '集群已暂停，自动故障切换已关闭',
       consequence: 'leader 故障时不会提升任何备库。',
       fix: '请在维护结束后，确认主库正在运行，再取消暂停。',
     }),
@@ -112,7 +112,7 @@ export const zh: ApplicationMessages<PatroniZnode> = {
     }),
     leader: () => ({
       is: '运行主库的成员所持有的锁。',
-      ifDeleted: '各成员会重新争抢这把锁，可能引发故障转移。要更换 leader，请使用 patronictl switchover。',
+      ifDeleted: '各成员会重新争抢这把锁，可能引发故障切换。要更换 leader，请使用 patronictl switchover。',
       ifChanged: 'leader 发现锁中不是自己的名字，会把 PostgreSQL 降级。',
     }),
     members: () => ({ is: '运行中的成员。', ifDeleted: '各成员会在下一个周期重新注册。' }),
@@ -140,7 +140,7 @@ export const zh: ApplicationMessages<PatroniZnode> = {
       is: 'leader 最新的 WAL 位置，以及各复制槽的位置。',
       ifDeleted: '在 leader 重新写入之前，无论备库延迟多大都可能被提升。',
     }),
-    failover: () => ({ is: '已请求的故障转移或主备切换。', ifDeleted: '尚未执行的请求会被取消。' }),
+    failover: () => ({ is: '已请求的故障切换或主备切换。', ifDeleted: '尚未执行的请求会被取消。' }),
     history: () => ({ is: '历次提升的记录。', ifDeleted: 'leader 会根据 PostgreSQL 的时间线历史重新写入。' }),
   },
   oldTree:

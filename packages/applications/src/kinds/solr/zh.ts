@@ -16,11 +16,11 @@ export const zhTexts: typeof enTexts = {
     evidence: `${listed(collections)} 正在使用它，但 configs 下没有它。`,
     source: '各 collection 的 znode',
     consequence: '已加载的 core 仍可工作，但重启或 reload 后将无法加载。',
-    fix: 'configs 下应当有这个 configset。在此之前，不要重启节点，也不要 reload 这些 collection。',
+    fix: '在该 configset 恢复到 configs 节点下之前，不要重启节点，也不要 reload 这些 collection。',
   }),
 };
 
-const ANSWER_DELETED = 'REQUESTSTATUS 将查不到这个请求。Solr 自带的命令还会释放请求 id，以便再次使用。';
+const ANSWER_DELETED = 'REQUESTSTATUS 将查不到这个请求。Solr 自带的命令还会释放请求 ID，以便再次使用。';
 
 export const zh: ApplicationMessages<SolrZnode> = {
   process: ['节点'],
@@ -46,7 +46,7 @@ export const zh: ApplicationMessages<SolrZnode> = {
     },
     noLeader: () => ({
       consequence: '副本状态的变化无法记录，Collections API 的调用会超时。',
-      fix: 'overseer_elect/election 下序号最小的节点应当接管，请查看它的日志。列出候选节点：',
+      fix: 'overseer_elect/election 下序号最小的节点是下一个接管者，请查看它的日志。列出候选节点：',
     }),
     leaderChanges: () => ({
       consequence: '每次切换期间，副本状态的变化和 Collections API 的调用都要等待。',
@@ -96,9 +96,9 @@ export const zh: ApplicationMessages<SolrZnode> = {
       ifDeleted: '这个副本将没有状态记录，直到所在节点再次发布状态（例如重启后）。',
     }),
     terms: ({ collection }) => ({
-      is: `记录 ${collection} 的哪些副本拥有全部更新。数字较小的副本错过了部分更新。`,
+      is: `${collection} 的分片 term，记录哪些副本拥有全部更新。term 较小的副本错过了部分更新。`,
       ifDeleted: '错过更新的副本可能成为 leader，这些更新随之丢失。',
-      ifChanged: '数字被调高的副本可能成为 leader，它错过的更新随之丢失。',
+      ifChanged: 'term 被调高的副本可能成为 leader，它错过的更新随之丢失。',
     }),
     shardLeader: ({ collection, shard }) => ({
       is: `${collection} 的 ${shard} 的 leader 注册信息。`,
@@ -137,8 +137,8 @@ export const zh: ApplicationMessages<SolrZnode> = {
     }),
     aliases: () => ({ is: 'collection 的别名。', ifDeleted: '使用别名的请求可能失败。' }),
     security: () => ({
-      is: '登录和权限配置。',
-      ifDeleted: '最迟在重启之后，Solr 将不再检查登录和权限。',
+      is: '认证和授权配置。',
+      ifDeleted: '最迟在重启之后，Solr 将不再进行认证和授权。',
       ifChanged: '所有节点会立即应用修改。一旦写错，可能谁都无法访问，也可能谁都能访问。',
     }),
     properties: () => ({

@@ -42,7 +42,7 @@ const texts: ApplicationMessages<StormZnode> = {
     }),
     noLeader: () => ({
       consequence: '无法提交或终止拓扑，故障的 worker 也不会被迁移。',
-      fix: `应当有一个 Nimbus 在运行。${LACKS_CODE}`,
+      fix: `请确认有 Nimbus 正在运行。${LACKS_CODE}`,
     }),
     leaderChanges: () => ({
       consequence: '提交拓扑可能失败，故障的 worker 也不能及时迁移。',
@@ -104,11 +104,11 @@ const texts: ApplicationMessages<StormZnode> = {
     }),
     credentials: ({ id }) => ({
       is: `拓扑 ${id} 的凭据，例如 Kerberos 票据。`,
-      ifDeleted: '在重新上传凭据之前，新启动的 worker 无法登录其他服务。',
+      ifDeleted: '在重新上传凭据之前，新启动的 worker 无法通过其他服务的认证。',
     }),
     keys: () => ({
       is: '为 worker 的令牌签名的密钥。',
-      ifDeleted: '在拿到新令牌之前，worker 无法登录 Nimbus 或其 supervisor。',
+      ifDeleted: '在拿到新令牌之前，worker 无法通过 Nimbus 或其 supervisor 的认证。',
     }),
   },
   oldTree:

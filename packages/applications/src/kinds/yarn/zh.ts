@@ -62,19 +62,19 @@ export const zh: ApplicationMessages<YarnZnode> = {
     }),
     tokens: () => ({
       is: 'delegation token 及签发它们的密钥。',
-      ifDeleted: '下次切换后，用这些 token 登录的客户端会被拒绝。',
+      ifDeleted: '下次切换后，用这些 token 认证的客户端会被拒绝。',
     }),
     masterKeys: () => ({
       is: '为 ApplicationMaster 签发 token 的密钥。',
-      ifDeleted: '下次切换后，运行中的 ApplicationMaster 将无法登录 ResourceManager。',
+      ifDeleted: '下次切换后，运行中的 ApplicationMaster 将无法通过 ResourceManager 的认证。',
     }),
     proxyKey: () => ({
       is: 'Web 代理用来信任 ApplicationMaster 的证书和私钥。',
       ifDeleted: '下次切换后，代理将无法打开运行中应用的 HTTPS 页面。',
     }),
     epoch: () => ({
-      is: 'ResourceManager 的启动计数，用来保证 container id 不重复。',
-      ifDeleted: '计数会从头开始，container id 可能重复。',
+      is: 'ResourceManager 的启动计数，用来保证 container ID 不重复。',
+      ifDeleted: '计数会从头开始，container ID 可能重复。',
     }),
     store: () => ({
       is: 'ResourceManager 变为 active 时加载的状态。它的 ACL 用来隔离其他 ResourceManager。',

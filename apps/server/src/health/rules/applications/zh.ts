@@ -11,7 +11,7 @@ export const zh: typeof en = {
     copiesMissing: '分片和分区的副本齐全',
     instancesLost: '服务的实例数没有骤降',
     backlog: '应用的队列没有积压',
-    failoverOff: '应用能够故障转移',
+    failoverOff: '应用能够故障切换',
     own: '无应用特有的故障',
   },
   replicationQueue: 'ClickHouse 副本没有落后',
@@ -20,19 +20,19 @@ export const zh: typeof en = {
     text: `${name}：${count(n)} 个根路径下没有进程在运行`,
     evidence: `Vivarium 从未见过它们运行，其中包括 ${roots.join('、')}。`,
     source: '这些根路径下的 znode',
-    consequence: '它们可能已宕机，也可能早已结束，只留下了 znode。',
-    fix: '如果其中有应当运行的应用，请在它的日志中查找原因。其余的可以静默此问题，或在“应用”页面选择“忽略”。',
+    consequence: '这些应用可能已宕机，也可能已停用，只留下了 znode。',
+    fix: '如果其中有应当运行的应用，请在它的日志中查找原因。其余的可以静默此问题，或在“应用”页面点击“忽略”。',
   }),
   denied: (n, paths) =>
-    `ACL 不允许读取它的 ${count(n)} 个 znode：${paths.join('、')}${n > paths.length ? ' 等' : ''}。请为 Vivarium 配置登录凭据。`,
+    `ACL 不允许读取它的 ${count(n)} 个 znode：${paths.join('、')}${n > paths.length ? ' 等' : ''}。请为 Vivarium 配置凭据。`,
   unread: (label, why) => `${label}：${why}`,
   coverage: (isPartial) =>
     `只读取有变化的 znode。未启用 tap 时，单个 znode 的 ACL 变更可能数天后才会被发现。${isPartial ? '树太大，未能完整搜索，可能遗漏了应用。' : ''}`,
   unmaskedSecrets: {
-    title: '应用的密钥已被遮蔽',
+    title: '应用的密钥已被隐藏',
     found: (names) => ({
       text: `能查看这个集群的人都能读到 ${names.join('、')} 的密钥`,
-      evidence: '这些应用会把密钥和密码存放在 znode 中，而 maskSecrets 没有开启。',
+      evidence: '这些应用可能把密钥和密码存放在 znode 中，而 maskSecrets 没有开启。',
       source: 'vivarium.yaml',
       consequence: '只有查看权限的人也可能用它们冒充应用或其用户。',
       fix: '在 vivarium.yaml 中为该集群加上这一行。此后，查看这些值以及复制或移动子树都需要 reveal 权限。',
@@ -45,7 +45,7 @@ export const zh: typeof en = {
       evidence: `${v.name} 已持有超过 5 分钟，而此前这把锁一直在正常交接。`,
       source: '锁的子节点',
       consequence: `${count(v.waiting)} 个加锁请求在等待。`,
-      fix: '持有者应当释放这把锁。请从它的日志或线程栈中查明它在等什么。',
+      fix: '请查看持有者的日志或导出线程栈，查明它为何不释放锁。',
     }),
     unclear: (v) => ({
       text: `锁 ${v.path} 尚未释放，仍有请求在等待`,

@@ -6,12 +6,12 @@ import { truncatedNames } from './truncated-names.ts';
 const MEANINGS: Record<RefusalCounterName, LimitText> = {
   ensemble_auth_fail: {
     text: '想连接其他集群的客户端被拒绝',
-    consequence: '这些客户端无法工作。',
+    consequence: '这些客户端无法使用 ZooKeeper。',
     fix: '请对照 zookeeper.ensembleAuthName 检查它们的连接串和集群名称。',
   },
   unsuccessful_handshake: {
     text: 'TLS 握手失败',
-    consequence: '除非只是端口探测，否则这些客户端无法工作。',
+    consequence: '这些客户端无法连接。如果只是端口探测，则没有影响。',
     fix: '请检查双方的证书和信任库，以及是否有未启用 TLS 的客户端在使用 TLS 端口。',
   },
   tls_handshake_exceeded: {
@@ -42,16 +42,16 @@ const MEANINGS: Record<RefusalCounterName, LimitText> = {
   sessionless_connections_expired: {
     text: '有连接一直不请求会话',
     consequence: '在被成员关闭前，它们会占用 maxClientCnxns 的名额。',
-    fix: '请查找端口扫描程序，或不关闭连接的探测。',
+    fix: '请查找端口扫描程序，或不关闭连接的健康检查。',
   },
   snapshot_rate_limited_count: {
-    text: '快照请求因过于频繁而被拒绝',
+    text: 'AdminServer 的快照请求被限流',
     consequence: '这些备份没有完成。',
     fix: '请对照 zookeeper.admin.rateLimiterIntervalInMS 检查备份计划。',
   },
   restore_rate_limited_count: {
-    text: '还原请求因过于频繁而被拒绝',
-    consequence: '这些还原没有执行。',
+    text: 'AdminServer 的恢复请求被限流',
+    consequence: '这些恢复操作没有执行。',
     fix: '请查明是谁在调用 AdminServer 的 restore 命令。',
   },
   snapshot_error_count: {
@@ -60,13 +60,13 @@ const MEANINGS: Record<RefusalCounterName, LimitText> = {
     fix: '请在成员日志中查看原因，并检查磁盘剩余空间。',
   },
   restore_error_count: {
-    text: '通过 AdminServer 还原失败',
+    text: '通过 AdminServer 恢复失败',
     consequence: '该成员的节点树可能不是预期的那一份。',
     fix: '请在成员日志中查看原因。',
   },
   unrecoverable_error_count: {
     text: '关键线程发生故障',
-    consequence: '该成员会停止服务，或已重新开始服务。',
+    consequence: '该成员已停止服务，或已重启。',
     fix: '请在成员日志中查找“Severe unrecoverable error”。',
   },
   quit_leading_due_to_disloyal_voter: {
@@ -127,7 +127,7 @@ export const limitsZh: typeof limitsEn = {
     },
   },
   timeoutCapped: {
-    title: '会话超时未被服务端调低',
+    title: '客户端获得所请求的会话超时',
     granted(v) {
       const isMax = v.setting === 'maxSessionTimeout';
       return {

@@ -22,7 +22,7 @@ const PEER_FIXES = {
     '主机名无法解析。请检查 server.N 配置和 DNS；在 Kubernetes 中，请确认 headless service 设置了 publishNotReadyAddresses。',
   refused:
     '该地址上没有进程监听。请检查对应成员是否在运行；如果在运行，请查看它监听的地址：未设置 quorumListenOnAllIPs 时，该地址取自它自己的 server.N 配置。',
-  timeout: '该地址无应答。请确认机器在运行，且防火墙和网络策略放行了 quorum 端口和选举端口。',
+  timeout: '该地址无响应。请确认机器在运行，且防火墙和网络策略放行了 quorum 端口和选举端口。',
   'no-route':
     '连接被防火墙拒绝，或没有到该地址的路由。请确认防火墙放行了 quorum 端口和选举端口、机器在运行，且 server.N 中的地址仍属于它。',
 };
@@ -31,7 +31,7 @@ const WARNINGS: Readonly<Record<Warning, readonly [string, string, string]>> = {
   'digest-mismatch': [
     '数据与 leader 不一致',
     '连到它的客户端可能读到错误的数据。',
-    '请运行 vivarium doctor 或选择“立即检查”。它们会比较各成员的 znode，并指出不一致的成员。',
+    '请运行 vivarium doctor 或点击“立即检查”。它们会比较各成员的 znode，并指出不一致的成员。',
   ],
   'snapshot-skipped': [
     '有快照已损坏',
@@ -93,7 +93,7 @@ export const zh: typeof en = {
       evidence: `${span(rate.spanMs, 'zh')}内启动了 ${count(rate.count)} 次。`,
       source: path,
       consequence: '每次重启都会断开它的客户端；leader 重启时所有写入都会暂停。',
-      fix: '如果不是计划内的重启，请查看每次启动之前的日志。那里没有错误，就说明进程是被杀掉的，例如超出内存限制或存活探针失败：请查看 dmesg 或 kubectl describe pod。',
+      fix: '如果不是计划内的重启，请查看每次启动之前的日志。如果其中没有错误，就说明进程是被杀掉的，例如超出内存限制或存活探针失败：请查看 dmesg 或 kubectl describe pod。',
     }),
   },
   repeatedElections: {
@@ -149,7 +149,7 @@ export const zh: typeof en = {
     }),
     inbound: (v) => ({
       text: `${v.name} 连接不到 ${v.target}（${v.address}）`,
-      consequence: `${v.target} 无法得知谁是 leader，因此不能为客户端服务。两个成员之间的连接必须由 id 较大的一方发起。`,
+      consequence: `${v.target} 无法得知谁是 leader，因此不能为客户端服务。两个成员之间的连接必须由 ID 较大的一方发起。`,
     }),
   },
   oversizedTransaction: {
@@ -157,7 +157,7 @@ export const zh: typeof en = {
     found: (v) => ({
       text: `${v.name} 无法读取一个 ${bytes(v.size)} 的事务，它超过了 jute.maxbuffer`,
       ...quoted(v),
-      consequence: '收到或重放该事务的成员都会退出集群，且可能无法再启动。',
+      consequence: '收到或重放该事务的成员都会脱离多数派，且可能无法再启动。',
       fix: '这条记录可能确实这么长（例如持有大量临时节点的会话结束了），也可能是长度已损坏。用这条命令同时打开所有成员的数据目录，可以分辨是哪种情况，以及各成员所需的 jute.maxbuffer。',
     }),
   },
@@ -195,7 +195,7 @@ export const zh: typeof en = {
       text: `${v.name} 的明文端口不断收到${v.hosts.length === 0 ? '' : `来自 ${truncatedNames(v.hosts, 'zh')} 的`} TLS 连接`,
       ...quoted(v, rate),
       consequence: '该客户端始终无法连接。日志中的长度并不是请求的大小。',
-      fix: '客户端的连接串应指向 secureClientPort。如果成员没有配置该端口，客户端就不能使用 TLS。',
+      fix: '请在客户端的连接串中使用 secureClientPort。如果成员没有配置该端口，客户端就不能使用 TLS。',
     }),
   },
   memberFault: {
@@ -204,13 +204,13 @@ export const zh: typeof en = {
       text: `${v.name} 的磁盘空间曾耗尽`,
       ...quoted(v),
       consequence: '写不了事务日志的成员会停止，并可能留下损坏的文件。',
-      fix: '磁盘需要腾出空间，但不要手动删除快照或事务日志：它们可能是唯一的一份数据，而最新的文件可能已损坏。3.6 之前的版本此时不要运行 zkCleanup.sh 或开启 autopurge：它们可能删掉最后一个能加载的快照。',
+      fix: '请释放磁盘空间，但不要手动删除快照或事务日志：它们可能是唯一的一份数据，而最新的文件可能已损坏。3.6 之前的版本此时不要运行 zkCleanup.sh 或开启 autopurge：它们可能删掉最后一个能加载的快照。',
     }),
     outOfMemory: (v) => ({
       text: `${v.name} 的内存曾耗尽`,
       ...quoted(v),
       consequence: '该成员会停止，或在部分线程已退出的状态下继续运行。',
-      fix: '堆大小（-Xmx）应为节点树的三倍，且不超过机器或容器的内存。请检查 znode 或 watch 是否在持续增长。',
+      fix: '请确认堆大小（-Xmx）至少是节点树的三倍，且不超过机器或容器的内存，并检查 znode 或 watch 是否在持续增长。',
     }),
     cannotListen: (v) => ({
       text: `${v.name} 无法监听端口${v.port === null ? '' : ` ${v.port}`}：${v.cause === 'in-use' ? '端口已被占用' : '所在机器没有该地址'}`,
@@ -219,7 +219,7 @@ export const zh: typeof en = {
       fix:
         v.cause === 'in-use'
           ? '请查看是哪个进程占用了该端口，也可能是这台服务器被启动了两次。未设置 admin.serverPort 时，AdminServer 使用 8080。'
-          : '请把该成员自己的 server.N 配置和 clientPortAddress 与机器的地址作比较。如果该地址属于另一个成员，说明 myid 文件写成了那个成员的 id。在 NAT 之后，请检查是否设置了 quorumListenOnAllIPs。',
+          : '请把该成员自己的 server.N 配置和 clientPortAddress 与机器的地址作比较。如果该地址属于另一个成员，说明 myid 文件写成了那个成员的 ID。在 NAT 之后，请检查是否设置了 quorumListenOnAllIPs。',
     }),
   },
 };

@@ -10,9 +10,9 @@ const CHECK_DNS =
   '请检查主机名的拼写，以及本机的 DNS 服务器和 VPN。在 Kubernetes 中，pod 的域名只能在集群内部解析，pod 不存在时也无法解析。';
 const KEEP_DOWN = '如果有成员丢过文件，在比较各成员的数据目录之前不要启动任何成员。';
 const SPLIT =
-  '除非这些服务器分属两个集群，否则所有成员的 server 行都应一致。先不要重启或合并它们：最终只能保留一棵树。';
+  '请检查这些服务器是否分属两个集群；如果不是，请确认所有成员的 server 行一致。先不要重启或合并它们：最终只能保留一棵树。';
 const noAnswer = ({ silent, why }: SilenceDetails): string =>
-  `${silent} 无应答${why.length === 0 ? '' : `（${why.join('；')}）`}。`;
+  `${silent} 无响应${why.length === 0 ? '' : `（${why.join('；')}）`}。`;
 const CHECK_DISK =
   '请检查 dataLogDir 是否与快照或其他程序共用磁盘；独占一块磁盘时最快。在该主机上运行以下命令可查看磁盘负载：';
 const CHECK_DISKS =
@@ -30,11 +30,11 @@ const STALLS = {
 const ELECTION_CAUSES: CauseTexts = {
   ended: {
     seen: stateClause(zhStates, 'down', 'became', 'leader'),
-    fix: 'leader 的进程结束，可能是计划内操作，也可能是崩溃；原因见其日志。',
+    fix: 'leader 停止运行，可能是崩溃，也可能是被停止。如果不是计划内的操作，请在其日志中查找原因。',
   },
   silent: {
     seen: stateClause(zhStates, 'silent', 'became', 'leader'),
-    fix: '对于停止应答的 leader，请检查进程是否停顿、主机或网络是否故障。',
+    fix: '对于停止响应的 leader，请检查进程是否停顿、主机或网络是否故障。',
   },
   deposed: { seen: 'leader 与 follower 失联', fix: '如果 leader 一直在运行，失联的原因见 follower 的日志。' },
   quorumLost: { seen: '失去多数派', fix: '“故障切换”页面列出了失去多数派时缺席的投票成员。' },
@@ -44,41 +44,41 @@ const ELECTION_CAUSES: CauseTexts = {
 
 export const zh: typeof en = {
   startEmbedded: (name) => `可在“集群”页面启动 ${name}。`,
-  embedded: '所有成员都应在运行，且链路未被切断。这些成员由 Vivarium 运行，可在“集群”页面操作。',
+  embedded: '请确认所有成员都在运行，且没有链路被切断。这些成员由 Vivarium 运行，可在“集群”页面操作。',
   noLeader: {
     title: 'leader 正常服务',
-    giveOthers: '请先把其他成员加入连接串：它们可能仍在服务，但无法从这个成员得知其地址。',
+    giveOthers: '请先把其他成员加入连接串：它们可能仍在服务。',
     checkPods: '请确认 Service 或 StatefulSet 中每个成员都有对应的 Pod。',
     found: (v) => ({
-      text: v.isUncertain ? '已观察的成员没有 leader' : '集群没有 leader',
+      text: v.isUncertain ? '可达的成员都没有 leader' : '集群没有 leader',
       evidence: `${v.electing && `${v.electing} 在运行但不提供服务。`}${v.silent && noAnswer(v)}`,
       source: STATUS,
       consequence: `${v.isUncertain ? '这些成员的' : ''}客户端无法写入，通常也无法读取。`,
       fix: v.isEnough
         ? '运行中的成员已足够，加载完数据后几秒内就应选出 leader。如果一直选不出，请在日志中搜索“Cannot open channel”、“Unreasonable length”和“Unable to load database”。'
-        : `正在运行且可以连通的成员应足以构成多数派。成员停止的原因见其日志。${KEEP_DOWN}`,
+        : `请确认正在运行且可达的成员足以构成多数派。如果有成员已停止，请在其日志中查找原因。${KEEP_DOWN}`,
     }),
     alone: (name) => ({
       text: `${name} 在运行，但不提供服务`,
-      evidence: '它应答说当前不处理请求。',
+      evidence: '它报告当前不处理请求。',
       source: 'srvr',
       consequence: '它的客户端无法读写。',
-      fix: '请查看其日志的末尾。服务器在加载数据时，或所在集群没有 leader 时（“Cannot open channel”），都会这样应答。',
+      fix: '请查看其日志的末尾。服务器在加载数据时，或所在集群没有 leader 时（“Cannot open channel”），都会返回这样的响应。',
     }),
     unreachable: (v) => ({
       text:
         v.isUncertain && !v.hasGoneDown
-          ? '集群状态未知：从本机连接不到任何成员'
+          ? '集群状态未知：Vivarium 连接不到任何成员'
           : v.isSingle
-            ? `服务器 ${v.silent} 无应答`
+            ? `服务器 ${v.silent} 无响应`
             : '连接不到任何成员',
       evidence:
         v.diagnosis === null
           ? noAnswer(v)
-          : `${v.isSingle ? '' : `${v.silent} 无应答。`}${v.diagnosis.cause}`,
+          : `${v.isSingle ? '' : `${v.silent} 无响应。`}${v.diagnosis.cause}`,
       source: STATUS,
       consequence: v.hasGoneDown
-        ? '客户端无法读写，除非服务器已重新启动而本机观测不到。'
+        ? '客户端无法读写，除非服务器已恢复运行，只是 Vivarium 连接不到。'
         : v.isUncertain
           ? '无法得知客户端能否读写。'
           : '这些服务器的客户端无法读写。',
@@ -89,7 +89,7 @@ export const zh: typeof en = {
     }),
   },
   maybeAtLimit: {
-    text: '无法观测集群：可能是转发的端口已失效，或本机的连接数已达上限',
+    text: '集群状态未知：可能是转发端口后面没有服务器，或本机的连接数已达上限',
     fix: closedFix('zh'),
   },
   twoLeaders: {
@@ -104,7 +104,7 @@ export const zh: typeof en = {
   },
   notOneEnsemble: {
     title: '服务器组成一个集群',
-    shared: (name) => ({ evidence: `${name} 背后有多台服务器应答，模式都是 standalone。` }),
+    shared: (name) => ({ evidence: `${name} 背后有多台服务器响应，模式都是 standalone。` }),
     stray: (name) => ({
       text: `${name} 以单机模式运行，不在集群中`,
       consequence: '连到它的客户端读到的是另一份数据，写入也不会进入集群。',
@@ -118,7 +118,7 @@ export const zh: typeof en = {
     }),
   },
   memberSilent: {
-    title: '所有成员都有应答',
+    title: '所有成员都有响应',
     found: (v) => ({
       text: stateClause(zhStates, v.state, 'are', v.name),
       evidence: v.why === null ? '它已被终止。' : `最近一次轮询失败：${v.why}。`,
@@ -129,7 +129,7 @@ export const zh: typeof en = {
           : v.losable === 0
             ? '再失去一个投票成员，就无法写入。'
             : `目前仍可写入；再有 ${v.losable + 1} 个投票成员故障，写入就会中断。`,
-      fix: '请检查该成员是否在运行，以及到它的网络。如果已停止，原因见其日志。若其间有其他成员丢失了数据，不要用原有文件启动它。',
+      fix: '请确认该成员正在运行且可达。如果已停止，请在其日志中查找原因。若其间有其他成员丢失了数据，不要用原有文件启动它。',
     }),
     unreachable: (isCounted) => ({
       consequence: isCounted
@@ -204,9 +204,9 @@ export const zh: typeof en = {
   },
   memberPauses: {
     title: '无长时间停顿',
-    measuring: (name) => `${name} 再应答一次 mntr 后才能得知其停顿情况。`,
+    measuring: (name) => `${name} 下次响应 mntr 后才能得知其停顿情况。`,
     off: (name) => `${name} 没有开启停顿监控。`,
-    lateOnce: (name) => `${name} 有一次应答迟缓。`,
+    lateOnce: (name) => `${name} 有一次响应迟缓。`,
     monitored: (v) => ({
       text: `${v.name} 出现停顿：${count(v.percent)}% 的时间没有运行`,
       evidence: `${span(v.spanMs, 'zh')}内共停顿 ${count(v.pausedMs)} 毫秒。${
@@ -217,14 +217,14 @@ export const zh: typeof en = {
     }),
     late: (name, n, longestMs) => ({
       text: `${name} 出现停顿，或到它的网络时有中断`,
-      evidence: `2 分钟内有 ${n} 次应答迟缓，最长至少 ${count(longestMs)} 毫秒，其余时间应答及时。`,
-      source: 'srvr 的应答时间',
+      evidence: `2 分钟内有 ${n} 次响应迟缓，最长至少 ${count(longestMs)} 毫秒，其余时间响应及时。`,
+      source: 'srvr 的响应时间',
       ...PAUSED,
     }),
     allLate: (ms) => ({
-      text: '所有成员都应答迟缓：它们出现了停顿，或 Vivarium 到它们的网络有过中断',
-      evidence: `最近 2 分钟内，每个成员都有应答比平时至少晚 ${count(ms)} 毫秒。`,
-      source: 'srvr 的应答时间',
+      text: '所有成员都响应迟缓：它们出现了停顿，或 Vivarium 到它们的网络有过中断',
+      evidence: `最近 2 分钟内，每个成员都有响应比平时至少晚 ${count(ms)} 毫秒。`,
+      source: 'srvr 的响应时间',
       consequence: '如果是成员停顿，它们的客户端也会等待，并可能已丢失会话。',
       fix: '请设置 jvm.pause.monitor=true，以区分停顿和网络缓慢，并检查各成员共用的资源，例如宿主机或存储系统。',
     }),
@@ -246,7 +246,7 @@ export const zh: typeof en = {
       evidence: drifts.map((v) => `${v.name} 为 ${v.own}，而 ${v.others} 为 ${v.usual}。`).join(''),
       source: drifts.some((each) => each.name === 'heap') ? 'conf、envi' : 'conf',
       consequence: '客户端切换到该成员，或该成员成为 leader 时，超时和限额会随之改变。',
-      fix: `各成员的取值应当一致，请确认以哪个为准。如果 ${name} 的上限更高，它的客户端可能依赖该值。`,
+      fix: `所有成员应使用相同的值。修改之前，请先确认以哪个为准。如果 ${name} 的上限更高，它的客户端可能依赖该值。`,
     }),
   },
   badVersion: {
@@ -276,7 +276,7 @@ export const zh: typeof en = {
       consequence: v.losesData
         ? '某个成员可能漏掉事务，提供与其他成员不同的数据。'
         : v.newer !== null
-          ? '有哪些功能和修复，取决于客户端连接的成员以及谁是 leader。'
+          ? '可用的功能和修复取决于客户端连接的成员以及谁是 leader。'
           : '升级之前，已知缺陷一直存在。',
       fix: `Vivarium 的列表（${LISTED_IN}）中最新的版本是 ${LATEST}（没有 Java 17 时为 ${LATEST_OF_3_9}），此后可能已有更新的版本。请阅读其发行说明和 Apache 的 Upgrade FAQ：从 3.4 和 3.5 升级可能需要额外的步骤。`,
     }),
@@ -286,7 +286,7 @@ export const zh: typeof en = {
     title: '每个成员有自己的地址',
     found: (address) => ({
       text: `${address} 后面有多台服务器`,
-      evidence: '应答来自不同的服务器，例如经过了负载均衡器或 DNS 名称。',
+      evidence: '响应来自不同的服务器，例如经过了负载均衡器或 DNS 名称。',
       source: 'srvr',
       consequence: 'Vivarium 无法区分这些服务器，其中一台的故障可能不被察觉。',
       fix: '请在连接串中列出每个成员的地址。在 Kubernetes 中，请使用 --kube NAMESPACE/NAME，或 headless service 下各 pod 的名称。',
@@ -308,8 +308,8 @@ export const zh: typeof en = {
       text: `${v.name} 已使用 ${count(v.percent)}% 的文件描述符`,
       evidence: `已打开 ${count(v.open)} 个，上限 ${count(v.most)} 个。`,
       source: 'mntr',
-      consequence: '用尽后，它无法接受客户端，也无法新建日志。',
-      fix: `请在“会话”页面排查连接泄漏。如果没有泄漏，文件数上限（ulimit -n 或 systemd 的 LimitNOFILE）应不低于 ${2 * v.most}。`,
+      consequence: '用尽后，它无法接受客户端，也无法新建事务日志。',
+      fix: `请在“会话”页面排查连接泄漏。如果没有泄漏，请把文件数上限（ulimit -n 或 systemd 的 LimitNOFILE）调高到至少 ${2 * v.most}。`,
     }),
   },
   certificate: {
@@ -332,18 +332,18 @@ export const zh: typeof en = {
       fix: '请比较所有成员的 server 行，确认以哪份为准。如果某个成员曾在另一个多数派中服务过，它加入本集群时会丢掉那些写入。',
     }),
     sidTwice: (sid, seers) => ({
-      text: `两台服务器都使用 id ${sid}`,
+      text: `两台服务器都使用 ID ${sid}`,
       evidence: `由 ${seers} 发现。`,
       source: '各成员的配置',
       consequence: '它们会互相挤占，只算一个投票成员。',
-      fix: '请核对每台服务器的 myid 文件与它自己的 server.N 行。复制来的磁盘或镜像会带着原来的 id。',
+      fix: '请核对每台服务器的 myid 文件与它自己的 server.N 行。复制来的磁盘或镜像会带着原来的 ID。',
     }),
     refused: (at, seers, why) => ({
       text: `${at} 处的成员与其他成员互相拒绝连接`,
       evidence: `${seers}：${why}。`,
       source: '成员自己的报告',
       consequence: '该成员无法计入多数派。',
-      fix: '请比较各成员在 quorum 端口上使用的证书、信任库和登录信息。',
+      fix: '请比较各成员在 quorum 端口上使用的证书、信任库和凭据。',
     }),
   },
   evenVoters: {

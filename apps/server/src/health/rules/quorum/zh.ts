@@ -12,7 +12,7 @@ const FAILURES: Readonly<Record<JoinFailure, readonly [string, string]>> = {
     '请查看 leader 同一时间的日志。常见原因有：leader 没有凑齐多数派、中间有代理、TLS 或 SASL 配置不一致。',
   ],
   'no-answer': [
-    '等待 leader 应答超时',
+    '等待 leader 响应超时',
     '请检查该成员到 leader quorum 端口的网络：是否丢包、防火墙是否丢弃数据包、代理是否卡住。如果网络正常，再检查 leader 是否有停顿。',
   ],
   'too-slow': [
@@ -114,7 +114,7 @@ export const zh: typeof en = {
     }),
   },
   memberIdentity: {
-    title: '成员的身份一致',
+    title: '成员 ID 一致',
     twice: (sid, names) => ({
       text: `有多个成员的 myid 都是 ${sid}`,
       evidence: `${names} 都自称是服务器 ${sid}。`,

@@ -23,7 +23,7 @@ export const zh: typeof en = {
         `${cause ?? ''}${last === null ? '' : `最近一次已验证的备份来自 ${last}。`}` || '还没有完成过备份。',
       source: `${store} 中的备份`,
       consequence: '一旦数据丢失，最近一次已验证的备份之后写入的内容都无法恢复。',
-      fix: '请排除原因，然后在“备份”页面选择“立即备份”。计划任务也会自动重试。',
+      fix: '请排除原因，然后在“备份”页面点击“立即备份”。定时备份也会自动重试。',
     }),
     changed: (evidence, store) => ({
       text: '最近的备份中已不是原来的节点树',
@@ -44,11 +44,11 @@ export const zh: typeof en = {
       evidence: `manifest 已损坏的备份：${ids.slice(0, 5).join('、')}${ids.length > 5 ? ' 等' : ''}。如果多个集群共用此存储，它们可能属于其他集群。`,
       source: `${store} 中的备份`,
       consequence: '这些备份不会列出，造成损坏的原因也可能波及其他备份。',
-      fix: '请检查存储，并从副本放回 manifest.json；否则请在其所属集群有了更新的备份之后，到存储中删除该备份。',
+      fix: '请检查存储，并用完好的副本替换 manifest.json。如果没有副本，请在其所属集群有了更新的备份之后，到存储中删除该备份。',
     }),
     late: (last, cause, store) => ({
-      text: '事务没有及时复制到备份位置',
-      evidence: `${last === null ? 'Vivarium 启动以来还没有复制过事务。' : `上一次复制完整是在 ${last}。`}${cause ?? ''}`,
+      text: '事务没有及时复制到备份存储',
+      evidence: `${last === null ? 'Vivarium 启动以来还没有复制过事务。' : `副本最后一次保持最新是在 ${last}。`}${cause ?? ''}`,
       source: `${store} 中的备份`,
       consequence: '如果这台机器与集群同时丢失，之后的时刻将无法恢复。',
       fix: '请排除原因。之后 Vivarium 会补上 tap 历史中仍保存着的事务。',
@@ -94,7 +94,7 @@ export const zh: typeof en = {
         .filter(Boolean)
         .join('、'),
       consequence: isSure
-        ? '客户端读到什么取决于它连接的成员，一次选举就可能让错误的数据成为定论。'
+        ? '客户端读到什么取决于它连接的成员，一次选举就可能使集群以错误的数据为准。'
         : '如果 znode 确有差异，客户端读到什么将取决于它连接的成员。',
       fix: '请分别从各成员导出节点树并比较。重启任何成员之前，先查明哪个成员是对的：选举可能让错误的数据扩散。',
     }),
@@ -110,7 +110,7 @@ export const zh: typeof en = {
       }`,
       source: 'srvr（zxid 的低 32 位）',
       consequence: '用尽时 leader 会强制选举：写入中断，所有客户端都要重连。',
-      fix: '每次选举后计数器都从 0 开始。在业务低峰、所有成员都正常时主动选举，比被迫选举的影响小。',
+      fix: '每次选举后计数器都从 0 开始。建议在业务低峰、所有成员都正常服务时安排一次选举，其影响比强制选举小。',
     }),
   },
   noPurge: {
@@ -142,7 +142,7 @@ export const zh: typeof en = {
       evidence: `${count(v.znodes)} 个 znode 共 ${bytes(v.data)}，堆上限为 ${bytes(v.heap)}。`,
       source: 'mntr、envi',
       consequence: '垃圾回收会越来越久，成员可能内存耗尽。',
-      fix: '堆大小（-Xmx）应为节点树的三倍。如果有子树持续增长，调大堆只能争取时间。',
+      fix: '请确认堆大小（-Xmx）至少是节点树的三倍。如果有子树持续增长，调大堆只能争取时间。',
     }),
   },
 };

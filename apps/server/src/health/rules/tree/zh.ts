@@ -17,7 +17,7 @@ const COUNTERS = {
     fix: '请找出写入方，确认它们能否改用其他路径。只要它们仍在运行或保存着版本号，就不要重新创建该 znode。',
   },
   aversion: {
-    name: '权限（ACL）版本号',
+    name: 'ACL 版本号',
     consequence: '溢出后版本号变为负数，比较版本号的客户端会出错。',
     fix: '请找出反复设置 ACL 的客户端。',
   },
@@ -33,7 +33,7 @@ export const zh: typeof en = {
   unreadTree: {
     title: '有权读取节点树',
     denied: (paths, more) =>
-      `Vivarium 无权读取 ${paths}${more > 0 ? ` 和另外 ${count(more)} 个路径` : ''}。请为连接配置登录凭据，例如通过 --connect-config FILE。`,
+      `Vivarium 无权读取 ${paths}${more > 0 ? ` 和另外 ${count(more)} 个路径` : ''}。请为连接配置凭据，例如通过 --connect-config FILE。`,
   },
   largeZnode: {
     summary: (size, isExact) => `最大值${isExact ? '' : '至少'} ${bytes(size)}`,
@@ -107,13 +107,13 @@ export const zh: typeof en = {
     }),
   },
   openAcls: {
-    title: '写入需要登录',
+    title: '写入需要认证',
     found: (v) => ({
       text: `任何人都可以修改 ${v.path}${v.n > 1 ? ' 及其下的 znode' : ''}`,
       evidence: `已检查的 ${count(v.walked)} 个 znode 中，有 ${count(v.open)} 个任何人都可以修改（ACL 为 world:anyone），其中 ${count(v.n)} 个在此路径下。`,
       source: 'getAcl',
-      consequence: '只要能连上客户端端口，无需登录即可修改或删除数据。',
-      fix: '请确认谁能访问客户端端口，以及哪些应用会登录。收紧 ACL 会把不登录的应用挡在外面，而且 ACL 不会继承。',
+      consequence: '只要能连上客户端端口，无需认证即可修改或删除数据。',
+      fix: '请确认谁能访问客户端端口，以及哪些应用会进行认证。收紧 ACL 会把未认证的应用挡在外面，而且 ACL 不会继承。',
     }),
   },
 };

@@ -33,14 +33,14 @@ const MEANINGS: Meanings = {
     '请检查 dataDir 中的 myid 文件：其中只能有该成员 server.N 行的 N。如果文件消失了，请检查数据卷是否已挂载。',
   ],
   'not-listed': [
-    'myid 中的 id 没有对应的 server.N 行',
+    'myid 中的 ID 没有对应的 server.N 行',
     '请对比 myid 与 zoo.cfg 及动态配置文件中的 server.N 行。该成员也可能已被 reconfig 移除。',
   ],
   'config-missing': ['配置文件不存在', '请检查日志中的路径，以及 zoo.cfg 中的 dynamicConfigFile。'],
   'setting-missing': ['zoo.cfg 缺少必需的配置项', '日志指出了缺少的配置项。请与正常运行的成员对比 zoo.cfg。'],
   'no-client-port': [
     '进程在运行，但没有监听客户端端口',
-    'zoo.cfg 中应设置 clientPort，或在该成员自己的 server.N 行末尾加上 ;PORT。',
+    '请在 zoo.cfg 中设置 clientPort，或在该成员自己的 server.N 行末尾加上 ;PORT。',
   ],
   'server-line': [
     'server.N 行无效',
@@ -84,7 +84,7 @@ const MEANINGS: Meanings = {
     '请对比所有成员的 quorum.auth.* 配置，以及 JAAS 文件中的 QuorumServer 和 QuorumLearner 部分。',
   ],
   jaas: [
-    '无法建立 SASL 登录',
+    '无法初始化 SASL 认证',
     '请检查 java.security.auth.login.config 指定的 JAAS 文件。使用 Kerberos 时，还要检查 keytab、KDC 和时钟。',
   ],
   'quorum-tls': [
@@ -105,7 +105,7 @@ const MEANINGS: Meanings = {
   ],
   config: ['配置无效', '日志指出了具体错误。请与正常运行的成员对比 zoo.cfg。'],
   'own-id': [
-    '另一台服务器使用了它的 id，或它连接到了自己',
+    '另一台服务器使用了它的 ID，或它连接到了自己',
     '请对比所有成员的 myid 文件，并确认只有成员自己的 server.N 行使用它的地址或 0.0.0.0。',
   ],
   'unknown-id': ['它收到了不在其服务器列表中的服务器的消息', '请对比所有成员的 server.N 行和 myid 文件。'],
@@ -127,12 +127,12 @@ const MEANINGS: Meanings = {
     '该客户端会收到 Unimplemented 并被断开。请比较客户端库与服务端的版本；Curator 5 需要 ZooKeeper 3.5 或更高版本。',
   ],
   'login-failed': [
-    '有客户端登录失败',
+    '有客户端认证失败',
     '请比较客户端与成员的认证方式、用户名和密码；SASL 的配置在成员 JAAS 文件的 Server 段中。若使用 Kerberos，请检查 keytab 和时钟。',
   ],
   fips: [
-    'FIPS 模式禁止使用 DIGEST-MD5 登录',
-    '使用 SASL 密码的客户端无法登录。它们需要改用 Kerberos 或 TLS，除非允许在成员和客户端上设置 zookeeper.fips-mode=false。',
+    'FIPS 模式禁止使用 DIGEST-MD5 认证',
+    '使用 SASL 密码的客户端无法通过认证。请改用 Kerberos 或 TLS；如果安全策略允许，也可以在成员和客户端上设置 zookeeper.fips-mode=false。',
   ],
   throttled: [
     '被限流的请求被提交给了多数派，这是 ZooKeeper 的缺陷',
@@ -165,13 +165,13 @@ export const zh: typeof en = {
   writerOf: (path) => `某台服务器（日志 ${path}）`,
   fatal: (v) => ({
     text: `${v.name} ${v.meaning === null ? '因错误而停止' : `已停止：${MEANINGS[v.meaning][0]}`}`,
-    evidence: `${v.line}${v.exitCode === null ? '' : `（退出码 ${v.exitCode}）`}${v.isRestarted ? ' 之后的启动尚未越过这一步。' : ''}`,
+    evidence: `${v.line}${v.exitCode === null ? '' : `（退出码 ${v.exitCode}）`}${v.isRestarted ? ' 之后的启动尝试也尚未通过这一步。' : ''}`,
     source: v.path,
     consequence: OUT,
     fix: v.meaning === null ? UNKNOWN : MEANINGS[v.meaning][1],
   }),
   warning: (v) => ({
-    text: `${v.name} ${v.isSilent ? '无应答' : '未提供服务'}${v.meaning === null ? '，并反复记录同一条警告' : `：${MEANINGS[v.meaning][0]}`}`,
+    text: `${v.name} ${v.isSilent ? '无响应' : '未提供服务'}${v.meaning === null ? '，并反复记录同一条警告' : `：${MEANINGS[v.meaning][0]}`}`,
     evidence: `共记录 ${count(v.times)} 次：${v.line}`,
     source: v.path,
     consequence:

@@ -92,9 +92,9 @@ const localize = createLocalizer<Sentences>({
     noQuorum: (took, ago) => `${ended(ago)}ZooKeeper 有 ${took}没有多数派。`,
     election: (_, ago) => `${ended(ago)}ZooKeeper 进行了选举。`,
     pause: (took, ago, member) =>
-      `${ended(ago)}ZooKeeper 的${member === null ? ' leader' : `成员 ${member}`} 有 ${took}没有应答。`,
-    unobserved: (took) => `此前 ${took}内，ZooKeeper 有一段时间未被观测。`,
-    led: (took) => `此前 ${took}内，ZooKeeper 一直有 leader。`,
+      `${ended(ago)}ZooKeeper 的${member === null ? ' leader' : `成员 ${member}`} 有 ${took}没有响应。`,
+    unobserved: (took) => `此前 ${took}内，对 ZooKeeper 的监控不完整。`,
+    led: (took) => `此前 ${took}内，ZooKeeper 没有发生选举，也没有失去多数派。`,
   },
 });
 

@@ -16,7 +16,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'change.remove': '移除',
   old: '要移除的成员',
   choose: '请选择…',
-  newId: '新服务器的 id',
+  newId: '新服务器 ID',
   newAt: '主机:quorum 端口:选举端口',
   newClient: '客户端端口',
   'known.observer': ({ id }) => `服务器 ${id} 是此集群的 observer。`,
@@ -44,7 +44,7 @@ export const zh: Record<keyof typeof en, Message> = {
   stopsWrites: '现在不能进行：集群会失去多数派，所有写入都会中断。',
   even: ({ voters, fewer }) =>
     `变更后有 ${voters} 个投票成员，能容忍的故障并不比 ${fewer} 个多。建议使用奇数个投票成员；observer 不计入其中。`,
-  leaderLeaves: ({ old }) => `服务器 ${old} 是 leader。请先在上表中移交 leader 角色，这样客户端会保持连接。`,
+  leaderLeaves: ({ old }) => `服务器 ${old} 是 leader。请先在上表中选中它并移交 leader 角色，这样客户端会保持连接。`,
   noConfiguration: '无法读取集群的配置，因此不能规划变更。',
   weighted: '此集群使用了分层多数派（分组或权重）。只有每个投票成员权重相同时，Vivarium 才能规划变更。',
   embedded: '此集群由 Vivarium 自己启动，不能增减成员。要规划成员变更，请连接在 Vivarium 之外运行的集群。',
@@ -55,9 +55,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'hand.replan': '重新规划',
   'hand.server': ({ id }) => `服务器 ${id}`,
   'hand.extraVoter': ({ id }) =>
-    `Vivarium 未观测到服务器 ${id} 已同步。每次重启前，请在它的机器上确认它正在服务。`,
+    `Vivarium 无法确认服务器 ${id} 已同步。每次重启前，请在它的机器上确认它正在服务。`,
   'hand.next': '（接下来重启这一台）',
   'hand.since': '跟踪重启',
   'hand.begin': '请在第一次重启前点击“跟踪重启”，之后 Vivarium 会标出已重启的成员。',
-  'hand.blocked': ({ ids }) => `服务器 ${ids} 不报告启动时间，因此这里无法标记它的重启。`,
+  'hand.blocked': ({ ids }) => `以下服务器不报告启动时间，无法跟踪其重启：${ids}。`,
 };

@@ -7,7 +7,7 @@ export const zh: Record<keyof typeof en, Message> = {
   title: '需要处理',
   open: '打开健康页',
   all: ({ n }) => `在健康页查看全部 ${formatInteger(n)} 个`,
-  todo: '应对措施',
+  todo: '处理方法',
   'outage.start': ({ names }) => `启动 ${names}`,
   'outage.start.some': ({ n, names }) => `启动 ${names} 中的 ${n} 个`,
   'outage.start.weighted': '选出 leader 需要在过半数的分组中各获得过半权重。',

@@ -64,7 +64,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'edit.count': ({ n }) => `${formatInteger(n)} 处修改未保存`,
   'edit.conflicts': ({ n }) => `${formatInteger(n)} 处冲突`,
   'edit.elsewhere': ({ n, folders, name }) =>
-    `${formatInteger(n)} 处位于${folders === 1 ? ` ${name}` : '其他目录'}`,
+    `${formatInteger(n)} 处位于${folders === 1 ? ` ${name}` : '其他子树'}`,
   'edit.inEditor': ({ n }) => `${n === 0 ? '' : `另有 ${formatInteger(n)} 行，`}已在编辑器中修改`,
   'edit.none': '这个值没有未保存的修改。',
   'edit.blocksUndo': '撤销失败',
@@ -84,7 +84,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'edit.overlaps': ({ n }) => `双方修改了相同的行。请先处理标出的 ${formatInteger(n)} 处冲突，再保存。`,
   'edit.keep': ({ text }) => (text ? `保留 ${text}` : '保留对方的'),
   'edit.use': ({ text }) => (text ? `改为 ${text}` : '使用我的'),
-  othersUnticked: '行数太多，只能单独选择，其他勾选已取消。',
+  othersUnticked: '所选行数太多，无法与其他选择合并，之前的选择已清除。',
   select: ({ name }) => `选择 ${name}`,
   selectAll: '选择全部匹配项（临时节点除外）',
   leftOut: ({ n }) => `${formatInteger(n)} 个匹配项属于活动会话，未被选中。`,
