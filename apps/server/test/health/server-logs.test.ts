@@ -18,7 +18,7 @@ async function readLog(text: string, members: readonly object[] = []) {
 }
 
 it.each([
-  ['tickTime=2000\nclientPort=2181\n', 'is not a server log', '不是服务器日志'],
+  ['tickTime=2000\nclientPort=2181\n', 'is not a server log', '不是服务端日志'],
   ['ZKLG\0\0\0\x02\0\0\0\0', 'it is a transaction log', '这是事务日志'],
   ['', 'is empty', '空文件'],
 ])('leaves the log rules unchecked for the file %j, and says why', async (text, en, zh) => {

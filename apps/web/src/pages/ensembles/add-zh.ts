@@ -66,7 +66,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'field.backgroundReads': '在后台读取 znode',
   'note.backgroundReads': '关闭后，应用、锁和队列的问题只在控制台打开时才会触发告警。',
   'field.adminPort': 'AdminServer 端口（0 表示不使用）',
-  'field.serverLog': 'Vivarium 所在机器上的服务器日志，每行一个',
+  'field.serverLog': 'Vivarium 所在机器上的服务端日志，每行一个',
   'field.zookeeperAudit': 'Vivarium 所在机器上的审计日志，每行一个',
   'group.login': '凭据',
   'group.proxy': '代理',

@@ -87,8 +87,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'none.muted': '没有被静默的问题。',
 
   explain: '解读日志',
-  'explain.lines': '服务器日志',
-  'explain.hint': '粘贴 ZooKeeper 服务器日志，\n包括堆栈',
+  'explain.lines': '服务端日志',
+  'explain.hint': '粘贴 ZooKeeper 服务端日志，\n包括堆栈',
   'explain.submit': '解读',
   'explain.private': '这些文本不会被保存，也不会写入日志。',
   'explain.tooLong': ({ n }) => `文本超过了 ${formatInteger(n)} 个字符。请只保留错误前后的几行。`,

@@ -33,7 +33,7 @@ export const zh: Record<keyof typeof en, Message> = {
     `全量同步耗时过长，其间 leader 要把所有新写入留在内存里，因此已主动中止，${minutes} 分钟后重试。如果反复出现，请为 Vivarium 提供更快的网络或更多 CPU，或者关闭 tap。`,
   'waiting.cutOff': ({ minutes }) =>
     `上次全量同步时，leader 关闭了连接。节点树较大时可能需要调高 initLimit。${minutes} 分钟后重试。`,
-  cost: '对每台服务器的开销：一个会话，每秒读取 1 次（leader 上 10 次）；另外约每 6 秒一条 srvr 或 mntr 命令（选举期间每 50 毫秒一条，服务器加入集群期间每秒一条）。每条命令会在服务器日志中写入一行。',
+  cost: '对每台服务器的开销：一个会话，每秒读取 1 次（leader 上 10 次）；另外约每 6 秒一条 srvr 或 mntr 命令（选举期间每 50 毫秒一条，服务器加入集群期间每秒一条）。每条命令会在服务端日志中写入一行。',
   'cost.title': '对集群的负载',
   every: ({ ms }) => `时间精度 ${formatSpan(Number(ms))}`,
   everyBusy: ({ ms, busy }) => `时间精度 ${formatSpan(Number(ms))}，选举时 ${formatSpan(Number(busy))}`,
@@ -127,11 +127,11 @@ export const zh: Record<keyof typeof en, Message> = {
   'coverage.tree-trends': 'znode 的增长',
   'coverage.owners': '临时节点的所有者',
   'coverage.comparison of members': '成员之间的比较',
-  'coverage.server logs': '服务器日志',
+  'coverage.server logs': '服务端日志',
   'sight.checks': '无法执行的健康检查',
   'sight.checks.count': ({ n }) => `${n} 项检查`,
   'sight.checks.line': '在 zoo.cfg 中写入这一行并重启后即可检查：',
-  'sight.checks.logField': '在此连接中添加服务器日志文件即可检查：',
+  'sight.checks.logField': '在此连接中添加服务端日志文件即可检查：',
   'sight.checks.key': '在配置文件中为此集群添加以下设置即可检查：',
   'sight.checks.flag': '用以下参数启动 Vivarium 即可检查：',
 };

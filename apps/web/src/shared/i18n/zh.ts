@@ -264,8 +264,7 @@ export const zh = {
   'cause.regained': ({ began, leader }) => `${began}，直到 ${leader} 当选 leader`,
   'cause.again': ({ began }) => `${began}，随后再次当选 leader`,
   'cause.stalled': ({ began }) => `${began}，但没有选出新的 leader`,
-  'cause.unobserved': ({ leader }) =>
-    leader ? `${leader} 在监控中断期间当选` : '监控中断期间发生了选举',
+  'cause.unobserved': ({ leader }) => (leader ? `${leader} 在监控中断期间当选` : '监控中断期间发生了选举'),
   'cause.handedOver': ({ name }) => `${name} 移交了 leader 角色`,
   'cause.suspended': ({ took }) => `Vivarium 停止运行了 ${took}`,
   'cause.meanwhile': ({ began, took }) => `${began}（随后 Vivarium 停止运行了 ${took}）`,

@@ -28,8 +28,8 @@ export const en = {
   'gap.why': 'The transactions from that period are missing from Vivarium’s history.',
   'noTap.title': 'Past states are not recorded',
   'noTap.why':
-    'You are viewing the live tree. Recording past states requires the tap. The Changes page lists the changes made through Vivarium.',
-  'noTap.audit': 'Open Changes',
+    'You are viewing the live tree. Recording past states requires the tap. The Activity page lists the changes made through Vivarium.',
+  'noTap.audit': 'Open Activity',
   fuzzy: 'not exact: a snapshot was being written, so the tree includes some later changes',
   'live@files': 'Back to the last state',
   'early.title@files': ({ day, time }) => `The files contain no data from before ${day} at ${time}`,

@@ -28,7 +28,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'gap.why': 'Vivarium 的历史中缺少当时的事务。',
   'noTap.title': '未记录历史状态',
   'noTap.why': '当前显示的是实时节点树。记录历史状态需要 tap。通过 Vivarium 所做的更改见“活动”页。',
-  'noTap.audit': '查看变更',
+  'noTap.audit': '打开活动页',
   fuzzy: '并非精确状态：当时正在写快照，树中含有部分之后的修改',
   'live@files': '回到最后状态',
   'early.title@files': ({ day, time }) => `文件中没有 ${day} ${time} 之前的树`,

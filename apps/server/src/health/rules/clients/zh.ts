@@ -58,14 +58,14 @@ export const zh: typeof en = {
     logged: (v) => ({
       text: `${v.name} 不断拒绝${v.host === null ? '' : `来自 ${v.host} 的`}连接`,
       evidence: `其日志中出现“Too many connections”。${v.host === null ? 'maxCnxns 总共允许' : 'maxClientCnxns 允许每台主机'} ${count(v.limit)} 个。`,
-      source: '服务器日志',
+      source: '服务端日志',
       consequence: '除非其他成员接受，否则被拒绝的客户端无法使用 ZooKeeper。',
       fix: LEAK,
     }),
     own: (v) => ({
       text: `${v.name} 的连接数已达上限，Vivarium 也被拒绝`,
       evidence: `Vivarium 的连接刚建立就被关闭，日志中出现“Too many connections”。${v.hosts.length === 0 ? 'maxCnxns 总共允许' : `maxClientCnxns 允许 ${truncatedNames(v.hosts, 'zh')} 建立`} ${count(v.limit)} 个连接。`,
-      source: 'srvr 和服务器日志',
+      source: 'srvr 和服务端日志',
       consequence: '本机上的新客户端会被拒绝，已有的连接不受影响。',
       fix: LEAK,
     }),
@@ -92,7 +92,7 @@ export const zh: typeof en = {
     many: (v) => ({
       text: `${count(v.hosts.length)} 台主机${atLeast(v)}有 ${count(v.n)} 个会话过期`,
       evidence: `主机为 ${truncatedNames(v.hosts, 'zh')}。${v.processes.length === 0 ? '' : `其上运行过 ${truncatedNames(v.processes, 'zh')}。`}${v.open === 0 ? '' : `其中 ${count(v.open)} 个会话保持着连接，但没有发送心跳。`}`,
-      source: v.isLogged ? '服务器日志' : 'leader 的 dump 和最近的 cons',
+      source: v.isLogged ? '服务端日志' : 'leader 的 dump 和最近的 cons',
       consequence: '这些客户端失去了 watch 和临时节点。',
       fix: '请查找它们的共同点：同一次发布、同一台机器或同一段网络。',
     }),

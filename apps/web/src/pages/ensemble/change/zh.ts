@@ -44,7 +44,8 @@ export const zh: Record<keyof typeof en, Message> = {
   stopsWrites: '现在不能进行：集群会失去多数派，所有写入都会中断。',
   even: ({ voters, fewer }) =>
     `变更后有 ${voters} 个投票成员，能容忍的故障并不比 ${fewer} 个多。建议使用奇数个投票成员；observer 不计入其中。`,
-  leaderLeaves: ({ old }) => `服务器 ${old} 是 leader。请先在上表中选中它并移交 leader 角色，这样客户端会保持连接。`,
+  leaderLeaves: ({ old }) =>
+    `服务器 ${old} 是 leader。请先在上表中选中它并移交 leader 角色，这样客户端会保持连接。`,
   noConfiguration: '无法读取集群的配置，因此不能规划变更。',
   weighted: '此集群使用了分层多数派（分组或权重）。只有每个投票成员权重相同时，Vivarium 才能规划变更。',
   embedded: '此集群由 Vivarium 自己启动，不能增减成员。要规划成员变更，请连接在 Vivarium 之外运行的集群。',
