@@ -122,7 +122,7 @@ export const zhProblems: ProblemTexts = {
   closed: ({ server, about, place }) =>
     describeExpiry(server, about, place) ?? {
       cause: `${server} 没有响应就关闭了连接。`,
-      fix: '请统计本机发起的连接数，maxClientCnxns 默认允许 60 个。服务器日志中出现“Too many connections”即可确认。如果端口经隧道、代理或 Docker 转发，也可能是后面的服务器已停止。',
+      fix: '请统计本机发起的连接数，maxClientCnxns 默认允许 60 个。服务端日志中出现“Too many connections”即可确认。如果端口经隧道、代理或 Docker 转发，也可能是后面的服务器已停止。',
     },
   notZooKeeper: ({ server }) => ({
     cause: `${server} 上的服务不是 ZooKeeper。`,
@@ -178,7 +178,7 @@ export const zhProblems: ProblemTexts = {
   }),
   kerberosNotOffered: ({ server }) => ({
     cause: `${server} 不支持 Kerberos 认证，或忽略了 Vivarium 的请求。`,
-    fix: '请检查服务器 JAAS 文件的 "Server" 配置段和服务器日志，或不使用 Kerberos 连接。',
+    fix: '请检查服务器 JAAS 文件的 "Server" 配置段和服务端日志，或不使用 Kerberos 连接。',
   }),
   kerberosOther: ({ server, about }) => ({
     cause: `与 ${server} 的 Kerberos 认证失败：${about}`,
@@ -221,7 +221,7 @@ export const zhProblems: ProblemTexts = {
       : { cause: `${about}。`, fix: '请确认主机名和端口在跳板机上可用，且 ZooKeeper 正在运行。' },
   other: ({ server, about }) => ({
     cause: `连接 ${server} 失败：${about}`,
-    fix: '详情请查看服务器日志。',
+    fix: '详情请查看服务端日志。',
   }),
 };
 

@@ -120,6 +120,6 @@ export const zh: typeof en = {
     evidence: `${few(tables)} 的丢失 part 计数大于 0。该计数从建表起累计。`,
     source: '各表的 lost_part_count',
     consequence: '所有副本上都没有这些 part，其中的数据可能已丢失。',
-    fix: '请在服务器日志中搜索“is lost forever”。detached part 或备份中可能还有这些数据。列出这些表：',
+    fix: '请在服务端日志中搜索“is lost forever”。detached part 或备份中可能还有这些数据。列出这些表：',
   }),
 };
