@@ -43,6 +43,7 @@ const VARIABLES: readonly (readonly [name: string, fallback: string, meaning: st
     'If set, the server starts only if `dataDir` contains `version-2`.',
   ],
   ['NODE', '`node`', 'The Node.js program that `zkServer.sh` runs.'],
+  ['NODE_OPTIONS', 'not set', "Node.js flags. Any garbage collector flags replace Vivarium's own tuning."],
   ['KRB5_CONFIG', '`/etc/krb5.conf`', 'Configuration of [Kerberos](../guide/kerberos.md).'],
   ['KRB5CCNAME', "the system's", 'Kerberos ticket cache.'],
   ['KRB5_CLIENT_KTNAME', "the system's", 'Kerberos client keytab.'],
