@@ -1,4 +1,4 @@
-// Mutation tests of the main uses. docs/development/contributing.md says how to install and run them.
+// Mutation tests of the main uses. e2e/README.md says how to install and run them.
 
 /** The code of each area, and its nearest tests. They must import it by path, because packages are loaded as built. */
 const AREAS = {

@@ -12,7 +12,7 @@ export const memberState = Type.Enum([
   'unknown',
 ]);
 
-/** Why a member is in its state. docs/development/observer.md explains each. */
+/** Why a member is in its state. packages/timeline/README.md explains each. */
 export const stateReason = Type.Enum([
   'answers',
   'leaderLost',

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { files, root, text } from './sources.ts';
 
-const pages = files.filter((file) => /^(README\.md|docs\/.*\.md|packages\/README\.md)$/.test(file));
+const pages = files.filter((file) => file.endsWith('.md'));
 /** Returns the text of a Markdown page without code blocks and inline code. */
 const prose = (page: string): string => text(page).replace(/^```[\s\S]*?^```|`[^`]*`/gm, '');
 
@@ -62,7 +62,7 @@ describe('the manual', () => {
 
   it.each([
     ['the guide', 30_000, /^docs\/guide\//],
-    ['all English pages', 72_000, /^(README|docs\/(?!zh\/))/],
+    ['all English pages', 65_000, /^(README|docs\/(?!zh\/))/],
   ])('keeps %s within %i words', (_, wordsMax, pattern) => {
     const words = pages
       .filter((page) => pattern.test(page))
