@@ -59,7 +59,13 @@ function IntoEnsemble({ backup, onClose }: WayProps) {
   return (
     <Form className={dialogCss.form} onSubmit={review}>
       <p>{t('subtree.effect')}</p>
-      <Field label={t('subtree.path')} placeholder="/app/config" value={typed} onText={setTyped} />
+      <Field
+        label={t('subtree.path')}
+        placeholder="/app/config"
+        data-first-field
+        value={typed}
+        onText={setTyped}
+      />
       <p className={dialogCss.note}>
         {path === '' || isPath ? null : <>{t('subtree.slash')} </>}
         <Link {...TREE} search={{ at, only: 'differences' }}>

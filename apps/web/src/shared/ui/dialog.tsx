@@ -34,6 +34,10 @@ export function Dialog({ title, danger = false, isBare = false, onClose, onDismi
     const dialog = ref.current;
     if (dialog === null || dialog.open) return;
     dialog.showModal();
+    // React's `autoFocus` does nothing in a dialog that is still closed. Typing replaces the field's default.
+    const first = dialog.querySelector<HTMLInputElement | HTMLTextAreaElement>('[data-first-field]');
+    first?.focus();
+    first?.select();
     // Opening the dialog may focus a button at its bottom, which scrolls down. Scroll back to the top.
     dialog.scrollTop = 0;
   }, []);

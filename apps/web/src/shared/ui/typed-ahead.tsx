@@ -44,6 +44,12 @@ export function TypedAhead({ onCancel }: { readonly onCancel: (() => void) | und
 
 function replay(keys: readonly string[]): void {
   const field = document.activeElement;
+  if (field instanceof HTMLInputElement && field.type === 'number') {
+    // Such a field has no caret that a script could move.
+    const digits = keys.join('');
+    if (/^\d+$/.test(digits)) typeInto(field, digits);
+    return;
+  }
   if (!(field instanceof HTMLTextAreaElement || (field instanceof HTMLInputElement && field.type === 'text')))
     return;
   if (field.selectionStart === field.selectionEnd) applyKey(field, 'End');

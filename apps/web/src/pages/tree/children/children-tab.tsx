@@ -58,7 +58,7 @@ export function ChildrenTab({ node }: { readonly node: NodeView }) {
           {error === null ? <Unlisted listing={listing} onRead={state.readAll} /> : <Failed error={error} />}
         </>
       )}
-      <LazyBoundary fallback={null}>
+      <LazyBoundary fallback={null} takesKeys onCancel={() => void go({ cleanup: undefined }, true)}>
         {search.cleanup !== undefined && sourceHas('writes') ? (
           <CleanupDialog
             path={path}

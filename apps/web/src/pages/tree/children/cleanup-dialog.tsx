@@ -74,6 +74,7 @@ function RuleForm({ path, rule, onPreview, onEdit }: RuleFormProps) {
           label={t('rule.days')}
           name="days"
           type="number"
+          data-first-field
           min={0}
           max={UNCHANGED_DAYS_MAX}
           step="any"

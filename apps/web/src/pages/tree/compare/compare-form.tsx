@@ -15,6 +15,7 @@ import { parentOf } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Field, Select } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
+import { isPhone } from '../../../shared/ui/use-is-phone.ts';
 import type { CompareSearch } from '../../../shared/url/compare-search.ts';
 import { resolvedPath } from '../node/typed-paths.ts';
 import { pastedPath } from '../workbench/pasted-path.ts';
@@ -69,6 +70,7 @@ export function CompareForm({ search, onStart }: CompareFormProps) {
         value={typedOther}
         placeholder={ensemble === '' ? '' : path}
         onText={setOther}
+        autoFocus={typedOther === '' && !isPhone()}
       />
       <Button type="submit" variant="primary" disabled={!isReady}>
         {t('start')}

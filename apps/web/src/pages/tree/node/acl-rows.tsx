@@ -1,5 +1,7 @@
 import { type AclView, isOpenEntry, storedAcl } from '@vivarium/contract';
 import { Plus, X } from 'lucide-react';
+import { useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { ALL_PERMS, aclText, hasPassword, PERMS } from '../../../shared/perms.ts';
 import { useKeeperRelease } from '../../../shared/stores/keeper.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
@@ -33,8 +35,13 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
   const added = acl.length === 0 ? { scheme: 'world', id: 'anyone' } : { scheme: 'digest', id: '' };
   const change = (at: number, next: Partial<AclView>) =>
     onChange(acl.map((entry, index) => (index === at ? { ...entry, ...next } : entry)));
+  const rows = useRef<HTMLDivElement>(null);
+  const resize = (next: AclView[], toFocus: string): void => {
+    flushSync(() => onChange(next));
+    [...(rows.current?.querySelectorAll<HTMLElement>(toFocus) ?? [])].at(-1)?.focus();
+  };
   return (
-    <div className="field" data-testid="acl-rows">
+    <div ref={rows} className="field" data-testid="acl-rows">
       {acl.map((entry, position) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: rows are identified by position; two can be equal.
         <div key={position} className={`row ${css.aclRow}`}>
@@ -76,12 +83,19 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
             icon={X}
             label={t('acl.remove')}
             variant="quiet"
-            onClick={() => onChange(acl.filter((_, index) => index !== position))}
+            onClick={() =>
+              resize(
+                acl.filter((_, index) => index !== position),
+                'button',
+              )
+            }
           />
         </div>
       ))}
       <div>
-        <Button onClick={() => onChange([...acl, { ...added, perms: ALL_PERMS }])}>
+        <Button
+          onClick={() => resize([...acl, { ...added, perms: ALL_PERMS }], 'select, input.mono:enabled')}
+        >
           <Plus size={14} />
           {t('acl.add')}
         </Button>

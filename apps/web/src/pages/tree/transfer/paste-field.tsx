@@ -25,6 +25,7 @@ export function PasteField({ field, text, onText }: PasteFieldProps) {
       <span className="label">{t('import.text')}</span>
       <textarea
         ref={field}
+        data-first-field
         className="mono"
         rows={4}
         value={text}
