@@ -50,7 +50,8 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
   const tOverview = useOverviewTexts();
   const t = useTranslate();
   const local = useLocalText();
-  const recognised = useDrawnApplications() ?? NONE;
+  const drawn = useDrawnApplications();
+  const recognised = drawn ?? NONE;
   const simulated = useSimulatedRoots();
   const isNarrow = useIsPhone();
   const isList = search.as === 'list';
@@ -79,7 +80,10 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
   const isLinked = useStream(({ link }) => link.state === 'live');
   const hasWrites = isPast || (isLinked && !isFrozen && !isOutdated && !isUnreadable(ensemble));
   const describeSubtree = (subtree: Subtree, among = recognised): Description => {
-    const description = describe(subtree, among, simulated.includes(subtree.path), tOverview, local, t);
+    // Without the list of applications, the registrations of Solr or Dubbo would pass for a plain group.
+    const known =
+      drawn === undefined && subtree.recipe?.kind === 'group' ? { ...subtree, recipe: null } : subtree;
+    const description = describe(known, among, simulated.includes(subtree.path), tOverview, local, t);
     if (outline === null || !isOutdated || isPast || subtree.recipe === null || description.ids !== undefined)
       return description;
     // The counts in the diagram next to this sentence may already be current.
