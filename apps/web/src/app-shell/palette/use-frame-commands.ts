@@ -120,7 +120,10 @@ function memberCommands(
   if (ensemble === null) return [];
   const command = (control: ControlBody, name: string): PaletteCommand => ({
     id: `control ${name}`,
-    text: control.action === 'isolate' ? t('asPartition', { action: name }) : name,
+    text:
+      control.action === 'isolate' || control.action === 'rejoin'
+        ? t(`search.${control.action}`, { action: name })
+        : name,
     note: effectOf(ensemble, [control], t).text,
     run: () => {
       if (needsIntent(ensemble, control)) askControl(control);

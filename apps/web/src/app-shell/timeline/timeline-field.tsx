@@ -11,7 +11,7 @@ import { type Bars, barAt, barOf, barOfMoment, barsWithin, type Pick, pickOf } f
 import { BAR_PX } from './timeline-shape.ts';
 
 /** Maximum width of a bar's description and link, px. Used to keep them inside the timeline. */
-const WORDS_PX = 480;
+const WORDS_PX = 580;
 /** Number of timeline bars by which Page Up and Page Down move the selection. */
 const PAGE_BARS = 20;
 const ACTIVITY = { to: '/c/$conn/activity', params: { conn: currentEnsemble } } as const;

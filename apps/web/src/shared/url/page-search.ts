@@ -99,7 +99,7 @@ export const LOAD_SPANS = ['15m', '1h', '6h'] as const;
 export const validateLoadSearch = searchValidator({ span: oneOf(...LOAD_SPANS), id: text });
 export type LoadSearch = ReturnType<typeof validateLoadSearch>;
 
-/** State of the Changes page: the filters, and the selected audit record or job. */
+/** State of the Activity page: the filters, and the selected audit record or job. */
 export const validateAuditSearch = searchValidator({
   actor: text,
   path: text,
