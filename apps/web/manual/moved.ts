@@ -5,7 +5,8 @@ export const MERGED_PAGES: Readonly<Record<string, string>> = { 'watching.html':
 type Move = readonly [from: string, to: string, anchors: string];
 
 const MOVES: readonly Move[] = [
-  ['backup-reference.html', '#corrupt-data-folders', 'damaged-data-folders'],
+  ['backup-reference.html', '#corrupt-data-directories', 'damaged-data-folders corrupt-data-folders'],
+  ['backup-reference.html', '#the-restored-directory', 'the-restored-folder'],
   ['connecting.zh.html', '#有成员显示状态未知', '有成员显示未观测'],
   ['stored-formats.html', '#corrupt-and-newer-files', 'damaged-and-newer-files'],
   ['team-reference.html', '#permissions', 'rights'],
