@@ -212,6 +212,8 @@ export const undoView = Type.Object(
           /** Version that the znode must still have for this step to succeed; null for `create` and `setQuota`. */
           expectsVersion: orNull(version),
           isWider: Type.Optional(Type.Boolean()),
+          /** Set if the znode has changed since the write, so that the undo leaves it as it is. */
+          isSkipped: Type.Optional(Type.Boolean()),
         },
         noExtraKeys,
       ),

@@ -15,6 +15,7 @@ import { ownHistory } from '../../writes/own-changes/own-history.ts';
 import { singleWriteWarnings, undoWarningIn } from '../../writes/planners/single-write.ts';
 import { missingParentsOf, needsJob, undoLimits } from '../../writes/planners/undo-plan.ts';
 import type { ShellSessions } from '../../writes/shell/shell-sessions.ts';
+import { overtakenSteps } from '../../writes/undo/overtaken-steps.ts';
 import { permitUndo, unmaskedPaths } from '../../writes/undo/permit-undo.ts';
 import { rebaseSteps } from '../../writes/undo/rebase.ts';
 import type { Quotas } from '../../writes/znodes/quotas.ts';
@@ -38,11 +39,14 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
   implementRoutes('undo', {
     'GET /api/undo': async ({ principal, query: { id } }) => {
       const { steps, lost } = await deps.undo.readRecord(id);
-      const shown = (await rebaseSteps(deps.undo, id, steps.slice(0, STEPS_SHOWN))).map((step) => ({
+      const first = await rebaseSteps(deps.undo, id, steps.slice(0, STEPS_SHOWN));
+      const overtaken = await overtakenSteps(first, deps.reader);
+      const shown = first.map((step) => ({
         op: step.op,
         path: step.path,
         expectsVersion: 'version' in step ? step.version : null,
         ...(step.op === 'setACL' && step.isWider === true ? { isWider: true } : {}),
+        ...(overtaken.has(step) ? { isSkipped: true } : {}),
       }));
       const unmasked = unmaskedPaths(deps.rules(), steps).size;
       return {

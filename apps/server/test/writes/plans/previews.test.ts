@@ -172,6 +172,27 @@ describe('the ACLs in a plan', () => {
   });
 });
 
+describe('the review of an undo', () => {
+  it.each<[string, (path: string) => Promise<unknown>, string[]]>([
+    ['nothing', async () => undefined, []],
+    ['data', (path) => zk.setData(path, 'later'), ['', '/db']],
+    ['child', (path) => zk.create(`${path}/later`, null), ['', '/db']],
+    ['delete', (path) => zk.delete(path), ['/db']],
+  ])('marks the steps that the undo skips after a change of %s', async (name, change, skipped) => {
+    const top = `/review-${name}`;
+    const tree = { ...pay(top, 'db1', OPEN), [`${top}/port`]: { data: '1', acl: OPEN } };
+    const { id } = await carryOut(await preview(exportOf(tree)));
+    await change(`${top}/db`);
+    const { steps } = (await asker.get(`/api/undo?id=${id}`)).json<UndoView>();
+    const marked = steps.filter(({ isSkipped }) => isSkipped).map(({ path }) => path.slice(top.length));
+    expect(marked.sort()).toEqual(skipped);
+    const { job } = (await asker.post('/api/undo', { id })).json<UndoResult>();
+    await asker.until(job ?? '');
+    for (const { path, isSkipped = false } of steps)
+      expect((await zk.exists(path)) !== null, path).toBe(isSkipped && name !== 'delete');
+  });
+});
+
 describe('a preview', () => {
   it('plans a target that does not exist', async () => {
     const plan = await preview('shop:\n  title: Main shop\n', { target: '/fresh' });

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
+import type { UndoView } from '@vivarium/contract';
 import { useState } from 'react';
 import { undoMutation, undoQuery } from '../api/undo.ts';
 import { useSubmit } from '../api/use-submit.ts';
@@ -93,7 +94,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
               </span>
             </p>
           )}
-          <p>{t(data.isAtomic ? 'transaction' : 'writes', { n: data.writes })}</p>
+          <WriteCount undo={data} />
           <ValueSteps id={id} undo={data} />
           <LossNotes by="undo" counters={data.counters} />
           <UnmaskConsent n={unmasked} isGiven={isUnmaskConfirmed} onChange={setUnmaskConfirmed} />
@@ -126,4 +127,12 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
       </DialogActions>
     </Dialog>
   );
+}
+
+/** Counts the writes that will be sent. Only the listed steps have been compared with their znodes. */
+function WriteCount({ undo: { writes, steps, isAtomic } }: { readonly undo: UndoView }) {
+  const t = useUndoTexts();
+  const n = writes - steps.filter(({ isSkipped }) => isSkipped).length;
+  if (n < writes && (isAtomic || n === 0)) return <p>{t('noWrites')}</p>;
+  return <p>{t(isAtomic ? 'transaction' : writes > steps.length ? 'writesAtMost' : 'writes', { n })}</p>;
 }

@@ -4,8 +4,11 @@ import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   title: 'Undo this change?',
-  writes: ({ n }) =>
-    `Undoing this requires ${plural(n, 'write', 'writes')}. Znodes that have been modified since the original change will be skipped.`,
+  writes: ({ n }) => `Undoing this requires ${plural(n, 'write', 'writes')}.`,
+  writesAtMost: ({ n }) =>
+    `Undoing this requires up to ${plural(n, 'write', 'writes')}. Znodes that have changed since will be skipped.`,
+  noWrites: 'Nothing can be undone because of later changes.',
+  'step.skipped': 'Changed since, will be skipped',
   transaction: ({ n }) =>
     `Undoing this requires ${plural(n, 'write', 'writes')} in one transaction. If any of these znodes has been modified since the original change, nothing will be undone.`,
   more: ({ n }) => `Only the first ${formatInteger(n)} are listed.`,

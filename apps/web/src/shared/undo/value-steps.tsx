@@ -25,16 +25,18 @@ export function ValueSteps({
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
     <ul className={css.values} aria-label={t('steps')} tabIndex={0} data-testid="undo-steps">
-      {steps.slice(0, count).map(({ op, path, isWider }) => (
+      {steps.slice(0, count).map(({ op, path, isWider, isSkipped }) => (
         <li key={`${op} ${path}`} className="row">
           <span>
-            {op === 'setData' ? null : `${t(`op.${op}`)} `}
+            {op === 'setData' || isSkipped ? null : `${t(`op.${op}`)} `}
             <strong className="mono">
               <ZnodeName of={path} />
             </strong>{' '}
-            {isWider ? <Status level="now">{t('step.wider')}</Status> : null}
+            {isWider && !isSkipped ? <Status level="now">{t('step.wider')}</Status> : null}
           </span>
-          {op === 'setQuota' ? null : (
+          {isSkipped ? (
+            <Status level="soon">{t('step.skipped')}</Status>
+          ) : op === 'setQuota' ? null : (
             <ChangeDiff {...{ id, path }} isReversed isCompact={writes > 1} only={partOf(op)} />
           )}
         </li>

@@ -4,7 +4,10 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: '撤销此操作？',
-  writes: ({ n }) => `撤销需要 ${formatInteger(n)} 次写入，此后有变化的节点会被跳过。`,
+  writes: ({ n }) => `撤销需要 ${formatInteger(n)} 次写入。`,
+  writesAtMost: ({ n }) => `撤销最多需要 ${formatInteger(n)} 次写入，此后有变化的节点会被跳过。`,
+  noWrites: '节点此后又有变化，没有可撤销的内容。',
+  'step.skipped': '此后有变化，将跳过',
   transaction: ({ n }) =>
     `撤销会在一个事务中完成 ${formatInteger(n)} 次写入。只要其中有节点此后发生过变化，就不会撤销任何内容。`,
   more: ({ n }) => `仅列出前 ${formatInteger(n)} 项。`,

@@ -87,6 +87,17 @@ describe('the dialog of an undo', () => {
     expect(textOf('undo-steps')).toBe('Create /old db1Delete /new db2');
   });
 
+  it.each([
+    [false, 'requires 1 write.'],
+    [true, 'Nothing can be undone'],
+  ])('promises no write to a znode that has changed since (atomic: %s)', async (isAtomic, count) => {
+    const steps = [STEP, { op: 'delete', path: '/new', expectsVersion: 0, isSkipped: true }];
+    await open(benchOf({ writes: 2, isAtomic, steps }));
+    await settle();
+    expect(document.body.textContent).toContain(count);
+    expect(textOf('undo-steps')).toBe('/app/db new → old/new Changed since, will be skipped');
+  });
+
   it('shows the value and the ACL of one znode each in its own row', async () => {
     const bench = benchOf({ writes: 2, steps: [STEP, { ...STEP, op: 'setACL' }] });
     const aclOf = (id: string) => [{ scheme: 'ip', id, perms: 31 }];
@@ -124,7 +135,7 @@ describe('the dialog of an undo', () => {
     report({ guard: { ...OPEN, prefixes: ['/app'] } });
     await open(bench);
     expect(document.body.textContent).toMatch(
-      /is missing at least 3 steps.*\/gone.*requires 9 writes.*first 1 are listed.*sequence numbering.*\/queue/,
+      /is missing at least 3 steps.*\/gone.*requires up to 9 writes.*first 1 are listed.*sequence numbering.*\/queue/,
     );
     fill('Type /app to confirm', '/app');
     await press('Undo');
