@@ -36,7 +36,7 @@ test('charts a recorded day @release', async ({ page }) => {
     await vivarium.open(page, `/c/local/metrics?${past}`);
     await test.step('marks the election and the restart, and gives the growth', async () => {
       await expect(page.getByRole('list', { name: 'Marks in the charts' })).toHaveText(
-        /Election.*\d\d:\d\d.*Restart or rejoin.*zk-2/,
+        /^Election\s*Restart or rejoin\D*$/,
       );
       await expect(page.getByRole('region', { name: 'Znodes', exact: true })).toContainText(
         /[\d,]+ more in \d+ h/,

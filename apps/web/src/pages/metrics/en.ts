@@ -19,7 +19,7 @@ export const en = {
   reading: 'Loading metrics…',
   none: 'No metrics yet',
   'none.hint': 'The first values will appear within 20 seconds.',
-  valuesAt: ({ time }) => `Values at ${time}.`,
+  valuesAt: ({ time }) => `Values around ${time}.`,
   since: ({ time }) => `Recording since ${time}.`,
   step: ({ span }) =>
     `Each point covers ${span} and shows the average for rates, durations, and sizes, or the maximum for outstanding requests and connections.`,

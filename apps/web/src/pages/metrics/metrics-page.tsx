@@ -114,7 +114,7 @@ function Charts({ page: recorded, search, go, error }: ChartsProps) {
   return (
     <>
       <div className={`label row ${css.marks}`}>
-        <MarkLegend {...{ page, marks, atMs }} />
+        <MarkLegend {...{ page, marks }} />
         <p>
           {startsInRange ? tMetrics('since', { time: timeOf(sinceMs) }) + t('between.sentences') : null}
           {tMetrics('valuesAt', { time: timeOf(atMs) })}

@@ -26,11 +26,10 @@ export const en = {
   'chart.largestZnodeBytes': 'Largest znode',
   'chart.connections': 'Connections',
   'chart.packetsReceivedPerSecond': 'Requests per second',
-  stall: ({ name, state, took }) => `${name} ${state} for ${took}`,
   stalled: 'Did not respond during part of this interval',
-  'note.packetsReceivedPerSecond': 'Includes pings and Vivarium’s reads',
-  'note.answerMs': 'Measured by Vivarium over the network',
-  'note.cumulative': 'Since the server started or its statistics were reset',
+  'note.packetsReceivedPerSecond': 'Includes pings and Vivarium',
+  'note.answerMs': 'Measured by Vivarium',
+  'note.cumulative': 'Since start or reset',
   'note.withOwn': 'Includes Vivarium’s own',
 } satisfies Catalogue;
 

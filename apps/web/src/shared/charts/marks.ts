@@ -8,20 +8,13 @@ const POLL_SKEW_MS = 1_000;
 /** The members start at most this long before their first election, and report a mode at most this long after it. */
 const STARTUP_MS = { before: 60_000, after: 5_000 };
 
-interface Stall {
-  readonly atMs: number;
-  readonly forMs: number;
-  readonly state: StateSpan['state'];
-}
-
-/** An election, a restart or a stall on the time axis. */
+/** An election or a restart on the time axis. */
 export type TimeAxisMark =
   | { readonly kind: 'election'; readonly atMs: number; readonly failover: number | null }
-  | { readonly kind: 'restart'; readonly atMs: number; readonly member: string }
-  | ({ readonly kind: 'stall'; readonly member: string } & Stall);
+  | { readonly kind: 'restart'; readonly atMs: number; readonly member: string };
 
 /**
- * Returns the elections, restarts and stalls to mark on the time axis. Elections come from the failover recordings and
+ * Returns the elections and restarts to mark on the time axis. Elections come from the failover recordings and
  * from leader changes in the metrics. Restarts are inferred from drops in uptime that no election explains.
  */
 export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[]): readonly TimeAxisMark[] {
@@ -54,9 +47,6 @@ export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[])
       if (wasAway || !isNear(elections, atMs))
         timeAxisMarks.push({ kind: 'restart', atMs, member: names[index] ?? '' });
     }
-  for (const [index, { states = [] }] of members.entries())
-    for (const stall of stallsIn(states).filter((each) => each.atMs >= fromMs))
-      timeAxisMarks.push({ kind: 'stall', member: names[index] ?? '', ...stall });
   return timeAxisMarks.sort((a, b) => a.atMs - b.atMs);
 }
 
@@ -81,21 +71,6 @@ export function withoutStartup(page: SeriesPage, failovers: readonly FailoverSum
     return { ...member, states, silent };
   });
   return { ...page, members };
-}
-
-/** Returns the times in which a member did not answer. It may pass through several states in one of them. */
-function stallsIn(states: readonly StateSpan[]): Stall[] {
-  const runs: { fromMs: number; toMs: number }[] = [];
-  for (const { fromMs, toMs } of states.filter(({ state }) => isMute(state))) {
-    const last = runs.at(-1);
-    if (last?.toMs === fromMs) last.toMs = toMs;
-    else runs.push({ fromMs, toMs });
-  }
-  return runs.map(({ fromMs, toMs }) => ({
-    atMs: fromMs,
-    forMs: toMs - fromMs,
-    state: stallState(states, fromMs, toMs),
-  }));
 }
 
 /** Returns the state that names a stall: the longest one without an answer in a period, or `silent` if none is recorded. */

@@ -77,15 +77,13 @@ export const Plot = memo(function Plot({
           </text>
         </g>
       ))}
-      {marks
-        .filter(({ kind }) => kind !== 'stall')
-        .map((mark) => (
-          <path
-            key={`${mark.kind}@${mark.atMs}`}
-            className={css[mark.kind]}
-            d={`M${xOfMs(mark.atMs)} 0V${bottom + 8}`}
-          />
-        ))}
+      {marks.map((mark) => (
+        <path
+          key={`${mark.kind}@${mark.atMs}`}
+          className={css[mark.kind]}
+          d={`M${xOfMs(mark.atMs)} 0V${bottom + 8}`}
+        />
+      ))}
       {fittingTicks(window, right - left).map(({ atMs, text }) => (
         <text key={atMs} x={xOfMs(atMs)} y={bottom + 21} textAnchor="middle" data-testid="time-tick">
           {text}

@@ -26,10 +26,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'chart.largestZnodeBytes': '最大 znode 大小',
   'chart.connections': '连接数',
   'chart.packetsReceivedPerSecond': '每秒请求数',
-  stall: ({ name, state, took }) => `${name} ${state} ${took}`,
   stalled: '该时段内曾无响应',
   'note.packetsReceivedPerSecond': '含心跳和 Vivarium 自身的读请求',
   'note.answerMs': '由 Vivarium 测得，含网络耗时',
-  'note.cumulative': '自服务器启动或统计重置以来的平均值',
+  'note.cumulative': '自启动或重置以来',
   'note.withOwn': '含 Vivarium 自身',
 };

@@ -3,7 +3,7 @@ import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { changeOf, chartsOf } from '../../../src/shared/charts/charts.ts';
 import { pathsOf, runsOf } from '../../../src/shared/charts/curve.ts';
-import { marksOf } from '../../../src/shared/charts/marks.ts';
+import { marksOf, stallState } from '../../../src/shared/charts/marks.ts';
 import { strokeOf } from '../../../src/shared/charts/plot.tsx';
 import { scaleOf } from '../../../src/shared/charts/scale.ts';
 import { fitToData, rangeOf, rangesWithData, windowOf } from '../../../src/shared/charts/time-window.ts';
@@ -104,17 +104,6 @@ describe('charts', () => {
 });
 
 describe('marks', () => {
-  it('name a stall once, even if the member passed through several states', () => {
-    const states: MemberSeries['states'] = [
-      { fromMs: 0, toMs: 5_000, state: 'serving', reason: 'answers' },
-      { fromMs: 5_000, toMs: 7_000, state: 'silent', reason: 'late' },
-      { fromMs: 7_000, toMs: 9_600, state: 'down', reason: 'refused' },
-    ];
-    expect(marksOf(page({ ...member(1, {}), states }), [])).toEqual([
-      { kind: 'stall', atMs: 5_000, member: 'zk-1', forMs: 4_600, state: 'down' },
-    ]);
-  });
-
   it.each([
     ['down', 'refused'],
     ['silent', 'late'],
@@ -124,7 +113,7 @@ describe('marks', () => {
       { fromMs: 1_000, toMs: 30_000, state, reason },
       { fromMs: 30_000, toMs: 31_000, state: 'down', reason: 'refused' },
     ];
-    expect(marksOf(page({ ...member(1, {}), states }), [])).toMatchObject([{ kind: 'stall', state }]);
+    expect(stallState(states, 0, 31_000)).toBe(state);
   });
 
   it('show no restart of a member whose uptime was reset by an election', () => {
