@@ -24,6 +24,7 @@ import { glyphOf, ROLES } from '../../shared/member/appearance.ts';
 import { isMinority } from '../../shared/member/verdict.ts';
 import { diagramNames } from '../../shared/short-names.ts';
 import { type ClientCounts, totalCounts, zeroWhileSilent } from './client-total.ts';
+import { withLeaderEnds } from './leader-end.ts';
 import { type LiveAxis, liveAxis } from './live-axis.ts';
 import { pastLanes } from './past-lanes.ts';
 import type { TimeAxis } from './time-axis.ts';
@@ -222,7 +223,7 @@ function lanesUntil(
       lostAtMs === null ? { state, tMs } : { state: 'unknown', tMs: lostAtMs };
     return withoutRepeats([...changes.filter((each) => each.tMs < present.tMs), present]);
   };
-  const history = liveLanes(members, failovers);
+  const history = withLeaderEnds(liveLanes(members, failovers), failovers);
   const writeState = writeStateOf(standing);
   return {
     members: members.map((member, index) => ({

@@ -94,6 +94,27 @@ describe('the lanes of an election', () => {
     },
   );
 
+  it.each([3, 60, 400])('end a dead leader with its followers if it is polled %i ms later', (lateMs) => {
+    const serving = { state: 'serving', reason: 'answers', phase: 'broadcast' } as const;
+    const members = [1, 2, 3].map((id) =>
+      member(id, {
+        changes: [
+          { ...serving, mode: id === 1 ? 'leader' : 'follower', sinceMs: 0 },
+          id === 1
+            ? { state: 'down', reason: 'refused', phase: 'down', sinceMs: 10_000 + lateMs }
+            : { state: 'notServing', reason: 'saysSo', phase: 'election', sinceMs: 10_000 },
+        ],
+      }),
+    );
+    const cause: FailoverSummary['cause'] = {
+      ...{ kind: 'leaderLost', member: 1, text: '' },
+      absent: [{ member: 1, state: 'down', reason: 'refused', tMs: lateMs }],
+    };
+    const failovers = [{ ...summary, cause, startedAtMs: 10_000 }];
+    const [leader, follower] = liveChart(ensemble({ members, failovers }), 20_000, null).lanes;
+    expect(leader!.bands[1]).toMatchObject({ state: 'down', from: follower!.bands[1]!.from });
+  });
+
   it.each([-5, 5, 800])('begin after a role that is reported %i ms after the first election', (lateMs) => {
     const members = [1, 2, 3].map((id) => {
       const mode = id === 2 ? 'leader' : 'follower';

@@ -1,0 +1,28 @@
+import type { FailoverSummary } from '@vivarium/contract';
+import { type DrawnLanes, seenCause } from '@vivarium/timeline';
+
+/** Polls find a dead leader and the followers that it has left within this time of each other, ms. */
+const SAME_FAULT_MS = 1_000;
+
+/** Dates the end of a leader at the first sign of it, because its followers may be polled before it is. */
+export function withLeaderEnds(lanes: DrawnLanes, records: readonly FailoverSummary[]): DrawnLanes {
+  const ends = records.filter(({ cause }) => seenCause(cause) === 'ended');
+  const leftMs = lanes.members
+    .flatMap(({ changes }) =>
+      changes.filter((_, at) => changes[at - 1]?.state === 'follower' && changes[at]?.state !== 'down'),
+    )
+    .map(({ tMs }) => tMs);
+  const members = lanes.members.map(({ id, changes }) => ({
+    id,
+    changes: changes.map((change, at) => {
+      const before = changes[at - 1];
+      if (change.state !== 'down' || before?.state !== 'leader') return change;
+      const isNear = (tMs: number): boolean =>
+        tMs > before.tMs && Math.abs(change.tMs - tMs) <= SAME_FAULT_MS;
+      const record = ends.find(({ cause, startedAtMs }) => cause.member === id && isNear(startedAtMs));
+      if (record === undefined) return change;
+      return { ...change, tMs: Math.min(change.tMs, record.startedAtMs, ...leftMs.filter(isNear)) };
+    }),
+  }));
+  return { ...lanes, members };
+}
