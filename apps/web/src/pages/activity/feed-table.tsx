@@ -100,6 +100,7 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }:
       testId="activity-list"
       className={css.feed}
       isHeadUnseen
+      isStacked
       rowKey={({ key }) => key}
       rowData={({ record, job, entry }) => ({
         'data-seq': record?.seq,
