@@ -44,7 +44,7 @@ export function LoadPage() {
   if (isEmpty)
     return (
       <>
-        <PageHeading />
+        <PageHeading name="nav.clients" />
         <div className="page">
           <Pane title={t('title')} head={null}>
             <EmptyState title={t('unmeasured')} action={<VisibilityLink />} />
@@ -96,7 +96,7 @@ function Heading({ view }: { readonly view: LoadView | undefined }) {
   const nameOf = useClientName();
   const nowMs = useServerNowMs();
   const clients = view?.clients ?? null;
-  if (view === undefined || clients === null) return <PageHeading />;
+  if (view === undefined || clients === null) return <PageHeading name="nav.clients" />;
   const isWhole = clients.unmeasured === 0 && !view.blind.some(({ word }) => word === 'cons');
   const total = clients.requests.perSecond;
   const first = clients.rows.find(({ own, requests }) => !own && requests.perSecond > 0);
@@ -104,6 +104,7 @@ function Heading({ view }: { readonly view: LoadView | undefined }) {
   const share = formatShare(perSecond, total);
   return (
     <PageHeading
+      name="nav.clients"
       answer={
         first === undefined
           ? tLoad(isWhole ? 'heading.none' : 'heading.noneOfSome')

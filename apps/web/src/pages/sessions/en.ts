@@ -6,6 +6,7 @@ export const en = {
   title: 'Sessions',
   list: 'All sessions',
   lastKnown: ({ time }) => `Showing the last known state, from ${time}.`,
+  unreported: 'The session list is unavailable',
   unlisted: 'None of the members provide a session list.',
   'owners.only': 'Sessions without ephemeral znodes are not listed.',
   'owners.partial':

@@ -20,6 +20,7 @@ export function SessionsHeading({ list, tools }: SessionsHeadingProps) {
   const own = total === undefined ? 0 : (list?.counts.own ?? 0);
   return (
     <PageHeading
+      name="nav.clients"
       answer={dangers.length > 0 ? dangers.join(between) : total}
       tools={
         <>

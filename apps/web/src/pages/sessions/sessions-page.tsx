@@ -13,6 +13,7 @@ import { useStore } from '../../shared/store.ts';
 import { storedChoice } from '../../shared/stores/stored-choice.ts';
 import { isLeaderless, useStream } from '../../shared/stores/stream-store.ts';
 import { SegmentedControl } from '../../shared/ui/button.tsx';
+import { EmptyState } from '../../shared/ui/empty-state.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { SearchField } from '../../shared/ui/field.tsx';
 import { ListPage } from '../../shared/ui/list-page.tsx';
@@ -80,24 +81,24 @@ export function SessionsPage() {
       />
       <ListPage current={search.id} onClose={back} search={field}>
         <Pane title={t('title')} head={null}>
-          <div className={`row ${css.tools}`}>
-            {isOfOwners(list) || isUnreported ? null : (
-              <>
-                <span className="faint unseen-on-phone" aria-hidden="true">
-                  {t('by')}
-                </span>
-                <SegmentedControl
-                  label={t('by')}
-                  value={by}
-                  options={GROUPINGS.map((value) => ({ value, text: t(`by.${value}`) }))}
-                  onChoose={(next) => {
-                    grouping.set(next);
-                    go({ by: next }, true);
-                  }}
-                />
-              </>
-            )}
-            {isUnreported && text === '' ? null : (
+          {isUnreported && text === '' ? null : (
+            <div className={`row ${css.tools}`}>
+              {isOfOwners(list) || isUnreported ? null : (
+                <>
+                  <span className="faint unseen-on-phone" aria-hidden="true">
+                    {t('by')}
+                  </span>
+                  <SegmentedControl
+                    label={t('by')}
+                    value={by}
+                    options={GROUPINGS.map((value) => ({ value, text: t(`by.${value}`) }))}
+                    onChoose={(next) => {
+                      grouping.set(next);
+                      go({ by: next }, true);
+                    }}
+                  />
+                </>
+              )}
               <SearchField
                 ref={field}
                 className={css.filter}
@@ -111,15 +112,17 @@ export function SessionsPage() {
                     void sessions.firstMatch().then((first) => first && go({ id: first.alias }, false));
                 }}
               />
-            )}
-            <BlockedLink blind={list?.blind ?? []} />
-          </div>
+              {isUnreported ? null : <BlockedLink blind={list?.blind ?? []} />}
+            </div>
+          )}
           {search.of === undefined ? null : (
             <ZnodeNote path={search.of} hasLink={!hasLink} onClose={() => go({ of: undefined }, true)} />
           )}
-          {list === undefined ? null : <Notes list={list} />}
+          {list === undefined || isUnreported ? null : <Notes list={list} />}
           <ErrorNote error={sessions.error} />
-          {isUnreported ? null : list === undefined ? (
+          {isUnreported ? (
+            <Unreported list={list} />
+          ) : list === undefined ? (
             sessions.error === null && <Loading>{t('reading')}</Loading>
           ) : (
             <SessionTable
@@ -174,6 +177,31 @@ function noMatchText(
   if (isWholeId) return t(provesEnd(list) ? 'noId' : 'idUnlisted');
   if (digits !== null && !list.hasIds) return t('wholeId');
   return t(path !== null && isWhole(list) ? 'noOwner' : 'noMatch');
+}
+
+/** Says why no session is listed. */
+function Unreported({ list }: { readonly list: SessionPage }) {
+  const t = useSessionTexts();
+  const hasNoLeader = useStream(isLeaderless);
+  if (hasNoLeader)
+    return (
+      <EmptyState title={t('unreported')}>
+        <span role="status" data-testid="no-timeouts">
+          {t('noTimeouts')}
+        </span>
+      </EmptyState>
+    );
+  return (
+    <EmptyState
+      title={t('unreported')}
+      action={
+        <>
+          <Notes list={list} />
+          <BlockedLink blind={list.blind} />
+        </>
+      }
+    />
+  );
 }
 
 /** Says how old or incomplete the list is. */

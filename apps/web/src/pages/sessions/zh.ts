@@ -5,6 +5,7 @@ export const zh: Record<keyof typeof en, Message> = {
   title: '会话',
   list: '所有会话',
   lastKnown: ({ time }) => `这是最后已知的状态（${time}）。`,
+  unreported: '无法获取会话列表',
   unlisted: '没有成员提供会话列表。',
   'owners.only': '没有临时节点的会话不会列出。',
   'owners.partial': '由于节点树过大或受 ACL 限制，只搜索了其中一部分，可能还有其他临时节点。',

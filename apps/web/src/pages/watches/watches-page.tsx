@@ -46,6 +46,7 @@ export function WatchesPage() {
   return (
     <>
       <PageHeading
+        name="nav.clients"
         answer={headline}
         tools={<ReadAt atMs={data?.readAtMs} onAgain={() => void refetch({ cancelRefetch: false })} />}
       />

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { useTranslate } from '../i18n/language.ts';
 import { sourceHas } from '../source.ts';
 import { useStore } from '../store.ts';
 import { isWhole, useStream } from '../stores/stream-store.ts';
@@ -8,6 +9,8 @@ export interface PageHeadingProps {
   /** The page's summary. It is left out while a voter is missing, because its figures may then be partial or old. */
   readonly answer?: ReactNode;
   readonly tools?: ReactNode;
+  /** The menu's name for a page that is one of several tabs. */
+  readonly name?: 'nav.clients';
 }
 
 /** The heading of a page, with the page's tools at the right. */
@@ -21,9 +24,14 @@ export function Heading({ tools, children }: { readonly tools?: ReactNode; reado
 }
 
 /** Heads a page about a running ensemble with its summary, or else with its name. */
-export function PageHeading({ answer, tools }: PageHeadingProps) {
-  const name = useStore(pageName, (state) => state);
+export function PageHeading({ answer, tools, name }: PageHeadingProps) {
+  const t = useTranslate();
+  const title = useStore(pageName, (state) => state);
   const isComplete = useStream(({ ensemble }) => isWhole(ensemble?.standing.verdict));
   if (!sourceHas('status')) return null;
-  return <Heading tools={tools}>{answer !== undefined && isComplete ? answer : name}</Heading>;
+  return (
+    <Heading tools={tools}>
+      {answer !== undefined && isComplete ? answer : name === undefined ? title : t(name)}
+    </Heading>
+  );
 }
