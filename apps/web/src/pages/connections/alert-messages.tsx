@@ -12,6 +12,7 @@ const SHOWN = 10;
 /** Lists recent alert notifications and whether they were delivered. */
 export function Messages({ messages, destinations }: Pick<AlertsView, 'messages' | 'destinations'>) {
   const t = useAlertTexts();
+  const shown = messages.slice(0, SHOWN);
   const deliveryText = ({ to, state, cause, reason }: AlertDelivery): string => {
     const destination = destinations[to];
     const kind = destination === undefined ? `${to + 1}` : t(`kind.${destination.kind}`);
@@ -22,13 +23,13 @@ export function Messages({ messages, destinations }: Pick<AlertsView, 'messages'
     <Pane title={t('messages')}>
       <Table
         label={t('messages')}
-        rows={messages.slice(0, SHOWN)}
+        rows={shown}
         rowKey={({ id }) => id}
         isStacked
         columns={[
           { head: t('column.time'), cell: ({ atMs }) => formatTimestamp(atMs), variant: 'mono' },
           { head: t('column.alert'), cell: ({ alert }) => alertSentence(alert, t), fit: 'wrap' },
-          {
+          shown.some(({ deliveries }) => deliveries.length > 0) && {
             head: t('column.delivery'),
             fit: 'wrap',
             cell: ({ deliveries }) =>

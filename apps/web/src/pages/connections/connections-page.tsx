@@ -70,17 +70,13 @@ function ConnectionTab() {
   return (
     <>
       <ErrorNote error={error} />
-      <div className={css.columns}>
-        <div className="column">
-          <WhatPane />
-          <ReplicaPane />
-        </div>
-        {data === undefined ? null : (
-          <Pane title={t('sources')}>
-            <DataSourceList view={data} />
-          </Pane>
-        )}
-      </div>
+      <WhatPane />
+      {data === undefined ? null : (
+        <Pane title={t('sources')} className={css.sources}>
+          <DataSourceList view={data} />
+        </Pane>
+      )}
+      <ReplicaPane />
     </>
   );
 }
@@ -135,7 +131,7 @@ function GuardPane() {
   const guard = useStream((state) => state.guard);
   if (guard === null) return null;
   return (
-    <Pane title={t('tab.safe-mode')} end={<GuardButton />} className={css.narrow}>
+    <Pane title={t('tab.safe-mode')} end={<GuardButton />}>
       <div className={css.body}>
         <p className="row">
           <strong data-testid="safe-mode">{tGuard(`mode.${guard.mode}`)}</strong>

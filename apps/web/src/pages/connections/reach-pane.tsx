@@ -32,7 +32,7 @@ export function ReachPane() {
   const test = () => void submit(hosts.trim(), { onSuccess: setResult, onError: () => setResult(null) });
   const copy = (reached: ReachResult) => copyText(ensembleYaml(reached), t('copiedYaml'));
   return (
-    <Pane title={t('tab.test')} className={css.narrow}>
+    <Pane title={t('tab.test')}>
       <div className={css.body}>
         <Form className={`fields ${css.form}`} onSubmit={test}>
           <Field

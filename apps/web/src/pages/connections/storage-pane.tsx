@@ -17,13 +17,13 @@ export function StoragePane() {
   const { data, error } = useQuery(storageQuery);
   if (data === undefined)
     return error === null ? null : (
-      <Pane title={tConnection('storage')} className={css.narrow}>
+      <Pane title={tConnection('storage')}>
         <ErrorNote error={error} />
       </Pane>
     );
   const all = PARTS.reduce((sum, part) => sum + data[part], 0);
   return (
-    <Pane title={tConnection('storage')} className={css.narrow}>
+    <Pane title={tConnection('storage')}>
       <div className={css.body}>
         <p className="mono soft">{data.folder}</p>
         <Facts>

@@ -96,14 +96,17 @@ function useCommandGaps(view: ConnectionView): VisibilityGap[] {
   const isMissing = (word: Word): boolean => byAny(word) || (word === 'wchs' && isWatchCountBlocked);
   const detail = (
     <>
-      {t('sight.commands.which', { names: namesOf(blocked) })}
-      <dl className={css.additions}>
-        {ADDITIONS.filter(([, words]) => words.some(isMissing)).map(([name, words]) => (
-          <Fact key={name} name={words.filter(isMissing).join(', ')}>
-            {t(`adds.${name}`)}
-          </Fact>
-        ))}
-      </dl>
+      <p>{t('sight.commands.which', { names: namesOf(blocked) })}</p>
+      <details>
+        <summary>{t('sight.commands.adds')}</summary>
+        <dl className={css.additions}>
+          {ADDITIONS.filter(([, words]) => words.some(isMissing)).map(([name, words]) => (
+            <Fact key={name} name={words.filter(isMissing).join(', ')}>
+              {t(`adds.${name}`)}
+            </Fact>
+          ))}
+        </dl>
+      </details>
     </>
   );
   const change = (

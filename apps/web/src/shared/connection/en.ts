@@ -108,7 +108,8 @@ export const en = {
   'sight.members.add':
     'Vivarium has no reachable address for these members. Add an address for each one to this connection (for example, a forwarded port), or connect through a SOCKS proxy.',
   'sight.commands': 'Blocked four-letter commands',
-  'sight.commands.which': ({ names }) => `Blocked on ${names}. Allowing them would add:`,
+  'sight.commands.which': ({ names }) => `Blocked on ${names}.`,
+  'sight.commands.adds': 'What these commands add',
   'adds.sessions':
     'Clients: every session with its address and time until expiry, and each client’s requests.',
   'adds.figures':
@@ -118,7 +119,7 @@ export const en = {
     'Which sessions are watching a znode. Listing watches can briefly stall a member that has many watches.',
   'adds.checks': 'Health: checks of each member’s settings, heap, data directories, and digests.',
   'sight.commands.allow': ({ where }) =>
-    `Set this in ${where} on each member, keeping any other commands that are already listed. The change takes effect the next time the member starts. Create a backup before restarting a member.`,
+    `Set this in ${where} on each member, keeping any commands already listed. Then create a backup and restart the members one at a time.`,
   'sight.commands.costly':
     'To see which sessions are watching a znode, also add wchc. This command can briefly stall a member that has a large number of watches.',
   'sight.observer-tap': 'Individual transactions',

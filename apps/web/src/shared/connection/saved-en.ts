@@ -21,8 +21,7 @@ export const en = {
   'off.tap': 'Turn off the tap',
   'on.probe': 'Turn on the probe',
   'off.probe': 'Turn off the probe',
-  byFlag: ({ source }) =>
-    `This connection cannot be changed from the dashboard. Set watch.${source} in its configuration or add --${source} to vivarium up.`,
+  byFlag: ({ source }) => `Set watch.${source} in the configuration or add --${source} to vivarium up.`,
   noTapInChroot: 'The tap sees the whole tree, so it requires a connection without a chroot.',
   reconnects: 'If you change this setting, Vivarium will reconnect and stop any running jobs.',
   connect: 'Connect',

@@ -19,7 +19,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'on.probe': '开启选举探测',
   'off.probe': '关闭选举探测',
   byFlag: ({ source }) =>
-    `此连接不能在控制台中更改。请在它的配置中设置 watch.${source}，或给 vivarium up 加上 --${source}。`,
+    `请在配置中设置 watch.${source}，或给 vivarium up 加上 --${source}。`,
   noTapInChroot: 'tap 会看到整棵节点树，因此只能用于不带 chroot 的连接。',
   reconnects: '更改后会重新连接，正在运行的任务将被中止。',
   connect: '连接',

@@ -19,9 +19,10 @@ export function SourceSwitch({ source, isOff = true }: SourceSwitchProps) {
   if (saved === undefined) return null;
   if (saved === null)
     return isOff ? (
-      <p>
-        {t('byFlag', { source })} {t(`cost.${source}`)}
-      </p>
+      <>
+        <p>{t('byFlag', { source })}</p>
+        <p className="label">{t(`cost.${source}`)}</p>
+      </>
     ) : null;
   if (source === 'tap' && saved.connect.includes('/')) return <p>{t('noTapInChroot')}</p>;
   const isOn = saved.options[source] === true;

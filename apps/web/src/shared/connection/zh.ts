@@ -103,7 +103,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'sight.members.add':
     'Vivarium 没有能连接到这些成员的地址。请在此连接中为每个成员添加一个地址（例如转发的端口），或通过 SOCKS 代理连接。',
   'sight.commands': '被禁用的四字命令',
-  'sight.commands.which': ({ names }) => `${names} 禁用了这些命令。允许之后可以看到：`,
+  'sight.commands.which': ({ names }) => `${names} 禁用了这些命令。`,
+  'sight.commands.adds': '这些命令能提供什么',
   'adds.sessions': '客户端：所有会话及其地址和过期倒计时，以及各客户端的请求量。',
   'adds.figures':
     '指标：磁盘同步耗时、数据大小、watch 数和打开的文件数。负载：各路径的读写量（ZooKeeper 3.6 及以上）。',
@@ -111,7 +112,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'adds.watchers': '谁在 watch 某个 znode。watch 非常多时，列出它们可能让成员短暂停顿。',
   'adds.checks': '健康检查：对成员的配置、堆内存、数据目录和摘要的检查。',
   'sight.commands.allow': ({ where }) =>
-    `在每个成员的 ${where} 中写入以下配置，并保留已列出的其他命令。配置在成员下次启动时生效。重启之前请先备份。`,
+    `在每个成员的 ${where} 中写入以下配置，并保留已列出的其他命令。然后先备份，再逐个重启成员。`,
   'sight.commands.costly':
     '如需查看谁在 watch 某个 znode，还要加上 wchc。watch 非常多时，它可能让成员短暂停顿。',
   'sight.observer-tap': '逐条事务',
