@@ -1,5 +1,4 @@
 import { Link, useLocation } from '@tanstack/react-router';
-import { CircleCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { outageText } from '../shared/failover/outage-text.ts';
 import { basePath, currentEnsemble } from '../shared/http/address.ts';
@@ -7,9 +6,10 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
 import { useClockValue } from '../shared/stores/clock.ts';
 import { showsNoQuorum, urgentCountOf, useStream } from '../shared/stores/stream-store.ts';
-import css from '../shared/ui/banner.module.css';
+import { StatusIcon } from '../shared/ui/status.tsx';
 import noQuorumIcon from './favicon-no-quorum.svg';
 import problemIcon from './favicon-problem.svg';
+import css from './gap-note.module.css';
 import { useLeaderNotice } from './leader-notice.ts';
 import { pageAt } from './pages.ts';
 
@@ -45,7 +45,7 @@ export function GapNote() {
   const endedMs = (last?.gapSinceMs ?? -Infinity) + (last?.gapMs ?? -Infinity);
   const isRecent = useClockValue((nowMs) => nowMs - endedMs <= OUTAGE_NOTE_MS);
   const [dismissed, setDismissed] = useState<number | null>(null);
-  // These pages state the outage themselves, and the note would move them while they are watched.
+  // These pages state the outage themselves.
   const isReported = useLocation({
     select: (at) => ['nav.overview', 'nav.failover'].includes(pageAt(at)?.name ?? ''),
   });
@@ -54,8 +54,8 @@ export function GapNote() {
   const took = outageText(last, t);
   if (took === null) return null;
   return (
-    <div className={css.note} data-testid="gap-note">
-      <CircleCheck size={16} />
+    <div className={`row ${css.note}`} data-testid="gap-note">
+      <StatusIcon level="ok" />
       <span>{t('gap.over', { took })}</span>
       <Link
         to="/c/$conn/failover/$id"
