@@ -1,11 +1,5 @@
 import type { DeclaredAlerts, DeclaredDestination } from '@vivarium/config';
-import type {
-  AlertDelivery,
-  AlertMessage,
-  AlertsView,
-  AlertView,
-  DeliveryReason,
-} from '@vivarium/contract';
+import type { AlertDelivery, AlertMessage, AlertsView, AlertView, DeliveryReason } from '@vivarium/contract';
 import { UNITS_NAMED_MAX } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { runDetached } from '../../base/detach.ts';

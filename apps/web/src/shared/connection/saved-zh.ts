@@ -18,8 +18,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'off.tap': '关闭 tap',
   'on.probe': '开启选举探测',
   'off.probe': '关闭选举探测',
-  byFlag: ({ source }) =>
-    `请在配置中设置 watch.${source}，或给 vivarium up 加上 --${source}。`,
+  byFlag: ({ source }) => `请在配置中设置 watch.${source}，或给 vivarium up 加上 --${source}。`,
   noTapInChroot: 'tap 会看到整棵节点树，因此只能用于不带 chroot 的连接。',
   reconnects: '更改后会重新连接，正在运行的任务将被中止。',
   connect: '连接',
