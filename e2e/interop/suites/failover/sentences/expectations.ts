@@ -50,14 +50,13 @@ export async function readPresent(told: Case, truth: Truth): Promise<void> {
   if (looksLikeTunnel(told))
     return visitor.read('Failover', visitor.heading, says('^(Status unknown|No quorum)'));
   const leader = truth.members.find(leads);
-  const heading = says(
-    ...victims.map(
-      (sid) =>
-        `${nameOf(sid)}${AND_OTHERS} ${endsProcess(how) ? '(is|are) down' : '(is|are) not responding'}`,
-    ),
-    leader === undefined ? 'Clients cannot read or write' : `${nameOf(leader.sid)}\\S* is the leader`,
+  const absences = victims.map(
+    (sid) => `${nameOf(sid)}${AND_OTHERS} ${endsProcess(how) ? '(is|are) down' : '(is|are) not responding'}`,
   );
-  await visitor.read('Failover', visitor.heading, heading);
+  const heading = (ifLed: string): Check =>
+    says(...absences, leader === undefined ? 'Clients cannot read or write' : ifLed);
+  const name = leader === undefined ? '' : nameOf(leader.sid);
+  await visitor.read('Failover', visitor.heading, heading(`${name}\\S* is the leader`));
   await visitor.open('/ensemble');
   const rows = truth.members.map(
     (each) =>
@@ -67,7 +66,13 @@ export async function readPresent(told: Case, truth: Truth): Promise<void> {
     says(...rows.map((row) => row.toLowerCase()))(text.toLowerCase()),
   );
   await visitor.open('');
-  await visitor.read('Overview', visitor.heading, heading);
+  await visitor.read('Overview', visitor.heading, heading('members are serving'));
+  if (leader !== undefined)
+    await visitor.read(
+      'top bar',
+      visitor.page.getByTestId('verdict'),
+      says(`· leader \\S*${name}|${name}\\S* is the leader`),
+    );
   await visitor.open('/failover');
 
   // The command has not seen the end of a process whose address has vanished since.

@@ -169,7 +169,7 @@ async function strikeAndMend(told: Case, members: Witnessed, forMs: number | und
   await visitor.read(
     'top bar',
     visitor.page.getByTestId('verdict'),
-    says('by (\\d) of \\1 voters|Standalone'),
+    says('^(Quorum: )?(\\d) of \\2 voters|Standalone'),
   );
 
   const stopped = truths.findIndex((truth) => !acceptsWrites(truth));
