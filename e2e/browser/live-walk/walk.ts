@@ -194,7 +194,7 @@ export class Walk {
       expect(new URL(page.url()).searchParams.get('path')).toBe(this.#root);
     }).toPass({ timeout: 2 * QUIET_MS });
     await page.locator('.cm-content[contenteditable=true]').fill(value);
-    for (const name of ['Save all', 'Save']) await page.getByRole('button', { name, exact: true }).click();
+    for (const name of ['Save all', 'Save']) await this.#pressWrite(name);
     // Another walk may kill the leader during the write, and the page then offers no undo.
     const undo = page.getByRole('button', { name: 'Undo', exact: true });
     await (this.#site.killLeader ? undo.or(page.getByRole('alert')) : undo).first().waitFor();
@@ -206,6 +206,20 @@ export class Walk {
       .getByText(/^(Undid|Not undone|Nothing was changed|The result of the undo is unknown)/)
       .waitFor();
     this.#count('undos', 1);
+  }
+
+  /** An outage can disable a button after Playwright has found it enabled. The browser then sends no click. */
+  async #pressWrite(name: string): Promise<void> {
+    const page = this.#page;
+    const clicks = await page.evaluateHandle(() => {
+      const seen: string[] = [];
+      addEventListener('click', ({ type }) => seen.push(type), { capture: true, once: true });
+      return seen;
+    });
+    await expect(async () => {
+      await page.getByRole('button', { name, exact: true }).click();
+      expect(await clicks.jsonValue()).toEqual(['click']);
+    }).toPass({ timeout: 2 * QUIET_MS });
   }
 
   async #expandAll(): Promise<void> {
