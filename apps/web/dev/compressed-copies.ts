@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
 
-/** A smaller file arrives in one round trip anyway. */
-const BYTES_MIN = 14_000;
+/** A smaller file fits into one packet anyway. */
+const BYTES_MIN = 1_000;
 
-/** Writes `NAME.gz` beside each large script and style sheet. The server sends it to browsers that accept gzip. */
+/** Writes `NAME.gz` beside each script and style sheet. The server sends it to browsers that accept gzip. */
 export const compressedCopies = (): Plugin => ({
   name: 'compressed-copies',
   writeBundle({ dir = '' }, bundle) {

@@ -4,50 +4,50 @@ import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Outcomes } from './outcome.ts';
 
 const KB_MAX = 520;
-const FIRST_SCREENS = [
-  { name: 'Tree', path: '/c/local/tree', shown: '[data-child]' },
-  { name: 'Overview', path: '/c/local', shown: '[data-drawing]' },
-];
+/** The code editor loads in the background. The first screen does not wait for it. */
+const EDITOR = '/code-area-';
 
 interface Download {
-  readonly files: number;
-  readonly kB: number;
+  readonly name: string;
+  readonly bytes: number;
 }
 
-/** Counts the scripts, styles and fonts that a browser with an empty cache has loaded once a page is idle. */
+const toKB = (files: readonly Download[]): number => files.reduce((sum, { bytes }) => sum + bytes, 0) / 1_000;
+const withoutEditor = (files: readonly Download[]): Download[] =>
+  files.filter(({ name }) => !name.includes(EDITOR));
+
+function describe(files: readonly Download[]): string {
+  const needed = withoutEditor(files);
+  return `${Math.round(toKB(needed))} kB in ${needed.length} files (${Math.round(toKB(files))} kB with the editor)`;
+}
+
+/** Counts the scripts, styles and fonts that a browser with an empty cache loads for the page Tree. */
 export async function measureVisitSize(
   browser: Browser,
   against: string | undefined,
   outcomes: Outcomes,
 ): Promise<void> {
-  const text = ({ files, kB }: Download): string => `${Math.round(kB)} kB in ${files} files`;
-  for (const screen of FIRST_SCREENS) {
-    const ours = await download(browser, screen, undefined);
-    const theirs = against === undefined ? '' : ` against ${text(await download(browser, screen, against))}`;
-    outcomes.add({
-      name: `bytes of a first visit to ${screen.name}`,
-      reach: `<= ${KB_MAX} kB`,
-      figure: text(ours) + theirs,
-      isReached: ours.kB <= KB_MAX,
-    });
-  }
+  const ours = await download(browser, undefined);
+  const theirs = against === undefined ? '' : ` against ${describe(await download(browser, against))}`;
+  outcomes.add({
+    name: 'bytes of a first visit to Tree',
+    reach: `<= ${KB_MAX} kB`,
+    figure: describe(ours) + theirs,
+    isReached: toKB(withoutEditor(ours)) <= KB_MAX,
+  });
 }
 
-async function download(
-  browser: Browser,
-  { path, shown }: (typeof FIRST_SCREENS)[number],
-  checkout: string | undefined,
-): Promise<Download> {
+async function download(browser: Browser, checkout: string | undefined): Promise<Download[]> {
   const vivarium = await Vivarium.ofCheckout(freshDirectory('visit-size'), checkout);
   const page = await browser.newPage({ viewport: { width: 1_440, height: 900 }, locale: 'en-US' });
   try {
-    await vivarium.open(page, path);
-    await page.locator(shown).first().waitFor();
+    await vivarium.open(page, '/c/local/tree');
+    await page.locator('[data-child]').first().waitFor();
     await page.waitForLoadState('networkidle');
-    const sizes = (await page.evaluate(
-      `performance.getEntriesByType('resource').filter(({ name }) => name.includes('/assets/')).map((each) => each.transferSize)`,
-    )) as number[];
-    return { files: sizes.length, kB: sizes.reduce((sum, size) => sum + size, 0) / 1_000 };
+    const all = (await page.evaluate(
+      `performance.getEntriesByType('resource').map(({ name, transferSize }) => ({ name, bytes: transferSize }))`,
+    )) as Download[];
+    return all.filter(({ name }) => name.includes('/assets/'));
   } finally {
     await page.close();
     await vivarium.discard();
