@@ -17,7 +17,8 @@ test('typing reaches the main field of a form that has just opened, and replaces
   await dialog.getByRole('button', { name: 'Cancel' }).click();
 
   await page.getByRole('tab', { name: 'ACL' }).click();
-  await page.getByRole('button', { name: 'Edit ACL' }).click();
+  await page.getByRole('button', { name: 'Edit ACL' }).dblclick();
+  await expect(page.getByTestId('acl-editor').getByRole('button', { name: 'Save' })).toBeDisabled();
   const add = page.getByRole('button', { name: 'Add an entry' });
   await add.click();
   await page.keyboard.type('ann:secret');

@@ -131,8 +131,15 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
     reset();
   };
   const isWhole = acl.length > 0 && acl.every(({ scheme, id }) => id !== '' || scheme === 'auth');
+  // Save appears where Edit ACL was, so a double click must find nothing to save.
+  const isChanged = aclText(acl) !== aclText(node.acl);
   const isReady =
-    isWhole && theirs === null && guard.isReady && impact.isReady && (!isLockOut(fault) || isSure);
+    isChanged &&
+    isWhole &&
+    theirs === null &&
+    guard.isReady &&
+    impact.isReady &&
+    (!isLockOut(fault) || isSure);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles a key of all its fields.
     <div className={`${css.editor} ${css.aclEditor}`} data-testid="acl-editor" onKeyDown={onSubmitKey}>
