@@ -117,13 +117,14 @@ describe('TLS between members', () => {
     expect(one.types()).toEqual(['linkClosed', 'linkClosed']);
     expect(one.log).toEqual([
       expect.stringContaining(
-        `cannot connect to 127.0.0.1:${two.port} (election port of a member): no authority in ${ours.trustStore} has signed`,
+        `cannot connect to 127.0.0.1:${two.port} (election port of a member): its certificate is not signed by a CA in ${ours.trustStore}`,
       ),
     ]);
     // Member `three` trusts the CA of member `one`, but `one` does not trust the CA of `three`. So only `one` refuses.
     const three = await openLinks({}, { keyStorePath: stranger.store });
     three.dial(-1, one);
-    const refusal = 'refusing a connection from 127.0.0.1 (election port of a member): no authority in';
+    const refusal =
+      'refusing a connection from 127.0.0.1 (election port of a member): its certificate is not signed by a CA in';
     await vi.waitFor(() => expect(one.log.join()).toContain(refusal), UNTIL);
     expect(one.types()).not.toContain('linkAccepted');
   });

@@ -58,7 +58,7 @@ describe('clients of an ensemble that was added on the page', () => {
       client.subscribe((state) => state.name === 'connecting' && state.cause !== null && failed(state.cause)),
     );
     client.connect().catch(() => undefined);
-    expect(await cause).toContain('its name has no address');
+    expect(await cause).toContain('unknown host name');
     await client.close();
     expect(seen.connections).toBe(0);
   });
