@@ -22,7 +22,7 @@ export const en = {
   valuesAt: ({ time }) => `Values around ${time}.`,
   since: ({ time }) => `Recording since ${time}.`,
   step: ({ span }) =>
-    `Each point covers ${span} and shows the average for rates, durations, and sizes, or the maximum for outstanding requests and connections.`,
+    `Each point covers ${span} and shows the average for rates, durations, sizes, and totals, or the maximum for one member’s outstanding requests and connections.`,
   keys: 'Press ← or → to move the cursor. To zoom in, drag or press +. To zoom out, double-click or press −.',
 
   'growth.subtree': ({ n }) => `growing by ${plural(n, 'znode', 'znodes')} per day`,

@@ -21,7 +21,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'none.hint': '20 秒内即可看到第一批数据。',
   valuesAt: ({ time }) => `显示 ${time} 前后的数值。`,
   since: ({ time }) => `自 ${time} 起采集。`,
-  step: ({ span }) => `数据粒度为 ${span}：速率、耗时和大小取平均值，积压请求数和连接数取最大值。`,
+  step: ({ span }) =>
+    `数据粒度为 ${span}：速率、耗时、大小和集群合计取平均值，单个成员的积压请求数和连接数取最大值。`,
   keys: '左右方向键移动光标。拖动或按 + 放大，双击或按 − 还原。',
 
   'growth.subtree': ({ n }) => `每天新增 ${formatInteger(n)} 个 znode`,

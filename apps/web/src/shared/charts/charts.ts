@@ -1,6 +1,7 @@
-import type { MemberSeries, SeriesName, SeriesPage } from '@vivarium/contract';
+import type { MemberSeries, SeriesName, SeriesPage, StateSpan } from '@vivarium/contract';
 import { shortNameIn } from '../short-names.ts';
 import { CHARTS, type ChartKind, type ChartName } from './chart-kinds.ts';
+import { SAMPLE_MS } from './time-window.ts';
 
 export type Values = readonly (number | null)[];
 
@@ -41,11 +42,8 @@ export function chartOf(page: SeriesPage, name: ChartName): MetricChartData {
   return { kind, lines: buildChartLines(page, kind, true), limit: limitOf(page, kind) };
 }
 
-function buildChartLines(
-  { members }: SeriesPage,
-  kind: ChartKind,
-  isAggregated: boolean,
-): readonly ChartLine[] {
+function buildChartLines(page: SeriesPage, kind: ChartKind, isAggregated: boolean): readonly ChartLine[] {
+  const { members } = page;
   const { name, isShared } = kind;
   if (isShared !== true && !isAggregated)
     return members.map((member) => ({
@@ -54,7 +52,11 @@ function buildChartLines(
       values: valuesOf(member, name, kind.isPeak) ?? [],
       answered: member.averages.outstanding ?? [],
     }));
-  const values = joinedValues(members, name, kind.join, kind.isPeak);
+  // The members reach their peaks at different times, so a total is made of averages.
+  const values =
+    kind.join === 'sum' && members.length > 1
+      ? totalValues(page, name)
+      : joinedValues(members, name, kind.join, kind.isPeak);
   const answered = joinedValues(members, 'outstanding', 'highest');
   return [{ id: null, name: '', values, answered }];
 }
@@ -79,6 +81,38 @@ function joinedValues(
     const sum = values.reduce((total, value) => total + value, 0);
     return join === 'sum' ? sum : sum / values.length;
   });
+}
+
+/**
+ * Returns the average of the members' total for each step. A member that failed counts only for the part of the step
+ * in which it served, because its clients are counted at the other members for the rest.
+ */
+function totalValues(page: SeriesPage, name: SeriesName): Values {
+  return joinedValues(page.members, name, 'sum').map((sum, step) => {
+    if (sum === null || page.stepMs <= SAMPLE_MS) return sum;
+    let total = sum;
+    for (const { averages, silent, states = [] } of page.members) {
+      const average = averages[name]?.[step] ?? null;
+      if (average === null || !silent.includes(step)) continue;
+      const share = servingShare(states, page.fromMs + step * page.stepMs, page.stepMs);
+      if (share === null) return null;
+      total -= (1 - share) * average;
+    }
+    return Math.max(0, total);
+  });
+}
+
+/** Returns the share of a step's samples at which a member was serving; null if its states are not recorded. */
+function servingShare(states: readonly StateSpan[], startMs: number, stepMs: number): number | null {
+  let [observed, serving] = [0, 0];
+  for (const { state, reason, fromMs, toMs } of states) {
+    const first = Math.ceil(Math.max(fromMs, startMs) / SAMPLE_MS);
+    const samples = Math.max(0, Math.ceil(Math.min(toMs, startMs + stepMs) / SAMPLE_MS) - first);
+    if (state !== 'unknown') observed += samples;
+    if (state === 'serving' || state === 'standalone' || reason === 'readOnly') serving += samples;
+  }
+  // The member has a value in this step, so at least one sample found it serving.
+  return observed === 0 ? null : Math.max(1, serving) / observed;
 }
 
 /** Returns the limit of a chart's metric: a constant, or else the lowest limit that any member last reported. */

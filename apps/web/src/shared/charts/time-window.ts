@@ -9,6 +9,8 @@ const RANGE_MS: Readonly<Record<MetricRange, number>> = {
   '7d': 168 * HOUR_MS,
   '90d': 2_160 * HOUR_MS,
 };
+/** The server samples the metrics at each multiple of this time, ms. */
+export const SAMPLE_MS = 10_000;
 /** Fewest steps that a time axis is shortened to. */
 const STEPS_MIN = 6;
 /** Longest range that is selected by default. */

@@ -2,13 +2,9 @@ import { useQuery } from '@tanstack/react-query';
 import { type SeriesSearch, seriesQuery } from '../api/metrics.ts';
 import { useMotion } from '../stores/motion.ts';
 import { streamStore } from '../stores/stream-store.ts';
-import { fitToData, rangeOf, rangesWithData, USUAL, windowOf } from './time-window.ts';
+import { fitToData, rangeOf, rangesWithData, SAMPLE_MS, USUAL, windowOf } from './time-window.ts';
 
-/**
- * Minimum polling intervals, ms. Normally `SAMPLE_MS` applies, which is how often the server samples metrics.
- * `PAUSED_MS` applies while the user has paused animations.
- */
-const SAMPLE_MS = 10_000;
+/** Minimum polling interval while the user has paused animations, ms. Otherwise it is `SAMPLE_MS`. */
 const PAUSED_MS = 30_000;
 /** The interval while the server has no sample yet, ms. */
 const FIRST_SAMPLE_MS = 2_000;

@@ -1,7 +1,7 @@
 import type { FailoverSummary, MemberSeries, SeriesPage } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
-import { changeOf, chartsOf } from '../../../src/shared/charts/charts.ts';
+import { changeOf, chartOf, chartsOf } from '../../../src/shared/charts/charts.ts';
 import { pathsOf, runsOf } from '../../../src/shared/charts/curve.ts';
 import { marksOf, stallState } from '../../../src/shared/charts/marks.ts';
 import { strokeOf } from '../../../src/shared/charts/plot.tsx';
@@ -60,6 +60,34 @@ describe('charts', () => {
     ];
     const [latency, waiting] = chartsOf(page(...members), true);
     expect([waiting?.lines[0]?.values[0], latency?.lines[0]?.values[0]]).toEqual([10, 3]);
+  });
+
+  it.each([1, 2, 3, 4, 5])(
+    'count clients once that move to another member after %i of 6 samples',
+    (before) => {
+      const movedMs = before * 10_000 - 4_000;
+      const span = (state: 'serving' | 'down', fromMs: number, toMs: number) =>
+        ({ state, reason: state === 'down' ? 'refused' : 'answers', fromMs, toMs }) as const;
+      const failed = {
+        ...member(1, { connections: [12] }, [0]),
+        states: [span('serving', 0, movedMs), span('down', movedMs, 60_000)],
+      };
+      const survivor = {
+        ...member(2, { connections: [(before * 18 + (6 - before) * 30) / 6] }),
+        peaks: { connections: [30] },
+        states: [span('serving', 0, 60_000)],
+      };
+      const totalOf = (...members: MemberSeries[]) =>
+        chartOf(page(...members), 'connections').lines[0]?.values;
+      expect(totalOf(failed, survivor)).toEqual([expect.closeTo(30)]);
+      expect(totalOf({ ...failed, states: [] }, survivor)).toEqual([null]);
+      expect(totalOf(survivor)).toEqual([30]);
+    },
+  );
+
+  it('add up single samples as they are', () => {
+    const members = [member(1, { connections: [12] }, [0]), member(2, { connections: [18] })];
+    expect(chartOf({ ...page(...members), stepMs: 10_000 }, 'connections').lines[0]?.values).toEqual([30]);
   });
 
   it('break a line where a member did not answer, but not where nothing happened', () => {
