@@ -58,16 +58,15 @@ test('charts a recorded day @release', async ({ page }) => {
       await expect(figure(page, 'fsyncMs', 'zk-2')).toHaveText('not responding');
       await expect(figure(page, 'outstanding', 'zk-2')).toHaveText('not responding');
       await expect(chart(page, 'fsyncMs').locator('dt[data-leads=true]')).toContainText('zk-3');
-      await expect(page).toHaveURL(/[?&]cursor=/);
+      await expect(page).not.toHaveURL(/[?&]cursor=/);
     });
     await test.step('moves with the keys, and returns to the newest values', async () => {
-      const before = page.url();
       for (let step = 0; step < 6; step += 1) await page.keyboard.press('ArrowLeft');
       await page.keyboard.press('ArrowRight');
       await expect(figure(page, 'fsyncMs', 'zk-2')).toHaveText(/1\d\d ms/);
       await expect(chart(page, 'fsyncMs').locator('dt[data-leads=true]')).toContainText('zk-2');
       // The URL is updated once the cursor stops moving.
-      await expect(page).not.toHaveURL(before);
+      await expect(page).toHaveURL(/[?&]cursor=/);
       await page.reload();
       await expect(figure(page, 'fsyncMs', 'zk-2')).toHaveText(/1\d\d ms/);
       await page.keyboard.press('Escape');

@@ -39,6 +39,7 @@ export function ChartPane({ chart, page, marks, timeCursor, step, leader, onZoom
           onPoint={timeCursor.point}
           onPress={timeCursor.press}
           onRelease={timeCursor.release}
+          onLeave={timeCursor.leave}
           onDoubleClick={onZoomOut}
         />
         <Legend {...{ chart, page, step, leader }} />

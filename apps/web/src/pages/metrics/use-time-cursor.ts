@@ -21,11 +21,12 @@ export interface Steps {
 
 /** The time cursor that all charts share, and the range being selected by dragging. */
 export interface TimeCursor {
-  /** Time at the cursor; null shows the newest values. */
+  /** Time under the pointer, or else the time that the keys or the URL chose; null shows the newest values. */
   readonly atMs: number | null;
   readonly selected: TimeWindow | null;
-  /** Moves the cursor to `ms`. With `isPressed`, also extends the selection that `press` started. */
+  /** Shows `ms` until `leave`. With `isPressed`, also extends the selection that `press` started. */
   point(ms: number, isPressed: boolean): void;
+  leave(): void;
   press(ms: number): void;
   release(): void;
 }
@@ -39,12 +40,14 @@ export function useTimeCursor(
   go: MetricsNavigator,
 ): TimeCursor {
   const [atMs, setAtMs] = useState<number | null>(at === undefined ? null : Number(at));
+  const [pointerMs, setPointerMs] = useState<number | null>(null);
+  const shownMs = pointerMs ?? atMs;
   const [selected, setSelected] = useState<TimeWindow | null>(null);
   const pressedMs = useRef<number | null>(null);
   const latestGo = useRef(go);
   latestGo.current = go;
-  const latestAt = useRef(atMs);
-  latestAt.current = atMs;
+  const latestAt = useRef(shownMs);
+  latestAt.current = shownMs;
   useEffect(() => setAtMs(at === undefined ? null : Number(at)), [at]);
   useEffect(() => {
     const text = atMs === null ? undefined : String(Math.round(atMs));
@@ -53,12 +56,18 @@ export function useTimeCursor(
     return () => clearTimeout(timer);
   }, [atMs, at]);
   useEffect(() => {
+    const moveTo = (ms: number | null): void => {
+      // The next key can arrive before the next render.
+      latestAt.current = ms;
+      setPointerMs(null);
+      setAtMs(ms);
+    };
     const onKey = (event: KeyboardEvent): void => {
       const { key, shiftKey, target } = event;
       if (event.defaultPrevented || event.isComposing || event.ctrlKey || event.metaKey || event.altKey)
         return;
       if (isTyping(target) || document.querySelector('dialog[open], [role="menu"]') !== null) return;
-      if (key === 'Escape') setAtMs(null);
+      if (key === 'Escape') moveTo(null);
       else if (key === '-' && allowsLetterShortcuts(target)) zoomOut(latestGo.current);
       else if ((key === '+' || key === '=') && allowsLetterShortcuts(target)) {
         const middle = latestAt.current ?? fromMs + (newest + 0.5) * stepMs;
@@ -67,10 +76,8 @@ export function useTimeCursor(
           latestGo.current(zoomedTo({ fromMs: middle - half, toMs: middle + half }));
       } else if (key === 'ArrowLeft' || key === 'ArrowRight') {
         const by = (key === 'ArrowLeft' ? -1 : 1) * (shiftKey ? LEAP : 1);
-        setAtMs((now) => {
-          const step = now === null ? newest : Math.floor((now - fromMs) / stepMs);
-          return fromMs + (Math.min(count - 1, Math.max(0, step + by)) + 0.5) * stepMs;
-        });
+        const step = latestAt.current === null ? newest : Math.floor((latestAt.current - fromMs) / stepMs);
+        moveTo(fromMs + (Math.min(count - 1, Math.max(0, step + by)) + 0.5) * stepMs);
       } else return;
       event.preventDefault();
     };
@@ -78,14 +85,15 @@ export function useTimeCursor(
     return () => window.removeEventListener('keydown', onKey);
   }, [fromMs, stepMs, count, newest]);
   return {
-    atMs,
+    atMs: shownMs,
     selected,
     point(ms, isPressed) {
       const { current: start } = pressedMs;
-      setAtMs(ms);
+      setPointerMs(ms);
       if (isPressed && start !== null)
         setSelected({ fromMs: Math.min(start, ms), toMs: Math.max(start, ms) });
     },
+    leave: () => setPointerMs(null),
     press(ms) {
       pressedMs.current = ms;
     },
