@@ -88,7 +88,7 @@ function rowsOf(
   const context = {
     fromMs: Math.max(fromMs, keptFromMs ?? 0, tapped?.droppedUntilMs ?? 0),
     nowMs: nowMs !== null && nowMs <= toMs ? nowMs : null,
-    gaps: [...timed.map(({ told }) => told), ...items].flatMap(gapOf),
+    gaps: [...[...timed.map(({ told }) => told), ...items].flatMap(gapOf), ...watched.cut],
     folded: [...watched.folded, ...(tapped?.folded ?? [])],
     removals: ends.rows.flatMap(({ removals }) => removals),
   };

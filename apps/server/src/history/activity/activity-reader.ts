@@ -16,6 +16,7 @@ import { type FeedQuery, readFeed } from './activity-feed.ts';
 import { ActivityList } from './activity-list.ts';
 import {
   type ActivitySources,
+  eventsBesideTap,
   filterDepsOf,
   isWatchedIn,
   NO_MASKS,
@@ -78,7 +79,7 @@ export class ActivityReader {
     const wantsSeen = query.seen === 'true' && !isOnlyChanges;
     // The tap has the same changes, with their authors.
     const untappedMs = isTapped ? Math.min(toMs, (index.fromMs ?? 0) - 1) : toMs;
-    const stored = [...log.events, ...(this.#deps.unlogged?.() ?? [])];
+    const { stored } = eventsBesideTap(this.#deps);
     // A watch knows no authors, so filters by author find none of its changes.
     const isByAuthor = (filters.session ?? filters.client ?? filters.who) !== undefined;
     const range = { fromMs, toMs: untappedMs, path: filters.path };

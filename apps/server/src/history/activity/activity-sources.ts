@@ -69,6 +69,28 @@ export function overlaps(event: LoggedEvent, { fromMs, toMs }: TimeRange): boole
   return event.atMs >= fromMs && (event.kind === 'znode' ? event.firstAtMs : event.atMs) <= toMs;
 }
 
+/**
+ * Returns the logged and unlogged events, without the changes that the tap has too. A line of the watch that runs past
+ * the start of the tap does not say how many of its changes came before, so at most its first change is kept. `cut` has
+ * the periods of those lines.
+ */
+export function eventsBesideTap({ log, unlogged, replica, index }: ActivitySources): {
+  readonly stored: LoggedEvent[];
+  readonly cut: UnwatchedPeriod[];
+} {
+  const all = [...log.events, ...(unlogged?.() ?? [])];
+  const tapMs = replica() === null ? null : index.fromMs;
+  const cut: UnwatchedPeriod[] = [];
+  if (tapMs === null) return { stored: all, cut };
+  const stored = all.flatMap((event): LoggedEvent | LoggedEvent[] => {
+    if (event.kind !== 'znode' || event.firstAtMs >= tapMs || event.atMs < tapMs) return event;
+    cut.push({ fromMs: event.firstAtMs, atMs: tapMs });
+    const { created: _created, deleted: _deleted, ...line } = event;
+    return line.op === null || line.owner !== undefined ? [] : { ...line, count: 1, atMs: line.firstAtMs };
+  });
+  return { stored, cut };
+}
+
 /** Returns the entries for the changes that the watch saw in a range, and for the times without a watch. */
 export function watchedEntries(
   sources: ActivitySources,

@@ -2,6 +2,7 @@ import { ACTIVITY_PAGE, type ActivityQuery, type CountAccuracy } from '@vivarium
 import { ActivityList } from './activity-list.ts';
 import {
   type ActivitySources,
+  eventsBesideTap,
   filterDepsOf,
   maySeeWatched,
   overlaps,
@@ -12,6 +13,7 @@ import { countWithin, isLineWithin, mayInclude } from './count-changes.ts';
 import type { LoggedEvent, LoggedZnode } from './event-log.ts';
 import { type FeedSearch, searchableOf } from './feed-search.ts';
 import { firstWrites } from './first-writes.ts';
+import type { UnwatchedPeriod } from './gaps.ts';
 import type { ChangeLine } from './group-changes.ts';
 import type { ListItem, TimedEntry } from './list-parts.ts';
 import type { PersonAction } from './person-actions.ts';
@@ -42,12 +44,12 @@ export interface FeedChanges {
 export function watchedChanges(
   sources: ActivitySources,
   request: FeedRequest,
-): FeedChanges & { readonly notices: readonly TimedEntry[] } {
+): FeedChanges & { readonly notices: readonly TimedEntry[]; readonly cut: readonly UnwatchedPeriod[] } {
   const { fromMs, toMs, filters, search, actions } = request;
   const { path, who } = filters;
   if (toMs < fromMs || who !== undefined)
-    return { lines: [], folded: [], removals: [], notices: [], count: 0, accuracy: 'exact' };
-  const stored = [...sources.log.events, ...(sources.unlogged?.() ?? [])];
+    return { lines: [], folded: [], removals: [], notices: [], cut: [], count: 0, accuracy: 'exact' };
+  const { stored, cut } = eventsBesideTap(sources);
   const isVisible = ({ path: at }: LoggedZnode): boolean => at === null || maySeeWatched(sources, at);
   const isOfClient = (line: LoggedZnode): boolean =>
     search.isOfClient({ texts: [line.path], session: line.owner === undefined ? null : BigInt(line.owner) });
@@ -78,12 +80,13 @@ export function watchedChanges(
   const isPartial =
     (filters.session ?? filters.client) !== undefined ||
     notices.some(({ told }) => told.kind === 'gap') ||
+    cut.some((period) => period.fromMs <= toMs) ||
     (path !== undefined && folded.some((line) => mayInclude(line, path)));
   // An estimate can be too high, so a lower bound counts only the lines that are wholly in the range.
   const inside = matching.filter((line) => line.firstAtMs >= fromMs && line.atMs <= toMs);
   // Later events are read only for the causes. The tap may have the removals among them.
   const removals = watchedRemovals(nearby, path).filter(({ atMs }) => atMs <= toMs);
-  const changes = { lines, folded, notices, removals };
+  const changes = { lines, folded, notices, cut, removals };
   if (isPartial) return { ...changes, count: countWithin(inside, fromMs, toMs).count, accuracy: 'atLeast' };
   return { ...changes, count, accuracy: isEstimate ? 'about' : 'exact' };
 }

@@ -319,6 +319,21 @@ it('lists a delete once if both the tap and the watch have seen it', async () =>
   expect((await feed()).entries.map(({ kind }) => kind)).toEqual(['write', 'write', 'sessionEnd']);
 });
 
+it.each([7, 45, 70])('counts no change twice if the tap begins %i s after the watch', async (tapSeconds) => {
+  const { at, txn, seen, feed } = await recording('tap');
+  for (let n = 0; n < 400; n += 1) {
+    at(n / 5);
+    seen.add('setData', '/tick', START_MS + n * 200);
+    if (n / 5 >= tapSeconds) txn(1n, ['setData', '/tick']);
+  }
+  // The first minute is one line of the watch. Of a line that the tap continues, only the first change is certain.
+  const count = (tapSeconds > 60 ? 300 : 0) + 1 + (400 - 5 * tapSeconds);
+  const { entries, counts, accuracy } = await feed();
+  expect(entries).toMatchObject([{ count, firstAtMs: START_MS, group: { isPartial: true } }]);
+  expect((entries[0] as ZnodeEntry).group?.perSecond?.all).toBeLessThan(5.1);
+  expect([counts.writes, accuracy?.writes]).toEqual([count, 'atLeast']);
+});
+
 it('lists the expiry of a session whose znodes are hidden, but not under a path filter', async () => {
   const { aliases, expire, feed } = await recording('tap');
   expire(1, 5n, ['/private/a', '/private/b']);
