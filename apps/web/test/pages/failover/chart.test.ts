@@ -50,6 +50,34 @@ describe('the lanes of an election', () => {
     expect(writes.map(({ from }) => from.toFixed(2))).toEqual(['0.00', '0.14', '0.76']);
   });
 
+  it('do not show a member as a follower throughout an election that the polls missed', () => {
+    const lanes = whole.lanes.with(2, { member: 3, name: 'zk-3', bands: bands(['broadcast', 0]) });
+    const input = inputOf({ ...whole, lanes });
+    expect(statesOf(recordedChart(input))[2]).toBe('follower unknown follower');
+    const states = [-1, 0, 309, 310].map((tMs) => recordedChart(input, tMs).lanes[2]?.state);
+    expect(states).toEqual(['follower', 'unknown', 'unknown', 'follower']);
+  });
+
+  it.each([
+    ['down', 'refused', 60_000],
+    ['silent', 'late', 70_000],
+  ] as const)('are live without a follower while a %s leader is replaced', (state, reason, noticedMs) => {
+    const serving = (mode: 'leader' | 'follower', sinceMs: number) =>
+      ({ state: 'serving', reason: 'answers', phase: 'broadcast', mode, sinceMs }) as const;
+    const looking = { state: 'notServing', reason: 'saysSo', phase: 'election', sinceMs: noticedMs } as const;
+    const members = [
+      member(1, { changes: [serving('leader', 0), { state, reason, phase: 'down', sinceMs: 60_000 }] }),
+      member(2, { mode: 'leader', changes: [serving('follower', 0), looking, serving('leader', 70_600)] }),
+      member(3, { mode: 'follower', changes: [serving('follower', 0)] }),
+    ];
+    const { lanes } = liveChart({ ...ensemble(), members }, 100_000, null);
+    expect(lanes[2]?.bands).toMatchObject([
+      { state: 'follower' },
+      { state: 'unknown', forMs: 70_600 - noticedMs },
+      { state: 'follower' },
+    ]);
+  });
+
   it('never show a frozen leader beside its successor', () => {
     const lanes = whole.lanes.with(0, {
       member: 1,
