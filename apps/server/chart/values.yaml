@@ -68,7 +68,7 @@ podSecurityContext:
 
 # Enough for 25 small ensembles; see "Size the server" in the team guide.
 resources:
-  requests: { cpu: 225m, memory: 512Mi }
+  requests: { cpu: 175m, memory: 512Mi }
 
 podAnnotations: {}
 podLabels: {}

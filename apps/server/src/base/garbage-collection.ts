@@ -24,7 +24,7 @@ function isTunedByUser(execArgv: readonly string[], nodeOptions = ''): boolean {
 
 /** Returns the flags with which a team server collects garbage; none if the user has tuned the collector. */
 export function chooseFleetFlags(execArgv: readonly string[], nodeOptions = ''): string[] {
-  return isTunedByUser(execArgv, nodeOptions) ? [] : [...ONE_THREAD, '--heap-growing-percent=80'];
+  return isTunedByUser(execArgv, nodeOptions) ? [] : [...ONE_THREAD, '--heap-growing-percent=65'];
 }
 
 /** Collects garbage on one thread. A fleet makes many small collections, in which helper threads mostly wait for each other. */

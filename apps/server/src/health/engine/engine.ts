@@ -25,12 +25,15 @@ import { type HealthSummary, healthOf } from './health-view.ts';
 import type { MuteStore } from './mutes.ts';
 import { ResolvedLog } from './resolved-log.ts';
 import type { FactLookup } from './rule-run.ts';
+import { StepTimer } from './step-timer.ts';
 
-const STEP_MS = 1_000;
 /** A request for the report counts as an open page for this long, ms. */
 const WATCHED_MS = 30_000;
 /** "Check now" sends four-letter commands at most this often, and waits at most this long for its reads, ms. */
 const CHECK_NOW_MS = 10_000;
+
+/** All engines of a process share it. */
+const steps = new StepTimer();
 
 export interface EngineOptions {
   readonly settings: readonly RuleSetting[];
@@ -54,7 +57,7 @@ export class HealthEngine {
   readonly #checks: CheckRunner;
   readonly #areas: NonNullable<HealthView['areas']>;
   readonly #listeners = new Set<StepListener>();
-  readonly #timer: ReturnType<typeof setInterval>;
+  readonly #stopSteps: () => void;
   readonly #summaryOf = memoizedLast(
     (results: readonly RuleResult[], isUnreachable: boolean, ..._otherInputs: unknown[]): HealthSummary => {
       const { mutes } = this.#options;
@@ -82,8 +85,7 @@ export class HealthEngine {
     );
     this.#resolved = new ResolvedLog(wallMs());
     this.#view = this.evaluate();
-    // Use a plain interval. A timer aligned to the clock can fire after 999 ms, delaying a read or finding by one step.
-    this.#timer = setInterval(() => this.#step(), STEP_MS);
+    this.#stopSteps = steps.add(() => this.#step());
   }
 
   get view(): HealthView {
@@ -201,7 +203,7 @@ export class HealthEngine {
 
   close(): void {
     this.#isClosed = true;
-    clearInterval(this.#timer);
+    this.#stopSteps();
     this.#facts.close();
   }
 

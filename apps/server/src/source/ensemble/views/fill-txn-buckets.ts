@@ -1,3 +1,4 @@
+import { repeat } from '@vivarium/observe';
 import type { StreamHub } from '../../../stream/hub.ts';
 import type { QuorumObserver } from '../quorum/quorum-observer.ts';
 import type { EnsembleViewModel } from './view-model.ts';
@@ -20,12 +21,11 @@ export function fillTxnBuckets(
 ): () => void {
   const spanMs = quorumObserver.wantsTap ? Math.min(TAPPED_MS, txnBucketMs) : txnBucketMs;
   let sinceMs = 0;
-  const timer = setInterval(() => {
+  return repeat(spanMs, () => {
     sinceMs += spanMs;
     const tapped = quorumObserver.isCurrent ? (quorumObserver.reader?.zxid ?? null) : null;
     if (tapped === null && sinceMs < txnBucketMs) return;
     sinceMs = 0;
     hub.publish({ kind: 'stratum', stratum: viewModel.addTxnBucket(wallMs(), tapped) });
-  }, spanMs);
-  return () => clearInterval(timer);
+  });
 }
