@@ -7,6 +7,7 @@ import { undoJob } from '../bulk/jobs.ts';
 import { DAILY_TREE } from '../daily-tree.ts';
 import type { Comparison } from './comparison.ts';
 import { compareOnDailyTree } from './daily-comparison.ts';
+import { metered } from './stage.ts';
 
 const { root: ROOT, folders, children } = DAILY_TREE.bulk;
 /** Time that the user needs to find the file, ms. */
@@ -17,7 +18,10 @@ const IMPORT = { name: `import ${folders * children} znodes from the page`, rati
 /** Imports an export into a typed target on Apache's server, from choosing the file until the page offers the undo. */
 export async function measurePageImport(browser: Browser, comparison: Comparison): Promise<void> {
   await compareOnDailyTree(comparison, async (vivarium, note) => {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+    const context = await metered(browser);
+    const page = await context.newPage();
+    const painted = (...selectorAndText: string[]): Promise<number> =>
+      page.evaluate(`meter.painted(...${JSON.stringify(selectorAndText)})`);
     const dialog = page.getByRole('dialog');
     const choose = async (name: string): Promise<void> => {
       await page.locator('#node-acts').click();
@@ -40,22 +44,18 @@ export async function measurePageImport(browser: Browser, comparison: Comparison
       const [response] = await Promise.all([
         page.waitForResponse((each) => each.url().endsWith('/transfer/import')),
         // Playwright's own wait for an enabled button pauses for up to 500 ms between its attempts.
-        page
-          .waitForFunction(
-            `document.querySelector('dialog [data-count=create]') && document.querySelector('dialog [data-main]:enabled:not([aria-disabled=true])')`,
-          )
-          .then(() => dialog.getByRole('button', { name: /^Import \(/ }).click()),
+        painted('dialog [data-main]:enabled', 'Import (').then(() =>
+          dialog.getByRole('button', { name: /^Import \(/ }).click(),
+        ),
       ]);
-      await page.waitForFunction(
-        `document.querySelector('[data-testid=toast]').textContent.includes('Undo')`,
-      );
+      await painted('[data-testid=toast] button', 'Undo');
       note(IMPORT, performance.now() - startedMs);
       const { job } = (await response.json()) as { job: JobView };
       const api = DashboardClient.beside(vivarium);
       assert.equal((await api.untilDone(job.id)).undo?.writes, 1 + folders + folders * children);
       await undoJob(api, job.id);
     } finally {
-      await page.close();
+      await context.close();
     }
   });
 }
