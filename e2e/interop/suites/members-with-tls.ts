@@ -113,7 +113,7 @@ async function refuseStranger(ensemble: Ensemble, keyStore: string): Promise<voi
   await stranger.server.kill();
   appendFileSync(join(stranger.server.dir, 'zoo.cfg'), `ssl.quorum.keyStore.location=${keyStore}\n`);
   stranger.server.launch();
-  const refusal = /refusing a connection from 127\.0\.0\.1 .*: no authority in .* has signed its certificate/;
+  const refusal = /refusing a connection from 127\.0\.0\.1 .*: its certificate is not signed by a CA in /;
   await until('the refusal is logged', async () => refusal.test(ours.server.logs()));
   if ((await stranger.mode()) !== undefined) throw new Error(await ensemble.describe());
 }

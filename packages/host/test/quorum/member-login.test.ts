@@ -66,8 +66,8 @@ describe('members that authenticate with each other', () => {
 
   it.each([
     ['with a wrong password', wrong, 'wrong password of user "zk"'],
-    ['without a login', silent, 'it does not log in'],
-    ['that knows no logins', null, 'it does not log in'],
+    ['without a login', silent, 'it did not authenticate'],
+    ['that knows no logins', null, 'it did not authenticate'],
   ])('refuse one %s, and log why', async (_, dialler, cause) => {
     const [one, two] = await meet(dialler, required);
     await vi.waitFor(() => expect(one.types().at(-1)).toBe('linkClosed'), UNTIL);

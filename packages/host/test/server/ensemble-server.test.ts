@@ -136,7 +136,7 @@ describe('an ensemble with sslQuorum', () => {
     await write(1, '/encrypted');
     expect(await read(2, '/encrypted')).toBe('/encrypted');
     await ensemble.start(3, tls(foreign!));
-    const refusal = `no authority in ${ours!.trustStore} has signed its certificate`;
+    const refusal = `its certificate is not signed by a CA in ${ours!.trustStore}`;
     await ensemble.until(() => ensemble.log.find((line) => line.includes(refusal)) ?? null);
     expect(ensemble.running.get(3)!.view().serving).toBe(false);
     const fault = `Fault: no connection with the member at 127.0.0.1: ${refusal}`;
