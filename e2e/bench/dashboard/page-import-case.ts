@@ -12,7 +12,7 @@ import { metered } from './stage.ts';
 const { root: ROOT, folders, children } = DAILY_TREE.bulk;
 /** Time that the user needs to find the file, ms. */
 const PAUSE_MS = 2_000;
-const TIMEOUT_MS = 120_000;
+const TIMEOUT_MS = 60_000;
 const IMPORT = { name: `import ${folders * children} znodes from the page`, ratioMax: 0.8 };
 
 /** Imports an export into a typed target on Apache's server, from choosing the file until the page offers the undo. */
@@ -44,11 +44,11 @@ export async function measurePageImport(browser: Browser, comparison: Comparison
       const [response] = await Promise.all([
         page.waitForResponse((each) => each.url().endsWith('/transfer/import')),
         // Playwright's own wait for an enabled button pauses for up to 500 ms between its attempts.
-        painted('dialog [data-main]:enabled', 'Import (').then(() =>
+        painted('dialog:has([data-count=create]) [data-main]:enabled').then(() =>
           dialog.getByRole('button', { name: /^Import \(/ }).click(),
         ),
       ]);
-      await painted('[data-testid=toast] button', 'Undo');
+      await painted('[data-testid=toast] span', 'Import complete');
       note(IMPORT, performance.now() - startedMs);
       const { job } = (await response.json()) as { job: JobView };
       const api = DashboardClient.beside(vivarium);
