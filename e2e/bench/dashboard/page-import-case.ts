@@ -14,6 +14,8 @@ const { root: ROOT, folders, children } = DAILY_TREE.bulk;
 const PAUSE_MS = 2_000;
 const TIMEOUT_MS = 60_000;
 const IMPORT = { name: `import ${folders * children} znodes from the page`, ratioMax: 0.8 };
+const PLAN = { name: `${IMPORT.name}, upload and preview`, ratioMax: null };
+const JOB = { name: `${IMPORT.name}, job`, ratioMax: null };
 
 /** Imports an export into a typed target on Apache's server, from choosing the file until the page offers the undo. */
 export async function measurePageImport(browser: Browser, comparison: Comparison): Promise<void> {
@@ -41,6 +43,8 @@ export async function measurePageImport(browser: Browser, comparison: Comparison
       await delay(PAUSE_MS);
       const startedMs = performance.now();
       await dialog.getByLabel('File').setInputFiles(file);
+      await painted('dialog [data-count=create]');
+      note(PLAN, performance.now() - startedMs);
       const [response] = await Promise.all([
         page.waitForResponse((each) => each.url().endsWith('/transfer/import')),
         // Playwright's own wait for an enabled button pauses for up to 500 ms between its attempts.
@@ -48,7 +52,9 @@ export async function measurePageImport(browser: Browser, comparison: Comparison
           dialog.getByRole('button', { name: /^Import \(/ }).click(),
         ),
       ]);
+      const sentMs = performance.now();
       await painted('[data-testid=toast] span', 'Import complete');
+      note(JOB, performance.now() - sentMs);
       note(IMPORT, performance.now() - startedMs);
       const { job } = (await response.json()) as { job: JobView };
       const api = DashboardClient.beside(vivarium);
