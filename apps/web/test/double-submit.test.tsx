@@ -4,7 +4,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { FAULT_TEXTS, type GuardView, type JobView, type NodeView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { DoubtBanner } from '../src/app-shell/doubt-banner.tsx';
 import { SignOut } from '../src/app-shell/sign-out.tsx';
 import { AclTab } from '../src/pages/tree/node/acl-tab.tsx';
@@ -13,6 +13,7 @@ import { MaskedDataTab } from '../src/pages/tree/node/masked-data-tab.tsx';
 import { ExportDialog } from '../src/pages/tree/transfer/export-dialog.tsx';
 import { GuardDialog } from '../src/shared/guard/guard-dialog.tsx';
 import { JobProgress } from '../src/shared/jobs/job-progress.tsx';
+import { setAclDraft } from '../src/shared/stores/acl-drafts.ts';
 import { streamStore } from '../src/shared/stores/stream-store.ts';
 import { ensemble } from './pages/ensemble/members.ts';
 import { heldJob } from './shared/jobs/held-job.ts';
@@ -91,6 +92,9 @@ it.each([
 ])('sends one request for a double click on "%s" after "%s"', async (name, opener, route, part) => {
   show(part);
   fireEvent.click(button(opener));
+  onTestFinished(() => setAclDraft(node.path, null));
+  // An unchanged ACL cannot be saved.
+  if (opener === 'Edit ACL') fireEvent.click(screen.getByLabelText('delete'));
   await expect.poll(() => button(name).hasAttribute('disabled')).toBe(false);
   await doubleClick(name);
   expect(sentTo(route)).toHaveLength(1);

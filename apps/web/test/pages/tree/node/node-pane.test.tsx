@@ -406,6 +406,13 @@ it('sets an ACL at the ACL version at which editing began, and offers an undo', 
   await expectUndo();
 });
 
+/** Opens the ACL editor and removes one permission, because an unchanged ACL cannot be saved. */
+async function editAcl(): Promise<void> {
+  await press('Edit ACL');
+  expect(button('Save').disabled).toBe(true);
+  fireEvent.click(screen.getByLabelText('delete'));
+}
+
 it('shows the other writer’s ACL after BADVERSION, and replaces it only after a choice', async () => {
   const current = {
     ...nodeOf('old', 3, { aversion: 2 }),
@@ -413,7 +420,7 @@ it('shows the other writer’s ACL after BADVERSION, and replaces it only after 
   };
   bench.answers['/tree/acl'] = () => refusal('BADVERSION', { current });
   await open('old', 'acl');
-  await press('Edit ACL');
+  await editAcl();
   await press('Save');
   expect(textOf('acl-conflict')).toContain('10.0.0.9');
   expect(button('Save').disabled).toBe(true);
@@ -443,7 +450,7 @@ it('does not edit an ACL whose hashes are hidden', async () => {
 it('sets an ACL that locks everybody out only after a confirmation', async () => {
   bench.answers['/tree/acl'] = () => refusal('LOCKS_EVERYBODY');
   await bench.show(<AclTab node={nodeOf('old')} canWrite />);
-  await press('Edit ACL');
+  await editAcl();
   await press('Save');
   expect(button('Save').disabled).toBe(true);
   fireEvent.click(screen.getByLabelText('Set this ACL anyway'));
@@ -615,7 +622,8 @@ describe.each([
     if (route === '/tree/delete') await openDelete(nodeOf('old'));
     else await open('old', route === '/tree/acl' ? 'acl' : 'data');
     if (route === '/tree/set') type('mine');
-    if (route !== '/tree/delete') await press(route === '/tree/acl' ? 'Edit ACL' : 'Save all');
+    if (route === '/tree/set') await press('Save all');
+    if (route === '/tree/acl') await editAcl();
     for (const [path, name, isDisabled] of [
       ['/a', '', true],
       ['/', 'a', true],
@@ -669,7 +677,7 @@ it.each([
 
 it('sends no ACL with an empty id, and shows the ACL that was set', async () => {
   await open('old', 'acl');
-  await press('Edit ACL');
+  await editAcl();
   fill('Scheme', 'ip');
   expect(button('Save').disabled).toBe(true);
   fill('ID', '::1');
