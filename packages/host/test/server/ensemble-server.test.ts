@@ -139,7 +139,8 @@ describe('an ensemble with sslQuorum', () => {
     const refusal = `its certificate is not signed by a CA in ${ours!.trustStore}`;
     await ensemble.until(() => ensemble.log.find((line) => line.includes(refusal)) ?? null);
     expect(ensemble.running.get(3)!.view().serving).toBe(false);
-    const fault = `Fault: no connection with the member at 127.0.0.1: ${refusal}`;
+    // Earlier releases parse this line, so it keeps their wording.
+    const fault = `Fault: no connection with the member at 127.0.0.1: no authority in ${ours!.trustStore} has signed its certificate`;
     const answer = () => ensemble.running.get(1)!.fourLetterWord('srvr');
     await vi.waitFor(() => expect(answer()).toContain(fault), { timeout: 60_000 });
   });
