@@ -42,7 +42,7 @@ tests:
         exp_alerts:
           - exp_labels: { job: vivarium, instance: 'vivarium:9180', ensemble: prod, severity: critical }
             exp_annotations:
-              summary: No member of prod is serving requests.
+              summary: prod does not have a working quorum. See the Health page.
       - eval_time: 5m
         alertname: ZooKeeperQuorumLost
         exp_alerts: []

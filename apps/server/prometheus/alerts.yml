@@ -9,7 +9,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'No member of {{ or $labels.ensemble $labels.instance }} is serving requests.'
+          summary: '{{ or $labels.ensemble $labels.instance }} does not have a working quorum. See the Health page.'
 
       # Symptoms are left out, so that the alert names the cause.
       - alert: ZooKeeperCriticalFinding
