@@ -36,7 +36,7 @@ test('JSON that another client keeps updating is merged once and saved, and its 
   expect(Buffer.from((await other.getData('/live')).data ?? []).toString()).toBe(json(10, 3));
 });
 
-test('a cell merges a value that it cannot show, and opens conflicting lines in the editor @release', async ({
+test('a cell merges a value that it cannot show, and opens conflicting lines in the editor @ci', async ({
   page,
   vivarium,
   other,

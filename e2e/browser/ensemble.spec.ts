@@ -100,7 +100,7 @@ test('a failover record is stepped through event by event @ci', async ({ page, v
   await expect(page).toHaveURL(/\/c\/local\/ensemble$/);
 });
 
-test('isolating members loses the quorum, and reconnecting them restores it @release', async ({
+test('isolating members loses the quorum, and reconnecting them restores it @ci', async ({
   page,
   vivarium,
   other,
@@ -186,7 +186,7 @@ test('each member shows whether it may be stopped, and the address keeps its ope
   expect(strays).toEqual([]);
 });
 
-test('a link is cut and restored with the keyboard @release', async ({ page, vivarium }) => {
+test('a link is cut and restored with the keyboard @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, ENSEMBLE);
   await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters · leader');
   const follower = page.locator('tr[data-kind=follower]').first();
@@ -210,7 +210,7 @@ test('a link is cut and restored with the keyboard @release', async ({ page, viv
   await expect(page.locator('line[data-look=cut]')).toHaveCount(0);
 });
 
-test('messages are animated between members, and counted on the links while paused @release', async ({
+test('messages are animated between members, and counted on the links while paused @ci', async ({
   page,
   vivarium,
   other,
@@ -251,7 +251,7 @@ test('messages are animated between members, and counted on the links while paus
   expect(strays).toEqual([]);
 });
 
-test('the leader hands over from its row, and another one leads @release', async ({ page, vivarium }) => {
+test('the leader hands over from its row, and another one leads @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, ENSEMBLE);
   const leader = page.locator('[data-testid^=member-card-][data-leads=true]');
   await expect(leader).toHaveCount(1);

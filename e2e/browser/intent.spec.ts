@@ -42,7 +42,7 @@ test('killing the leader needs a confirmation, and another one if it would stop 
   await expect(verdict).toContainText('3 of 3 voters');
 });
 
-test('Enter in the palette does not pause a member before it is confirmed @release', async ({
+test('Enter in the palette does not pause a member before it is confirmed @ci', async ({
   page,
   vivarium,
 }) => {
@@ -56,7 +56,7 @@ test('Enter in the palette does not pause a member before it is confirmed @relea
   await expect(dialog).toHaveCount(0);
 });
 
-test('text typed right after Ctrl K goes to the palette, also while the page loads @release', async ({
+test('text typed right after Ctrl K goes to the palette, also while the page loads @ci', async ({
   page,
   vivarium,
 }) => {
@@ -80,11 +80,7 @@ test('text typed right after Ctrl K goes to the palette, also while the page loa
   await expect(page).toHaveURL(/\/c\/local$/);
 });
 
-test('text typed before a dialog opens goes to its first field @release', async ({
-  page,
-  vivarium,
-  other,
-}) => {
+test('text typed before a dialog opens goes to its first field @ci', async ({ page, vivarium, other }) => {
   await other.create('/typed-ahead');
   await vivarium.open(page, treeUrl('/typed-ahead'));
   await page.route(/\/assets\/create-dialog-.*\.js$/, async (route) => {
@@ -98,7 +94,7 @@ test('text typed before a dialog opens goes to its first field @release', async 
   await expect(page.getByRole('dialog').getByLabel('Name')).toHaveValue('child');
 });
 
-test('the delete dialog says what will be deleted, not what was deleted @release', async ({
+test('the delete dialog says what will be deleted, not what was deleted @ci', async ({
   page,
   vivarium,
   other,

@@ -37,7 +37,7 @@ test('changes by other clients appear without a reload', async ({ page, vivarium
   await expect(page.getByText('Deleted. This is its last known state.')).toBeVisible();
 });
 
-test('an ephemeral node disappears when its session ends @release', async ({ page, vivarium, other }) => {
+test('an ephemeral node disappears when its session ends @ci', async ({ page, vivarium, other }) => {
   await other.create('/sessions');
   await vivarium.open(page, treeUrl('/sessions'));
   await row(page, '/sessions').dblclick();
@@ -48,7 +48,7 @@ test('an ephemeral node disappears when its session ends @release', async ({ pag
   await expect(row(page, '/sessions/worker')).toHaveCount(0);
 });
 
-test('the tree can be navigated, opened and closed with the keyboard alone @release', async ({
+test('the tree can be navigated, opened and closed with the keyboard alone @ci', async ({
   page,
   vivarium,
   other,
@@ -71,7 +71,7 @@ test('the tree can be navigated, opened and closed with the keyboard alone @rele
   await expect(row(page, '/keys/beta')).toHaveCount(0);
 });
 
-test('thousands of children load in pages, and only visible ones are rendered @release', async ({
+test('thousands of children load in pages, and only visible ones are rendered @ci', async ({
   page,
   vivarium,
   other,
@@ -90,7 +90,7 @@ test('thousands of children load in pages, and only visible ones are rendered @r
   await expect(row(page, '/many/n00500')).toBeAttached();
 });
 
-test('children can be sorted newest first with the observer tap, and the address keeps the order @release', async ({
+test('children can be sorted newest first with the observer tap, and the address keeps the order @ci', async ({
   page,
   vivarium,
   other,

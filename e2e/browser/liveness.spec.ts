@@ -108,7 +108,7 @@ test('the page is live again after the network has silently dropped all its conn
   }
 });
 
-test('the page connects again by itself after a busy server did not answer in time @release', async ({
+test('the page connects again by itself after a busy server did not answer in time @ci', async ({
   page,
   vivarium,
   other,

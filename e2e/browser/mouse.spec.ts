@@ -67,7 +67,7 @@ test('a drag or a double click in a cell selects the text that it covers @ci', a
   await expect(field).toHaveValue(URL.replace('db1.example', 'db2.prod'));
 });
 
-test('a value that a cell cannot edit is copied in part after a drag, and otherwise whole @release', async ({
+test('a value that a cell cannot edit is copied in part after a drag, and otherwise whole @ci', async ({
   page,
   vivarium,
   other,
@@ -109,7 +109,7 @@ test('every part of a leaf’s row in the tree responds to a click @ci', async (
   }
 });
 
-test('deleting a znode or its parent discards its unsaved change, and says so first @release', async ({
+test('deleting a znode or its parent discards its unsaved change, and says so first @ci', async ({
   page,
   vivarium,
   other,

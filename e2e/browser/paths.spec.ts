@@ -10,7 +10,7 @@ const NAMES = [
   'quote\'"back\\slash',
 ];
 
-test('nodes with unusual names survive the URL, a reload and an edit @release', async ({
+test('nodes with unusual names survive the URL, a reload and an edit @ci', async ({
   page,
   vivarium,
   other,
@@ -40,7 +40,7 @@ test('nodes with unusual names survive the URL, a reload and an edit @release', 
   expect(strays).toEqual([]);
 });
 
-test('a pasted path opens its node, also if the name ends with a blank @release', async ({
+test('a pasted path opens its node, also if the name ends with a blank @ci', async ({
   page,
   vivarium,
   other,
@@ -59,7 +59,7 @@ test('a pasted path opens its node, also if the name ends with a blank @release'
   }
 });
 
-test('hidden characters and those that change the text direction are escaped @release', async ({
+test('hidden characters and those that change the text direction are escaped @ci', async ({
   page,
   vivarium,
   other,

@@ -69,7 +69,7 @@ test('writing is off with the reason without a quorum, and on again when the quo
   expect(await other.exists('/lost/never')).toBeNull();
 });
 
-test('a new leader is named in the title of the tab, and in a notification if the user wants them @release', async ({
+test('a new leader is named in the title of the tab, and in a notification if the user wants them @ci', async ({
   page,
   vivarium,
 }) => {

@@ -13,7 +13,7 @@ async function plant(other: ZooKeeper, values: Readonly<Record<string, string>>)
   await Promise.all(Object.entries(values).map(([name, value]) => other.create(`/app/${name}`, value)));
 }
 
-test('a laptop shows 15 rows with wide values, ten changes of a plan, and the folder of scrolled rows @release', async ({
+test('a laptop shows 15 rows with wide values, ten changes of a plan, and the folder of scrolled rows @ci', async ({
   page,
   vivarium,
   other,
@@ -66,7 +66,7 @@ test('cells are edited by keyboard, survive a reload, and are saved and undone t
   await expect(cells).toHaveText(['a', '1', 'app']);
 });
 
-test('a row shows another client’s change before Save, and pasted lines continue in the editor @release', async ({
+test('a row shows another client’s change before Save, and pasted lines continue in the editor @ci', async ({
   page,
   vivarium,
   other,
@@ -105,7 +105,7 @@ test('a row shows another client’s change before Save, and pasted lines contin
   });
 });
 
-test('an unticked result below a ticked one is not replaced, and a hit opens at its match @release', async ({
+test('an unticked result below a ticked one is not replaced, and a hit opens at its match @ci', async ({
   page,
   vivarium,
   other,
@@ -128,7 +128,7 @@ test('an unticked result below a ticked one is not replaced, and a hit opens at 
   expect((await other.exists('/app/db/prod'))?.version).toBe(0);
 });
 
-test('all of 150 filtered rows stay ticked in their versions after a look at one @release', async ({
+test('all of 150 filtered rows stay ticked in their versions after a look at one @ci', async ({
   page,
   vivarium,
   other,
@@ -218,7 +218,7 @@ test('cell and editor changes share one transaction, and a rejected save or undo
   expect(await versions()).toEqual([2, 0, 1]);
 });
 
-test('changes that are too large for one transaction are saved one after the other @release', async ({
+test('changes that are too large for one transaction are saved one after the other @ci', async ({
   page,
   vivarium,
   other,
@@ -242,7 +242,7 @@ test('changes that are too large for one transaction are saved one after the oth
     expect((await other.exists(path))?.dataLength).toBe(text.length + 3);
 });
 
-test('authenticating in the review clears its ACL warning, and Enter then saves @release', async ({
+test('authenticating in the review clears its ACL warning, and Enter then saves @ci', async ({
   page,
   vivarium,
   other,

@@ -38,7 +38,7 @@ async function download(page: Page, role: 'button' | 'menuitem'): Promise<readon
   return [file.suggestedFilename(), readFileSync(await file.path())];
 }
 
-test('Latin-1 is edited only after a question, and never gets a character that it lacks @release', async ({
+test('Latin-1 is edited only after a question, and never gets a character that it lacks @ci', async ({
   page,
   vivarium,
   other,
@@ -88,7 +88,7 @@ test('a counter shows as a number, and its bytes are edited, reviewed and undone
   await expect(page.getByTestId('integer')).toContainText('1234567');
 });
 
-test('edits of 1 MB of bytes by two users are merged @release', async ({ page, vivarium, other }) => {
+test('edits of 1 MB of bytes by two users are merged @ci', async ({ page, vivarium, other }) => {
   const bytes = Buffer.from(Uint8Array.from({ length: 1_000_000 }, (_, at) => (at * at) >> 3));
   await other.create('/bytes', bytes);
   await vivarium.open(page, treeUrl('/bytes'));
@@ -101,7 +101,7 @@ test('edits of 1 MB of bytes by two users are merged @release', async ({ page, v
   expect((await stored(other, '/bytes')).equals(Buffer.concat([bytes, Buffer.from([0xab])]))).toBe(true);
 });
 
-test('a value is loaded from a file and saved as one, byte for byte @release', async ({
+test('a value is loaded from a file and saved as one, byte for byte @ci', async ({
   page,
   vivarium,
   other,
@@ -139,7 +139,7 @@ test('a value is loaded from a file and saved as one, byte for byte @release', a
   expect(await stored(other, '/config.xml/packed')).toEqual(packed);
 });
 
-test('a phone shows the warning about a broken text together with the operation and Save @release', async ({
+test('a phone shows the warning about a broken text together with the operation and Save @ci', async ({
   page,
   vivarium,
   other,
@@ -170,7 +170,7 @@ test('a phone shows the warning about a broken text together with the operation 
   }
 });
 
-test('the main button of a conflict merges, and returns the keys to the editor @release', async ({
+test('the main button of a conflict merges, and returns the keys to the editor @ci', async ({
   page,
   vivarium,
   other,
@@ -188,7 +188,7 @@ test('the main button of a conflict merges, and returns the keys to the editor @
   expect(String(await stored(other, '/both'))).toBe('A\nb\nc!');
 });
 
-test('the last keys in a large text survive a reload, another znode, a conflict and Ctrl S @release', async ({
+test('the last keys in a large text survive a reload, another znode, a conflict and Ctrl S @ci', async ({
   page,
   vivarium,
   other,
@@ -212,7 +212,7 @@ test('the last keys in a large text survive a reload, another znode, a conflict 
   expect(String(await stored(other, '/large')) === `theirs\n${text}1234`).toBe(true);
 });
 
-test('a serialized Java object opens with its class and its strings @release', async ({
+test('a serialized Java object opens with its class and its strings @ci', async ({
   page,
   vivarium,
   other,
@@ -225,7 +225,7 @@ test('a serialized Java object opens with its class and its strings @release', a
   await expect(page.getByTestId('plain')).toHaveText('A.B\n  n: "ho"');
 });
 
-test('Compare marks the changed word of JSON, and recognises equal packed content @release', async ({
+test('Compare marks the changed word of JSON, and recognises equal packed content @ci', async ({
   page,
   vivarium,
   other,

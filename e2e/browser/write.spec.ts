@@ -91,7 +91,7 @@ test('a draft is kept while another node is open, and when its node is deleted @
   await expect(editor(page)).toHaveText('a long thought');
 });
 
-test('an error shows its code, its meaning and the next step @release', async ({ page, vivarium, other }) => {
+test('an error shows its code, its meaning and the next step @ci', async ({ page, vivarium, other }) => {
   await other.create('/full');
   await other.create('/full/child');
   await vivarium.open(page, treeUrl('/full'));
@@ -138,7 +138,7 @@ test('a write can be undone from its notification', async ({ page, vivarium, oth
   expect(Buffer.from((await other.getData('/undone')).data ?? []).toString()).toBe('before');
 });
 
-test('Ctrl S right after a letter opens the review @release', async ({ page, vivarium, other }) => {
+test('Ctrl S right after a letter opens the review @ci', async ({ page, vivarium, other }) => {
   await other.create('/quick', 'a');
   await vivarium.open(page, treeUrl('/quick'));
   await editor(page).click();
@@ -192,7 +192,7 @@ test('GBK text is read, edited and saved as GBK @ci', async ({ page, vivarium, o
   expect([...((await other.getData('/gbk')).data ?? [])]).toEqual([0xc5, 0xe4]);
 });
 
-test('compressed data are shown decompressed, and steps chosen by hand stay with their path @release', async ({
+test('compressed data are shown decompressed, and steps chosen by hand stay with their path @ci', async ({
   page,
   vivarium,
   other,
@@ -227,7 +227,7 @@ test('Windows line ends are kept when a node is saved @ci', async ({ page, vivar
   expect(Buffer.from((await other.getData('/crlf')).data ?? []).toString()).toBe('xa\r\nb\r\n');
 });
 
-test('the ACL editor explains what an ACL means @release', async ({ page, vivarium, other }) => {
+test('the ACL editor explains what an ACL means @ci', async ({ page, vivarium, other }) => {
   await other.create('/acl');
   await vivarium.open(page, treeUrl('/acl', '&tab=acl'));
   await page.getByRole('button', { name: 'Edit ACL' }).click();
@@ -247,7 +247,7 @@ test('the ACL editor explains what an ACL means @release', async ({ page, vivari
   expect((await other.getACL('/acl')).acl.map(({ scheme }) => scheme)).toEqual(['world', 'ip']);
 });
 
-test('a quota is set after confirming its protected prefix, and bars show its use @release', async ({
+test('a quota is set after confirming its protected prefix, and bars show its use @ci', async ({
   page,
   vivarium,
   other,
@@ -290,7 +290,7 @@ test('writing in locked mode is off until the connection’s name is typed @ci',
   await expect(page.getByRole('button', { name: 'Create child' })).toBeEnabled();
 });
 
-test('a node that may not be read shows an error @release', async ({ page, vivarium, other }) => {
+test('a node that may not be read shows an error @ci', async ({ page, vivarium, other }) => {
   await other.create('/locked', 's', { acl: [{ scheme: 'world', id: 'anyone', perms: 8 }] });
   await vivarium.open(page, treeUrl('/locked'));
   await expect(page.getByRole('alert').filter({ hasText: 'NOAUTH' })).toBeVisible();

@@ -1,7 +1,7 @@
 import { test } from '../reused-page.ts';
 import { expect, row, treeUrl, Vivarium } from '../vivarium.ts';
 
-test('the page shows a server that stops answering as stale, and as live when it returns @release', {
+test('the page shows a server that stops answering as stale, and as live when it returns @ci', {
   tag: '@needs-posix',
 }, async ({ page }) => {
   const vivarium = await Vivarium.start('--members', '1');
@@ -21,7 +21,7 @@ test('the page shows a server that stops answering as stale, and as live when it
   }
 });
 
-test('the page distinguishes a stopped server from a member that is down @release', async ({ page }) => {
+test('the page distinguishes a stopped server from a member that is down @ci', async ({ page }) => {
   const vivarium = await Vivarium.start('--members', '1');
   await vivarium.open(page, treeUrl('/'));
   await expect(row(page, '/zookeeper')).toBeVisible();
