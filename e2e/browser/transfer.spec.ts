@@ -7,11 +7,7 @@ import { expect, keepMessages, test, treeUrl, type Vivarium } from './vivarium.t
 
 const NAMES = ['__proto__', 'constructor', '中文 节点', '100%25', '<script>alert(1)', 'a b', 'ü€'];
 
-test('an export is imported unchanged, with unusual node names @release', async ({
-  page,
-  vivarium,
-  other,
-}) => {
+test('an export is imported unchanged, with unusual node names @ci', async ({ page, vivarium, other }) => {
   await keepMessages(page);
   await other.create('/away');
   for (const name of NAMES) await other.create(`/away/${name}`, `data of ${name}`);
@@ -60,7 +56,7 @@ test('an export is imported unchanged, with unusual node names @release', async 
   await expect(page.getByTestId('job').locator('[data-count=kept]')).toHaveText('1 unchanged');
 });
 
-test('a file that cannot be imported is refused with the cause @release', async ({ page, vivarium }) => {
+test('a file that cannot be imported is refused with the cause @ci', async ({ page, vivarium }) => {
   const dialog = await uploadAt(page, vivarium, '/', 'tree.yaml', Buffer.from('a:\n\tb: 1\n'));
   await expect(dialog.getByRole('alert')).toHaveText(
     'BAD_UPLOAD Line 2 is indented with a tab. YAML requires spaces.',
@@ -83,7 +79,7 @@ async function textAt(client: ZooKeeper, path: string): Promise<string> {
   return Buffer.from((await client.getData(path)).data ?? []).toString();
 }
 
-test('a properties file in Latin-1 is imported below the selected znode, in the encoding shown @release', async ({
+test('a properties file in Latin-1 is imported below the selected znode, in the encoding shown @ci', async ({
   page,
   vivarium,
   other,
@@ -105,7 +101,7 @@ test('a properties file in Latin-1 is imported below the selected znode, in the 
   expect(await textAt(other, '/shop/db.url')).toBe('jdbc:mysql://db1:3306/shop');
 });
 
-test("lines that fit both zkui's form and path=value wait for a choice @release", async ({
+test("lines that fit both zkui's form and path=value wait for a choice @ci", async ({
   page,
   vivarium,
   other,
@@ -120,7 +116,7 @@ test("lines that fit both zkui's form and path=value wait for a choice @release"
   expect(await textAt(other, '/ldap/dn')).toBe('cn=admin');
 });
 
-test('a typed name is imported below the open znode, and Enter starts the job @release', async ({
+test('a typed name is imported below the open znode, and Enter starts the job @ci', async ({
   page,
   vivarium,
   other,
@@ -135,6 +131,32 @@ test('a typed name is imported below the open znode, and Enter starts the job @r
   await target.press('Enter');
   await expect(dialog).toHaveCount(0);
   expect(await textAt(other, '/configs/products/port')).toBe('80');
+});
+
+test('the button of an import from a file is delayed only if the import overwrites @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/configs/port', '80', { parents: true });
+  await page.addInitScript(() => {
+    // Records whether the button was disabled when each label first appeared.
+    const states = {};
+    Object.assign(window, { states });
+    new MutationObserver(() => {
+      const button = document.querySelector('dialog:has([data-count=create]) [data-main]');
+      if (button !== null && !(button.textContent in states))
+        Object.assign(states, { [button.textContent]: button.matches(':disabled') });
+    }).observe(document, { subtree: true, childList: true, characterData: true });
+  });
+  const dialog = await uploadAt(page, vivarium, '/configs', 'a.properties', Buffer.from('port=81\nhost=a\n'));
+  await expect(dialog.getByRole('button', { name: 'Import (1 write)' })).toBeEnabled();
+  await dialog.getByLabel('Overwrite existing znodes').check();
+  await expect(dialog.getByRole('button', { name: 'Import (2 writes)' })).toBeEnabled();
+  expect(await page.evaluate('states')).toMatchObject({
+    'Import (1 write)': false,
+    'Import (2 writes)': true,
+  });
 });
 
 const RESTRICTED = [
@@ -186,7 +208,7 @@ test('an import keeps ACLs, and lists a znode that changed after the preview @ci
   await expect(dialog.getByTestId('changed-lines')).toHaveText([/hotfix →/]);
 });
 
-test('an import that replaces ACLs warns that access widens @release', async ({ page, vivarium, other }) => {
+test('an import that replaces ACLs warns that access widens @ci', async ({ page, vivarium, other }) => {
   const dialog = await previewStaging(page, vivarium, other);
   await dialog.getByLabel('Also replace their ACLs').check();
   await expect(dialog.locator('[data-warning=wider]')).toContainText('This widens access: 3 znodes');
@@ -203,11 +225,7 @@ test('an import that replaces ACLs warns that access widens @release', async ({ 
   expect((await other.getACL('/pay')).acl).toEqual(OPEN_ACL);
 });
 
-test('the Undo of a message says first that it would widen ACLs @release', async ({
-  page,
-  vivarium,
-  other,
-}) => {
+test('the Undo of a message says first that it would widen ACLs @ci', async ({ page, vivarium, other }) => {
   await keepMessages(page);
   await other.create('/pay', 'x');
   await vivarium.open(page, treeUrl('/pay'));

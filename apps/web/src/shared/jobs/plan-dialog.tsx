@@ -47,6 +47,8 @@ interface PlanReviewProps extends Omit<PlanFrameProps, 'title'> {
   readonly action: string | null;
   /** Whether the questions among the children are answered. */
   readonly isConfirmed?: boolean;
+  /** Enables the button at once. Only for a plan that loses nothing, and that a double click cannot have opened. */
+  readonly isImmediate?: boolean;
   readonly onStart: () => void;
 }
 
@@ -122,6 +124,7 @@ export function PlanReview(props: PlanReviewProps) {
     if (key === 'Enter' && isText && !repeat && !nativeEvent.isComposing) onEnter?.();
   };
   const isReady = hasWrites(plan, overwrite) && preview.chosen !== null && guard.isReady && isConfirmed;
+  const StartButton = props.isImmediate ? Button : IntentButton;
   return (
     <>
       {form ? (
@@ -139,14 +142,14 @@ export function PlanReview(props: PlanReviewProps) {
         {renewal ??
           (action === null ? null : (
             // A dangerous plan must have been in view for a moment.
-            <IntentButton
+            <StartButton
               key={danger ? plan?.id : null}
               variant={danger ? 'danger' : 'primary'}
               disabled={!isReady || isSending}
               onClick={props.onStart}
             >
               {approvalLabel ?? action}
-            </IntentButton>
+            </StartButton>
           ))}
       </DialogActions>
     </>

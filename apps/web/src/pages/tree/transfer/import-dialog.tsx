@@ -156,6 +156,8 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       overwrite={overwrite}
       nothing={plan && isAllSame(plan) ? t('import.nothing') : undefined}
       action={plan === undefined ? null : action}
+      // For text, this button replaces Preview, so a double click would reach it.
+      isImmediate={!isText && changes === 0 && counters === 0}
       actions={
         source === null && text?.trim() ? (
           <Button
