@@ -93,6 +93,8 @@ export const en = {
   'stop.quorumLost': ({ after, needed }) =>
     `Do not stop: ${voters(after)} would be left in sync, ${needed} needed`,
   'stop.quorumLost.bare': 'Do not stop: the remaining voters would not form a quorum',
+  'stop.alreadyDown': 'Already down: ',
+  'stop.silent': 'Unknown: ',
   'stop.behind': 'Unknown: this page is out of date',
   'stop.unknown': 'Unknown: depends on members whose status is unknown',
   'stop.noQuorum': 'Do not stop: there is no quorum',

@@ -1,5 +1,12 @@
 import type { EnsembleView, MemberView, SeriesPage } from '@vivarium/contract';
-import { isAnswering, isInSync, isStoppedOnRequest, isUnreachable, judgeStop } from '@vivarium/timeline';
+import {
+  isAnswering,
+  isInSync,
+  isOut,
+  isStoppedOnRequest,
+  isUnreachable,
+  judgeStop,
+} from '@vivarium/timeline';
 import { isVivariums } from '../../shared/control/member-controls.ts';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import {
@@ -177,7 +184,12 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
   const isLate = useStream(isBehind);
   const safety = judgeStop(judgedEnsemble(ensemble), member.id);
   if (safety === null || isUnreachable(member))
-    return member.polledAtMs === null ? null : <Age member={member} />;
+    return member.polledAtMs === null ? null : (
+      <span data-testid="silent">
+        {t(isOut(member) ? 'stop.alreadyDown' : 'stop.silent')}
+        <Age member={member} />
+      </span>
+    );
   const { after, needed } = safety;
   // A warning stays, but an old state must not encourage anybody to stop a member.
   const isWithheld = isLate && (safety.outcome === 'safe' || safety.outcome === 'newElection');

@@ -80,6 +80,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'stop.newElection': '可以，但会触发选举',
   'stop.quorumLost': ({ after, needed }) => `请勿停止：已同步的投票成员将只剩 ${after} 个，需要 ${needed} 个`,
   'stop.quorumLost.bare': '请勿停止：其余投票成员无法构成多数派',
+  'stop.alreadyDown': '已停止服务：',
+  'stop.silent': '无法判断：',
   'stop.behind': '未知：此页面不是最新状态',
   'stop.unknown': '无法判断：取决于状态未知的成员',
   'stop.noQuorum': '请勿停止：现在没有多数派',

@@ -153,7 +153,7 @@ export const en = {
 
   'member.noMode': 'Mode: unknown',
   'member.age': ({ s }) => `last responded ${s} s ago`,
-  'member.ageNow': 'responded just now',
+  'member.ageNow': 'last responded just now',
   'member.never': 'has not responded yet',
 
   'events.title': 'Events',

@@ -142,7 +142,7 @@ export const zh = {
   'kind.ttl-sequential': '带 TTL 的持久顺序节点',
 
   'member.noMode': 'Mode: 未知',
-  'member.age': ({ s }) => `${s} 秒前有响应`,
+  'member.age': ({ s }) => `最后一次响应在 ${s} 秒前`,
   'member.ageNow': '刚刚有响应',
   'member.never': '尚未响应',
 
