@@ -1,14 +1,24 @@
 // Polls each member with `srvr` and `mntr`, and emits the responses as events. Polls must be rare enough not to burden
-// the members, yet frequent enough to time an election, so the rate rises when something changes.
+// the members, yet frequent enough to time an election.
 //
-// - A turn is one poll of a member at the normal rate. "Busy" polls are the additional, fast ones (see `PollPace`).
-// - With `busyIntervalMs`, members are "spared": a turn usually sends one command (`srvr`, `mntr` or a queued one).
-// - The monitoring session is a session at each member (see `MemberLinks`). It reveals a failure between polls.
-// - To "shake" a member is to note a sign of a change, which starts fast polling of all members.
+// The `busyIntervalMs` option is the short poll interval to use during an election. It also selects one of two modes:
+// - Without it, the poller runs at a fixed rate. Each poll sends `srvr`, followed by `mntr` if that command is due.
+// - With it, the poller minimizes the load on the members (`isSpared` in the code) and speeds up only when something
+//   changes. A normal poll then usually sends a single command. Other modules can queue their own four-letter commands
+//   with `inTurn`, and the poller sends each of them in place of a `srvr`.
 //
-// For example, the dashboard polls every 6 seconds by default. When the leader is killed, its monitoring session closes
-// and `silent` is called. The members are then polled every 50 ms, less often if the outage drags on, until the
-// election is over. The outage is dated to the closed session, not to the poll that confirmed it.
+// Terms:
+// - A turn is one poll of a member at the normal rate. Busy polls are the additional, fast polls (see `PollPace`).
+// - `last` is the outcome of a member's latest `srvr`. The value `'text'` means a normal response. Other values, such
+//   as `'timeout'` and `'not-serving'`, name a failure.
+// - The monitoring session is a session that Vivarium keeps open on each member (see `MemberLinks`). It reveals
+//   failures between polls.
+// - `shake` is called when there is a sign that a member's state has changed. It starts fast polling of all members.
+//
+// For example, the dashboard polls a connected ensemble every 6 seconds by default, and sets `busyIntervalMs` to 50.
+// When the leader is killed, its monitoring connection closes and `silent` is called. The members are then polled every
+// 50 ms until the election is over, or less often if the outage is long. The outage's start time is the time at which
+// the connection closed, not the time of the poll that confirmed the outage.
 
 import { because, type DataSourceState } from '@vivarium/timeline';
 import type { PollResult, SessionSign } from './address-survey.ts';
@@ -37,9 +47,7 @@ const PUBLISHED_MS = 200;
 const [CLOSED_RETRY_MS, JOINING_RETRY_MS] = [500, 1_000];
 /** After `RECENT_MS`, a closed port is retried every `LATE_RETRY_MS`, and a non-serving member at the normal rate. */
 const [RECENT_MS, LATE_RETRY_MS] = [300_000, 3_000];
-/**
- * A restart changes a member's response up to this many times. More changes, as in a crash loop, are not polled fast.
- */
+/** A restart changes a member's response up to this many times. Further changes (a crash loop) are not polled fast. */
 const CHANGES_MAX = 4;
 /** Docker's port accepts and drops connections while the server behind it starts, for up to this time, ms. */
 const STARTING_MS = 30_000;
@@ -201,9 +209,7 @@ export class StatusPoller {
     }
   }
 
-  /**
-   * Schedules an extra poll for changes that no session reveals: a member that comes back, or clients that reconnect.
-   */
+  /** Schedules an extra poll for changes that no session reveals: a returning member or reconnecting clients. */
   private askAgainSoon(each: PollState): void {
     each.cancelRetry?.();
     const { clock } = this.options;
@@ -234,9 +240,7 @@ export class StatusPoller {
     return { answer, askedAtMs, answeredAtMs: clock.nowMs(), stalledMs: stalledMs() - stalledBeforeMs };
   }
 
-  /**
-   * Retries a hanging `srvr`. Apache's standalone server may never respond to a request that arrived during startup.
-   */
+  /** Retries a hanging `srvr`. Apache's standalone server may never respond to a request sent during its startup. */
   private askStarting(each: PollState): Promise<PollResult> {
     return new Promise((resolve) => {
       const timers = ASK_AGAIN_MS.map((ms) =>

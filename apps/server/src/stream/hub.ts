@@ -42,7 +42,10 @@ export interface Subscriber {
   /** Name of the signed-in user; missing if the page was opened with a sign-in URL from the terminal. */
   readonly person?: string | undefined;
   readonly znodes?: ShownZnodes;
-  /** Whether the client has subscribed to `plant` messages. */
+  /**
+   * Whether the client has subscribed to `plant` messages, which list recently changed znodes and those near the root.
+   * Only external programs use these messages (see `RecentZnodesPublisher`).
+   */
   seesPlant(): boolean;
   /** Whether the page shows the summary of the tree's largest subtrees (`OutlineView`). Default: false. */
   seesOutline?(): boolean;

@@ -1,16 +1,23 @@
 // A rule only says what is wrong right now. This module adds the history: it decides when a problem has lasted long
 // enough to report, and keeps it listed when missing data makes it impossible to tell whether it has ended.
 //
-// - A subject is the thing that a problem is about, such as a member. A unit is one of several items in a single
-//   finding, such as a shard.
-// - A course is the history of one failing subject or unit (see `LifeCycle`). It is `pending` at first, then `firing`.
-// - A check groups the courses of one rule and subject. A firing check is a finding.
-// - A gap is missing data. A witness is the member that must respond before its finding can end.
-// - A check-up is a run of `vivarium doctor`, which shortens the pending times.
+// - A subject is the thing that a problem is about, such as a member or an application. A unit is a part of a subject
+//   that can fail on its own, such as a shard.
+// - Each failing subject or unit has a `ProblemState` (a "course" in variable names), which `LifeCycle` keeps between
+//   runs. Its phase is `pending` at first, and becomes `firing` once the problem has lasted long enough.
+// - A check (`HealthCheck`) combines the states that have the same rule and subject. A firing check is a finding.
 //
-// For example, zk1 exceeds the limit of the `outstanding` rule. Its check is pending for 30 seconds and then fires. If
-// zk1 stops responding, the rule no longer reports the problem, but the finding stays with `isUnconfirmed` set. It ends
-// when zk1 responds with a value within the limit.
+// For example, shard1 of a Solr cluster goes down, and shard2 follows a little later. Each shard has its own state, but
+// both have the cluster as their subject, so they form one check. The check fires when shard1's state does, and lists
+// only shard1. When shard2's state fires too, shard2 is added to the same finding.
+//
+// Missing data (a "gap") must not look like a recovery. If a finding is about a member, that member is called its
+// witness, and the finding cannot end while the member is not responding. Outage rules and rules that read server logs
+// are exempt. For example, zk1 exceeds the limit of the `outstanding` rule, so its check is pending for 30 seconds and
+// then fires. If zk1 stops responding, the rule no longer reports the problem, but the finding stays with
+// `isUnconfirmed` set. It ends when zk1 responds with a value within the limit.
+//
+// A check-up is a run of `vivarium doctor`. It shortens the pending times, and also keeps the findings that have ended.
 
 import { grouped } from '@vivarium/base';
 import { type FindingLevel, type PartialMute, UNITS_NAMED_MAX } from '@vivarium/contract';

@@ -7,7 +7,8 @@
 //   among its siblings, so a wide subtree cannot use up the budget before a deep, narrow one is read.
 //
 // For example, with a budget of 3,000 znodes, at most 100 of the 50,000 children of /locks are visited, and `isWhole`
-// is false. A chain of only children such as /app/config/db keeps the rank of /app, so it is read to the end early.
+// is false. A znode without siblings has the same rank as its parent. If /app contains only /app/config, which contains
+// only /app/config/db, all three therefore have the same rank and are read early.
 
 import { setImmediate as pause } from 'node:timers/promises';
 import type { AclRead } from '@vivarium/client';

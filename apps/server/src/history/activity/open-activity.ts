@@ -1,24 +1,31 @@
-// Activity shows what happened in an ensemble, and who did it. A busy ensemble has millions of writes, so most of this
-// directory condenses them into a short list. This file connects the parts.
+// Activity shows what happened in an ensemble, and who did it. This file is the entry point: `openActivity` opens the
+// transaction index, starts recording events, and returns the `Activity` object that responds to queries.
 //
-// There are three stores:
-// - The transaction index (`TxnIndex`) has a row for each write, with its session. It needs the observer tap.
+// Queries read from three stores:
+// - The transaction index (`TxnIndex`) has a row for each write, with its session. It requires the observer tap.
 // - The event log has member events, alerts and application changes. It also has the znode changes that the dashboard's
-//   watch reported, called "seen" or "watched" changes. They have no author, so they are used for the periods that the
-//   index does not cover.
+//   watch reported, called "seen" or "watched" changes. They have no author, so they are used only for the periods that
+//   the index does not cover.
 // - The audit log has the actions that people took in Vivarium.
 //
-// Terms:
-// - An entry is one item in a response.
-// - A line counts the changes to one znode, or below one. A group is a set of lines that is shown as one entry.
-// - A fold is a run of consecutive ordinary writes, collapsed into one entry. Notable writes get their own entries.
-// - A gap is a period without a watch. A removal is the deletion of a session's ephemeral znodes.
+// A response is a list of entries. A notable write, such as an ACL change, gets its own entry. A busy ensemble also has
+// millions of ordinary writes, which are condensed in one of two ways, depending on the query:
+// - With `grouped=true`, which the Activity page uses, writes are condensed by path. They are first counted in lines. A
+//   line (`ChangeLine`) is an internal record, not a row on the screen: it counts the changes to one znode or subtree
+//   within a minute. `groupChanges` then merges the lines of a burst or a steady stream of changes into a group, and
+//   each group becomes one entry.
+// - Without `grouped`, writes are condensed by time. Each run of consecutive ordinary writes becomes one entry, called
+//   a fold, regardless of their paths. A query that filters by path or author lists the writes individually instead.
 //
-// For example, a client sets /app/heartbeat every second for ten minutes. With the tap, a query counts those 600 rows
-// of the index into lines. Without it, the lines are already in the event log. Either way, `groupChanges` merges them
-// into one entry.
+// For example, a client sets /app/heartbeat every second all day, and a query covers ten minutes in which nothing else
+// happens. With the tap, a grouped query counts the 600 rows of the index in about ten lines. Without the tap, the
+// lines are already in the event log. Either way, they form one group, so the response has one entry for all 600
+// writes. An ungrouped query of the index also returns one entry, which is a fold.
 //
-// The files, by job (start with the first of each):
+// Two more terms appear in this directory. A gap is a period without a watch, and a removal is the deletion of a
+// session's ephemeral znodes.
+
+// The files in this directory, by purpose (start with the first file in each list):
 // - Storing events: event-log, compressed-list.
 // - Recording: watch-events (members, alerts), state-log, record-changes (applications), watch-changes and seen-changes
 //   (the watch), ephemeral-owners, feed-index (the tap).

@@ -7,6 +7,8 @@
 // - A sweep reads all parts of a view: at the start, after watch events were lost, or as a periodic poll.
 // - The feed is the stream of watch events. While it works, the tree is "followed"; otherwise views must poll.
 // - A refusal is a NOAUTH response. It is cached too.
+// - An entry is masked if the configuration hides its znode's value (see `maskedTree`). The cache then stores the
+//   marker `'masked'` instead of the value.
 //
 // For example, two views read the value of /config, which costs one entry. When a client sets that value, `changed`
 // marks the entry and both views as stale. The first view to call `fill` reads the znode again, and the second one gets

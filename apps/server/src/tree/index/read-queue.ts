@@ -15,7 +15,13 @@ import { performance } from 'node:perf_hooks';
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import { bulkReader, type TreeReader } from '../tree-reader.ts';
 
-/** Most urgent first. A `sweep` reads all parts of a view: at the start, after lost events, or as a periodic poll. */
+/**
+ * The priorities, most urgent first:
+ * - `user`: a person is waiting for the result.
+ * - `verdict`: the read keeps an application's health status current, for example by rereading a part that has changed.
+ * - `sweep`: the read is part of a pass over a whole view, at the start, after lost events, or as a periodic poll.
+ * - `background`: all other reads.
+ */
 const PRIORITIES = ['user', 'verdict', 'sweep', 'background'] as const;
 export type Priority = (typeof PRIORITIES)[number];
 

@@ -2,7 +2,7 @@
 // over the WebSocket, and either can overtake the other. This store requests the lists, subscribes to their changes,
 // and applies both to a `TreeModel`. It can also show the tree at a past time.
 //
-// - A folder is a znode with children. Its children are loaded in pages.
+// - A list holds the children of one parent znode, and is loaded in pages.
 // - A list is current while the stream reports its changes. A list that is no longer current is read again when it
 //   comes back into view.
 // - A pinned row is a child that is loaded on its own, because it is beyond the pages that have been loaded.
@@ -37,9 +37,9 @@ const STRIKE_MS = 1_200;
  * does not fade.
  */
 const STILL_MS = 2_000;
-/** Number of folders out of view whose names stay current, so that scrolling back to them reads nothing. */
+/** Number of child lists that stay current while out of view, so that scrolling back to them needs no request. */
 const RETAINED_LISTS_MAX = 100;
-/** Delay before the rows in view are followed, so that fast scrolling does not read every folder that it passes, ms. */
+/** Delay before the rows in view are followed, so that fast scrolling does not read every list that it passes, ms. */
 const SHOW_MS = 80;
 
 /** A change to a znode or one of its children that arrived while the list of children was being fetched. */
@@ -58,7 +58,7 @@ interface Load {
 export class TreeStore {
   readonly model: TreeModel;
   readonly session = new StreamSession();
-  /** True while the server can sort a large folder only by name, because it has no replica of the tree. */
+  /** True while the server can sort a long child list only by name, because it has no replica of the tree. */
   readonly unsorted = createStore(false);
   /** Time at which a list of children was last read, by the server's clock. */
   readonly readAtMs = createStore<number | null>(null);
@@ -123,7 +123,7 @@ export class TreeStore {
     clearTimeout(this.#settling);
   }
 
-  /** Sets the znodes that are in view. Their folders are read again unless they have stayed current. */
+  /** Sets the znodes that are in view. Their child lists are read again unless they have stayed current. */
   show(paths: readonly string[]): void {
     if (paths.join('\n') === this.#inView.join('\n')) return;
     this.#inView = paths;
@@ -187,7 +187,7 @@ export class TreeStore {
     await Promise.all(reloads);
   }
 
-  /** Expands a subtree level by level, up to `OPENED_MAX` folders. Returns false if some stay closed. */
+  /** Expands a subtree level by level, up to `OPENED_MAX` parent znodes. Returns false if some stay closed. */
   async openAll(top: string): Promise<boolean> {
     const opened = new Set([top]);
     await this.open(top);
