@@ -53,7 +53,7 @@ const DELIBERATE: Readonly<Record<string, readonly [apache: string, ours: string
   deleteContainer: [
     'no reply, disconnected',
     '-6, disconnected',
-    '3.9.6 disconnects for 20 without an answer',
+    '3.9.6 closes the connection after `deleteContainer` without a response',
   ],
 };
 

@@ -9,7 +9,7 @@ export interface StatusPollerOptions {
   readonly intervalMs: number;
   /**
    * Poll interval during an election. Setting it also reduces the load on members: each poll sends only one command
-   * (`srvr`, `mntr`, or a command queued by `inTurn`). If it is not set, every poll sends both `srvr` and `mntr`.
+   * (`srvr`, `mntr`, or a command queued by `inTurn`). Otherwise, each poll sends `srvr`, and `mntr` if it is due.
    */
   readonly busyIntervalMs?: number;
   /**
