@@ -60,7 +60,7 @@ test('an unticked folder stays with its content and its parent @ci', async ({ pa
   expect(await other.exists('/ticks/kept/a')).not.toBeNull();
 });
 
-test('deleting ephemeral nodes needs a second confirmation @release', async ({ page, vivarium, other }) => {
+test('deleting ephemeral nodes needs a second confirmation @ci', async ({ page, vivarium, other }) => {
   await other.create('/living');
   await other.create('/living/worker', null, { mode: 'ephemeral' });
   await vivarium.open(page, treeUrl('/living'));
@@ -75,7 +75,7 @@ test('deleting ephemeral nodes needs a second confirmation @release', async ({ p
   expect(await other.exists('/living')).toBeNull();
 });
 
-test('a cancelled delete reports the remaining nodes, also after a reload @release', async ({ page }) => {
+test('a cancelled delete reports the remaining nodes, also after a reload @ci', async ({ page }) => {
   const server = await startServer({ kind: 'vivarium' });
   const network = await Relay.before(server.port);
   const vivarium = await Vivarium.connectedTo(network.address);
@@ -139,7 +139,7 @@ test('a cancelled delete reports the remaining nodes, also after a reload @relea
   }
 });
 
-test('a node is renamed and copied with its subtree @release', async ({ page, vivarium, other }) => {
+test('a node is renamed and copied with its subtree @ci', async ({ page, vivarium, other }) => {
   await other.create('/old', 'a');
   await other.create('/old/child', 'b');
   await vivarium.open(page, treeUrl('/old'));
@@ -165,7 +165,7 @@ test('a node is renamed and copied with its subtree @release', async ({ page, vi
   expect(await other.exists('/twin/child')).not.toBeNull();
 });
 
-test('a move below a missing parent shows that parent in its preview, and creates it @release', async ({
+test('a move below a missing parent shows that parent in its preview, and creates it @ci', async ({
   page,
   vivarium,
   other,
@@ -187,7 +187,7 @@ test('a move below a missing parent shows that parent in its preview, and create
   expect(await other.exists('/partitions')).toBeNull();
 });
 
-test('an ACL is set on a whole subtree @release', async ({ page, vivarium, other }) => {
+test('an ACL is set on a whole subtree @ci', async ({ page, vivarium, other }) => {
   await other.create('/wide');
   await other.create('/wide/a');
   await other.create('/wide/a/b');

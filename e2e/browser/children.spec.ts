@@ -4,7 +4,7 @@ import { expect, recording, row, test, treeUrl, Vivarium } from './vivarium.ts';
 
 const PROVIDER = 'dubbo://10.0.0.7:20880/org.example.Orders?version=1';
 
-test('children are sorted as people count, across pages and with live inserts @release', async ({
+test('children are sorted as people count, across pages and with live inserts @ci', async ({
   page,
   vivarium,
   other,
@@ -27,7 +27,7 @@ test('children are sorted as people count, across pages and with live inserts @r
   await expect(grid.getByRole('row').nth(1)).toHaveAttribute('data-child', '2398');
 });
 
-test('children are found by wildcard and decoded name, and deleted from their menu @release', async ({
+test('children are found by wildcard and decoded name, and deleted from their menu @ci', async ({
   page,
   vivarium,
   other,
@@ -81,7 +81,7 @@ test('with the tap, the tree’s filter and Search find a decoded name in a clos
   await expect(page.getByTestId('hits')).toContainText(PROVIDER);
 });
 
-test('on a phone, the offer to create the first node lies below the last row @release', async ({ page }) => {
+test('on a phone, the offer to create the first node lies below the last row @ci', async ({ page }) => {
   // The embedded ensemble is never empty, because Vivarium writes its own znode there.
   const server = await startServer({ kind: 'vivarium' });
   const dashboard = await Vivarium.connectedTo(server.address);

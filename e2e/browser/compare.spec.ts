@@ -40,7 +40,7 @@ test('two subtrees are compared, and only the chosen difference is applied @ci',
   await inBothStyles(page, () => expectClean(page));
 });
 
-test('Apply leaves a znode that changed after the preview, and offers to compare again @release', async ({
+test('Apply leaves a znode that changed after the preview, and offers to compare again @ci', async ({
   page,
   vivarium,
   other,

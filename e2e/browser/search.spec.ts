@@ -39,7 +39,7 @@ test('a search finds names and data, replaces text, follows an edit, and is kept
   await expect(hits.locator('[data-what=data]')).toContainText('one needle');
 });
 
-test('a link to a search runs it, and a pattern matches the whole name @release', async ({
+test('a link to a search runs it, and a pattern matches the whole name @ci', async ({
   page,
   vivarium,
   other,
@@ -53,11 +53,7 @@ test('a link to a search runs it, and a pattern matches the whole name @release'
   await expect(page).toHaveURL(/job=/);
 });
 
-test('the largest nodes and subtrees are listed, largest first @release', async ({
-  page,
-  vivarium,
-  other,
-}) => {
+test('the largest nodes and subtrees are listed, largest first @ci', async ({ page, vivarium, other }) => {
   await other.create('/sizes');
   await other.create('/sizes/large', 'x'.repeat(5_000));
   await other.create('/sizes/small', 'x');
@@ -68,7 +64,7 @@ test('the largest nodes and subtrees are listed, largest first @release', async 
   await expect(page.locator('[data-list=children] a').first()).toHaveText('/sizes');
 });
 
-test('the field shows all matches in one live table, Ctrl K counts the same, and Enter adds values @release', async ({
+test('the field shows all matches in one live table, Ctrl K counts the same, and Enter adds values @ci', async ({
   page,
   vivarium,
   other,

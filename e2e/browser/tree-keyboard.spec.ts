@@ -109,7 +109,7 @@ test('a znode is created, edited, merged, renamed, deleted and brought back by k
   await expectStored({ b: merged });
 });
 
-test('Esc in a dialog or a menu returns the focus to the row @release', async ({ page, vivarium, other }) => {
+test('Esc in a dialog or a menu returns the focus to the row @ci', async ({ page, vivarium, other }) => {
   for (const path of ['/stay', '/stay/child']) await other.create(path);
   await vivarium.open(page, treeUrl('/'));
   await row(page, '/stay').click();

@@ -38,7 +38,7 @@ test('the focus follows each navigation, but stays in a field that was clicked m
   await expect(searchField(page)).toBeFocused();
 });
 
-test('a link scrolls the tree to its znode while the open branches above it load @release', async ({
+test('a link scrolls the tree to its znode while the open branches above it load @ci', async ({
   page,
   vivarium,
   other,
@@ -61,7 +61,7 @@ test('a link scrolls the tree to its znode while the open branches above it load
   }
 });
 
-test('a saved search result keeps its row, and the others their labels, until the next search @release', async ({
+test('a saved search result keeps its row, and the others their labels, until the next search @ci', async ({
   page,
   vivarium,
 }) => {
@@ -78,10 +78,7 @@ test('a saved search result keeps its row, and the others their labels, until th
   await expect(page.locator('[data-result]')).toHaveText([/prod/]);
 });
 
-test('a click cancels a dialog that is still loading, and gets the keys @release', async ({
-  page,
-  vivarium,
-}) => {
+test('a click cancels a dialog that is still loading, and gets the keys @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, treeUrl('/n'));
   await expect(page.getByRole('grid')).toBeVisible();
   const requested = new Promise<Route>((resolve) => void page.route(/create-dialog.*\.js/, resolve));
