@@ -10,6 +10,7 @@ import { compareTrees, type TreeMatch, type TreeObservation, treeMismatchOf } fr
 import { type TreeFingerprint, treeFacts } from './tree-facts-schema.ts';
 
 const HOSTS_MAX = 64;
+const GENERATED_NAME = /^ensemble-\d+$/;
 
 const knownShape = Type.Object({
   name: Type.String(),
@@ -135,6 +136,10 @@ export class KnownEnsembles {
       const [like] = related;
       if (like !== undefined && name === undefined) note = noteOf(chosen, like.known, like.fit);
     }
+    const unnamed = matches.find(
+      ({ known, fit }) => known.name !== chosen && fit === 'same' && GENERATED_NAME.test(known.name),
+    );
+    if (unnamed !== undefined && savedAs === undefined) note ??= otherRecordsNote(chosen, unnamed.known.name);
     await this.#update(chosen, addresses, isContradicted ? null : tree);
     const twins = name === undefined || tree !== null ? matches.map(({ known }) => known.name) : [];
     return { state: stateOf(this.#dataDir, chosen, root, await this.#scopeOf(chosen)), twins, note };
@@ -336,6 +341,10 @@ function noteOf(name: string, like: KnownEnsemble, fit: TreeMatch): string {
       ? `The servers for "${like.name}" now have a different tree`
       : `The tree matches "${like.name}" but is on different servers`;
   return `${why}: this ensemble is saved as "${name}", with the same protections. If it is the same ensemble, start with --name ${like.name}`;
+}
+
+function otherRecordsNote(name: string, other: string): string {
+  return `Using the records of "${name}". This ensemble also has records, such as backups and undo history, under "${other}". To open those, run vivarium up with --name ${other}`;
 }
 
 /** Returns the servers of a connect string, normalising the different names of localhost to one. */

@@ -85,6 +85,19 @@ describe('ensemble that runs elsewhere', () => {
     expect(await nameOf(['zk4:2181'], null)).toBe('ensemble-2');
   });
 
+  it('points to its earlier records after a command has given it a name', async () => {
+    const seen = { hosts: ['zk1:2181'], root: '/', tree: tree(100, { app: 10 }) };
+    let nowMs = 0;
+    const known = await KnownEnsembles.open(dataDir, () => ++nowMs);
+    expect((await known.recognise(seen)).note).toBeNull();
+    for (const name of ['prod', undefined]) {
+      const { state, note } = await known.recognise(name === undefined ? seen : { ...seen, name });
+      expect([state.name, note]).toEqual(['prod', expect.stringContaining('--name ensemble-1')]);
+    }
+    const { state, note } = await known.recognise({ ...seen, name: 'ensemble-1' });
+    expect([state.name, note]).toEqual(['ensemble-1', null]);
+  });
+
   it('is distinguished from another one that took over its address', async () => {
     expect(await nameOf(['localhost:2181'], tree(100, { app: 10 }))).toBe('ensemble-1');
     expect(await nameOf(['127.0.0.1:2181'], tree(90, { other: 10 }))).toBe('ensemble-2');
