@@ -74,6 +74,14 @@ it('restores only that subtree, keeps later znodes, and leaves no temporary fold
   expect(readdirSync(dir).sort()).toEqual(['backups', 'new', 'old', 'state']);
 });
 
+it('names the restored backup in the audit log', () => {
+  const state = join(dir, 'state');
+  const logs = readdirSync(state).filter((name) => name.startsWith('audit-'));
+  const audit = logs.map((name) => readFileSync(join(state, name), 'utf8')).join('');
+  const named = new Set(audit.match(/(?<="backup:)[^"]+/g));
+  expect([...named]).toEqual(readdirSync(place).filter((name) => /^\d{8}T/.test(name)));
+});
+
 it('lists the writes that a restored folder lacks, without an ensemble', async () => {
   const restored = join(dir, 'restored');
   onTestFinished(() => rmSync(restored, { recursive: true, force: true }));

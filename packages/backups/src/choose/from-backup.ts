@@ -64,6 +64,7 @@ export async function fromBackup(
     state: { ...state, isExact },
     isWalked: source === 'walk',
     from: `the backup ${shown}`,
+    backupId: manifest.id,
     timeMs: atMs,
     next: null,
     losses,

@@ -14,6 +14,8 @@ export interface RestorePoint {
   readonly state: Pick<FileState, 'tree' | 'sessions' | 'zxid' | 'isExact' | 'unknownAcls'>;
   /** Its origin, such as `the backup /backups/20261226T120000Z-3fa9c1`. */
   readonly from: string;
+  /** Set if the tree is a backup to which no transactions were applied. */
+  readonly backupId?: string;
   /** The reason why this one was chosen, such as `it is the newest of 14 backups`. */
   readonly why: string;
   /** Time of its last transaction, or of the backup; null if it is unknown. */

@@ -14,16 +14,16 @@ import { highestZxid } from '@vivarium/observe';
 
 /**
  * Writes a chosen tree as a plain backup into a temporary folder, wherever it came from. Pages and jobs can then use
- * it like any other backup. Returns its id.
+ * it like any other backup. Returns its ID, which is the original one if the tree is a backup.
  */
 export async function stagePoint(
-  { state, timeMs, isWalked }: RestorePoint,
+  { state, timeMs, isWalked, backupId }: RestorePoint,
   folder: string,
   ensemble: EnsembleMark,
 ): Promise<string> {
   const { tree, sessions, zxid, isExact } = state;
   const atMs = Math.floor(timeMs ?? Date.now());
-  const id = newBackupId(atMs);
+  const id = backupId ?? newBackupId(atMs);
   const path = `version-2/snapshot.${zxid.toString(16)}`;
   const snapshot = join(folder, id, path);
   await mkdir(join(folder, id, 'version-2'), { recursive: true, mode: 0o700 });
