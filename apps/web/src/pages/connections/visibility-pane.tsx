@@ -113,7 +113,7 @@ function useCommandGaps(view: ConnectionView): VisibilityGap[] {
     <>
       <p>{t('sight.commands.allow', { where: line.startsWith('<') ? '<keeper_server>' : 'zoo.cfg' })}</p>
       <Copyable text={line} />
-      {line.includes('wchc') ? null : <p className="soft">{t('sight.commands.costly')}</p>}
+      <p className="soft">{t('sight.commands.costly')}</p>
     </>
   );
   return [{ kind: 'commands', detail, change }];

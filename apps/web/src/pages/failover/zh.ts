@@ -91,7 +91,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'step.blockedBefore': ({ time }) => `写入在 ${time} 之前已中断，尚未恢复。`,
   'step.blocked': ({ time }) => `写入从 ${time} 起中断，尚未恢复。`,
   'step.unmeasured': '未测量写入中断的时长。',
-  'step.writes': ({ took }) => `写入中断${spaced(took)} 后恢复。`,
+  'step.writes': ({ took }) => `写入已恢复，共中断${spaced(took)}。`,
   'step.syncLimit': '其中大部分时间是 follower 在等待原 leader，直到 syncLimit 超时。',
   'step.expired': ({ n }) => `${formatInteger(n)} 个会话已过期。`,
   'step.clients.counted': ({ before, after }) =>

@@ -115,13 +115,12 @@ export const en = {
   'adds.figures':
     'Metrics: disk sync time, data size, watches, and open files. Load: reads and writes by path (ZooKeeper 3.6 and later).',
   'adds.watchCounts': 'Watches: watch counts.',
-  'adds.watchers':
-    'Which sessions are watching a znode. Listing watches can briefly stall a member that has many watches.',
+  'adds.watchers': 'Which sessions are watching a znode.',
   'adds.checks': 'Health: checks of each member’s settings, heap, data directories, and digests.',
   'sight.commands.allow': ({ where }) =>
     `Set this in ${where} on each member, keeping any commands already listed. Then create a backup and restart the members one at a time.`,
   'sight.commands.costly':
-    'To see which sessions are watching a znode, also add wchc. This command can briefly stall a member that has a large number of watches.',
+    'Allow wchc only if you need to see which sessions are watching a znode. It can briefly stall a member that has many watches.',
   'sight.observer-tap': 'Individual transactions',
   'sight.observer-tap.which': 'Who wrote what, and past states of the tree.',
   'sight.election-probe': 'Election phases',

@@ -109,12 +109,12 @@ export const zh: Record<keyof typeof en, Message> = {
   'adds.figures':
     '指标：磁盘同步耗时、数据大小、watch 数和打开的文件数。负载：各路径的读写量（ZooKeeper 3.6 及以上）。',
   'adds.watchCounts': 'Watch：数量。',
-  'adds.watchers': '谁在 watch 某个 znode。watch 非常多时，列出它们可能让成员短暂停顿。',
+  'adds.watchers': '谁在 watch 某个 znode。',
   'adds.checks': '健康检查：对成员的配置、堆内存、数据目录和摘要的检查。',
   'sight.commands.allow': ({ where }) =>
     `在每个成员的 ${where} 中写入以下配置，并保留已列出的其他命令。然后先备份，再逐个重启成员。`,
   'sight.commands.costly':
-    '如需查看谁在 watch 某个 znode，还要加上 wchc。watch 非常多时，它可能让成员短暂停顿。',
+    '只有需要查看谁在 watch 某个 znode 时才开放 wchc。watch 非常多时，它可能让成员短暂停顿。',
   'sight.observer-tap': '逐条事务',
   'sight.observer-tap.which': '谁写入了什么，以及节点树的历史状态。',
   'sight.election-probe': '选举阶段',
