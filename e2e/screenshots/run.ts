@@ -21,6 +21,21 @@ const RECORDED_MS = 210_000;
 const DESKTOP = { width: 1440, height: 900 };
 const STORM_READS = 150;
 const STORM_PAUSE_MS = 100;
+const SETTINGS = {
+  'cache.ttl': '300s',
+  'db.pool.max': '20',
+  'db.pool.min': '4',
+  'db.url': 'jdbc:mysql://db-1.internal:3306/checkout?useSSL=true',
+  features: '{"giftCards":true,"expressShipping":false}',
+  'kafka.brokers': 'kafka-0:9092,kafka-1:9092,kafka-2:9092',
+  'kafka.topic': 'checkout-events',
+  'log.level': 'info',
+  'payment.timeout': '2500ms',
+  'payment.url': 'https://payments.internal/v2',
+  'redis.host': 'redis-main.internal',
+  'redis.port': '6379',
+};
+const EDITS = { 'db.pool.max': '50', 'log.level': 'debug', 'redis.host': 'redis-new.internal' };
 
 async function newPage(browser: Browser, vivarium: Vivarium, locale: string): Promise<Page> {
   const page = await browser.newPage({ locale, viewport: DESKTOP, timezoneId: 'UTC' });
@@ -47,15 +62,21 @@ async function storm(client: ZooKeeper, signal: AbortSignal): Promise<void> {
   }
 }
 
-/** Edits the demo's configuration, shows the review, and saves it. */
-async function takeEdit(page: Page, origin: string): Promise<void> {
-  await page.goto(`${origin}/c/local/tree?path=/demo/config/app.json`);
-  const settings = { workers: 8, timeoutMs: 1_500, logLevel: 'debug' };
-  await page.getByLabel('Znode data, editable').fill(`${JSON.stringify(settings, null, 2)}\n`);
-  await page.getByRole('button', { name: 'Save all' }).click();
-  await page.getByTestId('review').waitFor();
+/** Edits three settings of a service in the table, shows them unsaved, and saves them. */
+async function takeEdit(page: Page, vivarium: Vivarium): Promise<void> {
+  const client = new ZooKeeper(vivarium.members.join(','));
+  for (const [name, value] of Object.entries(SETTINGS))
+    await client.create(`/config/checkout/${name}`, value, { parents: true });
+  await client.close();
+  await page.goto(`${vivarium.origin}/c/local/tree?path=/config/checkout`);
+  for (const [name, value] of Object.entries(EDITS)) {
+    await page.locator(`[data-child="${name}"] [data-value][data-editable=true]`).dblclick();
+    await page.keyboard.press('Control+a');
+    await page.keyboard.type(`${value}\n`);
+    await page.keyboard.press('Escape');
+  }
   await capture(page, 'tree');
-  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await page.getByRole('button', { name: 'Save all' }).click();
   await page.getByRole('button', { name: 'Undo' }).first().waitFor();
 }
 
@@ -83,7 +104,7 @@ async function takeDemo(browser: Browser, vivarium: Vivarium): Promise<void> {
   const page = await newPage(browser, vivarium, 'en-US');
   await branchAt(page, '/demo/kafka').waitFor();
   await page.setViewportSize(LAPTOP);
-  await takeEdit(page, vivarium.origin);
+  await takeEdit(page, vivarium);
   await filmFailover(page, vivarium.origin);
   for (const [name, locale] of Object.entries({ overview: 'en-US', 'overview.zh': 'zh-CN' })) {
     const overview = await newPage(browser, vivarium, locale);
@@ -121,7 +142,7 @@ async function takeIncidents(browser: Browser, vivarium: Vivarium): Promise<void
     await page.getByRole('main').getByText('solr-1').filter({ visible: true }).first().waitFor();
     await capture(page, 'health', /^\d+ (critical problems?|warnings?)\./);
     await page.setViewportSize(DESKTOP);
-    await show('applications', 'applications?app=solr:/demo/solr', /no working replica/);
+    await show('applications', 'applications?app=solr:/demo/solr', /2 of 3 nodes/);
     await show('metrics');
   } finally {
     stop.abort();
