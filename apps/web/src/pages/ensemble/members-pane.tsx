@@ -2,10 +2,10 @@ import type { EnsembleView, MemberView, SeriesPage } from '@vivarium/contract';
 import {
   isAnswering,
   isInSync,
-  isOut,
   isStoppedOnRequest,
   isUnreachable,
   judgeStop,
+  stateName,
 } from '@vivarium/timeline';
 import { isVivariums } from '../../shared/control/member-controls.ts';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
@@ -186,7 +186,7 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
   if (safety === null || isUnreachable(member))
     return member.polledAtMs === null ? null : (
       <span data-testid="silent">
-        {t(isOut(member) ? 'stop.alreadyDown' : 'stop.silent')}
+        {t(stateName(member.condition) === 'down' ? 'stop.alreadyDown' : 'stop.silent')}
         <Age member={member} />
       </span>
     );
