@@ -8,5 +8,6 @@ export function useConnection() {
     update: (change, previous) =>
       change.kind === 'means' ? previous && { ...previous, means: change.means } : undefined,
   });
-  return useQuery(connectionQuery);
+  // Other pages cache this query without following the data sources.
+  return useQuery({ ...connectionQuery, refetchOnMount: 'always' });
 }
