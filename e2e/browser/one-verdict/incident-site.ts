@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import type { FindingLevel, NodeView } from '@vivarium/contract';
@@ -93,7 +94,7 @@ export class IncidentSite {
       'expired certificate': {
         rule: 'certificate',
         level: 'now',
-        stage: () => this.#restartWithCertificate(-1),
+        stage: () => this.#restartWithCertificate(0),
         recover: () => this.#restartWithCertificate(90),
       },
     };
@@ -126,6 +127,8 @@ async function issue(folder: string, sid: number, days: number): Promise<void> {
   const { code, stdout, stderr } = await run('openssl', args.split(' '), { cwd: folder });
   if (code !== 0) throw new Error(`openssl ${args}\n${stderr}`);
   writeFileSync(join(folder, `${sid}.pem`), readFileSync(join(folder, 'server.key'), 'utf8') + stdout);
+  // Newer versions of OpenSSL reject a negative lifetime, so wait until a lifetime of 0 has passed.
+  if (days === 0) await delay(1_100);
 }
 
 function register(client: ZooKeeper, number: number): Promise<unknown> {
