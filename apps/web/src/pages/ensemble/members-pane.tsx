@@ -183,10 +183,11 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
 
   const isLate = useStream(isBehind);
   const safety = judgeStop(judgedEnsemble(ensemble), member.id);
+  const state = stateName(member.condition);
   if (safety === null || isUnreachable(member))
     return member.polledAtMs === null ? null : (
       <span data-testid="silent">
-        {t(stateName(member.condition) === 'down' ? 'stop.alreadyDown' : 'stop.silent')}
+        {state !== 'paused' && t(state === 'down' ? 'stop.alreadyDown' : 'stop.silent')}
         <Age member={member} />
       </span>
     );

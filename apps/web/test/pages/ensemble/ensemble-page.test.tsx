@@ -156,6 +156,16 @@ describe('the page Ensemble', () => {
     expect(textOf('client-ports')).toContain('No member of this ensemble was found at 2184.');
   });
 
+  it.each<[RegExp, Partial<MemberView>]>([
+    [/^Already down: /, { state: 'down', thread: 'killed' }],
+    [/^Unknown: /, { state: 'unknown', thread: null, unreachableSinceMs: 1 }],
+    [/^resumes in /, { state: 'down', thread: 'paused', pausedUntilMs: Date.now() + 60_000 }],
+  ])('answers "Safe to stop?" with %s for a member that is not serving', async (answer, facts) => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble');
+    report({ ensemble: withFirst(facts) });
+    expect(textOf('silent')).toMatch(answer);
+  });
+
   it('calls no member safe to stop while the page is not current', async () => {
     await new PageBench().show(<EnsemblePage />, 'ensemble');
     report({ link: { state: 'stale' } });
