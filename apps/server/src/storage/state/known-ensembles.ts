@@ -344,7 +344,7 @@ function noteOf(name: string, like: KnownEnsemble, fit: TreeMatch): string {
 }
 
 function otherRecordsNote(name: string, other: string): string {
-  return `Using the records of "${name}". This ensemble also has records, such as backups and undo history, under "${other}". To open those, run vivarium up with --name ${other}`;
+  return `Using the records of "${name}". This ensemble also has records, such as backups and undo history, under "${other}". To open those, run vivarium up with the same connection and --name ${other}`;
 }
 
 /** Returns the servers of a connect string, normalising the different names of localhost to one. */
