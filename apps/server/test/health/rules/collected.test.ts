@@ -283,6 +283,16 @@ describe('sessions', () => {
     });
   });
 
+  it('that own nothing are silent only if their connection has outlasted a missed heartbeat', () => {
+    // A script that exits without closing its session is still in the last `cons`, or `cons` is not available.
+    for (const connectedMs of [null, ...Array.from({ length: 24 }, (_, second) => 1_000 * second)]) {
+      const sessions = [session('s-script', { ephemerals: [], connectedMs, isDisconnected: false })];
+      const { findings } = judge(silentSession, { sessions: { sessions, expiriesAtMs: 24_000 } }, 24_000);
+      const levels = findings.map(({ level }) => level);
+      expect(levels, `last listed at ${connectedMs}`).toEqual((connectedMs ?? 0) > 15_000 ? ['now'] : []);
+    }
+  });
+
   it('from one host need attention from four fifths of the limit of a member', () => {
     const lines = Array.from({ length: 48 }, (_, index) => ({ address: `10.0.0.7:${index + 1}` }));
     const withLimit = (limit: string) =>

@@ -11,7 +11,7 @@ export const silentSession = defineRule({
   area: 'clients',
   level: 'now',
   title: localize((t) => t.silentSession.title),
-  when: 'a session with a timeout of at least 15 s has sent no heartbeat for two-thirds of that time; Advice if its connection has closed and it owns ephemeral znodes',
+  when: 'a session with ephemeral znodes or an open connection has sent no heartbeat for two-thirds of a timeout of at least 15 s; Advice if its connection has closed',
   // The session is gone within seconds, so an alert cannot wait.
   alert: { forMs: 0, resolveAfterMs: 60_000 },
   command: 'echo cons | nc HOST PORT',
@@ -31,8 +31,10 @@ export const silentSession = defineRule({
       const { subject } = aboutClient(address ?? alias);
       const host = address === null ? null : subject.name;
       const process = nameOf(alias);
-      const isClosed = silenceOf(session, atMs) === 'closed';
-      if (isClosed && ephemerals === 0) return [];
+      const silence = silenceOf(session, atMs);
+      // Scripts often exit without closing their sessions, and the latest `cons` may be older than that.
+      if (silence !== 'open' && ephemerals === 0) return [];
+      const isClosed = silence === 'closed';
       const facts = { host, process, alias, silentMs, timeoutMs, ephemerals, isClosed };
       return [
         {
