@@ -163,8 +163,10 @@ function whereText({ host, port }: Where): string {
   return `${host}:${port}`;
 }
 
-/** Recognizes the refusals that ZooKeeper sends instead of an answer. */
-export function readAnswer(text: string, where: Where): Answer {
+/** Recognizes the refusals that ZooKeeper sends instead of an answer. All lines of the result end with LF. */
+export function readAnswer(received: string, where: Where): Answer {
+  // On Windows, Apache ends lines with CRLF. A path cannot contain CR, so this never changes one.
+  const text = received.replaceAll('\r\n', '\n');
   const at = whereText(where);
   if (text === '') return { outcome: 'unreachable', ...because({ code: 'closedUnanswered', at }) };
   if (REFUSED_WORD.test(text)) {

@@ -32,6 +32,14 @@ describe('a four-letter command', () => {
     expect(await fourLetterWord()(where, 'srvr')).toEqual({ outcome: 'text', text: SRVR_STANDALONE });
   });
 
+  it('returns the CRLF line ends of a server on Windows as LF, even if they are split', async () => {
+    const where = await serverThat((socket) => {
+      socket.write('0x7\r');
+      socket.end('\n\t/app\r\n\n');
+    });
+    expect(await fourLetterWord()(where, 'wchc')).toEqual({ outcome: 'text', text: '0x7\n\t/app\n\n' });
+  });
+
   it.each([
     [
       'not-whitelisted',

@@ -1,3 +1,4 @@
+import { readAnswer } from '@vivarium/observe';
 import { expect, it } from 'vitest';
 import { parseCons } from '../../../src/source/four-letter/parse-cons.ts';
 import { parseDump } from '../../../src/source/four-letter/parse-dump.ts';
@@ -109,4 +110,26 @@ it('parses wchc and wchs', () => {
     watches: 4,
   });
   expect(parseWchs('wchs is not executed because it is not in the whitelist.')).toBeNull();
+});
+
+it('finds ephemeral nodes, expiry times and watches in the answers of a server on Windows', () => {
+  const received = (...lines: string[]): string => {
+    const answer = readAnswer(`${lines.join('\r\n')}\r\n`, { host: 'zk1', port: 2181 });
+    return answer.outcome === 'text' ? answer.text : '';
+  };
+  const dump = parseDump(
+    received(
+      'SessionTracker dump:',
+      'Session Sets (1)/(1):',
+      '1 expire at Sun Nov 22 16:46:58 UTC 2026:',
+      '\t0x7',
+      'ephemeral nodes dump:',
+      'Sessions with Ephemerals (1):',
+      '0x7:',
+      '\t/locks/a',
+    ),
+  );
+  expect([...dump.ephemerals]).toEqual([[7n, ['/locks/a']]]);
+  expect([...dump.expiries]).toEqual([[7n, { ms: Date.UTC(2026, 10, 22, 16, 46, 58), zone: 'UTC' }]]);
+  expect([...parseWchc(received('0x7', '\t/app'))]).toEqual([[7n, ['/app']]]);
 });
