@@ -3,8 +3,8 @@
 import { expect, it } from 'vitest';
 import { ALL_THERE, runOwnCheck } from './archive.ts';
 
-it.each(['32d2700', 'cb1d5ac', '0dbebb1', 'b4e6905', '7c90ea3', '5235e52', 'd2817af', 'badecaf'])(
-  'opens the data of %s more than a year after they were written',
+it.each(['32d2700', 'cb1d5ac', '0dbebb1', 'b4e6905', '7c90ea3', '5235e52', 'd2817af', 'badecaf', '2cf05d9'])(
+  'opens the data of %s many months after they were written',
   async (commit) => {
     expect(await runOwnCheck(commit, 'aged')).toMatch(ALL_THERE);
   },

@@ -7,8 +7,11 @@ import { freePorts } from '../harness/free-port.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
-/** An archive's own check sets the clock to soon after its data were written, or to more than a year later. */
+/** An archive's own check sets the clock to soon after its data were written, or to many months later. */
 const PASSES = { fresh: '1', aged: '2' };
+
+/** The most ports in a row that an archive's own check uses. */
+const PORT_COUNT = 50;
 
 /** The last line of an archive's own check if it passed. */
 export const ALL_THERE = /^all there: \d+ checks$/m;
@@ -28,7 +31,7 @@ export function unpack<Facts>(commit: string): { readonly folder: string; readon
 /** Runs an archive's own check, which starts this checkout on copies of the data, and returns what it printed. */
 export async function runOwnCheck(commit: string, age: keyof typeof PASSES = 'fresh'): Promise<string> {
   const { folder } = unpack(commit);
-  const env = { ...process.env, PASS: PASSES[age], PORT: String(await freePorts(21)) };
+  const env = { ...process.env, PASS: PASSES[age], PORT: String(await freePorts(PORT_COUNT)) };
   const printed = await new Promise<string>((resolve) =>
     execFile(process.execPath, [join(folder, 'check.mjs'), ROOT], { env }, (_, out, err) =>
       resolve(err + out),
