@@ -151,6 +151,8 @@ export const jobView = Type.Object(
     isAtMost: Type.Optional(Type.Literal(true)),
     /** Present if the job was interrupted while it waited for approval. */
     wasWaiting: Type.Optional(Type.Literal(true)),
+    /** Present if somebody other than its author canceled the job while it waited for approval. */
+    rejectedBy: Type.Optional(Type.String()),
     /** Number of result items stored so far (at most JOB_ITEMS_MAX), and number of items found in total. */
     items: Type.Integer(),
     itemsFound: Type.Integer(),

@@ -60,6 +60,8 @@ export const en = {
   'state.held': 'needs approval',
   'state.done': 'done',
   'state.cancelled': 'canceled',
+  'state.rejected': 'rejected',
+  'says.rejected': ({ who }) => `${who} rejected this request.`,
   'state.failed': 'failed',
   'state.interrupted': 'interrupted',
   'state.partial': 'partly done',

@@ -96,8 +96,9 @@ export function countOf(job: Pick<JobView, 'counts'> | undefined, name: CountNam
 /** Returns the translation key for a job's state. A finished job that left something undone is "partly done". */
 export function stateKey(
   job: JobView,
-): 'state.held' | 'state.partial' | 'state.planned' | `state.${JobView['state']}` {
+): 'state.held' | 'state.partial' | 'state.planned' | 'state.rejected' | `state.${JobView['state']}` {
   if (isHeld(job)) return 'state.held';
+  if (job.rejectedBy !== undefined) return 'state.rejected';
   if (job.state === 'done' && isPreview(job.kind)) return 'state.planned';
   return job.state === 'done' && isPartial(job) ? 'state.partial' : `state.${job.state}`;
 }

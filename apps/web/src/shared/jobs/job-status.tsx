@@ -75,6 +75,9 @@ function Outcome({ job }: { readonly job: JobView }) {
     <>
       <JobCounts counts={counts} isAtMost={job.isAtMost === true} />
       {job.fault === null || isExplained ? null : <FaultNote fault={job.fault} cause={cause} />}
+      {job.rejectedBy === undefined ? null : (
+        <p className="caution">{t('says.rejected', { who: job.rejectedBy })}</p>
+      )}
       {job.state === 'interrupted' ? (
         <p className="caution">
           {t(job.wasWaiting && wroteNothing(job) ? 'says.unapproved' : 'says.interrupted')}

@@ -60,6 +60,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'state.held': '待批准',
   'state.done': '完成',
   'state.cancelled': '已取消',
+  'state.rejected': '已驳回',
+  'says.rejected': ({ who }) => `${who} 驳回了此请求。`,
   'state.failed': '失败',
   'state.interrupted': '已中断',
   'state.partial': '部分完成',
