@@ -95,6 +95,7 @@ const STATUS = new Map<string, number>([
   ['LIMIT_UNKNOWN', 428],
   ['WRONG_NAME', 428],
   ['EPHEMERALS_INSIDE', 428],
+  ['MOVE_LOSES', 428],
   ['NO_SUCH_SESSION', 404],
   ['NOT_OUR_SESSION', 409],
   ['BAD_UPLOAD', 400],

@@ -60,7 +60,7 @@ export type DeleteTreeBody = Static<typeof deleteTreeBody>;
  *
  * With `target`, it makes the plan of that copy or move, and needs the same rights. It then also counts create, delete,
  * skipped (ephemerals), failed (znodes that cannot be copied) and, if above 0, likelyContainers (as in a `deletePlan`)
- * and quotasLeft (quotas that a move leaves at the old paths).
+ * and quotasLeft (quotas that a move leaves at the old paths; each is an item).
  *
  * A copy from another `ensemble` needs a `target`, and the right `export` there. A move cannot cross ensembles.
  *
@@ -84,6 +84,9 @@ export type CopyPlanBody = Static<typeof copyPlanBody>;
 /**
  * Starts a `copy` or `move` job. Its `counts` are: copied, same (the copy already existed), skipped (ephemerals),
  * failed. A move also counts deleted and gone (deleted by another client meanwhile).
+ *
+ * A move whose plan counts countersLost or quotasLeft requires `guard.acceptLoss`. With `plan`, the request is
+ * otherwise rejected with MOVE_LOSES. Without `plan`, the job fails with that code before its first write.
  */
 export const copyTreeBody = Type.Object(
   {

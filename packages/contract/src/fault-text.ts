@@ -316,6 +316,10 @@ export const FAULT_TEXTS = {
     meaning: 'The subtree contains ephemeral znodes owned by live sessions.',
     next: 'Confirm that you want to delete them too. They cannot be restored.',
   },
+  MOVE_LOSES: {
+    meaning: 'The move would lose a sequence counter or a quota.',
+    next: 'Check its plan to see which ones, and confirm the loss. In scripts, send “guard.acceptLoss”.',
+  },
   SUBTREE_CHANGED: {
     meaning: 'The znodes have changed since the preview. Nothing was written.',
     next: 'Review the changes again before continuing.',

@@ -23,6 +23,8 @@ export const writeGuard = Type.Object(
      * PROTECTED.
      */
     confirm: Type.Optional(znodePath),
+    /** Confirms a move that loses a sequence counter or a quota. Without it, such a move fails with MOVE_LOSES. */
+    acceptLoss: Type.Optional(Type.Boolean()),
     /**
      * Confirms setting an ACL that nobody could change again (LOCKS_EVERYBODY), or that the dashboard could not change
      * again (LOCKS_DASHBOARD), or of which ClickHouse Keeper drops entries (KEEPER_DROPS_ACL). Without this

@@ -47,7 +47,8 @@ type OutcomeCount =
   | 'undoFull'
   | 'counterSteps'
   | 'countersRestored'
-  | 'countersLost';
+  | 'countersLost'
+  | 'quotasLeft';
 
 interface CountsOf {
   readonly aclPlan: PlanCount;

@@ -111,9 +111,10 @@ export type JobPlan = Static<typeof jobPlan>;
  * Jobs that create znodes, and their plans, also have these counts of sequence counters if they are above 0:
  * - countersDue (plans), countersRestored: parents whose counter is raised; counterSteps: by how much in all.
  * - countersLost: parents whose counter is left alone, because it is more than COUNTER_STEPS_MAX too low. Each is an
- *   item whose `detail` is the number that should come next.
+ *   item whose `detail` is the number that should come next. The job is then partly done, except for a move, which
+ *   requires `guard.acceptLoss` instead.
  *
- * A counter that the server refuses to raise counts as failed, and is an item `counterFailed`.
+ * A counter that the job cannot read or raise counts as failed, and is an item `counterFailed`.
  */
 export const jobView = Type.Object(
   {

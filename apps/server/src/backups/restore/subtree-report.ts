@@ -1,5 +1,6 @@
 import { count, plural } from '@vivarium/base';
 import {
+  COUNTER_STEPS_MAX,
   type CountName,
   isTooLargeToUndo,
   type JobItem,
@@ -56,9 +57,19 @@ export function leftOutOf(job: JobView): number {
 }
 
 function leftOutLines(job: JobView): string[] {
-  return entriesOf(LEFT_OUT)
+  const lines = entriesOf(LEFT_OUT)
     .filter(([name]) => leftOutFor(job, name) > 0)
     .map(([name, why]) => `Not restored: ${plural(leftOutFor(job, name), 'znode')}, ${why}.`);
+  const lost = countOf(job, 'countersLost');
+  if (lost > 0)
+    lines.push(
+      `Not restored: ${plural(lost, 'sequence counter')}, more than ${count(COUNTER_STEPS_MAX)} too low. New sequential znodes there will reuse old numbers.`,
+    );
+  return lines;
+}
+
+function lostCounterLine(path: string, wanted: string | null | undefined): string {
+  return `  ${'skip'.padEnd(8)}${path}  (its sequence counter is not raised to ${count(Number(wanted))})`;
 }
 
 function reasonOf(detail: string | null | undefined): string | undefined {
@@ -66,6 +77,7 @@ function reasonOf(detail: string | null | undefined): string | undefined {
 }
 
 function rowLine({ op, path, data, acl, what, detail, warnings }: PlanRow): string {
+  if (what === 'countersLost') return lostCounterLine(path, detail);
   const parts =
     op === 'change' ? [data && 'data', acl && 'ACL'] : op === 'none' ? [what, reasonOf(detail)] : [];
   const notes = [...parts, ...warnings.map((each) => WARNINGS[each])].filter((each) => each !== undefined);
@@ -98,7 +110,11 @@ export function resultLines(job: JobView, items: readonly JobItem[]): string[] {
     ...leftOutLines(job),
     ...items
       .slice(0, ROWS_SHOWN)
-      .map(({ path, what, detail }) => `  ${what}  ${path}  ${reasonOf(detail) ?? ''}`.trimEnd()),
+      .map(({ path, what, detail }) =>
+        what === 'countersLost'
+          ? lostCounterLine(path, detail)
+          : `  ${what}  ${path}  ${reasonOf(detail) ?? ''}`.trimEnd(),
+      ),
     ...(job.fault === null ? [] : [job.fault.meaning]),
   ];
 }

@@ -16,6 +16,7 @@ import { planImport } from '../planners/import-plan.ts';
 import { planReplace } from '../planners/replace-plan.ts';
 import { planRestore } from '../planners/restore-plan.ts';
 import { planUndo } from '../planners/undo-plan.ts';
+import { requireAcceptedLoss } from '../plans/move-losses.ts';
 import type { Planner } from '../plans/plan-draft.ts';
 import { type JobSteps, makePlan, planOfJob } from '../plans/plan-of-job.ts';
 import { exportTree } from '../read-only/export-tree.ts';
@@ -45,9 +46,16 @@ function jobContextOf({ session }: Pick<Job, 'session'>, context: JobContext): J
   return { ...context, ...session };
 }
 
-/** Returns the plan of a job that writes. */
-export function planFor(job: Job, context: JobContext): Promise<JobSteps> {
-  return planOfJob(job, jobContextOf(job, context), PLANNERS[job.spec.kind as WritingJob] as Planner);
+/** Returns the plan of a job that writes. @throws MOVE_LOSES */
+export async function planFor(job: Job, context: JobContext): Promise<JobSteps> {
+  const { spec } = job;
+  const steps = await planOfJob(
+    job,
+    jobContextOf(job, context),
+    PLANNERS[spec.kind as WritingJob] as Planner,
+  );
+  if (spec.kind === 'move') requireAcceptedLoss(steps.plan.summary, spec.body.guard, spec.author.guard);
+  return steps;
 }
 
 /** Returns the implementation of each kind of job. */

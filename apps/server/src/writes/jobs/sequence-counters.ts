@@ -88,12 +88,12 @@ export class SequenceCounters {
 }
 
 /**
- * Returns the original's counter if it has sequential children, or no children: an empty queue looks like any other
- * empty znode. Otherwise returns 0.
+ * Returns the original's counter, or 0 for an existing parent whose original has only non-sequential children. Raising
+ * that counter would trigger the watches of a parent that is in use, and probably never gave out a number.
  */
-function givenOut({ source, children, lowest }: Parent): number {
+function givenOut({ source, isNew, children, lowest }: Parent): number {
   const counter = source?.counter ?? 0;
-  return children === 0 || lowest < counter ? counter : 0;
+  return isNew || children === 0 || lowest < counter ? counter : 0;
 }
 
 function wantedOf(parent: Parent, reached: number): number {

@@ -1,5 +1,5 @@
 import { isMaskedAcl } from '@vivarium/contract';
-import { isWithin, movedPath } from '@vivarium/jute';
+import { movedPath } from '@vivarium/jute';
 import { maskPredicateFor } from '../../auth/access/masks.ts';
 import { apiError } from '../../base/faults.ts';
 import { systemPathOf } from '../jobs/ensemble-handles.ts';
@@ -88,7 +88,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   if (kind !== 'move') return;
   if (report.counted('failed') > 0) return;
   for (const { at } of await job.withRetry(() => context.quotas.around(from)))
-    if (at !== null && tops.some((top) => isWithin(at, top))) report.add('quotasLeft');
+    if (at !== null && source.some(({ path }) => path === at)) draft.leaveOut('quotasLeft', at, null);
   // A child that came and went has advanced the sequence counter beyond that of the copy.
   await planDeletes(planning, checks, [source.reverse()], everythingOf);
   report.add('delete', source.length);

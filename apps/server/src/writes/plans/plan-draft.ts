@@ -2,7 +2,7 @@ import { type JobKind, type PlanCount, UNDO_WARNINGS } from '@vivarium/contract'
 import { limitHeapGrowth } from '../../base/garbage-collection.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import type { ExpectedStat, LeftOut, PlannedStep } from './step.ts';
+import { type ExpectedStat, isLoss, type LeftOut, type PlannedStep } from './step.ts';
 import { type ReplacedContent, UndoSize } from './undo-size.ts';
 
 /** Number of znodes from which the garbage of a job is worth more frequent collections. */
@@ -86,7 +86,7 @@ export class PlanDraft {
 
 /** Whether a step counts towards a job's progress. */
 export function isAboutZnode(step: PlannedStep): boolean {
-  return step.op !== 'counter' && (step.op !== 'none' || step.what !== 'countersLost');
+  return step.op !== 'counter' && !isLoss(step);
 }
 
 /** The counts of a plan that has no preview job. */

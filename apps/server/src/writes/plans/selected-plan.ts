@@ -16,7 +16,8 @@ import { rootsOf } from '../jobs/job-paths.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
 import { type PlanSummary, PlanWriter, StoredPlan } from './plan-file.ts';
-import { type DeleteStep, isCheck, type PlannedStep } from './step.ts';
+import { type CounterStep, type DeleteStep, isCheck, isLoss, type Loss, type PlannedStep } from './step.ts';
+import { TickedCounters } from './ticked-counters.ts';
 
 /** Returns the part of a step's row that decides its tick. */
 export function rowOf({ path: from, target, body }: JobSpec, { op, path }: PlannedStep): TickableRow {
@@ -85,18 +86,27 @@ async function narrow(
   const stays = (step: PlannedStep): boolean =>
     step.op === 'none' || isCheck(step) || tally.see(step, isChecked(rowOf(spec, step)));
   const staying = await stayingParents(plan, (step) => isChecked(rowOf(spec, step)));
+  const counters = new TickedCounters(spec, isChecked);
+  const select = (step: PlannedStep): PlannedStep[] => {
+    if (isLoss(step)) return counters.isLost(step) ? [step] : tally.withoutLoss(step);
+    if (stays(step)) return [step];
+    return step.op === 'counter' ? tally.withAdded(counters.lossOf(step)) : [];
+  };
   let subtree: DeleteStep[] = [];
   for await (const lines of plan.lines()) {
     const groups: PlannedStep[][] = [];
     for (const step of lines.map(plan.parse)) {
-      if (step.op !== 'delete') groups.push([step].filter(stays));
+      counters.see(step);
+      if (step.op !== 'delete') groups.push(select(step));
       else if (subtree.push(step) >= (subtree[0]?.subtree ?? 1)) {
+        groups.push(tally.withAdded(counters.takeShortfalls()));
         groups.push(asSubtree(tally.withUndoWarnings(subtree.filter(stays), staying)));
         subtree = [];
       }
     }
     await store(groups.flat());
   }
+  await store(tally.withAdded(counters.takeShortfalls()));
   return tally.summary();
 }
 
@@ -137,6 +147,21 @@ class Tally {
     if (!isChecked) this.#remove(step);
     else if (step.op === 'delete' && step.owner !== undefined) this.#owners.add(step.owner);
     return isChecked;
+  }
+
+  /** Notes a loss that does not occur, because its znode is unticked. */
+  withoutLoss({ what }: Loss): [] {
+    this.#subtract(what);
+    return [];
+  }
+
+  /** Counts the steps for sequence counters that only the ticks make necessary, and returns them. */
+  withAdded(steps: (CounterStep | Loss)[]): PlannedStep[] {
+    for (const { op } of steps) {
+      const name = op === 'counter' ? 'countersDue' : 'countersLost';
+      this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
+    }
+    return steps;
   }
 
   /** Corrects the warnings of deletes whose ancestors stay: they need not return, but their ACLs hold for the undo. */

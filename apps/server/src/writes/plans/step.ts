@@ -109,8 +109,13 @@ export interface CounterStep extends StepBase {
 /** Something that the plan leaves out. `what` is the name of its count. */
 export interface LeftOut extends StepBase {
   readonly op: 'none';
-  readonly what: 'failed' | 'hidden' | 'skipped' | 'conflict' | 'kept' | 'countersLost';
+  readonly what: 'failed' | 'hidden' | 'skipped' | 'conflict' | 'kept' | 'countersLost' | 'quotasLeft';
   readonly detail: string | null;
+}
+
+/** A sequence counter that the job does not restore, or a quota that a move leaves at its old path. */
+export interface Loss extends LeftOut {
+  readonly what: 'countersLost' | 'quotasLeft';
 }
 
 export type WriteStep = CreateStep | ChangeStep | DeleteStep;
@@ -118,6 +123,10 @@ export type PlannedStep = WriteStep | CounterStep | LeftOut;
 
 export function isAtomic(step: PlannedStep): boolean {
   return step.op === 'change' && step.isAtomic === true;
+}
+
+export function isLoss(step: PlannedStep): step is Loss {
+  return step.op === 'none' && (step.what === 'countersLost' || step.what === 'quotasLeft');
 }
 
 export function isCheck(step: PlannedStep): boolean {

@@ -1,12 +1,13 @@
 import { inParallel } from '@vivarium/base';
 import { fitsRequest } from '@vivarium/client';
 import { counterBoundsOf, type WritingJob } from '@vivarium/contract';
-import { joinPath } from '@vivarium/jute';
+import { joinPath, type Stat } from '@vivarium/jute';
 import { FaultError } from '../../base/faults.ts';
+import { clientTree } from '../../tree/client-tree.ts';
+import type { NodeKind } from '../../tree/node-kind.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import type { LookUp, Shortfall } from '../jobs/sequence-counters.ts';
-import { lookUpIn } from '../plans/current-node.ts';
+import type { Shortfall } from '../jobs/sequence-counters.ts';
 import type { CounterStep } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import { type JobWrite, WRITES_AT_ONCE, writeAll } from './job-writes.ts';
@@ -27,7 +28,8 @@ type Writer = Pick<JobContext, 'writes' | 'client' | 'kindOf' | 'chroot'>;
  * Raises the sequence counters that are too low. No request sets a counter: only the create of a child adds 1 to it
  * (Apache's PrepRequestProcessor, since 3.4). A resumed job continues from the counters that it reads.
  *
- * If the server refuses these writes, the parent counts as failed, so a move keeps its source. No undo lowers a counter.
+ * A parent that is missing, unreadable or not writable counts as failed, so a move keeps its source. No undo lowers a
+ * counter.
  *
  * @returns the parents that have failed
  */
@@ -37,14 +39,20 @@ export async function raiseCounters(
   ledger: UndoLedger,
   planned: readonly CounterStep[],
 ): Promise<string[]> {
-  const lookUp = lookUpIn(job, context);
-  const due = (await inParallel(planned, WRITES_AT_ONCE, (step) => shortfallOf(step, lookUp))).flat();
   const failed: string[] = [];
   const fail = (path: string, detail: string): void => {
     failed.push(path);
     job.add('failed');
     job.item('counterFailed', path, { detail });
   };
+  const tree = clientTree(context.client);
+  const shortfalls = await inParallel(planned, WRITES_AT_ONCE, async (step) => {
+    const stat = await job.withRetry(() => tree.stat(step.path));
+    if (typeof stat !== 'string') return shortfallOf(step, stat, await context.kindOf(step.path, stat));
+    fail(step.path, stat);
+    return [];
+  });
+  const due = shortfalls.flat();
   // A stack, so that the unfinished parent of one round is the first of the next.
   const left = due.reverse().filter(({ path }) => {
     const isAllowed = hasRight(job, context, path);
@@ -78,13 +86,12 @@ export async function raiseCounters(
 }
 
 /** Returns how far a planned counter is behind now; nothing if it has caught up or must stay. */
-async function shortfallOf(
+function shortfallOf(
   { path, wanted, mayBeContainer }: CounterStep,
-  lookUp: LookUp,
-): Promise<LaggingCounter[]> {
-  const current = await lookUp(path);
-  if (current === null || current.made.kind === 'ephemeral') return [];
-  const { made, stat } = current;
+  stat: Stat,
+  made: NodeKind,
+): LaggingCounter[] {
+  if (made.kind === 'ephemeral') return [];
   const reached = counterBoundsOf(stat).least;
   const isContainer = made.isKnown ? made.kind === 'container' : mayBeContainer && reached === 0;
   return reached >= wanted || (isContainer && stat.numChildren === 0) ? [] : [{ path, reached, wanted }];

@@ -12,6 +12,8 @@ export class StepResults {
   readonly #names: ResultNames;
   readonly #onSettled: (step: WriteStep) => void;
   #settled = 0;
+  /** Whether the plan lacks something that was asked for, although no write has failed. */
+  #isIncomplete = false;
   /** The first reason other than a changed znode. */
   #failure: string | null = null;
 
@@ -69,6 +71,8 @@ export class StepResults {
       );
       return;
     }
+    // A move starts only once the user has accepted what it loses.
+    if (what === 'countersLost' && this.#job.spec.kind !== 'move') this.#isIncomplete = true;
     const name = what === 'conflict' ? 'kept' : what;
     this.#job.add(name);
     this.#job.item(name, path, { detail: what === 'conflict' ? what : detail });
@@ -81,9 +85,9 @@ export class StepResults {
    * @throws the reason if it has achieved nothing
    */
   conclude(): void {
-    if (!this.hasProblems) return;
-    if (this.#settled === 0 && this.#job.counted('counterSteps') === 0) throw this.#reason();
-    this.#job.endsPartly();
+    if (this.hasProblems && this.#settled === 0 && this.#job.counted('counterSteps') === 0)
+      throw this.#reason();
+    if (this.hasProblems || this.#isIncomplete) this.#job.endsPartly();
   }
 
   #reason(): FaultError {

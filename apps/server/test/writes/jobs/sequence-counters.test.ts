@@ -139,11 +139,39 @@ describe('sequence counter of a parent', () => {
     expect(await nextNumber('/x')).toBe(20);
   });
 
-  it('is left alone if the children are not sequential, or end in a time', async () => {
-    const plan = await planImport('/plain', 50, ['a', 'backup-1798265604']);
-    const job = await runImport(plan);
-    expect([countOf(plan, 'countersLost'), countOf(job, 'countersLost')]).toEqual([0, 0]);
-    expect((await other.exists('/plain'))?.cversion).toBe(2);
+  it('is kept without sequential children by a copy, a move and the undo of a delete', async () => {
+    await queue('/ids', []);
+    await other.create('/ids/owner');
+    await copy('/ids', '/ids2');
+    await copy('/ids', '/ids3', 'move');
+    expect([await nextNumber('/ids2'), await nextNumber('/ids3')]).toEqual([8, 8]);
+    const plan = await asker.run('/api/bulk/delete-plan', { path: '/ids3' });
+    await undo((await asker.run('/api/bulk/delete', { plan: plan.id, digest: plan.digest })).undo);
+    expect(await nextNumber('/ids3')).toBe(9);
+  });
+
+  it('is raised without sequential children only in a parent that the job creates', async () => {
+    await other.create('/old');
+    for (const root of ['/new', '/old']) {
+      const job = await runImport(await planImport(root, 50, ['a', 'backup-1798265604']));
+      expect([job.state, job.fault]).toEqual(['done', null]);
+    }
+    expect([await nextNumber('/new'), await nextNumber('/old')]).toEqual([50, 2]);
+  });
+
+  it('is kept if a child is unticked', async () => {
+    await queue('/full', [0, 1, 2, 3, 4, 5, 6]);
+    const request = { kind: 'copy', path: '/full', target: '/full2' };
+    const plan = await asker.run('/api/bulk/copy-plan', request);
+    const ticks = { subtrees: [{ path: `/full2/${task(0)}`, isTicked: false }] };
+    await asker.run('/api/bulk/copy', { ...request, plan: plan.id, ticks });
+    expect([(await names('/full2')).length, await nextNumber('/full2')]).toEqual([6, 7]);
+  });
+
+  it('fails the znode if its counter cannot be read', async () => {
+    const job = await runImport(await planImport('/blind', 5, [task(4)], { acl: ['world:anyone:cd'] }));
+    expect(job.fault?.code).toBe('PARTLY_DONE');
+    expect(await asker.items(job.id)).toMatchObject([{ what: 'counterFailed', detail: 'NOAUTH' }]);
   });
 
   it('stays 0 in an empty container, which the server would otherwise delete', async () => {
@@ -163,6 +191,7 @@ describe('sequence counter of a parent', () => {
       const item = { what: 'countersLost', path: '/far', detail: '100002' };
       expect(await asker.items(each.id)).toContainEqual(expect.objectContaining(item));
     }
+    expect([job.fault?.code, await names('/far')]).toEqual(['PARTLY_DONE', [task(100_001)]]);
     expect(await nextNumber('/far')).toBe(1);
     expect(countOf(await planImport('/near', 100_001, [task(100_000)]), 'countersDue')).toBe(1);
   });

@@ -278,7 +278,6 @@ export const en = {
   'copy.askAdmin':
     'To copy to another ensemble, ask an admin to add it to vivarium.yaml and give you a role on it.',
   'copy.compare': 'To update the existing znodes instead, compare them with the source.',
-  'move.quota': 'Quotas do not move with their znodes. Set the quota again at the new path.',
   'delete.unsaved': ({ path, n }) =>
     `${path} ${n === 0 ? 'has' : `and ${n} more have`} unsaved changes. Deleting a znode discards its changes.`,
   'move.unsaved': ({ path, n }) =>

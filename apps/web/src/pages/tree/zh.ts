@@ -261,7 +261,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'copy.add': '要复制到其他集群，请先添加该集群。',
   'copy.askAdmin': '要复制到其他集群，请让管理员把它加入 vivarium.yaml，并授予你该集群的角色。',
   'copy.compare': '如需更新已有节点，请将其与源节点对比。',
-  'move.quota': '配额不会随节点移动，请在新路径上重新设置。',
   'delete.unsaved': ({ path, n }) =>
     `${path} ${n === 0 ? '' : `及另外 ${n} 个节点`}有未保存的修改。删除节点时，它的修改也会一并放弃。`,
   'move.unsaved': ({ path, n }) =>

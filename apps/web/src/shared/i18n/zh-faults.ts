@@ -232,6 +232,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '子树中有临时节点，它们所属的会话仍然存活。',
     next: '请确认将它们一并删除。删除后无法恢复。',
   },
+  MOVE_LOSES: {
+    meaning: '此次移动会丢失顺序计数器或配额。',
+    next: '请在计划中查看具体内容，再确认接受。脚本需传入 guard.acceptLoss。',
+  },
   SUBTREE_CHANGED: {
     meaning: '这些节点在预览之后发生了变化。没有写入任何内容。',
     next: '请重新核对后再继续。',

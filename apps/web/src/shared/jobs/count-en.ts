@@ -56,6 +56,6 @@ export const en = {
   'count.undone': 'undone',
   'count.countersDue': 'sequence counters to restore',
   'count.countersRestored': 'sequence counters restored',
-  'count.countersLost': 'sequence counters too high to restore',
+  'count.countersLost': 'sequence counters not restored',
   'count.counterSteps': 'sequence numbers skipped',
 };

@@ -56,6 +56,6 @@ export const zh = {
   'count.undone': '已撤销',
   'count.countersDue': '个顺序计数器待恢复',
   'count.countersRestored': '个顺序计数器已恢复',
-  'count.countersLost': '个顺序计数器过大，无法恢复',
+  'count.countersLost': '个顺序计数器不予恢复',
   'count.counterSteps': '个序号已跳过',
 };

@@ -67,7 +67,8 @@ function Outcome({ job }: { readonly job: JobView }) {
   const left = isOver ? sumOf(counts, 'failed', 'missed', 'undoFull') : 0;
   const lostCount = sumOf(counts, 'undoLost');
   const isExplained =
-    job.state === 'waiting' || (job.fault?.code === 'PARTLY_DONE' && changed + left + lostCount > 0);
+    job.state === 'waiting' ||
+    (job.fault?.code === 'PARTLY_DONE' && changed + left + lostCount + sumOf(counts, 'countersLost') > 0);
   // The general texts address the reader, who may be the approver.
   const code = job.approvedAtMs === undefined ? undefined : job.fault?.code;
   const cause = code === 'NO_RIGHT' || code === 'LOCKED' ? t(`requester.${code}`, { who: job.who }) : null;

@@ -5,6 +5,7 @@ import { LossNotes } from '../undo/loss-notes.tsx';
 import { useJobTexts } from './en.ts';
 import { JobCounts } from './job-counts.tsx';
 import { countersOf } from './job-labels.ts';
+import { LostQuotas } from './move-losses.tsx';
 import css from './plan.module.css';
 import { isPreview, planCounts, shownCounts, sumOf } from './plan-counts.ts';
 import { PlanList, type PlanRowFilter } from './plan-list.tsx';
@@ -32,6 +33,7 @@ export function PlanView({ job, overwrite = true, ticking, summary }: PlanViewPr
   const counts = planCounts(ticking?.counted ?? job, overwrite);
   const preview = useJob(isPreview(job.kind) ? job.id : (job.plan?.preview ?? null));
   const items = useJobItems(sumOf(counts, 'countersLost') > 0 ? preview : undefined);
+  const quotas = sumOf(counts, 'quotasLeft');
   const isDeleting = DELETING.includes(job.kind);
   return (
     <div className={`column ${css.view}`} data-testid="plan">
@@ -53,6 +55,7 @@ export function PlanView({ job, overwrite = true, ticking, summary }: PlanViewPr
           containers={sumOf(counts, 'likelyContainers')}
         />
       )}
+      {quotas === 0 ? null : <LostQuotas job={job} n={quotas} />}
     </div>
   );
 }

@@ -32,11 +32,11 @@ export const en = {
   'loss.kinds.undo':
     'Undo creates persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), container and TTL znodes keep their type.',
   'loss.counters.plan': ({ n, max }) =>
-    `Sequence numbering will not be restored for ${plural(n, 'parent', 'parents')} because the counter would have to increase by more than ${formatInteger(max)}.`,
+    `Sequence numbering will not be restored for ${plural(n, 'parent', 'parents')}. Vivarium raises a counter by at most ${formatInteger(max)}.`,
   'loss.counters.undo': ({ n, max }) =>
-    `Undo will not restore sequence numbering for ${plural(n, 'parent', 'parents')} because the counter would have to increase by more than ${formatInteger(max)}.`,
+    `Undo will not restore sequence numbering for ${plural(n, 'parent', 'parents')}. Vivarium raises a counter by at most ${formatInteger(max)}.`,
   'loss.counters.result': ({ n, max }) =>
-    `Sequence numbering was not restored for ${plural(n, 'parent', 'parents')} because the counter would have had to increase by more than ${formatInteger(max)}.`,
+    `Sequence numbering was not restored for ${plural(n, 'parent', 'parents')}. Vivarium raises a counter by at most ${formatInteger(max)}.`,
   'loss.counters.effect':
     'New sequential znodes there will reuse old numbers, so they will sort first or fail with NodeExists. Before the application writes there, check that it can tolerate reused numbers.',
   'values.reading': 'Loading values…',

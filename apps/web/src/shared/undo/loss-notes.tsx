@@ -17,7 +17,6 @@ export interface LossNotesProps {
 export function LossNotes({ by, counters, containers = 0 }: LossNotesProps) {
   const t = useUndoTexts();
   const { lost = 0, lostPaths = [] } = counters ?? {};
-  const shown = lostPaths.slice(0, PATHS_SHOWN).map(escapeInvisible);
   return (
     <>
       {containers === 0 ? null : (
@@ -28,12 +27,20 @@ export function LossNotes({ by, counters, containers = 0 }: LossNotesProps) {
       {lost === 0 ? null : (
         <p className="caution">
           {t(`loss.counters.${by}`, { n: lost, max: COUNTER_STEPS_MAX })} {t('loss.counters.effect')}{' '}
-          <span className={`mono ${css.paths}`}>
-            {shown.join(', ')}
-            {shown.length > 0 && lost > shown.length ? ', …' : ''}
-          </span>
+          <LostPaths paths={lostPaths} n={lost} />
         </p>
       )}
     </>
+  );
+}
+
+/** Shows the first few of `n` paths. */
+export function LostPaths({ paths, n }: { readonly paths: readonly string[]; readonly n: number }) {
+  const shown = paths.slice(0, PATHS_SHOWN).map(escapeInvisible);
+  return (
+    <span className={`mono ${css.paths}`}>
+      {shown.join(', ')}
+      {shown.length > 0 && n > shown.length ? ', …' : ''}
+    </span>
   );
 }

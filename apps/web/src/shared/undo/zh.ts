@@ -29,11 +29,11 @@ export const zh: Record<keyof typeof en, Message> = {
   'loss.kinds.undo':
     '撤销会将其恢复为持久节点，变空后 ZooKeeper 不会自动删除。开启 tap（见“设置”）后，容器节点和 TTL 节点的类型会保持不变。',
   'loss.counters.plan': ({ n, max }) =>
-    `${formatInteger(n)} 个父节点的顺序计数器不会恢复，因为需要增加的值超过 ${formatInteger(max)}。`,
+    `${formatInteger(n)} 个父节点的顺序计数器不会恢复。Vivarium 最多只能将计数器调高 ${formatInteger(max)}。`,
   'loss.counters.undo': ({ n, max }) =>
-    `撤销不会恢复 ${formatInteger(n)} 个父节点的顺序计数器，因为需要增加的值超过 ${formatInteger(max)}。`,
+    `撤销不会恢复 ${formatInteger(n)} 个父节点的顺序计数器。Vivarium 最多只能将计数器调高 ${formatInteger(max)}。`,
   'loss.counters.result': ({ n, max }) =>
-    `${formatInteger(n)} 个父节点的顺序计数器未恢复，因为需要增加的值超过 ${formatInteger(max)}。`,
+    `${formatInteger(n)} 个父节点的顺序计数器未恢复。Vivarium 最多只能将计数器调高 ${formatInteger(max)}。`,
   'loss.counters.effect':
     '在其下新建的顺序节点会重复使用旧序号：排在旧节点之前，或因 NodeExists 而失败。请在应用写入前确认它能接受这种情况。',
   'values.reading': '正在读取…',

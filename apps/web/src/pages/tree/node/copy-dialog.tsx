@@ -4,7 +4,8 @@ import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
 import { useNameGuard } from '../../../shared/impact/use-impact.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
-import { hasWrites, isPlainSingle } from '../../../shared/jobs/plan-counts.ts';
+import { LossConsent } from '../../../shared/jobs/move-losses.tsx';
+import { hasWrites, isPlainSingle, sumOf } from '../../../shared/jobs/plan-counts.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { isSelection, type Scope } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
@@ -68,10 +69,16 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   // A move that cannot copy everything would delete nothing, and leave a partial copy.
   const isBlocked = kind === 'move' && countOf(plan, 'failed') > 0;
   const unsaved = useUnsavedWithin(kind === 'move' ? scope : null);
-  const isConfirmed = unsaved.length === 0 && !isBlocked && impact.isReady;
+  const losses = kind === 'move' && !isBlocked ? sumOf(plan?.counts ?? [], 'countersLost', 'quotasLeft') : 0;
+  // A confirmation holds only for the plan and the losses that were shown.
+  const lossKey = `${plan?.id} ${losses}`;
+  const [acceptedKey, setAcceptedKey] = useState<string | null>(null);
+  const acceptLoss = acceptedKey === lossKey;
+  const isConfirmed = unsaved.length === 0 && !isBlocked && impact.isReady && (losses === 0 || acceptLoss);
   const send = (): void => {
     if (isElsewhere && isValid) open();
-    else if (isConfirmed && hasWrites(plan)) copying.start(request);
+    else if (isConfirmed && hasWrites(plan))
+      copying.start(acceptLoss ? { ...request, guard: { acceptLoss } } : request);
   };
   const early = useEarlyEnter(preview, send);
   const type = (text: string): void => {
@@ -139,7 +146,9 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
       ) : null}
       {isTaken && kind === 'copy' ? <CompareInstead path={target} other={path} {...source} /> : null}
       {isBlocked ? <p className="caution">{t('move.blocked')}</p> : null}
-      {countOf(plan, 'quotasLeft') > 0 ? <p className="caution">{t('move.quota')}</p> : null}
+      {losses === 0 ? null : (
+        <LossConsent isGiven={acceptLoss} onChange={(isGiven) => setAcceptedKey(isGiven ? lossKey : null)} />
+      )}
       <ImpactField guard={impact} />
     </PlanDialog>
   );

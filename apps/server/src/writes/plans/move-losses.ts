@@ -1,0 +1,15 @@
+import type { JobView, WriteGuard } from '@vivarium/contract';
+import { apiError } from '../../base/faults.ts';
+import { countOf } from '../jobs/job-counts.ts';
+
+/**
+ * Refuses a move whose plan loses a sequence counter or a quota, unless one of its requests accepts that.
+ * @throws MOVE_LOSES
+ */
+export function requireAcceptedLoss(
+  plan: Pick<JobView, 'counts'>,
+  ...guards: (WriteGuard | undefined)[]
+): void {
+  if (guards.some((guard) => guard?.acceptLoss === true)) return;
+  if (countOf(plan, 'countersLost') + countOf(plan, 'quotasLeft') > 0) throw apiError('MOVE_LOSES');
+}
