@@ -27,7 +27,7 @@ export { i32At, lastNonZero, RECORD_HEAD_BYTES, UNSYNCED_LIMIT_BYTES } from './l
 export { type PurgePlan, planPurge, SNAPSHOTS_RETAINED_MIN } from './log/purge.ts';
 export { isSuccessor, logsAfter, planRecovery, type RecoveryPlan } from './log/recovery.ts';
 export { REPLACEMENT_NAME, type Replacement, replacementText, unfinishedCut } from './log/replacement.ts';
-export { Replay } from './log/replay.ts';
+export { Replay, type SyncedPart } from './log/replay.ts';
 export { Cut, isRebuilt, planSettlement, planTruncation, type Rebuilt } from './log/settlement.ts';
 export { SnappyUnpacker } from './log/snappy.ts';
 export { SnapshotError, type SnapshotErrorCode } from './log/snapshot-error.ts';

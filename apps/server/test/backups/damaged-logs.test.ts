@@ -176,7 +176,6 @@ async function expectNothingDestroyed(files: Files, damage: Damage, prng: Prng):
   expect(findings.map(({ rule }) => rule)).toEqual(length === 0 ? [] : ['set-aside']);
   if (length === 0) return;
   expect(said).toMatch(new RegExp(`^set aside ${length} complete transaction`, 'm'));
-  expect(said).toMatch(new RegExp(`^Fault: the start set aside ${length} complete transaction`, 'm'));
   expect((await repair(folder, {})).match(/^0x\w+ {2}/gm)).toHaveLength(length);
   await expectSalvaged(folder, readable);
 }
@@ -194,9 +193,9 @@ describe('complete records behind a zeroed sector', () => {
     return folderWith({ ...files, 'log.1': Buffer.from(files['log.1'] ?? '').fill(0, 4096, 4608) });
   }
 
-  it('prevent the start if the server had stopped in order', async () => {
-    const { refusal } = await started(folderOf('a stopped Vivarium'));
-    expect(refusal).toMatch(/\d+ complete records follow; .* had synced its log and stopped in order/);
+  it.each(['a stopped Vivarium', 'a killed Vivarium'])('prevent the start on a log of %s', async (writer) => {
+    const { refusal } = await started(folderOf(writer));
+    expect(refusal).toMatch(/\d+ complete records follow; .* had already synced it\. .*"vivarium repair /);
   });
 
   it('can be salvaged after the server has given their zxids to other writes', async () => {

@@ -26,11 +26,24 @@ interface Damage {
   readonly offset: number;
   /** Number of complete records behind it that were not applied. */
   readonly records: number;
+  /** True if the server has noted that the damaged record was synced. */
+  readonly wasSynced: boolean;
+}
+
+/** The start of a log that its server has noted as durable. */
+export interface SyncedPart {
+  /** Its last transaction. */
+  readonly zxid: Zxid;
+  /** Its size; 0 if it is unknown. */
+  readonly bytes: number;
+  /** False if the file may be a copy, which can have been made while that part was still being written. */
+  readonly isOriginal: boolean;
 }
 
 function durableDamage({ file, offset, records }: Damage, proof: string): LogError {
-  const follow = records === 1 ? '1 complete record follows' : `${records} complete records follow`;
-  const message = `a record is corrupt, and ${follow}; they are older than the last write, because ${proof}`;
+  const follow =
+    records > 1 ? `${records} complete records follow` : `${records || 'no'} complete record follows`;
+  const message = `a record is corrupt, and ${follow}; it is not an interrupted write, because ${proof}`;
   return new LogError('corrupt', file, offset, message);
 }
 
@@ -55,7 +68,7 @@ export class Replay {
   /** True if there is no snapshot to start from. The logs must then begin with the very first transaction. */
   private readonly isFromLogsAlone: boolean;
   private lastFile = '';
-  /** Damage with complete records behind it, if no transaction has been applied since. */
+  /** Damage that has cost complete or synced records, if no transaction has been applied since. */
   private damage: Damage | null = null;
 
   /**
@@ -83,7 +96,7 @@ export class Replay {
     }
     if (this.isUnnumberedError(bytes, zxid)) return;
     // A log that goes on with the very next zxid was begun by a server that had dropped the same records at its start.
-    if (this.damage !== null && zxid !== this.last + 1)
+    if (this.damage !== null && this.damage.records > 0 && zxid !== this.last + 1)
       throw durableDamage(this.damage, 'a later log exists');
     this.damage = null;
     if (!isSuccessor(this.last, zxid)) {
@@ -102,22 +115,23 @@ export class Replay {
   }
 
   /**
-   * Call at the end of each log. What looks like an interrupted write there is refused if the complete records behind
-   * it prove to be older than the last group commit: by `accept` if a later log has transactions, and by `finish`.
+   * Call at the end of each log. What looks like an interrupted write there is refused if it proves to be older than
+   * the last group commit: by `accept` if a later log has transactions, and by `finish` if it lies in `synced`.
    */
-  endLog(file: string, end: LogFileEnd): void {
+  endLog(file: string, end: LogFileEnd, synced: SyncedPart | null = null): void {
+    if (end.lostWrite === null) return;
     const records = countStranded(end, this.last);
-    if (records > 0) this.damage = { file, offset: end.validBytes, records };
+    const lacksSynced = synced !== null && this.last < synced.zxid;
+    // A log that was copied while it grew, or that someone has truncated, also ends inside a record.
+    const isEndLost = lacksSynced && synced.isOriginal && end.sizeBytes >= synced.bytes;
+    if (records === 0 && !isEndLost) return;
+    const wasSynced = lacksSynced || end.validBytes < (synced?.bytes ?? 0);
+    this.damage = { file, offset: end.validBytes, records, wasSynced };
   }
 
-  /**
-   * Call after the last log.
-   *
-   * @param stoppedAt the last durable zxid when the server was stopped; null if it did not stop in order
-   */
-  finish(stoppedAt: Zxid | null): void {
-    if (this.damage !== null && stoppedAt !== null && this.last < stoppedAt)
-      throw durableDamage(this.damage, 'the server had synced its log and stopped in order');
+  /** Call after the last log. */
+  finish(): void {
+    if (this.damage?.wasSynced) throw durableDamage(this.damage, 'the server had already synced it');
   }
 
   /**

@@ -1,6 +1,6 @@
 import { ByteWriter, makeZxid, OpCode, type SessionId, txnHeader, type Zxid } from '@vivarium/jute';
 import { describe, expect, test } from 'vitest';
-import { Replay } from '../../src/log/replay.ts';
+import { Replay, type SyncedPart } from '../../src/log/replay.ts';
 import { OPEN_ACL } from '../../src/tree/acl.ts';
 import { DataTree } from '../../src/tree/data-tree.ts';
 import { type TxnBody, writeTxn } from '../../src/tree/txn.ts';
@@ -136,10 +136,16 @@ describe('log replay', () => {
 });
 
 describe('complete records behind what looks like an interrupted write', () => {
-  function afterDamage(stranded: readonly number[]): Replay {
+  const SYNCED: SyncedPart = { zxid: makeZxid(1, 9), bytes: 900, isOriginal: true };
+
+  function afterDamage(stranded: readonly number[], synced: SyncedPart | null = null): Replay {
     const { replay } = replayOf(makeZxid(1, 4));
     const end = { records: 4, validBytes: 400, sizeBytes: 4096, lostWrite: 'a sector was not written' };
-    replay.endLog('log.100000001', { ...end, stranded: stranded.map((counter) => makeZxid(1, counter)) });
+    replay.endLog(
+      'log.100000001',
+      { ...end, stranded: stranded.map((counter) => makeZxid(1, counter)) },
+      synced,
+    );
     return replay;
   }
 
@@ -150,15 +156,21 @@ describe('complete records behind what looks like an interrupted write', () => {
   });
 
   test('LO13 are passed over if the snapshot has them, or if a later log goes on in their place', () => {
-    const [covered, replaced] = [afterDamage([3, 4]), afterDamage([8, 9])];
+    const [covered, replaced] = [afterDamage([3, 4]), afterDamage([8, 9], SYNCED)];
     covered.accept(entry(makeZxid(2, 1), create('/a')), 'log.200000001', 16);
     replaced.accept(entry(makeZxid(1, 5), create('/a')), 'log.100000005', 16);
-    replaced.finish(makeZxid(1, 9));
+    replaced.finish();
     expect([covered.replayed, replaced.replayed]).toEqual([1, 1]);
   });
 
-  test('LO13 are refused in the last log only after a stop in order', () => {
-    expect(() => afterDamage([8, 9]).finish(null)).not.toThrow();
-    expect(() => afterDamage([8, 9]).finish(makeZxid(1, 9))).toThrow(/stopped in order$/);
+  test('LO13 are refused in the last log only if the damaged record had been synced', () => {
+    expect(() => afterDamage([8, 9]).finish()).not.toThrow();
+    expect(() => afterDamage([8, 9], { ...SYNCED, zxid: makeZxid(1, 4), bytes: 400 }).finish()).not.toThrow();
+    expect(() => afterDamage([8, 9], SYNCED).finish()).toThrow(/had already synced it$/);
+  });
+
+  test('LO13 are refused if the snapshot has the synced record that is damaged, but not them', () => {
+    const synced = { ...SYNCED, zxid: makeZxid(1, 4), bytes: 500 };
+    expect(() => afterDamage([8, 9], synced).finish()).toThrow(/had already synced it$/);
   });
 });

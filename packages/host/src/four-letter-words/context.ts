@@ -2,7 +2,6 @@ import type { QuorumView, Reason } from '@vivarium/engine';
 import type { ZooConfig } from '../config/zoo-config.ts';
 import type { Metric } from '../metrics/metric.ts';
 import type { MemberPort } from '../server/member-port.ts';
-import type { SavedTail } from '../storage/log-tails.ts';
 
 /** Server state needed to answer four-letter commands. */
 export interface WordContext {
@@ -19,8 +18,6 @@ export interface WordContext {
   readonly metrics: () => readonly Metric[];
   /** Returns the reason if the member stopped serving because its disk is full; otherwise null. */
   readonly diskFull: () => Reason | null;
-  /** The tails that the start has cut off the logs. */
-  readonly tails: readonly SavedTail[];
   readonly now: () => { readonly monotonicMs: number; readonly wallMs: number };
 }
 

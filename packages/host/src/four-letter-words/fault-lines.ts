@@ -1,6 +1,5 @@
 import { because, englishReason, faultSentence, type Reason } from '@vivarium/engine';
 import { printable } from '../server/logger.ts';
-import { tailSentence } from '../storage/log-tails.ts';
 import type { WordContext } from './context.ts';
 
 /**
@@ -10,16 +9,12 @@ import type { WordContext } from './context.ts';
  */
 export function faultLines(context: WordContext): string {
   const diskFull = context.diskFull();
-  const quorum = context.quorum();
-  const faults = quorum?.faults ?? [];
-  // A member of an ensemble usually gets them back from its leader, and the line would then be stale.
-  const tails = quorum === null ? context.tails.filter(({ records }) => records > 0) : [];
+  const faults = context.quorum()?.faults ?? [];
   return [
     diskFull === null ? '' : dataLine({ kind: 'diskFull', ...because(diskFull) }),
     ...faults.map(dataLine),
     diskLine(diskFull),
     ...faults.map((fault) => sentenceLine(faultSentence(fault))),
-    ...tails.map((tail) => sentenceLine(`the start ${tailSentence(tail)}`)),
   ].join('');
 }
 

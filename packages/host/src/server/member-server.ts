@@ -117,7 +117,6 @@ export abstract class MemberServer {
       directorySizes: () => directorySizes(config),
       metrics: () => this.metrics(),
       diskFull: () => this.diskFull,
-      tails: parts.storage.tails,
       now,
     };
     this.words = new FourLetterWords(context);

@@ -21,6 +21,7 @@ import { readHistory } from './read-history.ts';
 import type { Recovered } from './recover-directory.ts';
 import { SnapshotStore } from './snapshot-store.ts';
 import { diskReason, isDiskFull } from './storage-error.ts';
+import type { SyncedPosition } from './synced-note.ts';
 import { type Rebuild, truncateDirectory } from './truncate-directory.ts';
 
 type Failure = Extract<MemberReport, { readonly type: 'diskFailed' | 'snapshotFailed' }>;
@@ -47,6 +48,8 @@ export interface LogStoreOptions extends LogFileOptions {
   readonly report: (report: DiskResult) => void;
   /** Called after each group commit with its duration in ms and its size. */
   readonly synced?: ((elapsedMs: number, bytes: number) => void) | undefined;
+  /** Called after each group commit that has synced the log up to the end of a record. */
+  readonly advanced?: (position: SyncedPosition) => void;
 }
 
 type StoreConfiguration = Extract<DiskOrder, { type: 'storeConfiguration' }>;
@@ -114,9 +117,9 @@ export class LogStore {
     this.next = this.prepareNext();
   }
 
-  /** Last durable zxid; null if a failure or `forceSync=no` leaves that unknown. */
-  get syncedZxid(): Zxid | null {
-    return this.hasFailed || !this.options.forceSync ? null : this.durable;
+  /** False once a disk operation has failed. */
+  get isSound(): boolean {
+    return !this.hasFailed;
   }
 
   /** Queues disk operations. The caller may reuse the buffers of records and chunks as soon as this returns. */
@@ -285,6 +288,8 @@ export class LogStore {
       this.options.synced?.(performance.now() - startMs, group.bytes.length);
       if (this.spares.length < SPARES_MAX && isWorthKeeping(group.bytes))
         this.spares.push(group.bytes.reset());
+      if (group.lastZxid !== null && this.options.forceSync)
+        this.options.advanced?.({ zxid: group.lastZxid, file: this.currentPath, bytes: file.sizeBytes });
       // Start the next write before reporting `flushed`, so that the disk works while the member handles the report.
       if (group.lastZxid !== null) this.durable = group.lastZxid;
       this.pump();

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
-import type { Epochs } from '@vivarium/engine';
-import { ZERO_ZXID, type Zxid } from '@vivarium/jute';
-import { nullIfSystemError } from '@vivarium/platform';
+import path from 'node:path';
+import { type Epochs, planSettlement } from '@vivarium/engine';
+import type { Zxid } from '@vivarium/jute';
 import { openDataDirectory } from './data-directory.ts';
 import { settleEpochs } from './epoch-files.ts';
 import { type DiskResult, LogStore, type LogStoreOptions } from './log-store.ts';
@@ -9,7 +9,7 @@ import type { SavedTail } from './log-tails.ts';
 import { heldZxid, type Recovered, recoverDirectory } from './recover-directory.ts';
 import { setReplacedAside } from './restored-tree.ts';
 import { settleDirectory } from './settle-directory.ts';
-import { noteStop } from './stop-note.ts';
+import { SyncedNoteWriter, type SyncedPosition } from './synced-note.ts';
 
 /** The storage settings of zoo.cfg. */
 export interface StorageOptions {
@@ -66,9 +66,13 @@ export async function openStorage(options: StorageOptions): Promise<Storage> {
     const held = heldZxid(recovered);
     const epochs = options.hasEpochs === true ? await settleEpochs(directory.snapshotDirectory, held) : null;
     const tails = await settleDirectory(directory, recovered);
+    // An ensemble member gets lost records back from its leader, so it need not refuse to start after a crash.
+    const note = new SyncedNoteWriter(directory.snapshotDirectory, epochs === null);
+    await note.begin(settledEnd(directory.logDirectory, recovered));
     const recover = async (): Promise<Recovered> => {
       const found = await read();
       await settleDirectory(directory, found);
+      await note.begin(settledEnd(directory.logDirectory, found));
       return found;
     };
     const store = new LogStore({
@@ -84,12 +88,11 @@ export async function openStorage(options: StorageOptions): Promise<Storage> {
       report: options.report,
       storeConfiguration: options.storeConfiguration,
       synced: options.synced,
+      advanced: (position) => note.advance(position),
     });
     const close = async (): Promise<void> => {
       await store.close();
-      const synced = store.syncedZxid ?? ZERO_ZXID;
-      // The next start works without the note, so a full disk must not fail the stop.
-      if (synced > ZERO_ZXID) await noteStop(directory.snapshotDirectory, synced).catch(nullIfSystemError);
+      await note.close(store.isSound);
       await directory.release();
     };
     return { recovered, tails, epochs, store, close };
@@ -97,4 +100,10 @@ export async function openStorage(options: StorageOptions): Promise<Storage> {
     await directory.release();
     throw error;
   }
+}
+
+/** Returns the end of the newest log, which `settleDirectory` has synced; null if no log has records. */
+function settledEnd(logDirectory: string, { logs, lastZxid }: Recovered): SyncedPosition | null {
+  const { last } = planSettlement(logs);
+  return last && { zxid: lastZxid, file: path.join(logDirectory, last.name), bytes: last.validBytes };
 }

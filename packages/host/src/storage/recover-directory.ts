@@ -16,7 +16,7 @@ import type { StorageFolders } from './data-directory.ts';
 import { readChunks } from './read-file.ts';
 import { readSnapshot } from './read-snapshot.ts';
 import { readUnfinishedCut } from './replacement-note.ts';
-import { readStop } from './stop-note.ts';
+import { readSyncedNote, type SyncedNote, syncedPartOf } from './synced-note.ts';
 
 export interface RecoverOptions {
   /**
@@ -83,6 +83,8 @@ export async function recoverDirectory(folders: StorageFolders, options: Recover
   const cutAt = await readUnfinishedCut(folders);
   const all = Number.MAX_SAFE_INTEGER as Zxid;
   const until = Math.min(options.until ?? all, cutAt ?? all) as Zxid;
+  // Read the note first: if the server is running, the logs then reach at least as far.
+  const synced = await readSyncedNote(folders.snapshotDirectory);
   const plan = planRecovery(await readdir(folders.snapshotDirectory), await readdir(folders.logDirectory));
   const snapshots = plan.snapshots.filter(({ zxid }) => zxid <= until);
   const start = await readNewest(folders.snapshotDirectory, snapshots, options.hashSeed ?? 0);
@@ -106,11 +108,10 @@ export async function recoverDirectory(folders: StorageFolders, options: Recover
   for (const { name } of logsAfter(plan.logs, from)) {
     const file = path.join(folders.logDirectory, name);
     const end = await replayLog(accept, file, options);
-    if (beyond === null) replay.endLog(file, end);
+    if (beyond === null) replay.endLog(file, end, await syncedPartOf(file, synced));
     logs.push({ name, ...end });
   }
-  const stoppedAt = await readStop(folders.snapshotDirectory);
-  replay.finish(stoppedAt);
+  replay.finish();
   for (const each of unread) {
     if (!replay.missed.has(each.file.zxid)) continue;
     const file = path.join(folders.snapshotDirectory, each.file.name);
@@ -126,7 +127,7 @@ export async function recoverDirectory(folders: StorageFolders, options: Recover
     snapshot: start.file?.name ?? null,
     cutAt,
     logs,
-    notes: [...notesOn(unread, logs), ...(until === all ? noteOnLoss(stoppedAt, replay.lastZxid) : [])],
+    notes: [...notesOn(unread, logs), ...(until === all ? noteOnLoss(synced, replay.lastZxid) : [])],
   };
 }
 
@@ -179,10 +180,10 @@ function notesOn(unread: readonly SkippedSnapshot[], logs: readonly RecoveredLog
   return notes;
 }
 
-function noteOnLoss(stoppedAt: Zxid | null, reached: Zxid): string[] {
-  if (stoppedAt === null || stoppedAt <= reached) return [];
+function noteOnLoss(synced: SyncedNote | null, reached: Zxid): string[] {
+  if (synced === null || synced.zxid <= reached) return [];
   return [
-    `the server had stopped at zxid ${hex64(stoppedAt)}, but its files reach only ${hex64(reached)}: ` +
+    `the server had synced zxid ${hex64(synced.zxid)}, but its files reach only ${hex64(reached)}: ` +
       'unless you restored older files, transactions that may have been acknowledged are lost',
   ];
 }

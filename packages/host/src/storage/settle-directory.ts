@@ -12,8 +12,8 @@ import { isOurTemporary, type StorageFolders } from './data-directory.ts';
 import { type SavedTail, saveTail } from './log-tails.ts';
 import type { Recovered } from './recover-directory.ts';
 import { forgetReplacement } from './replacement-note.ts';
-import { forgetStop } from './stop-note.ts';
 import { DiskError } from './storage-error.ts';
+import { forgetSyncedNote } from './synced-note.ts';
 import { truncateDirectory } from './truncate-directory.ts';
 import { writeTree } from './write-tree.ts';
 
@@ -31,7 +31,7 @@ export async function settleDirectory(folders: StorageFolders, recovered: Recove
   const { snapshotDirectory, logDirectory } = folders;
   const { cutAt } = recovered;
   try {
-    await forgetStop(snapshotDirectory);
+    await forgetSyncedNote(snapshotDirectory);
     // Delete the `Replacement` marker file before the temporary files. The marker announces that a snapshot from the
     // leader replaces the local history. A leftover temporary snapshot is the only proof that the replacement did not
     // take place. If only the marker remained, the next start could wrongly truncate the log.

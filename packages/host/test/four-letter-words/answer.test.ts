@@ -202,7 +202,6 @@ function words(state: State = {}): { words: FourLetterWords; resets: string[] } 
     directorySizes: () => ({ data: 67_109_337, log: 67_109_337 }),
     metrics: () => [...collectMetrics(view, host), ...quorumMetrics(quorum, 3183)],
     diskFull: () => null,
-    tails: [],
     now: () => ({ monotonicMs, wallMs }),
   };
   return { words: new FourLetterWords(context), resets };

@@ -210,7 +210,7 @@ describe('a standalone server', () => {
     await expect(RawClient.dial(server.clientPort!)).rejects.toMatchObject({ code: 'ECONNREFUSED' });
     expect(
       readdirSync(join(folder, 'data', 'version-2')).filter((name) => name.startsWith('vivarium')),
-    ).toEqual(['vivarium-stopped']);
+    ).toEqual(['vivarium-synced']);
   });
 });
 

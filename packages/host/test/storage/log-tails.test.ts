@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { storageFolders } from '../../src/storage/data-directory.ts';
 import { printLog } from '../../src/storage/print-files.ts';
 import { purgeDirectory } from '../../src/storage/purge-directory.ts';
-import { STOP_NOTE_NAME } from '../../src/storage/stop-note.ts';
+import { SYNCED_NOTE_NAME } from '../../src/storage/synced-note.ts';
 import { crashPoints } from './crash-points.ts';
 import { folderOf, Session, temporaryDirectory } from './storage-fixture.ts';
 
@@ -22,7 +22,7 @@ async function cutPower(directory: string, damage: Damage): Promise<number> {
   const log = path.join(folderOf(directory), `log.${(session.zxid + 1).toString(16)}`);
   await session.append(RECORDS).execute().flushed();
   await session.storage.close();
-  fs.rmSync(path.join(folderOf(directory), STOP_NOTE_NAME));
+  fs.rmSync(path.join(folderOf(directory), SYNCED_NOTE_NAME));
   fs.writeFileSync(log, damage(fs.readFileSync(log)));
   return session.zxid;
 }
@@ -60,7 +60,7 @@ describe('the tail of a log', () => {
     const { storage } = await Session.open(directory);
     await storage.close();
     expect(storage.recovered.notes.at(-1)).toMatch(
-      /^the server had stopped at zxid 0x1e, but its files reach only 0x1:/,
+      /^the server had synced zxid 0x1e, but its files reach only 0x1:/,
     );
   });
 

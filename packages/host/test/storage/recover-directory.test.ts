@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { storageFolders } from '../../src/storage/data-directory.ts';
 import { openStorage } from '../../src/storage/open-storage.ts';
 import { purgeDirectory } from '../../src/storage/purge-directory.ts';
-import { STOP_NOTE_NAME } from '../../src/storage/stop-note.ts';
+import { SYNCED_NOTE_NAME } from '../../src/storage/synced-note.ts';
 import {
   contentOf,
   dataFiles,
@@ -73,7 +73,7 @@ describe('recovery after interrupted writes', () => {
     const directory = await directoryWith(40);
     const bytes = fs.readFileSync(file(directory, 'log.1'));
     fs.writeFileSync(file(directory, 'log.1'), bytes.fill(0, 2048, 2560));
-    fs.rmSync(file(directory, STOP_NOTE_NAME));
+    fs.rmSync(file(directory, SYNCED_NOTE_NAME));
     const session = await Session.open(directory);
     const whole = Math.floor((2048 - 16) / (entryOf(1).length + 13));
     expect(session.zxid).toBe(whole);
@@ -98,7 +98,7 @@ describe('recovery after interrupted writes', () => {
     for (const name of ['vivarium-next-log', 'vivarium-new-snapshot.9'])
       fs.writeFileSync(file(directory, name), 'x');
     await reopened(directory);
-    expect(fs.readdirSync(folderOf(directory)).sort()).toEqual(['log.1', 'snapshot.0', STOP_NOTE_NAME]);
+    expect(fs.readdirSync(folderOf(directory)).sort()).toEqual(['log.1', 'snapshot.0', SYNCED_NOTE_NAME]);
   });
 
   test('finds everything that was reported durable in a copy taken at any moment', async () => {
