@@ -102,6 +102,8 @@ function adminKeys(port: number): Record<string, string> {
     'admin.serverAddress': '127.0.0.1',
     'admin.serverPort': String(port),
     'admin.rateLimiterIntervalInMS': '0',
+    'admin.snapshot.enabled': 'true',
+    'admin.restore.enabled': 'true',
   };
 }
 

@@ -145,6 +145,8 @@ async function tryAdminServer(): Promise<void> {
     'admin.enableServer': 'true',
     'admin.serverAddress': '127.0.0.1',
     'admin.serverPort': String(adminPort),
+    'admin.snapshot.enabled': 'true',
+    'admin.restore.enabled': 'true',
   });
   const here = {
     ':8080/': `:${adminPort}/`,

@@ -18,7 +18,7 @@ export async function typeTutorial(prefix: string): Promise<void> {
   const replaced: Record<string, string> = {
     $HOME: home,
     '$((2180 + id))': `$(echo ${ports.join()} | cut -d, -f$id)`,
-    'admin.enableServer': 'clientPortAddress=127.0.0.1 admin.enableServer',
+    'server.1=': 'clientPortAddress=127.0.0.1 server.1=',
   };
   for (const id of [1, 2, 3]) replaced[`288${id}:388${id}`] = `${await freePort()}:${await freePort()}`;
 

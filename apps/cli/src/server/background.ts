@@ -33,7 +33,7 @@ export async function startInBackground(paths: ServerPaths): Promise<number> {
     process.stdout.write(`already running as process ${running}.\n`);
     return 1;
   }
-  mkdirSync(dirname(paths.outputFile), { recursive: true });
+  mkdirSync(dirname(paths.outputFile), { recursive: true, mode: 0o700 });
   const output = openSync(paths.outputFile, 'w');
   const child = spawn(process.execPath, [launcher, 'server', 'start-foreground', paths.config], {
     detached: true,

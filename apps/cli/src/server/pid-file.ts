@@ -14,7 +14,7 @@ export function runningProcess(pidFile: string): number | null {
 }
 
 export function writePidFile(pidFile: string, pid: number): void {
-  mkdirSync(dirname(pidFile), { recursive: true });
+  mkdirSync(dirname(pidFile), { recursive: true, mode: 0o700 });
   writeFileSync(pidFile, String(pid));
 }
 

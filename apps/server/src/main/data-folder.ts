@@ -1,6 +1,7 @@
 import type { CloseStack } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
 import { hasCode, makePrivateFolder } from '@vivarium/platform';
+import { ignoreInGit } from '../storage/files/git-ignore.ts';
 import { refuseNewer } from '../storage/files/refuse-newer.ts';
 import { FolderLock } from '../storage/state/folder-lock.ts';
 
@@ -20,6 +21,11 @@ export async function openDataFolder(
   const lock = await FolderLock.acquire(dataDir).catch(explainFullDisk(dataDir));
   stack.defer(() => lock.release());
   await refuseNewer(dataDir);
+  await ignoreInGit(dataDir).catch((error: Error) =>
+    print(
+      `Warning: cannot update .gitignore in ${dataDir}, so Git may pick up the passwords in that directory: ${error.message}`,
+    ),
+  );
   return lock;
 }
 

@@ -17,8 +17,9 @@ export const en = {
   tapAlone: 'The tap cannot follow a single-member ensemble. Use another source or add members.',
   adminOff: 'The AdminServer is not used because its port is set to 0.',
   adminEmbedded: 'The AdminServer is not used for an embedded ensemble.',
-  adminNeeds: 'Requires the ZooKeeper 3.9 AdminServer and all permissions on /.',
-  adminSilent: (port: number) => `No AdminServer is responding on port ${port} on these servers.`,
+  adminNeeds: 'Requires an AdminServer with the snapshot command enabled, and all permissions on /.',
+  adminSilent: (port: number) =>
+    `No AdminServer is responding on port ${port} on these servers. Check that admin.enableServer is true.`,
   adminRefused: (at: string, status: number): string =>
     `The AdminServer at ${at} ${
       {
@@ -26,7 +27,7 @@ export const en = {
         403: 'requires all permissions on /',
         404: 'does not have the snapshot command, which requires ZooKeeper 3.9',
         429: 'allows only one snapshot per admin.rateLimiterIntervalInMS',
-        503: 'has snapshots disabled (admin.snapshot.enabled)',
+        503: 'returns snapshots only if admin.snapshot.enabled is true',
       }[status] ?? 'did not return a snapshot'
     } (HTTP ${status}).`,
   adminBroke: (at: string, cause: string) => `The snapshot from the AdminServer at ${at} failed: ${cause}.`,

@@ -13,8 +13,9 @@ export const zh: typeof en = {
   tapAlone: 'tap 无法跟随只有一个成员的集群。请改用其他来源，或增加成员。',
   adminOff: 'AdminServer 端口设为 0，因此不使用它。',
   adminEmbedded: '内嵌集群不使用 AdminServer。',
-  adminNeeds: '需要 ZooKeeper 3.9 的 AdminServer，以及 / 上的全部权限。',
-  adminSilent: (port) => `这些服务器的 AdminServer 在端口 ${port} 上没有响应。`,
+  adminNeeds: '需要已启用 snapshot 命令的 AdminServer，以及 / 上的全部权限。',
+  adminSilent: (port) =>
+    `这些服务器的 AdminServer 在端口 ${port} 上没有响应。请确认 admin.enableServer 为 true。`,
   adminRefused: (at, status) =>
     `${at} 上的 AdminServer ${
       {
@@ -22,7 +23,7 @@ export const zh: typeof en = {
         403: '要求拥有 / 上的全部权限',
         404: '没有 snapshot 命令，该命令需要 ZooKeeper 3.9',
         429: '在 admin.rateLimiterIntervalInMS 内只允许一次快照',
-        503: '已关闭快照功能（admin.snapshot.enabled）',
+        503: '只有在 admin.snapshot.enabled 为 true 时才提供快照',
       }[status] ?? '没有返回快照'
     }（HTTP ${status}）。`,
   adminBroke: (at, cause) => `从 ${at} 上的 AdminServer 获取快照失败：${cause}。`,

@@ -119,11 +119,14 @@ function replyToken(
   connection.sent++;
 }
 
+/** True unless `enforce.auth` requires a scheme that none of the IDs has. */
+export function meetsEnforcedAuth(config: ServerState['config'], ids: readonly AuthId[]): boolean {
+  return !config.enforceAuthEnabled || ids.some((held) => config.enforceAuthSchemes.includes(held.scheme));
+}
+
 /** Replies with an error and returns false if authentication is enforced and the client has not authenticated. */
 export function mayAsk(state: ServerState, connection: Connection, xid: number, outbox: Outbox): boolean {
-  const { config } = state;
-  if (!config.enforceAuthEnabled) return true;
-  if (connection.ids.some((held) => config.enforceAuthSchemes.includes(held.scheme))) return true;
+  if (meetsEnforcedAuth(state.config, connection.ids)) return true;
   answerEmpty(state, connection, xid, ZERO_ZXID, ErrorCode.sessionClosedRequireSaslAuth, outbox);
   return false;
 }

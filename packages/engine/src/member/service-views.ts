@@ -6,6 +6,7 @@ import type { ConnectionId } from '../ports/input.ts';
 import type { ConnectionView, MemberView, SessionView, WatchView } from '../ports/view.ts';
 import type { Connection } from '../session/connection.ts';
 import { authenticate } from '../tree/acl.ts';
+import { meetsEnforcedAuth } from './requests.ts';
 
 export type LoginResult = 'invalid' | 'denied' | 'permitted';
 
@@ -60,11 +61,15 @@ export class ServiceViews {
     };
   }
 
-  /** Checks that credentials grant every permission on the root. `address` is used only for the scheme `ip`. */
+  /**
+   * Checks that credentials satisfy `enforce.auth`, as a client's must, and grant every permission on the root. The
+   * root's ACL is matched against `address` only for the scheme `ip`.
+   */
   checkAdministrator(scheme: string, data: Uint8Array | null, address: string): LoginResult {
     const { config, tree } = this.state;
     const known = authenticate(scheme, data, config);
     if (known === null) return 'invalid';
+    if (!meetsEnforcedAuth(config, [...known, { scheme: 'ip', id: address }])) return 'invalid';
     const ids = scheme === 'ip' ? [{ scheme, id: address }] : known;
     const root = tree.find('/');
     const wanted = [Perms.read, Perms.write, Perms.create, Perms.delete, Perms.admin];

@@ -4,8 +4,6 @@ import type { TlsKeys } from './zoo-config.ts';
 
 /** Configuration of the AdminServer, which answers commands over HTTP. */
 export interface AdminConfig {
-  /** Set if it is on only by default, which Apache's is not from 3.10 on. */
-  readonly isUnasked?: true;
   readonly host: string;
   /** 0 = any free port. */
   readonly port: number;
@@ -26,21 +24,17 @@ export interface AdminTls {
   readonly acceptsPlain: boolean;
 }
 
-/**
- * Reads the AdminServer's settings; null if it is disabled.
- *
- * @param byDefault default of `admin.enableServer`
- */
-export function readAdminConfig(settings: SettingsReader, byDefault: boolean): AdminConfig | null {
-  const enabled = settings.boolean('admin.enableServer', byDefault);
+/** Reads the AdminServer's settings; null unless it is enabled, as in Apache 3.10. */
+export function readAdminConfig(settings: SettingsReader): AdminConfig | null {
+  const enabled = settings.boolean('admin.enableServer', false);
   const config = {
-    ...(settings.text('admin.enableServer') === null && { isUnasked: true as const }),
     host: settings.text('admin.serverAddress') ?? '0.0.0.0',
     port: settings.port('admin.serverPort') ?? 8080,
     commandUrl: (settings.text('admin.commandURL') ?? '/commands').replace(/\/+$/, ''),
     idleTimeoutMs: settings.integer('admin.idleTimeout', 30_000, { unit: 'ms' }),
-    snapshotEnabled: settings.boolean('admin.snapshot.enabled', true),
-    restoreEnabled: settings.boolean('admin.restore.enabled', true),
+    // Apache enables both, but they read and replace every znode for anyone whom the root's ACL admits.
+    snapshotEnabled: settings.boolean('admin.snapshot.enabled', false),
+    restoreEnabled: settings.boolean('admin.restore.enabled', false),
     limitIntervalMs: settings.integer('admin.rateLimiterIntervalInMS', 300_000, { unit: 'ms' }),
   };
   const forced = settings.boolean('admin.forceHttps', false);

@@ -59,9 +59,7 @@ export function buildZooConfig(
     hasUnifiedPort,
     fourLetterWords: readWhitelist(settings),
     metrics,
-    // If the configuration comes from code and not from a file, the AdminServer is off by default. Such programs often
-    // run several members and query them directly.
-    admin: readAdminConfig(settings, file !== null),
+    admin: readAdminConfig(settings),
     storage: readStorage(settings),
     member: {
       ...readMemberConfig(settings),

@@ -92,10 +92,6 @@ export class ServerPorts {
         openAdminServer(admin, () => this.adminContext),
       );
       this.logger.info(`the AdminServer is listening on port ${this.admin.port} at ${admin.commandUrl}`);
-      if (admin.isUnasked)
-        this.logger.warn(
-          `the AdminServer is listening on ${admin.host} although admin.enableServer is not set; Apache 3.10 leaves it off. Set it to false, or to true to keep it`,
-        );
     } catch (error) {
       this.logger.warn(`the AdminServer failed to start: ${(error as Error).message}`);
     }

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { SNAPSHOT_TEMPORARY_PREFIX, zxidOfLog, zxidOfSnapshot } from '@vivarium/engine';
+import { makePrivateFolder } from '@vivarium/platform';
 import { DirectoryLock } from './directory-lock.ts';
 import { NEXT_LOG_NAME } from './log-file.ts';
 import { DiskError, StorageError } from './storage-error.ts';
@@ -44,7 +45,7 @@ export async function openDataDirectory(dataDir: string, dataLogDir: string): Pr
   };
   try {
     for (const directory of isShared ? [snapshotDirectory] : [snapshotDirectory, logDirectory]) {
-      makeFolder(directory);
+      await makeFolder(directory);
       locks.push(await DirectoryLock.acquire(directory));
     }
   } catch (error) {
@@ -54,9 +55,9 @@ export async function openDataDirectory(dataDir: string, dataLogDir: string): Pr
   return { snapshotDirectory, logDirectory, release };
 }
 
-function makeFolder(directory: string): void {
+async function makeFolder(directory: string): Promise<void> {
   try {
-    fs.mkdirSync(directory, { recursive: true });
+    await makePrivateFolder(directory);
   } catch (error) {
     throw new DiskError('makeDirectory', directory, error);
   }

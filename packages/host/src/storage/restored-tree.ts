@@ -91,7 +91,7 @@ async function readNote(file: string): Promise<Zxid | null> {
 async function move(files: readonly { name: string }[], directory: string, folder: string): Promise<void> {
   if (files.length === 0) return;
   const aside = path.join(directory, folder);
-  await mkdir(aside, { recursive: true });
+  await mkdir(aside, { recursive: true, mode: 0o700 });
   for (const { name } of files) await rename(path.join(directory, name), path.join(aside, name));
   await syncDirectory(aside);
   await syncDirectory(directory);

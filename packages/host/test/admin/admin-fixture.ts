@@ -6,11 +6,13 @@ import { lineLogger } from '../../src/server/logger.ts';
 import type { RunningServer } from '../../src/server/running-server.ts';
 import { startServer } from '../../src/server/start-server.ts';
 
-/** zoo.cfg settings that start an AdminServer on any free port. */
+/** zoo.cfg settings that start an AdminServer with all its commands on any free port. */
 export const ADMIN_KEYS = {
   'admin.enableServer': 'true',
   'admin.serverPort': '0',
   'admin.serverAddress': '127.0.0.1',
+  'admin.snapshot.enabled': 'true',
+  'admin.restore.enabled': 'true',
 } as const;
 
 export interface AdminFixture {

@@ -70,6 +70,26 @@ describe('snapshot of the AdminServer', () => {
     }
   });
 
+  it.each([
+    ['digest', 'ip', 401],
+    ['digest', 'digest admin:secret', 200],
+    ['x509', 'ip', 401],
+    ['x509', 'digest admin:secret', 401],
+    ['ip', 'ip', 200],
+  ])(
+    'with enforce.auth.schemes=%s, answers the login "%s" with %i',
+    async (schemes, authorization, status) => {
+      const source = await startWithAdmin();
+      const body = await (await fetch(`${source.url}/snapshot`, login)).arrayBuffer();
+      await source.end();
+      fixture = await startWithAdmin({ 'enforce.auth.enabled': 'true', 'enforce.auth.schemes': schemes });
+      const headers = { authorization };
+      const taken = await fetch(`${fixture.url}/snapshot?streaming=false`, { headers });
+      const restored = await fetch(`${fixture.url}/restore`, { method: 'POST', headers, body });
+      expect([taken.status, restored.status]).toEqual([status, status]);
+    },
+  );
+
   it('is refused if admin.snapshot.enabled=false', async () => {
     fixture = await startWithAdmin({ 'admin.snapshot.enabled': 'false' });
     expect((await fetch(`${fixture.url}/snapshot`, login)).status).toBe(503);

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { membershipText, readMembership } from '@vivarium/engine';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { lineLogger, readZooConfig, startServer, zooConfigFrom } from '../../src/index.ts';
 
 const dataDir = mkdtempSync(join(tmpdir(), 'apache-3-10-'));
@@ -40,16 +40,24 @@ it('refuses a secureClientPort that differs from the server line', () => {
 });
 
 it.each([
-  ['', 1],
-  ['admin.enableServer=true', 0],
-  ['admin.enableServer=false', 0],
-])('warns of an AdminServer only if zoo.cfg did not ask for it: "%s"', async (line, warnings) => {
-  const file = join(dataDir, 'zoo.cfg');
-  const ports =
-    'clientPort=0\nclientPortAddress=127.0.0.1\nadmin.serverPort=0\nadmin.serverAddress=127.0.0.1';
-  writeFileSync(file, `dataDir=${join(dataDir, 'data').replaceAll('\\', '/')}\n${ports}\n${line}\n`);
-  const log: string[] = [];
-  const server = await startServer(readZooConfig(file, {}), { logger: lineLogger((each) => log.push(each)) });
-  await server.stop();
-  expect(log.filter((each) => /WARN.*admin\.enableServer/.test(each))).toHaveLength(warnings);
-});
+  ['', null],
+  ['admin.enableServer=false', null],
+  ['admin.enableServer=true', [200, 503, 503]],
+  ['admin.enableServer=true\nadmin.snapshot.enabled=true', [200, 200, 503]],
+])(
+  'offers the AdminServer, snapshot and restore only if zoo.cfg enables each: %j',
+  async (line, statuses) => {
+    const file = join(dataDir, 'zoo.cfg');
+    const ports =
+      'clientPort=0\nclientPortAddress=127.0.0.1\nadmin.serverPort=0\nadmin.serverAddress=127.0.0.1';
+    writeFileSync(file, `dataDir=${join(dataDir, 'data').replaceAll('\\', '/')}\n${ports}\n${line}\n`);
+    const server = await startServer(readZooConfig(file, {}), { logger: lineLogger(() => undefined) });
+    onTestFinished(() => server.stop());
+    const statusOf = async (command: string): Promise<number> => {
+      const request = { method: command === 'restore' ? 'POST' : 'GET', headers: { authorization: 'ip' } };
+      return (await fetch(`http://127.0.0.1:${server.adminPort}/commands/${command}`, request)).status;
+    };
+    const commands = ['ruok', 'snapshot?streaming=false', 'restore'];
+    expect(server.adminPort === null ? null : await Promise.all(commands.map(statusOf))).toEqual(statuses);
+  },
+);

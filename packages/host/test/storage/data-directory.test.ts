@@ -24,6 +24,18 @@ describe('a data directory that is accepted', () => {
     await (await openDataDirectory(data, logs)).release();
   });
 
+  test('is created for its owner only, and keeps the mode of what exists', {
+    tags: ['needs-posix'],
+  }, async () => {
+    const base = temporaryDirectory();
+    fs.chmodSync(base, 0o755);
+    await (await openDataDirectory(path.join(base, 'data'), base)).release();
+    const modes = ['.', 'version-2', 'data', 'data/version-2'].map(
+      (name) => fs.statSync(path.join(base, name)).mode & 0o777,
+    );
+    expect(modes).toEqual([0o755, 0o700, 0o700, 0o700]);
+  });
+
   test.each(['myid', 'zoo.cfg', 'notes.txt', 'txlog/a', 'lost+found', 'version-2/old/log.1'])(
     'may contain %s and nothing else',
     async (name) => {

@@ -1,0 +1,63 @@
+// @module-tag ci
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { startDashboard } from '../../src/main/start-dashboard.ts';
+
+/** Files that Vivarium writes only when it is used. */
+const LATER_FILES = [
+  'added-ensembles.json',
+  'added-ensembles.json.unreadable',
+  'accounts.json.part',
+  'api-tokens.json',
+  'audit-2027-01.jsonl',
+  'vivarium.log.1',
+];
+
+function repositoryWith(files: Readonly<Record<string, string>>): string {
+  const root = mkdtempSync(join(tmpdir(), 'vivarium-git-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  execFileSync('git', ['init', '--quiet', root]);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, name)), { recursive: true });
+    writeFileSync(join(root, name), text);
+  }
+  return root;
+}
+
+/** Runs the dashboard with its own member, and returns what `git add -A` would stage meanwhile. */
+async function untrackedWhileUp(root: string, folder: string): Promise<string[]> {
+  const dataDir = join(root, folder);
+  const size = { voters: 1, observers: 0 };
+  const dashboard = await startDashboard({ port: 0, dataDir, size, print: () => undefined });
+  try {
+    for (const name of LATER_FILES) writeFileSync(join(dataDir, name), '', { flag: 'a' });
+    const args = ['ls-files', '--others', '--exclude-per-directory=.gitignore'];
+    return execFileSync('git', args, { cwd: root, encoding: 'utf8' }).split('\n').filter(Boolean);
+  } finally {
+    await dashboard.close();
+    for (const name of LATER_FILES) rmSync(join(dataDir, name), { force: true });
+  }
+}
+
+it('hides all of a new data directory from Git, and of one from an earlier release', async () => {
+  const root = repositoryWith({ 'app.js': '' });
+  expect(await untrackedWhileUp(root, '.vivarium')).toEqual(['app.js']);
+  rmSync(join(root, '.vivarium/.gitignore'));
+  expect(await untrackedWhileUp(root, '.vivarium')).toEqual(['app.js']);
+});
+
+it("hides none of the user's files if the data directory is the root of a repository", async () => {
+  const root = repositoryWith({ 'app.js': '', 'src/accounts.json': '' });
+  expect(await untrackedWhileUp(root, '.')).toEqual(['.gitignore', 'app.js', 'src/accounts.json']);
+});
+
+it("keeps the user's own rules, and adds Vivarium's only once", async () => {
+  const root = repositoryWith({ '.gitignore': 'built.js', 'app.js': '', 'built.js': '' });
+  expect(await untrackedWhileUp(root, '.')).toEqual(['.gitignore', 'app.js']);
+  const rules = readFileSync(join(root, '.gitignore'), 'utf8');
+  await untrackedWhileUp(root, '.');
+  expect(readFileSync(join(root, '.gitignore'), 'utf8')).toBe(rules);
+});
