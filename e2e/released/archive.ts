@@ -1,5 +1,5 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -12,6 +12,11 @@ const PASSES = { fresh: '1', aged: '2' };
 
 /** The most ports in a row that an archive's own check uses. */
 const PORT_COUNT = 50;
+
+/** Replacements with which an archive's own check follows a later change of a command or route. Its facts stay. */
+const CHECK_UPDATES: readonly (readonly [old: string, current: string])[] = [
+  ["...args, '--to', to]", "...args, '--to', to, '--chroot-only']"],
+];
 
 /** The last line of an archive's own check if it passed. */
 export const ALL_THERE = /^all there: \d+ checks$/m;
@@ -31,11 +36,15 @@ export function unpack<Facts>(commit: string): { readonly folder: string; readon
 /** Runs an archive's own check, which starts this checkout on copies of the data, and returns what it printed. */
 export async function runOwnCheck(commit: string, age: keyof typeof PASSES = 'fresh'): Promise<string> {
   const { folder } = unpack(commit);
+  const check = join(folder, 'check.mjs');
+  const released = readFileSync(check, 'utf8');
+  writeFileSync(
+    check,
+    CHECK_UPDATES.reduce((text, [old, current]) => text.replaceAll(old, current), released),
+  );
   const env = { ...process.env, PASS: PASSES[age], PORT: String(await freePorts(PORT_COUNT)) };
   const printed = await new Promise<string>((resolve) =>
-    execFile(process.execPath, [join(folder, 'check.mjs'), ROOT], { env }, (_, out, err) =>
-      resolve(err + out),
-    ),
+    execFile(process.execPath, [check, ROOT], { env }, (_, out, err) => resolve(err + out)),
   );
   rmSync(dirname(folder), { recursive: true });
   return printed;

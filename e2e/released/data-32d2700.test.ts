@@ -24,6 +24,7 @@ it('verifies and restores the backups of 32d2700, and marks those after the loss
         source,
         to,
         wanted: null,
+        acceptsChroot: true,
         signal: new AbortController().signal,
       });
       expect([restored.znodes + restored.ephemerals, restored.losses]).toEqual([znodes, []]);

@@ -16,6 +16,7 @@ data directory (DATA or DATA,LOGS), or a Vivarium data directory with tap histor
   --s3 FILE                    read from the S3 storage described in a YAML file; SOURCE is then a backup ID
   --identity FILE              age secret key for encrypted backups; repeatable
   --accept-loss                restore even if writes may be missing, and report which
+  --chroot-only                restore a backup of a chroot, although the new tree will contain nothing else
   --epoch N                    new epoch (default: at least 1000 above the last known epoch)
   --persistent                 convert container and TTL znodes to persistent znodes, for ZooKeeper 3.4
   --keeper                     print the ClickHouse Keeper steps even if SOURCE is not identified as Keeper

@@ -13,6 +13,7 @@ const FOR_FOLDER = {
   epoch: { type: 'string' },
   persistent: { type: 'boolean' },
   keeper: { type: 'boolean' },
+  'chroot-only': { type: 'boolean' },
 } as const;
 const FOR_SUBTREE = {
   subtree: { type: 'string' },
@@ -30,7 +31,7 @@ const OPTIONS = {
 
 type Flags = Parameters<typeof sourceOf>[0] &
   Partial<Record<'to' | 'epoch' | 'subtree' | 'data' | 'unlock', string>> &
-  Partial<Record<'persistent' | 'keeper' | 'write' | 'dry-run' | 'accept-loss', boolean>>;
+  Partial<Record<'persistent' | 'keeper' | 'chroot-only' | 'write' | 'dry-run' | 'accept-loss', boolean>>;
 type Source = Omit<SubtreeOptions, 'path' | 'connection' | 'print' | 'confirm'>;
 
 /** Runs `vivarium restore`. */
@@ -62,7 +63,10 @@ export async function restoreCommand(args: readonly string[]): Promise<number> {
   }
 }
 
-async function intoFolder(source: Source, { to, epoch, persistent, keeper }: Flags): Promise<number> {
+async function intoFolder(
+  source: Source,
+  { to, epoch, persistent, keeper, 'chroot-only': acceptsChroot }: Flags,
+): Promise<number> {
   if (to === undefined || to === '') throw new UsageError('specify the new data directory with --to DIR');
   if (epoch !== undefined && !/^\d{1,10}$/.test(epoch))
     throw new UsageError(`--epoch ${epoch}: must be a whole number`);
@@ -71,6 +75,7 @@ async function intoFolder(source: Source, { to, epoch, persistent, keeper }: Fla
     epoch: epoch === undefined ? undefined : Number(epoch),
     isPlain: persistent,
     isForKeeper: keeper,
+    acceptsChroot,
   };
   for (const line of folderReport(await restoreFolder({ ...source, ...options }), options))
     printLine(printable(line));

@@ -42,17 +42,42 @@ async function issueNumbers({ zk }: Server, count: number): Promise<void> {
 const compare = (source: Server, ...flags: string[]) => run(launcher, ['compare', source.dataDir, ...flags]);
 const connectTo = ({ connect }: Server): string[] => ['--connect', connect, '--admin-port', '0'];
 
-it('fails an exact comparison for a differing ACL and for a lower sequence counter', async () => {
+it('fails any comparison for a differing ACL and for a lower sequence counter', async () => {
   const [source, target] = [await serve(), await serve()];
   await issueNumbers(source, 5);
   await source.zk.setACL('/config', [WORLD_READ]);
-  for (const flags of [connectTo(target), ['--with', target.dataDir]]) {
-    expect(await compare(source, ...flags, '--exact')).toMatchObject({
+  const targets = [connectTo(target), ['--with', target.dataDir]];
+  for (const flags of [...targets, ...targets.map((each) => [...each, '--exact'])]) {
+    expect(await compare(source, ...flags)).toMatchObject({
       code: 1,
       stdout: expect.stringMatching(/missing writes to 2 znodes.*\n +acl +\/config\n +counter +\/ids\n/),
     });
   }
-  expect((await compare(source, ...connectTo(target))).code).toBe(0);
+});
+
+it('counts an ACL that was set after a backup as changed, unless the comparison is exact', async () => {
+  const server = await serve();
+  const backups = join(server.dataDir, 'backups');
+  await run(launcher, ['backup', ...connectTo(server), '--source', 'walk', '--to', backups]);
+  await server.zk.setACL('/config', [...OPEN_ACL, OPS]);
+  const args = ['compare', backups, ...connectTo(server)];
+  expect(await run(launcher, args)).toMatchObject({
+    code: 3,
+    stdout: expect.stringMatching(/cannot tell.*\n +changed +\/config\n/),
+  });
+  expect((await run(launcher, [...args, '--exact'])).code).toBe(1);
+});
+
+it('compares only the chroot of a backup that was made through one', async () => {
+  const server = await serve();
+  const backups = join(server.dataDir, 'backups');
+  await server.zk.setACL('/', [...OPEN_ACL, OPS]);
+  const flags = ['--connect', `${server.connect}/config`, '--admin-port', '0', '--to', backups];
+  await run(launcher, ['backup', ...flags]);
+  expect(await run(launcher, ['compare', backups, ...connectTo(server), '--exact'])).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('nothing is missing. Equal: 1.'),
+  });
 });
 
 it('passes an exact comparison with a higher sequence counter and a reordered ACL', async () => {

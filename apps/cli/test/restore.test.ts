@@ -1,7 +1,7 @@
 // @module-tag ci
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
@@ -164,4 +164,26 @@ it.each([1, 101])('judges only the restored subtree of a backup that lacks %i zn
     });
   expect(await vivarium('restore', to, '--subtree', '/ours', ...flags)).toMatchObject({ code: 0 });
   expect(await zk.exists('/ours/a')).not.toBeNull();
+});
+
+it('restores more than the chroot of a backup only with --chroot-only', async () => {
+  const { zk, connect } = await serve('chrooted');
+  for (const path of ['/team', '/team/a', '/other']) await zk.create(path, 'old');
+  const [backups, to] = [join(dir, 'of-chroot'), join(dir, 'chroot-restored')];
+  await vivarium('backup', '--connect', `${connect}/team`, '--admin-port', '0', '--to', backups);
+  const flags = ['--connect', connect, '--admin-port', '0', '--data', `${to}-state`, '--write'];
+  for (const args of [
+    ['--to', to],
+    ['--to', to, '--accept-loss'],
+    ['--subtree', '/', ...flags],
+  ])
+    expect(await vivarium('restore', backups, ...args)).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/contains only \/team\..*--chroot-only/),
+    });
+  expect(existsSync(to)).toBe(false);
+  expect(await vivarium('restore', backups, '--to', to, '--chroot-only')).toMatchObject({ code: 0 });
+  await zk.delete('/team/a');
+  expect(await vivarium('restore', backups, '--subtree', '/team', ...flags)).toMatchObject({ code: 0 });
+  expect(await zk.exists('/team/a')).not.toBeNull();
 });

@@ -24,7 +24,7 @@ interface CompareOptions {
   readonly sources: readonly string[];
   /** Of the options of `vivarium up`, those that describe the connection apply. */
   readonly connection: DashboardOptions;
-  /** Set if no client has written since the copies were made. ACLs and sequence counters are then compared too. */
+  /** Set if no client has written since the copies were made. */
   readonly isExact: boolean;
   readonly print: (line: string) => void;
   readonly signal: AbortSignal;
@@ -110,10 +110,10 @@ function verdictOf(
   if (lostCount > 0) return `${target} is missing writes to ${plural(lostCount, 'znode')}`;
   if (undeleted.length > 0) return `${target} may be missing ${plural(undeleted.length, 'delete')}`;
   if (unreadable.length > 0) return 'not all znodes could be compared';
-  if (unchecked.length > 0)
-    return `nothing is missing, but ${plural(unchecked.length, 'znode')} could not be fully compared`;
-  return changed.length > 0
-    ? `cannot tell whether writes to ${plural(changed.length, 'znode')} are missing`
+  if (changed.length > 0)
+    return `cannot tell whether writes to ${plural(changed.length, 'znode')} are missing`;
+  return unchecked.length > 0
+    ? `nothing is missing, but ${plural(unchecked.length, 'znode')} could not be fully compared`
     : 'nothing is missing';
 }
 

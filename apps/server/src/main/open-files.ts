@@ -94,7 +94,12 @@ async function fetchChosen(
   print: (line: string) => void,
   stack: CloseStack,
 ) {
-  const point = await findPoint({ ...chosen, acceptsLoss: true, signal: new AbortController().signal });
+  const point = await findPoint({
+    ...chosen,
+    acceptsLoss: true,
+    acceptsChroot: true,
+    signal: new AbortController().signal,
+  });
   for (const line of [...pointLines(point, point.state.zxid), ...warningLines(point), ''])
     print(printable(line));
   const { path } = stack.use(temporaryFolder());

@@ -61,6 +61,32 @@ it('lets no delete or later version hide a write in an exact comparison', async 
   expect(await outcomesOf(stored, served, true)).toMatchObject({ missing: ['/x'], different: ['/y'] });
 });
 
+const digestAcl = (id: string) => [{ scheme: 'digest', id, perms: 31 }];
+const OPS = { acl: digestAcl('ops:hash'), aversion: 2, counter: 5 };
+
+it.each<[string, Partial<StoredZnode>, string]>([
+  ['the same ACL of a later version', { aversion: 3 }, 'same'],
+  ['a lost setAcl', { acl: OPEN_ACL, aversion: 1 }, 'acl'],
+  ['another ACL of the same version', { acl: OPEN_ACL }, 'acl'],
+  ['a later ACL', { acl: OPEN_ACL, aversion: 3 }, 'changed'],
+  ['a later ACL and a later value', { acl: OPEN_ACL, aversion: 3, data: OTHER, version: 4 }, 'changed'],
+  ['a higher ACL version of another znode', { acl: OPEN_ACL, aversion: 3, ctime: 9 }, 'acl'],
+  ['a hidden ACL', { acl: digestAcl('ops:x') }, 'unchecked'],
+  ['a lost setAcl behind a hidden ACL', { acl: digestAcl('ops:x'), aversion: 1 }, 'acl'],
+  ['a lower counter', { counter: 4 }, 'counter'],
+  ['a higher counter', { counter: 6 }, 'same'],
+])('lists a znode with %s in one list', async (_, differences, outcome) => {
+  const znode = { ...USUAL, ...OPS, ...differences };
+  const stat = { ...znode, cversion: znode.counter, numChildren: znode.counter, dataLength: 1 };
+  const served = {
+    stat: async () => stat,
+    data: async () => ({ data: znode.data, stat }),
+    acl: async () => ({ acl: znode.acl, stat }),
+  } as unknown as TreeReader;
+  const outcomes = await outcomesOf(new Map([['/', { ...USUAL, ...OPS }]]), served);
+  expect(Object.entries(outcomes).filter(([, paths]) => paths.length > 0)).toEqual([[outcome, ['/']]]);
+});
+
 const writes = fc.array(
   fc.record({
     op: fc.constantFrom('create', 'set', 'delete'),

@@ -1,3 +1,4 @@
+import { OPEN_ACL } from '@vivarium/client';
 import type { StoredZnode } from '@vivarium/host';
 import { nameOf, parentOf } from '@vivarium/jute';
 import type { TreeReader } from '../../src/tree/tree-reader.ts';
@@ -61,6 +62,7 @@ export function readerOf(tree: ReadonlyMap<string, StoredZnode>): TreeReader {
   return {
     data: async (path: string) => read(path) ?? 'NONODE',
     stat: async (path: string) => read(path)?.stat ?? 'NONODE',
+    acl: async (path: string) => (tree.has(path) ? { acl: OPEN_ACL, stat: read(path)?.stat } : 'NONODE'),
     names: async (path: string) => [...tree.keys()].filter((each) => each.startsWith(`${path}/`)).map(nameOf),
   } as unknown as TreeReader;
 }

@@ -4,7 +4,7 @@ import { basename, dirname, resolve } from 'node:path';
 import { FaultError, plural } from '@vivarium/base';
 import { loadS3 } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
-import { isWithin } from '@vivarium/jute';
+import { isWithin, shellWord } from '@vivarium/jute';
 import { DEFAULT_DATA_DIR, ENSEMBLES, sweepScratch } from '@vivarium/platform';
 import { locateFiles } from '../files/locate-files.ts';
 import { isBackupId, MANIFEST, parseManifest } from '../files/manifest.ts';
@@ -42,10 +42,11 @@ export async function findPoint(source: RestoreSource): Promise<RestorePoint> {
   // A killed run may have left a downloaded or decrypted snapshot.
   await sweepScratch(tmpdir());
   const identities = await loadIdentities([...(source.identityFiles ?? [])]);
-  const point = await readSource(source, identities).catch((error: unknown) => {
+  const found = await readSource(source, identities).catch((error: unknown) => {
     if (error instanceof Error && 'errno' in error) throw new StartError(error.message, { cause: error });
     throw error instanceof FaultError ? new StartError(`${error.fault.meaning} ${error.fault.next}`) : error;
   });
+  const point = withChrootAccepted(found, source);
   const closed = point.state.unknownAcls.filter((path) => isWithin(path, source.subtree ?? '/'));
   if (closed.length === 0) return point;
   const loss = `The snapshot is missing the ACL for ${plural(closed.length, 'znode')}, which only the superuser could access after a restore: ${closed.slice(0, PATHS_SHOWN).join(', ')}${closed.length > PATHS_SHOWN ? ' and others' : ''}.`;
@@ -53,6 +54,20 @@ export async function findPoint(source: RestoreSource): Promise<RestorePoint> {
     ...point,
     losses: [...point.losses, accepted(source, loss, 'Use a different backup or point in time.')],
   };
+}
+
+/** Refuses a backup of a chroot if more than the chroot is wanted, unless the user accepts that. @throws StartError */
+function withChrootAccepted(
+  point: RestorePoint,
+  { subtree = '/', acceptsChroot }: RestoreSource,
+): RestorePoint {
+  const { chroot } = point;
+  if (chroot === undefined || isWithin(subtree, chroot)) return point;
+  const scope = `This backup contains only ${chroot}.`;
+  if (acceptsChroot === true) return { ...point, warnings: [...point.warnings, scope] };
+  throw new StartError(
+    `${scope} To restore it into a running ensemble, use --subtree ${shellWord(chroot)}. To create a data directory that has nothing else, use --to with --chroot-only`,
+  );
 }
 
 async function readSource(

@@ -49,8 +49,6 @@ export async function fromBackup(
       'Clients cannot identify container and TTL znodes, so they are restored as persistent znodes.',
     isKeeper &&
       'Keeper does not expose its sequence counters. They are restored as upper bounds, so sequence numbers may jump.',
-    ensemble.chroot !== '' &&
-      `This backup contains only ${ensemble.chroot}. The rest of the tree is missing.`,
   ].filter((each) => each !== false);
   const unread = unreadWithin(manifest, choice.subtree, state.tree);
   const examples = unread.paths.length === 0 ? '' : `, such as ${unread.paths.slice(0, 3).join(', ')}`;
@@ -70,6 +68,7 @@ export async function fromBackup(
     losses,
     warnings,
     isKeeper,
+    chroot: ensemble.chroot || undefined,
   };
 }
 

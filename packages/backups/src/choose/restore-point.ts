@@ -35,6 +35,8 @@ export interface RestorePoint {
   readonly warnings: readonly string[];
   /** Set if a client has read the tree, so that containers and TTL nodes look persistent. */
   readonly isWalked?: boolean;
+  /** Set if the tree was read through a chroot, and so has only that subtree. */
+  readonly chroot?: string | undefined;
   /** Set if the tree is of ClickHouse Keeper. */
   readonly isKeeper?: boolean;
 }
@@ -46,6 +48,8 @@ export interface RestoreTarget {
   readonly subtree?: string | undefined;
   /** Allows a tree that lacks acknowledged writes. */
   readonly acceptsLoss?: boolean | undefined;
+  /** Allows a backup of a chroot to stand for a larger tree. */
+  readonly acceptsChroot?: boolean | undefined;
   readonly signal: AbortSignal;
 }
 

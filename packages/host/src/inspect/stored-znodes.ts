@@ -18,6 +18,8 @@ export interface StoredZnode {
   readonly pzxid: number;
   /** Absent if it is in no readable file. */
   readonly acl?: readonly Acl[];
+  /** The version of `acl`. */
+  readonly aversion?: number;
   /** The number that its next sequential child gets. Absent if it is in no readable file. */
   readonly counter?: number;
 }
@@ -29,7 +31,7 @@ const UNKNOWN = { ctime: 0, isEphemeral: false, deletes: 0, pzxid: 0 };
 export function znodesOf(tree: DataTree): Map<string, StoredZnode> {
   const znodes = new Map<string, StoredZnode>();
   for (const node of tree.subtree(tree.find('/'))) {
-    const { version, ctime, mtime, ephemeralOwner, cversion, numChildren, pzxid } = tree.stat(node);
+    const { version, aversion, ctime, mtime, ephemeralOwner, cversion, numChildren, pzxid } = tree.stat(node);
     const deletes = (cversion - numChildren) / 2;
     znodes.set(tree.path(node), {
       data: tree.dataView(node),
@@ -40,6 +42,7 @@ export function znodesOf(tree: DataTree): Map<string, StoredZnode> {
       deletes,
       pzxid,
       acl: tree.acl(node),
+      aversion,
       counter: (cversion + numChildren) >>> 1,
     });
   }
@@ -87,6 +90,7 @@ function apply(znodes: Map<string, StoredZnode>, body: TxnBody, mtime: number, z
         deletes: 0,
         pzxid: zxid,
         acl: body.acl,
+        aversion: 0,
         counter: 0,
       });
       const parent = znodes.get(parentOf(body.path));
@@ -96,7 +100,7 @@ function apply(znodes: Map<string, StoredZnode>, body: TxnBody, mtime: number, z
     }
     case OpCode.setACL: {
       const znode = znodes.get(body.path);
-      if (znode !== undefined) znodes.set(body.path, { ...znode, acl: body.acl });
+      if (znode !== undefined) znodes.set(body.path, { ...znode, acl: body.acl, aversion: body.version });
       return;
     }
     case OpCode.setData:

@@ -17,10 +17,10 @@ import { compareMetadata, type MetadataOutcome } from './acls-and-counters.ts';
 /**
  * The persistent znodes of a copy, by what has become of them in a serving tree.
  *
- * - `changed`: it has a later version, or its parent has counted enough deletes for all children that are gone. A client
- *   may have done that, but two trees cannot prove it: unrelated writes make a lost one look the same.
+ * - `changed`: it has a later data or ACL version, or its parent has counted enough deletes for all children that are
+ *   gone. A client may have done that, but two trees cannot prove it: unrelated writes can hide a lost one.
  * - `undeleted`: it is served and older than the copy, which lacks it and has counted deletes there.
- * - `acl`, `counter`, `unchecked`: only in an exact comparison. Such a znode can be in several lists.
+ * - `acl`, `counter`, `unchecked`: see `compareMetadata`. Such a znode can be in several lists.
  */
 export type ZnodesByOutcome = Record<
   'same' | 'changed' | 'missing' | 'different' | 'undeleted' | 'unreadable' | MetadataOutcome,
@@ -54,13 +54,15 @@ export async function outcomesOf(
   const metadata = new Map<string, MetadataOutcome[]>();
   const visit = async (path: string) => {
     const znode = stored.get(path) as StoredZnode;
-    const [read, aclRead] = await Promise.all([served.data(path), isExact ? served.acl(path) : null]);
+    const [read, aclRead] = await Promise.all([served.data(path), served.acl(path)]);
     matches.set(path, matchOf(znode, read, isExact));
-    if (aclRead !== null && typeof read !== 'string')
-      metadata.set(
-        path,
-        compareMetadata(znode, { acl: orNull(aclRead)?.acl, counter: counterBoundsOf(read.stat) }),
-      );
+    if (typeof read !== 'string') {
+      // The ACL comes with its own version, because a client may set it between the two reads.
+      const { acl, stat = read.stat } = orNull(aclRead) ?? {};
+      const { ctime, aversion } = stat;
+      const counter = counterBoundsOf(read.stat);
+      metadata.set(path, compareMetadata(znode, { ctime, aversion, acl, counter }, isExact));
+    }
     return { found: null, next: [], bytes: typeof read === 'string' ? 0 : read.stat.dataLength };
   };
   const readAll = async (some: readonly string[]): Promise<void> => {
@@ -85,13 +87,14 @@ export async function outcomesOf(
     const parent = path === '/' ? '' : parentOf(path);
     const isCounted = (matches.get(parent)?.deletes ?? 0) >= (goneBelow.get(parent) ?? 1);
     if (isGone && (isCounted || deleted.has(parent))) deleted.add(path);
-    if (stored.get(path)?.isEphemeral === false)
-      addZnode(outcomes, path, deleted.has(path) ? 'changed' : fate, metadata.get(path));
+    if (stored.get(path)?.isEphemeral !== false) continue;
+    if (deleted.has(path)) outcomes.changed.push(path);
+    else addZnode(outcomes, path, fate, metadata.get(path));
   }
   return outcomes;
 }
 
-/** Finds the writes of a copy that another stored tree lacks. No client writes to either, so nothing is `changed`. */
+/** Finds the writes of a copy that another stored tree lacks. Only a later ACL counts as `changed`. */
 export function outcomesBetween(stored: StoredZnodes, other: StoredZnodes, isExact = false): ZnodesByOutcome {
   const outcomes = noOutcomes();
   for (const path of [...new Set([...stored.keys(), ...other.keys()])].sort()) {
@@ -100,7 +103,7 @@ export function outcomesBetween(stored: StoredZnodes, other: StoredZnodes, isExa
     if (znode === undefined) outcomes.missing.push(path);
     else if (own !== undefined) {
       const counter = znode.counter === undefined ? undefined : { least: znode.counter, most: znode.counter };
-      const metadata = isExact ? compareMetadata(own, { acl: znode.acl, counter }) : [];
+      const metadata = compareMetadata(own, { ...znode, acl: znode.acl, counter }, isExact);
       addZnode(outcomes, path, hasSameData(own, znode) ? 'same' : 'different', metadata);
     } else if (path !== '/' && stored.get(parentOf(path))?.deletes) outcomes.undeleted.push(path);
   }
@@ -129,7 +132,7 @@ function addZnode(
   metadata: readonly MetadataOutcome[] = [],
 ): void {
   if (fate !== 'same' || metadata.length === 0) outcomes[fate].push(path);
-  for (const outcome of metadata) outcomes[outcome].push(path);
+  for (const outcome of metadata) if (outcome !== fate) outcomes[outcome].push(path);
 }
 
 export function outcomeOf({

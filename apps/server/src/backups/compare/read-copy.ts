@@ -2,6 +2,7 @@ import { readdir } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { findPoint, isBackupId, locateFiles, MANIFEST, namesIn } from '@vivarium/backups';
 import { listFolder, StartError, type StoredZnode, scanFolder, storedZnodes, znodesOf } from '@vivarium/host';
+import { isWithin } from '@vivarium/jute';
 
 /** The member's own jute.maxbuffer is unknown, so every record counts whose checksum is right. */
 const ANY_LENGTH = 2 ** 30;
@@ -15,8 +16,11 @@ interface TreeCopy {
 /** Reads a backup, the newest of several, or the files of one member. @throws StartError */
 export async function readCopy(source: string, signal: AbortSignal): Promise<TreeCopy> {
   if ((await namesIn(source)).some((name) => name === MANIFEST || isBackupId(name))) {
-    const { state } = await findPoint({ source, wanted: null, signal });
-    return { znodes: znodesOf(state.tree), isDamaged: false };
+    const { state, chroot = '/' } = await findPoint({ source, wanted: null, acceptsChroot: true, signal });
+    const znodes = znodesOf(state.tree);
+    // The ancestors of a chroot are placeholders, which were not read from the ensemble.
+    for (const path of znodes.keys()) if (!isWithin(path, chroot)) znodes.delete(path);
+    return { znodes, isDamaged: false };
   }
   if (await isEmptyMember(source.split(','))) return { znodes: new Map(), isDamaged: false };
   const located = await locateFiles(source, { skipsCopies: true });
