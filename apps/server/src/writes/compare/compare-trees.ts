@@ -76,6 +76,7 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
       job.advance(found.length);
     }
     job.expect(job.view.done);
+    if (job.counted('uncompared') > 0) job.endsPartly();
   } finally {
     for (const { what, path, nodes } of missing.all) job.item(what, path, { nodes });
   }

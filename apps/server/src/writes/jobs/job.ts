@@ -106,6 +106,7 @@ export class Job<Kind extends JobKind = JobKind> {
         this.#state !== 'done' &&
         this.#fault?.code !== 'SUBTREE_CHANGED' &&
         this.#fault?.code !== 'NO_UNDO' &&
+        this.#fault?.code !== 'INSIDE_WORD' &&
         isResumable(spec),
       undo: this.#undo,
       ...(this.#uncheckedMembers.size > 0 && { uncheckedMembers: [...this.#uncheckedMembers] }),
@@ -198,7 +199,7 @@ export class Job<Kind extends JobKind = JobKind> {
     this.#cancel.abort(new JobCanceledError());
   }
 
-  /** Notes that the job reaches its end without all of its writes. */
+  /** Notes that the job reaches its end without doing all of its work. */
   endsPartly(): void {
     this.#isPartial = true;
   }
