@@ -2,9 +2,10 @@ import { chown, open, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
-import { MISSING, makePrivateFolder, nullIf } from '@vivarium/platform';
+import { MISSING, makePrivateFolder, nullIf, nullIfSystemError } from '@vivarium/platform';
 import Type, { type Static, type TSchema } from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
+import { ignoreInGit } from './git-ignore.ts';
 import { JsonFile } from './json-file.ts';
 
 /** Minimum time between two reads of the file, ms. */
@@ -54,6 +55,8 @@ export class SharedList<Schema extends TSchema, Entry = Static<Schema>> {
     const { path } = this.#file;
     // An account may be made before the first start of the server.
     await makePrivateFolder(dirname(path));
+    // The server's start reports a failure.
+    await ignoreInGit(dirname(path)).catch(nullIfSystemError);
     const unlock = await lock(`${path}.lock`);
     try {
       const entries = change(this.#file.readSync()?.entries ?? []);
