@@ -56,6 +56,7 @@ describe('vivarium cli arguments', () => {
     acceptReadOnly: false,
     clientConfiguration: null,
     isJson: false,
+    allowsUnchecked: false,
     command: null,
   };
 
@@ -68,6 +69,7 @@ describe('vivarium cli arguments', () => {
       ['--connect-config', 'vivarium.yaml', '--ensemble', 'prod'],
       { server: null, connectConfig: 'vivarium.yaml', ensemble: 'prod' },
     ],
+    [['--allow-unchecked'], { allowsUnchecked: true }],
     [['--json', 'ls', '-s', '/'], { isJson: true, command: ['ls', '-s', '/'] }],
   ])('%j are accepted', (args, fields) => {
     expect(parseCliArguments(args)).toEqual({ ...plain, ...fields });
@@ -139,14 +141,17 @@ it('vivarium cli resolves paths below the chroot, and skips a member that is dow
   expect(kept).toMatchObject({ code: 1, stderr: 'Arguments are not valid : /\n' });
 });
 
-it('vivarium cli reads commands from standard input and exits with the code of the last one', async () => {
+it('vivarium cli reads commands from standard input and exits with 1 if one of them fails', async () => {
   const ended = await piped('create /piped x\nget /piped\n\nget /absent\n');
   expect(ended.stdout).toContain('Welcome to ZooKeeper!\n');
   expect(lastLine(ended)).toBe('x');
   expect(ended.stderr).toBe('Created /piped\nNode does not exist: /absent\n');
   expect(ended.code).toBe(1);
   expect((await piped('get /absent\nquit\nget /piped\n')).code).toBe(1);
-  expect((await piped('get /absent\nls /\n')).code).toBe(0);
+  const continued = await piped('get /absent\nget /piped\n');
+  expect([continued.code, lastLine(continued)]).toEqual([1, 'x']);
+  expect((await piped('get /absent\nls /\nquit\n')).code).toBe(1);
+  expect((await piped('get /piped\nls /\n')).code).toBe(0);
 });
 
 it.each(['utf8', 'utf16le'] as const)('vivarium cli runs a script that Windows saved as %s', async (name) => {

@@ -54,6 +54,16 @@ const oneShots: readonly (readonly string[])[] = [
  */
 const leftOut = new Set(['a number that is none ends the shell', 'watches']);
 
+/**
+ * The sections in which no command fails. After every other one, our shell must exit with 1 where Apache's exits with
+ * 0, because Apache's reports only the last command, and not all of its failures.
+ */
+const succeeding = new Set(['words and quotes', 'several watches hear once']);
+
+function expectedOutput(title: string, printed: string): string {
+  return succeeding.has(title) ? printed : printed.replace(/exit code 0$/, 'exit code 1');
+}
+
 /** Checks that `vivarium cli` prints the same as zkCli.sh, on Apache's server and on ours. */
 export const zkCliTranscriptsSuite: Suite = {
   name: 'vivarium cli',
@@ -69,7 +79,11 @@ async function compareShells(report: SuiteReport): Promise<void> {
     const ours = await sessionsOf(pairing);
     for (const [index, { title }] of scripts().entries()) {
       const [expected, answered] = [theirs.answers[index]!, ours.answers[index]!];
-      report.compare(`${pairing.name}, ${title}: output`, expected.printed, answered.printed);
+      report.compare(
+        `${pairing.name}, ${title}: output`,
+        expectedOutput(title, expected.printed),
+        answered.printed,
+      );
       report.compare(`${pairing.name}, ${title}: watch events`, expected.events, answered.events);
     }
     for (const [index, words] of oneShots.entries()) {

@@ -80,7 +80,7 @@ export const shellResult = Type.Object(
     lines: Type.Array(shellLine),
     /** Why the output was cut: too many lines, or the command ran too long. */
     cut: orNull(Type.Union([Type.Literal('lines'), Type.Literal('time')])),
-    /** Exit code that zkCli.sh would return for this command. */
+    /** 0, 1 if the command or a part of it failed, or 127 for an unknown command. */
     exitCode: Type.Integer(),
     /** ZooKeeper's name for the error with which the command failed. */
     code: orNull(Type.String()),

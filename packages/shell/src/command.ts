@@ -41,6 +41,13 @@ export interface ShellWatchers {
   readonly persistent: WatchCallback;
 }
 
+export interface FailureOptions {
+  /** Name of the ZooKeeper error, if there is one. */
+  readonly code?: string;
+  /** The stream on which zkCli.sh prints the message; null if it prints nothing. Default: `err`. */
+  readonly stream?: 'out' | 'err' | null;
+}
+
 /** Services that the shell provides to its commands. */
 export interface CommandWorld {
   readonly zk: ZooKeeper;
@@ -60,6 +67,8 @@ export interface CommandWorld {
   hides(path: string): boolean;
   out(...parts: Part[]): void;
   err(...parts: Part[]): void;
+  /** Prints a failure and makes the command exit with 1. Unlike a thrown error, it lets the command continue. */
+  fail(message: string, options?: FailureOptions): void;
   /** Runs `remove` and prints an event for each kind of watch that was removed. */
   watchesRemoved(path: string, remove: () => Promise<void>): Promise<void>;
 }

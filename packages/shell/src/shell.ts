@@ -48,7 +48,7 @@ export interface ShellOptions {
 export interface Outcome {
   /** Name of the command; null for an empty line. */
   readonly command: string | null;
-  /** Exit code as in zkCli.sh: 0, 1, or 127 for an unknown command. */
+  /** 0, 1 if the command or a part of it failed, or 127 for an unknown command. */
   readonly exitCode: number;
   /** Error message as it was printed; null on success. */
   readonly error: string | null;
@@ -90,6 +90,8 @@ const NOTHING: Outcome = {
   quits: false,
 };
 
+type Failure = Pick<Outcome, 'error' | 'code' | 'meaning'>;
+
 /** Parses a command's words. `plan` and `run` share it, so that the path that is checked is the one that is used. */
 function parseWords({ syntax, deprecated }: Command, words: readonly string[]) {
   const parsed = parseOptions(syntax, words);
@@ -108,6 +110,8 @@ export class Shell {
   private printsWatches = true;
   /** Exit code of the last command. */
   private exitCode = 0;
+  /** The first failure of the running command that did not stop it. */
+  private failure: Failure | null = null;
   /** Last printed watch event, kept to skip duplicates: several watchers may receive the same event. */
   private lastEvent: WatchEvent | null = null;
   private readonly removedKinds = new Set<string>();
@@ -137,6 +141,10 @@ export class Shell {
       writerOf: options.writer ?? directWriter,
       out: this.out,
       err: this.err,
+      fail: (message, { code = null, stream = 'err' } = {}) => {
+        if (stream !== null) this[stream](message);
+        this.failure ??= { error: message, code, meaning: null };
+      },
       watchesRemoved: (path, remove) => this.watchesRemoved(path, remove),
     };
   }
@@ -242,6 +250,7 @@ export class Shell {
     words: readonly string[],
     signal: AbortSignal | null,
   ): Promise<Outcome> {
+    this.failure = null;
     try {
       const quits = command === 'quit' || command === 'exit';
       const unavailable = this.options.unavailable?.get(quits ? 'quit' : command);
@@ -249,7 +258,7 @@ export class Shell {
       const result = OWN_COMMANDS.has(command)
         ? await this.runOwn(command, words, signal)
         : await this.runOnSession(command, words, signal);
-      return { ...NOTHING, command, result, quits, exitCode: quits ? this.exitCode : 0 };
+      return this.outcomeOf(command, result, quits);
     } catch (thrown) {
       const error = asShellError(thrown);
       if (!(error instanceof ShellError)) throw error;
@@ -257,6 +266,11 @@ export class Shell {
       const { exitCode, code, meaning, message } = error;
       return { ...NOTHING, command, exitCode, code, meaning, error: message };
     }
+  }
+
+  private outcomeOf(command: string, result: Json, quits: boolean): Outcome {
+    if (this.failure !== null) return { ...NOTHING, ...this.failure, command, result, exitCode: 1 };
+    return { ...NOTHING, command, result, quits, exitCode: quits ? this.exitCode : 0 };
   }
 
   private async runOnSession(
@@ -311,7 +325,7 @@ export class Shell {
   }
 
   private notConnected(): Json {
-    this.out('Not connected');
+    this.world.fail('Not connected', { stream: 'out' });
     return { connected: false };
   }
 
@@ -323,7 +337,7 @@ export class Shell {
     return { first, lines };
   }
 
-  /** Runs an earlier line again. If that line fails, its error is printed, but the redo itself succeeds. */
+  /** Runs an earlier line again. If that line fails, so does the redo. */
   private async redo(argument: string, signal: AbortSignal | null): Promise<Json> {
     const currentIndex = this.history.length - 1;
     const index = Number(argument);
@@ -332,7 +346,9 @@ export class Shell {
     const words = splitWords(line);
     if (words[0] === undefined || words[0] === 'redo') throw new ShellError('No redoing redos');
     this.history[currentIndex] = line;
-    return (await this.attempt(words[0], words, signal)).result;
+    const { error, code, meaning, result } = await this.attempt(words[0], words, signal);
+    if (error !== null) this.failure = { error, code, meaning };
+    return result;
   }
 
   private async reconnect(connectString: string): Promise<Json> {

@@ -22,6 +22,8 @@ export interface CliArguments extends RouteOptions {
   readonly clientFiles?: readonly string[] | undefined;
   /** Whether to print one JSON object per command instead of zkCli.sh's text. */
   readonly isJson: boolean;
+  /** Whether to send a write above 1 MiB although the limit of a member could not be checked. */
+  readonly allowsUnchecked: boolean;
   /** File with the value for `set` or `create`; `-` for standard input. */
   readonly input?: string;
   /** File for the value of `get`; `-` for standard output. */
@@ -35,13 +37,16 @@ export const CLI_USAGE = `Usage: vivarium cli [-server HOST:PORT,HOST:PORT/CHROO
                     [--ssh USER@HOST] [--kube NAMESPACE/NAME [--kube-context NAME]]
                     [--kerberos] [--keytab FILE] [--principal NAME] [--ticket-cache FILE] [--service-principal NAME]
                     [-client-configuration FILE] [--client-config FILE]… [--json]
-                    [--input FILE] [--output FILE] [command …]
+                    [--input FILE] [--output FILE] [--allow-unchecked] [command …]
 
-Runs zkCli.sh commands with the same output and exit codes. Without a command, it reads commands from
-standard input; a terminal also provides Tab completion and history. Type "help" to list the commands.
+Runs zkCli.sh commands with the same output. Without a command, it reads commands from standard input;
+a terminal also provides Tab completion and history. Type "help" to list the commands.
+Unlike zkCli.sh, it exits with 1 if a command fails in part, or if any command of a script fails.
 
 --input supplies the value for "set PATH" or "create PATH [ACL]", and --output saves the value from "get PATH", byte for byte.
 Use "-" for standard input or output.
+
+A write above 1 MiB is rejected if a member's jute.maxbuffer cannot be checked. --allow-unchecked sends it anyway.
 
 --connect-config reads servers, credentials and TLS from a YAML file instead of -server:
 
@@ -77,6 +82,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
   const clientFiles: string[] = [];
   const files: { input?: string; output?: string } = {};
   let isJson = false;
+  let allowsUnchecked = false;
   const flags: Record<string, string | boolean> = {};
   let index = 0;
   const value = (option: string): string => {
@@ -100,6 +106,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     else if (word === '--input') files.input = value(word);
     else if (word === '--output') files.output = value(word);
     else if (word === '--json') isJson = true;
+    else if (word === '--allow-unchecked') allowsUnchecked = true;
     else if (word.startsWith('--') && Object.hasOwn(KERBEROS_OPTIONS, word.slice(2)))
       flags[word.slice(2)] = word === '--kerberos' || value(word);
     // `-waitforconnection` is accepted and ignored, because this shell always waits for the connection.
@@ -137,6 +144,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     acceptReadOnly,
     clientConfiguration,
     isJson,
+    allowsUnchecked,
     command,
     ...files,
     ...routeFlags,

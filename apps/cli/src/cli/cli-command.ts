@@ -12,7 +12,8 @@ import { readValue, writeValue } from './value-files.ts';
 
 /**
  * Runs `vivarium cli`. It runs the zkCli.sh command in the arguments, or else the commands from standard input.
- * @returns the exit code of the last command, as in zkCli.sh: 1 if it failed, 127 if it is unknown
+ * @returns the exit code of the last command: 1 if it failed, 127 if it is unknown. A script also exits with 1 if an
+ * earlier command failed.
  */
 export async function cliCommand(args: readonly string[]): Promise<number> {
   const parsed = parseCliArguments(args);
@@ -46,6 +47,9 @@ const DIAGNOSE_AFTER_MS = 2_000;
 /** Largest write unless `jute.maxbuffer` is given. The dashboard has the same. */
 const REQUEST_BYTES_MAX = 33_554_432;
 
+/** The language has no comments, but scripts contain them. They are reported as unknown commands. */
+const REMARK = /^\s*(#|\/\/)/;
+
 class CliSession {
   readonly #args: CliArguments;
   readonly #target: CliTarget;
@@ -69,13 +73,17 @@ class CliSession {
     };
     this.#shell = new Shell({
       open: (servers) =>
-        new SizeCheckedClient(servers, {
-          maxRequestBytes: REQUEST_BYTES_MAX,
-          sessionTimeoutMs: args.timeoutMs,
-          acceptReadOnly: args.acceptReadOnly,
-          dropWatchesWhenBehind: true,
-          ...options,
-        }),
+        new SizeCheckedClient(
+          servers,
+          {
+            maxRequestBytes: REQUEST_BYTES_MAX,
+            sessionTimeoutMs: args.timeoutMs,
+            acceptReadOnly: args.acceptReadOnly,
+            dropWatchesWhenBehind: true,
+            ...options,
+          },
+          args.allowsUnchecked,
+        ),
       connectString,
       connectDeadlineMs: args.timeoutMs,
       print: (line) => this.#above(() => this.#output.print(line)),
@@ -172,6 +180,7 @@ class CliSession {
 
   async #fromPipe(): Promise<void> {
     this.#output.printNote('Welcome to ZooKeeper!');
+    let hasFailed = false;
     for await (const { number, text, isGarbled } of scriptLines(process.stdin)) {
       // A later line may delete what this one should have replaced.
       if (isGarbled && usesLostCharacters(this.#shell.plan(text))) {
@@ -181,8 +190,11 @@ class CliSession {
         this.#exitCode = 1;
         break;
       }
-      if (this.#ended(await this.#shell.run(text))) break;
+      const outcome = await this.#shell.run(text);
+      hasFailed ||= outcome.exitCode !== 0 && !REMARK.test(text);
+      if (this.#ended(outcome)) break;
     }
+    if (hasFailed) this.#exitCode ||= 1;
   }
 
   /** Prints a command's outcome. Returns whether the shell must exit. */

@@ -7,16 +7,23 @@ import {
   type ZooKeeperOptions,
 } from '@vivarium/client';
 import { discoveringChoice } from '@vivarium/server';
+import { ShellError } from '@vivarium/shell';
 
 const MARSHALLING_ERROR = -5;
 const DEFAULT_MAX_BUFFER = 1_048_575;
 /** Bytes that the reply to a read adds to the value. */
 const REPLY_BYTES = 88;
 
-/** Refuses a value that is too large for the servers, which would only close the connection. */
+/**
+ * Refuses a value that is too large for the servers, which would only close the connection. It also refuses a large
+ * value for which a member could not be checked, because a member with a lower limit could not rejoin the ensemble.
+ */
 export class SizeCheckedClient extends ZooKeeper {
-  constructor(connectString: string, options: ZooKeeperOptions) {
+  readonly #allowsUnchecked: boolean;
+
+  constructor(connectString: string, options: ZooKeeperOptions, allowsUnchecked: boolean) {
     super(connectString, { ...options, serverChoice: discoveringChoice({ connectString, options }) });
+    this.#allowsUnchecked = allowsUnchecked;
   }
 
   override async create(...call: Parameters<ZooKeeper['create']>): ReturnType<ZooKeeper['create']> {
@@ -37,9 +44,10 @@ export class SizeCheckedClient extends ZooKeeper {
   async #check(path: string, bytes: number, valueBytes: number): Promise<void> {
     const { fits, uncheckedMembers, refusedBy } = await checkRequest(this, bytes);
     if (fits) {
-      if (uncheckedMembers.length > 0)
-        process.stderr.write(
-          `Warning: could not check jute.maxbuffer on ${uncheckedMembers.join(', ')}. A member whose limit is below ${bytes} bytes may stop serving.\n`,
+      if (uncheckedMembers.length > 0 && !this.#allowsUnchecked)
+        throw new ShellError(
+          `Nothing was written: could not check jute.maxbuffer on ${uncheckedMembers.join(', ')}. A member whose limit is below ${bytes} bytes may stop serving. Check that every member is running and reachable, or use --allow-unchecked.`,
+          { code: 'LIMIT_UNKNOWN' },
         );
       // Whoever writes more than the default has raised the limit on purpose.
       if (bytes <= DEFAULT_MAX_BUFFER && valueBytes + REPLY_BYTES > DEFAULT_MAX_BUFFER)

@@ -40,7 +40,7 @@ const listquota: Command = {
   async run(call) {
     await checkQuotasExist(call);
     const path = call.words[1]!;
-    const { err, out } = call.world;
+    const { err, out, fail } = call.world;
     err(`absolute path is ${limitsPath(path)}`);
     checkPath(limitsPath(path));
     try {
@@ -51,7 +51,7 @@ const listquota: Command = {
       return { path, limits, counts };
     } catch (error) {
       if (!isMissing(error)) throw error;
-      err(`quota for ${path} does not exist.`);
+      fail(`quota for ${path} does not exist.`);
       return { path, limits: null, counts: null };
     }
   },
@@ -66,13 +66,13 @@ const setquota: Command = {
   async run(call): Promise<Json> {
     await checkQuotasExist(call);
     const path = call.words[1]!;
-    const { err } = call.world;
+    const { fail } = call.world;
     if (path.startsWith(QUOTA_ROOT)) {
-      err(`cannot set a quota under the path: ${QUOTA_ROOT}`);
+      fail(`cannot set a quota under the path: ${QUOTA_ROOT}`);
       return null;
     }
     const asked = LETTERS.find(([letter]) => call.has(letter))!;
-    const limit = limitFrom(call.value(asked[0]), asked[1], err);
+    const limit = limitFrom(call.value(asked[0]), asked[1], fail);
     if (limit === null) return null;
     checkPath(path);
     if ((await call.zk.exists(path)) === null) throw new ShellError(`${path} does not exist.`);
@@ -84,16 +84,16 @@ const setquota: Command = {
 };
 
 /** Parses a limit. Prints an error and returns null if it is invalid. */
-function limitFrom(text: string, field: QuotaField, err: (words: string) => void): number | null {
+function limitFrom(text: string, field: QuotaField, fail: (message: string) => void): number | null {
   const isCount = field.startsWith('count');
   const value = Number(text);
   const most = isCount ? 0x7fff_ffff : 2 ** 63;
   if (!/^[+-]?\d+$/.test(text) || value > most || value < -most - 1) {
-    err('NumberFormatException happens when parsing the option value');
+    fail('NumberFormatException happens when parsing the option value');
     return null;
   }
-  if (isCount && value <= 0) err('the num quota must be greater than zero');
-  else if (value < 0) err('the bytes quota must be greater than or equal to zero');
+  if (isCount && value <= 0) fail('the num quota must be greater than zero');
+  else if (value < 0) fail('the bytes quota must be greater than or equal to zero');
   else return value;
   return null;
 }
@@ -174,7 +174,7 @@ const delquota: Command = {
     const { zk } = call;
     checkPath(limitsPath(path));
     if ((await zk.exists(limitsPath(path))) === null) {
-      call.world.out(`Quota does not exist for ${path}`);
+      call.world.fail(`Quota does not exist for ${path}`, { stream: 'out' });
       return { path, limits: null };
     }
     const asked = LETTERS.filter(([letter]) => call.has(letter)).map(([, field]) => field);
@@ -189,7 +189,7 @@ const delquota: Command = {
       return { path, limits: quotaText(limits) };
     } catch (error) {
       if (!isMissing(error)) throw error;
-      call.world.err(`quota for ${path} does not exist.`);
+      call.world.fail(`quota for ${path} does not exist.`);
       return { path, limits: null };
     }
   },

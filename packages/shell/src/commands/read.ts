@@ -3,6 +3,7 @@ import { ErrorCode, joinPath } from '@vivarium/jute';
 import { permissionsText } from '../acl-text.ts';
 import { type Command, flag, type Json } from '../command.ts';
 import { dataText, hexDump } from '../data-text.ts';
+import { keeperMessage } from '../failure.ts';
 import { linkTo, type Part } from '../line.ts';
 import { printStat, statJson } from '../print-stat.ts';
 import { ShellError } from '../shell-error.ts';
@@ -147,7 +148,7 @@ const sync: Command = {
       await call.zk.sync(path, call.request);
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
-      call.world.out(`Sync has failed. rc=${error.code}`);
+      call.world.fail(`Sync has failed. rc=${error.code}`, { code: error.codeName, stream: 'out' });
       return { path, synced: false, code: error.codeName };
     }
     call.world.out('Sync is OK');
@@ -193,9 +194,10 @@ const addauth: Command = {
     try {
       await call.zk.addAuth(scheme, call.words[2] ?? '', call.request);
     } catch (error) {
-      // Ignore a failed authentication here. It ends the session, and the shell reports that separately. Apache's shell
-      // does not wait for the reply at all.
       if (!(error instanceof ZooKeeperError)) throw error;
+      // A failed authentication ends the session, which the shell prints as an event. Apache's shell does not wait for
+      // the reply at all.
+      call.world.fail(keeperMessage(error), { code: error.codeName, stream: null });
     }
     return { scheme };
   },

@@ -137,7 +137,7 @@ const grep: Command = {
   syntax: { options: [IGNORE_CASE, flag('l', 'paths only'), flag('r', 'recursive')] },
   leastWords: 2,
   async run(call) {
-    const { out, err, hides } = call.world;
+    const { out, fail, hides } = call.world;
     const [first, second = '/'] = call.words.slice(1) as [string, string?];
     // zk-shell has the path first.
     const [query, root] =
@@ -160,7 +160,7 @@ const grep: Command = {
         else for (const line of lines) out(linkTo(path), `: ${line}`);
       }
     });
-    if (masked > 0) err(`Masked values that were not searched: ${masked}`);
+    if (masked > 0) fail(`Masked values that were not searched: ${masked}`);
     walk.end();
     return { path: walk.root, matches: found };
   },

@@ -29,7 +29,7 @@ const create: Command = {
     const [, path = '', ...rest] = call.words;
     const data = input ?? rest.shift();
     const [aclText] = rest;
-    const acl = aclText === undefined ? null : parseAcl(aclText, (words) => call.world.err(words));
+    const acl = aclText === undefined ? null : parseAcl(aclText, call.world.fail);
     checkPath(path, call.has('s'));
     if (acl?.length === 0) {
       call.world.err('KeeperErrorCode = InvalidACL');
@@ -138,7 +138,7 @@ const deleteall: Command = {
     const batch = call.has('b') ? readInt32(call.value('b'), '-b') : BATCH;
     const path = call.path();
     const deleted = await call.writer.deleteAll(path, batch);
-    if (!deleted) call.world.err('Failed to delete some node(s) in the subtree!');
+    if (!deleted) call.world.fail('Failed to delete some node(s) in the subtree!');
     return { path, deleted };
   },
 };
@@ -150,7 +150,7 @@ const setAcl: Command = {
   syntax: { options: [STATS, VERSION, flag('R', 'recursive')] },
   leastWords: 3,
   async run(call) {
-    const acl = parseAcl(call.words[2]!, (words) => call.world.err(words));
+    const acl = parseAcl(call.words[2]!, call.world.fail);
     const version = call.version();
     const path = call.path();
     if (acl.length === 0) throw emptyAcl();
@@ -165,7 +165,7 @@ const setAcl: Command = {
 async function setAclBelow(call: CommandCall, root: string, acl: readonly Acl[]) {
   const refused: string[] = [];
   const count = await call.writer.setAclBelow(root, acl, call.version(), (error, path) => {
-    call.world.out(keeperMessage(error));
+    call.world.fail(keeperMessage(error), { code: error.codeName, stream: 'out' });
     refused.push(path);
   });
   return { path: root, count, refused };

@@ -121,6 +121,27 @@ describe('while a member is down', () => {
     await untilMembersUp(2);
   });
 
+  it.each([
+    ['create', null],
+    ['set', 5],
+  ])('the command line’s %s needs --allow-unchecked', async (command, bytesBefore) => {
+    const path = `/cli-${command}`;
+    if (bytesBefore !== null) await zk.create(path, 'small');
+    const input = join(freshDirectory('input'), 'value');
+    writeFileSync(input, LARGE);
+    const cli = [...vivariumCommand.args, 'cli', '-server', ensemble.member(3).server.address];
+    const write = async (...flags: string[]) => {
+      const ended = await run(vivariumCommand.file, [...cli, ...flags, '--input', input, command, path]);
+      await zk.sync('/');
+      return { ...ended, bytes: (await zk.exists(path))?.dataLength ?? null };
+    };
+    const refused = await write();
+    expect(refused).toMatchObject({ code: 1, bytes: bytesBefore });
+    for (const part of [`could not check jute.maxbuffer on ${low}`, '--allow-unchecked'])
+      expect(refused.stderr).toContain(part);
+    expect(await write('--allow-unchecked')).toMatchObject({ code: 0, bytes: LARGE.length });
+  });
+
   /** Expects that a request changes nothing at these paths until it confirms the member that is down. */
   async function expectConfirmation(route: string, body: object, ...paths: string[]): Promise<void> {
     const stats = () => Promise.all(paths.map((path) => zk.exists(path)));
