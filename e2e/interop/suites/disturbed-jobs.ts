@@ -51,7 +51,7 @@ export const disturbedJobsSuite: Suite = {
       const bench = await openBench(stack);
       for (const [children, pauseMs, written] of BUSY_TREES)
         await report.check(
-          `deleteall deletes ${children} children while one of ${written} is set every ${pauseMs} ms`,
+          `deleteall of ${children} children loses no write while one of ${written} is set every ${pauseMs} ms`,
           async () => report.note(await deleteBusy(bench, children, pauseMs, written)),
         );
       for (const kind of ['delete', 'replace'] as const)
@@ -122,15 +122,15 @@ async function deleteBusy(bench: Bench, children: number, pauseMs: number, writt
     await delay(pauseMs);
   }
   const result = await deleted;
-  assert.deepEqual(
-    result.lines.filter(({ stream }) => stream === 'err'),
-    [],
-  );
   await zk.sync('/');
-  assert.equal(await zk.exists(top), null);
+  const kept = (await zk.exists(top)) === null ? null : (await zk.getChildren(top)).children;
+  // Only a znode that changes faster than its undo step is stored may stay.
+  if (kept !== null) assert.deepEqual([written, kept], [1, ['n0x']]);
+  const errors = result.lines.filter(({ stream }) => stream === 'err');
+  assert.deepEqual([result.exitCode, errors.length], kept === null ? [0, 0] : [1, 1]);
   await undo(bench, result.undo?.id);
   assert.deepEqual(await readTree(zk, top), last);
-  return `the undo has the last values of ${sets} writes`;
+  return `${kept === null ? 'deleted' : 'kept the busy znode'}; after the undo, the tree has the last values of ${sets} writes`;
 }
 
 async function loseFollower(bench: Bench, kind: 'delete' | 'replace'): Promise<string> {

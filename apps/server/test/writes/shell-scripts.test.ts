@@ -1,5 +1,4 @@
 // The shell's writes have an undo, and must still give scripts the results of zkCli.sh.
-import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
 import type { AuditPage, ShellResult, UndoResult } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
@@ -78,21 +77,20 @@ describe('a script’s deleteall', () => {
     },
   );
 
-  it('deletes a znode that is written before each of its deletes', async () => {
+  it.each([
+    ['', ['', '/a', '/a/x']],
+    ['/a/x', NAMES],
+  ])('of top%s keeps a znode that is written before each of its deletes, and fails', async (name, left) => {
     const rival = new Rival(zk);
     onRequest = async (request) => {
-      if (request.readInt32BE(4) !== OpCode.delete) return;
-      // The job retries for a second without a pause of its own, which would keep a core busy.
-      await delay(50);
-      await rival.write('set', `${top}/a/x`, true);
+      if (request.readInt32BE(4) === OpCode.delete) await rival.write('set', `${top}/a/x`, true);
     };
-    const result = await run(`deleteall ${top}`);
-    expect([errorsOf(result), await zk.exists(top)]).toEqual([[], null]);
-    await undo(result);
-    expect(await readTree(zk, top)).toEqual({
-      ...before,
-      [`${top}/a/x`]: { data: expect.stringMatching(/^rival/), acl: OPEN },
-    });
+    const result = await run(`deleteall ${top}${name}`);
+    expect([errorsOf(result).length, result.exitCode]).toEqual([1, 1]);
+    expect(Object.keys(await readTree(zk, top)).sort()).toEqual(left.map((each) => top + each).sort());
+    if (left !== NAMES) await undo(result);
+    const busy = `${top}/a/x`;
+    expect(await readTree(zk, top)).toEqual({ ...before, [busy]: { acl: OPEN, ...rival.wrote.get(busy) } });
   });
 
   it('reports a failure if a child is created before each delete, and can be undone', async () => {
@@ -102,7 +100,7 @@ describe('a script’s deleteall', () => {
         await rival.write('child', `${top}/b`, true);
     };
     const result = await run(`deleteall ${top}`);
-    expect(errorsOf(result)).toHaveLength(1);
+    expect([errorsOf(result).length, result.exitCode]).toEqual([1, 1]);
     await undo(result);
     expect(await readTree(zk, top)).toEqual({ ...before, ...Object.fromEntries(rival.wrote) });
   });
@@ -114,7 +112,8 @@ describe('a script’s deleteall', () => {
     'with -b %i leaves the transactions that have a denied delete, or depend on one',
     async (batch, left) => {
       await zk.setACL(`${top}/b`, entriesOf('world:anyone:crwa'));
-      expect(errorsOf(await run(`deleteall ${top} -b ${batch}`))).toHaveLength(1);
+      const result = await run(`deleteall ${top} -b ${batch}`);
+      expect([errorsOf(result).length, result.exitCode]).toEqual([1, 1]);
       expect(Object.keys(await readTree(zk, top))).toEqual(left.map((name) => top + name));
     },
   );

@@ -19,7 +19,7 @@ import {
 } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import { ROLLED_BACK } from './atomic-writes.ts';
-import { BusySubtree, racingDelete } from './busy-subtree.ts';
+import { BusySubtree } from './busy-subtree.ts';
 import type { CheckedNode } from './checked-nodes.ts';
 import { EmptiedParents } from './emptied-parents.ts';
 import {
@@ -265,9 +265,7 @@ export class StepRunner {
 
   async #delete(all: readonly DueStep<DeleteStep>[]): Promise<void> {
     const writes = all.map(({ step, now, mark }) =>
-      this.#busy?.isRewritten(step.path)
-        ? racingDelete(step.path, now)
-        : Object.assign(deleteWrite(step.path, now, step.expects.numChildren === 0), { mark }),
+      Object.assign(deleteWrite(step.path, now, step.expects.numChildren === 0), { mark }),
     );
     const results = await this.#maker.sendDeletes(this.#emptied.withParents(writes));
     for (const [index, { step, now }] of all.entries()) {

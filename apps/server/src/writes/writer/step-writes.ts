@@ -183,7 +183,7 @@ export function deleteWrite(path: string, current: CurrentNode, isLeaf: boolean)
 }
 
 /** Sends one delete. A client removes the znode of its own chroot only in a multi. */
-export function sendDelete(client: ZooKeeper, path: string, version: number): Promise<unknown> {
+function sendDelete(client: ZooKeeper, path: string, version: number): Promise<unknown> {
   return path === '/' ? client.multi().delete(path, version).commit() : client.delete(path, { version });
 }
 
