@@ -1,3 +1,6 @@
+import { runs } from '../harness/runs.ts';
+import { CrowdedFolder } from './live-walk/crowded-folder.ts';
+import { CrowdedWalk } from './live-walk/crowded-walk.ts';
 import { SheetWalk } from './live-walk/sheet-walk.ts';
 import { createWalkTree, exposeSocket, Walk, type WalkSite } from './live-walk/walk.ts';
 import { LAPTOP } from './page-checks.ts';
@@ -35,6 +38,21 @@ test('beside another client, typing reaches the clicked control, and only listed
     tally: new Map(),
   };
   for (const seed of [3, 4]) await new SheetWalk(page, site, seed).run();
+});
+
+test('among 5,000 children, a table keeps its place while hundreds of earlier rows come and go @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const first = Number(process.env.VIVARIUM_WALK_SEED ?? 2);
+  const count = runs(2);
+  test.setTimeout(300_000 + count * 60_000);
+  await page.setViewportSize(LAPTOP);
+  await vivarium.open(page, '/favicon.svg');
+  const folder = new CrowdedFolder(other);
+  for (let seed = first; seed < first + count; seed += 1)
+    await new CrowdedWalk(page, `${vivarium.origin}/c/local`, folder, seed).run();
 });
 
 test('under the pointer, a table keeps its order but shows every change @ci', async ({

@@ -5,6 +5,17 @@ export type Screen = ReturnType<typeof inPage>;
 
 export const readScreen = (page: Page): Promise<Screen> => page.evaluate(inPage);
 
+/** Returns the text of each draft in the tab's storage, by znode name. */
+export function readDrafts(page: Page): Promise<Record<string, string>> {
+  return page.evaluate(() =>
+    Object.fromEntries(
+      Object.entries(sessionStorage)
+        .filter(([key]) => key.startsWith('vivarium.draft'))
+        .map(([key, draft]) => [key.replace(/.*\//, ''), JSON.parse(draft).text]),
+    ),
+  );
+}
+
 function inPage() {
   const all = (selector: string, within: ParentNode = document): HTMLElement[] => [
     ...within.querySelectorAll<HTMLElement>(selector),

@@ -3,6 +3,7 @@ import { jumpTo, visibleControls } from '../real-input.ts';
 import { FolderModel } from './folder-model.ts';
 import { FormSteps } from './form-steps.ts';
 import { RandomUser } from './random-user.ts';
+import { readDrafts } from './screen.ts';
 import type { WalkSite } from './walk.ts';
 
 const SEARCH = 'Search names, values or a path';
@@ -107,31 +108,20 @@ export class SheetWalk {
       };
     });
     await this.#user.key(key);
-    if (focus.isTable && Object.keys(await this.#storedDrafts()).length < folder.unsaved.size)
+    if (focus.isTable && Object.keys(await readDrafts(page)).length < folder.unsaved.size)
       await this.#user.press(
         page.getByTestId('toast').getByRole('button', { name: 'Restore my changes' }).last(),
       );
     await page.mouse.move(0, 0);
     await this.#showFolder();
     const typedIn = focus.cell ?? (key === 'Control+z' ? focus.editor : undefined);
-    const drafts = await this.#storedDrafts();
+    const drafts = await readDrafts(page);
     if (typedIn !== undefined) {
       const text = drafts[typedIn];
       if (text === undefined) folder.unsaved.delete(typedIn);
       else folder.unsaved.set(typedIn, text);
     }
     expect(drafts, `the drafts after ${key}`).toEqual(Object.fromEntries(folder.unsaved));
-  }
-
-  /** Returns the text of each draft in the tab's storage, by znode name. */
-  #storedDrafts(): Promise<Record<string, string>> {
-    return this.#page.evaluate(() =>
-      Object.fromEntries(
-        Object.entries(sessionStorage)
-          .filter(([key]) => key.startsWith('vivarium.draft'))
-          .map(([key, draft]) => [key.replace(/.*\//, ''), JSON.parse(draft).text]),
-      ),
-    );
   }
 
   async #openCell(): Promise<string> {

@@ -83,6 +83,8 @@ export const listingRowsQuery = Type.Object(
     against: Type.Optional(id),
     /** Returns up to SELECTED_NAMES_MAX rows, without their values. */
     toSelect: flag,
+    /** Names of children, separated by slashes. Returns their `places` instead of rows. */
+    locate: Type.Optional(Type.String({ maxLength: 8_000, pattern: '^[^/]+(/[^/]+){0,19}$' })),
     /** Number of rows to skip. */
     from: Type.Optional(Type.String({ pattern: '^[0-9]{1,7}$' })),
   },
@@ -146,6 +148,11 @@ export const listingRows = Type.Object(
     added: Type.Optional(Type.Integer()),
     /** With `added`: the number of rows at the top that have kept their places. */
     unmoved: Type.Optional(Type.Integer()),
+    /**
+     * With `locate`: the index of each name among the matches. A name that is not among them has the index at which it
+     * would be inserted if they are sorted by name, and otherwise null.
+     */
+    places: Type.Optional(Type.Array(orNull(Type.Integer()))),
   },
   noExtraKeys,
 );

@@ -64,6 +64,22 @@ it('updates a listing by reading only the changed children, and leaves the shown
   expect((await listings.get(id).rows({})).rows[1]).toMatchObject({ name: 'k1', text: 'old' });
 });
 
+it.each([
+  [{}, [4, 5, 5]],
+  [{ descending: 'true' }, [CHILDREN - 6, CHILDREN - 6, CHILDREN - 7]],
+  [{ sort: 'value' }, [5, null, 0]],
+  [{ text: 'new' }, [0, 0, 0]],
+] as const)(
+  'locates a kept, a deleted and a changed child among the matches of %j',
+  async (query, places) => {
+    const { listings, write, update } = await folder();
+    write('deleted', 'k5');
+    write('changed', 'k6');
+    const listing = listings.get((await update()).id);
+    expect(await listing.rows({ ...query, locate: 'k4/k5/k6' })).toMatchObject({ rows: [], places });
+  },
+);
+
 it('reads a child again that changed while its listing was being opened', async () => {
   const { listings, reads, write, update } = await folder();
   const opening = listings.open('/f', false);

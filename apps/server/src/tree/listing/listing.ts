@@ -96,6 +96,10 @@ export class ChildListing {
     const resultOf = (of: ChildListing): Promise<FilterResult> =>
       of.#result(query, query.sort ?? 'name', query.descending === 'true');
     const { found, ...counts } = await resultOf(this);
+    if (query.locate !== undefined) {
+      const places = query.locate.split('/').map((name) => this.#placeOf(name, found, query));
+      return { rows: [], matches: found.length, ...counts, places };
+    }
     const from = Number(query.from ?? 0);
     const rows = query.toSelect
       ? found.slice(from, from + SELECTED_NAMES_MAX).map((child) => this.#row(child, null))
@@ -122,6 +126,17 @@ export class ChildListing {
   /** Drops the results that depend on values. */
   forgetValues(): void {
     this.#results.clear();
+  }
+
+  #placeOf(
+    name: string,
+    found: readonly ListingEntry[],
+    { sort = 'name', descending }: Pick<ListingRowsQuery, 'sort' | 'descending'>,
+  ): number | null {
+    if (sort === 'name') return insertionIndex(found, name, descending ? -1 : 1);
+    const child = this.child(name);
+    const index = child === undefined ? -1 : found.indexOf(child);
+    return index < 0 ? null : index;
   }
 
   #result(filter: ChildFilter, sort: ChildColumn, isDescending: boolean): Promise<FilterResult> {
@@ -249,11 +264,11 @@ export class ChildListing {
 const NO_DATA = new Uint8Array(0);
 
 /** Returns the index of a name among sorted children, or that at which it would be inserted. */
-function insertionIndex(children: readonly ListingEntry[], name: string): number {
+function insertionIndex(children: readonly ListingEntry[], name: string, sign: 1 | -1 = 1): number {
   let [low, high] = [0, children.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (compareNames((children[middle] as ListingEntry).name, name) < 0) low = middle + 1;
+    if (sign * compareNames((children[middle] as ListingEntry).name, name) < 0) low = middle + 1;
     else high = middle;
   }
   return low;

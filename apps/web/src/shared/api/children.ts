@@ -59,7 +59,11 @@ export async function prefetchShownRows(queries: QueryClient, shown: string, nex
   await Promise.all(
     pages.map(({ queryKey }) => {
       const [, query, page] = queryKey as [string, ListingRowsQuery, number];
-      return query.against ?? queries.prefetchQuery(listingRowsQuery({ ...query, listing: next }, page));
+      return (
+        query.against ??
+        query.locate ??
+        queries.prefetchQuery(listingRowsQuery({ ...query, listing: next }, page))
+      );
     }),
   );
 }

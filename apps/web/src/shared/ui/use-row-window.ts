@@ -1,5 +1,5 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { type RefObject, useCallback, useDeferredValue } from 'react';
+import { type RefObject, useCallback, useDeferredValue, useLayoutEffect, useRef } from 'react';
 
 /** Maximum height of a list, px. Browsers cut off taller elements, or lose precision in them. */
 export const HEIGHT_PX_MAX = 8_000_000;
@@ -17,11 +17,15 @@ export interface RowWindowOptions {
   readonly headPx?: number;
   /** Renders no row until the box is measured, and those beyond it only after the first frame. */
   readonly hasCostlyRows?: boolean;
+  /** Number of rows by which those in view have moved since the last render. The list scrolls along with them. */
+  readonly shift?: number;
 }
 
 export interface RowWindow {
   /** Index of the first row in view. */
   readonly top: number;
+  /** Number of whole rows that fit the view. */
+  readonly fit: number;
   readonly from: number;
   /** Index after the last row to render. */
   readonly to: number;
@@ -46,6 +50,7 @@ export function useRowWindow({
   rowPx,
   headPx = 0,
   hasCostlyRows = false,
+  shift = 0,
 }: RowWindowOptions): RowWindow {
   const isSqueezed = count * rowPx > HEIGHT_PX_MAX;
   const sharePx = isSqueezed ? (HEIGHT_PX_MAX - 2 * END_ROWS * rowPx) / (count - 2 * END_ROWS) : rowPx;
@@ -60,6 +65,17 @@ export function useRowWindow({
     scrollPaddingEnd: headPx,
     initialRect: { width: 0, height: hasCostlyRows ? 0 : 600 },
   });
+  const rendered = useRef({ top: 0, startPx: 0 });
+  let shiftedPx: number | null = null;
+  if (shift !== 0 && box.current !== null) {
+    const { scrollTop, clientHeight } = box.current;
+    const mostPx = virtual.getTotalSize() + headPx - clientHeight;
+    const at = Math.min(rendered.current.top + shift, count - 1);
+    const startPx = virtual.measurementsCache[at]?.start ?? at * rowPx;
+    shiftedPx = Math.max(0, Math.min(scrollTop + startPx - rendered.current.startPx, mostPx));
+    // Render the rows of the new offset now. Waiting for the scroll event would unmount them, along with the focus.
+    virtual.scrollOffset = shiftedPx;
+  }
   const items = virtual.getVirtualItems();
   const from = items[0]?.index ?? 0;
   const top = virtual.range?.startIndex ?? 0;
@@ -69,8 +85,13 @@ export function useRowWindow({
     ? (items[top - from]?.start ?? 0) - (top - from) * rowPx
     : (items[0]?.start ?? 0);
   const endPx = isSqueezed ? beforePx + (to - from) * rowPx : (items.at(-1)?.end ?? 0);
+  useLayoutEffect(() => {
+    rendered.current = { top, startPx: items[top - from]?.start ?? 0 };
+    if (shiftedPx !== null) virtual.scrollToOffset(shiftedPx);
+  });
   return {
     top,
+    fit,
     from,
     to,
     beforePx,

@@ -40,7 +40,7 @@ function show() {
 it('fetches only the first page of an application’s rows and the pages in view', async () => {
   const { paged, server } = show();
   await waitFor(() => expect(paged().count).toBe(1_000));
-  act(() => paged().onRange(590, 610));
+  act(() => paged().onRange(590, 610, 0));
   await waitFor(() => expect([paged().at(599)?.name, paged().at(600)?.name]).toEqual(['c599', 'c600']));
   expect([...server.offsets]).toEqual([0, 500, 600]);
 });

@@ -175,7 +175,7 @@ describe('a long table', () => {
         (sum, { style }) => sum + (style.height === '' ? 28 : Number.parseFloat(style.height)),
         0,
       );
-    expect(onRange).toHaveBeenLastCalledWith(0, names().length);
+    expect(onRange).toHaveBeenLastCalledWith(0, names().length, 0);
     for (const top of [0, 5_300, HEIGHT_PX_MAX / 2, HEIGHT_PX_MAX - 520]) {
       fireEvent.scroll(box, { target: { scrollTop: top } });
       expect(names().length).toBeGreaterThan(20);

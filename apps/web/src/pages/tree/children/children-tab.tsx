@@ -108,6 +108,7 @@ function Listed({ path, listing, state, inUse, onUse }: ListedProps) {
       <ChildrenTable
         held={{ waiting: newer?.added ?? 0, release: state.release }}
         {...{ followsAll, filter, path, query, isSettled, inUse, onUse }}
+        upcoming={state}
         first={all}
         error={first.error}
         empty={

@@ -31,6 +31,7 @@ import type { SheetRow } from '../sheet/sheet-row.ts';
 import { cellControl } from '../sheet/value-cell.tsx';
 import { useChildrenTexts } from './en.ts';
 import { useLiveRows } from './use-live-rows.ts';
+import { type Arrival, type NextListing, pagesBetween, useNextListing } from './use-next-listing.ts';
 
 const CELL_PX = 7.3;
 /** Most characters of a name that are shown beside long values, and beside short ones. */
@@ -45,6 +46,7 @@ interface ChildrenTableProps {
   readonly first: ListingRows | undefined;
   readonly error: Error | null;
   readonly held: NonNullable<PagedRows<SheetRow>['held']>;
+  readonly upcoming: NextListing;
   /** Whether to follow the children out of view too. There must be only one page of them. */
   readonly followsAll: boolean;
   readonly empty: ReactNode;
@@ -185,10 +187,11 @@ function rowsOf(folder: string, page: ListingRows | undefined): readonly SheetRo
   return rows;
 }
 
-/** Loads the pages in view. The rows of a single page keep their places here; those of several, with their listing. */
-function usePages({ path, query, first, inUse, isSettled, held }: ChildrenTableProps, question: string) {
-  const [[from, to], setRange] = useState([0, 0]);
-  const onRange = useCallback((start: number, end: number): void => setRange([start, end]), []);
+/** Loads the pages in view and that of the cursor. The rows of a single page keep their places here; those of several, with their listing. */
+function usePages(props: ChildrenTableProps, question: string) {
+  const { path, query, first, inUse, isSettled, held } = props;
+  const [[from, to, cursor], setRange] = useState([0, 0, 0]);
+  const onRange = useCallback((...range: [number, number, number]): void => setRange(range), []);
   const matches = first?.matches ?? 0;
   const isShort = matches <= LISTING_PAGE;
   const writes = useStore(finishedWrites, (now) => now);
@@ -197,21 +200,30 @@ function usePages({ path, query, first, inUse, isSettled, held }: ChildrenTableP
     inUse: isShort ? inUse : -1,
     resetKey: [question, isSettled, writes].join(),
   });
-  const low = Math.max(1, Math.floor(from / LISTING_PAGE));
-  const length = Math.max(0, Math.ceil(Math.min(to, matches) / LISTING_PAGE) - low);
-  const results = useQueries({
-    queries: Array.from({ length }, (_, nth) => listingRowsQuery(query, low + nth)),
-  });
+  const [arrival, setArrival] = useState<Arrival>();
+  const { pages: arrived = [], places } = arrival?.query === JSON.stringify(query) ? arrival : {};
+  const pages = [
+    ...new Set([...pagesBetween(from, to - 1), ...pagesBetween(cursor, cursor), ...arrived]),
+  ].filter((page) => page > 0 && page * LISTING_PAGE < matches);
+  const results = useQueries({ queries: pages.map((page) => listingRowsQuery(query, page)) });
   const loaded = new Map(top.rows.entries());
-  for (const [nth, { data }] of results.entries())
-    for (const [index, row] of rowsOf(path, data).entries())
-      loaded.set((low + nth) * LISTING_PAGE + index, row);
+  for (const [nth, page] of pages.entries())
+    for (const [index, row] of rowsOf(path, results[nth]?.data).entries())
+      loaded.set(page * LISTING_PAGE + index, row);
+  const inView = Array.from({ length: to - from }, (_, nth) => loaded.get(from + nth) ?? []).flat();
+  useNextListing(query, props.upcoming, setArrival, {
+    inView: inView.map(pathOf),
+    cursor: loaded.get(cursor)?.path,
+    isShort,
+    isSettled,
+  });
   return {
     loaded,
     onRange,
     count: isShort ? top.rows.length : matches,
     held: top.waiting > 0 ? top : held,
-    inView: Array.from({ length: to - from }, (_, nth) => loaded.get(from + nth) ?? []).flat(),
+    inView,
+    placeOf: (key: string) => places?.get(key),
     indexOf: (key: string) => [...loaded].find(([, row]) => row.path === key)?.[0] ?? -1,
     error: results.find(({ error }) => error !== null)?.error ?? null,
   };

@@ -12,11 +12,12 @@ import { ApiFault } from '../../../shared/http/fault.ts';
 import { nextPaint } from '../../../shared/next-paint.ts';
 import { changeEmitter } from '../../../shared/stores/changes.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
+import type { NextListing } from './use-next-listing.ts';
 
 /** Shortest time between two updates of the order and the counts, ms. The cells in view do not wait for them. */
 const PAUSE_MS = 1_000;
 
-export interface ListingState {
+export interface ListingState extends NextListing {
   /** The listing whose order is shown. */
   readonly listing: ListingView | undefined;
   /** Newer than `listing` while that is held. */
@@ -35,13 +36,22 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
   const queries = useQueryClient();
   const [latest, setLatest] = useState<ListingView>();
   const [listing, setListing] = useState<ListingView>();
+  /** The listing that should be shown although the order is held. */
+  const [due, setDue] = useState<ListingView>();
   const [error, setError] = useState<Error | null>(null);
   /** What the user has asked of the next read. */
   const requested = useRef<'all' | 'changes' | null>(null);
   /** Whether the user has agreed to read many children without the tap. */
   const evenMany = useRef(false);
   const isReady = listing?.state === 'ready' && !listing.isPartial;
-  if (listing !== latest && !(isHeld && isReady)) setListing(latest);
+  const wanted = isHeld && isReady ? due : latest;
+  const show = (view: ListingView): void => {
+    setListing(view);
+    setDue((current) => (current === due ? undefined : current));
+  };
+  const upcoming = wanted === listing ? undefined : wanted;
+  // Between two complete listings, the table calls `show` once it has found its rows.
+  if (upcoming !== undefined && !(isReady && upcoming.state === 'ready' && error === null)) show(upcoming);
   const read = async (signal: AbortSignal): Promise<void> => {
     const startsPartial = latest === undefined && stat.numChildren > LISTING_UNASKED_MAX;
     if (startsPartial) setLatest(await fetchFirstChildren(queries, path, signal));
@@ -63,7 +73,7 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
     if (signal.aborted) return;
     setLatest(next);
     setError(null);
-    if (requested.current !== null) setListing(next);
+    if (requested.current !== null) setDue(next);
     requested.current = null;
   };
   const fail = (cause: Error): void => {
@@ -97,7 +107,9 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
     listing,
     latest,
     error,
-    release: () => setListing(latest),
+    next: upcoming,
+    show,
+    release: () => setDue(latest),
     catchUp: () => ask('changes'),
     readAll: () => ask('all'),
   };

@@ -83,7 +83,7 @@ export function HitTable({
   const hits = isSearching && last?.asked === requested ? last.hits : found;
   const [inUse, setInUse] = useState(-1);
   const [range, setRange] = useState([0, 0]);
-  const onRange = useCallback((...next: number[]) => setRange(next), []);
+  const onRange = useCallback((from: number, to: number) => setRange([from, to]), []);
   const { latest, present } = useMemo(() => {
     const sorted = hits.toSorted(ORDERS[sort.by]).map(rowOf);
     return {
@@ -133,6 +133,7 @@ export function HitTable({
               count: rows.length,
               at: (index) => rows[index],
               indexOf: (key) => rows.findIndex(({ path }) => path === key),
+              isFilling: isSearching,
               sortable: Object.keys(ORDERS),
               onRange,
               held,

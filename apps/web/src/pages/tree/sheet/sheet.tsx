@@ -62,8 +62,10 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
   const cells = useCells(rows, cursor);
   const { cell, setCell, column } = cells;
   useReportListedEdits(rows);
-  const [pointed, setPointed] = useState(-1);
-  const inUse = Math.max(pointed, indexOf(cell?.path), indexOf(useStore(rowMenu, (state) => state?.path)));
+  /** The path of the hovered row, or its index while it is loading. */
+  const [pointed, setPointed] = useState<string | number>(-1);
+  const pointedAt = typeof pointed === 'number' ? pointed : indexOf(pointed);
+  const inUse = Math.max(pointedAt, indexOf(cell?.path), indexOf(useStore(rowMenu, (state) => state?.path)));
   useEffect(() => onUse(inUse), [onUse, inUse]);
   useEffect(() => {
     // React fires no `pointerleave` if the hovered element was just removed, as happens when a cell's input closes.
@@ -79,8 +81,9 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
     if (target.closest('button')) cursor.current?.grid.current?.focus({ preventScroll: true });
   };
   const point = ({ target, pointerType }: PointerEvent): void => {
-    if (pointerType !== 'touch' && target instanceof Element)
-      setPointed(Number(target.closest('tr')?.dataset.index ?? -1));
+    if (pointerType === 'touch' || !(target instanceof Element)) return;
+    const index = Number(target.closest('tr')?.dataset.index ?? -1);
+    setPointed(rows?.at(index)?.path ?? index);
   };
   const isPhone = useIsPhone();
   const factColumns = useFactColumns(isPhone ? facts : [...facts, 'changed']);
@@ -116,7 +119,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
       }}
       onPointerDownCapture={cells.onMove}
       onPointerMove={point}
-      onPointerOver={pointed < 0 ? undefined : point}
+      onPointerOver={pointed === -1 ? undefined : point}
       onPointerLeave={() => setPointed(-1)}
       onClickCapture={onClick}
     >
@@ -125,6 +128,8 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
         columns={[name, value, ...factColumns]}
         rowKey={({ path }) => path}
         cursorRef={cursor}
+        // Text that was meant for a deleted znode must not go into the next one.
+        onCursorLost={() => cells.setColumn('name')}
         onOpen={(row) => (column === 'value' && cells.open(row)) || onOpen(row)}
         isBusy={table.isBusy === true || selection.isPending}
         scroll={rememberedScroll(table.question)}

@@ -16,6 +16,15 @@ export interface PickSource extends Pick<RowSelection<SheetRow>, 'label' | 'allL
   readonly withAll: (base: Selection) => Promise<Selection>;
 }
 
+interface RangeAnchor {
+  /** The row at which the range starts, and its distance from the cursor. */
+  readonly path: string | undefined;
+  offset: number;
+  /** The selection without the range, and the one with it. */
+  readonly base: Selection;
+  result: Selection;
+}
+
 export const isLocked = ({ path, facts, isDeleted }: SheetRow): boolean =>
   path === '/' || !facts || !!isDeleted;
 
@@ -29,8 +38,7 @@ export function usePicking(
   const selection = useSelection();
   const select = useSetSelection();
   const faultText = useFaultText();
-  /** The start of a range, the selection without that range, and the one with it. */
-  const anchor = useRef<{ at: number; path?: string; base: Selection; result: Selection } | null>(null);
+  const anchor = useRef<RangeAnchor | null>(null);
   const [reads, setReads] = useState(0);
   const requestId = useRef(0);
   const pick = async (made: () => Promise<Selection>): Promise<void> => {
@@ -49,18 +57,27 @@ export function usePicking(
     all: selection === EMPTY_SELECTION ? 'none' : isAll ? 'all' : 'some',
     has: (row) => hasRow(selection, row),
     isLocked,
-    onToggle(at, row) {
+    onToggle(_, row) {
       if (isBusy || isLocked(row)) return;
       requestId.current += 1;
       select(withRows(selection, [row], !hasRow(selection, row)));
-      anchor.current = { at, path: row.path, base: selectionStore.get(), result: selectionStore.get() };
+      anchor.current = {
+        path: row.path,
+        offset: 0,
+        base: selectionStore.get(),
+        result: selectionStore.get(),
+      };
     },
-    onRange(from, to) {
-      if (anchor.current?.result !== selection)
-        anchor.current = { at: from, base: selection, result: selection };
-      const { path = '', base } = anchor.current;
+    onRange(from, to, rows) {
+      if (anchor.current?.result !== selection) {
+        const path = rows().at(from <= to ? 0 : -1)?.path;
+        const isLoaded = indexOf(path ?? '') === from;
+        anchor.current = { path: isLoaded ? path : undefined, offset: 0, base: selection, result: selection };
+      }
+      const { path = '', offset, base } = anchor.current;
       // Other rows may have appeared above the one at which the range starts.
-      const index = indexOf(path) < 0 ? anchor.current.at : indexOf(path);
+      const index = indexOf(path) < 0 ? Math.max(0, from + offset) : indexOf(path);
+      anchor.current.offset = index - to;
       if (Math.abs(to - index) >= SELECTED_NAMES_MAX)
         return showToast(t('selection.tooMany', { n: SELECTED_NAMES_MAX }));
       void pick(async () =>

@@ -1,6 +1,15 @@
-import { type Ref, useEffect, useImperativeHandle, useRef, useSyncExternalStore } from 'react';
+import {
+  type Ref,
+  useEffect,
+  useEffectEvent,
+  useImperativeHandle,
+  useLayoutEffect,
+  useRef,
+  useSyncExternalStore,
+} from 'react';
 import { useIsPhone } from '../use-is-phone.ts';
 import { useRowWindow } from '../use-row-window.ts';
+import { findSuccessor, measureShift, type RenderedView } from './row-shift.ts';
 import { indexLines } from './table.tsx';
 import { TableFrame, TableStates } from './table-frame.tsx';
 import { isGridOf, TableLine, type TableLineProps, type TableView } from './table-line.tsx';
@@ -14,14 +23,17 @@ export interface PagedRows<Row> {
   readonly count: number;
   /** Returns undefined while the row is loading. */
   readonly at: (at: number) => Row | undefined;
-  /** Finds a loaded row by its `rowKey`, so that the cursor stays with it; -1 if there is none. */
+  /** Finds a loaded row by its `rowKey`, so that the view and the cursor stay with it; -1 if there is none. */
   readonly indexOf?: (key: string) => number;
+  readonly placeOf?: Lines<Row>['placeOf'];
+  /** Set while the rows are still being collected. A table at its top stays there meanwhile. */
+  readonly isFilling?: boolean;
   /** Limits sorting to the columns with these ids. */
   readonly sortable?: readonly string[];
   /** Reports that `at` returns another object for some rows. Only those are rendered again. */
   readonly subscribe?: (listener: () => void) => () => void;
-  /** Reports the rows that are needed; `to` is the index after the last. */
-  readonly onRange: (from: number, to: number) => void;
+  /** Reports the rows that are needed; `to` is the index after the last. The cursor may be outside them. */
+  readonly onRange: (from: number, to: number, cursor: number) => void;
   /** The new rows that wait while the page holds the order, and the function that shows them. */
   readonly held?: Pick<PointerHold<Row>, 'waiting' | 'release'>;
 }
@@ -35,6 +47,8 @@ export interface LongTableProps<Row> extends CommonProps<Row> {
   readonly scroll?: { readonly first: number; readonly onTop: (at: number) => void };
   /** Lets the page move the cursor. */
   readonly cursorRef?: Ref<Cursor<Row>>;
+  /** Runs when the cursor has moved to another row because its own was removed. */
+  readonly onCursorLost?: () => void;
 }
 
 /**
@@ -61,12 +75,13 @@ export function LongTable<Row>(props: LongTableProps<Row>) {
 }
 
 function pagedLines<Row>(
-  { count, at, indexOf }: PagedRows<Row>,
+  { count, at, indexOf, placeOf }: PagedRows<Row>,
   rowKey: CommonProps<Row>['rowKey'],
 ): Lines<Row> {
   return {
     count,
     indexOf: indexOf ?? (() => -1),
+    placeOf,
     at(index) {
       const row = at(index);
       return { row, key: row !== undefined && indexOf && rowKey ? String(rowKey(row)) : `\0${index}` };
@@ -90,18 +105,33 @@ function Window<Row>({ props, model, hold, lines, paged }: WindowProps<Row>) {
   const isPhone = useIsPhone();
   // As `--line-px` in the style sheet.
   const rowPx = isPhone ? 44 : 28;
-  const { top, from, to, beforePx, afterPx, reveal, startAt, measure } = useRowWindow({
+  const order = JSON.stringify([props.question, model.sort, model.filter]);
+  const staysAtTop = paged === undefined || paged.isFilling === true || props.isBusy === true;
+  const rendered = useRef<RenderedView<Row> & { readonly order: string; readonly staysAtTop: boolean }>(null);
+  const before = rendered.current?.order === order ? rendered.current : null;
+  const { top, fit, from, to, beforePx, afterPx, reveal, startAt, measure } = useRowWindow({
     box,
     count,
     rowPx,
     headPx: rowPx,
     hasCostlyRows: true,
+    shift: before === null ? 0 : measureShift(before, lines, box.current, staysAtTop || before.staysAtTop),
   });
-  const cursor = useCursor(props, lines, reveal);
+  const cursor = useCursor(props, lines, {
+    reveal,
+    successorOf: (at) => (before === null ? at : findSuccessor(before.lines, lines, at)),
+  });
+  useLayoutEffect(() => {
+    rendered.current = { lines, top, fit, cursor: cursor.isChosen ? cursor.at : -1, order, staysAtTop };
+  });
+  const onCursorLost = useEffectEvent(() => props.onCursorLost?.());
+  useLayoutEffect(() => {
+    if (cursor.losses > 0) onCursorLost();
+  }, [cursor.losses]);
   useImperativeHandle(props.cursorRef, () => cursor);
   const view: TableView<Row> = { props, model, cursor, isGrid: isGridOf(props) };
   const isUneven = (isPhone && props.isStacked) || model.columns.some(({ fit }) => fit === 'wrap');
-  useEffect(() => onRange?.(from, to), [onRange, from, to]);
+  useEffect(() => onRange?.(from, to, cursor.at), [onRange, from, to, cursor.at]);
   const savedTop = useRef<number | null>(null);
   useEffect(() => {
     if (savedTop.current === null) {
@@ -110,7 +140,6 @@ function Window<Row>({ props, model, hold, lines, paged }: WindowProps<Row>) {
     } else if (savedTop.current !== top) props.scroll?.onTop(top);
     savedTop.current = top;
   });
-  const order = JSON.stringify([props.question, model.sort, model.filter]);
   const ordered = useRef(order);
   useEffect(() => {
     if (ordered.current === order) return;

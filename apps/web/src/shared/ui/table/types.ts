@@ -136,4 +136,6 @@ export interface Lines<Row> {
   readonly at: (at: number) => CursorLine<Row> | undefined;
   /** Returns -1 if the key is not known. */
   readonly indexOf: (key: string) => number;
+  /** Returns the index at which a row that has just been removed would be, if that is known. */
+  readonly placeOf?: ((key: string) => number | undefined) | undefined;
 }

@@ -10,26 +10,55 @@ export interface OpenedMenu<Row> {
   readonly at: PopupPosition;
 }
 
+interface Position {
+  readonly at: number;
+  readonly key: string;
+  readonly current: CommonProps<unknown>['current'];
+  /** What the cursor was put on. Until then, it is on the first row or waits for the `current` one. */
+  readonly on?: 'row' | 'placeholder';
+  /** Whether the user has put the cursor there. */
+  readonly isChosen?: boolean | undefined;
+}
+
+/** What a long table adds to its cursor. */
+interface CursorWindow {
+  readonly reveal: (at: number) => void;
+  /** Returns the index that takes the place of the removed row that was rendered at `at`. */
+  readonly successorOf: (at: number) => number;
+}
+
 export type Cursor<Row> = ReturnType<typeof useCursor<Row>>;
 
 /**
  * Handles the keys and clicks of a table whose rows can be opened or selected. The table keeps the focus and names its
  * active row, because a row of a long table exists only while it is in view.
  */
-export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, reveal?: (at: number) => void) {
+export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, long?: CursorWindow) {
   const { selection, onOpen, menu, onMenu, current } = props;
   const id = useId();
   const grid = useRef<HTMLTableElement>(null);
-  const [position, setPosition] = useState({ at: 0, key: String(current), current });
+  const [position, setPosition] = useState<Position>({ at: 0, key: String(current), current });
+  const [losses, setLosses] = useState(0);
   const [opened, setOpened] = useState<OpenedMenu<Row> | null>(null);
   const index = lines.at(position.at)?.key === position.key ? position.at : lines.indexOf(position.key);
-  const cursor = index >= 0 ? index : Math.max(0, Math.min(position.at, lines.count - 1));
+  const isLost = index < 0 && position.on === 'row' && long !== undefined;
+  const fallback = isLost ? long.successorOf(position.at) : position.at;
+  const cursor = index >= 0 ? index : Math.max(0, Math.min(fallback, lines.count - 1));
+  const place = (at: number, isChosen: boolean | undefined): void => {
+    const { key = '', row } = lines.at(at) ?? {};
+    setPosition({ at, key, current, isChosen, on: row === undefined ? 'placeholder' : 'row' });
+  };
   // Continue from a row that was opened from outside, by a link for example.
   if (position.current !== current)
     setPosition({ at: cursor, key: String(current ?? position.key), current });
   else if (index >= 0 && index !== position.at) setPosition({ ...position, at: index });
+  else if (index < 0 && position.on !== undefined && long !== undefined) {
+    // The row is gone, or it has been loaded and has a key now.
+    place(cursor, position.isChosen);
+    if (isLost) setLosses(losses + 1);
+  }
   const idOf = (at: number): string => `${id}${at}`;
-  const put = (at: number): void => setPosition({ at, key: lines.at(at)?.key ?? '', current });
+  const put = (at: number): void => place(at, true);
   const focusAt = (at: number): void => {
     // Move the cursor first, because a table that gets the focus may scroll to it.
     flushSync(() => put(at));
@@ -53,7 +82,8 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
     else if (isRange) extend(at);
     else selection.onToggle(at, row);
   };
-  const show = reveal ?? ((at) => document.getElementById(idOf(at))?.scrollIntoView({ block: 'nearest' }));
+  const show =
+    long?.reveal ?? ((at) => document.getElementById(idOf(at))?.scrollIntoView({ block: 'nearest' }));
   const move = (to: number, isRange: boolean): void => {
     put(to);
     show(to);
@@ -85,6 +115,9 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
   return {
     grid,
     at: cursor,
+    isChosen: position.isChosen === true,
+    /** Counts the times that the cursor has moved because its row was removed. */
+    losses,
     idOf,
     opened,
     openMenu,
@@ -95,7 +128,7 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
     onFocus({ target, currentTarget, relatedTarget }: FocusEvent): void {
       if (target !== currentTarget) return;
       // From here on, the cursor stays with its row if others appear above it.
-      if (index < 0) put(cursor);
+      if (index < 0) place(cursor, false);
       // The focus that returns from a cell or a closed dialog must not scroll.
       const hasArrived = relatedTarget !== null && !currentTarget.contains(relatedTarget);
       if (hasArrived && target.matches(':focus-visible')) show(cursor);
