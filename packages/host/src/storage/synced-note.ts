@@ -17,9 +17,8 @@ import { MISSING, nullIf, nullIfSystemError } from '@vivarium/platform';
 export const SYNCED_NOTE_NAME = 'vivarium-synced';
 /** Earlier releases left only a zxid, under this name, when they stopped in order. */
 const STOP_NOTE_NAME = 'vivarium-stopped';
-/** A running server updates the note this long after a sync, or at once when the log has grown by `LAG_BYTES`. */
+/** A running server updates the note this long after a sync, or at once when the log has doubled in size. */
 const LAG_MS = 100;
-const LAG_BYTES = 32 * 1024;
 /** A record's checksum, length and TxnHeader, which has the session, the zxid and the time. */
 const HEAD_BYTES = 44;
 /** Every note has this size, so that it overwrites the previous one within one sector. */
@@ -89,7 +88,7 @@ export class SyncedNoteWriter {
     const noted = this.#noted;
     if (!this.#isContinuous || this.#isClosed || this.#writing !== null) return;
     if (position === null || position === noted) return;
-    if (position.file !== noted?.file || position.bytes - noted.bytes >= LAG_BYTES) this.#update();
+    if (position.file !== noted?.file || position.bytes >= 2 * noted.bytes) this.#update();
     else this.#timer ??= setTimeout(() => this.#update(), LAG_MS).unref();
   }
 
