@@ -79,7 +79,6 @@ export {
   systemProperties,
   TEAM_SCHEMA,
   TYPED_CACHE,
-  tagWarning,
   tunnelOf,
   unreadVariables,
   WATCH_FLAGS,
