@@ -4,6 +4,7 @@ import { CrowdedWalk } from './live-walk/crowded-walk.ts';
 import { SheetWalk } from './live-walk/sheet-walk.ts';
 import { createWalkTree, exposeSocket, Walk, type WalkSite } from './live-walk/walk.ts';
 import { LAPTOP } from './page-checks.ts';
+import { visibleControls } from './real-input.ts';
 import { expect, keepMessages, test, treeUrl } from './vivarium.ts';
 
 /** The first expands more folders than a page can follow. The interop suite `live walk` also kills leaders. */
@@ -53,6 +54,28 @@ test('among 5,000 children, a table keeps its place while hundreds of earlier ro
   const folder = new CrowdedFolder(other);
   for (let seed = first; seed < first + count; seed += 1)
     await new CrowdedWalk(page, `${vivarium.origin}/c/local`, folder, seed).run();
+});
+
+test('sorted by the last change, a table stays with its rows when one of them changes @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const create = (prefix: string, length: number) =>
+    Promise.all(Array.from({ length }, (_, nth) => other.create(`/recent/${prefix}${nth}`, 'old')));
+  await other.create('/recent');
+  await create('n', 600);
+  await vivarium.open(page, treeUrl('/recent', '&tab=children&by=changed&desc=1'));
+  const grid = page.getByRole('grid');
+  await grid.getByRole('rowheader').first().hover();
+  await page.mouse.wheel(0, 300 * 28);
+  await page.mouse.move(0, 0);
+  await expect(page.locator('[data-child=n299]')).toBeInViewport();
+  const seen = async () => (await visibleControls(grid.locator('tbody input'))).map(({ row, y }) => [row, y]);
+  const [first, ...others] = await seen();
+  await Promise.all([other.setData(`/recent/${first?.[0]}`, 'new'), create('m', 250)]);
+  await expect(grid).toHaveAttribute('aria-rowcount', '851');
+  expect((await seen()).slice(1)).toEqual(others);
 });
 
 test('under the pointer, a table keeps its order but shows every change @ci', async ({

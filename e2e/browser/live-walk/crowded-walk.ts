@@ -60,6 +60,7 @@ export class CrowdedWalk {
         await this.#steps[name]!();
         expect(await readDrafts(this.#page), 'the drafts').toEqual(Object.fromEntries(this.#unsaved));
       }
+      user.log.push('save');
       await this.#save();
     } catch (cause) {
       throw new Error(`seed ${this.#seed}, after ${user.log.join('; ')}: ${(cause as Error).message}`, {
@@ -170,12 +171,19 @@ export class CrowdedWalk {
     await expect(selected).toHaveCount(0);
   }
 
+  /** Saves while other rows are waiting, which the save then shows. */
   async #save(): Promise<void> {
+    const before = await this.#seen();
+    await this.#point();
+    await this.#disturb();
+    await this.#expectWaiting();
     await this.#user.key('Control+s');
     const review = this.#page.getByRole('dialog');
     await this.#user.press(review.getByRole('button', { name: /^Save/, disabled: false }));
     await this.#folder.expectSaved(this.#unsaved);
     await expect(this.#page.getByTestId('edits')).toHaveCount(0);
+    await this.#settle();
+    await this.#expectInPlace(before);
   }
 
   /** Creates or deletes earlier rows, or does both. The number of rows always changes. */
