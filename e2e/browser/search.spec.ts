@@ -97,6 +97,7 @@ test('the field shows all matches in one live table, Ctrl K counts the same, and
   await expect(result(page, '/test/later')).toContainText('pay-host');
   await press(page, 'Replace…');
   await page.getByLabel('Replace with').fill('bill-');
+  await page.getByLabel('Whole words only').uncheck();
   await press(page, 'Replace in 2 values');
   await expect(count).toHaveText('12 matches in names and values');
   expect((await other.exists('/prod/url'))?.version).toBe(0);

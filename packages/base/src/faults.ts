@@ -99,6 +99,7 @@ const STATUS = new Map<string, number>([
   ['NO_SUCH_SESSION', 404],
   ['NOT_OUR_SESSION', 409],
   ['BAD_UPLOAD', 400],
+  ['EXPORT_TRUNCATED', 400],
   ['TARGET_INSIDE', 400],
   ['INTERNAL', 500],
   ['SYSTEMERROR', 502],

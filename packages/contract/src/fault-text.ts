@@ -1,4 +1,5 @@
 import { CALL_FAULT_TEXTS } from './call-fault-text.ts';
+import { PLAN_FAULT_TEXTS } from './plan-fault-text.ts';
 
 /** An error in plain words: what it means, and what to do next. */
 export interface FaultText {
@@ -316,10 +317,7 @@ export const FAULT_TEXTS = {
     meaning: 'The subtree contains ephemeral znodes owned by live sessions.',
     next: 'Confirm that you want to delete them too. They cannot be restored.',
   },
-  MOVE_LOSES: {
-    meaning: 'The move would lose a sequence counter or a quota.',
-    next: 'Check its plan to see which ones, and confirm the loss. In scripts, send “guard.acceptLoss”.',
-  },
+  ...PLAN_FAULT_TEXTS,
   SUBTREE_CHANGED: {
     meaning: 'The znodes have changed since the preview. Nothing was written.',
     next: 'Review the changes again before continuing.',
@@ -334,7 +332,7 @@ export const FAULT_TEXTS = {
   },
   STARTING: { meaning: 'Vivarium is starting this ensemble’s dashboard.', next: 'Wait a few seconds.' },
   PARTLY_DONE: {
-    meaning: 'The job completed only some of its writes.',
+    meaning: 'The job completed only some of its work.',
     next: 'Check the results to see which znodes were skipped and why.',
   },
   NOTHING_WRITTEN: {

@@ -87,7 +87,7 @@ interface CountsOf {
   readonly importPlan: PlanCount;
   readonly import: OutcomeCount | 'created' | 'changed';
   readonly replacePlan: PlanCount;
-  readonly replace: OutcomeCount | 'changed';
+  readonly replace: OutcomeCount | 'changed' | 'masked';
   readonly restorePlan: PlanCount;
   readonly restore: CountsOf['import'];
   readonly search: 'looked' | 'names' | 'data' | 'hidden';

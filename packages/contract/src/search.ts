@@ -43,12 +43,19 @@ const jobId = Type.String({ pattern: '^[a-z0-9-]{1,40}$' });
  * - BINARY: the value is not text.
  * - CHARSET: its character set is uncertain, or lacks a character of the replacement.
  * - TEXT_ABSENT: the stored value does not contain the text.
+ * - NOT_SEARCHED: the search could not read some znodes at or below this path.
+ *
+ * A search that lists only some of its results is rejected with SEARCH_TRUNCATED, unless `paths` or `marks` select
+ * only listed results that have no children.
  */
 export const replacePlanBody = Type.Object(
   {
     search: jobId,
     replacement: Type.String({ maxLength: 1_000 }),
-    /** Leaves the matches inside a longer number or name. A value without any other counts as `kept`. */
+    /**
+     * Whether to leave the matches inside a longer number or name. A value without any other then counts as `kept`. If
+     * this is absent and there is such a match, the job fails with INSIDE_WORD.
+     */
     wholeWords: Type.Optional(Type.Boolean()),
     /** Replaces only in the results at or below these paths. */
     paths: Type.Optional(selectedPaths),
@@ -58,7 +65,7 @@ export const replacePlanBody = Type.Object(
 );
 export type ReplacePlanBody = Static<typeof replacePlanBody>;
 
-/** Starts a `replace` job, which carries out a `replacePlan`. Its `counts` are: changed, same, skipped, failed. */
+/** Starts a `replace` job, which carries out a `replacePlan`. Its `counts` are: changed, same, skipped, failed, masked. */
 export const replaceBody = Type.Object(
   { plan: jobId, ticks: Type.Optional(planTicks), guard: Type.Optional(writeGuard) },
   noExtraKeys,

@@ -94,6 +94,7 @@ export type ExportTail = Static<typeof exportTail>;
 
 /**
  * Starts an `export` job. Its `counts` are: nodes, bytes, missed. The file can be downloaded from /api/jobs/file.
+ * The job is partly done if it has missed a znode other than the servers' own, or the hashes of an ACL.
  *
  * A ZIP export also counts and lists: skipped (ephemeral nodes), withoutAcl (the ACL is not open), withoutKind (known
  * containers and TTL nodes), hiddenName (an import of the archive would skip the znode), badFileName (some systems
@@ -208,7 +209,7 @@ export const uploadResult = Type.Object(
     bytes: Type.Integer(),
     nodes: Type.Integer(),
     root: znodePath,
-    /** False if the export's end marker (its last line) is missing, which means that the file is truncated. */
+    /** False if the export's end marker (its last line) is missing, so that its import is refused. */
     whole: Type.Boolean(),
     format: Type.Optional(importFormat),
     /** Another format that fits the file too, and gives other znodes. Upload the file again to choose it. */

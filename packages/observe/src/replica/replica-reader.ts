@@ -173,6 +173,7 @@ export class ReplicaReader {
     const isInData = wanted.where !== 'names';
     let searched = 0;
     let hits = 0;
+    let unreadable = 0;
     let hasHidden = false;
     const { decoder } = wanted;
     const encoded: NodeId[] = [];
@@ -185,6 +186,7 @@ export class ReplicaReader {
         return true;
       }
       searched += 1;
+      if (!visibility.isReadable(node)) unreadable += 1;
       const inName = isInNames && node !== ROOT && isNamed(node);
       const isEncoded =
         isInData && tree.dataLength(node) > 0 && decoder?.accepts(tree.dataView(node) as Uint8Array);
@@ -224,7 +226,7 @@ export class ReplicaReader {
       },
     );
     const isWhole = isScanned && (await inSlices(() => encoded.length, lookInside, signal, undefined, 1));
-    return { searched, hits, hasHidden, isCutShort: !isWhole, zxid: this.replica.zxid };
+    return { searched, unreadable, hits, hasHidden, isCutShort: !isWhole, zxid: this.replica.zxid };
   }
 
   /** Returns the `most` nodes below `path` with the largest data, largest first. */

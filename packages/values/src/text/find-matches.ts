@@ -6,7 +6,7 @@ export interface TextReplacement {
   readonly replacement: string;
   readonly matchCase: boolean;
   /** Leaves the matches that lie inside a longer number or name. */
-  readonly wholeWords?: boolean;
+  readonly wholeWords?: boolean | undefined;
 }
 
 export interface TextMatch {

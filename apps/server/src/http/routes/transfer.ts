@@ -32,7 +32,8 @@ export const transferRoutes = (deps: ChoiceDeps): Routes =>
     'POST /api/transfer/upload': ({ raw, query }) =>
       deps.uploads.save(raw, deps.ensembleHandles.current.client, query),
     'POST /api/transfer/import-plan': async (request) => {
-      const { root, source } = await deps.uploads.head(request.body.upload);
+      const { root, source, whole } = await deps.uploads.head(request.body.upload);
+      if (!whole) throw apiError('EXPORT_TRUNCATED');
       const target = targetPath(request.body.target ?? root);
       const query = deps.uploads.origins.get(request.body.upload) ?? source;
       return startJob(deps, request, 'importPlan', request.body, root, { target, query });

@@ -89,7 +89,15 @@ export function allHandlers(context: JobContext): JobHandlers {
       const steps = await planFor(job, context);
       await moving(job, () => executePlan(job, context, steps), await selectedSources(steps));
     },
-    replace: write,
+    async replace(job) {
+      const steps = await planFor(job, context);
+      const masked = steps.plan.counted('masked') ?? 0;
+      if (masked > 0) {
+        job.add('masked', masked);
+        job.endsPartly();
+      }
+      await executePlan(job, jobContextOf(job, context), steps);
+    },
     restore: write,
     async cleanup(job) {
       const { perSecond = CLEANUP_RATE } = job.spec.body;

@@ -53,6 +53,8 @@ export interface ReplaceSpec extends TextReplacement {
   readonly marks?: SelectionMarks;
   /** Root path of the search, which decides who may see its text. */
   readonly under?: string | undefined;
+  /** Whether the search could not read some znodes, which may contain the text too. */
+  readonly isPartial?: boolean;
 }
 
 /** The stored part of the starting request, for each kind of job. */

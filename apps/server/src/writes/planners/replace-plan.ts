@@ -30,6 +30,8 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
     { deletes: false },
   );
   for (const [why, path] of skipped) draft.leaveOut('kept', path, why);
+  const { isPartial, under = job.spec.path } = job.spec.body;
+  if (isPartial) draft.leaveOut('failed', under, 'NOT_SEARCHED');
   const paths = job.spec.body.paths.filter((path) => isChecked({ op: 'change', path }));
   // The plan could not show the differences of a masked value, and its row would say that the value has the text.
   const { isMasked } = context.ensembleHandles.current.rules();
@@ -73,6 +75,7 @@ async function planValue(
   const replaced = replaceText(old, wanted);
   if (typeof replaced === 'string') return replaced;
   const { bytes, matches, insideWords } = replaced;
+  if (insideWords > 0 && wanted.wholeWords === undefined) throw apiError('INSIDE_WORD');
   if (matches.length === 0 && insideWords > 0) {
     draft.leaveOut('kept', path, 'insideWord');
     return null;

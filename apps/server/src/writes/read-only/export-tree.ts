@@ -61,8 +61,11 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
         const node = withShownAcl(job, context, read);
         const isHidden = context.isMasked(job.author, node.path);
         const line = isHidden ? null : version === 1 ? lineOf(node, context) : textLineOf(node, context);
-        if (line === null) miss(node.path, isHidden ? 'MASKED' : (node.fault ?? 'NOAUTH'));
-        else nodes.push(line);
+        if (line !== null) nodes.push(line);
+        else {
+          miss(node.path, isHidden ? 'MASKED' : (node.fault ?? 'NOAUTH'));
+          job.endsPartly();
+        }
       }
       await write(nodes);
       job.add('nodes', nodes.length);
@@ -87,6 +90,7 @@ function withShownAcl(job: Job<'export'>, context: ReadJobContext, node: Subtree
   if (isMaskedAcl(shown)) {
     job.add('hashless');
     job.item('hashless', path, {});
+    job.endsPartly();
   }
   return { ...node, acl: shown };
 }

@@ -43,6 +43,7 @@ export async function searchTree(job: Job<'search'>, context: ReadJobContext): P
     job.advance(chunk.length);
   }
   job.expect(job.counted('looked'));
+  if (job.counted('hidden') > 0) job.endsPartly();
 }
 
 /**
@@ -96,6 +97,8 @@ async function searchReplica(
   });
   job.signal.throwIfAborted();
   job.add('looked', end.searched);
+  job.add('hidden', end.unreadable);
+  if (end.unreadable > 0) job.endsPartly();
   job.expect(end.searched);
   job.advance(end.searched - reported);
 }

@@ -30,6 +30,7 @@ export async function sizeTree(job: Job<'sizes'>, context: ReadJobContext): Prom
     job.advance(chunk.length);
   }
   job.expect(own.length);
+  if (job.counted('hidden') > 0) job.endsPartly();
   // Sum subtree sizes in reverse order: children follow their parents, so each sum is complete before it is used.
   const sums = new Map<string, { bytes: number; nodes: number }>();
   for (const { path, bytes } of own) sums.set(path, { bytes, nodes: 1 });

@@ -33,7 +33,7 @@ export class ZipLayout {
     const isTop = path === this.#job.spec.path;
     const name = isTop ? topNameOf(path) : this.#placeOf(path);
     if (made.kind === 'ephemeral') return this.list('skipped', path, 'ephemeral');
-    if (name === null) return this.list('missed', path, 'NO_FILE_NAME');
+    if (name === null) return this.#miss(path, 'NO_FILE_NAME');
     const data = this.#dataOf(node);
     if (!isTop && isHiddenName(nameOf(path))) this.list('hiddenName', path, null);
     const isFile = !isTop && stat.numChildren === 0;
@@ -48,6 +48,11 @@ export class ZipLayout {
     this.#job.add(what);
     this.#job.item(what, path, { detail });
     return [];
+  }
+
+  #miss(path: string, code: string): [] {
+    this.#job.endsPartly();
+    return this.list('missed', path, code);
   }
 
   /** Lists a znode that the archive holds, but that some systems cannot unpack. */
@@ -69,7 +74,7 @@ export class ZipLayout {
   #dataOf({ path, data, acl, made, fault }: SubtreeNode): Uint8Array | null {
     const isMasked = this.#context.isMasked(this.#job.author, path);
     if (isMasked || data === undefined) {
-      this.list('missed', path, isMasked ? 'MASKED' : (fault ?? 'NOAUTH'));
+      this.#miss(path, isMasked ? 'MASKED' : (fault ?? 'NOAUTH'));
       return null;
     }
     this.#job.add('nodes');

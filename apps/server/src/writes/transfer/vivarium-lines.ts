@@ -43,8 +43,10 @@ export function vivariumLines(into: Findings): FormatReader {
 /** Reads one line of an export. */
 export function vivariumFields(fields: Fields, line: number, into: Findings): void {
   into.format = 'vivarium';
-  if (fields.format !== undefined) into.root ??= rootOf(fields, line);
-  else if (fields.end === true) {
+  if (fields.format !== undefined) {
+    into.root ??= rootOf(fields, line);
+    into.isWhole = false;
+  } else if (fields.end === true) {
     into.isWhole = true;
     const missed = Array.isArray(fields.missed) ? fields.missed : [];
     for (const each of missed) into.found('NOT_EXPORTED', line, Array.isArray(each) ? String(each[0]) : null);

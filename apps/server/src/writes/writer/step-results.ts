@@ -3,6 +3,7 @@ import { apiError, type FaultError } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import { RESULT_NAMES, type ResultNames } from '../jobs/job-counts.ts';
 import { isAboutZnode } from '../plans/plan-draft.ts';
+import { overwrites } from '../plans/plan-of-job.ts';
 import { isCheck, type LeftOut, type WriteStep } from '../plans/step.ts';
 import { changedObstacle, failedObstacle, type Obstacle } from './evaluate-step.ts';
 
@@ -73,6 +74,7 @@ export class StepResults {
     }
     // A move starts only once the user has accepted what it loses.
     if (what === 'countersLost' && this.#job.spec.kind !== 'move') this.#isIncomplete = true;
+    if (what === 'conflict' && overwrites(this.#job.spec)) this.#isIncomplete = true;
     const name = what === 'conflict' ? 'kept' : what;
     this.#job.add(name);
     this.#job.item(name, path, { detail: what === 'conflict' ? what : detail });

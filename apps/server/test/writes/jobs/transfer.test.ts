@@ -159,7 +159,7 @@ describe('export and import', () => {
       unreadable: 1,
       findings,
     });
-    const { body } = await upload(`${torn}\nnonsense\n`);
+    const { body } = await upload(`${torn}\nnonsense\n{"end":true}\n`);
     const plan = await asker.run('/api/transfer/import-plan', { upload: body.upload, target: '/torn' });
     expect([countOf(plan, 'create'), countOf(plan, 'failed')]).toEqual([2, 1]);
     const failed = (await asker.items(plan.id)).filter(({ what }) => what === 'failed');

@@ -74,7 +74,7 @@ export const PREVIEWS: Readonly<Record<string, Preview>> = {
   async replace({ asker, here }) {
     const asked = { under: here, query: 'o', in: ['data'], as: 'text', matchCase: true };
     const { id: search } = await asker.run('/api/bulk/search', asked);
-    const plan = await asker.run('/api/bulk/replace-plan', { search, replacement: '0' });
+    const plan = await asker.run('/api/bulk/replace-plan', { search, replacement: '0', wholeWords: false });
     return [plan, '/api/bulk/replace', { plan: plan.id }];
   },
   async edit({ asker, here }) {

@@ -236,6 +236,18 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '此次移动会丢失顺序计数器或配额。',
     next: '请在计划中查看具体内容，再确认接受。脚本需传入 guard.acceptLoss。',
   },
+  EXPORT_TRUNCATED: {
+    meaning: '导出文件不完整：缺少最后一行，可能少了一些节点。',
+    next: '请重新下载或重新导出。如果是有意删减的，请在末尾加上一行 {"end":true}。',
+  },
+  SEARCH_TRUNCATED: {
+    meaning: '搜索结果太多，无法全部列出，替换会漏掉一部分值。',
+    next: '请搜索更小的子树，或只选中已列出且没有子节点的结果，分批替换。',
+  },
+  INSIDE_WORD: {
+    meaning: '这段文本也出现在更长的数字或名称中。',
+    next: '请传入 wholeWords：true 表示跳过这些位置，false 表示一并替换。',
+  },
   SUBTREE_CHANGED: {
     meaning: '这些节点在预览之后发生了变化。没有写入任何内容。',
     next: '请重新核对后再继续。',
@@ -247,7 +259,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '原因见 Vivarium 的输出。排除后请重新加载配置，或重新保存该集群的设置。',
   },
   STARTING: { meaning: 'Vivarium 正在启动此集群的控制台。', next: '请稍等几秒。' },
-  PARTLY_DONE: { meaning: '任务只完成了一部分写入。', next: '结果中列出了每个未处理的节点及其原因。' },
+  PARTLY_DONE: { meaning: '任务只完成了一部分。', next: '结果中列出了每个未处理的节点及其原因。' },
   NOTHING_WRITTEN: { meaning: '任务的所有写入都未能完成。', next: '结果中列出了每个节点及其原因。' },
   CHILDREN_UNREADABLE: {
     meaning: '该节点的 ACL 不允许 Vivarium 列出其子节点，因此这些子节点未被处理。',

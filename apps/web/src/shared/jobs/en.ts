@@ -228,8 +228,6 @@ export const en = {
   'replace.hint':
     'Type the replacement text to preview each change. To remove the text instead, press Enter.',
   'replace.anyCase': 'Matches will be replaced regardless of case because the search was case-insensitive.',
-  'replace.listed':
-    'Only the listed results will be changed. To change all matches, cancel and run the replacement on smaller subtrees, one at a time.',
   'replace.start': 'Replace',
   'replace.in': ({ n }) => `Replace in ${plural(n, 'value', 'values')}`,
   'replace.done': ({ n }) => `Replaced the text in ${plural(n, 'value', 'values')}.`,
@@ -358,6 +356,7 @@ export const en = {
   'why.BINARY': 'the value is not text and may contain lengths or checksums',
   'why.CHARSET': 'its character set is uncertain or cannot represent the new text; change it in the editor',
   'why.TEXT_ABSENT': 'the stored value does not contain this exact text',
+  'why.NOT_SEARCHED': 'Vivarium does not have permission to search some znodes in this subtree',
   'why.insideWord': 'the text occurs only inside a longer number or name',
   'why.changedSince': 'changed since it was selected',
   'why.gone': 'deleted since it was selected',

@@ -17,6 +17,9 @@ import { isPreview, sumOf } from './plan-counts.ts';
 import { PlanView } from './plan-view.tsx';
 import { useUndoState } from './use-job.ts';
 
+/** Counts that explain by their own names why a job is partly done. */
+const LEFT_OUT = ['countersLost', 'hidden', 'uncompared', 'masked'] as const;
+
 export interface JobStatusProps extends Pick<JobActionsProps, 'job' | 'UndoDialog'> {
   /** Shown above the buttons. */
   readonly children?: ReactNode;
@@ -68,7 +71,7 @@ function Outcome({ job }: { readonly job: JobView }) {
   const lostCount = sumOf(counts, 'undoLost');
   const isExplained =
     job.state === 'waiting' ||
-    (job.fault?.code === 'PARTLY_DONE' && changed + left + lostCount + sumOf(counts, 'countersLost') > 0);
+    (job.fault?.code === 'PARTLY_DONE' && changed + left + lostCount + sumOf(counts, ...LEFT_OUT) > 0);
   // The general texts address the reader, who may be the approver.
   const code = job.approvedAtMs === undefined ? undefined : job.fault?.code;
   const cause = code === 'NO_RIGHT' || code === 'LOCKED' ? t(`requester.${code}`, { who: job.who }) : null;

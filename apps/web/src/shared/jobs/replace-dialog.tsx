@@ -26,8 +26,8 @@ export function ReplaceDialog({ search, matchCase, marks, onClose, onDone }: Rep
   const t = useJobTexts();
   // Null until the user types or presses Enter, so that the first plan is not one that removes the text.
   const [replacement, setReplacement] = useState<string | null>(null);
-  const [wholeWords, setWholeWords] = useState(false);
-  const options = { ...(wholeWords && { wholeWords }), ...(marks && { marks }) };
+  const [wholeWords, setWholeWords] = useState(true);
+  const options = { wholeWords, ...(marks && { marks }) };
   const preview = usePreview(
     planReplace,
     replacement === null ? null : { search: search.id, replacement, ...options },
@@ -69,7 +69,6 @@ export function ReplaceDialog({ search, matchCase, marks, onClose, onDone }: Rep
       {matchCase || query.toLowerCase() === query.toUpperCase() ? null : (
         <p className="soft">{t('replace.anyCase')}</p>
       )}
-      {search.itemsFound > search.items ? <p className="soft">{t('replace.listed')}</p> : null}
     </PlanDialog>
   );
 }

@@ -38,7 +38,6 @@ export const en = {
   'target.source': ({ path }) => `Back to the original path, ${path}`,
   'import.target': 'Target path',
   'import.sending': ({ percent }) => `Uploading: ${percent}%`,
-  'import.cut': 'The file is truncated. You can still import the znodes that it contains.',
   'import.holds': ({ n, root, format }) =>
     `${format} file with ${plural(n, 'znode', 'znodes')} at and below ${root}.`,
   'import.holdsNames': ({ n, root, format }) =>

@@ -34,7 +34,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'target.source': ({ path }) => `按文件中的路径，导回 ${path}`,
   'import.target': '目标路径',
   'import.sending': ({ percent }) => `正在上传，${percent}%`,
-  'import.cut': '文件不完整，其中已有的节点仍可导入。',
   'import.holds': ({ n, root, format }) => `${format} 文件，${root} 及其下共 ${n} 个节点。`,
   'import.holdsNames': ({ n, root, format }) => `${format} 文件，共 ${n} 个节点，将导入到 ${root} 之下。`,
   'read.format': '文件格式',

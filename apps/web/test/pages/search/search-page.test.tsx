@@ -211,7 +211,7 @@ describe('Replace', () => {
     expect(textOf('changed-lines')).toMatch(/host=old.*host=new/s);
     await press('Replace in 1 value');
     expect(jobsOf(bench).slice(1)).toMatchObject([
-      ['/bulk/replace-plan', { search: 'first', replacement: 'new' }],
+      ['/bulk/replace-plan', { search: 'first', replacement: 'new', wholeWords: true }],
       ['/bulk/replace', { plan: 'plan' }],
     ]);
   });

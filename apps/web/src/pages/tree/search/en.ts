@@ -58,6 +58,8 @@ export const en = {
   select: ({ path }) => `Select ${path}`,
   selectAll: 'Select all results',
   gap: ({ time }) => `Matches that appeared after ${time} may be missing.`,
+  tooManyToReplace:
+    'Not all results are listed. Search a smaller subtree, or select results and replace them in batches.',
   noneSelected: 'No matching values are selected. Select one, or clear the selection.',
   again: 'Search again',
   copyPaths: 'Copy paths',

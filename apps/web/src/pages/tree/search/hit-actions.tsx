@@ -56,7 +56,9 @@ export function ReplaceButton({ job, search, found, onAgain }: ReplaceButtonProp
   else if (outdated !== null && isReady && job.id !== outdated.job) open(job);
   return (
     <>
-      {isReady && paths[0] !== undefined ? (
+      {isReady && values.length > 0 && job.itemsFound > job.items && selection === EMPTY_SELECTION ? (
+        <Button disabledReason={t('tooManyToReplace')}>{t('replaceOpen')}</Button>
+      ) : isReady && paths[0] !== undefined ? (
         <WriteButton
           icon={Replace}
           path={paths[0]}

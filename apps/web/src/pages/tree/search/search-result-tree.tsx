@@ -146,7 +146,7 @@ function ByValue({ search }: { readonly search: SearchBody }) {
       action={<ReplaceButton {...{ job, search, found: searchHits, onAgain }} />}
       onShow={setInView}
     >
-      <FaultNote fault={fault ?? job?.fault ?? null} />
+      <FaultNote fault={fault ?? (job?.state === 'done' ? null : job?.fault) ?? null} />
       <ErrorNote error={searchHits.error} />
       {isSearching || job?.state === 'done' ? null : <Button onClick={onAgain}>{t('again')}</Button>}
       {hidden > 0 ? <p>{t('values.hidden', { n: hidden })}</p> : null}

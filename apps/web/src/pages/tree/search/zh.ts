@@ -52,6 +52,7 @@ export const zh: Record<keyof typeof en, Message> = {
   select: ({ path }) => `选择 ${path}`,
   selectAll: '选择全部结果',
   gap: ({ time }) => `${time} 之后新出现的匹配项可能未列出。`,
+  tooManyToReplace: '结果未全部列出。请搜索更小的子树，或选中部分结果分批替换。',
   noneSelected: '所选节点中没有匹配的值。请选中匹配项，或取消选择。',
   again: '重新搜索',
   copyPaths: '复制路径',

@@ -195,17 +195,16 @@ interface UploadNotesProps {
 /** Says what a file holds, and lists what the import ignores or changes. */
 function UploadNotes({ upload, target, isText }: UploadNotesProps) {
   const t = useTransferTexts();
-  const { nodes, root, isRelative, format, whole, findings = [] } = upload;
+  const { nodes, root, isRelative, format, findings = [] } = upload;
   const notes = findings.filter(({ code }) => NOTES.includes(code));
   return (
     <>
-      <p data-testid="upload" hidden={isText && whole}>
+      <p data-testid="upload" hidden={isText}>
         {t(holdsKey(upload), {
           n: nodes,
           root: escapeInvisible(isRelative ? target : root),
           format: formatName(format),
-        })}{' '}
-        {whole ? '' : t('import.cut')}
+        })}
       </p>
       {notes.length === 0 ? null : (
         <ul className={`soft ${css.notes}`}>
