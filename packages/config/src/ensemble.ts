@@ -5,7 +5,6 @@ import { Field, list, mapping, type ValueOf } from './field.ts';
 import { choice, filePath, flag, flagAt, password, text } from './field-types.ts';
 import { guardedPaths } from './guard-paths.ts';
 import { kerberos } from './kerberos.ts';
-import { tagWarning } from './prod-tag.ts';
 import { ROUTE_FIELDS } from './route.ts';
 import { kubeConnectString, tunnelOf } from './tunnel.ts';
 import { watch } from './watch.ts';
@@ -68,7 +67,7 @@ export const ensemble = mapping('An external ensemble.', {
     )
     .required('add a short, permanent name, such as name: prod'),
   title: text('Display name.'),
-  tag: text('Label for access and alert rules. PROD locks writes until someone unlocks them.'),
+  tag: text('Label for access and alert rules. PROD, or a similar tag such as prod-eu, locks writes.'),
   connect: text('Comma-separated host:port list of servers. Required without kube.')
     .required('specify a comma-separated host:port list of servers')
     .unless('kube'),
@@ -112,8 +111,6 @@ export const ensemble = mapping('An external ensemble.', {
   applications,
 }).map(
   ({ chroot, kerberos, proxy, ssh, kube, kubeContext, maskSecrets, backups, applications, ...keys }, at) => {
-    const warning = keys.writes.mode === null ? tagWarning(keys.tag) : null;
-    if (warning !== null) at.key('tag').warn(`${warning}, or set writes.mode`);
     if (kerberos !== null && keys.auth.some(({ scheme }) => scheme === 'sasl'))
       throw at
         .key('kerberos')

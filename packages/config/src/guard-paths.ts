@@ -61,8 +61,9 @@ function znodePaths(description: string): Field<readonly string[]> {
 /** Declares paths that are guarded. A mistyped one guards all that it may mean. */
 export function guardedPaths(description: string, effect: 'hidden' | 'protected'): Field<readonly string[]> {
   return znodePaths(description).map((paths, at): readonly string[] => {
+    // An unset variable in a template leaves the key like this.
     if (at.isEmpty && at.isMissing)
-      at.warn(`has no value, so nothing is ${effect}: add paths, such as [/a, /b]`);
+      throw at.wrong('has no value: add paths, such as [/a, /b], or use [] for none');
     const items = at.items();
     return paths.flatMap((path, index) =>
       widenedPath(path, (mistake, meant) =>

@@ -1,18 +1,26 @@
 import { editDistance } from './edit-distance.ts';
 
-/** Whether a tag locks writes. */
+const NEGATIONS = ['pre', 'non', 'no', 'not'];
+/** These are one letter away from `prod`, but have a meaning of their own. */
+const OTHER_WORDS = ['pod', 'proc', 'prof', 'prog', 'proj', 'prom', 'prop', 'rod'];
+/** Also with a suffix, as in `prodeu`, but not `product` or `producer`. */
+const PROD_PREFIX = /^(?:production|prod(?!uc|ig))/;
+const CHINESE = /(?<![预預非准準类類])(?:生[产產]|[线線]上|正式)/;
+
+/** Whether a tag locks writes: PROD, or one that resembles it, such as `prd`, `Production-EU` or `生产`. */
 export function isProdTag(tag: string | null): boolean {
-  return tag?.trim().toUpperCase() === 'PROD';
+  if (tag === null) return false;
+  const plain = tag.normalize('NFKC');
+  const spellings = [plain, plain.replace(/(?<=[a-z])(?=[A-Z])/g, ' ')];
+  return CHINESE.test(plain) || spellings.some(hasProdWord);
 }
 
-/** Returns the warning for a tag that was probably meant to lock writes, and does not; otherwise null. */
-export function tagWarning(tag: string | null): string | null {
-  if (tag === null || isProdTag(tag)) return null;
-  const plain = tag.normalize('NFKC').toLowerCase();
-  if (/\b(?:pre|non?)[-_ ]|[预非准]/.test(plain)) return null;
-  const words = [plain, ...plain.split(/[^a-z]+/)];
-  const isSimilar = words.some((word) =>
-    ['prod', 'production'].some((meant) => editDistance(word, meant) <= 1),
-  );
-  return isSimilar || /生产|线上|正式/.test(plain) ? `the tag ${tag} does not lock writes: use PROD` : null;
+function hasProdWord(text: string): boolean {
+  const words = text.toLowerCase().split(/[^a-z]+/);
+  return words.some((word, index) => isProdWord(word) && !NEGATIONS.includes(words[index - 1] ?? ''));
+}
+
+function isProdWord(word: string): boolean {
+  if (OTHER_WORDS.includes(word)) return false;
+  return PROD_PREFIX.test(word) || ['prod', 'production'].some((meant) => editDistance(word, meant) <= 1);
 }

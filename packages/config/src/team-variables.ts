@@ -124,8 +124,12 @@ async function documentOf(env: Environment, warn: Warn): Promise<Document> {
     const key = keyOf(variable, TEAM_SCHEMA);
     if (key === null) continue;
     const value = key.isList ? text.split(/\s*[,\n]\s*/).filter(Boolean) : text;
+    const isGuard = key.path.includes('mask') || key.path.includes('protect');
+    if (isGuard && value.length === 0)
+      throw new ConfigError(`${variable}: has no value: add paths, such as /a,/b, or use [] for none`);
     // An empty `below`, or an empty item of it, stays: a rule without `below` allows all writes.
-    if (value.length > 0 || key.path.includes('below')) set(key.path, value, variable);
+    if (value.length > 0 || key.path.includes('below'))
+      set(key.path, isGuard && key.isList && text === '[]' ? [] : value, variable);
     else empty.set(variable, key.path);
   }
   // An empty variable creates no section, which could lack its required keys. An empty `encryptTo` stops the backups.

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, type YAMLMap } from 'yaml';
+import { isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, Scalar, type YAMLMap } from 'yaml';
 import { ConfigError, NO_VALUE } from './config-error.ts';
 import { decodedText } from './decoded-text.ts';
 import { editDistance } from './edit-distance.ts';
@@ -125,7 +125,10 @@ export class YamlValue {
   }
 
   key(name: string): YamlValue {
-    const found = this.pairs()[this.keys().indexOf(name)]?.value ?? null;
+    const pair = this.pairs()[this.keys().indexOf(name)];
+    // The parser gives a key without a colon, as in `{ mask }`, no value at all.
+    const found =
+      pair === undefined ? null : (pair.value ?? Object.assign(new Scalar(null), { range: pair.key.range }));
     const isMissing = found === null || (isScalar(found) && found.value === null);
     const path = this.path === '' ? name : `${this.path}.${name}`;
     return new YamlValue(this.file, found ?? this.node, path, isMissing);

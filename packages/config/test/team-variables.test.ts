@@ -127,7 +127,9 @@ it('starts with all optional variables empty, and names each', async () => {
   const names = [0, 1]
     .flatMap((index) => variablesOf(TEAM_SCHEMA, [index]))
     .map((name) => name.replace('VIVARIUM_', ''));
-  const empty = [...new Set(names.filter((each) => !(each in SMALLEST) && !/BELOW|^VERSION/.test(each)))];
+  const empty = [
+    ...new Set(names.filter((each) => !(each in SMALLEST) && !/BELOW|_MASK$|PROTECT|^VERSION/.test(each))),
+  ];
   const warnings = await warningsOf(Object.fromEntries(empty.map((name) => [name, ''])));
   expect(warnings.map((warning) => /^VIVARIUM_(\w+): has no value/.exec(warning)?.[1]).sort()).toEqual(
     empty.sort(),

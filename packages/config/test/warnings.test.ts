@@ -72,11 +72,6 @@ it.each([
     '  mask: [/a, /x/*]',
     '5:14: ensembles[0].mask[1]: "/x/*" is not treated as a pattern; a path already includes its whole subtree: use [/x]. Until then, all of those paths are hidden',
   ],
-  ['  mask:', '5:8: ensembles[0].mask: has no value, so nothing is hidden: add paths, such as [/a, /b]'],
-  [
-    '  tag: Production',
-    '5:8: ensembles[0].tag: the tag Production does not lock writes: use PROD, or set writes.mode',
-  ],
   [
     `  chroot: /app\n${rule('prod', '  below: [/app/a, /b]')}`,
     '10:19: access[0].below[1]: /b is outside the chroot of prod, so it allows no writes there: use /app/b',
@@ -103,7 +98,9 @@ it.each([
 
 it.each([
   '  mask: []',
+  '  writes: { protect: [] }',
   '  tag: prod',
+  '  tag: Production',
   '  tag: PROD-EU\n  writes: { mode: review }',
   'access: { role: viewer, to: token:ci, on: prod }',
   `  chroot: /app/a\n${rule('prod', '  below: [/, /app, /app/a, /app/a/b]')}`,
@@ -130,6 +127,57 @@ it('finds a tag in any letter case', async () => {
 it('applies an alert rule to all ensembles if * is one of its names', async () => {
   const { alerts } = await load("alerts: { rules: { when: no-leader, on: ['*', prod] } }");
   expect(alerts?.rules?.[0]?.on).toEqual([]);
+});
+
+it.each([
+  '  mask:',
+  '  mask: ~',
+  '  mask: # /a',
+  '  mask:\n  # - /a',
+  '  writes:\n    protect:',
+  '  writes: { protect: }',
+  '  writes: { protect: null }',
+])('refuses %j, which would guard nothing', async (rest) => {
+  await expect(load(rest)).rejects.toThrow(/(mask|protect): has no value: add paths/);
+});
+
+it.each(['  mask: ""', '  mask:\n  -', '  writes: { protect }', '  mask: [""]'])(
+  'refuses %j',
+  async (rest) => {
+    await expect(load(rest)).rejects.toThrow(/mask|protect/);
+  },
+);
+
+describe.each(['MASK', 'WRITES_PROTECT'])('the variable for %s', (key) => {
+  const variable = `VIVARIUM_ENSEMBLES_0_${key}`;
+  const loadWith = (more: Record<string, string>) =>
+    loadTeam(
+      {
+        env: {
+          VIVARIUM_LOGIN_LOCAL: 'true',
+          VIVARIUM_ENSEMBLES_0_NAME: 'a',
+          VIVARIUM_ENSEMBLES_0_CONNECT: 'zk1',
+          ...more,
+        },
+      },
+      { parseConnect: () => ({ chroot: '' }), rules: new Map() },
+    );
+
+  it.each([
+    ['', ''],
+    ['', ' , '],
+    ['_0', ''],
+  ])('is refused with the suffix %j and the value %j', async (suffix, value) => {
+    await expect(loadWith({ [variable + suffix]: value })).rejects.toThrow(
+      `${variable}${suffix}: has no value`,
+    );
+  });
+
+  it('accepts []', async () => {
+    expect((await loadWith({ [variable]: '[]' })).ensembles).toMatchObject([
+      { mask: [], writes: { protect: [] } },
+    ]);
+  });
 });
 
 it('refuses a slash at the end of a path', async () => {

@@ -95,6 +95,7 @@ export const inputMistake = Type.Union([
   Type.Literal('encryptedKey'),
   Type.Literal('keyMismatch'),
   Type.Literal('jumpHost'),
+  Type.Literal('proxyUser'),
 ]);
 export type InputMistake = Static<typeof inputMistake>;
 

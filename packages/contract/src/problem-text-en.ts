@@ -260,4 +260,5 @@ export const enMistakes: MistakeTexts = {
     `The private key in ${NAMES.certificate[place]} does not belong to the certificate.`,
   jumpHost: () =>
     '“Jump host” must be HOST, USER@HOST, or USER@HOST:PORT. Keys and other options belong in ~/.ssh/config.',
+  proxyUser: () => 'A proxy password requires a user. Enter the proxy as socks5://USER@HOST:PORT.',
 };

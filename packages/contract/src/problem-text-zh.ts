@@ -233,4 +233,5 @@ export const zhMistakes: MistakeTexts = {
     `${NAMES.certificate[place].trimStart()}里的私钥已加密。${place === 'form' ? '请改为粘贴 "openssl pkey -in KEY_FILE" 的输出。' : '请检查私钥的密码。'}`,
   keyMismatch: (place) => `${NAMES.certificate[place].trimStart()}里的私钥与证书不匹配。`,
   jumpHost: () => '“跳板机”应写成 HOST、USER@HOST 或 USER@HOST:PORT。密钥和其他选项请写在 ~/.ssh/config 中。',
+  proxyUser: () => '填写代理密码时必须同时指定用户。请把代理写成 socks5://USER@HOST:PORT。',
 };

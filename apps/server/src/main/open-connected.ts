@@ -59,10 +59,9 @@ export async function openConnected(
     print(`Connecting to ${title} through ${clients.tunnel.name}`);
   const savedAs = server.added?.storedAs(external.name);
   const opened = await openConnectedState({ dataDir, log: print }, clients, external.name, savedAs);
-  const saved = server.added?.identityOf(opened, external.name !== undefined);
+  const saved = await server.added?.identityOf(opened, external);
   const { name } = saved ?? opened.state;
-  // If flags replace a saved connection, keep its tag, because PROD locks writes.
-  const tag = external.tag ?? saved?.tag ?? null;
+  const tag = saved?.tag ?? external.tag ?? null;
   // A reload changes a team's title and backups in place, so a later rebuild must not return to these.
   const latest = (): { readonly title: string; readonly backups: DeclaredBackups | undefined } => {
     const entry = server.shared.team?.current().ensembles.find((each) => each.name === name);

@@ -32,7 +32,7 @@ type IsSecret = (path: string) => boolean;
 
 /** Returns PROD for that tag in any letter case, and other tags unchanged. */
 function usualTag(tag: string | null): string | null {
-  return isProdTag(tag) ? 'PROD' : tag;
+  return tag?.trim().toUpperCase() === 'PROD' ? 'PROD' : tag;
 }
 
 /** Returns the rules for single-user mode (`vivarium up`), where the user may do everything. */

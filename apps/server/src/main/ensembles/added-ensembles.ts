@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { ConfigError, isProdTag, tagWarning } from '@vivarium/config';
+import { ConfigError, isProdTag } from '@vivarium/config';
 import type {
   AddEnsembleBody,
   AddEnsembleResult,
@@ -10,7 +10,8 @@ import type {
 import { SAVED_CONNECTIONS } from '@vivarium/platform';
 import { apiError } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
-import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
+import { type ConnectedEnsemble, declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
+import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { isTunnelFailure } from '../../source/tunnels/faults.ts';
 import { kubeChoices } from '../../source/tunnels/kube-choices.ts';
 import { kubeLogins } from '../../source/tunnels/kube-logins.ts';
@@ -18,7 +19,7 @@ import type { TunnelCaller } from '../../source/tunnels/tunnels.ts';
 import { SharedList } from '../../storage/files/shared-list.ts';
 import { readableName } from '../../storage/state/ensemble-state.ts';
 import { KnownEnsembles } from '../../storage/state/known-ensembles.ts';
-import { nameConnection, type OpenedState } from '../../storage/state/open-state.ts';
+import { nameConnection, type OpenedState, twinFolders } from '../../storage/state/open-state.ts';
 import type { TreeObservation } from '../../storage/state/tree-facts.ts';
 import { openConnected, type PageOptions } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
@@ -58,6 +59,12 @@ export class AddedEnsembles {
   readonly #faults = new Map<string, string>();
   /** Names of the ensembles of the command line, which have priority. */
   #given: readonly string[] = [];
+  /** The tags with which ensembles of the command line are locked, by the names of their records. */
+  readonly #givenTags = new Map<string, string>();
+  /** The tags with which the dashboards were opened, by name. */
+  readonly #openedTags = new Map<string, string | null>();
+  /** Names of the records whose twins may be incomplete, because their servers did not respond. */
+  readonly #uncompared = new Set<string>();
   #retrying: NodeJS.Timeout | undefined;
   #isClosed = false;
 
@@ -104,23 +111,66 @@ export class AddedEnsembles {
 
   /**
    * Returns the address and the saved settings of the ensemble with this state, also if the command line opens it.
-   *
-   * @param isNamed whether the user chose the name of the state
+   * A PROD tag of any connection to the ensemble replaces a tag that does not lock.
    */
-  identityOf({ state, twins = [] }: OpenedState, isNamed: boolean): SavedIdentity {
+  async identityOf({ state, twins = [] }: OpenedState, external: ConnectedEnsemble): Promise<SavedIdentity> {
+    const isNamed = external.name !== undefined;
     const entries = this.#entries;
     const namesake = entries.find(({ name }) => name === state.name);
     const owner = entries.find((each) => recordsNameOf(each) === state.name);
     const saved = owner ?? (isNamed ? namesake : undefined);
-    // A saved connection that is opened by its name has only its own tag.
-    const alike = isNamed && owner !== undefined ? [] : twins;
-    const locked = entries.find((each) => alike.includes(recordsNameOf(each)) && isProdTag(each.tag));
-    return {
-      // The records of a removed connection must not take the address of its successor.
-      name: saved?.name ?? (namesake === undefined ? state.name : this.#freeName(state.name)),
-      tag: (locked ?? saved)?.tag ?? null,
-      isKnownByTitle: saved?.storedAs !== undefined,
-    };
+    const isGiven = this.#retrying === undefined;
+    if (isGiven && external.tag && isProdTag(external.tag) && external.safeMode === undefined)
+      this.#givenTags.set(state.name, external.tag);
+    const found = this.#prodTags.size === 0 ? [] : await this.#findTwins(state.name, external.clients);
+    // A shared address alone does not make twins of saved connections, because forwarded ports are used again.
+    const alike = isNamed && owner !== undefined ? found : [...twins, ...found];
+    const tag = this.#tagOf(state.name, external.tag ?? saved?.tag ?? null, alike);
+    // The records of a removed connection must not take the address of its successor.
+    const name = saved?.name ?? (namesake === undefined ? state.name : this.#freeName(state.name));
+    this.#openedTags.set(name, tag);
+    return { name, tag, isKnownByTitle: saved?.storedAs !== undefined };
+  }
+
+  /** The tags that lock, by the names of their connections' records. */
+  get #prodTags(): Map<string, string> {
+    const tags = new Map(this.#givenTags);
+    for (const each of this.#entries)
+      if (each.tag !== null && isProdTag(each.tag)) tags.set(recordsNameOf(each), each.tag);
+    return tags;
+  }
+
+  /** Returns `own`, unless only the tag of a twin locks the connection with these records. */
+  #tagOf(records: string, own: string | null, found: readonly string[] = []): string | null {
+    if (isProdTag(own)) return own;
+    const stored = this.#entries.flatMap(({ twins = [], ...each }) => {
+      if (recordsNameOf(each) === records) return twins;
+      return twins.includes(records) ? recordsNameOf(each) : [];
+    });
+    const tags = this.#prodTags;
+    return [records, ...found, ...stored].map((name) => tags.get(name)).find(Boolean) ?? own;
+  }
+
+  /** Returns the records of the other connections to an ensemble, and adds them to its saved connection. */
+  async #findTwins(records: string, clients: EnsembleClients): Promise<string[]> {
+    const { names, isComplete } = await twinFolders(this.#page.dataDir, records, clients.below(''));
+    if (isComplete) this.#uncompared.delete(records);
+    else this.#uncompared.add(records);
+    const saved = this.#entries.find((each) => recordsNameOf(each) === records);
+    const twins = [...new Set([...(saved?.twins ?? []), ...names])];
+    if (saved !== undefined && twins.length > (saved.twins?.length ?? 0))
+      await this.#store({ ...saved, twins }, saved);
+    return twins;
+  }
+
+  /** Restarts the dashboards that have gained or lost the lock of a twin. */
+  async #followTags(): Promise<void> {
+    const outdated = this.#entries.filter(
+      (each) =>
+        this.#opened.has(each.name) &&
+        this.#openedTags.get(each.name) !== this.#tagOf(recordsNameOf(each), each.tag),
+    );
+    await Promise.all(outdated.map((each) => this.#apply(each, 'unattended')));
   }
 
   list(): Promise<SavedConnection[]> {
@@ -161,6 +211,7 @@ export class AddedEnsembles {
       this.#find(name);
       await this.#file.change((entries) => entries.filter((each) => each.name !== name));
       await this.#stop(name);
+      await this.#followTags();
     });
   }
 
@@ -188,13 +239,16 @@ export class AddedEnsembles {
     const storedAs = await nameConnection({ ...this.#page, log: this.#page.print }, clients, current, free);
     const name = saved !== null && storedAs === current ? saved.name : free;
     const former = saved === null || saved.name === name ? {} : { formerName: saved.name };
-    await this.#save({ ...settings, name, storedAs, ...former }, saved);
+    // Compare now, because the servers may be unreachable when one of the connections gets the tag PROD.
+    const twins = await this.#findTwins(storedAs, clients);
+    await this.#save({ ...settings, name, storedAs, twins, ...former }, saved);
     return { name, ...result };
   }
 
   async #save(next: StoredConnection, saved: StoredConnection | null): Promise<void> {
     await this.#store(next, saved);
     await this.#apply(next, 'page');
+    await this.#followTags();
   }
 
   #store(next: StoredConnection, saved: StoredConnection | null): Promise<void> {
@@ -208,6 +262,15 @@ export class AddedEnsembles {
       const missing = this.#entries.filter(({ name }) => !this.#opened.has(name));
       // Open them in parallel, because an unreachable ensemble takes seconds.
       await Promise.all(missing.map((each) => this.#apply(each, 'unattended')));
+      for (const each of this.#entries) {
+        const clients = this.#server.ensembles.find(({ name }) => name === each.name)?.deps.clients;
+        const isDue = this.#uncompared.has(recordsNameOf(each)) && this.#statusOf(each).kind === 'connected';
+        if (!isDue || clients === undefined) continue;
+        await this.#findTwins(recordsNameOf(each), clients).catch((error: Error) =>
+          this.#page.log(`${each.title} could not be compared with the other connections: ${error.message}`),
+        );
+      }
+      await this.#followTags();
     });
   }
 
@@ -233,12 +296,9 @@ export class AddedEnsembles {
     const { name } = stored;
     const description = await describeSaved(stored, [this.#server.port]);
     if (description === null) throw new ConfigError(`${stored.connect} has no allowed address`);
-    const warning = tagWarning(stored.tag);
-    if (warning !== null) this.#page.print(`Warning: ${stored.title}: ${warning}`);
     const external = await declaredEnsemble({ ...description, name: recordsNameOf(stored) }, caller);
     await openConnected(this.#server, external, {
       ...this.#page,
-      configWarnings: warning === null ? [] : [warning],
       isRestart: this.#opened.has(name),
       separate: (tree) => this.#queue.run(() => this.#separate(name, external.clients.addresses, tree)),
     });
@@ -255,7 +315,7 @@ export class AddedEnsembles {
     const registry = await KnownEnsembles.open(this.#page.dataDir, Date.now);
     const name = this.#freeName(saved.title);
     const storedAs = await registry.register(name, hosts, tree, [recordsNameOf(saved)]);
-    await this.#store({ ...saved, name, storedAs, formerName }, saved);
+    await this.#store({ ...saved, name, storedAs, formerName, twins: [] }, saved);
     return () => void this.#openMissing();
   }
 

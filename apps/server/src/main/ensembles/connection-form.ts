@@ -18,6 +18,7 @@ type FormOptions = NonNullable<AddEnsembleBody['options']>;
 export async function readForm(form: AddEnsembleBody): Promise<ConnectionSettings> {
   const { servers, title, tag, login, tls, proxyPassword } = form;
   tunnelOf({ ssh: form.options?.ssh }, () => new FormMistake('jumpHost'));
+  if (proxyPassword && !form.options?.proxy?.includes('@')) throw new FormMistake('proxyUser');
   const options = await withKubeDefaults({ ...form.options });
   const tunnel = tunnelOf(options);
   const isKube = tunnel?.kind === 'kube';

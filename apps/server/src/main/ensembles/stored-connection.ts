@@ -9,6 +9,8 @@ export const storedConnection = Type.Object({
   storedAs: Type.Optional(Type.String()),
   /** Its name before it led to another ensemble. */
   formerName: Type.Optional(Type.String()),
+  /** The records of other connections that lead to the same ensemble. Finding them may need a running server. */
+  twins: Type.Optional(Type.Array(Type.String())),
   title: Type.String(),
   tag: Type.Union([Type.String(), Type.Null()]),
   connect: Type.String(),
@@ -32,7 +34,7 @@ export type StoredConnection = Static<typeof storedConnection>;
 /** The part of a stored connection that the form sets. */
 export type ConnectionSettings = Omit<
   StoredConnection,
-  'name' | 'storedAs' | 'formerName' | 'isDisconnected'
+  'name' | 'storedAs' | 'formerName' | 'twins' | 'isDisconnected'
 >;
 
 export function recordsNameOf({ name, storedAs = name }: StoredConnection): string {

@@ -107,8 +107,8 @@ export async function nameConnection(
 }
 
 /**
- * Returns the folders of the other connections to the ensemble `name`. If its servers do not answer, only the stored
- * addresses and fingerprints decide, and the list may be incomplete.
+ * Returns the names and folders of the other connections to the ensemble `name`. If its servers do not answer, only
+ * the stored addresses and fingerprints decide, and the list may be incomplete.
  *
  * @param clients without a chroot
  */
@@ -116,7 +116,7 @@ export async function twinFolders(
   dataDir: string,
   name: string,
   clients: ClientFactory,
-): Promise<{ readonly folders: string[]; readonly isComplete: boolean }> {
+): Promise<{ readonly names: string[]; readonly folders: string[]; readonly isComplete: boolean }> {
   const registry = await KnownEnsembles.open(dataDir, Date.now);
   const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: READ_TIMEOUT_MS });
   let connecting: Promise<unknown> | undefined;
@@ -129,7 +129,7 @@ export async function twinFolders(
   };
   try {
     const twins = await registry.twinsOf(name, has);
-    return { folders: twins.map((twin) => ensembleFolder(dataDir, twin)), isComplete };
+    return { names: twins, folders: twins.map((twin) => ensembleFolder(dataDir, twin)), isComplete };
   } finally {
     await client.close({ deadlineMs: 500 });
   }

@@ -27,6 +27,6 @@ export function decideMode({ tag, declared, flag, chosen, otherwise }: ModeSetti
   const least = strictestMode([own, flag]);
   const mode = strictestMode([chosen ?? own ?? otherwise, least]) ?? otherwise;
   if (least === null) return { mode, least };
-  const ownSetting = declared === null ? 'tag: PROD' : `writes.mode: ${declared}`;
+  const ownSetting = declared === null ? `tag: ${tag}` : `writes.mode: ${declared}`;
   return { mode, least: { mode: least, setting: least === flag ? `--safe-mode ${flag}` : ownSetting } };
 }

@@ -33,7 +33,8 @@ it('applies --safe-mode and --protect to every ensemble, however it was added', 
 it('loosens only the ensemble of the command line with --safe-mode open', async () => {
   const { address } = await startStandalone('app');
   const desktop = await Desktop.start({ connect: address, name: 'given', safeMode: 'open' });
-  const names = ['given', await desktop.add(address), await desktop.add(address, { tag: 'PROD' })];
+  const prod = await startStandalone('shop');
+  const names = ['given', await desktop.add(address), await desktop.add(prod.address, { tag: 'PROD' })];
   const guards = await Promise.all(names.map((name) => desktop.ask<GuardView>(`/c/${name}/guard`)));
   expect(guards.map(({ mode }) => mode)).toEqual(['open', 'review', 'locked']);
 });

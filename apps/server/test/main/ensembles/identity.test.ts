@@ -49,7 +49,7 @@ class User {
     for (const { name, server, user, mode } of this.#connections.values()) {
       await desktop.connected(name);
       const guard = await desktop.ask<GuardView>(`/c/${name}/guard`);
-      expect([guard.mode, guard.doubt]).toEqual([mode, undefined]);
+      expect([guard.mode, guard.doubt]).toEqual([this.#isProd(server) ? 'locked' : mode, undefined]);
       const { hosts } = await desktop.ask<ReachResult>(`/c/${name}/connections/reach`, {
         hosts: server.address,
       });
@@ -106,7 +106,9 @@ class User {
     this.#usedNames.add(name);
     await this.#desktop.connected(name);
     const guard = await ask<GuardView>('/guard');
-    expect(guard.mode).toBe(tag === 'PROD' || this.#locked.has(server) ? 'locked' : 'review');
+    const isProd = tag === 'PROD' || this.#isProd(server);
+    const firstMode = this.#locked.has(server) ? 'locked' : 'review';
+    expect(guard.mode).toBe(isProd ? 'locked' : firstMode);
     await ask('/guard', { action: 'unlock', name: guard.connection, reason: 'to try a first write' });
     const write = {
       path: `/app/${this.#undos.size}`,
@@ -117,11 +119,15 @@ class User {
     this.#undos.set(String((await ask<CreateResult>('/tree/create', write)).undo?.id), name);
     const mode = this.#pick<SafeMode>(['open', 'open', 'review', 'locked']);
     const chosen = await this.#desktop.send(`/c/${name}/guard`, { action: 'mode', mode });
-    expect(chosen.status === 200).toBe(tag !== 'PROD' || mode === 'locked');
+    expect(chosen.status === 200).toBe(!isProd || mode === 'locked');
     if (mode === 'locked') this.#locked.add(server);
     for (const other of this.#connections.values())
       if (mode === 'locked' && other.server === server) this.#connections.set(other.name, { ...other, mode });
-    this.#connections.set(name, { ...made, mode: tag === 'PROD' ? 'locked' : mode });
+    this.#connections.set(name, { ...made, mode: chosen.status === 200 ? mode : firstMode });
+  }
+
+  #isProd(server: Standalone): boolean {
+    return [...this.#connections.values()].some((each) => each.server === server && each.tag === 'PROD');
   }
 
   #pick<T>(choices: readonly T[]): T {

@@ -86,7 +86,7 @@ export const LOCKS: readonly Guard[] = [
   {
     key: 'ensembles.0.tag',
     ...spelled('PROD', 'prod', 'Production', '生产'),
-    named: /\btag|_TAG|does not lock writes/,
+    named: /\btag|_TAG/,
     holds: isLocked,
   },
   {

@@ -159,6 +159,8 @@ export const en = {
   store: 'Storage',
   alert: 'Alert',
   'alert.after': ({ span }) => `if no backup is verified for ${span}`,
+  'alert.noDestination': 'none, because no alert destination is configured',
+  'alert.excluded': 'none, because alerts.rules does not enable the backup rule',
   secrets: 'Backups contain all values and ACLs, including secrets.',
   'secrets.encrypted': 'New backups are encrypted with age. This server cannot read them.',
   transactions: 'Transactions',

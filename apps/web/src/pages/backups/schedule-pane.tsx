@@ -1,4 +1,6 @@
+import { useQuery } from '@tanstack/react-query';
 import type { BackupsView } from '@vivarium/contract';
+import { alertsQuery } from '../../shared/api/alerts.ts';
 import { useCurrentSavedConnection } from '../../shared/connection/use-saved.ts';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
@@ -14,6 +16,19 @@ import { useBackupTexts } from './en.ts';
 import { useBackupLabels } from './use-backup-labels.ts';
 
 const SOURCE_LEVELS = { yes: 'ok', no: 'advice', maybe: 'unknown' } as const;
+
+/** Says when missing backups will send an alert, or why they will not. */
+function AlertFact({ afterMs }: { readonly afterMs: number }) {
+  const t = useBackupTexts();
+  const { period } = useBackupLabels();
+  const { data: alerts } = useQuery(alertsQuery);
+  if (alerts === undefined) return null;
+  if (alerts.destinations.length === 0) return <Fact name={t('alert')}>{t('alert.noDestination')}</Fact>;
+  const isOn = alerts.rules.some(({ check }) => check === 'backup');
+  return (
+    <Fact name={t('alert')}>{isOn ? t('alert.after', { span: period(afterMs) }) : t('alert.excluded')}</Fact>
+  );
+}
 
 /** Shows when backups are made, how long they are kept and where they come from. */
 export function SchedulePane({ view }: { readonly view: BackupsView }) {
@@ -55,9 +70,7 @@ export function SchedulePane({ view }: { readonly view: BackupsView }) {
                 : t('transactions.until', { time: formatTimestamp(transactions.copiedAtMs, 'minutes') })}
             </Fact>
           )}
-          {schedule === null ? null : (
-            <Fact name={t('alert')}>{t('alert.after', { span: period(schedule.alertAfterMs) })}</Fact>
-          )}
+          {schedule === null ? null : <AlertFact afterMs={schedule.alertAfterMs} />}
         </Facts>
         <p className="soft">{t(isEncrypting ? 'secrets.encrypted' : 'secrets')}</p>
         <ScheduleHelp view={view} />

@@ -50,6 +50,7 @@ export const en = {
   noTag: 'None',
   'field.user': 'User (optional)',
   'field.password': 'Password',
+  noUser: 'Enter the user for this password, or clear the password.',
   'field.isTls': 'The client port uses TLS',
   'field.ca': 'Server CA certificates (PEM)',
   'field.own': 'Client certificate and key (PEM, optional)',

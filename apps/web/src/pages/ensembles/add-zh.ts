@@ -49,6 +49,7 @@ export const zh: Record<keyof typeof en, Message> = {
   noTag: '无',
   'field.user': '用户（可选）',
   'field.password': '密码',
+  noUser: '请填写此密码对应的用户，或清空密码。',
   'field.isTls': '客户端端口使用 TLS',
   'field.ca': '服务器的 CA 证书（PEM）',
   'field.own': '客户端证书和私钥（PEM，可选）',

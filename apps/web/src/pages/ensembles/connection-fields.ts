@@ -78,12 +78,13 @@ export function fieldsOf(saved: Partial<SavedConnection> = {}): ConnectionFields
 
 export function bodyOf(fields: ConnectionFields): AddEnsembleBody {
   const { servers, title, tag, scheme, user, password, isTls, ca, own, serverName, proxyPassword } = fields;
+  const hasLogin = user !== '' || password !== '';
   return {
     servers: routeOf(fields).kube ?? servers,
     title,
     tag: tag === '' ? null : tag,
-    login: user !== '' && scheme === 'digest' ? `${user}:${password}` : null,
-    ...(user !== '' && scheme === 'sasl' ? { sasl: { username: user, password } } : {}),
+    login: hasLogin && scheme === 'digest' ? `${user}:${password}` : null,
+    ...(hasLogin && scheme === 'sasl' ? { sasl: { username: user, password } } : {}),
     tls: isTls ? { ca, own, ...filledIn({ serverName }) } : null,
     ...(proxyPassword === '' || fields.route !== 'direct' ? {} : { proxyPassword }),
     options: optionsOf(fields),

@@ -1,4 +1,4 @@
-import type { ComponentProps, InputHTMLAttributes, ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import { useSavedTexts } from '../../shared/connection/saved-en.ts';
 import { SegmentedControl } from '../../shared/ui/button.tsx';
 import { Checkbox, Field } from '../../shared/ui/field.tsx';
@@ -30,11 +30,16 @@ export function OptionGroups({ form }: { readonly form: FormState }) {
   const tSaved = useSavedTexts();
   const { scheme, user, isKerberos, isTls, proxy, probe, tap, adminPort, serverLog, zookeeperAudit } =
     form.fields;
+  const lacksUser = user.trim() === '' && form.fields.password !== '';
   return (
     <div>
       <Group title={t('group.login')} isSet={user !== '' || isKerberos || form.fields.trustFoundMembers}>
         <div className={css.pair}>
-          <Line form={form} field="user" />
+          <Line
+            form={form}
+            field="user"
+            ref={(input) => input?.setCustomValidity(lacksUser ? t('noUser') : '')}
+          />
           <Line form={form} field="password" type="password" required={user !== ''} />
         </div>
         <div>
@@ -120,11 +125,7 @@ function Group({ title, isSet, children }: GroupProps) {
   );
 }
 
-export function Line({
-  form,
-  field,
-  ...input
-}: InputProps<string> & Omit<InputHTMLAttributes<HTMLInputElement>, 'form'>) {
+export function Line({ form, field, ...input }: InputProps<string> & Omit<ComponentProps<'input'>, 'form'>) {
   const t = useAddTexts();
   return (
     <Field

@@ -1,6 +1,6 @@
 import type { ComponentProps, InputHTMLAttributes, ReactNode } from 'react';
 
-export interface FieldProps extends Omit<InputHTMLAttributes<HTMLInputElement>, 'onChange'> {
+export interface FieldProps extends Omit<ComponentProps<'input'>, 'onChange'> {
   readonly label: string;
   /** Whether the text is set in the monospace font. Default: true. */
   readonly isMono?: boolean;
