@@ -18,12 +18,21 @@ export type ControlOp =
   | `demo ${'on' | 'off' | 'pause' | 'resume' | 'remove'}`
   | `ensemble ${'add' | 'edit' | 'remove'}`;
 
+/** Changes to the accounts, tokens and roles of a team server. Their records belong to no ensemble. */
+export type AccessOp =
+  | `account ${'add' | 'password' | 'invite' | 'remove'}`
+  | `token ${'add' | 'replace' | 'remove'}`
+  | `role ${'grant' | 'revoke'}`;
+
 /** Operations of audit records of the kind `guard`. */
 export type GuardOp =
   | GuardBody['action']
+  | AccessOp
   | 'approve'
+  | 'reject'
   | 'goAlone'
   | 'reveal'
+  | 'use-masked'
   | 'unmask'
   | 'addAuth'
   | 'sign-in'

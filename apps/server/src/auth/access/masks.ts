@@ -1,11 +1,9 @@
 import type { DeclaredEnsemble } from '@vivarium/config';
-import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { MASKS_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
 import { isMovedUnder, pastRules } from './past-rules.ts';
-import { recordReveal } from './record-reveal.ts';
 import type { EnsembleRules } from './rules.ts';
 
 export interface MaskDeps {
@@ -109,15 +107,14 @@ export function maskPredicateFor(
 }
 
 /**
- * Permits a request to see the masked value at `path`, and records it in the audit log. Returns false if the value is
- * not masked.
+ * Permits a request to see the masked value at `path`. Returns false if the value is not masked. Call `recordReveal`
+ * before sending the value.
  *
- * @throws NO_RIGHT, AUDIT_FAILED
+ * @throws NO_RIGHT
  */
-export async function permitReveal(deps: MaskDeps, path: string, author: Author): Promise<boolean> {
+export function permitReveal(deps: MaskDeps, path: string, principal: Principal): boolean {
   if (!deps.rules().isMasked(path)) return false;
-  if (!deps.may(author, 'reveal')) throw apiError('NO_RIGHT', { about: 'reveal' });
-  await recordReveal(deps, path, author);
+  if (!deps.may(principal, 'reveal')) throw apiError('NO_RIGHT', { about: 'reveal' });
   return true;
 }
 

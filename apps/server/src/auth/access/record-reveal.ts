@@ -7,11 +7,20 @@ interface RecordDeps {
 }
 
 /**
- * Writes the audit record for revealing masked values at or below a path. Call it before showing the values.
+ * Writes the audit records for sending masked values at or below these paths to a user. Call it once the response has
+ * the values, and before sending it.
  * @throws AUDIT_FAILED
  */
-export function recordReveal(deps: RecordDeps, path: string, author: Author): Promise<void> {
-  return record(deps, 'reveal', path, author);
+export function recordReveal(deps: RecordDeps, paths: readonly string[], author: Author): Promise<void> {
+  return record(deps, 'reveal', paths, author);
+}
+
+/**
+ * Writes the audit record for copying or comparing masked values at or below a path, which does not show them.
+ * @throws AUDIT_FAILED
+ */
+export function recordMaskedUse(deps: RecordDeps, path: string, author: Author): Promise<void> {
+  return record(deps, 'use-masked', [path], author);
 }
 
 /**
@@ -19,17 +28,18 @@ export function recordReveal(deps: RecordDeps, path: string, author: Author): Pr
  * @throws AUDIT_FAILED
  */
 export function recordUnmask(deps: RecordDeps, path: string, author: Author): Promise<void> {
-  return record(deps, 'unmask', path, author);
+  return record(deps, 'unmask', [path], author);
 }
 
-async function record(
+function record(
   { audit, connection }: RecordDeps,
-  op: 'reveal' | 'unmask',
-  path: string,
+  op: 'reveal' | 'use-masked' | 'unmask',
+  paths: readonly string[],
   { who, from, guard = {} }: Author,
 ): Promise<void> {
   const { reason, ticket } = guard;
   const why = { ...(reason === undefined ? {} : { reason }), ...(ticket === undefined ? {} : { ticket }) };
-  const seq = await audit.beginGuard({ who, from, connection: connection(), ...why, op, about: path });
-  await audit.end([[seq, 'ok']]);
+  return audit.recordGuards(
+    paths.map((about) => ({ who, from, connection: connection(), ...why, op, about })),
+  );
 }

@@ -1,8 +1,9 @@
 import { join } from 'node:path';
 import { DAY_MS } from '@vivarium/timeline';
 import Type, { type Static } from 'typebox';
-import { SharedList } from '../../storage/files/shared-list.ts';
+import { type AuditedList, type ChangeAuthor, SharedList } from '../../storage/files/shared-list.ts';
 import { hashSecret, randomSecret } from '../random-secret.ts';
+import { terminalAuthor } from './change-authors.ts';
 import { hashPassword, isPassword } from './passwords.ts';
 
 /** Lifetime of a link that lets somebody choose a password, ms. */
@@ -30,10 +31,17 @@ export function accountName(typed: string): string | null {
 export class Accounts {
   readonly #file: SharedList<typeof accountSchema>;
   readonly #nowMs: () => number;
+  readonly #author: ChangeAuthor;
 
-  constructor(dataDir: string, nowMs: () => number) {
+  /** @param author is named in the audit records of the changes */
+  constructor(dataDir: string, nowMs: () => number, author: ChangeAuthor = terminalAuthor()) {
     this.#file = new SharedList(join(dataDir, 'accounts.json'), accountSchema);
     this.#nowMs = nowMs;
+    this.#author = author;
+  }
+
+  get changes(): AuditedList {
+    return this.#file;
   }
 
   /** Returns the accounts; none if the file cannot be used, which is then reported. */
@@ -94,8 +102,9 @@ export class Accounts {
   /** Deletes an account. Returns false if it did not exist. */
   async remove(name: string): Promise<boolean> {
     let isFound = false;
-    await this.#file.change((accounts) => {
+    await this.#file.change((accounts, note) => {
       isFound = accounts.some((each) => each.name === name);
+      if (isFound) note({ ...this.#author, op: 'account remove', about: `local:${name}` });
       return accounts.filter((each) => each.name !== name);
     });
     return isFound;
@@ -109,10 +118,13 @@ export class Accounts {
   }
 
   #put(account: Account): Promise<void> {
-    return this.#file.change((accounts) => [
-      ...accounts.filter(({ name }) => name !== account.name),
-      account,
-    ]);
+    return this.#file.change((accounts, note) => {
+      const others = accounts.filter(({ name }) => name !== account.name);
+      const change = account.hash === null ? 'account invite' : 'account password';
+      const op = others.length === accounts.length ? 'account add' : change;
+      note({ ...this.#author, op, about: `local:${account.name}` });
+      return [...others, account];
+    });
   }
 
   #now(): string {

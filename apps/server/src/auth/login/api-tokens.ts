@@ -1,9 +1,10 @@
 import { join } from 'node:path';
 import Type, { type Static } from 'typebox';
 import type { Principal } from '../../base/principal.ts';
-import { SharedList } from '../../storage/files/shared-list.ts';
+import { type AuditedList, SharedList } from '../../storage/files/shared-list.ts';
 import { hashSecret, randomSecret } from '../random-secret.ts';
 import { API_TOKEN_BEGIN } from '../secrets.ts';
+import { terminalAuthor } from './change-authors.ts';
 
 const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 
@@ -33,6 +34,10 @@ export class ApiTokens {
     this.#nowMs = nowMs;
   }
 
+  get changes(): AuditedList {
+    return this.#file;
+  }
+
   /** Returns the tokens; none if the file cannot be used, which is then reported. */
   usable(): readonly ApiToken[] {
     return this.#file.usableEntries();
@@ -52,15 +57,21 @@ export class ApiTokens {
       since: new Date(nowMs).toISOString(),
       until: new Date(nowMs + lifetimeMs).toISOString(),
     };
-    await this.#file.change((tokens) => [...tokens.filter((each) => each.name !== name), entry]);
+    await this.#file.change((tokens, note) => {
+      const others = tokens.filter((each) => each.name !== name);
+      const op = others.length === tokens.length ? 'token add' : 'token replace';
+      note({ ...terminalAuthor(), op, about: `token:${name}` });
+      return [...others, entry];
+    });
     return token;
   }
 
   /** Revokes a token. Returns false if it did not exist. */
   async remove(name: string): Promise<boolean> {
     let isFound = false;
-    await this.#file.change((tokens) => {
+    await this.#file.change((tokens, note) => {
       isFound = tokens.some((each) => each.name === name);
+      if (isFound) note({ ...terminalAuthor(), op: 'token remove', about: `token:${name}` });
       return tokens.filter((each) => each.name !== name);
     });
     return isFound;

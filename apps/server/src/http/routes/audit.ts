@@ -13,6 +13,8 @@ import type { UndoStore } from '../../writes/undo/undo-store.ts';
 import { undoId } from '../../writes/undo/undoable-write.ts';
 import { implementRoutes, type Routes } from './implement.ts';
 
+const ACCESS_OP = /^(?:account |token |role |set-password$)/;
+
 interface AuditRouteDeps {
   readonly audit: AuditLog;
   readonly undo: UndoStore;
@@ -68,10 +70,18 @@ function limitsOf(
   if (name === null) return own;
   if (team === null) return here === 'true' ? { ...own, shows: (line) => !audit.isOfOther(line) } : own;
   const { person } = principal;
+  // Accounts, tokens and roles concern all ensembles.
+  const readsServer = team
+    .current()
+    .ensembles.every(
+      (each) => person === undefined || isAllowed(team.current(), person, 'audit', each.name, undefined),
+    );
   return {
     ...own,
-    of: { name, labels: audit.labels.labelsOf(name) },
+    // The records about the server itself have an empty label.
+    of: { name, labels: [...audit.labels.labelsOf(name), ''] },
     shows(line) {
+      if (line.connection === '') return ACCESS_OP.test(String(line.op)) && readsServer;
       const names = audit.ensemblesOf(line);
       const right = line.who === principal.who ? 'view' : 'audit';
       // A record that may be of another ensemble needs the right there too.

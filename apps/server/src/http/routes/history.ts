@@ -1,5 +1,6 @@
 import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
+import { recordReveal } from '../../auth/access/record-reveal.ts';
 import type { TxnHistoryReader } from '../../source/ensemble/txns/txn-history.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, type Routes } from './implement.ts';
@@ -13,8 +14,10 @@ export const historyRoutes = (deps: HistoryRouteDeps): Routes =>
     'GET /api/txns': ({ query }) => deps.observation.txns(query),
     'GET /api/history': async (request) => {
       const { path, reveal } = request.query;
-      const isRevealed =
-        reveal === 'true' && (await permitReveal(withPastRules(deps), path, authorOf(request)));
-      return deps.observation.history(path, isRevealed);
+      const isRevealed = reveal === 'true' && permitReveal(withPastRules(deps), path, request.principal);
+      const history = await deps.observation.history(path, isRevealed);
+      if (isRevealed && history.versions.some(({ withheld }) => withheld === null))
+        await recordReveal(deps, [path], authorOf(request));
+      return history;
     },
   });

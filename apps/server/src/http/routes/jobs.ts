@@ -2,8 +2,9 @@ import { createReadStream } from 'node:fs';
 import { backupOfMoment, isReadOnlyJob, type JobView, ROUTES } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
 import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
-import { type MaskDeps, maskPredicateFor, permitCopy } from '../../auth/access/masks.ts';
+import { type MaskDeps, permitCopy, permitReveal } from '../../auth/access/masks.ts';
 import { type MoveFilter, pastRules, withPastRules } from '../../auth/access/past-rules.ts';
+import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
@@ -38,6 +39,8 @@ interface JobReadingDeps extends MaskDeps {
   readonly jobs: JobRunner;
   /** Absent where there is nothing to compare with. */
   readonly ensembleHandles?: EnsembleHandles;
+  /** Absent where no job writes. */
+  readonly approvals?: Approvals;
 }
 
 const jobReading = (deps: JobReadingDeps) =>
@@ -49,16 +52,22 @@ const jobReading = (deps: JobReadingDeps) =>
         .map((job) => jobShownTo(deps, principal, job)),
     }),
     'GET /api/jobs/one': ({ principal, query }) => ({ job: visibleJob(deps, principal, query.id) }),
-    'GET /api/jobs/items': async ({ principal, query: { id, from = '0' } }) => {
+    'GET /api/jobs/items': async (request) => {
+      const { principal } = request;
+      const { id, from = '0' } = request.query;
       permitResults(deps, principal, id);
       const page = await deps.jobs.items(id, Number(from));
       // A search has found masked values if the mask was set after it.
-      const isMasked = maskPredicateFor(withPastRules(deps, sinceOf(deps, id)), principal);
-      if (page.items.some(({ what, path }) => what === 'data' && isMasked(path)))
-        throw apiError('NO_RIGHT', { about: 'reveal' });
+      const masks = withPastRules(deps, sinceOf(deps, id));
+      const revealed = page.items.flatMap(({ what, path }) =>
+        what === 'data' && permitReveal(masks, path, principal) ? path : [],
+      );
+      await recordReveal(deps, revealed, authorOf(request));
       return page;
     },
-    'GET /api/jobs/file': async ({ principal, query: { id } }, reply) => {
+    'GET /api/jobs/file': async (request, reply) => {
+      const { principal } = request;
+      const { id } = request.query;
       permitResults(deps, principal, id);
       const { who, path: root } = deps.jobs.view(id);
       // The file has the password hashes that its author may see.
@@ -66,13 +75,12 @@ const jobReading = (deps: JobReadingDeps) =>
         throw apiError('NO_RIGHT', { about: 'edit' });
       const { path, size } = await wholeExport(deps.jobs.folder(id), deps.jobs.view(id));
       const rules = pastRules(deps.rules(), sinceOf(deps, id));
-      const mayContain = rules.masksBelow(root) && !deps.may(principal, 'reveal');
       const [format, { isMasked }] = [exportFormatOf(deps.jobs.view(id)), rules];
-      if (
-        mayContain &&
-        (await (format === 'zip' ? zipContainsMasked(path, root, isMasked) : containsMasked(path, isMasked)))
-      )
-        throw apiError('NO_RIGHT', { about: 'reveal' });
+      const reveals =
+        rules.masksBelow(root) &&
+        (await (format === 'zip' ? zipContainsMasked(path, root, isMasked) : containsMasked(path, isMasked)));
+      if (reveals && !deps.may(principal, 'reveal')) throw apiError('NO_RIGHT', { about: 'reveal' });
+      if (reveals) await recordReveal(deps, [root], authorOf(request));
       // Znode data may be malicious, so browsers must download it, never render it.
       return reply
         .type(ROUTES.jobs['GET /api/jobs/file'].gives)
@@ -81,9 +89,11 @@ const jobReading = (deps: JobReadingDeps) =>
         .header('content-security-policy', 'sandbox')
         .send(createReadStream(path, { end: Math.max(0, size - 1) }));
     },
-    'POST /api/jobs/cancel': ({ principal, body: { id } }) => {
-      managedJob(deps, principal, id);
-      return { job: jobShownTo(deps, principal, deps.jobs.cancel(id)) };
+    'POST /api/jobs/cancel': async (request) => {
+      const { principal, body } = request;
+      const job = managedJob(deps, principal, body.id);
+      const isRejected = await deps.approvals?.reject(body.id, authorOf(request));
+      return { job: jobShownTo(deps, principal, isRejected ? job : deps.jobs.cancel(body.id)) };
     },
   }) satisfies SomeHandlers<'jobs'>;
 

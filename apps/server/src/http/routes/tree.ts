@@ -1,6 +1,7 @@
 import { withShownAcl } from '../../auth/access/acl-hashes.ts';
 import { type MaskDeps, maskPredicateFor, permitReveal } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
+import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { readChildLists } from '../../tree/child-lists.ts';
 import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { NameFinder } from '../../tree/name-finder.ts';
@@ -32,9 +33,11 @@ const treeReading = (deps: TreeReadingDeps) =>
     'GET /api/tree/node': async (request) => {
       const { path, at, reveal } = request.query;
       const masks = at === undefined ? deps : withPastRules(deps);
-      const isRevealed = reveal === 'true' && (await permitReveal(masks, path, authorOf(request)));
+      const isRevealed = reveal === 'true' && permitReveal(masks, path, request.principal);
       const { reader, unmasked } = await readersAt(deps, at);
-      return withShownAcl(deps.may, request.principal, await (isRevealed ? unmasked : reader).node(path));
+      const node = await (isRevealed ? unmasked : reader).node(path);
+      if (isRevealed) await recordReveal(deps, [path], authorOf(request));
+      return withShownAcl(deps.may, request.principal, node);
     },
     'GET /api/tree/find': ({ query }) => deps.names.find(query),
     'POST /api/tree/find': ({ body }) => deps.names.find(body),
@@ -44,10 +47,13 @@ const treeReading = (deps: TreeReadingDeps) =>
       const { unmasked } = await readersAt(deps, at);
       const current = at === undefined ? deps : withPastRules(deps);
       const masks = { unsearched: maskPredicateFor(current, principal), unshown: current.rules().isMasked };
-      // Testing a masked value reveals something about it, whether or not it matches.
-      for (const path of body.in.includes('data') ? body.paths : [])
-        if (!masks.unsearched(path)) await permitReveal(current, path, authorOf(request));
-      return { matches: await unmasked.matches(body, masks) };
+      const matches = await unmasked.matches(body, masks);
+      // A match in a value has the text around it.
+      const revealed = matches.flatMap(({ what, path }) =>
+        what === 'data' && masks.unshown(path) ? path : [],
+      );
+      await recordReveal(deps, revealed, authorOf(request));
+      return { matches };
     },
     'POST /api/tree/data': async ({ body }) => (await readersAt(deps, body.at)).reader.dataOf(body.paths),
     'GET /api/tree/largest': () => deps.largest.list(),

@@ -79,8 +79,11 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const steps = await stepsAt(deps.undo, id, path);
       const times = steps.map(({ write }) => write?.atMs ?? 0);
       const pastDeps = withPastRules(deps, { sinceMs: Math.min(...times) });
-      const isRevealed = reveal === 'true' && (await permitReveal(pastDeps, path, authorOf(request)));
-      return changedValues(deps, steps, !isRevealed && pastDeps.rules().isMasked(path));
+      const isRevealed = reveal === 'true' && permitReveal(pastDeps, path, request.principal);
+      const values = await changedValues(deps, steps, !isRevealed && pastDeps.rules().isMasked(path));
+      if (isRevealed && (values.data?.before !== undefined || values.data?.after !== undefined))
+        await recordReveal(deps, [path], authorOf(request));
+      return values;
     },
     'POST /api/undo': async (request) => {
       const { body } = request;
@@ -90,7 +93,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const [step] = steps.length === 1 ? await rebaseSteps(deps.undo, id, steps) : steps;
       if (step === undefined) throw apiError('NOT_UNDOABLE');
       const spec: JobSpec = { kind: 'undo', ...undoScope(steps), target: null, query: id, body, author };
-      const reveals = permitUndo(deps, steps, author);
+      permitUndo(deps, steps, author);
       // The only write of a job may not have been applied. An undo job counts its step as needing no change.
       const isInDoubt = deps.jobs
         .list()
@@ -112,7 +115,6 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       if (steps.length + lost > 1 || needsJob(step) || isInDoubt || (await lacksParent())) return startJob();
       // One step is a single write: it passes the same checks, but needs neither a job nor an approval.
       deps.checks.permit(spec);
-      if (reveals) await recordReveal(deps, step.path, author);
       if (unmaskedPaths(deps.rules(), steps).size > 0) await recordUnmask(deps, step.path, author);
       let undo: UndoOffer | undefined;
       let warnings: Fault[] | undefined;

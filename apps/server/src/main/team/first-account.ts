@@ -1,5 +1,6 @@
 import { adminOf, ConfigError, readSecret, type TeamSource } from '@vivarium/config';
 import { Accounts, accountName } from '../../auth/login/accounts.ts';
+import { CONFIGURATION } from '../../auth/login/change-authors.ts';
 import { PASSWORD_MIN } from '../../auth/login/passwords.ts';
 
 interface FirstAccount {
@@ -29,6 +30,6 @@ export function readFirstAccount(source: TeamSource): FirstAccount | null {
 
 /** Creates the account. Also replaces another password, so that renewing the secret revokes the old one. */
 export async function storeFirstAccount(dataDir: string, { name, password }: FirstAccount): Promise<void> {
-  const accounts = new Accounts(dataDir, Date.now);
+  const accounts = new Accounts(dataDir, Date.now, CONFIGURATION);
   if ((await accounts.check(name, password)) === null) await accounts.setPassword(name, password);
 }

@@ -4,6 +4,7 @@ import type { EventLogger } from '../../base/log-event.ts';
 import { hasSignIn } from '../../http/session/no-session.ts';
 import { openServerLog, type ServerLog } from '../../storage/files/server-log.ts';
 import { DashboardServer } from '../server.ts';
+import { AccessAudit } from './access-audit.ts';
 import { MonitorPort } from './monitor-port.ts';
 import { TeamEnsembles } from './team-ensembles.ts';
 import type { TeamFile } from './team-file.ts';
@@ -22,6 +23,7 @@ export class RunningTeam {
   readonly #server: DashboardServer;
   readonly #ensembles: TeamEnsembles;
   readonly #monitor: MonitorPort | null;
+  readonly #accessAudit: AccessAudit;
   /** Promise chain that applies changes of the configuration file one at a time. */
   #queue: Promise<void> = Promise.resolve();
   #isStarted = false;
@@ -38,6 +40,7 @@ export class RunningTeam {
     this.#print = print;
     this.#server = server;
     this.#ensembles = new TeamEnsembles({ server, dataDir, logEvent, log: log.add });
+    this.#accessAudit = new AccessAudit({ team: settings.current, audit: server.shared.audit, log: log.add });
     this.#monitor =
       metrics === null
         ? null
@@ -78,6 +81,7 @@ export class RunningTeam {
     this.#queue = this.#queue.then(async () => {
       try {
         const { needsRestart } = await this.#settings.reload();
+        await this.#accessAudit.record();
         await this.#ensembles.follow(this.#settings.current());
         this.#logEvent(
           'reloaded',
@@ -96,6 +100,7 @@ export class RunningTeam {
     this.#settings.close();
     this.#server.cancelStarts();
     await this.#queue;
+    await this.#accessAudit.close();
     // Stop the server first, so that /readyz reports the shutdown while it lasts.
     await this.#server.close();
     this.#monitor?.close();
@@ -105,6 +110,7 @@ export class RunningTeam {
     const team = this.#settings.current();
     const { listen, metrics, publicUrl } = team.server;
     await this.#ensembles.check(team);
+    await this.#accessAudit.start();
     if (metrics !== null) await this.#monitor?.listen(metrics);
     await this.#server.listen(listen.port, listen.host);
     this.#logEvent('listening', { host: listen.host, port: this.#server.port, publicUrl: publicUrl.href });

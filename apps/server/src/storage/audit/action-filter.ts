@@ -2,7 +2,7 @@ import type { JsonObject } from '@vivarium/base';
 import { type AuditQuery, type GuardOp, isReadOnlyJob } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 
-const READING: readonly unknown[] = ['reveal', 'sign-in', 'sign-out'] satisfies GuardOp[];
+const READING: readonly unknown[] = ['reveal', 'use-masked', 'sign-in', 'sign-out'] satisfies GuardOp[];
 
 /** Returns the filter of a query with `actions`. Call it once for each record that matches the rest of the query. */
 export function actionFilter(query: AuditQuery): (record: JsonObject) => boolean {

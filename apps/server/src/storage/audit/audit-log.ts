@@ -57,11 +57,13 @@ export interface ControlEntry extends Origin {
 
 /**
  * A security-related action: a change of the safe mode, the protected paths or the dashboard's ZooKeeper login; an
- * approval; revealing masked values; signing in or out.
+ * approval; revealing masked values; signing in or out; a change of an account, a token or a role.
  */
 export interface GuardEntry extends Origin {
   readonly op: GuardOp;
   readonly about: string;
+  /** When the action took place, if that was before it could be recorded; ISO 8601. */
+  readonly madeAt?: string;
 }
 
 /** The start of a job; its writes have records of their own. */
@@ -198,6 +200,14 @@ export class AuditLog {
   /** Like `begin`, for the security-related actions that `GuardEntry` lists. */
   beginGuard(entry: GuardEntry): Promise<number> {
     return this.#append({ kind: 'guard', ...entry });
+  }
+
+  /** Records security-related actions that need no separate outcome, with one sync. @throws the errors of `begin` */
+  async recordGuards(entries: readonly GuardEntry[]): Promise<void> {
+    if (entries.length === 0) return;
+    const ensemble = this.ensemble ?? undefined;
+    const first = await this.#writer.append(entries.map((entry) => ({ kind: 'guard', ...entry, ensemble })));
+    await this.end(entries.map((_, index) => [first + index, 'ok']));
   }
 
   /** Like `begin`, for a job. Jobs that only read are recorded too, because they may export much data. */

@@ -24,7 +24,7 @@ type Line = JsonObject;
 
 /** A query, and the limits that the server adds to it. */
 export interface AuditSearch extends AuditQuery {
-  /** Only records with this ensemble's name or with one of its labels. */
+  /** Only records with this ensemble's name or with one of these labels. */
   readonly of?: { readonly name: string; readonly labels: readonly string[] };
   /** Whether the reader may see a record. Default: all. */
   readonly shows?: (line: Line) => boolean;
@@ -158,7 +158,7 @@ function filterOf({ who, connection, path: typed, op, kind, from, to, of, shows 
       return false;
     if (shows?.(line) === false) return false;
     if (!isWanted(line.path) && (unnamed === null || line.path !== unnamed)) return false;
-    const atMs = Date.parse(String(line.at));
+    const atMs = Date.parse(String(line.madeAt ?? line.at));
     return !(atMs < fromMs || atMs > toMs);
   };
   return { marks, fits, isWanted };
@@ -175,7 +175,7 @@ function recordOf(
   const approvedAt = approvals.get(seq);
   return {
     seq,
-    at: String(line.at),
+    at: String(line.madeAt ?? line.at),
     ...(approvedAt === undefined ? {} : { approvedAt }),
     kind: String(line.kind),
     op: String(line.op),

@@ -1,6 +1,8 @@
+import { randomUUID } from 'node:crypto';
 import { chown, open, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import type { AccessOp } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import { MISSING, makePrivateFolder, nullIf, nullIfSystemError } from '@vivarium/platform';
 import Type, { type Static, type TSchema } from 'typebox';
@@ -15,9 +17,34 @@ const LOCK_PAUSE_MS = 50;
 /** A lock file older than this is assumed to belong to a dead process and is removed, ms. */
 const LOCK_MS = 10_000;
 
+const changeSchema = Type.Object({
+  id: Type.String(),
+  /** ISO 8601. */
+  madeAt: Type.String(),
+  who: Type.String(),
+  from: Type.String(),
+  op: Type.Unsafe<AccessOp>(Type.String()),
+  about: Type.String(),
+});
+/** A change of the list that the audit log does not have yet. */
+export type UnauditedChange = Static<typeof changeSchema>;
+export type ChangeAuthor = Pick<UnauditedChange, 'who' | 'from'>;
+type NoteChange = (change: Omit<UnauditedChange, 'id' | 'madeAt'>) => void;
+
+/** The side of a list from which the server copies changes to the audit log. */
+export type AuditedList = Pick<SharedList<TSchema>, 'unaudited' | 'markAudited'>;
+
+interface Content<Entry> {
+  readonly entries: readonly Entry[];
+  readonly unaudited?: readonly UnauditedChange[];
+}
+
 /**
  * A list stored as a JSON file in the data folder; only the file's owner can read it. The server and commands like
  * `vivarium account` may change the file concurrently, and each picks up the other's changes.
+ *
+ * Only the server can extend the audit log's hash chain. A change that must be audited is therefore noted in this file,
+ * in the same atomic write, and stays there until the server has recorded it.
  */
 export class SharedList<Schema extends TSchema, Entry = Static<Schema>> {
   readonly #file;
@@ -26,7 +53,9 @@ export class SharedList<Schema extends TSchema, Entry = Static<Schema>> {
 
   /** @param isRequired if false, a damaged file counts as empty, and the next change sets it aside */
   constructor(path: string, entry: Schema, isRequired = true) {
-    const schema = Type.Unsafe<{ entries: readonly Entry[] }>(Type.Object({ entries: Type.Array(entry) }));
+    const schema = Type.Unsafe<Content<Entry>>(
+      Type.Object({ entries: Type.Array(entry), unaudited: Type.Optional(Type.Array(changeSchema)) }),
+    );
     this.#file = new JsonFile(path, { version: 1, schema, indent: 1, isRequired });
   }
 
@@ -50,8 +79,36 @@ export class SharedList<Schema extends TSchema, Entry = Static<Schema>> {
     }
   }
 
-  /** Calls `change` with the current list and stores the list that it returns. */
-  async change(change: (entries: readonly Entry[]) => readonly Entry[]): Promise<void> {
+  /** Returns the noted changes, oldest first; none if the file cannot be used. */
+  unaudited(): readonly UnauditedChange[] {
+    try {
+      return this.#file.readSync()?.unaudited ?? [];
+    } catch (error) {
+      if (error instanceof StoredFileError) return [];
+      throw error;
+    }
+  }
+
+  markAudited(ids: ReadonlySet<string>): Promise<void> {
+    return this.#update(({ entries, unaudited = [] }) => ({
+      entries,
+      unaudited: unaudited.filter(({ id }) => !ids.has(id)),
+    }));
+  }
+
+  /** Calls `change` with the current list and stores the list that it returns, with the changes that it notes. */
+  change(change: (entries: readonly Entry[], note: NoteChange) => readonly Entry[]): Promise<void> {
+    return this.#update((content) => {
+      const unaudited = [...(content.unaudited ?? [])];
+      const madeAt = new Date().toISOString();
+      const entries = change(content.entries, (noted) =>
+        unaudited.push({ id: randomUUID(), madeAt, ...noted }),
+      );
+      return { entries, unaudited };
+    });
+  }
+
+  async #update(update: (content: Content<Entry>) => Required<Content<Entry>>): Promise<void> {
     const { path } = this.#file;
     // An account may be made before the first start of the server.
     await makePrivateFolder(dirname(path));
@@ -59,8 +116,8 @@ export class SharedList<Schema extends TSchema, Entry = Static<Schema>> {
     await ignoreInGit(dirname(path)).catch(nullIfSystemError);
     const unlock = await lock(`${path}.lock`);
     try {
-      const entries = change(this.#file.readSync()?.entries ?? []);
-      await this.#file.write({ entries });
+      const { entries, unaudited } = update(this.#file.readSync() ?? { entries: [] });
+      await this.#file.write(unaudited.length === 0 ? { entries } : { entries, unaudited });
       await giveToOwner(path);
       this.#entries = entries;
     } finally {

@@ -1,4 +1,4 @@
-import { APPROVAL_MS, type JobPlan, writtenPaths } from '@vivarium/contract';
+import { APPROVAL_MS, type GuardOp, type JobPlan, writtenPaths } from '@vivarium/contract';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError, faultOf } from '../../base/faults.ts';
@@ -69,9 +69,30 @@ export class Approvals {
     if (rules().isApproverPerson && isToken(author)) throw apiError('PERSON_NEEDED');
     for (const each of writtenPaths(job.spec))
       if (!may(author, 'edit', each)) throw apiError('NO_RIGHT', { about: 'edit' });
-    await this.#record(job, author, alone);
+    await this.#record(alone === null ? 'approve' : 'goAlone', job, author, alone);
     if (alone !== null) onAlone(job, author, alone);
     decide();
+  }
+
+  /**
+   * Rejects another person's job. Returns false if the job is the author's own, or is not waiting for approval.
+   *
+   * @throws AUDIT_FAILED
+   */
+  async reject(id: string, author: Author): Promise<boolean> {
+    const waiting = this.#waiting.get(id);
+    if (waiting === undefined || idOf(author) === idOf(waiting.job.spec.author)) return false;
+    const { job } = waiting;
+    // Nobody can approve the job while its rejection is being recorded.
+    this.#waiting.delete(id);
+    try {
+      await this.#record('reject', job, author, null);
+    } catch (error) {
+      if (job.isHeld) this.#waiting.set(id, waiting);
+      throw error;
+    }
+    job.reject(author.who);
+    return true;
   }
 
   async #plan(job: Job): Promise<JobPlan> {
@@ -87,9 +108,8 @@ export class Approvals {
     };
   }
 
-  async #record({ id, spec }: Job, { who, from }: Author, alone: string | null): Promise<void> {
+  async #record(op: GuardOp, { id, spec }: Job, { who, from }: Author, alone: string | null): Promise<void> {
     const { audit, connection } = this.#options;
-    const op = alone === null ? 'approve' : 'goAlone';
     const why = alone === null ? {} : { reason: alone };
     const seq = await audit.beginGuard({
       who,

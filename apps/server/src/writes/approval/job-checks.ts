@@ -2,7 +2,7 @@ import { type JobKind, type JobView, writtenPaths } from '@vivarium/contract';
 import type { PastTree } from '@vivarium/observe';
 import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { isMovedUnder, isUnmaskedByRestore, withPastRules } from '../../auth/access/past-rules.ts';
-import { recordReveal } from '../../auth/access/record-reveal.ts';
+import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { EnsembleHandles } from '../jobs/ensemble-handles.ts';
@@ -14,8 +14,8 @@ import { pastNodes } from '../plans/past-nodes.ts';
 import { requireConfirmed } from '../znodes/write-limits.ts';
 import type { Approvals } from './approvals.ts';
 
-/** Kinds of jobs that show or copy znode data. */
-const REVEALING_KINDS: readonly JobKind[] = ['export', 'search', 'copy', 'move'];
+/** Kinds of jobs that copy znode data. */
+const COPYING_KINDS: readonly JobKind[] = ['copy', 'move'];
 /** Kinds of jobs that compare the data at their target with the user's own data, and so confirm a guess. */
 const COMPARING_KINDS: readonly JobKind[] = ['importPlan', 'import'];
 
@@ -94,25 +94,26 @@ export class JobChecks implements JobGate {
    * @throws the errors of `permit`, `permitRestored` and `Approvals.wait`; AUDIT_FAILED
    */
   async admit(job: Job): Promise<void> {
-    const isRecorded = await this.#recordReveal(job.spec);
+    const isRecorded = await this.#recordMaskedUse(job.spec);
     await this.#options.approvals.wait(job);
     this.permit(job.spec);
     await this.permitRestored(job.spec);
-    if (!isRecorded) await this.#recordReveal(job.spec);
+    if (!isRecorded) await this.#recordMaskedUse(job.spec);
   }
 
-  /** Audits a job that will show, copy or compare masked data. Returns whether it will. */
-  async #recordReveal(spec: JobSpec): Promise<boolean> {
+  /** Audits a job that will copy or compare the data of a masked subtree. Returns whether it will. */
+  async #recordMaskedUse(spec: JobSpec): Promise<boolean> {
     const { kind, path, target, author } = spec;
     const sourceEnsemble = this.#options.ensembleHandles.sourceOf(spec);
     const { rules, may } = readsPast(spec) ? withPastRules(sourceEnsemble) : sourceEnsemble;
     const read = COMPARING_KINDS.includes(kind)
       ? (target ?? path)
-      : REVEALING_KINDS.includes(kind)
+      : COPYING_KINDS.includes(kind)
         ? path
         : null;
-    if (read === null || !rules().masksBelow(read) || !may(author, 'reveal')) return false;
-    await recordReveal(sourceEnsemble, read, author);
+    if (read === null || !may(author, 'reveal')) return false;
+    if (!rules().masksNamesBelow(read) && !rules().isMasked(read)) return false;
+    await recordMaskedUse(sourceEnsemble, read, author);
     return true;
   }
 }

@@ -12,7 +12,7 @@ import {
 } from '@vivarium/contract';
 import { commonAncestor, joinPath, movedPath, parentOrNull } from '@vivarium/jute';
 import { permitCopy } from '../../auth/access/masks.ts';
-import { recordReveal } from '../../auth/access/record-reveal.ts';
+import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { matchesSchema } from '../../base/matches-schema.ts';
@@ -63,7 +63,7 @@ export async function storeChosen(
   if (!here.may(author, 'edit', root)) throw apiError('NO_RIGHT', { about: 'edit' });
   const choice = { here, other, compared, withAcls, zxids: (digest ?? '').split(' ').map(Number) };
   let mayBeMasked = false;
-  for (const item of items) if (await permitMasked(choice, item, author)) mayBeMasked = true;
+  for (const item of items) if (permitMasked(choice, item, author)) mayBeMasked = true;
   const { isMasked } = other.rules();
   const masked = new Set<string>();
   async function* lines(): AsyncGenerator<Buffer> {
@@ -82,6 +82,7 @@ export async function storeChosen(
   }
   const saved = await uploads.save(Readable.from(lines()), here.client, {}, mayBeMasked ? masked : undefined);
   const source = movedPath(root, compared.path, compared.otherPath);
+  if (masked.size > 0) await recordMaskedUse(other, source, author);
   uploads.origins.set(
     saved.upload,
     `${COMPARISON_QUERY}${other === here ? '' : `${compared.ensemble}: `}${source}`,
@@ -90,19 +91,18 @@ export async function storeChosen(
 }
 
 /**
- * A copy of a masked value might not be masked, so it needs the right `reveal` on the other side and is audited there.
+ * A copy of a masked value might not be masked, so it needs the right `reveal` on the other side.
  * Returns whether the item can have such a value.
  */
-async function permitMasked(
+function permitMasked(
   { other, compared }: DifferenceSelection,
   { what, path }: JobItem,
   author: Author,
-): Promise<boolean> {
+): boolean {
   const source = movedPath(path, compared.path, compared.otherPath);
   const { isMasked, masksBelow } = other.rules();
   if (!(what === 'onlyOther' ? masksBelow(source) : isMasked(source))) return false;
   permitCopy(other, source, author);
-  await recordReveal(other, source, author);
   return true;
 }
 

@@ -1,8 +1,7 @@
 import { type Visit, type WalkOptions, walk } from '@vivarium/client';
 import { JOB_NODES_MAX } from '@vivarium/contract';
 import { hex64, joinPath, movedPath } from '@vivarium/jute';
-import { maskPredicateFor } from '../../auth/access/masks.ts';
-import { recordReveal } from '../../auth/access/record-reveal.ts';
+import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import { bulkReader, valueBytes } from '../../tree/tree-reader.ts';
 import { type EnsembleHandle, type EnsembleHandles, systemPathOf } from '../jobs/ensemble-handles.ts';
@@ -68,7 +67,8 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
         if ([a, b].every((node) => node === null || node.made.kind === 'ephemeral')) job.add('skipped');
         else if (a === null || b === null) job.add(missing.add(a === null ? 'onlyOther' : 'onlyHere', path));
         else {
-          const { what, detail } = nodeDifference(a, b, isMaskedHere(path) || isMaskedInOther(toOther(path)));
+          const isHidden = (await isMaskedHere(path)) || (await isMaskedInOther(toOther(path)));
+          const { what, detail } = nodeDifference(a, b, isHidden);
           job.add(what);
           if (what !== 'equal') job.item(what, path, { detail });
         }
@@ -82,17 +82,21 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
   }
 }
 
-/** Prepares one side, and returns the test for values that stay masked. */
+/** Prepares one side, and returns the test for values that stay masked. The first masked value that passes is audited. */
 async function begin(
   job: Job<'compare'>,
   side: EnsembleHandle,
   root: string,
-): Promise<(path: string) => boolean> {
-  const reveals = side.rules().masksBelow(root) && side.may(job.author, 'reveal');
-  if (reveals) await recordReveal(side, root, job.author);
+): Promise<(path: string) => Promise<boolean>> {
   await syncWithLeader(job, side);
-  // A mask that is set while the job runs holds for everybody, because no reveal was recorded.
-  return (path) => (reveals ? maskPredicateFor(side, job.author)(path) : side.rules().isMasked(path));
+  let isRecorded = false;
+  return async (path) => {
+    if (!side.rules().isMasked(path)) return false;
+    if (!side.may(job.author, 'reveal')) return true;
+    if (!isRecorded) await recordMaskedUse(side, root, job.author);
+    isRecorded = true;
+    return false;
+  };
 }
 
 async function read(side: EnsembleHandle, path: string): ReturnType<typeof readNode> {

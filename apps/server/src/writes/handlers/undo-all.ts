@@ -1,6 +1,5 @@
 import type { JobKind } from '@vivarium/contract';
 import { isWithin, movedPath, parentOrNull } from '@vivarium/jute';
-import { recordReveal } from '../../auth/access/record-reveal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
@@ -21,7 +20,7 @@ export async function undoAll(job: Job<'undo'>, context: JobContext, steps: JobS
   const { id } = job.spec.body;
   const record = await context.undo.readRecord(id);
   const { current: here } = context.ensembleHandles;
-  if (permitUndo(here, record.steps, job.author)) await recordReveal(here, job.spec.path, job.author);
+  permitUndo(here, record.steps, job.author);
   if (record.lost > 0) {
     job.add('undoLost', record.lost);
     job.endsPartly();

@@ -261,9 +261,9 @@ export class JobRunner {
       }
     }
     if (record !== null) {
-      const { state, fault } = job.view;
+      const { state, fault, rejectedBy } = job.view;
       const outcome = fault?.code ?? (state === 'done' ? 'ok' : state);
-      await this.#options.audit.end([[record, outcome]]);
+      await this.#options.audit.end([[record, rejectedBy === undefined ? outcome : 'rejected']]);
     }
     this.#running.delete(job.id);
     await this.#keep(job).catch(this.#logFailure);

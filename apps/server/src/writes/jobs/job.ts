@@ -54,6 +54,7 @@ export class Job<Kind extends JobKind = JobKind> {
   /** Set while the job waits for approval. */
   #plan: JobPlan | null = null;
   #wasWaiting = false;
+  #rejectedBy: string | null = null;
 
   constructor(id: string, spec: JobSpec<Kind>, wallMs: () => number, onChange: () => void) {
     this.id = id;
@@ -113,6 +114,7 @@ export class Job<Kind extends JobKind = JobKind> {
       ...(holdsBack === undefined ? {} : { holdsBack }),
       ...(this.#plan === null ? {} : { plan: this.#plan }),
       ...(this.#wasWaiting && { wasWaiting: true }),
+      ...(this.#rejectedBy !== null && { rejectedBy: this.#rejectedBy }),
     };
   }
 
@@ -197,6 +199,12 @@ export class Job<Kind extends JobKind = JobKind> {
 
   cancel(): void {
     this.#cancel.abort(new JobCanceledError());
+  }
+
+  /** Cancels a job that waits for approval, in the name of an approver. */
+  reject(who: string): void {
+    this.#rejectedBy = who;
+    this.cancel();
   }
 
   /** Notes that the job reaches its end without doing all of its work. */

@@ -3,6 +3,7 @@ import type { ShellBody, ShellCompletions, ShellLine, ShellResult } from '@vivar
 import { commonStart } from '@vivarium/shell';
 import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
 import { permitReveal } from '../../auth/access/masks.ts';
+import { recordReveal } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { idOf } from '../../base/principal.ts';
@@ -46,13 +47,15 @@ export class ShellSessions {
   async run({ session, line, timeZone, consent }: ShellBody, author: Author): Promise<ShellResult> {
     const [id, shell] = this.#session(session, author, timeZone);
     const plan = shell.plan(line);
-    if (plan?.command === 'get') await permitReveal(this.#options, plan.words[1] ?? '/', author);
+    const path = plan?.words[1] ?? '/';
+    const isRevealed = plan?.command === 'get' && permitReveal(this.#options, path, author);
     const { outcome: _outcome, ...answer } =
       plan === null || plan.right === 'view'
         ? await shell.run(line, plan)
         : await runWriting(this.#options, shell, { line, plan, author, consent });
-    const masksHashes =
-      plan?.command === 'getAcl' && !maySeeHashes(this.#options.may, author, plan.words[1] ?? '/');
+    if (isRevealed && answer.lines.length > 0 && answer.code === null)
+      await recordReveal(this.#options, [path], author);
+    const masksHashes = plan?.command === 'getAcl' && !maySeeHashes(this.#options.may, author, path);
     const lines = masksHashes ? answer.lines.map(withoutHashes) : answer.lines;
     return { session: id, ...answer, lines: this.#shown(lines, author) };
   }

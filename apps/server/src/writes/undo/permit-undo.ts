@@ -7,15 +7,13 @@ import type { UndoStep } from './undo-step.ts';
 
 /**
  * Refuses an undo without the right `reveal` if it writes a value that was moved below a mask to a path without one.
- * Returns whether it writes such a value.
  *
  * @throws NO_RIGHT
  */
-export function permitUndo(deps: MaskDeps, steps: readonly UndoStep[], principal: Principal): boolean {
+export function permitUndo(deps: MaskDeps, steps: readonly UndoStep[], principal: Principal): void {
   const rules = deps.rules();
   const reveals = steps.flatMap(withParents).some((step) => writesMovedValue(rules, step));
   if (reveals && !deps.may(principal, 'reveal')) throw apiError('NO_RIGHT', { about: 'reveal' });
-  return reveals;
 }
 
 /** Returns the paths without a mask to which an undo writes a masked value that is not empty. */

@@ -320,7 +320,6 @@ it('masked values are hidden, and each reveal is recorded', async () => {
 
   const { records } = (await ada.get('/api/c/hidden/audit?op=reveal')).json<AuditPage>();
   expect(records.map(({ who, path }) => [who, path])).toEqual([
-    ['ada', '/'],
     ['ada', '/secrets/key'],
     ['ada', '/secrets/key'],
     ['ada', '/secrets/key'],

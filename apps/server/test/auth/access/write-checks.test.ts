@@ -120,14 +120,34 @@ async function activityOf(who: string) {
 }
 
 describe('resuming and cancelling', () => {
-  it('needs the right reveal to resume a copy of masked values, and records the reveal', async () => {
+  it('needs the right reveal to resume a copy of masked values, and records their use', async () => {
     const id = await cancelled(ada, '/pay/secrets', '/pay/config/bak');
     const refused = await action(mira, 'resume', id, { guard: WHY });
     expect(refused.json<Fault>()).toMatchObject({ code: 'NO_RIGHT', about: 'reveal' });
     expect(await exists('/pay/config/bak')).toBe(false);
     await action(await withToken('root'), 'resume', id, { guard: WHY });
     expect((await approved(ed, id)).state).toBe('done');
-    expect((await records('op=reveal')).map(({ who }) => who)).toEqual(['token:root', 'ada']);
+    expect((await records('op=use-masked')).map(({ who }) => who)).toEqual(['token:root', 'ada']);
+  });
+
+  it('names who rejected a request, in the audit log and to the requester', async () => {
+    const withdrawn = await cancelled(ed, '/src', '/withdrawn');
+    const id = await copy(ed, '/src', '/rejected');
+    expect(codeOf(await action(edna, 'cancel', id))).toBe('ok');
+    await ended(id);
+    const seen = async (each: string) => (await ed.get(`${API}/jobs/one?id=${each}`)).json<JobResult>().job;
+    expect(await seen(id)).toMatchObject({ state: 'cancelled', rejectedBy: 'edna' });
+    expect((await seen(withdrawn)).rejectedBy).toBeUndefined();
+    expect(codeOf(await action(ada, 'approve', id))).toBe('NOT_FOUND');
+    const recordsOf = async (job: string) =>
+      (await records('')).flatMap((each) => (each.job === job ? [[each.who, each.op, each.outcome]] : []));
+    await expect
+      .poll(() => recordsOf(id))
+      .toEqual([
+        ['edna', 'reject', 'ok'],
+        ['ed', 'copy', 'rejected'],
+      ]);
+    expect(await recordsOf(withdrawn)).toEqual([['ed', 'copy', 'cancelled']]);
   });
 
   it('needs the right on the paths of the job', async () => {

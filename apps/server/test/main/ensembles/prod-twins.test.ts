@@ -100,7 +100,7 @@ it.each([
   const [first = '', , last = ''] = (await startSpelled()).addresses;
   const file = join(await temporaryFolder(), 'prod.yaml');
   await writeFile(file, `name: prod\ntag: prd\nconnect: ${first}\n${more}`);
-  const desktop = await Desktop.start({ connectConfig: { file } });
+  const desktop = await Desktop.start({ connectConfig: { file, ensemble: null } });
   expect(await modesOf(desktop, ['prod', await desktop.add(last)])).toEqual([mode, mode]);
 });
 

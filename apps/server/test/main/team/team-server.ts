@@ -15,6 +15,8 @@ export interface ServedFile {
   readonly member: { stop(): Promise<void>; start(): Promise<void> };
   /** Returns a client with the API token of this name. */
   as(token: string): Asker;
+  /** Replaces `ensembles:` and `access:` in the file. */
+  write(yaml: string): Promise<void>;
   /** Replaces `ensembles:` and `access:`, and resolves when the server has applied them. */
   reload(yaml: string): Promise<void>;
   /** Stops the server, and starts it on the same folder. */
@@ -68,6 +70,7 @@ export async function serveFile(
     },
     as: (token) =>
       Asker.of(`http://127.0.0.1:${server.port}`, { authorization: `Bearer ${tokens.get(token)}` }),
+    write,
     async reload(text) {
       await write(text);
       await server.reload();

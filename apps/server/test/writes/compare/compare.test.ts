@@ -102,7 +102,7 @@ describe('a comparison', () => {
   it('compares masked values for those who may reveal them, and withholds that result from others', async () => {
     const job = await compare(as('ada'));
     expect(await listed(as('ada'), job)).toContain('/a/secret differs data');
-    expect((await as('ada').get('/api/c/there/audit')).text).toContain('"reveal"');
+    expect((await as('ada').get('/api/c/there/audit')).text).toContain('"use-masked"');
     expect((await as('eve').get(`/api/c/here/jobs/items?id=${job.id}`)).status).toBe(403);
     expect((await choose(as('eve'), job, ['/a/secret'])).json<Fault>().about).toBe('reveal');
   });

@@ -109,7 +109,7 @@ describe('a copy from another ensemble', () => {
     expect(rows.map(({ warnings }) => warnings)).toEqual([[], ['unmasked']]);
     await run(ada, 'copy', { ...copyOf('/keys'), plan: id, guard });
     expect(await textAt(here, '/keys/pin')).toBe('sesame');
-    expect((await ada.get('/api/c/there/audit')).text).toContain('"reveal"');
+    expect((await ada.get('/api/c/there/audit')).text).toContain('"use-masked"');
   });
 
   it('is stopped by a protected path here, by a move, and by the preview of another source', async () => {
@@ -182,13 +182,12 @@ describe('an undo after a move below a mask', () => {
     expect(await here.exists('/box')).toMatchObject({ numChildren: 0 });
   });
 
-  it('audits a reveal before the single write that restores a moved value', async () => {
+  it('audits the unmasking before the single write that restores a moved value', async () => {
     expect(await undo(ada, ids.delete)).toMatchObject({ job: null });
     expect(await textAt(here, '/box/deleted')).toBe('secret');
-    expect(await newestRecords(3)).toMatchObject([
+    expect(await newestRecords(2)).toMatchObject([
       { op: 'create', path: '/box/deleted' },
       { op: 'unmask', path: '/box/deleted', who: 'ada', outcome: 'ok' },
-      { op: 'reveal', path: '/box/deleted', who: 'ada', outcome: 'ok' },
     ]);
   });
 

@@ -86,6 +86,7 @@ export const en = {
   'input.question': 'Discard what you entered?',
   'input.keep': 'Keep editing',
   'input.discard': 'Discard',
+  'undo.rejectedBy': ({ who }) => `${who} rejected the undo.`,
   'undo.canceled': 'The undo was canceled. Nothing was changed.',
   'undo.incomplete': 'Some changes were not undone. For details, open Jobs in the top bar.',
   'undo.unknown': 'The result of the undo is unknown. Check the znodes before you try again.',

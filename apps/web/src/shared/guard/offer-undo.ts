@@ -30,6 +30,7 @@ export function useOfferUndo() {
     if (job.state === 'done' && job.fault === null) return showDoneToast(doneText);
     const failedItems = await failedItemsOf(job);
     if (failedItems === null) return showErrorToast(t('undo.unknown'));
+    if (job.rejectedBy !== undefined) return showErrorToast(t('undo.rejectedBy', { who: job.rejectedBy }));
     if (job.state === 'cancelled' && wroteNothing(job, failedItems)) return showToast(t('undo.canceled'));
     if (job.fault === null || !wroteNothing(job, failedItems)) return showErrorToast(t('undo.incomplete'));
     const [culprit] = failedItems;

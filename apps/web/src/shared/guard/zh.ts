@@ -76,6 +76,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'input.question': '要放弃已输入的内容吗？',
   'input.keep': '继续编辑',
   'input.discard': '放弃',
+  'undo.rejectedBy': ({ who }) => `${who} 驳回了此次撤销。`,
   'undo.canceled': '撤销已取消，未更改任何数据。',
   'undo.incomplete': '未能全部撤销，详情见顶栏的“任务”。',
   'undo.unknown': '无法确定撤销是否生效，请先检查相关节点再重试。',

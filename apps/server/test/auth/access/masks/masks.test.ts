@@ -365,7 +365,7 @@ describe('a guess of a masked value', () => {
   it('is compared for an admin, and that is recorded', async () => {
     const admin = team.as('admin');
     expect(await admin.items((await planOf(admin, MARKER)).id)).toEqual([]);
-    const { records } = (await admin.get('/api/audit?op=reveal')).json<AuditPage>();
+    const { records } = (await admin.get('/api/audit?op=use-masked')).json<AuditPage>();
     expect(records[0]).toMatchObject({ who: 'admin', path: '/vault' });
   });
 

@@ -48,7 +48,7 @@ export function Outcome({ record: { outcome, isRunning, isUndone } }: { readonly
   if (isRunning) return t('outcome.running');
   if (isUndone) return t('outcome.undone');
   if (outcome === 'ok') return <Status level="ok">{t('outcome.ok')}</Status>;
-  if (outcome === 'cancelled' || outcome === 'failed' || outcome === 'interrupted')
+  if (outcome === 'cancelled' || outcome === 'rejected' || outcome === 'failed' || outcome === 'interrupted')
     return <Status level={outcome === 'failed' ? 'now' : 'soon'}>{t(`outcome.${outcome}`)}</Status>;
   if (outcome === null) return <Status level="unknown">{t('outcome.unknown')}</Status>;
   return <Status level="now">{outcome}</Status>;

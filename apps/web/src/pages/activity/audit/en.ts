@@ -19,6 +19,7 @@ export const en = {
   'outcome.ok': 'done',
   'outcome.undone': 'undone',
   'outcome.cancelled': 'canceled',
+  'outcome.rejected': 'rejected',
   'outcome.failed': 'failed',
   'outcome.interrupted': 'interrupted',
   'outcome.running': 'running',

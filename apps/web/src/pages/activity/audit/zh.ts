@@ -18,6 +18,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'outcome.ok': '完成',
   'outcome.undone': '已撤销',
   'outcome.cancelled': '已取消',
+  'outcome.rejected': '已驳回',
   'outcome.failed': '失败',
   'outcome.interrupted': '已中断',
   'outcome.running': '进行中',

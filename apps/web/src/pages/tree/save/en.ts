@@ -29,6 +29,7 @@ export const en = {
   'waiting.approval': ({ n, path }) =>
     `${plural(n, `change in ${path} is`, `changes in ${path} are`)} waiting for approval`,
   'waiting.write': ({ n }) => `${plural(n, 'change is', 'changes are')} waiting to be saved`,
+  'waiting.rejected': ({ who }) => `${who} rejected the save. Nothing was changed.`,
   'waiting.canceled': 'The save was canceled. Nothing was changed.',
   'waiting.failed': ({ reason }) => `Your changes were not saved. ${reason}`,
   'waiting.unknown': 'The save was not confirmed. Check the values before you retry.',

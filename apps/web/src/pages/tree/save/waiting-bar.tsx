@@ -130,6 +130,7 @@ function useOutcome(id: string): void {
     for (const [path, draft] of sent) if (drafts.get(path) === undefined) drafts.set(path, draft);
     if (job === null || !wroteNothing(job, await failedItemsOf(job)))
       return showErrorToast(t('waiting.unknown'));
+    if (job.rejectedBy !== undefined) return showErrorToast(t('waiting.rejected', { who: job.rejectedBy }));
     if (job.state === 'cancelled' || job.wasWaiting) return showToast(t('waiting.canceled'));
     showErrorToast(t('waiting.failed', { reason: job.fault === null ? '' : faultText(job.fault).meaning }));
   });

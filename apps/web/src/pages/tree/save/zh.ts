@@ -22,6 +22,7 @@ export const zh: Record<keyof typeof en, Message> = {
   unconfirmed: ({ reason }) => `结果未确认：${reason}`,
   'waiting.approval': ({ n, path }) => `${path} 中有 ${n} 处修改正在等待批准`,
   'waiting.write': ({ n }) => `${n} 处修改正在等待保存`,
+  'waiting.rejected': ({ who }) => `${who} 驳回了此次保存，未更改任何数据。`,
   'waiting.canceled': '此次保存已取消，未更改任何数据。',
   'waiting.failed': ({ reason }) => `你的修改未能保存。${reason}`,
   'waiting.unknown': '未收到保存结果，请先核对当前值再重试。',
