@@ -49,3 +49,21 @@ test('the form names the cause of each connection fault, and the field to correc
     await stage.stop();
   }
 });
+
+test('the form refuses a password without a user @ci', async ({ page, vivarium }) => {
+  await vivarium.open(page);
+  await page.goto(`${vivarium.origin}/add?servers=${vivarium.members[0]}`);
+  await page.getByText('Tap, probe, logs, and AdminServer').click();
+  await page.getByLabel('AdminServer port').fill('0');
+  const credentials = page.locator('summary', { hasText: 'Credentials' });
+  await credentials.click();
+  await page.getByLabel('Password', { exact: true }).fill('app:secret');
+  await credentials.click();
+  await page.getByRole('button', { name: 'Test and add' }).click();
+  const user = page.getByLabel('User (optional)');
+  await expect(user).toBeFocused();
+  await expect(user).toHaveJSProperty('validationMessage', 'Enter the user for this password, or clear the password.');
+  await user.fill('app');
+  await page.getByRole('button', { name: 'Test and add' }).click();
+  await expect(page).toHaveURL(/\/c\//);
+});

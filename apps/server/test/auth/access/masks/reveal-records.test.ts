@@ -70,19 +70,19 @@ it.each<[string, () => Promise<Sent>, string[]]>([
   ['a shell read of a missing znode', () => shell('get /app/keys/c'), []],
   ['a live match', () => matches(search('alpha')), ['/app/keys/a']],
   ['a live search without a match', () => matches(search('gamma')), []],
-  ['a search', () => job('search', search('beta'), 'items'), ['/app/keys/b']],
-  ['a search whose results are not read', () => job('search', search('beta'), 'one'), []],
-  ['a search without a match', () => job('search', search('gamma'), 'items'), []],
-  ['a search for names', () => job('search', search('keys', 'name'), 'items'), []],
-  ['an export', () => job('export', { path: '/app' }, 'file'), ['/app']],
-  ['an export that is not downloaded', () => job('export', { path: '/app' }, 'items'), []],
-  ['an export without masked values', () => job('export', { path: '/plain' }, 'file'), []],
+  ['a search', () => job('bulk/search', search('beta'), 'items'), ['/app/keys/b']],
+  ['a search whose results are not read', () => job('bulk/search', search('beta'), 'one'), []],
+  ['a search without a match', () => job('bulk/search', search('gamma'), 'items'), []],
+  ['a search for names', () => job('bulk/search', search('keys', 'name'), 'items'), []],
+  ['an export', () => job('transfer/export', { path: '/app' }, 'file'), ['/app']],
+  ['an export that is not downloaded', () => job('transfer/export', { path: '/app' }, 'items'), []],
+  ['an export without masked values', () => job('transfer/export', { path: '/plain' }, 'file'), []],
   [
     'a copy',
-    () => job('copy', { kind: 'copy', path: '/app/keys', target: '/copies/keys', guard }, 'items'),
+    () => job('bulk/copy', { kind: 'copy', path: '/app/keys', target: '/copies/keys', guard }, 'items'),
     [],
   ],
-  ['a comparison', () => job('compare', { path: '/app/keys/a', otherPath: '/app/keys/b' }, 'items'), []],
+  ['a comparison', () => job('transfer/compare', { path: '/app/keys/a', otherPath: '/app/keys/b' }, 'items'), []],
 ])('records a reveal for %s only if the response has the value', async (_, request, paths) => {
   const before = await reveals();
   const { text } = await request();
