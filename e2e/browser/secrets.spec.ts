@@ -198,7 +198,7 @@ async function checkSecret(
     expect(tree.traceIn(frames.join() + (await storageOf(onlooker)))).toBeNull();
   });
 
-  await test.step('the admin renames the masked subtree, and must confirm the warning', async () => {
+  await test.step('the admin cannot rename the masked subtree, and is told which mask to add', async () => {
     await signIn(page, 'ada');
     await page.goto(`${origin}/c/pay/tree?path=/vault`);
     await page.locator('#node-acts').click();
@@ -206,18 +206,13 @@ async function checkSecret(
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('New name').fill('exposed');
     await expect(dialog.locator('[data-warning=unmasked]')).toContainText(
-      'masked values will become visible',
+      'masked values would become visible',
     );
-    await page.keyboard.press('Enter');
-    await expect(dialog.getByRole('button', { name: 'Rename', exact: true })).toBeDisabled();
-    await expectClean(page);
-    await dialog.getByRole('checkbox', { name: /visible to every viewer/ }).check();
-    expect(await other.exists('/exposed')).toBeNull();
     await press(dialog, 'Rename');
-    await expect(dialog).toHaveCount(0);
-    expect(tree.traceIn((await viewer.get('/api/tree/node?path=/exposed/db/password')).text)).not.toBeNull();
-    const { records } = (await admin.get('/api/audit?op=unmask')).json<AuditPage>();
-    expect(records).toMatchObject([{ who: 'local:ada', path: '/exposed' }]);
+    await expect(dialog).toContainText(/Add \/exposed.* to “mask”/);
+    await expectClean(page);
+    expect(await other.exists('/exposed')).toBeNull();
+    expect((await admin.get('/api/audit?op=unmask')).json<AuditPage>().records).toEqual([]);
   });
   await onlooker.context().close();
 }

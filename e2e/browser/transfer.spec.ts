@@ -210,7 +210,7 @@ test('an import keeps ACLs, and lists a znode that changed after the preview @ci
 
 test('an import that replaces ACLs warns that access widens @ci', async ({ page, vivarium, other }) => {
   const dialog = await previewStaging(page, vivarium, other);
-  await dialog.getByLabel('Also replace their ACLs').check();
+  await dialog.getByLabel('Use the file’s ACLs').check();
   await expect(dialog.locator('[data-warning=wider]')).toContainText('This widens access: 3 znodes');
   await dialog.getByRole('button', { name: 'Show only these' }).click();
   await expect(dialog.locator('[data-op=change]')).toHaveText(['/pay', '/pay/db', '/pay/mode']);
@@ -239,7 +239,7 @@ test('the Undo of a message says first that it would widen ACLs @ci', async ({ p
   const buffer = Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
   await dialog.getByLabel('File').setInputFiles({ name: 'pay.jsonl', mimeType: 'text/plain', buffer });
   await dialog.getByLabel('Overwrite existing znodes').check();
-  await dialog.getByLabel('Also replace their ACLs').check();
+  await dialog.getByLabel('Use the file’s ACLs').check();
   await expect(dialog.locator('[data-line=acl]')).toHaveCount(2);
   await dialog.getByRole('button', { name: /^Import \(/ }).click();
   await expect(dialog).toHaveCount(0);

@@ -232,7 +232,7 @@ test('the ACL editor explains what an ACL means @ci', async ({ page, vivarium, o
   await vivarium.open(page, treeUrl('/acl', '&tab=acl'));
   await page.getByRole('button', { name: 'Edit ACL' }).click();
   const editor = page.getByTestId('acl-editor');
-  await expect(editor).toContainText('ACLs are not inherited');
+  await expect(editor).toContainText('This ACL applies only to this znode');
   await editor.getByRole('button', { name: 'Add an entry' }).click();
   await editor.getByLabel('Scheme').last().selectOption('ip');
   await expect(editor).toContainText('spoofed');

@@ -28,5 +28,6 @@ With --subtree, it writes to a running ensemble instead, after showing a preview
   --dry-run                    show only the preview
   --write                      write without confirmation
   --unlock REASON              unlock a locked ensemble, such as one tagged PROD; the audit log records the reason
+  --allow-unchecked            write values above 1 MiB even if a member's jute.maxbuffer could not be checked
   --data DIR                   directory for the audit log and undo record (default: .vivarium)
 `;

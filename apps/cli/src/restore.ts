@@ -21,6 +21,7 @@ const FOR_SUBTREE = {
   unlock: { type: 'string' },
   write: { type: 'boolean' },
   'dry-run': { type: 'boolean' },
+  'allow-unchecked': { type: 'boolean' },
 } as const;
 const OPTIONS = {
   ...SOURCE_OPTIONS,
@@ -31,7 +32,8 @@ const OPTIONS = {
 
 type Flags = Parameters<typeof sourceOf>[0] &
   Partial<Record<'to' | 'epoch' | 'subtree' | 'data' | 'unlock', string>> &
-  Partial<Record<'persistent' | 'keeper' | 'chroot-only' | 'write' | 'dry-run' | 'accept-loss', boolean>>;
+  Partial<Record<'persistent' | 'keeper' | 'chroot-only' | 'accept-loss', boolean>> &
+  Partial<Record<'write' | 'dry-run' | 'allow-unchecked', boolean>>;
 type Source = Omit<SubtreeOptions, 'path' | 'connection' | 'print' | 'confirm'>;
 
 /** Runs `vivarium restore`. */
@@ -86,7 +88,7 @@ async function intoEnsemble(
   source: Source,
   typed: string,
   connection: SubtreeOptions['connection'] | null,
-  { data, write, unlock: unlockReason, 'dry-run': isDry }: Flags,
+  { data, write, unlock: unlockReason, 'dry-run': isDry, 'allow-unchecked': allowsUnchecked }: Flags,
 ): Promise<number> {
   if (connection === null) throw noEnsemble();
   const path = typed.replace(/(?<=.)\/+$/, '');
@@ -112,6 +114,7 @@ async function intoEnsemble(
     print: printLine,
     confirm,
     unlockReason,
+    allowsUnchecked,
   });
   if (outcome === 'declined') printLine('Nothing was written.');
   return outcome === 'done' || isDry === true ? 0 : 1;

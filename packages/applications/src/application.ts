@@ -71,6 +71,8 @@ export interface ZnodeKind {
    * path, which may contain `*` and must be specific enough to stand at any depth. It also masks all below it.
    */
   readonly secret?: string;
+  /** Reduces the text of a `secret` znode to the part that the model needs, which must not be secret. */
+  readonly redact?: (text: string) => string;
 }
 
 /** Everything that is known about one kind of application. Each has a folder in `kinds/`. */

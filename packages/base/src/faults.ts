@@ -33,7 +33,8 @@ export function faultOf(code: FaultCode, facts: FaultFacts = {}): Fault {
   const general = isOwnDeadline({ code, ...facts }) ? OWN_DEADLINE_TEXT : FAULT_TEXTS[code];
   const { meaning, next } = limitText(LIMIT_TEXTS, { code, ...facts }) ?? general;
   const cause = uploadMeaning({ code, ...facts });
-  return { code, meaning: cause ?? meaning.replace('{about}', () => facts.about ?? ''), next, ...facts };
+  const filled = (text: string): string => text.replace('{about}', () => facts.about ?? '');
+  return { code, meaning: cause ?? filled(meaning), next: filled(next), ...facts };
 }
 
 export function apiError(code: FaultCode, facts: FaultFacts = {}): FaultError {
@@ -93,6 +94,9 @@ const STATUS = new Map<string, number>([
   ['LOCKS_DASHBOARD', 428],
   ['KEEPER_DROPS_ACL', 428],
   ['LIMIT_UNKNOWN', 428],
+  ['UNMASKS', 428],
+  ['HARMS_APPLICATION', 428],
+  ['IRREVERSIBLE', 428],
   ['WRONG_NAME', 428],
   ['EPHEMERALS_INSIDE', 428],
   ['MOVE_LOSES', 428],

@@ -106,7 +106,9 @@ export const ensemble = mapping('An external ensemble.', {
     )
     .map(({ approver, ...keys }) => ({ ...keys, ...(approver === null ? {} : { approver }) }) as const),
   mask: guardedPaths('Paths whose values are hidden.', 'hidden'),
-  maskSecrets: flag('Hides application keys and passwords anywhere in the tree.'),
+  maskSecrets: flag('Hides application keys and passwords anywhere in the tree.').withSchema({
+    default: true,
+  }),
   backups,
   applications,
 }).map(
@@ -124,7 +126,7 @@ export const ensemble = mapping('An external ensemble.', {
       ...(tunnel === null ? {} : { tunnel }),
       ...(kerberos === null ? {} : { kerberos }),
       ...(proxy === null ? {} : { proxy }),
-      ...(maskSecrets === true ? { maskSecrets } : {}),
+      ...(maskSecrets === null ? {} : { maskSecrets }),
       ...(backups === null ? {} : { backups }),
       ...(applications.length === 0 ? {} : { applications }),
       ...addressOf(connect, chroot, at),

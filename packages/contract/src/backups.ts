@@ -174,7 +174,7 @@ export const backupsView = Type.Object(
         noExtraKeys,
       ),
     ),
-    /** False if values are masked and the user lacks the right `reveal`, because a download holds every value. */
+    /** False if the backups may have masked values and the user lacks the right `reveal`, because a download holds every value. */
     mayDownload: Type.Boolean(),
   },
   noExtraKeys,

@@ -31,6 +31,23 @@ export const writeGuard = Type.Object(
      * confirmation, the write fails with that error code.
      */
     lockOut: Type.Optional(Type.Boolean()),
+    /**
+     * The members whose `jute.maxbuffer` the user vouches for. A write above the default limit fails with LIMIT_UNKNOWN
+     * if another member cannot be checked. That error's `about` lists them all.
+     */
+    uncheckedMembers: Type.Optional(Type.Array(Type.String({ maxLength: 500 }), { maxItems: 256 })),
+    /**
+     * Confirms a restore or an undo that writes masked values back to a path without a mask. Without it, the request
+     * fails with UNMASKS.
+     */
+    unmask: Type.Optional(Type.Boolean()),
+    /**
+     * Confirms a save, delete, move or ACL change that would harm an application which Vivarium knows, such as Kafka.
+     * Without it, the write fails with HARMS_APPLICATION.
+     */
+    harmful: Type.Optional(Type.Boolean()),
+    /** Confirms a shell command that cannot be undone. Without it, the command fails with IRREVERSIBLE. */
+    irreversible: Type.Optional(Type.Boolean()),
   },
   noExtraKeys,
 );

@@ -5,6 +5,7 @@ export * from './audit.ts';
 export * from './backup-moment.ts';
 export * from './call-fault-text.ts';
 export * from './capabilities.ts';
+export * from './change-effects.ts';
 export type * from './client-recovery.ts';
 export * from './connection.ts';
 export * from './control.ts';

@@ -16,6 +16,7 @@ export type PlanCount =
   | 'hidden'
   | 'kept'
   | 'masked'
+  | 'aclNeeded'
   | 'remaining'
   | 'forbidden'
   | 'unticked'

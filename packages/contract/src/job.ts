@@ -176,6 +176,8 @@ export const jobView = Type.Object(
     holdsBack: Type.Optional(Type.Union([Type.Literal('latency'), Type.Literal('limit')])),
     /** The members whose `jute.maxbuffer` is unknown, if the job plans or makes a write above its default. */
     uncheckedMembers: Type.Optional(Type.Array(Type.String())),
+    /** Whether the job or its preview has read or compared a masked value. Absent in the jobs of earlier releases. */
+    usesMasked: Type.Optional(Type.Boolean()),
     /** Present only while the job waits for approval. */
     plan: Type.Optional(jobPlan),
   },

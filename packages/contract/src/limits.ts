@@ -167,11 +167,6 @@ export const PATH_BYTES_MAX = 8_192;
 export const WRITE_BYTES_MAX = 1_048_575;
 /** Largest value that Apache's Java client reads by default. A reply adds 88 bytes: header, length and stat. */
 export const JAVA_VALUE_BYTES_MAX = WRITE_BYTES_MAX - 88;
-/**
- * With this header, a write above WRITE_BYTES_MAX fails with LIMIT_UNKNOWN unless the header lists every member whose
- * limit is unknown. Its value is `none`, or the URL-encoded `about` of that error. Without it, the write only warns.
- */
-export const CONFIRMED_MEMBERS_HEADER = 'x-vivarium-confirmed-members';
 /** Largest write of the dashboard, however high the servers' limit is. */
 export const REQUEST_BYTES_MAX = 33_554_432;
 /** Largest number of znodes in one job or upload, because each path is kept in memory. */

@@ -15,8 +15,6 @@ export const shellConsent = Type.Object(
     ticks: Type.Optional(planTicks),
     typedName: Type.Optional(Type.String()),
     ephemeralsToo: Type.Optional(Type.Boolean()),
-    /** Whether the command may run although it cannot be undone. */
-    isFinal: Type.Optional(Type.Boolean()),
   },
   noExtraKeys,
 );
@@ -52,7 +50,7 @@ export const shellBody = Type.Object(
     line: Type.String({ maxLength: 1_100_000 }),
     /** The user's confirmations for a write; required if the command writes. */
     guard: Type.Optional(writeGuard),
-    /** If present, even empty, a command that needs more consent returns a `question`. Otherwise it runs at once. */
+    /** If present, even empty, a command that has a plan or cannot be undone returns a `question` instead of running. */
     consent: Type.Optional(shellConsent),
     /** IANA name of the zone in which a new session prints times; UTC when missing. */
     timeZone: Type.Optional(Type.String({ maxLength: 64 })),

@@ -246,8 +246,13 @@ export const importPlanBody = Type.Object(
   {
     upload: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
     target: Type.Optional(znodePath),
-    /** If true, existing znodes keep their ACL. By default they get the file's, if it has one. */
+    /**
+     * If false, all znodes get the ACLs in the file. By default, existing znodes keep their ACL, and a new one gets its
+     * parent's if the file's ACL would give everyone more access than that.
+     */
     keepAcls: Type.Optional(Type.Boolean()),
+    /** The ACL of new znodes that cannot get their parent's. Without it, they fail with ACL_NEEDED. */
+    acl: Type.Optional(Type.Array(aclView, { minItems: 1, maxItems: 100 })),
   },
   noExtraKeys,
 );

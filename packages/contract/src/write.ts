@@ -27,6 +27,7 @@ export const createBody = Type.Object(
     kind: createKind,
     /** For the two TTL kinds only: the node is deleted once it is childless and unchanged for this long, ms. */
     ttlMs: Type.Optional(Type.Integer({ minimum: 1, maximum: 1_099_511_627_775 })),
+    /** Default: the ACL of the nearest existing ancestor. If that cannot be inherited, the error is ACL_NEEDED. */
     acl: Type.Optional(Type.Array(aclView, { minItems: 1, maxItems: 100 })),
     /** Whether to create missing parents too, as persistent nodes with the same ACL. */
     parents: Type.Optional(Type.Boolean()),
@@ -35,6 +36,19 @@ export const createBody = Type.Object(
   noExtraKeys,
 );
 export type CreateBody = Static<typeof createBody>;
+
+export const inheritedAclQuery = Type.Object({ parent: znodePath }, noExtraKeys);
+
+/** The ACL that new children of a znode get by default. It is empty if the user must choose one. */
+export const inheritedAcl = Type.Object(
+  {
+    /** The parent or, if that is missing, its nearest existing ancestor. */
+    path: znodePath,
+    acl: Type.Array(aclView),
+  },
+  noExtraKeys,
+);
+export type InheritedAcl = Static<typeof inheritedAcl>;
 
 /** Path of the created node; for a sequential node it includes the number. */
 export const createResult = Type.Object(

@@ -109,6 +109,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
       'shared/charts',
       'shared/connection',
       'shared/demo',
+      'shared/confirmation',
       'shared/failover',
       'shared/four-letter',
       'shared/guard',

@@ -9,6 +9,8 @@ export const NO_APPROVAL = 'no-approval';
 /** An alert about the whole process, which is no finding of any ensemble. */
 export const OVERLOADED = 'overloaded';
 const ALERTS_WITHOUT_CHECK = [NO_APPROVAL, OVERLOADED];
+/** Rules that no longer exist. A configuration that names one still loads. */
+const REMOVED_RULES = ['unmasked-secrets'];
 
 /** Returns the name of a rule in alert messages, and how long they wait. */
 export function alertOf({ id, alert }: Rule): Required<NonNullable<Rule['alert']>> {
@@ -20,7 +22,7 @@ const namesOf = (rule: Rule): string[] => [alertOf(rule).name, rule.id];
 /** Maps each name that a configuration file may use for a rule to whether the rule has a limit. */
 export const KNOWN_RULES: ReadonlyMap<string, boolean> = new Map([
   ...RULES.flatMap((rule) => namesOf(rule).map((name) => [name, rule.limit !== undefined] as const)),
-  ...ALERTS_WITHOUT_CHECK.map((name) => [name, false] as const),
+  ...[...ALERTS_WITHOUT_CHECK, ...REMOVED_RULES].map((name) => [name, false] as const),
 ]);
 
 /**

@@ -22,6 +22,7 @@ import { type EnsembleStorage, teamBrowserScope } from '../storage/state/ensembl
 import type { TreeObservation } from '../storage/state/tree-facts.ts';
 import { type PageState, StreamHub } from '../stream/hub.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
+import { harmCheck } from '../writes/guard/harm-check.ts';
 import type { JobRunner } from '../writes/jobs/job-runner.ts';
 import { MoveHistory } from '../writes/jobs/moves.ts';
 import { ShellSessions } from '../writes/shell/shell-sessions.ts';
@@ -83,15 +84,15 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
   const readers = openReaders(context);
   const guard = await openGuard(writing, options, shared.locks);
   const { writes, undo } = guard;
+  const permitHarm = harmCheck(writes, (path) => readers.applications.meanings(path));
   await moves.load({ audit, isUndone: (id) => undo.isUndone(id), wallMs }, shared.team !== null);
   const sessions = openSessions(context, writes, readers);
   const connectString = source.sandbox?.connectString ?? null;
   const demo = stack.use(new DemoRunner({ connectString, hub, audit, aliases, connection, wallMs }));
   const pageUrl = () => addressOf(shared);
-  const masksSecrets = () => declared() && declared()?.maskSecrets === true;
   const backups = await openBackups(context, options, shared);
   const { alerts, ...checks } = await openHealth(
-    { ...context, ...readers, demo, backups, pageUrl, masksSecrets, isServerStarting },
+    { ...context, ...readers, demo, backups, pageUrl, isServerStarting },
     shared.team === null ? options : { ...options, alerts: shared.team.current().alerts ?? undefined },
   );
   const overview = await openOverview(context, readers, { health: checks.health, notices, eventLog });
@@ -106,6 +107,7 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
     ...guard,
     ...history,
     ...jobs,
+    permitHarm,
     name,
     browserScope: shared.team === null ? state.browserScope : teamBrowserScope(name, state.root),
     connection,
@@ -130,7 +132,17 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
     pageState: pageStateReader(context, shared, { ...jobs, ...guard, ...checks }),
     ...overview,
     shells: stack.use(
-      new ShellSessions({ ...guard, jobs: jobs.jobs, clients, may, rules, audit, connection, aliases }),
+      new ShellSessions({
+        ...guard,
+        jobs: jobs.jobs,
+        permitHarm,
+        clients,
+        may,
+        rules,
+        audit,
+        connection,
+        aliases,
+      }),
     ),
     requests: new RequestMeter(),
     separate: options.separate ?? null,

@@ -1,10 +1,11 @@
+import { redactSecret } from '@vivarium/applications';
 import { ZooKeeperError } from '@vivarium/client';
 import { OpCode } from '@vivarium/jute';
 import { factsOf } from '@vivarium/observe';
 import { SideSession } from '../source/connection/side-session.ts';
 import type { Writer } from '../source/source.ts';
 import { TreeIndex } from '../tree/index/tree-index.ts';
-import { maskedTree } from '../tree/masked-tree.ts';
+import { maskedTree, type Redactor } from '../tree/masked-tree.ts';
 import { preferReplica } from '../tree/replica-tree.ts';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { EnsembleContext } from './context.ts';
@@ -15,9 +16,14 @@ const MAX_WAIT_MS = 1_000;
 export function openIndex({ stack, hub, source, masks, audit, wallMs }: EnsembleContext): TreeIndex {
   const { transactions, status, writer } = source;
   const replica = () => transactions.replica();
+  // Masking the secrets of applications must not cost a health check. A declared mask withholds everything.
+  const redact: Redactor = (path, data) => {
+    const text = masks.masksBelow(path) ? null : redactSecret(path, Buffer.from(data).toString());
+    return text === null ? null : Buffer.from(text);
+  };
   // Models ask for many znodes that do not exist, and the tap reports those that the replica does not have yet.
   const shown = (tree: TreeReader) =>
-    maskedTree(preferReplica(replica, tree, { trustsAbsence: true }), masks.isMasked);
+    maskedTree(preferReplica(replica, tree, { trustsAbsence: true }), masks.isMasked, redact);
   /** Another object after each gap in the events of the recursive watch; null while there is no such watch. */
   let watch: object | null = null;
   let connectedAtMs = status.viewModel.view().client.sinceMs;

@@ -36,11 +36,13 @@ export interface SubtreeOptions extends RestoreSource {
   readonly print: (line: string) => void;
   /** Unlocks a locked ensemble for this restore, with this reason in the audit log. */
   readonly unlockReason?: string | undefined;
+  /** Whether to write large values although the size limit of a member is unknown. */
+  readonly allowsUnchecked?: boolean | undefined;
   /** Asked after the preview. Nothing is written unless it resolves to true. */
   readonly confirm: () => Promise<boolean>;
 }
 
-/** `partly`: some znodes are not restored. `declined`: `confirm` said no, or the ensemble is locked. */
+/** `partly`: some znodes are not restored. `declined`: `confirm` said no, or a flag is missing. */
 export type SubtreeOutcome = 'done' | 'partly' | 'declined';
 
 /**
@@ -131,9 +133,13 @@ async function previewAndWrite(services: Services, at: string, options: SubtreeO
     guard: { reviewed: true, ...(reason === undefined ? {} : { reason }) },
   };
   const subject = { path, at, below: true };
-  const run = async <Kind extends JobKind>(kind: Kind, body: JobBodies[Kind]): Promise<JobView> => {
+  const run = async <Kind extends JobKind>(
+    kind: Kind,
+    body: JobBodies[Kind],
+    by = author,
+  ): Promise<JobView> => {
     signal.throwIfAborted();
-    const { id } = await jobs.start({ kind, path, target: null, query: at, body, author });
+    const { id } = await jobs.start({ kind, path, target: null, query: at, body, author: by });
     const cancel = (): void => void jobs.cancel(id);
     signal.addEventListener('abort', cancel);
     await jobs.ended(id).finally(() => signal.removeEventListener('abort', cancel));
@@ -158,9 +164,17 @@ async function previewAndWrite(services: Services, at: string, options: SubtreeO
   const staysLocked = lock !== null && reason === undefined;
   // A long preview scrolls the first notice out of sight.
   if (staysLocked) print(lock);
-  if (staysLocked || !(await options.confirm())) return { result: 'declined', canUndo: false } as const;
+  const { uncheckedMembers = [] } = preview;
+  const isUnchecked = uncheckedMembers.length > 0 && options.allowsUnchecked !== true;
+  if (isUnchecked)
+    print(
+      `This is only a preview. Verify jute.maxbuffer on ${uncheckedMembers.join(', ')}, then add --allow-unchecked.`,
+    );
+  if (staysLocked || isUnchecked || !(await options.confirm()))
+    return { result: 'declined', canUndo: false } as const;
   if (lock !== null && reason !== undefined) await unlock(services, author, reason);
-  const job = await run('restore', { ...subject, plan: preview.id, digest: preview.digest ?? '' });
+  const request = { ...subject, plan: preview.id, digest: preview.digest ?? '' };
+  const job = await run('restore', request, { ...author, guard: { ...author.guard, uncheckedMembers } });
   for (const line of resultLines(job, await jobs.allItems(job.id))) print(line);
   const isWhole = job.state === 'done' && job.fault === null && leftOutOf(job) + leftOutOf(preview) === 0;
   return { result: isWhole ? 'done' : 'partly', canUndo: job.undo !== null } as const;

@@ -18,6 +18,7 @@ import type { SafeModeGuard } from '../writes/guard/safe-mode.ts';
 import type { SharedLocks } from '../writes/guard/shared-locks.ts';
 import { declaredPaths, UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
 import { allHandlers, planFor } from '../writes/handlers/all-handlers.ts';
+import { permitPlanned } from '../writes/handlers/planned-steps.ts';
 import { uncheckedMembersOf } from '../writes/handlers/unchecked-members.ts';
 import { type EnsembleHandle, EnsembleHandles } from '../writes/jobs/ensemble-handles.ts';
 import type { JobContext } from '../writes/jobs/job-context.ts';
@@ -25,6 +26,8 @@ import { JobRunner } from '../writes/jobs/job-runner.ts';
 import type { MoveHistory } from '../writes/jobs/moves.ts';
 import { UploadStore } from '../writes/jobs/uploads.ts';
 import { memberActions } from '../writes/members/member-actions.ts';
+import { stepsOf } from '../writes/plans/plan-of-job.ts';
+import { permitSteps } from '../writes/plans/unmasking.ts';
 import { UndoStore } from '../writes/undo/undo-store.ts';
 import { Quotas } from '../writes/znodes/quotas.ts';
 import { sessionOpener } from '../writes/znodes/write-session.ts';
@@ -196,7 +199,12 @@ export async function openJobs(
     may,
     audit,
     connection,
-    effectOf: async (job) => effectOf(await planFor(job, jobContextOf(jobs)), past.treeAt),
+    async effectOf(job) {
+      const steps = await planFor(job, jobContextOf(jobs));
+      // Nobody is asked to approve a job that the masks will stop.
+      await permitSteps(job, jobContextOf(jobs), steps.plan, stepsOf(steps));
+      return effectOf(steps, past.treeAt);
+    },
     wallMs,
     onAlone: ({ spec }, { who }, reason) =>
       alerts.report('no-approval', `${spec.kind} ${spec.path} by ${who}: ${reason}`),
@@ -210,6 +218,7 @@ export async function openJobs(
     approvals,
     ensembleHandles,
     pastAt: past.treeAt,
+    permitPlanned: (spec, resumedId) => permitPlanned(jobContextOf(jobs), spec, resumedId),
     uncheckedMembersOf: (spec, resumedId) => uncheckedMembersOf(jobContextOf(jobs), spec, resumedId),
   });
   const jobs: JobRunner = await JobRunner.open({

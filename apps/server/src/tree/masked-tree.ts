@@ -5,19 +5,22 @@ export type MaskPredicate = (path: string) => boolean;
 
 export const MASKS_NOTHING: MaskPredicate = () => false;
 
+/** Returns the harmless part of a masked value; null if all of it is withheld. */
+export type Redactor = (path: string, data: Uint8Array) => Uint8Array | null;
+
 /** Returns a reader that withholds the data of masked znodes. Their names, stats and ACLs stay readable. */
-export function maskedTree(tree: TreeReader, isMasked: MaskPredicate): TreeReader {
+export function maskedTree(tree: TreeReader, isMasked: MaskPredicate, redact?: Redactor): TreeReader {
   return {
     stat: (path) => tree.stat(path),
     async data(path) {
       const read = await tree.data(path);
-      return typeof read === 'string' || !isMasked(path)
-        ? read
-        : { data: null, stat: read.stat, isMasked: true };
+      if (typeof read === 'string' || !isMasked(path)) return read;
+      const data = read.data ? (redact?.(path, read.data) ?? null) : null;
+      return data === null ? { data, stat: read.stat, isMasked: true } : { data, stat: read.stat };
     },
     children: (path) => tree.children(path),
     acl: (path) => tree.acl(path),
     names: (path) => namesOf(tree, path),
-    bulk: (options) => maskedTree(bulkReader(tree, options), isMasked),
+    bulk: (options) => maskedTree(bulkReader(tree, options), isMasked, redact),
   };
 }

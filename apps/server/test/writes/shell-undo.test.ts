@@ -205,8 +205,10 @@ describe('a shell that asks', () => {
     ] as const)
       expect((await run(line, { consent: {} })).question?.final).toBe(final);
     expect(await other.exists('/mine')).not.toBeNull();
-    expect(await run('delete /mine', { consent: { isFinal: true } })).toMatchObject({ exitCode: 0 });
-    const blind = await run('set -v 0 /blind new');
+    expect(await run('delete /mine', { consent: {}, guard: { irreversible: true } })).toMatchObject({
+      exitCode: 0,
+    });
+    const blind = await run('set -v 0 /blind new', { guard: { irreversible: true } });
     expect([blind.exitCode, blind.undo]).toEqual([0, undefined]);
   });
 });

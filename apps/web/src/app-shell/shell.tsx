@@ -1,6 +1,6 @@
 import { type HTMLAttributes, type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { WriteConfirmation } from '../shared/confirmation/write-confirmation.tsx';
 import { useTranslate } from '../shared/i18n/language.ts';
-import { LargeWriteConfirmation } from '../shared/large-write/large-write-confirmation.tsx';
 import { Button } from '../shared/ui/button.tsx';
 import { keepFocus, parkFocus } from '../shared/ui/keep-focus.ts';
 import { ToastLine } from '../shared/ui/toast-line.tsx';
@@ -71,7 +71,7 @@ export function Shell(props: ShellProps) {
       {timeline}
       {isPhone ? phoneTabs : null}
       <ToastLine />
-      <LargeWriteConfirmation />
+      <WriteConfirmation />
     </div>
   );
 }

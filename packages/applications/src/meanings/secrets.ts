@@ -5,5 +5,19 @@ import { matcherOf } from './znode-pattern.ts';
 export const secretsOf = ({ znodes }: Application): string[] =>
   Object.values(znodes).flatMap(({ secret }) => secret ?? []);
 
+/** Whether applications of this kind may keep keys or passwords in znodes. */
+export const storesSecrets = (kind: string): boolean =>
+  APPLICATIONS.some((each) => each.kind === kind && secretsOf(each).length > 0);
+
 /** Whether a znode holds keys or passwords of an application. It goes by the path alone, so no read can come first. */
 export const isSecret = matcherOf(APPLICATIONS.flatMap(secretsOf));
+
+const REDACTIONS = APPLICATIONS.flatMap(({ znodes }) => Object.values(znodes)).flatMap(
+  ({ secret, redact }) =>
+    secret === undefined || redact === undefined ? [] : { matches: matcherOf([secret]), redact },
+);
+
+/** Returns the part of a secret value that an application's model needs; null if it needs none. */
+export function redactSecret(path: string, text: string): string | null {
+  return REDACTIONS.find(({ matches }) => matches(path))?.redact(text) ?? null;
+}

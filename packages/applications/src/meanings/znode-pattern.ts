@@ -35,12 +35,15 @@ export function matchZnode(pattern: string, root: string, path: string): Names |
 
 /** Returns a test for the znodes that these globs of `ZnodeKind.secret` match, and for all below them. */
 export function matcherOf(globs: readonly string[]): (path: string) => boolean {
-  const patterns = globs.map((glob) => namesIn(glob).filter((part) => part !== '**'));
-  return (path) => {
-    const names = namesIn(path);
-    const startsAt = (parts: readonly string[], from: number): boolean =>
-      from + parts.length <= names.length &&
-      parts.every((part, at) => fits(names[from + at] as string, part));
-    return patterns.some((parts) => names.some((_, from) => startsAt(parts, from)));
-  };
+  const sourceOf = (name: string): string =>
+    `/(?=[^/])${name.replace(/[^\w*]/g, '\\$&').replaceAll('*', '[^/]*')}`;
+  const patterns = globs.map((glob) =>
+    namesIn(glob)
+      .filter((part) => part !== '**')
+      .map(sourceOf)
+      .join(''),
+  );
+  // A team server tests every path that it reads.
+  const pattern = new RegExp(`(?:${patterns.join('|') || '(?!)'})(?:/|$)`);
+  return (path) => pattern.test(path);
 }

@@ -22,6 +22,8 @@ import {
   createResult,
   deleteBody,
   deleteResult,
+  inheritedAcl,
+  inheritedAclQuery,
   setBody,
   setResult,
   sizeCheck,
@@ -70,6 +72,7 @@ export const treeRoutes = {
     response: sizeCheck,
     timeout: 'patient',
   },
+  'GET /api/tree/inherited-acl': { right: 'edit', query: inheritedAclQuery, response: inheritedAcl },
   // Thousands of missing parents may have to be created.
   'POST /api/tree/create': {
     right: 'edit',

@@ -1,8 +1,10 @@
 import type { DeclaredEnsemble } from '@vivarium/config';
+import type { JobView } from '@vivarium/contract';
+import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
-import { MASKS_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { isMovedUnder, pastRules } from './past-rules.ts';
 import type { EnsembleRules } from './rules.ts';
 
@@ -20,7 +22,7 @@ export interface HistoryMaskRules extends Pick<Masks, 'isMasked' | 'masksBelow'>
 type DeclaredMasks = Pick<DeclaredEnsemble, 'mask' | 'maskSecrets'>;
 
 const textOf = (declared?: DeclaredMasks): string =>
-  JSON.stringify([declared?.mask ?? [], declared?.maskSecrets === true]);
+  JSON.stringify([declared?.mask ?? [], declared?.maskSecrets !== false]);
 
 /**
  * The masks of one ensemble, as the configuration file sets them at each moment.
@@ -101,9 +103,14 @@ export class Masks {
 /** Returns whether a znode's value stays masked for this person, who may lack the right `reveal`. */
 export function maskPredicateFor(
   { rules, may }: Pick<MaskDeps, 'rules' | 'may'>,
-  principal: Principal,
+  principal: Principal & Pick<Author, 'onMaskedUse'>,
 ): MaskPredicate {
-  return may(principal, 'reveal') ? MASKS_NOTHING : rules().isMasked;
+  const { isMasked } = rules();
+  if (!may(principal, 'reveal')) return isMasked;
+  return (path) => {
+    if (isMasked(path)) principal.onMaskedUse?.();
+    return false;
+  };
 }
 
 /**
@@ -119,19 +126,20 @@ export function permitReveal(deps: MaskDeps, path: string, principal: Principal)
 }
 
 /**
- * Refuses to copy a subtree with masked values unless the user has the right `reveal`, because the copy might not be
- * masked.
- *
- * @throws NO_RIGHT
+ * Whether a user may see what another user's job has found out about the subtree at `path`. The secrets of
+ * applications can be in any subtree, so they count only if the job has met one.
  */
-export function permitCopy(deps: Pick<MaskDeps, 'rules' | 'may'>, path: string, principal: Principal): void {
-  if (!mayCopy(deps, path, principal)) throw apiError('NO_RIGHT', { about: 'reveal' });
-}
-
-export function mayCopy(
+export function maySeeFindings(
   { rules, may }: Pick<MaskDeps, 'rules' | 'may'>,
+  { usesMasked = true }: Pick<JobView, 'usesMasked'>,
   path: string,
   principal: Principal,
 ): boolean {
-  return !rules().masksBelow(path) || may(principal, 'reveal');
+  const { masksBelow, masksNamesBelow } = rules();
+  return !(usesMasked ? masksBelow : masksNamesBelow)(path) || may(principal, 'reveal');
+}
+
+/** @throws NO_RIGHT unless `isAllowed`, naming the right `reveal` */
+export function requireReveal(isAllowed: boolean): void {
+  if (!isAllowed) throw apiError('NO_RIGHT', { about: 'reveal' });
 }

@@ -54,7 +54,7 @@ export function rulesOfOne(written: string | null): EnsembleRules {
 
 /** Returns the rules that the configuration file sets for an ensemble. */
 export function rulesOf(declared: DeclaredEnsemble, isSecret: IsSecret = () => false): EnsembleRules {
-  const { writes, mask, maskSecrets = false } = declared;
+  const { writes, mask, maskSecrets = true } = declared;
   const tag = usualTag(declared.tag);
   const isMasked = (path: string): boolean =>
     mask.some((top) => isWithin(path, top) || isWithin(wholePath(declared, path), top));

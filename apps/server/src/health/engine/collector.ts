@@ -81,8 +81,6 @@ export interface CollectorDeps {
   readonly sessionEnds: SessionEnds;
   readonly demo: Pick<DemoRunner, 'view'>;
   readonly backups?: Pick<BackupService, 'health'>;
-  /** Returns the setting `maskSecrets`; undefined if the dashboard has a single user. */
-  readonly masksSecrets?: () => boolean | undefined;
   /** Whether other ensembles of this server are waiting to start. */
   readonly isServerStarting?: () => boolean;
   readonly aliases: SessionAliases;

@@ -1,25 +1,49 @@
-import { type BackupsView, ROUTES } from '@vivarium/contract';
-import { type MaskDeps, mayCopy, permitCopy } from '../../auth/access/masks.ts';
+import { storesSecrets } from '@vivarium/applications';
+import { type BackupsView, backupMoment, ROUTES } from '@vivarium/contract';
+import { nullIf } from '@vivarium/platform';
+import { type MaskDeps, requireReveal } from '../../auth/access/masks.ts';
+import { pastRules } from '../../auth/access/past-rules.ts';
 import type { CurrentBackups } from '../../backups/current-backups.ts';
+import { holdsMasked } from '../../backups/holds-masked.ts';
+import { FaultError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
+import type { PastTreeReader } from '../../history/past/open-past.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, type Routes } from './implement.ts';
 
 interface BackupRouteDeps extends Pick<MaskDeps, 'rules' | 'may'> {
   readonly backups: CurrentBackups;
+  readonly past: Pick<PastTreeReader, 'treeAt'>;
+}
+
+/**
+ * Refuses a download without the right `reveal` unless the backup is known to have no masked value. The secrets of
+ * applications can be at any path, so it is searched for them.
+ *
+ * @throws NO_RIGHT
+ */
+async function permitDownload(deps: BackupRouteDeps, id: string, principal: Principal): Promise<void> {
+  const rules = pastRules(deps.rules());
+  if (deps.may(principal, 'reveal') || !rules.masksBelow('/')) return;
+  requireReveal(!rules.masksNamesBelow('/'));
+  const tree = await deps.past.treeAt(backupMoment(id)).catch(nullIf(FaultError));
+  requireReveal(tree !== null && !(await holdsMasked(tree, rules.isMasked)));
 }
 
 export function backupRoutes(deps: BackupRouteDeps): Routes {
   const { backups } = deps;
-  const viewFor = async (principal: Principal): Promise<BackupsView> => ({
-    ...(await backups.service.view()),
-    mayDownload: mayCopy(deps, '/', principal),
-  });
+  const viewFor = async (principal: Principal): Promise<BackupsView> => {
+    const view = await backups.service.view();
+    const { masksBelow, masksNamesBelow } = deps.rules();
+    const hasSecrets = view.backups.some(({ applications }) => applications.some(storesSecrets));
+    const isMasked = (hasSecrets ? masksBelow : masksNamesBelow)('/');
+    return { ...view, mayDownload: !isMasked || deps.may(principal, 'reveal') };
+  };
   return implementRoutes('backups', {
     'GET /api/backups': ({ principal }) => viewFor(principal),
     'GET /api/backups/file': async (request, reply) => {
       const { id } = request.query;
-      permitCopy(deps, '/', request.principal);
+      await permitDownload(deps, id, request.principal);
       const archive = await backups.service.download(id, authorOf(request));
       // Fastify does not close the stream if the client has left during the fetch.
       if (reply.raw.destroyed) archive.destroy();

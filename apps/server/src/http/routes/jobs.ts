@@ -2,13 +2,13 @@ import { createReadStream } from 'node:fs';
 import { backupOfMoment, isReadOnlyJob, type JobView, ROUTES } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
 import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
-import { type MaskDeps, permitCopy, permitReveal } from '../../auth/access/masks.ts';
+import { type MaskDeps, maySeeFindings, permitReveal, requireReveal } from '../../auth/access/masks.ts';
 import { type MoveFilter, pastRules, withPastRules } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
-import { aclMayGrant, provenIdentities, type SessionIdentities } from '../../writes/acl/lock-out.ts';
+import { aclMayGrant, NO_LOGIN, provenIdentities } from '../../writes/acl/lock-out.ts';
 import type { Approvals } from '../../writes/approval/approvals.ts';
 import type { EnsembleHandles } from '../../writes/jobs/ensemble-handles.ts';
 import { exportFormatOf, wholeExport } from '../../writes/jobs/export-file.ts';
@@ -24,8 +24,6 @@ import {
 import { permitMoments } from '../../writes/jobs/job-moment.ts';
 import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
-import { previewOf } from '../../writes/jobs/job-spec.ts';
-import { StoredPlan } from '../../writes/plans/plan-file.ts';
 import { readSinceMs, storedPlanOf } from '../../writes/plans/plan-of-job.ts';
 import { planRows } from '../../writes/plans/plan-rows.ts';
 import { selectedView } from '../../writes/plans/selected-plan.ts';
@@ -100,8 +98,6 @@ const jobReading = (deps: JobReadingDeps) =>
 export const jobReadingRoutes = (deps: JobReadingDeps): Routes =>
   implementSomeRoutes('jobs', jobReading(deps));
 
-const NO_LOGIN: SessionIdentities = { identities: [], digestIds: [] };
-
 interface JobRouteDeps extends JobReadingDeps {
   readonly approvals: Approvals;
   readonly identity: SessionLogins;
@@ -143,28 +139,12 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
     },
     'POST /api/jobs/resume': async (request) => {
       const { id, guard } = request.body;
-      const { kind, query, canResume, who } = managedJob(deps, request.principal, id);
+      const { kind, query, canResume } = managedJob(deps, request.principal, id);
       permitSearchOf(deps, request.principal, id);
-      if (kind === 'import' && canResume && who !== request.principal.who)
-        await permitUnmasking(deps, request.principal, id);
       const scope = kind === 'undo' && canResume ? undoScope(await deps.undo.read(query ?? '')) : undefined;
       return { job: await deps.jobs.resume(id, authorOf(request, guard), scope) };
     },
   });
-
-/** Checks the right `reveal` if a job's plan makes masked values visible. @throws NO_RIGHT */
-async function permitUnmasking(
-  { jobs, may }: JobReadingDeps,
-  principal: Principal,
-  id: string,
-): Promise<void> {
-  if (may(principal, 'reveal')) return;
-  // A job that was stopped early has only the plan of its preview.
-  const spec = jobs.spec(id);
-  for (const each of [id, (spec && previewOf(spec)) ?? id])
-    if ((await StoredPlan.open(jobs.folder(each)))?.counted('unmasked'))
-      throw apiError('NO_RIGHT', { about: 'reveal' });
-}
 
 function sinceOf({ jobs }: JobReadingDeps, id: string): MoveFilter {
   return { sinceMs: readSinceMs(id, jobs.spec(id)) };
@@ -205,19 +185,23 @@ function managedJob(deps: JobReadingDeps, principal: Principal, id: string): Job
 }
 
 /**
- * Checks that the user may read a job's results. If another user started the job and its subtree has masked values, the
+ * Checks that the user may read a job's results. If another user started the job and it may have met masked values, the
  * `reveal` right is required, because the results may contain those values.
  * @throws NO_RIGHT
  */
 function permitResults(deps: JobReadingDeps, principal: Principal, id: string): void {
-  const { who, path, kind } = readableJob(deps, principal, id);
+  const job = readableJob(deps, principal, id);
+  const permit = (side: MaskDeps, path: string): void =>
+    requireReveal(
+      job.who === principal.who ||
+        maySeeFindings(withPastRules(side, sinceOf(deps, id)), job, path, principal),
+    );
   permitMoments(deps.may, principal, deps.jobs.spec(id)?.body);
-  if (who !== principal.who) permitCopy(withPastRules(deps, sinceOf(deps, id)), path, principal);
-  if (kind !== 'compare' || deps.ensembleHandles === undefined) return;
+  permit(deps, job.path);
+  if (job.kind !== 'compare' || deps.ensembleHandles === undefined) return;
   // The results name znodes of the other side too.
-  const body = deps.jobs.body(id, kind);
-  const other = deps.ensembleHandles.other(body, principal);
-  if (who !== principal.who) permitCopy(withPastRules(other, sinceOf(deps, id)), body.otherPath, principal);
+  const body = deps.jobs.body(id, job.kind);
+  permit(deps.ensembleHandles.other(body, principal), body.otherPath);
 }
 
 /** Names an export after its subtree. Programs that read only `filename`, such as curl, get the job's id. */

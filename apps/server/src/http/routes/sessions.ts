@@ -1,6 +1,6 @@
 import { COSTLY_WORDS } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
-import { permitCopy } from '../../auth/access/masks.ts';
+import { requireReveal } from '../../auth/access/masks.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { apiError } from '../../base/faults.ts';
 import type { EnsembleAuthorizer } from '../../base/principal.ts';
@@ -58,7 +58,8 @@ export const sessionRoutes = ({
       if (COSTLY_WORDS.includes(word) && !may(principal, 'inspect'))
         throw apiError('NO_RIGHT', { about: 'inspect' });
       // The digest of the tree is a sum of checksums of all znodes, so it could confirm a guess of a masked value.
-      if (word === 'hash') permitCopy({ rules, may }, '/', principal);
+      // The secrets of applications are too long to guess.
+      if (word === 'hash') requireReveal(!rules().masksNamesBelow('/') || may(principal, 'reveal'));
       const reply = await fourLetter.ask(member, word);
       if (reply === null) throw apiError('NO_SUCH_MEMBER');
       const { answer, admin, line } = reply;

@@ -1,12 +1,11 @@
 import type { ShellSessions } from '../../writes/shell/shell-sessions.ts';
-import { authorOf, guardOf } from './author-of.ts';
+import { authorOf } from './author-of.ts';
 import { implementRoutes, type Routes } from './implement.ts';
 
 /** Writes from the shell go through the same safety checks as all other writes. */
 export const shellRoutes = ({ shells }: { readonly shells: ShellSessions }): Routes =>
   implementRoutes('shell', {
-    'POST /api/shell': (request) =>
-      shells.run(request.body, authorOf(request, guardOf(request, request.body.guard))),
+    'POST /api/shell': (request) => shells.run(request.body, authorOf(request, request.body.guard)),
     'POST /api/shell/complete': (request) =>
       shells.complete(request.body.session, request.body.text, authorOf(request)),
     'POST /api/shell/events': async (request) => ({

@@ -1,11 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { JobKind, JobResult, JobView, WriteGuard } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
-import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
+import { type MaskDeps, maySeeFindings, requireReveal } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
-import { countOf } from '../../writes/jobs/job-counts.ts';
 import { type JobRunner, timeOfId } from '../../writes/jobs/job-runner.ts';
 import type { JobBodies, JobSpec } from '../../writes/jobs/job-spec.ts';
 import { selectedRoots } from '../../writes/plans/selected-plan.ts';
@@ -45,7 +44,7 @@ export function finishedPreview(jobs: JobRunner, id: string, kind: JobKind, requ
 
 /**
  * Refuses to carry out another user's preview of masked values without the right `reveal`. The job would show which of
- * them that user has found to be equal, or make them visible.
+ * them that user has found to be equal.
  * @throws NO_RIGHT
  */
 export function permitPreview(
@@ -54,11 +53,6 @@ export function permitPreview(
   principal: Principal,
 ): void {
   if (preview.who === principal.who) return;
-  if (countOf(preview, 'unmasked') > 0 && !deps.may(principal, 'reveal'))
-    throw apiError('NO_RIGHT', { about: 'reveal' });
-  permitCopy(
-    withPastRules(deps, { sinceMs: timeOfId(preview.id) }),
-    preview.target ?? preview.path,
-    principal,
-  );
+  const masks = withPastRules(deps, { sinceMs: timeOfId(preview.id) });
+  requireReveal(maySeeFindings(masks, preview, preview.target ?? preview.path, principal));
 }

@@ -1,5 +1,6 @@
 import { COMPARISON_QUERY, isFolderFormat } from '@vivarium/contract';
 import { apiError } from '../../base/faults.ts';
+import { withHashes } from '../../writes/acl/lock-out.ts';
 import { type ChoiceDeps, storeChosen } from '../../writes/compare/chosen-differences.ts';
 import { checkSelection } from '../../writes/jobs/selection.ts';
 import { targetPath } from '../../writes/transfer/target-path.ts';
@@ -36,7 +37,9 @@ export const transferRoutes = (deps: ChoiceDeps): Routes =>
       if (!whole) throw apiError('EXPORT_TRUNCATED');
       const target = targetPath(request.body.target ?? root);
       const query = deps.uploads.origins.get(request.body.upload) ?? source;
-      return startJob(deps, request, 'importPlan', request.body, root, { target, query });
+      const { acl } = request.body;
+      const body = { ...request.body, ...(acl && { acl: withHashes(acl) }) };
+      return startJob(deps, request, 'importPlan', body, root, { target, query });
     },
     'POST /api/transfer/compare': (request) => {
       const { body, principal } = request;

@@ -1,7 +1,9 @@
+import { parentOf } from '@vivarium/jute';
 import { withShownAcl } from '../../auth/access/acl-hashes.ts';
 import { type MaskDeps, maskPredicateFor, permitReveal } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
+import { apiError } from '../../base/faults.ts';
 import { readChildLists } from '../../tree/child-lists.ts';
 import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { NameFinder } from '../../tree/name-finder.ts';
@@ -9,10 +11,11 @@ import { statViewOf } from '../../tree/stat-view.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { checkKeeperStoresAcl, withHashes } from '../../writes/acl/lock-out.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
+import type { HarmCheck } from '../../writes/guard/harm-check.ts';
 import { checkNewPath } from '../../writes/znodes/write-limits.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
 import { confirmedLockOut, isLockedOut } from './acl-lock-out.ts';
-import { authorOf, guardOf } from './author-of.ts';
+import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { type ReadersDeps, readersAt } from './readers-at.ts';
 
@@ -68,6 +71,7 @@ interface TreeRouteDeps extends TreeReadingDeps {
   readonly writer: ZnodeWriter;
   readonly writes: GuardedWrites;
   readonly identity: SessionLogins;
+  readonly permitHarm: HarmCheck;
 }
 
 export const treeRoutes = (deps: TreeRouteDeps): Routes =>
@@ -76,30 +80,44 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
     'GET /api/tree/size-check': async ({ query: { op, path, bytes } }) => ({
       warnings: await deps.writer.forecastSize(op, path, Number(bytes)),
     }),
+    'GET /api/tree/inherited-acl': async ({ principal, query: { parent } }) =>
+      withShownAcl(deps.may, principal, await deps.writer.inheritedAcl(parent, deps.identity)),
     'POST /api/tree/create': async (request) => {
-      const { acl, ...rest } = request.body;
-      const body = acl === undefined ? rest : { ...rest, acl: withHashes(acl) };
+      const { acl: own, ...body } = request.body;
+      const author = authorOf(request, body.guard);
       checkNewPath(body.path);
-      if (guardOf(request, body.guard)?.lockOut !== true)
-        checkKeeperStoresAcl(acl ?? [], deps.writes.keeperRelease);
-      const { value: made, ...offer } = await deps.writer.create(body, authorOf(request, body.guard));
+      if (body.guard?.lockOut !== true) checkKeeperStoresAcl(own ?? [], deps.writes.keeperRelease);
+      // The path of a sequential znode may end in a slash.
+      const parent = parentOf(`${body.path}0`);
+      const acl = own ? withHashes(own) : (await deps.writer.inheritedAcl(parent, deps.identity)).acl;
+      if (acl.length === 0) {
+        // Do not ask for an ACL if the guard will reject the write anyway.
+        deps.writes.permit(body.path, author);
+        throw apiError('ACL_NEEDED');
+      }
+      const { value: made, ...offer } = await deps.writer.create({ ...body, acl }, author);
       return { path: made.path, ...offer };
     },
     'POST /api/tree/set': async (request) => {
       const { body } = request;
-      const { value: stat, ...offer } = await deps.writer.set(body, authorOf(request, body.guard));
+      const author = authorOf(request, body.guard);
+      await deps.permitHarm([body.path], 'save', author);
+      const { value: stat, ...offer } = await deps.writer.set(body, author);
       return { stat: statViewOf(stat), ...offer };
     },
     'POST /api/tree/delete': async (request) => {
       const { body } = request;
-      const { undo } = await deps.writer.delete(body, authorOf(request, body.guard));
+      const author = authorOf(request, body.guard);
+      await deps.permitHarm([body.path], 'delete', author);
+      const { undo } = await deps.writer.delete(body, author);
       return { path: body.path, ...(undo === undefined ? {} : { undo }) };
     },
     'POST /api/tree/acl': async (request) => {
       const author = authorOf(request, request.body.guard);
       const body = { ...request.body, acl: withHashes(request.body.acl) };
       deps.writes.permit(body.path, author);
-      const lockOut = await confirmedLockOut(deps, { acl: body.acl, guard: guardOf(request, body.guard) });
+      const lockOut = await confirmedLockOut(deps, body);
+      await deps.permitHarm([body.path], 'acl', author);
       const { value: stat, undo } = await deps.writer.setAcl(body, author);
       // Offer no undo if the new ACL locks the dashboard out, because the dashboard could not change the ACL back.
       const canUndo = lockOut === null || !(await isLockedOut(deps, body.path));

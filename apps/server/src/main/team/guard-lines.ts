@@ -7,7 +7,7 @@ import { decideMode } from '../../writes/guard/decide-mode.ts';
 
 /** Returns the guards that the configuration puts on an ensemble, as lines for a terminal. */
 export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble): string[] {
-  const { name, tag, chroot, writes, mask, maskSecrets, tls, backups } = ensemble;
+  const { name, tag, chroot, writes, mask, maskSecrets = true, tls, backups } = ensemble;
   const { mode, least } = decideMode({
     tag,
     declared: writes.mode,

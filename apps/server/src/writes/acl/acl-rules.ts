@@ -17,6 +17,12 @@ export function isWider(acl: readonly AclView[], than: readonly AclView[]): bool
   });
 }
 
+/** Whether `acl` may permit an anonymous client something that `than` does not. Null stands for an unknown ACL. */
+export function isWiderForAnyone(acl: readonly AclView[], than: readonly AclView[] | null): boolean {
+  const ofAnyone = acl.filter(({ scheme }) => scheme === 'world');
+  return than === null ? ofAnyone.length > 0 : isWider(ofAnyone, than);
+}
+
 /** Whether an ACL is exactly `world:anyone:cdrwa`. */
 export function isOpenAcl(acl: readonly AclView[]): boolean {
   return acl.length === 1 && acl.every(isOpenEntry);

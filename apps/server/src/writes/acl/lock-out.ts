@@ -11,6 +11,9 @@ export interface SessionIdentities {
   readonly digestIds: readonly string[];
 }
 
+/** An anonymous session. */
+export const NO_LOGIN: SessionIdentities = { identities: [], digestIds: [] };
+
 export type LockOut = Extract<FaultCode, 'LOCKS_EVERYBODY' | 'LOCKS_DASHBOARD'>;
 
 /** Hashes digest ids that were typed as `user:password`. Other entries stay unchanged. */

@@ -1,29 +1,24 @@
-import { type JobKind, type JobView, writtenPaths } from '@vivarium/contract';
+import { type JobView, writtenPaths } from '@vivarium/contract';
 import type { PastTree } from '@vivarium/observe';
-import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
-import { isMovedUnder, isUnmaskedByRestore, withPastRules } from '../../auth/access/past-rules.ts';
-import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
+import { type MaskDeps, requireReveal } from '../../auth/access/masks.ts';
+import { isMovedUnder, isUnmaskedByRestore } from '../../auth/access/past-rules.ts';
 import { apiError } from '../../base/faults.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { EnsembleHandles } from '../jobs/ensemble-handles.ts';
 import type { Job } from '../jobs/job.ts';
-import { permitMoments, readsPast } from '../jobs/job-moment.ts';
+import { permitMoments } from '../jobs/job-moment.ts';
 import type { JobGate } from '../jobs/job-runner.ts';
 import type { JobSpec } from '../jobs/job-spec.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
 import { requireConfirmed } from '../znodes/write-limits.ts';
 import type { Approvals } from './approvals.ts';
 
-/** Kinds of jobs that copy znode data. */
-const COPYING_KINDS: readonly JobKind[] = ['copy', 'move'];
-/** Kinds of jobs that compare the data at their target with the user's own data, and so confirm a guess. */
-const COMPARING_KINDS: readonly JobKind[] = ['importPlan', 'import'];
-
 export interface JobChecksOptions extends MaskDeps {
   readonly writes: GuardedWrites;
   readonly approvals: Approvals;
   readonly ensembleHandles: EnsembleHandles;
   readonly pastAt: (at: string) => Promise<PastTree>;
+  readonly permitPlanned: (spec: JobSpec, resumedId?: string) => Promise<void>;
   readonly uncheckedMembersOf: (spec: JobSpec, resumedId?: string) => Promise<string[] | null>;
 }
 
@@ -55,7 +50,9 @@ export class JobChecks implements JobGate {
     if (plansCopy && !may(author, 'edit', target)) throw apiError('NO_RIGHT', { about: 'edit' });
     if (kind !== 'copy' && kind !== 'move' && !plansCopy) return;
     const { paths = [path] } = body;
-    for (const each of paths) permitCopy(ensembleHandles.sourceOf(spec), each, author);
+    // The planner refuses the masked znodes that it finds below these.
+    const source = ensembleHandles.sourceOf(spec);
+    requireReveal(source.may(author, 'reveal') || !paths.some(source.rules().isMasked));
   }
 
   /**
@@ -74,13 +71,17 @@ export class JobChecks implements JobGate {
         throw apiError('NO_RIGHT', { about: 'reveal' });
   }
 
+  /** Refuses a job whose plan would make masked values visible. @throws MASK_NEEDED, UNMASKS, NO_RIGHT */
+  permitExposure(spec: JobSpec, resumed?: JobView): Promise<void> {
+    return this.#options.permitPlanned(spec, resumed?.id);
+  }
+
   /**
-   * Lets the page confirm a job's large writes before its first write. Each is checked again when it is sent.
+   * Requires the confirmation of a job's large writes before its first write. Each is checked again when it is sent.
    *
    * @throws LIMIT_UNKNOWN
    */
   async permitSize(spec: JobSpec, resumed?: JobView): Promise<void> {
-    if (spec.author.confirmedMembers === undefined) return;
     const planned = await this.#options.uncheckedMembersOf(spec, resumed?.id);
     // The write that stopped the job may not be in its plan, such as that of a parent which a server has removed.
     const stoppedBy = resumed?.fault?.code === 'LIMIT_UNKNOWN' ? resumed.fault.about?.split(', ') : undefined;
@@ -91,29 +92,11 @@ export class JobChecks implements JobGate {
    * Resolves once a job that has started may do its work. Rights and masks may change while it waits for approval, so
    * all checks are repeated afterwards.
    *
-   * @throws the errors of `permit`, `permitRestored` and `Approvals.wait`; AUDIT_FAILED
+   * @throws the errors of `permit`, `permitRestored` and `Approvals.wait`
    */
   async admit(job: Job): Promise<void> {
-    const isRecorded = await this.#recordMaskedUse(job.spec);
     await this.#options.approvals.wait(job);
     this.permit(job.spec);
     await this.permitRestored(job.spec);
-    if (!isRecorded) await this.#recordMaskedUse(job.spec);
-  }
-
-  /** Audits a job that will copy or compare the data of a masked subtree. Returns whether it will. */
-  async #recordMaskedUse(spec: JobSpec): Promise<boolean> {
-    const { kind, path, target, author } = spec;
-    const sourceEnsemble = this.#options.ensembleHandles.sourceOf(spec);
-    const { rules, may } = readsPast(spec) ? withPastRules(sourceEnsemble) : sourceEnsemble;
-    const read = COMPARING_KINDS.includes(kind)
-      ? (target ?? path)
-      : COPYING_KINDS.includes(kind)
-        ? path
-        : null;
-    if (read === null || !may(author, 'reveal')) return false;
-    if (!rules().masksNamesBelow(read) && !rules().isMasked(read)) return false;
-    await recordMaskedUse(sourceEnsemble, read, author);
-    return true;
   }
 }

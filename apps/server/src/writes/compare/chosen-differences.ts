@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { walk } from '@vivarium/client';
+import { OPEN_ACL, walk } from '@vivarium/client';
 import {
   type AclView,
   type ChooseDifferencesBody,
@@ -10,13 +10,14 @@ import {
   type JobItem,
   type UploadResult,
 } from '@vivarium/contract';
-import { commonAncestor, joinPath, movedPath, parentOrNull } from '@vivarium/jute';
-import { permitCopy } from '../../auth/access/masks.ts';
+import { commonAncestor, joinPath, movedPath, Perms, parentOrNull } from '@vivarium/jute';
+import { requireReveal } from '../../auth/access/masks.ts';
 import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { matchesSchema } from '../../base/matches-schema.ts';
 import { bulkReader, valueBytes } from '../../tree/tree-reader.ts';
+import { aclMayGrant, NO_LOGIN } from '../acl/lock-out.ts';
 import { type EnsembleHandle, type EnsembleHandles, systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { readNode, type SubtreeNode } from '../jobs/read-subtree.ts';
@@ -62,9 +63,9 @@ export async function storeChosen(
   const root = commonAncestor(paths);
   if (!here.may(author, 'edit', root)) throw apiError('NO_RIGHT', { about: 'edit' });
   const choice = { here, other, compared, withAcls, zxids: (digest ?? '').split(' ').map(Number) };
-  let mayBeMasked = false;
-  for (const item of items) if (permitMasked(choice, item, author)) mayBeMasked = true;
-  const { isMasked } = other.rules();
+  const { isMasked, masksBelow } = other.rules();
+  const isMaskedThere = (path: string): boolean =>
+    isMasked(movedPath(path, compared.path, compared.otherPath));
   const masked = new Set<string>();
   async function* lines(): AsyncGenerator<Buffer> {
     const text = (objects: readonly object[]): Buffer =>
@@ -74,13 +75,18 @@ export async function storeChosen(
     for (const item of items)
       for await (const { found } of readExportLines(choice, item)) {
         nodes += found.length;
-        for (const { path } of found)
-          if (isMasked(movedPath(path, compared.path, compared.otherPath))) masked.add(path);
+        for (const { path } of found) if (isMaskedThere(path)) masked.add(path);
+        requireReveal(masked.size === 0 || other.may(author, 'reveal'));
         yield text(found);
       }
     yield text([{ end: true, nodes, missed: [] }]);
   }
-  const saved = await uploads.save(Readable.from(lines()), here.client, {}, mayBeMasked ? masked : undefined);
+  const saved = await uploads.save(
+    Readable.from(lines()),
+    here.client,
+    {},
+    masksBelow('/') ? masked : undefined,
+  );
   const source = movedPath(root, compared.path, compared.otherPath);
   if (masked.size > 0) await recordMaskedUse(other, source, author);
   uploads.origins.set(
@@ -88,22 +94,6 @@ export async function storeChosen(
     `${COMPARISON_QUERY}${other === here ? '' : `${compared.ensemble}: `}${source}`,
   );
   return saved;
-}
-
-/**
- * A copy of a masked value might not be masked, so it needs the right `reveal` on the other side.
- * Returns whether the item can have such a value.
- */
-function permitMasked(
-  { other, compared }: DifferenceSelection,
-  { what, path }: JobItem,
-  author: Author,
-): boolean {
-  const source = movedPath(path, compared.path, compared.otherPath);
-  const { isMasked, masksBelow } = other.rules();
-  if (!(what === 'onlyOther' ? masksBelow(source) : isMasked(source))) return false;
-  permitCopy(other, source, author);
-  return true;
 }
 
 /** Yields the export lines of one item: of the znode if it differs, of its subtree if it is missing. */
@@ -115,7 +105,7 @@ async function* readExportLines(
   const current = await readNode(here, top, { data: false, acl: true });
   const hasChanged = ({ stat }: SubtreeNode, side: 0 | 1): boolean => stat.mzxid > (zxids[side] ?? 0);
   if (current === null ? what === 'differs' : hasChanged(current.node, 0)) throw apiError('SUBTREE_CHANGED');
-  const inheritedAcl = withAcls ? null : await nearestAcl(here, top);
+  const isPublic = !withAcls && what === 'onlyOther' && isReadByAnyone(await nearestAcl(here, top));
   const hasCounter = what === 'onlyOther' || detail?.includes('counter') === true;
   const tree = bulkReader(other.tree);
   const visit = async (source: string) => {
@@ -123,14 +113,16 @@ async function* readExportLines(
     if (read?.node.made.kind === 'ephemeral') return null;
     if (read === null || hasChanged(read.node, 1)) throw apiError('SUBTREE_CHANGED');
     const { data, acl, stat, made } = read.node;
+    if (data === undefined || acl === undefined) throw apiError('NOAUTH', { about: source });
+    const keepsOwn = withAcls || (isPublic && !isReadByAnyone(acl));
     // An ACL whose hashes the server hides would lock out the users that it names.
-    if (data === undefined || acl === undefined || (withAcls && isMaskedAcl(acl)))
-      throw apiError('NOAUTH', { about: source });
+    if (keepsOwn && isMaskedAcl(acl)) throw apiError('NOAUTH', { about: source });
     const { cversion, numChildren, isKeeper } = stat;
     const difference = {
       path: movedPath(source, compared.otherPath, compared.path),
       ...dataField(data),
-      acl: (inheritedAcl ?? acl).map(aclText),
+      // The import replaces an open ACL with the parent's.
+      acl: (keepsOwn ? acl : OPEN_ACL).map(aclText),
       ...(made.isKnown ? { kind: made.kind, ttlMs: made.ttlMs } : {}),
       ...(hasCounter ? { stat: { cversion, numChildren, isKeeper } } : {}),
     };
@@ -144,6 +136,10 @@ async function* readExportLines(
   yield* walk([movedPath(top, compared.path, compared.otherPath)], visit, {
     sizeOf: (path) => valueBytes(tree, path),
   });
+}
+
+function isReadByAnyone(acl: readonly AclView[]): boolean {
+  return aclMayGrant(acl, Perms.read, NO_LOGIN);
 }
 
 /** Returns the ACL of a znode or, if it does not exist, of its nearest ancestor that does. */

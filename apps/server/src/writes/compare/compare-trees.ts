@@ -95,6 +95,7 @@ async function begin(
     if (!side.may(job.author, 'reveal')) return true;
     if (!isRecorded) await recordMaskedUse(side, root, job.author);
     isRecorded = true;
+    job.usesMasked = true;
     return false;
   };
 }

@@ -1,13 +1,11 @@
 import { checkRequest } from '@vivarium/client';
-import { isReadOnlyJob, tickedBy } from '@vivarium/contract';
+import { isReadOnlyJob } from '@vivarium/contract';
 import type { JobContext } from '../jobs/job-context.ts';
-import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
+import type { JobSpec } from '../jobs/job-spec.ts';
 import { stepOf } from '../planners/undo-plan.ts';
-import { StoredPlan } from '../plans/plan-file.ts';
-import { stepFor } from '../plans/plan-of-job.ts';
-import { rowOf } from '../plans/selected-plan.ts';
 import type { PlannedStep } from '../plans/step.ts';
 import { StepSizes } from '../plans/step-sizes.ts';
+import { planBeforeStart, selectedSteps } from './planned-steps.ts';
 
 /**
  * Returns the members that cannot be asked now whether they accept the large writes of a job that is about to start.
@@ -42,11 +40,6 @@ async function* plannedSteps(
     yield steps.filter((step) => step.op !== 'setQuota').map((step) => stepOf(step, parents));
     return;
   }
-  const planOf = async (id?: string): Promise<StoredPlan | null> =>
-    id === undefined ? null : StoredPlan.open(jobs.folder(id));
-  const plan = (await planOf(resumedId)) ?? (await planOf(previewOf(spec)));
-  if (plan === null || plan.summary.hasLargeWrites === false) return;
-  const isChecked = tickedBy(ticksOf(spec) ?? {});
-  for await (const lines of plan.lines())
-    yield lines.map((line) => stepFor(spec, plan.parse(line))).filter((step) => isChecked(rowOf(spec, step)));
+  const plan = await planBeforeStart(jobs, spec, resumedId);
+  if (plan !== null && plan.summary.hasLargeWrites !== false) yield* selectedSteps(plan, spec);
 }

@@ -42,6 +42,21 @@ export class EnsembleHandles {
     return handle;
   }
 
+  /** Returns which values of an export are masked where it was made. If that ensemble is not served, asks this one. */
+  masksOfExport({
+    connection,
+    atMs,
+  }: {
+    readonly connection?: string;
+    readonly atMs?: number;
+  }): MaskPredicate {
+    const origins = [...this.#served.values()].filter((each) => each.connection() === connection);
+    const masks = (origins.length > 0 ? origins : [this.current]).map(({ rules }) =>
+      atMs === undefined ? rules() : pastRules(rules(), { sinceMs: atMs }),
+    );
+    return (path) => masks.some(({ isMasked }) => isMasked(path));
+  }
+
   /** Returns which values of a job's source are masked: all of them, if its ensemble is no longer served. */
   masksOfSource(spec: JobSpec, since: MoveFilter): MaskPredicate {
     const ensemble = sourceEnsembleOf(spec);

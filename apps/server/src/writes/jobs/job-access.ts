@@ -1,4 +1,5 @@
 import { isReadOnlyJob, type JobKind, type JobView, writtenPaths } from '@vivarium/contract';
+import { maySeeFindings } from '../../auth/access/masks.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { type EnsembleAuthorizer, idOf, type Principal } from '../../base/principal.ts';
 import type { JobRunner } from './job-runner.ts';
@@ -45,7 +46,7 @@ export function mayManageJob(deps: JobAccessDeps, principal: Principal, job: Job
   const { jobs, may } = deps;
   if (isReadOnlyJob(job.kind) && hasOthersLogin(jobs, principal, job)) return false;
   if (job.who === principal.who) return true;
-  if (AUDIENCE[job.kind] === 'searchers' && hasMasksFor(deps, principal)) return false;
+  if (AUDIENCE[job.kind] === 'searchers' && mayNameMasked(deps, principal, job)) return false;
   const written = writtenPaths(jobs.spec(job.id) ?? job);
   const paths = written.length === 0 ? [job.target ?? job.path] : written;
   return paths.every((path) => may(principal, 'edit', path));
@@ -65,7 +66,7 @@ export function maySeeSearchOf(deps: JobAccessDeps, principal: Principal, job: J
   // The replace of an earlier release does not say where its search began.
   const body = jobs.spec(job.id)?.body;
   const under = (body && 'under' in body ? body.under : undefined) ?? '/';
-  return !hasMasksFor(deps, principal) && may(principal, 'edit', under);
+  return !mayNameMasked(deps, principal, job) && may(principal, 'edit', under);
 }
 
 /** Returns a job as a user gets it, in an answer or on the stream. */
@@ -78,8 +79,12 @@ export function maySeeRows(deps: JobAccessDeps, principal: Principal, job: JobVi
   return maySeeSearchOf(deps, principal, job) || isAskedToApprove(deps, principal, job);
 }
 
-function hasMasksFor({ may, rules }: JobAccessDeps, principal: Principal): boolean {
-  return rules().masksBelow('/') && !may(principal, 'reveal');
+/** Whether the text of a job's search may be a value that is masked for this user. */
+function mayNameMasked(deps: JobAccessDeps, principal: Principal, job: JobView): boolean {
+  const author = deps.jobs.spec(job.id)?.author;
+  const mayStillFind =
+    job.state !== 'done' && isReadOnlyJob(job.kind) && (!author || deps.may(author, 'reveal'));
+  return !maySeeFindings(deps, mayStillFind ? { usesMasked: true } : job, '/', principal);
 }
 
 /** Shows data that a shell's own logins have read only to their owner and to the job's approvers. */

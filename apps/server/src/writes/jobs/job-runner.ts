@@ -41,6 +41,7 @@ export interface JobGate {
   permit(spec: JobSpec): void;
   permitRestored(spec: JobSpec): Promise<void>;
   /** @param resumed the job's last state, if it has run before */
+  permitExposure(spec: JobSpec, resumed?: JobView): Promise<void>;
   permitSize(spec: JobSpec, resumed?: JobView): Promise<void>;
   /** Resolves once a job that has started may do its work. */
   admit(job: Job): Promise<void>;
@@ -163,6 +164,7 @@ export class JobRunner {
       throw apiError(owner === idOf(spec.author) ? 'SHELL_ENDED' : 'PLAN_NOT_READY');
     await this.#options.checks?.permitRestored(spec);
     await verify?.();
+    await this.#options.checks?.permitExposure(spec);
     await this.#options.checks?.permitSize(spec);
     return this.#begin(newId(this.#options.wallMs()), spec, session);
   }
@@ -187,9 +189,10 @@ export class JobRunner {
     if (this.view(id).canResume) await this.ended(id);
     const before = this.spec(id);
     if (!this.view(id).canResume || before === null) throw apiError('JOB_ENDED');
-    const guard = author.guard ?? confirmedBefore(before.author, author);
+    const guard = { ...confirmedBefore(before.author, author), ...author.guard };
     const spec = { ...before, ...scope, author: { ...author, guard } };
     this.#options.checks?.permit(spec);
+    await this.#options.checks?.permitExposure(spec, this.view(id));
     await this.#options.checks?.permitSize(spec, this.view(id));
     // Another request may have resumed the job meanwhile.
     if (!this.view(id).canResume) throw apiError('JOB_ENDED');
@@ -230,6 +233,8 @@ export class JobRunner {
     if (held >= HELD_MAX || this.#running.size - held >= RUNNING_MAX) throw apiError('TOO_MANY_JOBS');
     const job: Job = new Job(id, spec, this.#options.wallMs, () => this.#soon(job));
     job.session = session;
+    const sources = [id, previewOf(spec) ?? id].map((each) => this.#jobs.get(each) ?? this.#past.get(each));
+    job.usesMasked = sources.some((each) => each !== undefined && each.view.usesMasked !== false);
     // The writes of an earlier run can still be undone if this one ends before its first.
     job.offer((this.#jobs.get(id) ?? this.#past.get(id))?.view.undo ?? null);
     // Register the job before the first await; otherwise more than RUNNING_MAX could start at once.
@@ -329,7 +334,7 @@ export class JobRunner {
 }
 
 /**
- * Returns the confirmations that still count if a request to resume has none. They count only for the person who gave
+ * Returns the confirmations that still count when a job is resumed. They count only for the person who gave
  * them, and a reason is never taken over.
  */
 function confirmedBefore(before: Author, current: Author): Author['guard'] {

@@ -30,6 +30,8 @@ export class Job<Kind extends JobKind = JobKind> {
   readonly items: JobItem[] = [];
   /** The session of this run, if it is not the dashboard's. */
   session: WriteSession | undefined;
+  /** Whether the author's right `reveal` has let the job or its preview read or compare a masked value. */
+  usesMasked = false;
   readonly #pace: WriteRate;
   readonly #wallMs: () => number;
   readonly #onChange: () => void;
@@ -60,7 +62,15 @@ export class Job<Kind extends JobKind = JobKind> {
     this.id = id;
     this.spec = spec;
     const { kind, query, author } = spec;
-    this.author = { ...author, job: id, ...(kind === 'undo' && query !== null ? { undoes: query } : {}) };
+    const onMaskedUse = (): void => {
+      this.usesMasked = true;
+    };
+    this.author = {
+      ...author,
+      job: id,
+      onMaskedUse,
+      ...(kind === 'undo' && query !== null ? { undoes: query } : {}),
+    };
     this.#wallMs = wallMs;
     this.#onChange = onChange;
     this.#startedAtMs = wallMs();
@@ -110,6 +120,7 @@ export class Job<Kind extends JobKind = JobKind> {
         this.#fault?.code !== 'INSIDE_WORD' &&
         isResumable(spec),
       undo: this.#undo,
+      usesMasked: this.usesMasked,
       ...(this.#uncheckedMembers.size > 0 && { uncheckedMembers: [...this.#uncheckedMembers] }),
       ...(holdsBack === undefined ? {} : { holdsBack }),
       ...(this.#plan === null ? {} : { plan: this.#plan }),

@@ -76,7 +76,7 @@ export class UploadStore {
       // The servers log a request that they refuse, so they are asked only if the file needs more than the default.
       if ((await this.#hasLargeValues(id)) && (await mayExceedDefault(client)))
         conversion = await this.#convert(id, received, { ...choice, requestBytesMax: REQUEST_BYTES_MAX });
-      const { format: _format, version: _version, source, notes, ...facts } = conversion;
+      const { format: _format, version: _version, origin: _origin, source, notes, ...facts } = conversion;
       const failures = await this.#failures(id);
       if (masked !== undefined) this.maskedPaths.set(id, masked);
       await this.#makeRoom();

@@ -1,5 +1,6 @@
 import { type ImportFinding, importPlanBody, isFolderFormat } from '@vivarium/contract';
 import { isWithin, movedPath } from '@vivarium/jute';
+import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import { matchesSchema } from '../../base/matches-schema.ts';
 import { syncWithLeader } from '../jobs/read-subtree.ts';
@@ -22,14 +23,16 @@ export async function planImport({
   const body = preview === null ? job.spec.body : context.jobs.body(preview.id, 'importPlan');
   if (!matchesSchema(importPlanBody, body)) throw apiError('PLAN_NOT_READY');
   draft.report.names('create', 'change', 'same', 'conflict', 'skipped', 'failed');
-  const { root, source } = await context.uploads.head(body.upload);
+  const { root, source, origin } = await context.uploads.head(body.upload);
   const target = (preview ?? job.spec).target ?? root;
-  const { rules, may } = context.ensembleHandles.current;
-  const { isMasked } = rules();
+  const { isMasked } = context.ensembleHandles.current.rules();
   const compared = context.uploads.maskedPaths.get(body.upload);
-  // Only the exports of a user with the right `reveal` contain masked values.
-  const isExport = source === 'vivarium' && may(job.author, 'reveal');
-  const wasMasked = (path: string): boolean => compared?.has(path) === true || (isExport && isMasked(path));
+  job.usesMasked ||= (compared?.size ?? 0) > 0;
+  const isExported = source === 'vivarium' || origin !== undefined;
+  const isMaskedAtOrigin = context.ensembleHandles.masksOfExport(origin ?? {});
+  // The root of a ZIP archive is only the name of the exported znode.
+  const wasMasked = (path: string): boolean =>
+    compared?.has(path) ?? (isExported && isMaskedAtOrigin(movedPath(path, root, origin?.root ?? root)));
   await syncWithLeader(job, context);
   const planner = new TargetPlanner(draft, {
     kind: 'import',
@@ -41,7 +44,8 @@ export async function planImport({
     checks: await StepChecks.open(job, context, target),
     // Only Vivarium's own export format distinguishes null data from empty data.
     isExact: source === 'vivarium',
-    keepsAcls: body.keepAcls === true,
+    keepsAcls: body.keepAcls !== false,
+    chosenAcl: body.acl,
     // Leave out what that preview may not have shown: a wider ACL, or a znode that was written after it.
     isUnseen: ({ stat }, isWider) => preview !== null && (isWider || stat.mtime > preview.startedAtMs),
   });
@@ -51,12 +55,19 @@ export async function planImport({
     isFromFolder && failure.about !== null
       ? { ...failure, about: movedPath(failure.about, root, target) }
       : failure;
+  const mayReveal = context.ensembleHandles.current.may(job.author, 'reveal');
+  let isAudited = false;
   for await (const lines of context.uploads.nodes(body.upload, CHUNK)) {
     const nodes: WantedNode[] = [];
     for (const line of lines) {
       if ('failure' in line) leaveOutLine(draft, placed(line.failure));
       else
         nodes.push(Object.assign(line.node, { isFromFolder, path: movedPath(line.node.path, root, target) }));
+    }
+    // Comparing a masked value with the file's confirms a guess, so it is audited before its result is counted.
+    if (mayReveal && !isAudited && nodes.some(({ path }) => isMasked(path))) {
+      await recordMaskedUse(context.ensembleHandles.current, target, job.author);
+      isAudited = true;
     }
     await planner.add(nodes);
     job.advance(lines.length);

@@ -1,9 +1,8 @@
 import { OPEN_ACL } from '@vivarium/client';
-import type { AclView } from '@vivarium/contract';
+import { type AclView, isMaskedAcl, isOpenEntry } from '@vivarium/contract';
 import { Perms, parentOf } from '@vivarium/jute';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import type { NodeUndoStep, Recreation } from '../undo/undo-step.ts';
-import { inheritableAcl } from './target-planner.ts';
 
 type Acl = readonly AclView[];
 
@@ -37,7 +36,9 @@ export async function withLostParents(
   return all;
 }
 
-/** Returns the restricted ACL above a lost parent, or else the one below it, if somebody could correct that later. */
+/** Returns the restricted ACL above a lost parent, or else the one below it, unless an open parent can spare a lock-out. */
 function aclBetween(above: Acl | null, below: Acl): Acl {
-  return inheritableAcl(above) ?? (below.some(({ perms }) => (perms & Perms.admin) !== 0) ? below : OPEN_ACL);
+  if (above === null || isMaskedAcl(above)) return below;
+  if (above.length > 0 && !above.some(isOpenEntry)) return above;
+  return below.some(({ perms }) => (perms & Perms.admin) !== 0) ? below : OPEN_ACL;
 }

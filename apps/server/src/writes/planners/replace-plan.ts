@@ -37,6 +37,7 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
   const { isMasked } = context.ensembleHandles.current.rules();
   const open = paths.filter((path) => !isMasked(path));
   draft.report.add('masked', paths.length - open.length);
+  job.usesMasked ||= open.length < paths.length;
   await syncWithLeader(job, context);
   const checks = await StepChecks.open(job, context, job.spec.path);
   const read = currentReaderOf(job, context);

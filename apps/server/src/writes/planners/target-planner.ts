@@ -1,9 +1,9 @@
 import { inParallel } from '@vivarium/base';
 import { createRequestBytes, OPEN_ACL, setRequestBytes } from '@vivarium/client';
-import { type AclView, isMaskedAcl, isOpenEntry, isSameAcl, type PlanWarning } from '@vivarium/contract';
+import { type AclView, isOpenEntry, isSameAcl, type PlanWarning } from '@vivarium/contract';
 import { Perms, parentOf, parentOrNull } from '@vivarium/jute';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
-import { isOpenAcl, isWider } from '../acl/acl-rules.ts';
+import { isOpenAcl, isWider, isWiderForAnyone } from '../acl/acl-rules.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
 import type { CurrentNode, CurrentNodeResult } from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
@@ -30,7 +30,10 @@ export interface TargetOptions {
   readonly isExact: boolean;
   /** Whether the source may be another ensemble, whose paths and settings mean nothing here. */
   readonly isForeign?: boolean;
+  /** Whether existing znodes keep their ACL, and a new one is never opened to everyone further than its parent. */
   readonly keepsAcls?: boolean;
+  /** The ACL of new znodes that cannot get their parent's. */
+  readonly chosenAcl?: readonly AclView[] | undefined;
   /** Returns whether a change is left out, because the user has not seen it. */
   readonly isUnseen?: (current: CurrentNode, isWider: boolean) => boolean;
   /** Whether a value is masked where it comes from, and not at its path in the target. */
@@ -138,14 +141,21 @@ export class TargetPlanner {
 
   async #create(node: WantedNode, current: CurrentNode | null): Promise<Parent> {
     const { path, data, kind, ttlMs, hasChildren, counter } = node;
-    const { checks } = this.#options;
+    const { checks, keepsAcls, chosenAcl } = this.#options;
     const parent = this.#parents.get(parentOf(path));
     // The source got its first child while it was read.
     if (parent === undefined) return this.#leaveOut('failed', node, 'PARENT_CHANGED', current);
     if (parent.state !== 'existing' && parent.state !== 'new')
       return this.#leaveOut('failed', node, PARENT_FAULTS[parent.state], current);
-    const inherited = node.acl === null && current === null ? inheritableAcl(parent.acl) : null;
-    const acl = this.#storable(node.acl ?? current?.acl ?? inherited ?? OPEN_ACL);
+    const isTooOpen = keepsAcls === true && node.acl !== null && isWiderForAnyone(node.acl, parent.acl);
+    const own = (isTooOpen ? null : node.acl) ?? current?.acl ?? null;
+    const inherited = own === null ? (checks?.inheritable(parent.acl) ?? null) : null;
+    const wanted = own ?? inherited ?? chosenAcl;
+    if (wanted === undefined) {
+      this.#draft.report.add('aclNeeded');
+      return this.#leaveOut('failed', node, 'ACL_NEEDED', current);
+    }
+    const acl = this.#storable(wanted);
     if (typeof acl === 'string') return this.#leaveOut('failed', node, acl, current);
     const limit = limitOfPath(path);
     if (limit !== null && this.#options.kind !== 'restore')
@@ -173,7 +183,7 @@ export class TargetPlanner {
       parent: parent.expects,
       from: node.from,
       ...(isMissingParent ? { isMissingParent } : {}),
-      ...(inherited === null ? {} : { inheritsAcl: true }),
+      ...(inherited === null || inherited.some(isOpenEntry) ? {} : { inheritsAcl: true }),
       ...warningsField(warnings),
     });
     this.#counters.see(node, current === null);
@@ -266,9 +276,4 @@ function existing(current: CurrentNode | 'NOAUTH'): Parent {
   const { acl, made, stat } = current;
   const state = made.kind === 'ephemeral' ? 'ephemeral' : 'existing';
   return { state, acl, bound: acl, expects: { czxid: stat.czxid, aversion: stat.aversion } };
-}
-
-/** Returns the ACL of a restricted parent; null if the parent is open, or its ACL cannot be read in full. */
-export function inheritableAcl(acl: readonly AclView[] | null): readonly AclView[] | null {
-  return acl === null || acl.length === 0 || acl.some(isOpenEntry) || isMaskedAcl(acl) ? null : acl;
 }

@@ -11,6 +11,7 @@ import { isWithin, Perms } from '@vivarium/jute';
 import { fixAcl } from '@vivarium/observe';
 import { tooLarge } from '../../base/faults.ts';
 import { hasAuth } from '../acl/acl-rules.ts';
+import { inheritableAcl } from '../acl/inherited-acl.ts';
 import { aclMayGrant, provenIdentities, type SessionIdentities } from '../acl/lock-out.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { Job } from '../jobs/job.ts';
@@ -113,6 +114,11 @@ export class StepChecks {
   /** Whether an ACL is known to let the dashboard read. */
   isReadable(acl: readonly AclView[]): boolean {
     return aclMayGrant(acl, Perms.read, provenIdentities(this.#us));
+  }
+
+  /** Returns the ACL that a new znode gets from its parent; null if the user must choose one. */
+  inheritable(parent: readonly AclView[] | null): readonly AclView[] | null {
+    return inheritableAcl(parent, this.#us);
   }
 
   /** Whether an ACL is known to refuse the dashboard one of these permissions. */

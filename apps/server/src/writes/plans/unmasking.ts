@@ -1,17 +1,28 @@
-import { commonAncestor } from '@vivarium/jute';
-import { recordUnmask } from '../../auth/access/record-reveal.ts';
+import type { JobKind, JobView } from '@vivarium/contract';
+import { commonAncestor, movedPath, topmostPaths } from '@vivarium/jute';
+import { requireReveal } from '../../auth/access/masks.ts';
+import { recordMaskedUse, recordUnmask } from '../../auth/access/record-reveal.ts';
+import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
+import type { JobSpec } from '../jobs/job-spec.ts';
+import type { StoredPlan } from './plan-file.ts';
 import { type JobSteps, readSinceMs, stepsOf } from './plan-of-job.ts';
 import type { PlannedStep } from './step.ts';
+
+/** An error lists up to this many paths to mask, and otherwise their common ancestor. */
+const MASKS_NAMED = 3;
+/** Kinds of jobs whose steps say where each value comes from. */
+const TRACED: readonly JobKind[] = ['copy', 'move', 'restore'];
 
 /** Whether a value that a copy or a restore takes from `from` is masked there, and not at `path`. */
 export type UnmaskTest = (node: { readonly path: string; readonly from?: string | undefined }) => boolean;
 
-type UnmaskContext = Pick<JobContext, 'ensembleHandles'>;
+type UnmaskContext = Pick<JobContext, 'ensembleHandles' | 'chroot'>;
+type NamedJob = Pick<JobView, 'id'> & { readonly spec: JobSpec };
 
-export function unmaskTestOf({ id, spec }: Job, { ensembleHandles }: UnmaskContext): UnmaskTest {
+export function unmaskTestOf({ id, spec }: NamedJob, { ensembleHandles }: UnmaskContext): UnmaskTest {
   const since = { sinceMs: readSinceMs(id, spec), exceptJob: id };
   const isSourceMasked = ensembleHandles.masksOfSource(spec, since);
   const { isMasked } = ensembleHandles.current.rules();
@@ -19,23 +30,69 @@ export function unmaskTestOf({ id, spec }: Job, { ensembleHandles }: UnmaskConte
 }
 
 /**
- * Audits a job that will make masked values visible. Call it before the first write.
+ * Decides about a write that puts masked values at `paths`, which have no mask. A copy, move or import is refused. A
+ * restore or an undo must stay possible during an incident, so it needs the right `reveal` and a confirmation.
  *
- * @throws SUBTREE_CHANGED if the masks have changed, so that the plan lacks a warning; AUDIT_FAILED
+ * @throws MASK_NEEDED, NO_RIGHT, UNMASKS
  */
-export async function auditUnmasking(job: Job, context: UnmaskContext, steps: JobSteps): Promise<void> {
-  const { ensembleHandles } = context;
-  const isTested =
-    ['copy', 'move', 'restore'].includes(job.spec.kind) &&
-    ensembleHandles.sourceOf(job.spec).rules().masksBelow('/');
-  if (!isTested && !steps.plan.counted('unmasked')) return;
+export function permitUnmasking(
+  { ensembleHandles, chroot }: UnmaskContext,
+  kind: JobKind,
+  paths: readonly string[],
+  author: Author,
+): void {
+  if (paths.length === 0) return;
+  const tops = topmostPaths(paths);
+  // The configuration file names paths with their chroot.
+  const about = (tops.length > MASKS_NAMED ? [commonAncestor(tops)] : tops)
+    .map((path) => movedPath(path, '/', chroot || '/'))
+    .join(', ');
+  if (kind !== 'restore' && kind !== 'undo') throw apiError('MASK_NEEDED', { about });
+  requireReveal(ensembleHandles.current.may(author, 'reveal'));
+  if (author.guard?.unmask !== true) throw apiError('UNMASKS', { about });
+}
+
+/**
+ * Checks the steps of a plan against the current masks, and returns the paths at which they make masked values visible.
+ *
+ * @throws SUBTREE_CHANGED if the plan of a restore lacks that warning; NO_RIGHT; the errors of `permitUnmasking`
+ */
+export async function permitSteps(
+  job: NamedJob,
+  context: UnmaskContext,
+  plan: StoredPlan,
+  steps: AsyncIterable<PlannedStep>,
+): Promise<string[]> {
+  const { kind, author } = job.spec;
+  const source = context.ensembleHandles.sourceOf(job.spec);
+  const sourceRules = source.rules();
+  const isTraced = TRACED.includes(kind) && sourceRules.masksBelow('/');
+  if (!isTraced && !plan.counted('unmasked')) return [];
   const unmasks = unmaskTestOf(job, context);
-  let top: string | null = null;
-  for await (const step of stepsOf(steps)) {
-    if (step.warnings?.includes('unmasked')) top = commonAncestor([top ?? step.path, step.path]);
-    else if (isTested && writesValue(step) && unmasks(step)) throw apiError('SUBTREE_CHANGED');
+  const { isMasked } = context.ensembleHandles.current.rules();
+  const mayReveal = source.may(author, 'reveal');
+  const paths: string[] = [];
+  for await (const step of steps) {
+    if (step.op === 'create' && step.from !== undefined)
+      requireReveal(mayReveal || !sourceRules.isMasked(step.from));
+    const isWarned = step.warnings?.includes('unmasked') === true;
+    if (!(TRACED.includes(kind) ? writesValue(step) && unmasks(step) : isWarned && !isMasked(step.path)))
+      continue;
+    if (kind === 'restore' && !isWarned) throw apiError('SUBTREE_CHANGED');
+    paths.push(step.path);
   }
-  if (top !== null) await recordUnmask(ensembleHandles.current, top, job.author);
+  permitUnmasking(context, kind, paths, author);
+  return paths;
+}
+
+/** Runs `permitSteps` before a job's first write, and audits what it does with masked values. @throws AUDIT_FAILED */
+export async function auditUnmasking(job: Job, context: UnmaskContext, steps: JobSteps): Promise<void> {
+  const paths = await permitSteps(job, context, steps.plan, stepsOf(steps));
+  const { kind, path } = job.spec;
+  if (job.usesMasked && (kind === 'copy' || kind === 'move'))
+    await recordMaskedUse(context.ensembleHandles.sourceOf(job.spec), path, job.author);
+  if (paths.length > 0)
+    await recordUnmask(context.ensembleHandles.current, commonAncestor(paths), job.author);
 }
 
 function writesValue(step: PlannedStep): boolean {

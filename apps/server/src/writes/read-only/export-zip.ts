@@ -35,7 +35,9 @@ export async function exportZip(job: Job<'export'>, context: ReadJobContext): Pr
   const scratch = await open(`${path}.scratch`, 'w+', 0o600);
   try {
     const entries = await readEntries(job, context, scratch);
-    job.file(await writeArchive(path, compressed(entries, scratch), job.signal));
+    const origin = { root: job.spec.path, connection: context.connection(), atMs: context.wallMs() };
+    const comment = job.usesMasked ? `${EXPORT_COMMENT}\n${JSON.stringify(origin)}` : EXPORT_COMMENT;
+    job.file(await writeArchive(path, compressed(entries, scratch, comment), job.signal));
   } finally {
     await scratch.close();
     await rm(`${path}.scratch`, { force: true });
@@ -71,7 +73,11 @@ async function readEntries(
   return entries;
 }
 
-async function* compressed(entries: readonly Entry[], scratch: FileHandle): AsyncGenerator<Uint8Array> {
+async function* compressed(
+  entries: readonly Entry[],
+  scratch: FileHandle,
+  comment: string,
+): AsyncGenerator<Uint8Array> {
   const zip = new ZipWriter({ isCompressed: true, compress: gzipSync });
   let piece: Entry[] = [];
   let start = 0;
@@ -87,7 +93,7 @@ async function* compressed(entries: readonly Entry[], scratch: FileHandle): Asyn
     );
     [piece, start] = [[], entry.to];
   }
-  yield zip.end(EXPORT_COMMENT);
+  yield zip.end(comment);
 }
 
 /** Returns the size of the file. */

@@ -1,5 +1,6 @@
 import type { Fault, ShellConsent, ShellQuestion, UndoOffer } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
+import { apiError } from '../../base/faults.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import type { WriteSession } from '../znodes/write-session.ts';
@@ -13,7 +14,7 @@ export interface LineContext {
   readonly jobs: JobRunner;
   readonly session: WriteSession;
   readonly author: Author;
-  /** Undefined for a script, which is asked nothing. */
+  /** Undefined for a script, which reviews no plan and gets errors instead of questions. */
   readonly consent: ShellConsent | undefined;
   /** Aborts at the line's time limit. */
   readonly signal: AbortSignal;
@@ -33,7 +34,13 @@ export class ConfirmationRequiredError extends Error {
   }
 }
 
-/** Lets a write without an undo pass if the user knows that. @throws Unconfirmed */
-export function confirmFinal(consent: ShellConsent | undefined, question: ShellQuestion): void {
-  if (consent !== undefined && consent.isFinal !== true) throw new ConfirmationRequiredError(question);
+/** Lets a write without an undo pass if the user has confirmed that. @throws Unconfirmed, IRREVERSIBLE */
+export function confirmFinal(
+  { author, consent }: Pick<LineContext, 'author' | 'consent'>,
+  question: ShellQuestion,
+): void {
+  if (author.guard?.irreversible === true) return;
+  throw consent === undefined
+    ? apiError('IRREVERSIBLE', { about: question.path })
+    : new ConfirmationRequiredError(question);
 }

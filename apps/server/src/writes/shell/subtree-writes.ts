@@ -9,7 +9,7 @@ import { countOf } from '../jobs/job-counts.ts';
 import type { JobBodies } from '../jobs/job-spec.ts';
 import { checkDeleteIntent } from '../planners/delete-plan.ts';
 import { selectedView } from '../plans/selected-plan.ts';
-import { ConfirmationRequiredError, type LineContext } from './line-context.ts';
+import { ConfirmationRequiredError, confirmFinal, type LineContext } from './line-context.ts';
 import { stepsLeftByZkCli } from './refused-deletes.ts';
 import { confirmLockOut } from './znode-writes.ts';
 
@@ -50,6 +50,7 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
       }
       const left = await stepsLeftByZkCli(context, plan, batch);
       if (left.reduce((sum, { start, end }) => sum + end - start, 0) === plan.total) return false;
+      confirmIrreversible(context, plan);
       const request = { path, plan: plan.id, digest: plan.digest ?? '', isUnseen: true, left };
       return (await executePlan(context, 'delete', request)).fault === null;
     },
@@ -60,6 +61,7 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
         consent === undefined
           ? await planned(context, 'aclPlan', { ...request, setsEqual: true })
           : await reviewed(context, 'aclPlan', request);
+      if (consent === undefined) confirmIrreversible(context, plan);
       const job = await executePlan(context, 'acl', { ...request, plan: plan.id, ...checked });
       if (consent !== undefined) return countOf(await selectedView(jobs, plan, consent.ticks), 'change');
       const left = (await jobs.allItems(job.id)).filter(({ what }) => what === 'failed');
@@ -71,6 +73,12 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
       return countOf(job, 'set') + countOf(job, 'same');
     },
   };
+}
+
+/** A script does not see the plan, in which a person reads that its writes cannot be undone. @throws IRREVERSIBLE */
+function confirmIrreversible(context: LineContext, plan: JobView): void {
+  if (countOf(plan, 'undoable') === 0 || countOf(plan, 'ephemeral') > 0)
+    confirmFinal(context, { path: plan.path });
 }
 
 /** Returns the preview that the user has confirmed. Without one, starts it. @throws Unconfirmed, PLAN_NOT_READY */

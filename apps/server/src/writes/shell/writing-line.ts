@@ -1,4 +1,4 @@
-import type { Fault, ShellConsent, ShellLine } from '@vivarium/contract';
+import type { Fault, ProposedChange, ShellConsent, ShellLine } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { Plan, TreeWriter } from '@vivarium/shell';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
@@ -7,6 +7,7 @@ import { apiError, FaultError } from '../../base/faults.ts';
 import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import { sha256, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import type { GuardedWrites, WriteRight } from '../guard/guarded-writes.ts';
+import type { HarmCheck } from '../guard/harm-check.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { ConfirmationRequiredError, confirmFinal, type LineContext } from './line-context.ts';
 import type { ShellReply, ShellSession } from './shell-session.ts';
@@ -18,6 +19,7 @@ const CONFIG_PATH = '/zookeeper/config';
 export interface WritingDeps {
   readonly writes: GuardedWrites;
   readonly jobs: JobRunner;
+  readonly permitHarm: HarmCheck;
   readonly may: EnsembleAuthorizer;
   /** Returns the restrictions that the configuration file currently puts on this ensemble, such as masked values. */
   readonly rules: () => EnsembleRules;
@@ -38,6 +40,8 @@ export async function runWriting(
 ): Promise<ShellReply> {
   const { line, plan, author, consent } = requested;
   permit(deps, requested);
+  const change = changeOf(requested);
+  if (change !== undefined) await deps.permitHarm([pathOf(plan)], change, author);
   const { writes, jobs } = deps;
   const made: LineContext['made'] = {};
   const warnings: Fault[] = [];
@@ -56,6 +60,16 @@ export async function runWriting(
     const id = made.job ?? made.undo?.id;
     if (id !== undefined) shell.made.add(id);
   }
+}
+
+/** Returns how a line changes an existing znode; undefined if it does not, or only starts the review of a delete. */
+function changeOf({ plan, consent }: WritingLine): ProposedChange | undefined {
+  const { command, options } = plan;
+  if (command === 'deleteall')
+    return consent === undefined || consent.plan !== undefined ? 'delete' : undefined;
+  if (command === 'setAcl') return options.has('R') ? 'aclBelow' : 'acl';
+  if (command === 'set') return 'save';
+  return command === 'delete' ? 'delete' : undefined;
 }
 
 function warningLine({ meaning, next }: Fault): ShellLine {
@@ -88,8 +102,8 @@ async function changeEnsemble(
   shell: ShellSession,
   requested: WritingLine,
 ): Promise<ShellReply> {
-  const { line, plan, author, consent } = requested;
-  confirmFinal(consent, { path: CONFIG_PATH, final: 'ensemble' });
+  const { line, plan, author } = requested;
+  confirmFinal(requested, { path: CONFIG_PATH, final: 'ensemble' });
   const version = plan.options.get('v');
   const written = plan.command === 'reconfig' ? [...plan.options.values()].join(' ') : undefined;
   const intent = {

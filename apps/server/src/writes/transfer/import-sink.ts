@@ -58,6 +58,7 @@ export interface Slice {
 export class ImportSink implements Findings {
   format: ImportFormat = 'vivarium';
   root: string | null = null;
+  origin: Findings['origin'];
   isWhole = true;
   /** Nodes by path, in the order of the file. */
   readonly slices = new Map<string, Slice>();

@@ -1,5 +1,6 @@
 import type { AclView, IMPORT_FAILURES, IMPORT_NOTES, ImportFormat, RouteQuery } from '@vivarium/contract';
 import type { NodeKind } from '../../tree/node-kind.ts';
+import type { ExportOrigin } from './upload-head.ts';
 
 /** The format and encoding that the user chose, and the name of the file. */
 export type UploadChoice = RouteQuery<'POST /api/transfer/upload'> & {
@@ -34,6 +35,7 @@ export interface Findings {
   readonly requestBytesMax: number;
   /** Root path of the imported subtree, as stated in the file. If null, it is derived from the znodes' paths. */
   root: string | null;
+  origin: ExportOrigin | undefined;
   /** False if the file shows that it is incomplete. */
   isWhole: boolean;
   /** Adds a znode. Returns false if it is left out. */

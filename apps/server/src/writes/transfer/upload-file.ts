@@ -153,6 +153,7 @@ async function writeAll(intake: ImportSink, scratch: FileHandle, to: string): Pr
     version: 1,
     source,
     root,
+    ...(intake.origin && { origin: intake.origin }),
     nodes: slices.size,
     whole,
     unreadable,

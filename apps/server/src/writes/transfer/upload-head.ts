@@ -1,4 +1,4 @@
-import { isNewer, parseObject } from '@vivarium/base';
+import { isNewer, type JsonObject, parseObject } from '@vivarium/base';
 import { importFinding, importFormat } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
 import { matchesSchema } from '../../base/matches-schema.ts';
@@ -6,12 +6,28 @@ import { reportProblem } from '../../storage/files/data-file.ts';
 
 const VERSION = 1;
 
+/** Where and when Vivarium exported a file. An import asks that ensemble which of its values are masked. */
+const exportOrigin = Type.Object({
+  root: Type.String(),
+  connection: Type.String(),
+  atMs: Type.Optional(Type.Number()),
+});
+export type ExportOrigin = Static<typeof exportOrigin>;
+
+/** Returns the origin that the header of an export states; undefined if it states none. */
+export function originIn(header: JsonObject | null): ExportOrigin | undefined {
+  if (!matchesSchema(exportOrigin, header)) return undefined;
+  const { root, connection, atMs } = header;
+  return root.startsWith('/') ? { root, connection, ...(atMs !== undefined && { atMs }) } : undefined;
+}
+
 /** First line of a converted upload. Imports read only this format, whatever the format of the original file. */
 const uploadHead = Type.Object({
   format: Type.Literal('vivarium-upload'),
   version: Type.Literal(VERSION),
   source: importFormat,
   root: Type.String(),
+  origin: Type.Optional(exportOrigin),
   nodes: Type.Integer(),
   whole: Type.Boolean(),
   unreadable: Type.Integer(),

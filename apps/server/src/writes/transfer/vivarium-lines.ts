@@ -4,6 +4,7 @@ import { apiError } from '../../base/faults.ts';
 import { LineReader } from './line-reader.ts';
 import { aclEntry, aclOf, bytesOf } from './node-line.ts';
 import type { Findings, FormatReader, ParsedNode } from './parsed-node.ts';
+import { originIn } from './upload-head.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -46,6 +47,7 @@ export function vivariumFields(fields: Fields, line: number, into: Findings): vo
   if (fields.format !== undefined) {
     into.root ??= rootOf(fields, line);
     into.isWhole = false;
+    into.origin ??= originIn(fields);
   } else if (fields.end === true) {
     into.isWhole = true;
     const missed = Array.isArray(fields.missed) ? fields.missed : [];

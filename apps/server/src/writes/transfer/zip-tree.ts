@@ -1,10 +1,12 @@
 import { pathPartsOf, ZipArchive, type ZipEntry } from '@vivarium/backups';
+import { parseObject } from '@vivarium/base';
 import { ARCHIVE_ENTRIES_MAX, UPLOAD_BYTES_MAX, type UploadResult } from '@vivarium/contract';
 import { hasCode } from '@vivarium/platform';
 import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
 import { DATA_FILE, EXPORT_COMMENT, isHiddenName, MAC_FOLDER } from './folder-layout.ts';
 import { isPath } from './import-sink.ts';
 import { type Findings, plainNode, type UploadChoice } from './parsed-node.ts';
+import { originIn } from './upload-head.ts';
 
 /** The `line` of findings, because an archive has no lines. */
 const NO_LINE = 0;
@@ -36,7 +38,9 @@ export async function readZipTree(
     if (shown.reduce((sum, { entry }) => sum + entry.bytes, 0) > UPLOAD_BYTES_MAX) throw tooLarge('UPLOAD');
     const top = topFolderOf(shown);
     const inTop = top === null ? shown : below(shown, top);
-    const isExport = zip.comment === EXPORT_COMMENT;
+    const [title, origin = ''] = zip.comment.split('\n');
+    const isExport = title === EXPORT_COMMENT;
+    if (isExport) into.origin = originIn(parseObject(origin));
     const placed = isExport ? inTop : configsetOf(inTop, into);
     const root = rootOf(top, isExport && top !== null ? '' : (choice.name ?? ''));
     into.format = choice.packed === 'folder' ? 'folder' : 'zip';

@@ -33,9 +33,9 @@ export async function checkSize(client: ZooKeeper, requestBytes: number): Promis
   return uncheckedMembers;
 }
 
-/** @throws LIMIT_UNKNOWN unless the author is a script, or has confirmed each of these members */
-export function requireConfirmed(uncheckedMembers: readonly string[], { confirmedMembers }: Author): void {
-  if (confirmedMembers !== undefined && uncheckedMembers.some((name) => !confirmedMembers.includes(name)))
+/** @throws LIMIT_UNKNOWN unless the author has confirmed each of these members */
+export function requireConfirmed(uncheckedMembers: readonly string[], { guard }: Author): void {
+  if (uncheckedMembers.some((name) => !guard?.uncheckedMembers?.includes(name)))
     throw apiError('LIMIT_UNKNOWN', { about: uncheckedMembers.join(', ') });
 }
 

@@ -2,14 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkRequest, ZooKeeper } from '@vivarium/client';
-import {
-  CONFIRMED_MEMBERS_HEADER,
-  type CreateResult,
-  type Fault,
-  JAVA_VALUE_BYTES_MAX,
-  type JobResult,
-  type SetResult,
-} from '@vivarium/contract';
+import { type CreateResult, JAVA_VALUE_BYTES_MAX, type JobResult, type SetResult } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Ensemble, startEnsemble } from '../../../../../e2e/harness/ensemble.ts';
@@ -36,8 +29,6 @@ let zk: ZooKeeper;
 let ensembleDir: string;
 let low: string;
 
-const page = (confirmed = 'none'): Asker =>
-  Asker.of(script.base, { ...script.headers, [CONFIRMED_MEMBERS_HEADER]: encodeURIComponent(confirmed) });
 const createBody = (path: string, text = LARGE) => ({ path, kind: 'persistent', data: btoa(text) });
 
 async function setBody(path: string, text: string) {
@@ -91,7 +82,7 @@ it('rejects a size that a discovered member refuses, also on a connection with a
 
 it('needs no confirmation if every member accepts the size, and warns about Java clients', async () => {
   const warningsAt = async (bytes: number) => {
-    const answer = await page().post('/api/tree/create', createBody(`/size${bytes}`, 'x'.repeat(bytes)));
+    const answer = await script.post('/api/tree/create', createBody(`/size${bytes}`, 'x'.repeat(bytes)));
     expect(answer.status).toBe(200);
     return answer.json<CreateResult>().warnings?.map(({ code }) => code);
   };
@@ -146,28 +137,30 @@ describe('while a member is down', () => {
   async function expectConfirmation(route: string, body: object, ...paths: string[]): Promise<void> {
     const stats = () => Promise.all(paths.map((path) => zk.exists(path)));
     const before = await stats();
-    for (const asker of [page(), page('another:2181')])
-      expect((await asker.post(route, body)).json()).toMatchObject({ code: 'LIMIT_UNKNOWN', about: low });
+    const send = (...uncheckedMembers: string[]) =>
+      script.post(route, { ...body, guard: { uncheckedMembers } });
+    for (const answer of [await script.post(route, body), await send('another:2181')])
+      expect(answer.json()).toMatchObject({ code: 'LIMIT_UNKNOWN', about: low });
     expect(await stats()).toEqual(before);
-    const answer = await page(low).post(route, body);
+    const answer = await send(low);
     expect(answer.status, answer.text).toBe(200);
     const { job } = answer.json<{ job?: string | JobResult['job'] | null }>();
     if (job) expect((await script.until(typeof job === 'string' ? job : job.id)).fault).toBeNull();
     expect(await stats()).not.toEqual(before);
   }
 
-  it('the page confirms a large create, save and undo', async () => {
+  it('a large create, save and undo need a confirmation', async () => {
     await expectConfirmation('/api/tree/create', createBody('/single'), '/single');
     await expectConfirmation('/api/tree/set', await setBody('/single', `${LARGE}!`), '/single');
-    const { undo } = (await page().post('/api/tree/set', await setBody('/single', ''))).json<SetResult>();
+    const { undo } = (await script.post('/api/tree/set', await setBody('/single', ''))).json<SetResult>();
     await expectConfirmation('/api/undo', { id: undo?.id }, '/single');
   });
 
-  it('the page confirms a save and its undo whose values are large only together', async () => {
+  it('a save and its undo need a confirmation if their values are large only together', async () => {
     const paths = ['/half1', '/half2'];
     for (const path of paths) await zk.create(path, 'x'.repeat(600_000));
     const edits = await Promise.all(paths.map((path) => setBody(path, 'y'.repeat(600_000))));
-    const plan = await page().run('/api/bulk/edit-plan', { edits });
+    const plan = await script.run('/api/bulk/edit-plan', { edits });
     expect([plan.uncheckedMembers, countOf(plan, 'limitUnknown')]).toEqual([[low], 2]);
     await expectConfirmation('/api/bulk/edit', { plan: plan.id }, ...paths);
     const { jobs } = (await script.get('/api/jobs')).json<{ jobs: JobResult['job'][] }>();
@@ -175,7 +168,7 @@ describe('while a member is down', () => {
   });
 
   it.each(['import', 'apply', 'restore', 'copy', 'move', 'replace'])(
-    'the plan of %s names the member, and the page confirms its job',
+    'the plan of %s names the member, and its job needs a confirmation',
     { tags: ['release'] },
     async (kind) => {
       const here = `/${kind}/here`;
@@ -183,13 +176,13 @@ describe('while a member is down', () => {
       await zk.create(here, LARGE, { parents: true });
       if (kind === 'apply') await zk.create(there, `${LARGE}!`);
       const wanted = { [here]: { data: `${LARGE}!`, acl: OPEN } };
-      const [plan, route, body] = await PREVIEWS[kind]!({ asker: page(), ensembleDir, here, there, wanted });
+      const [plan, route, body] = await PREVIEWS[kind]!({ asker: script, ensembleDir, here, there, wanted });
       expect([plan.uncheckedMembers, countOf(plan, 'limitUnknown')]).toEqual([[low], 1]);
       await expectConfirmation(route, body, here, there);
     },
   );
 
-  it('the page confirms large writes in its shell', { tags: ['release'] }, async () => {
+  it('large writes in the shell need a confirmation', { tags: ['release'] }, async () => {
     for (const line of [`create /shell ${LARGE}`, `set /shell ${LARGE}!`])
       await expectConfirmation('/api/shell', { session: null, line, consent: {} }, '/shell');
   });
@@ -197,32 +190,19 @@ describe('while a member is down', () => {
   it('a job needs no confirmation if its large row is unticked', async () => {
     await zk.create('/ticks/large', LARGE, { parents: true });
     const request = { kind: 'copy', path: '/ticks', target: '/ticked' };
-    const { id: plan } = await page().run('/api/bulk/copy-plan', request);
+    const { id: plan } = await script.run('/api/bulk/copy-plan', request);
     const ticks = { subtrees: [{ path: '/ticked/large', isTicked: false }] };
-    expect((await page().run('/api/bulk/copy', { ...request, plan, ticks })).state).toBe('done');
+    expect((await script.run('/api/bulk/copy', { ...request, plan, ticks })).state).toBe('done');
   });
 
   it('a job stops before an unconfirmed large write, and resumes once it is confirmed', async () => {
     await zk.create('/source', LARGE);
-    const { id, fault } = await page().run('/api/bulk/copy', {
+    const { id, fault } = await script.run('/api/bulk/copy', {
       kind: 'copy',
       path: '/source',
       target: '/target',
     });
     expect([fault?.code, await zk.exists('/target')]).toEqual(['LIMIT_UNKNOWN', null]);
     await expectConfirmation('/api/jobs/resume', { id }, '/target');
-  });
-
-  it('a script writes without a confirmation, and is warned', async () => {
-    const created = await script.post('/api/tree/create', createBody('/script'));
-    expect(created.json<{ warnings: Fault[] }>().warnings[0]).toMatchObject({
-      code: 'LIMIT_UNKNOWN',
-      about: low,
-    });
-    const job = await script.run('/api/bulk/copy', { kind: 'copy', path: '/script', target: '/script2' });
-    expect(job).toMatchObject({ state: 'done', fault: null, uncheckedMembers: [low] });
-    const shell = await script.post('/api/shell', { session: null, line: `set /script ${LARGE}!` });
-    expect(shell.json()).toMatchObject({ exitCode: 0 });
-    expect(shell.text).toContain(`could not check jute.maxbuffer on ${low}`);
   });
 });

@@ -1,7 +1,8 @@
+import type { ProposedChange } from '@vivarium/contract';
 import { splitWords } from '@vivarium/jute';
 import { fetchMeaning } from '../../shared/api/application-page.ts';
 import { faultOf } from '../../shared/http/fault.ts';
-import { checkOf, type ImpactCheck, type ProposedChange } from '../../shared/impact/use-impact.ts';
+import { checkOf, type ImpactCheck } from '../../shared/impact/use-impact.ts';
 
 const CHANGES: ReadonlyMap<string, ProposedChange> = new Map([
   ['delete', 'delete'],

@@ -46,7 +46,7 @@ export function Confirmation({ entry }: EntryProps) {
           entry={entry}
           text={t(`final.${final}`)}
           variant="danger"
-          onRun={() => confirm(entry, { reviewed: true }, { isFinal: true })}
+          onRun={() => confirm(entry, { reviewed: true, irreversible: true })}
         >
           {t('final.run')}
         </Choice>

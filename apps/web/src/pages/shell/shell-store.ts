@@ -11,7 +11,7 @@ import { runShellLine } from '../../shared/api/shell.ts';
 import { tabStorage } from '../../shared/browser-storage.ts';
 import { ensembleKey } from '../../shared/http/address.ts';
 import { faultOf } from '../../shared/http/fault.ts';
-import type { ImpactCheck } from '../../shared/impact/use-impact.ts';
+import { harmGuardOf, type ImpactCheck } from '../../shared/impact/use-impact.ts';
 import { createStore } from '../../shared/store.ts';
 import { impactOfCommand } from './command-impact.ts';
 import { cutValueOf } from './cut-value.ts';
@@ -115,7 +115,12 @@ export function confirm(entry: TranscriptEntry, guard: WriteGuard = {}, consent:
   // A later question still needs the effects, unless the user has just accepted them.
   if (impact !== undefined && !isHeld(entry)) change(id, { impact });
   queue = queue.then(async () => {
-    await send(id, line, { ...entry.guard, ...guard }, { ...entry.consent, ...consent });
+    await send(
+      id,
+      line,
+      { ...entry.guard, ...(impact && harmGuardOf(impact)), ...guard },
+      { ...entry.consent, ...consent },
+    );
     change(id, { notRun });
   });
 }

@@ -121,6 +121,14 @@ export function refetchNode(queries: QueryClient, path: string): Promise<void> {
   return queries.invalidateQueries({ queryKey: nodeKey(path) }, { throwOnError: true });
 }
 
+/** The ACL that new children of a znode get by default. */
+export const inheritedAclQuery = (parent: string) =>
+  queryOptions({
+    queryKey: ['inherited acl', parent],
+    queryFn: ({ signal }) => get('/api/tree/inherited-acl', { parent }, signal),
+    gcTime: 0,
+  });
+
 /** Invalidates nothing: the WebSocket reports the new znode. */
 export const createNodeMutation = postMutation('/api/tree/create');
 

@@ -64,8 +64,6 @@ export const en = {
     `Not undone yet: this would restore a more permissive ACL on ${plural(n, 'znode', 'znodes')}.`,
   'undo.widerFinal': ({ n }) =>
     `Not undone yet: this would restore a more permissive ACL on ${plural(n, 'znode', 'znodes')}, and the undo is too large to be reversed.`,
-  'undo.unmasked': ({ n }) =>
-    `Not undone yet. Undoing will make ${plural(n, 'masked value', 'masked values')} visible to every viewer.`,
   'undo.final': 'Not undone yet: this undo is too large to be reversed.',
   'undo.retry': 'Retry undo',
   'undo.anyway': 'Undo anyway',

@@ -14,7 +14,7 @@ const CONFLICT_CODES: readonly string[] = ['BADVERSION', 'RECREATED', 'NONODE'];
 
 /**
  * Shows a message about a finished write, with an Undo button for ten seconds. The undo fails if the node has changed
- * since the write. An undo that would unmask values or widen ACLs, or is final, says so first, and needs a second click.
+ * since the write. An undo that would widen ACLs, or is final, says so first, and needs a second click.
  */
 export function useOfferUndo() {
   const t = useGuardTexts();
@@ -36,11 +36,9 @@ export function useOfferUndo() {
     const [culprit] = failedItems;
     showRejection(retry, culprit?.[0] ?? job.path, job.fault, culprit?.[1]);
   };
-  const warningOf = ({ unmasked = 0, wider = 0, isFinal = false }: UndoView): string | null => {
-    const exposure = unmasked > 0 ? t('undo.unmasked', { n: unmasked }) : null;
-    const finality = isFinal ? t('undo.final') : null;
-    const other = wider > 0 ? t(isFinal ? 'undo.widerFinal' : 'undo.wider', { n: wider }) : finality;
-    return [exposure, other].filter(Boolean).join(' ') || null;
+  const warningOf = ({ wider = 0, isFinal = false }: UndoView): string | null => {
+    if (wider > 0) return t(isFinal ? 'undo.widerFinal' : 'undo.wider', { n: wider });
+    return isFinal ? t('undo.final') : null;
   };
   return (text: string, offer: UndoOffer | null | undefined, guard: WriteGuard = {}, path?: string): void => {
     if (!offer) {
@@ -62,7 +60,8 @@ export function useOfferUndo() {
         await showOutcome(await endOf(job), undoneText(view, t, text), retry);
       } catch (error) {
         const fault = faultOf(error);
-        if (isOutcomeUnknown(fault)) showErrorToast(t('undo.unknown'));
+        if (fault.code === 'WRITE_CANCELED') showToast(t('undo.canceled'));
+        else if (isOutcomeUnknown(fault)) showErrorToast(t('undo.unknown'));
         else if (path !== undefined) showRejection(retry, path, fault);
         else
           showErrorToast(

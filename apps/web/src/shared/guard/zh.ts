@@ -57,7 +57,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'undo.wider': ({ n }) => `尚未撤销：撤销会重新放宽 ${n} 个节点的 ACL。`,
   'undo.widerFinal': ({ n }) =>
     `尚未撤销：撤销会重新放宽 ${n} 个节点的 ACL，而且数据太大，执行后无法再撤销。`,
-  'undo.unmasked': ({ n }) => `尚未撤销：撤销会让所有查看者看到 ${n} 个已隐藏的值。`,
   'undo.final': '尚未撤销：涉及的数据太大，执行后无法再撤销。',
   'undo.retry': '重试撤销',
   'undo.anyway': '仍然撤销',

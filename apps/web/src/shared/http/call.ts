@@ -1,14 +1,9 @@
 import type { UseMutationOptions } from '@tanstack/react-query';
-import {
-  CONFIRMED_MEMBERS_HEADER,
-  type RouteBody,
-  type RoutePath,
-  type RouteResponse,
-} from '@vivarium/contract';
+import type { RouteBody, RoutePath, RouteResponse, WriteGuard } from '@vivarium/contract';
 import { getAddress, postAddress, type QueryArguments } from './address.ts';
+import { askToConfirm, confirmationOf, confirmationPrompt } from './confirmation-prompt.ts';
 import { ApiFault, callFault, faultOf, responseError } from './fault.ts';
 import { keyHeaders } from './key.ts';
-import { confirmLargeWrite, largeWritePrompt } from './large-write-prompt.ts';
 
 interface FetchOptions extends RequestInit {
   readonly headers?: Readonly<Record<string, string>>;
@@ -74,8 +69,8 @@ export async function getText<Path extends RoutePath<'GET'>>(
 }
 
 /**
- * Sends a POST request, for changes and for queries that are too long for a URL. If the server holds back a large write
- * because a member's limit is unknown, asks the user and sends it again. Rejects with `ApiFault`.
+ * Sends a POST request, for changes and for queries that are too long for a URL. If the server holds back a write until
+ * it is confirmed, asks the user and sends it again. Rejects with `ApiFault`.
  */
 export async function post<Path extends PostPath>(
   path: Path,
@@ -83,22 +78,22 @@ export async function post<Path extends PostPath>(
   signal?: AbortSignal,
 ): Promise<RouteResponse<`POST ${Path}`>> {
   const address = postAddress(path);
-  // Some proxies drop a header with an empty value.
-  let confirmed = 'none';
+  let sent: { readonly guard?: WriteGuard | undefined } = body as object;
   for (;;) {
     try {
       return await call(address, {
         method: 'POST',
-        headers: { 'content-type': 'application/json', [CONFIRMED_MEMBERS_HEADER]: confirmed },
-        body: JSON.stringify(body),
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify(sent),
         signal: signal ?? null,
       });
     } catch (error) {
       const fault = faultOf(error);
+      const confirmation = confirmationOf(fault);
       // A second write fails instead of replacing the question that the user is reading.
-      if (fault.code !== 'LIMIT_UNKNOWN' || largeWritePrompt.get() !== null) throw error;
-      if (!(await confirmLargeWrite(fault))) throw new ApiFault(callFault('WRITE_CANCELED'));
-      confirmed = encodeURIComponent(fault.about ?? confirmed);
+      if (confirmation === null || confirmationPrompt.get() !== null) throw error;
+      if (!(await askToConfirm(fault))) throw new ApiFault(callFault('WRITE_CANCELED'));
+      sent = { ...sent, guard: { ...sent.guard, ...confirmation } };
     }
   }
 }

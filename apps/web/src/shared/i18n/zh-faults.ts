@@ -204,12 +204,32 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   LOCKS_DASHBOARD: {
     meaning: '设置后 Vivarium 可能无法再修改此 ACL，也无法撤销这次更改。',
-    next: '请为 Vivarium 添加一个条目，或先以此 ACL 中的用户身份认证；也可以直接确认。',
+    next: '请为 Vivarium 添加一个条目，或先以此 ACL 中的用户身份认证；也可以直接确认。脚本通过 guard.lockOut 确认。',
   },
   LIMIT_UNKNOWN: {
     meaning:
       '这次写入超过了 ZooKeeper 默认的大小上限，而 Vivarium 未能检查 {about} 的 jute.maxbuffer。上限较低的成员可能因此停止服务。',
-    next: '请确认每个成员都在运行且已列入连接串，或自行核实其 jute.maxbuffer。',
+    next: '请确认每个成员都在运行且已列入连接串，或自行核实其 jute.maxbuffer。脚本随后需在 guard.uncheckedMembers 中列出这些成员。',
+  },
+  ACL_NEEDED: {
+    meaning: '新节点无法沿用父节点的 ACL：Vivarium 无法完整读取它，或沿用后将无法再修改该节点的 ACL。',
+    next: '请为它指定 ACL，或以父节点管理员的身份认证。复制或移动时，请先创建目标的父节点。',
+  },
+  MASK_NEEDED: {
+    meaning: '未写入任何内容：已隐藏的值写入 {about} 后，所有查看者都能看到。',
+    next: '请在 vivarium.yaml 中把 {about} 加入此集群的 mask，然后重试。如果确实要公开这些值，请移除它们现有的 mask。',
+  },
+  UNMASKS: {
+    meaning: '此操作会把已隐藏的值写回未设置隐藏的 {about}，所有查看者都能看到。',
+    next: '请先在 vivarium.yaml 中把 {about} 加入 mask；也可以直接确认。脚本通过 guard.unmask 确认。',
+  },
+  HARMS_APPLICATION: {
+    meaning: '未写入任何内容：这项更改可能损害 {about} 所属的应用。',
+    next: '请改用该应用自带的工具；也可以直接确认。脚本通过 guard.harmful 确认。',
+  },
+  IRREVERSIBLE: {
+    meaning: '命令未执行：它对 {about} 的写入无法撤销。',
+    next: '如果仍要执行，请发送 guard.irreversible。',
   },
   JAVA_READ_LIMIT: {
     meaning: 'zkCli 等 Java 客户端默认无法读取超过 1,048,487 字节的值。',
@@ -389,5 +409,6 @@ export function zhFaultText(fault: Fault): FaultText {
   if (!Object.hasOwn(zhFaults, fault.code)) return fault;
   if (isOwnDeadline(fault)) return zhOwnDeadline;
   const { meaning, next } = limitText(zhLimits, fault) ?? zhFaults[fault.code as FaultCode];
-  return { meaning: meaning.replace('{about}', () => fault.about ?? ''), next };
+  const filled = (text: string): string => text.replace('{about}', () => fault.about ?? '');
+  return { meaning: filled(meaning), next: filled(next) };
 }

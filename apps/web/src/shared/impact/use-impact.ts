@@ -1,11 +1,14 @@
 import { type UseQueryResult, useQueries } from '@tanstack/react-query';
-import type { ZnodeMeaning, ZnodeMeanings } from '@vivarium/contract';
+import {
+  changeEffects,
+  type ProposedChange,
+  type WriteGuard,
+  type ZnodeMeaning,
+  type ZnodeMeanings,
+} from '@vivarium/contract';
 import { useState } from 'react';
 import { meaningQuery } from '../api/application-page.ts';
 import { decodedName, nameOf } from '../path.ts';
-
-/** A move counts as a delete. `aclBelow` sets the ACL of a whole subtree. */
-export type ProposedChange = 'delete' | 'save' | 'acl' | 'aclBelow';
 
 /** What an application would do after a change. */
 export interface ApplicationImpact extends Pick<ZnodeMeaning, 'text' | 'command' | 'name'> {
@@ -24,23 +27,16 @@ export interface ImpactCheck {
   readonly needsName: boolean;
 }
 
-const EFFECT_OF = {
-  delete: 'ifDeleted',
-  save: 'ifChanged',
-  acl: 'ifAclChanged',
-  aclBelow: 'ifAclChanged',
-} as const;
 const RISKS = ['harmful', 'rebuilt', 'safe'];
 
-function effectsOf({ own, below }: ZnodeMeanings, change: ProposedChange): ApplicationImpact[] {
-  const reached = change === 'delete' || change === 'aclBelow' ? below : [];
-  return [...(own === null ? [] : [own]), ...reached].map((meaning) => ({
+function effectsOf(meanings: ZnodeMeanings, change: ProposedChange): ApplicationImpact[] {
+  return changeEffects(meanings, change).map(({ meaning, effect }) => ({
     text: meaning.text,
     name: meaning.name,
-    effect: meaning[EFFECT_OF[change]],
+    effect,
     isDelete: change === 'delete',
     command: change === 'delete' ? meaning.command : null,
-    below: meaning === own ? null : meaning.root,
+    below: meaning === meanings.own ? null : meaning.root,
   }));
 }
 
@@ -75,6 +71,11 @@ export function checkOf(
   );
   // A znode of unknown meaning counts as in use.
   return { effects, isPending, hasFailed, needsName: hasFailed || effects[0]?.effect.risk === 'harmful' };
+}
+
+/** Returns the `guard` field for a change whose check the user has seen and, if it needs that, confirmed. */
+export function harmGuardOf({ needsName }: Pick<ImpactCheck, 'needsName'>): WriteGuard {
+  return needsName ? { harmful: true } : {};
 }
 
 /** Returns what confirms a change of a znode: its name, or the host if that is a URL, which is too long to type. */

@@ -245,8 +245,7 @@ export const en = {
   'rows.only': 'Show only these',
   'rows.all': 'Show all',
   'warn.unmasked': ({ n }) =>
-    `${plural(n, 'masked value', 'masked values')} will become visible because no mask covers the destination.`,
-  'unmask.confirm': ({ n }) => `Make ${plural(n, 'masked value', 'masked values')} visible to every viewer`,
+    `${plural(n, 'masked value', 'masked values')} would become visible to every viewer, because no mask covers the destination.`,
   'warn.wider': ({ n }) =>
     `This widens access: ${plural(n, 'znode will get', 'znodes will get')} a more permissive ACL.`,
   'warn.widerThanParent': ({ n }) =>
@@ -285,7 +284,7 @@ export const en = {
     `${plural(n, 'znode has', 'znodes have')} a TTL, which servers reject unless extendedTypesEnabled is set.`,
   'warn.failed': ({ n }) => `${plural(n, 'znode', 'znodes')} cannot be written. See the list for details.`,
   'warn.left': ({ n }) => `${plural(n, 'znode is', 'znodes are')} excluded. See the list for details.`,
-  'flag.unmasked': 'will become visible',
+  'flag.unmasked': 'would become visible',
   'flag.wider': 'wider ACL',
   'flag.widerThanParent': 'wider ACL than its parent',
   'flag.breaksJson': 'no longer valid JSON',
@@ -331,6 +330,8 @@ export const en = {
   'why.coded': ({ reason, code }) => `${reason} (${code})`,
   'why.NOAUTH': 'Vivarium does not have permission',
   'why.CHILDREN_UNREADABLE': 'its children cannot be listed, so they are excluded',
+  'why.ACL_NEEDED':
+    'its parent’s ACL is unreadable or would lock Vivarium out, so it needs an ACL of its own',
   'why.INVALIDACL': 'the server does not accept the ACL',
   'why.NOCHILDRENFOREPHEMERALS': 'its parent is ephemeral',
   'why.NONODE': 'the znode or its parent does not exist',

@@ -144,6 +144,7 @@ const IN_SENTENCES: readonly CountName[] = [
   'counters',
   'kindUnknown',
   'likelyContainers',
+  'aclNeeded',
   'quotasLeft',
   ...PLAN_WARNINGS,
 ];

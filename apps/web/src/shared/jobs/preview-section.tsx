@@ -5,7 +5,6 @@ import { useJobTexts } from './en.ts';
 import { JobBar } from './job-status.tsx';
 import css from './plan.module.css';
 import { PlanView } from './plan-view.tsx';
-import { UnmaskConsent } from './unmask-consent.tsx';
 import type { SelectedPreview } from './use-plan-selection.ts';
 
 export interface PreviewSectionProps {
@@ -50,7 +49,6 @@ export function PreviewSection({
           ) : null}
         </>
       ) : null}
-      {preview.unmasking === undefined ? null : <UnmaskConsent {...preview.unmasking} />}
     </div>
   );
 }

@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { UndoView } from '@vivarium/contract';
-import { useState } from 'react';
 import { undoMutation, undoQuery } from '../api/undo.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { useGuardTexts } from '../guard/en.ts';
@@ -23,7 +22,6 @@ import { useJobTexts } from './en.ts';
 import type { UndoDialogProps } from './job-actions.tsx';
 import { isComplete } from './outcome.ts';
 import { ReportBody } from './report-body.tsx';
-import { UnmaskConsent } from './unmask-consent.tsx';
 import { useJob, useJobEnd } from './use-job.ts';
 
 /**
@@ -39,9 +37,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
   const draft = useGuardDraft(...(data?.steps.map(({ path }) => path) ?? []));
   const { submit, isPending, fault, data: sent } = useSubmit(undoMutation);
   const job = useJob(sent?.job ?? null);
-  const [isUnmaskConfirmed, setUnmaskConfirmed] = useState(false);
   const unmasked = data?.unmasked ?? 0;
-  const isConfirmed = draft.isReady && (unmasked === 0 || isUnmaskConfirmed);
   const finish = (): void => {
     if (data !== undefined) showToast(undoneText(data, tGuard));
     onClose();
@@ -97,7 +93,6 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
           <WriteCount undo={data} />
           <ValueSteps id={id} undo={data} />
           <LossNotes by="undo" counters={data.counters} />
-          <UnmaskConsent n={unmasked} isGiven={isUnmaskConfirmed} onChange={setUnmaskConfirmed} />
           <GuardFields draft={draft} />
         </>
       )}
@@ -119,7 +114,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
       <DialogActions onCancel={onClose} autoFocus>
         <Button
           variant="primary"
-          disabled={isPending || sent !== undefined || data === undefined || !isConfirmed}
+          disabled={isPending || sent !== undefined || data === undefined || !draft.isReady}
           onClick={() => void undo()}
         >
           {(only === undefined ? approvalLabel : null) ?? t('undo')}

@@ -5,7 +5,6 @@ import { useState } from 'react';
 import { selectedPlanQuery } from '../api/jobs.ts';
 import { faultOf } from '../http/fault.ts';
 import { countOf } from './job-labels.ts';
-import type { UnmaskConsentProps } from './unmask-consent.tsx';
 import type { Preview } from './use-preview.ts';
 
 export interface PlanSelection {
@@ -18,13 +17,9 @@ export interface PlanSelection {
 /** A preview whose `plan` counts only the ticked rows, while its `job` counts all. */
 export interface SelectedPreview extends Preview {
   readonly ticking: PlanSelection | undefined;
-  /**
-   * The fields that name the plan in the request for its job; null until the counts are those of the current ticks,
-   * and the user has confirmed `unmasking`.
-   */
+  /** The fields that name the plan in the request for its job; null until the counts are those of the current ticks. */
   readonly chosen: { readonly plan: string; readonly ticks?: PlanTicks } | null;
   readonly countFault: Fault | null;
-  readonly unmasking?: UnmaskConsentProps;
 }
 
 /** Holds the ticks of a preview. They outlast a change of the form, so that no row returns unnoticed. */
@@ -33,7 +28,6 @@ export function usePlanSelection(preview: Preview): SelectedPreview {
   const [held, setHeld] = useState<{ readonly target: string | null; readonly ticks: PlanTicks } | null>(
     null,
   );
-  const [confirmed, setConfirmed] = useState<{ readonly id: string; readonly n: number } | null>(null);
   const ticks =
     held === null || whole === undefined ? null : retargeted(held.ticks, held.target, whole.target);
   const { data, error, isPlaceholderData } = useQuery({
@@ -44,21 +38,17 @@ export function usePlanSelection(preview: Preview): SelectedPreview {
   if (whole === undefined) return { ...preview, ticking: undefined, chosen: null, countFault: null };
   const plan = ticks !== null && data?.job.id === whole.id ? data.job : whole;
   const isCounted = ticks === null || (data !== undefined && !isPlaceholderData);
-  const n = countOf(plan, 'unmasked');
-  const isGiven = confirmed?.id === plan.id && n <= confirmed.n;
   return {
     ...preview,
     plan,
-    unmasking: { n, isGiven, onChange: (isOn) => setConfirmed(isOn ? { id: plan.id, n } : null) },
     ticking: {
       ticks: ticks ?? {},
       counted: plan,
       set: (next) => setHeld({ target: whole.target, ticks: next }),
     },
-    chosen:
-      isCounted && (n === 0 || isGiven)
-        ? { plan: plan.id, ...(ticks !== null && countOf(plan, 'unticked') > 0 && { ticks }) }
-        : null,
+    chosen: isCounted
+      ? { plan: plan.id, ...(ticks !== null && countOf(plan, 'unticked') > 0 && { ticks }) }
+      : null,
     countFault: error === null ? null : faultOf(error),
   };
 }

@@ -224,8 +224,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'rows.tickAll': '勾选所有行',
   'rows.only': '只看这些',
   'rows.all': '显示全部',
-  'warn.unmasked': ({ n }) => `目标路径未设置隐藏，${formatInteger(n)} 个已隐藏的值将变为可见。`,
-  'unmask.confirm': ({ n }) => `允许所有查看者看到这 ${formatInteger(n)} 个已隐藏的值`,
+  'warn.unmasked': ({ n }) =>
+    `目标路径未设置隐藏，${formatInteger(n)} 个已隐藏的值写入后所有查看者都能看到。`,
   'warn.wider': ({ n }) => `权限将放宽：${formatInteger(n)} 个节点的新 ACL 比现在更宽松。`,
   'warn.widerThanParent': ({ n }) => `权限将放宽：${formatInteger(n)} 个新节点的 ACL 比父节点更宽松。`,
   'warn.undoTooLarge': '此操作无法撤销：节点太多或数据太大。请先导出，或改为处理较小的子树。',
@@ -303,6 +303,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.coded': ({ reason, code }) => `${reason}（${code}）`,
   'why.NOAUTH': 'Vivarium 没有所需的权限',
   'why.CHILDREN_UNREADABLE': '无权列出其子节点，因此不包括它们',
+  'why.ACL_NEEDED': '父节点的 ACL 无法读取，或沿用后 Vivarium 将无法再修改，因此需要单独指定 ACL',
   'why.INVALIDACL': '服务器不接受该 ACL',
   'why.NOCHILDRENFOREPHEMERALS': '父节点是临时节点',
   'why.NONODE': '该节点或其父节点不存在',

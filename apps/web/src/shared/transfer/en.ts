@@ -94,7 +94,8 @@ export const en = {
   'finding.NOT_EXPORTED': ({ times }) =>
     `The file is missing ${plural(times, 'znode', 'znodes')} that could not be read during the export.`,
   'import.overwrite': 'Overwrite existing znodes that differ from the file',
-  'import.acls': 'Also replace their ACLs. Otherwise, existing znodes keep their ACL.',
+  'import.acls': 'Use the file’s ACLs, even if they open a znode or replace its ACL',
+  'import.aclNeeded': 'Choose an ACL for the new znodes that cannot get their parent’s.',
   'import.start': ({ n }) => `Import (${plural(n, 'write', 'writes')})`,
   'import.nothing': 'Nothing to write: everything already exists.',
   'import.done': ({ n }) => `Import complete: ${plural(n, 'znode', 'znodes')} written`,

@@ -1,9 +1,9 @@
-import { CONFIRMED_MEMBERS_HEADER, type NodeView, type SetResult } from '@vivarium/contract';
+import type { NodeView, SetResult } from '@vivarium/contract';
 import { afterEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
 import { getAddress, postAddress } from '../../../src/shared/http/address.ts';
 import { get, post } from '../../../src/shared/http/call.ts';
+import { confirmationPrompt } from '../../../src/shared/http/confirmation-prompt.ts';
 import { faultOf } from '../../../src/shared/http/fault.ts';
-import { largeWritePrompt } from '../../../src/shared/http/large-write-prompt.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -39,17 +39,22 @@ describe('the API client', () => {
     ]);
   });
 
-  it.each([true, false])('resends a large write only if the user confirms it: %s', async (isConfirmed) => {
-    const fault = { code: 'LIMIT_UNKNOWN', meaning: '', next: '', about: 'zk2, zk3' };
-    const fetch = stubFetch().mockResolvedValueOnce(Response.json(fault, { status: 428 }));
-    const outcome = post('/api/tree/set', SET).catch(faultOf);
-    await expect.poll(() => largeWritePrompt.get()?.fault).toEqual(fault);
-    largeWritePrompt.get()?.answer(isConfirmed);
-    expect(await outcome).toMatchObject(isConfirmed ? { ok: true } : { code: 'WRITE_CANCELED' });
-    const sent = fetch.mock.calls.map(([, { headers }]) =>
-      new Headers(headers).get(CONFIRMED_MEMBERS_HEADER),
-    );
-    expect(sent).toEqual(isConfirmed ? ['none', 'zk2%2C%20zk3'] : ['none']);
+  describe.each([
+    ['LIMIT_UNKNOWN', { uncheckedMembers: ['zk2', 'zk3'] }],
+    ['UNMASKS', { unmask: true }],
+    ['HARMS_APPLICATION', { harmful: true }],
+  ])('a write that fails with %s', (code, confirmation) => {
+    it.each([true, false])('is resent only if the user confirms it: %s', async (isConfirmed) => {
+      const fault = { code, meaning: '', next: '', about: 'zk2, zk3' };
+      const fetch = stubFetch().mockResolvedValueOnce(Response.json(fault, { status: 428 }));
+      const guard = { reviewed: true };
+      const outcome = post('/api/tree/set', { ...SET, guard }).catch(faultOf);
+      await expect.poll(() => confirmationPrompt.get()?.fault).toEqual(fault);
+      confirmationPrompt.get()?.answer(isConfirmed);
+      expect(await outcome).toMatchObject(isConfirmed ? { ok: true } : { code: 'WRITE_CANCELED' });
+      const sent = fetch.mock.calls.map(([, { body }]) => JSON.parse(String(body)).guard);
+      expect(sent).toEqual(isConfirmed ? [guard, { ...guard, ...confirmation }] : [guard]);
+    });
   });
 
   it.each(['', '{"children":["a"', '<html>'])('rejects the incomplete answer %j', async (body) => {

@@ -1,11 +1,17 @@
 // @vitest-environment happy-dom
 import { QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
-import { FAULT_TEXTS, type ZnodeMeaning, type ZnodeMeanings, type ZnodeRisk } from '@vivarium/contract';
+import {
+  FAULT_TEXTS,
+  type ProposedChange,
+  type ZnodeMeaning,
+  type ZnodeMeanings,
+  type ZnodeRisk,
+} from '@vivarium/contract';
 import { afterEach, expect, it, vi } from 'vitest';
 import { createQueryClient } from '../../../src/shared/api/query-client.ts';
 import { ImpactField, ImpactNote } from '../../../src/shared/impact/impact.tsx';
-import { type ProposedChange, useImpactGuard } from '../../../src/shared/impact/use-impact.ts';
+import { useImpactGuard } from '../../../src/shared/impact/use-impact.ts';
 import { text } from '../../pages/applications/samples.ts';
 
 afterEach(() => {

@@ -4,6 +4,11 @@ import { decoded, namesBelow, textIn } from '../../model/reading.ts';
 
 const STUCK_MS = 3_600_000;
 const BATCH = 20;
+/** The query comes first and can hold any text, but its line breaks are escaped. */
+const HOSTS = /^hosts: \[(.*)\]$/m;
+
+/** Returns a statement without its query, which may contain passwords. */
+export const onlyHosts = (statement: string): string => HOSTS.exec(statement)?.[0] ?? '';
 
 /** An ON CLUSTER statement. DDLWorker.cpp writes a child of `finished` for each host, also after an error. */
 interface Statement {
@@ -18,8 +23,7 @@ const STATEMENT: PartReader<Statement> = {
   async read(path, tree) {
     const [node, finished] = await Promise.all([tree.node(path), namesBelow(tree, `${path}/finished`)]);
     const nothing = { createdMs: 0, finished: [], running: [], pending: node === 'absent' ? [] : null };
-    // The query comes first and can hold any text, but its line breaks are escaped.
-    const hosts = /^hosts: \[(.*)\]$/m.exec(textIn(node) ?? '')?.[1];
+    const hosts = HOSTS.exec(textIn(node) ?? '')?.[1];
     if (typeof node === 'string' || finished === null || hosts === undefined) return nothing;
     const pending = [...hosts.matchAll(/'([^']+)'/g)]
       .map(([, host = '']) => host)
@@ -34,7 +38,6 @@ const STATEMENT: PartReader<Statement> = {
  * back only as far as somebody is behind. Statements before one that a host has finished were skipped, and do not wait.
  */
 export async function readDdl(path: string, tree: ModelTree): Promise<Backlog[]> {
-  // `maskSecrets` hides the statements.
   const unknown = [{ name: 'DDL', path, waiting: null, mayBeUnknown: true, oldestMs: null }];
   const names = (await namesBelow(tree, path))?.filter((name) => name.startsWith('query-')).reverse();
   if (names === undefined) return unknown;

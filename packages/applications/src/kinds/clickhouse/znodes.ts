@@ -1,4 +1,5 @@
 import type { ZnodeKind } from '../../application.ts';
+import { onlyHosts } from './ddl.ts';
 
 /** The znodes of a table, relative to it. The narrower come first. */
 export const IN_TABLE = {
@@ -33,7 +34,12 @@ export const ZNODES = {
     path: `tables/${'*/'.repeat(depth)}${kind.path}`,
   })),
   tables: { path: 'tables/**', risk: 'harmful' },
-  ddl: { path: 'task_queue/ddl/**', risk: 'harmful', secret: '/**/task_queue/ddl/query-*' },
+  ddl: {
+    path: 'task_queue/ddl/**',
+    risk: 'harmful',
+    secret: '/**/task_queue/ddl/query-*',
+    redact: onlyHosts,
+  },
   databases: { path: 'databases/**', risk: 'harmful' },
   access: { path: 'access/**', risk: 'harmful', secret: '/**/clickhouse/access/uuid/*' },
   zeroCopy: { path: 'zero_copy/**', risk: 'harmful' },

@@ -25,6 +25,13 @@ const SETTINGS: PartReader<Settings> = {
   },
 };
 
+/** Returns a broker's settings without its passwords. Text that is not JSON stays unreadable. */
+export function onlyMinInSync(settings: string): string {
+  const json = parsedJson(settings);
+  const minimum = Number(textOf(objectOf(json?.config)['min.insync.replicas']));
+  return json === null ? '' : JSON.stringify({ config: { 'min.insync.replicas': String(minimum) } });
+}
+
 const isShrunk = ({ degradedMs, copies }: Unit): boolean =>
   degradedMs !== undefined && copies.some(({ state }) => state === 'leader');
 

@@ -1,5 +1,6 @@
 import type { ZnodeKind } from '../../application.ts';
 import { deleteTopic } from './commands.ts';
+import { onlyMinInSync } from './settings.ts';
 
 /** The secrets are Kafka's own `SensitiveRootPaths` (ZkData.scala). */
 export const ZNODES = {
@@ -16,7 +17,12 @@ export const ZNODES = {
   reassignment: { path: 'admin/reassign_partitions', risk: 'harmful' },
   topicConfig: { path: 'config/topics/:topic', risk: 'harmful' },
   user: { path: 'config/users/:user/**', risk: 'harmful', secret: '/**/config/users/*' },
-  brokerConfig: { path: 'config/brokers/:id', risk: 'harmful', secret: '/**/config/brokers/*' },
+  brokerConfig: {
+    path: 'config/brokers/:id',
+    risk: 'harmful',
+    secret: '/**/config/brokers/*',
+    redact: onlyMinInSync,
+  },
   token: { path: 'delegation_token/tokens/*', risk: 'harmful', secret: '/**/delegation_token/tokens/*' },
   acls: { path: 'kafka-acl/**', risk: 'harmful' },
   prefixedAcls: { path: 'kafka-acl-extended/**', risk: 'harmful' },

@@ -27,16 +27,6 @@ export const en = {
   unread: (label: string, why: string) => `${label}: ${why}`,
   coverage: (isPartial: boolean) =>
     `Reads znodes that have changed. Without the tap, an ACL change on a single znode may go unnoticed for days.${isPartial ? ' The tree is too large to search completely, so some applications may not be detected.' : ''}`,
-  unmaskedSecrets: {
-    title: 'Application secrets are masked',
-    found: (names: readonly string[]): FindingText => ({
-      text: `Anyone who can view this ensemble can read the secrets of ${names.join(', ')}`,
-      evidence: 'These applications may store keys and passwords in znodes, and maskSecrets is not set.',
-      source: 'vivarium.yaml',
-      consequence: 'A viewer could use these secrets to impersonate the application or its users.',
-      fix: 'Add this line to the ensemble in vivarium.yaml. Viewing these values and copying or moving a subtree will then require the reveal permission.',
-    }),
-  },
   heldLock: {
     title: 'Locks are released',
     found: (v: { path: string; name: string; waiting: number }): FindingText => ({

@@ -3,7 +3,6 @@ import { heldLock } from './held-lock.ts';
 import { replicationQueue } from './replication-queue.ts';
 import { SHARED_RULES } from './shared-rules.ts';
 import { shrunkIsr } from './shrunk-isr.ts';
-import { unmaskedSecrets } from './unmasked-secrets.ts';
 
 /** Most urgent first. */
 export const APPLICATION_RULES = [
@@ -12,5 +11,4 @@ export const APPLICATION_RULES = [
   shrunkIsr,
   heldLock,
   growingQueue,
-  unmaskedSecrets,
 ] as const;

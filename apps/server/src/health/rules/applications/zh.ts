@@ -28,16 +28,6 @@ export const zh: typeof en = {
   unread: (label, why) => `${label}：${why}`,
   coverage: (isPartial) =>
     `只读取有变化的 znode。未启用 tap 时，单个 znode 的 ACL 变更可能数天后才会被发现。${isPartial ? '树太大，未能完整搜索，可能遗漏了应用。' : ''}`,
-  unmaskedSecrets: {
-    title: '应用的密钥已被隐藏',
-    found: (names) => ({
-      text: `能查看这个集群的人都能读到 ${names.join('、')} 的密钥`,
-      evidence: '这些应用可能把密钥和密码存放在 znode 中，而 maskSecrets 没有开启。',
-      source: 'vivarium.yaml',
-      consequence: '只有查看权限的人也可能用它们冒充应用或其用户。',
-      fix: '在 vivarium.yaml 中为该集群加上这一行。此后，查看这些值以及复制或移动子树都需要 reveal 权限。',
-    }),
-  },
   heldLock: {
     title: '锁正常释放',
     found: (v) => ({

@@ -4,9 +4,16 @@ import { join } from 'node:path';
 import { CloseStack } from '@vivarium/base';
 import { ZooKeeper } from '@vivarium/client';
 import type { DeclaredEnsemble } from '@vivarium/config';
-import type { ConnectionView, NoticeFacts } from '@vivarium/contract';
+import {
+  type BackupsView,
+  backupMoment,
+  type ConnectionView,
+  KEY_HEADER,
+  type NoticeFacts,
+} from '@vivarium/contract';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
 import { vi } from 'vitest';
+import { ApiTokens } from '../../../../src/auth/login/api-tokens.ts';
 import { cookieName } from '../../../../src/http/session/cookie.ts';
 import { DashboardServer } from '../../../../src/main/server.ts';
 import { declaredEnsemble } from '../../../../src/source/connection/connected-ensemble.ts';
@@ -16,45 +23,77 @@ import { Asker } from '../../../asker.ts';
 import { declared, line, signedIn, TestSettings } from '../team.ts';
 
 export const ROLES = ['viewer', 'editor', 'admin'] as const;
-export type Who = (typeof ROLES)[number];
+/** The operator may use backups, but not see masked values. */
+export type Who = (typeof ROLES)[number] | 'operator';
 export const PATIENTLY = { timeout: 120_000, interval: 50 };
 
 export interface MaskedTeam {
   /** A client of the ensemble that does not go through the dashboard. */
   readonly zk: ZooKeeper;
-  /** Folder of the ensemble's backups, which only the admin may use. */
+  readonly connect: string;
+  /** Folder of the ensemble's backups, which only the admin and the operator may use. */
   readonly backups: string;
   /** Opens a new session, which has its own rate limit. */
   as(who: Who): Asker;
+  /** Opens an admin's session as a browser does. */
+  page(): Asker;
+  /** Returns a client with an admin's API token. */
+  token(): Asker;
   /** Changes `mask` and other settings, as a reload of the file does. */
   mask(paths: readonly string[], more?: Partial<DeclaredEnsemble>): void;
   /** Returns the newest zxid, once the dashboard can show the tree at it. */
   now(): Promise<string>;
+  /** Makes a backup, and returns its moment. */
+  backUp(): Promise<string>;
   /** Restarts the ensemble's dashboard, after deleting these files from its folder. */
   restart(...files: string[]): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Starts a team's server that taps one ensemble. Nothing is masked yet, and `stored` is in its list of events. */
-export function startMaskedTeam(stored: NoticeFacts): Promise<MaskedTeam> {
+interface TeamOptions {
+  /** An ensemble to use without the tap, instead of an embedded one. */
+  readonly connect?: string;
+  /** The dashboard's digest credentials, as `user:password`. */
+  readonly login?: string;
+}
+
+async function startMembers(dataDir: string, stack: CloseStack): Promise<string> {
+  const members = await EmbeddedEnsemble.prepare({
+    dataDir,
+    size: { voters: 3, observers: 0 },
+    anyPorts: true,
+    logger: lineLogger(() => undefined),
+  });
+  await members.start();
+  stack.defer(() => members.stop());
+  return members.members.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(',');
+}
+
+async function backUp(admin: Asker): Promise<string> {
+  const backups = async () => (await admin.get('/api/backups')).json<BackupsView>().backups;
+  const before = new Set((await backups()).map(({ id }) => id));
+  await vi.waitUntil(async () => (await admin.post('/api/backups/start', {})).status === 200, PATIENTLY);
+  const made = async () => (await backups()).find(({ id }) => !before.has(id));
+  return backupMoment((await vi.waitUntil(made, PATIENTLY)).id);
+}
+
+/** Starts a team's server that taps one ensemble. It has no `mask` yet, and `stored` is in its list of events. */
+export function startMaskedTeam(stored: NoticeFacts, options: TeamOptions = {}): Promise<MaskedTeam> {
   return CloseStack.open(async (stack) => {
     const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-masks-'));
     stack.defer(() => rm(dataDir, { recursive: true, force: true, maxRetries: 5 }));
-    const members = await EmbeddedEnsemble.prepare({
-      dataDir: join(dataDir, 'members'),
-      size: { voters: 3, observers: 0 },
-      anyPorts: true,
-      logger: lineLogger(() => undefined),
-    });
-    await members.start();
-    stack.defer(() => members.stop());
-    const connect = members.members.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(',');
-    const ensemble = declared('pay', { connect });
+    const connect = options.connect ?? (await startMembers(join(dataDir, 'members'), stack));
+    const tap = options.connect === undefined;
+    const secret = { file: join(dataDir, 'login') };
+    await writeFile(secret.file, options.login ?? '');
+    const auth = options.login === undefined ? [] : [{ scheme: 'digest', secret } as const];
+    const ensemble = declared('pay', { connect, auth });
+    const token = await new ApiTokens(dataDir, Date.now).add('admin', 86_400_000);
     const team = new TestSettings(
       [ensemble],
-      ROLES.map((role) => ({
-        ...line(role, [`local:${role}`], ['*']),
-        ...(role === 'admin' && { hasBackups: true as const }),
+      [...ROLES, 'operator' as const].map((role) => ({
+        ...line(role, [`local:${role}`, `token:${role}`], ['*']),
+        ...((role === 'admin' || role === 'operator') && { hasBackups: true as const }),
       })),
     );
     const log = (text: string) => void process.stderr.write(`${text}\n`);
@@ -66,7 +105,7 @@ export function startMaskedTeam(stored: NoticeFacts): Promise<MaskedTeam> {
     const add = async (): Promise<void> => {
       const tapped = await declaredEnsemble({
         ...ensemble,
-        watch: { ...ensemble.watch, tap: true, adminPort: 0 },
+        watch: { ...ensemble.watch, tap, adminPort: 0 },
       });
       await server.add({
         dataDir,
@@ -87,11 +126,24 @@ export function startMaskedTeam(stored: NoticeFacts): Promise<MaskedTeam> {
     await zk.connect({ deadlineMs: PATIENTLY.timeout });
     const isTapped = async () =>
       (await as('viewer').get('/api/connections')).json<ConnectionView>().replica?.streaming;
-    await vi.waitUntil(isTapped, PATIENTLY);
+    const isConnected = async () => (await as('viewer').get('/api/tree/node?path=/')).status === 200;
+    await vi.waitUntil(tap ? isTapped : isConnected, PATIENTLY);
     return {
       zk,
+      connect,
       backups: join(state.dir, 'backups'),
       as,
+      page() {
+        const principal = signedIn('local:admin');
+        const { secret, key } = server.shared.secrets.open({
+          principal,
+          how: 'password',
+          visitor: 'browser',
+        });
+        const cookie = `${cookieName(server.port)}=${secret}`;
+        return Asker.of(base, { cookie, origin: base, [KEY_HEADER]: key ?? '' });
+      },
+      token: () => Asker.of(base, { authorization: `Bearer ${token}` }),
       mask: (mask, more) => team.change({ ensembles: [{ ...ensemble, mask: [...mask], ...more }] }),
       async now() {
         await zk.sync('/');
@@ -101,6 +153,7 @@ export function startMaskedTeam(stored: NoticeFacts): Promise<MaskedTeam> {
         await vi.waitUntil(isKept, PATIENTLY);
         return zxid;
       },
+      backUp: () => backUp(as('admin')),
       async restart(...files) {
         await server.remove('pay');
         for (const file of files) await rm(join(state.dir, file));

@@ -1,6 +1,8 @@
 // @module-tag ci
 import type {
   AuditPage,
+  Fault,
+  JobResult,
   JobView,
   NodeView,
   RestorePlan,
@@ -8,13 +10,14 @@ import type {
   UndoView,
   UploadResult,
 } from '@vivarium/contract';
-import { commonAncestor, isWithin, movedPath } from '@vivarium/jute';
+import { isWithin, movedPath } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Random } from '../../../../../../packages/engine/test/fuzz/random.ts';
 import { type Asker, countOf } from '../../../asker.ts';
 import { type MaskedTeam, startMaskedTeam } from './masked-team.ts';
 
 const guard = { reviewed: true };
+const confirmed = { ...guard, unmask: true };
 const SECRET = 'hunter-two';
 const ENDS = ['', '/a', '/a/x', '/a/y', '/b', '/b/x'];
 
@@ -51,7 +54,13 @@ async function audited(top: string): Promise<string[]> {
   return records.flatMap(({ path }) => (path !== null && isWithin(path, top) ? path : []));
 }
 
-it('warns of exactly the masked values that generated copies and moves make visible', async () => {
+/** Starts a job, and returns the error of the request or of the job; null if it succeeds. */
+async function faultOf(route: string, body: object, asker = admin): Promise<Fault | null> {
+  const sent = await asker.post(route, body);
+  return sent.status === 200 ? (await asker.until(sent.json<JobResult>().job.id)).fault : sent.json<Fault>();
+}
+
+it('refuses exactly those generated copies and moves that expose a value, and names a mask that suffices', async () => {
   const random = new Random(128);
   const outcomes = new Set<boolean>();
   for (let each = 0; each < 16; each += 1) {
@@ -69,16 +78,23 @@ it('warns of exactly the masked values that generated copies and moves make visi
     });
     const request = { kind: random.pick(['copy', 'move']), path, target };
     const scope = each % 4 === 3 ? { paths: [`${path}/a`] } : {};
+    const copies = secrets
+      .filter((node) => isWithin(node, scope.paths?.[0] ?? path))
+      .map((node) => movedPath(node, path, target));
+    const exposed = copies.filter((node) => !isWithin(node, masks[1] ?? '')).sort();
     // A script may start the job without a preview.
     const plan = each % 4 === 0 ? null : await admin.run('/api/bulk/copy-plan', { ...request, ...scope });
-    expect(await audited(top)).toEqual([]);
-    const job = await admin.run('/api/bulk/copy', { ...request, plan: plan?.id, guard });
-    expect([job.state, job.fault]).toEqual(['done', null]);
-    const visible = await visibleSecrets(secrets.map((node) => movedPath(node, path, target)));
-    expect(await warned(job), masks.join(' ')).toEqual(visible);
-    if (plan !== null) expect(countOf(plan, 'unmasked')).toBe(visible.length);
-    expect(await audited(top)).toEqual(visible.length === 0 ? [] : [commonAncestor(visible)]);
-    outcomes.add(visible.length > 0);
+    if (plan !== null) expect(await warned(plan), masks.join(' ')).toEqual(exposed);
+    const start = () => faultOf('/api/bulk/copy', { ...request, plan: plan?.id, guard: confirmed });
+    const fault = await start();
+    expect(fault?.code, masks.join(' ')).toBe(exposed.length === 0 ? undefined : 'MASK_NEEDED');
+    if (fault !== null) {
+      expect(await team.zk.exists(target)).toBeNull();
+      team.mask([...masks, ...(fault.about ?? '').split(', ')]);
+      expect(await start()).toBeNull();
+    }
+    expect([await visibleSecrets(copies), await audited(top)]).toEqual([[], []]);
+    outcomes.add(fault === null);
   }
   expect(outcomes.size).toBe(2);
 });
@@ -100,8 +116,8 @@ it('does not carry out a plan that lacks the warning because the mask is newer',
   const request = { kind: 'copy', path: '/late', target: '/late2' };
   const { id } = await admin.run('/api/bulk/copy-plan', request);
   team.mask(['/late']);
-  const job = await admin.run('/api/bulk/copy', { ...request, plan: id, guard });
-  expect([job.fault?.code, await team.zk.exists('/late2')]).toEqual(['SUBTREE_CHANGED', null]);
+  const fault = await faultOf('/api/bulk/copy', { ...request, plan: id, guard });
+  expect([fault?.code, await team.zk.exists('/late2')]).toEqual(['MASK_NEEDED', null]);
 });
 
 describe('a value that was moved under a mask', () => {
@@ -114,13 +130,21 @@ describe('a value that was moved under a mask', () => {
     return { at, id: move.id };
   }
 
-  it('is a warning in the restore of its old path', async () => {
+  it('is restored to its old path only with a confirmation', async () => {
     const { at } = await hide('/restored');
     const request = { path: '/restored', at, below: true };
     const counted = await admin.get(`/api/past/restore-plan?path=/restored&at=${at}&below=true`);
     expect(counted.json<RestorePlan>().unmasked).toBe(1);
     const plan = await admin.run('/api/past/restore-plan', request);
-    await admin.run('/api/past/restore', { ...request, plan: plan.id, digest: plan.digest, guard });
+    const restore = { ...request, digest: plan.digest, guard };
+    for (const body of [restore, { ...restore, plan: plan.id }])
+      expect(await faultOf('/api/past/restore', body)).toMatchObject({
+        code: 'UNMASKS',
+        about: '/restored/key',
+      });
+    const byEditor = await faultOf('/api/past/restore', { ...restore, guard: confirmed }, team.as('editor'));
+    expect([byEditor?.about, await team.zk.exists('/restored')]).toEqual(['reveal', null]);
+    await admin.run('/api/past/restore', { ...restore, plan: plan.id, guard: confirmed });
     for (const paths of [
       await warned(plan),
       await visibleSecrets(['/restored/key']),
@@ -129,10 +153,11 @@ describe('a value that was moved under a mask', () => {
       expect(paths).toEqual(['/restored/key']);
   });
 
-  it('is a warning in the undo of the move', async () => {
+  it('is moved back by an undo only with a confirmation', async () => {
     const { id } = await hide('/undone');
     expect((await admin.get(`/api/undo?id=${id}`)).json<UndoView>().unmasked).toBe(1);
-    const { job } = (await admin.post('/api/undo', { id, guard })).json<UndoResult>();
+    expect((await admin.post('/api/undo', { id, guard })).json()).toMatchObject({ code: 'UNMASKS' });
+    const { job } = (await admin.post('/api/undo', { id, guard: confirmed })).json<UndoResult>();
     const undo = await admin.until(job ?? '');
     for (const paths of [await warned(undo), await visibleSecrets(['/undone/key']), await audited('/undone')])
       expect(paths).toEqual(['/undone/key']);
@@ -155,7 +180,7 @@ describe('an import of masked values', () => {
     return (await admin.post('/api/transfer/choose-differences', choice)).json<UploadResult>().upload;
   }
 
-  it('warns if it applies a comparison, and an editor can neither read nor run its plan', async () => {
+  it('is refused if it applies a comparison, and an editor can neither read nor run its plan', async () => {
     const plan = await admin.run('/api/transfer/import-plan', { upload: await chosenUpload('/compared') });
     const paths = ['/compared/to/new', '/compared/to/old'];
     const editor = team.as('editor');
@@ -163,36 +188,38 @@ describe('an import of masked values', () => {
     expect([text.includes(SECRET), text.includes(btoa(SECRET))]).toEqual([false, false]);
     const request = { plan: plan.id, overwrite: true, guard };
     expect((await editor.post('/api/transfer/import', request)).status).toBe(403);
-    await admin.run('/api/transfer/import', request);
-    expect([await warned(plan), await visibleSecrets(paths)]).toEqual([paths, paths]);
-    expect(await audited('/compared')).toEqual(['/compared/to']);
+    const fault = await faultOf('/api/transfer/import', { ...request, guard: confirmed });
+    expect(fault).toMatchObject({ code: 'MASK_NEEDED', about: paths.join(', ') });
+    expect([await warned(plan), await visibleSecrets(paths)]).toEqual([paths, []]);
   });
 
-  it('shows its approver the warning, and an editor cannot resume it once it is declined', async () => {
-    const plan = await admin.run('/api/transfer/import-plan', { upload: await chosenUpload('/declined') });
-    team.mask(['/declined/from'], {
+  it('is refused before anybody is asked to approve it', async () => {
+    await plant({ '/asked': SECRET });
+    team.mask(['/asked'], {
       writes: { mode: null, protect: [], isReasonRequired: false, approval: 'subtree' },
     });
-    const { id } = await admin.start('/api/transfer/import', { plan: plan.id, overwrite: true, guard });
-    const editor = team.as('editor');
-    const waiting = await editor.until(id, (job) => job.plan !== undefined);
-    expect(waiting.plan?.counts).toContainEqual(['unmasked', 2]);
-    await editor.post('/api/jobs/cancel', { id });
-    await admin.until(id);
-    expect((await editor.post('/api/jobs/resume', { id, guard })).json()).toMatchObject({ about: 'reveal' });
-    expect(await audited('/declined')).toEqual([]);
+    const fault = await faultOf('/api/bulk/copy', { kind: 'copy', path: '/asked', target: '/asked2', guard });
+    expect(fault?.code).toBe('MASK_NEEDED');
   });
 
-  it('warns if it puts an export at another path', async () => {
-    team.mask(['/exported/key']);
-    await plant({ '/exported': 'plain', '/exported/key': SECRET });
-    const { id } = await admin.run('/api/transfer/export', { path: '/exported' });
-    const { upload } = (
-      await admin.upload((await admin.get(`/api/jobs/file?id=${id}`)).text)
-    ).json<UploadResult>();
-    const plan = await admin.run('/api/transfer/import-plan', { upload, target: '/imported' });
-    expect(await warned(plan)).toEqual(['/imported/key']);
-  });
+  it.each(['jsonl', 'zip'])(
+    'is refused if it puts an export in the format %s at another path',
+    async (format) => {
+      const path = `/${format}/导出`;
+      team.mask([`${path}/key`]);
+      await plant({ [`/${format}`]: '', [path]: 'plain', [`${path}/key`]: SECRET });
+      const { id } = await admin.run('/api/transfer/export', { path, format });
+      const file = await fetch(`${admin.base}/api/jobs/file?id=${id}`, { headers: admin.headers });
+      const editor = team.as('editor');
+      const { upload } = (await editor.upload(Buffer.from(await file.arrayBuffer()))).json<UploadResult>();
+      const faultAt = async (target: string) => {
+        const plan = await editor.run('/api/transfer/import-plan', { upload, target });
+        return faultOf('/api/transfer/import', { plan: plan.id, overwrite: true, guard }, editor);
+      };
+      expect(await faultAt('/imported')).toMatchObject({ code: 'MASK_NEEDED', about: '/imported/key' });
+      expect([await faultAt(path), await team.zk.exists('/imported')]).toEqual([null, null]);
+    },
+  );
 
   it('cannot be planned after a restart, which forgets what was masked in a comparison', async () => {
     const upload = await chosenUpload('/restarted');

@@ -44,7 +44,7 @@ export const en = {
   'apply.note': ({ from, to }) =>
     `The selected znodes will be copied from ${from} to ${to}, overwriting any that differ. Nothing will be deleted.`,
   'apply.acls':
-    'Also copy ACLs. Otherwise, existing znodes keep their ACL and new znodes get their parent’s ACL.',
+    'Also copy ACLs. Otherwise, existing znodes keep their ACL, and new ones get their parent’s unless that would make them public.',
   'apply.again': 'Compare again',
   'apply.write': 'Apply',
   'apply.nothing': 'This selection would not change anything.',

@@ -42,7 +42,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'apply.title': ({ path }) => `将差异应用到 ${path}`,
   'apply.note': ({ from, to }) =>
     `把选中的 znode 从 ${from} 复制到 ${to}，并覆盖不同的节点。不会删除任何节点。`,
-  'apply.acls': '同时复制 ACL。否则已有节点保留原 ACL，新节点使用父节点的 ACL。',
+  'apply.acls': '同时复制 ACL。否则已有节点保留原 ACL，新节点沿用父节点的 ACL（会因此变为公开的节点除外）。',
   'apply.again': '重新对比',
   'apply.write': '应用',
   'apply.nothing': '所选内容不会带来任何更改。',

@@ -4,7 +4,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { planTreeAcl, setTreeAclMutation } from '../../../shared/api/jobs.ts';
 import { invalidateNode } from '../../../shared/api/tree.ts';
 import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
-import { useImpactGuard } from '../../../shared/impact/use-impact.ts';
+import { harmGuardOf, useImpactGuard } from '../../../shared/impact/use-impact.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
@@ -55,7 +55,9 @@ export function AclPlan({ path, acl, onClose, onDone }: AclPlanProps) {
       form={<ImpactNote check={impact} />}
       action={t('editor.send')}
       isConfirmed={impact.isReady && (lockOut || !isLockOut(setting.fault))}
-      onStart={() => setting.start({ ...request, ...(lockOut && { guard: { lockOut } }) })}
+      onStart={() =>
+        setting.start({ ...request, guard: { ...harmGuardOf(impact), ...(lockOut && { lockOut }) } })
+      }
       onClose={onClose}
     >
       <ImpactField guard={impact} />

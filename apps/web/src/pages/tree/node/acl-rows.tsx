@@ -21,6 +21,9 @@ const HINTS: Readonly<Record<string, string>> = {
   x509: 'CN=client',
 };
 
+/** Adding an entry must not open a restricted znode by default. */
+const NEW_ENTRY: AclView = { scheme: 'digest', id: '', perms: ALL_PERMS };
+
 export interface AclRowsProps {
   readonly acl: readonly AclView[];
   readonly onChange: (acl: AclView[]) => void;
@@ -31,8 +34,6 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
   const t = useNodeTexts();
   const { dropped } = storedAcl(acl, useKeeperRelease());
   const unsupported = dropped.filter((entry) => !isOpenEntry(entry));
-  // Only the first entry is for anyone, because adding one must not open a restricted znode by default.
-  const added = acl.length === 0 ? { scheme: 'world', id: 'anyone' } : { scheme: 'digest', id: '' };
   const change = (at: number, next: Partial<AclView>) =>
     onChange(acl.map((entry, index) => (index === at ? { ...entry, ...next } : entry)));
   const rows = useRef<HTMLDivElement>(null);
@@ -93,9 +94,7 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
         </div>
       ))}
       <div>
-        <Button
-          onClick={() => resize([...acl, { ...added, perms: ALL_PERMS }], 'select, input.mono:enabled')}
-        >
+        <Button onClick={() => resize([...acl, NEW_ENTRY], 'select, input.mono:enabled')}>
           <Plus size={14} />
           {t('acl.add')}
         </Button>

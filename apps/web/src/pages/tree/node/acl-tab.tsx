@@ -8,7 +8,7 @@ import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.t
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
-import { useImpactGuard } from '../../../shared/impact/use-impact.ts';
+import { harmGuardOf, useImpactGuard } from '../../../shared/impact/use-impact.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { aclText, PERMS } from '../../../shared/perms.ts';
 import { useStore } from '../../../shared/store.ts';
@@ -112,7 +112,7 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
     const body = {
       path: node.path,
       acl: [...acl],
-      guard: isSure ? { ...guard.guard, lockOut: true } : guard.guard,
+      guard: { ...guard.guard, ...harmGuardOf(impact), ...(isSure && { lockOut: true }) },
     };
     return submit(
       { ...body, aversion: seen.aversion, czxid: seen.czxid },

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { copyTreeMutation, planCopy } from '../../../shared/api/jobs.ts';
 import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
-import { useNameGuard } from '../../../shared/impact/use-impact.ts';
+import { harmGuardOf, useNameGuard } from '../../../shared/impact/use-impact.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { LossConsent } from '../../../shared/jobs/move-losses.tsx';
@@ -78,7 +78,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   const send = (): void => {
     if (isElsewhere && isValid) open();
     else if (isConfirmed && hasWrites(plan))
-      copying.start(acceptLoss ? { ...request, guard: { acceptLoss } } : request);
+      copying.start({ ...request, guard: { ...harmGuardOf(impact), ...(acceptLoss && { acceptLoss }) } });
   };
   const early = useEarlyEnter(preview, send);
   const type = (text: string): void => {

@@ -1,6 +1,7 @@
-import { type AclView, CREATE_KINDS, type CreateKind } from '@vivarium/contract';
+import { useQuery } from '@tanstack/react-query';
+import { CREATE_KINDS, type CreateKind } from '@vivarium/contract';
 import { useId, useRef, useState } from 'react';
-import { createNodeMutation } from '../../../shared/api/tree.ts';
+import { createNodeMutation, inheritedAclQuery } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
@@ -8,8 +9,7 @@ import { useDiscardQuestion } from '../../../shared/guard/use-discard-question.t
 import { base64OfBytes, bytesOfText } from '../../../shared/http/bytes.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { SizeWarnings } from '../../../shared/large-write/size-warnings.tsx';
-import { escapeInvisible, joinPath } from '../../../shared/path.ts';
-import { ALL_PERMS } from '../../../shared/perms.ts';
+import { escapeInvisible, joinPath, parentOf } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -17,7 +17,7 @@ import { Field, Select } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
 import { StatusIcon } from '../../../shared/ui/status.tsx';
 import { useNodeTexts } from '../en.ts';
-import { AclRows } from './acl-rows.tsx';
+import { CreateAcl } from './create-acl.tsx';
 import { DataField, DataFile } from './create-data.tsx';
 import nodeCss from './node.module.css';
 import type { Template } from './template.ts';
@@ -40,7 +40,6 @@ export interface CreateDialogProps {
 const isTtl = (kind: CreateKind): boolean => kind === 'ttl' || kind === 'ttl-sequential';
 const isSequential = (kind: CreateKind): boolean => kind.endsWith('sequential');
 const TTL_MS_MAX = 1_099_511_627_775;
-const ANYONE: readonly AclView[] = [{ scheme: 'world', id: 'anyone', perms: ALL_PERMS }];
 
 /** Creates a node of any of the seven kinds. */
 export function CreateDialog({
@@ -73,10 +72,12 @@ export function CreateDialog({
     isSequential(kind) && below !== '' && typed.endsWith('/') && !hasUrlName(typed) ? `${below}/` : below;
   const path = joinPath(parent, name);
   const guard = useGuardDraft(path);
+  const inherited = useQuery(inheritedAclQuery(parentOf(joinPath(parent, `${name}0`)))).data;
   const isTtlWrong = isTtl(kind) && !(Number.isInteger(ttlMs) && ttlMs >= 1 && ttlMs <= TTL_MS_MAX);
   const complaint = name === '' && !isSequential(kind) ? tNode('create.needsName') : null;
   const isRepeat = isSequential(kind) && typed === usedName && data === '';
-  const isComplete = complaint === null && !isTtlWrong && guard.isReady && acl?.length !== 0;
+  const isComplete =
+    complaint === null && !isTtlWrong && guard.isReady && (acl ?? inherited?.acl)?.length !== 0;
   const isReady = isComplete && !isPending;
   const hasInput =
     (typed !== '' && typed !== proposed && typed !== usedName) ||
@@ -156,15 +157,7 @@ export function CreateDialog({
             onText={(text) => setTtlMs(Number.parseFloat(text))}
           />
         ) : null}
-        {acl === null ? (
-          <div>
-            <Button variant="quiet" title={tNode('create.aclHint')} onClick={() => setAcl(ANYONE)}>
-              {tNode('create.acl')}
-            </Button>
-          </div>
-        ) : (
-          <AclRows acl={acl} onChange={setAcl} />
-        )}
+        <CreateAcl acl={acl} inherited={inherited} onChange={setAcl} />
         {kind.startsWith('ephemeral') ? <p className={css.note}>{tNode('create.ownEphemeral')}</p> : null}
         {name.includes('/') && complaint === null ? (
           <p className={css.note}>{tNode('create.parents')}</p>

@@ -5,7 +5,7 @@ import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
-import { useImpactGuard } from '../../../shared/impact/use-impact.ts';
+import { harmGuardOf, useImpactGuard } from '../../../shared/impact/use-impact.ts';
 import { DeleteSummary } from '../../../shared/jobs/delete-review.tsx';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { PlanFrame } from '../../../shared/jobs/plan-dialog.tsx';
@@ -65,7 +65,12 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
   const { submit: remove, isPending, fault } = useSubmit(deleteNodeMutation);
   const submit = () =>
     remove(
-      { path: node.path, version: seen.version, czxid: seen.czxid, guard: guard.guard },
+      {
+        path: node.path,
+        version: seen.version,
+        czxid: seen.czxid,
+        guard: { ...guard.guard, ...harmGuardOf(impact) },
+      },
       {
         onSuccess: ({ undo }) => {
           offerUndo(t('delete.done', { path: escapeInvisible(node.path) }), undo, guard.guard);

@@ -4,6 +4,7 @@ import { planCleanup } from '../../../shared/api/children.ts';
 import { deleteTreeMutation, planDelete } from '../../../shared/api/jobs.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
 import { ImpactNote } from '../../../shared/impact/impact.tsx';
+import { harmGuardOf } from '../../../shared/impact/use-impact.ts';
 import { DeleteSummary, deleteLabel, useDeleteConsent } from '../../../shared/jobs/delete-review.tsx';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
@@ -114,6 +115,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
         deleting.start({
           digest: plan?.digest ?? null,
           ...consent.answers,
+          guard: harmGuardOf(impact),
           ...(hasRate && { perSecond: Number(rate) }),
         })
       }

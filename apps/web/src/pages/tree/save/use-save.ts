@@ -2,7 +2,12 @@ import { JAVA_VALUE_BYTES_MAX, type JobView } from '@vivarium/contract';
 import { commonAncestor } from '@vivarium/jute';
 import { useEffect, useRef, useState } from 'react';
 import { type GuardDraft, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
-import { type ImpactGuard, useImpactCheck, useNameGuard } from '../../../shared/impact/use-impact.ts';
+import {
+  harmGuardOf,
+  type ImpactGuard,
+  useImpactCheck,
+  useNameGuard,
+} from '../../../shared/impact/use-impact.ts';
 import { isHeld } from '../../../shared/jobs/job-labels.ts';
 import { useStore } from '../../../shared/store.ts';
 import { type DraftMap, useDrafts } from '../../../shared/stores/drafts.ts';
@@ -69,7 +74,11 @@ export function useSave(): SaveFlow {
     if (!canSave || paths.some((path) => savingDrafts.get().has(path))) return;
     setSending(true);
     setFailure(null);
-    const result = await send(included, check.plan, { ...guard.guard, reviewed: showsReview });
+    const result = await send(included, check.plan, {
+      ...guard.guard,
+      ...harmGuardOf(impact),
+      reviewed: showsReview,
+    });
     if (isOpen.current) saveRequest.set(result === null ? null : 'review');
     else if (result !== null) showToast(t(result.outcome));
     if (result === null) return;

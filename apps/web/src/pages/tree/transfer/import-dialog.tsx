@@ -1,4 +1,10 @@
-import { IMPORT_NOTES, type ImportFormat, isFolderFormat, type UploadResult } from '@vivarium/contract';
+import {
+  type AclView,
+  IMPORT_NOTES,
+  type ImportFormat,
+  isFolderFormat,
+  type UploadResult,
+} from '@vivarium/contract';
 import { useRef, useState } from 'react';
 import { importMutation, planImport, type UploadFormat } from '../../../shared/api/transfer.ts';
 import { useDiscardQuestion } from '../../../shared/guard/use-discard-question.tsx';
@@ -15,6 +21,7 @@ import { fileFaultText, findingText, formatName } from '../../../shared/transfer
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Checkbox, Field } from '../../../shared/ui/field.tsx';
+import { AclRows } from '../node/acl-rows.tsx';
 import { resolvedPath, withSlash } from '../node/typed-paths.ts';
 import { fileOfText, PasteField } from './paste-field.tsx';
 import type { PickedSource } from './picked-folder.ts';
@@ -65,10 +72,11 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const target = typed === null ? obvious : resolvedPath(path, typed.trim());
   // Files are uploaded in order to update their znodes, as with Solr's `zk upconfig`.
   const [overwrite = isFiles, setOverwrite] = useState<boolean>();
-  const [replacesAcls, setReplacesAcls] = useState(false);
-  const hasAcls = ACL_FORMATS.includes(sent?.format ?? 'vivarium');
-  const keepAcls = !hasAcls || !overwrite || !replacesAcls;
-  const request = sent === undefined || target === null ? null : { upload: sent.upload, target, keepAcls };
+  const [usesFileAcls, setUsesFileAcls] = useState(false);
+  const [acl, setAcl] = useState<AclView[]>([]);
+  const hasAcls = ACL_FORMATS.some((format) => format === sent?.format);
+  const acls = { keepAcls: !hasAcls || !usesFileAcls, ...(acl.length > 0 && { acl }) };
+  const request = sent === undefined || target === null ? null : { upload: sent.upload, target, ...acls };
   const preview = usePreview(planImport, request, TYPING_MS);
   const importing = usePlanJob(preview, importMutation, {
     paths: [target ?? path],
@@ -84,7 +92,8 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const changes = overwrite ? countOf(plan, 'change') : 0;
   const [writes, counters] = [countOf(plan, 'create') + changes, countOf(plan, 'countersDue')];
   // A znode that counts as the same may still have another ACL in the file.
-  const hasOptions = !keepAcls || countOf(preview.plan, 'change') + countOf(plan, 'same') > 0;
+  const hasExisting = countOf(preview.plan, 'change') + countOf(plan, 'same') > 0;
+  const needsAcl = acl.length > 0 || countOf(preview.plan, 'aclNeeded') > 0;
   const start = (): void => importing.start({ overwrite });
   // The plan may appear just before Enter is pressed, so Enter never overwrites.
   const enter = (): void => {
@@ -124,23 +133,26 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       {refusal === null ? null : <FaultNote fault={refusal} cause={fileFaultText(refusal, t)} />}
       {sent && <UploadNotes upload={sent} target={target ?? path} isText={isText} />}
       {sent && target === null ? <TargetChoice upload={sent} clicked={path} onChoose={setTyped} /> : null}
-      {hasOptions ? (
+      {hasExisting || hasAcls ? (
         <div className={`row ${css.options}`}>
-          <Checkbox className="check" checked={overwrite} onCheck={setOverwrite}>
-            {t(isText ? 'import.overwriteText' : 'import.overwrite')}
-          </Checkbox>
+          {hasExisting && (
+            <Checkbox className="check" checked={overwrite} onCheck={setOverwrite}>
+              {t(isText ? 'import.overwriteText' : 'import.overwrite')}
+            </Checkbox>
+          )}
           {isFiles && <span className="soft">{t('import.stay')}</span>}
           {hasAcls && (
-            <Checkbox
-              className={`check ${css.check}`}
-              checked={!keepAcls}
-              disabled={!overwrite}
-              onCheck={setReplacesAcls}
-            >
+            <Checkbox className={`check ${css.check}`} checked={usesFileAcls} onCheck={setUsesFileAcls}>
               {t('import.acls')}
             </Checkbox>
           )}
         </div>
+      ) : null}
+      {needsAcl ? (
+        <>
+          <p>{t('import.aclNeeded')}</p>
+          <AclRows acl={acl} onChange={setAcl} />
+        </>
       ) : null}
     </>
   );

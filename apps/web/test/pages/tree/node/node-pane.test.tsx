@@ -590,7 +590,7 @@ describe('the dialog that creates a znode', () => {
       expect(button('Create').disabled).toBe(true);
     }
     fill('Name', 'b/c/');
-    fireEvent.click(screen.getByText(/^Restrict access/));
+    fireEvent.click(screen.getByText(/^Change ACL/));
     fill('Scheme', 'digest');
     fill('ID', 'ann:secret');
     await press('Create');
