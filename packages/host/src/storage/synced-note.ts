@@ -12,7 +12,7 @@ import { open, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { SyncedPart } from '@vivarium/engine';
 import { FILE_HEADER_BYTES, type Zxid } from '@vivarium/jute';
-import { MISSING, nullIf, nullIfSystemError } from '@vivarium/platform';
+import { MISSING, nullIf } from '@vivarium/platform';
 
 export const SYNCED_NOTE_NAME = 'vivarium-synced';
 /** Earlier releases left only a zxid, under this name, when they stopped in order. */
@@ -109,7 +109,8 @@ export class SyncedNoteWriter {
   async #write(isSynced: boolean): Promise<void> {
     const position = this.#position;
     this.#noted = position;
-    if (position !== null) await this.#store(position, isSynced).catch(nullIfSystemError);
+    // Nothing may stop the server from here. `LogStore` and `SnapshotStore` report a failing disk.
+    if (position !== null) await this.#store(position, isSynced).catch(() => undefined);
   }
 
   async #store({ zxid, file, bytes }: SyncedPosition, isSynced: boolean): Promise<void> {
