@@ -62,7 +62,10 @@ test('the form refuses a password without a user @ci', async ({ page, vivarium }
   await page.getByRole('button', { name: 'Test and add' }).click();
   const user = page.getByLabel('User (optional)');
   await expect(user).toBeFocused();
-  await expect(user).toHaveJSProperty('validationMessage', 'Enter the user for this password, or clear the password.');
+  await expect(user).toHaveJSProperty(
+    'validationMessage',
+    'Enter the user for this password, or clear the password.',
+  );
   await user.fill('app');
   await page.getByRole('button', { name: 'Test and add' }).click();
   await expect(page).toHaveURL(/\/c\//);

@@ -36,7 +36,7 @@ ensembles:
   - { name: pay, ${common}, writes: { approval: subtree } }
   - { name: shop, ${common} }
 access:
-  - { role: admin, to: local:ada, on: '*' }
+  - { role: admin, to: local:ada, on: '*', backups: true }
 ${more}`,
   );
 }
@@ -80,7 +80,6 @@ alerts:
   await expect(page.getByRole('main')).toContainText('if no backup is verified for 13 h');
   await page.goto(`${origin}/c/pay/backups`);
   await expect(page.getByRole('main')).toContainText('none, because alerts.rules does not enable');
-  await page.setViewportSize({ width: 1366, height: 650 }); await page.screenshot({ path: '/tmp/sg_b.png' }); // SHOT
 
   const ci = Asker.of(origin, { authorization: `Bearer ${token}` });
   const copy = { kind: 'copy', path: '/orders', target: '/copy', guard: { reviewed: true } };
@@ -88,18 +87,26 @@ alerts:
   await page.goto(`${origin}/c/pay/jobs/${id}`);
   await press(page, 'Reject');
   await expect(page.getByTestId('job')).toContainText('ada rejected this request.');
-  await page.screenshot({ path: '/tmp/sg_j.png' }); // SHOT
 
   await page.goto(`${origin}/c/pay/audit?kind=guard`);
   const grant = '{ role: editor, to: token:ci, on: pay, below: [/copy, /orders] }';
   const sentences = {
-    'English, dark': ['Account local:ada created', 'Password set', 'API token token:ci created', `Role granted: ${grant}`, 'Job on /orders rejected'],
-    'Chinese, light': ['创建了账号 local:ada', '创建了 API 令牌 token:ci', `授予了角色：${grant}`, '驳回了针对 /orders 的任务'],
+    'English, dark': [
+      'Account local:ada created',
+      'Password set',
+      'API token token:ci created',
+      `Role granted: ${grant}`,
+      'Job on /orders rejected',
+    ],
+    'Chinese, light': [
+      '创建了账号 local:ada',
+      '创建了 API 令牌 token:ci',
+      `授予了角色：${grant}`,
+      '驳回了针对 /orders 的任务',
+    ],
   };
   await inBothStyles(page, async (style) => {
     for (const sentence of sentences[style]) await expect(page.getByRole('main')).toContainText(sentence);
-    await page.screenshot({ path: `/tmp/sg_a${style[0]}.png` }); // SHOT
     await expectClean(page);
   });
-  await page.setViewportSize({ width: 390, height: 844 }); await page.screenshot({ path: '/tmp/sg_p.png' }); // SHOT
 });

@@ -128,7 +128,9 @@ export class YamlValue {
     const pair = this.pairs()[this.keys().indexOf(name)];
     // The parser gives a key without a colon, as in `{ mask }`, no value at all.
     const found =
-      pair === undefined ? null : (pair.value ?? Object.assign(new Scalar(null), { range: pair.key.range ?? null }));
+      pair === undefined
+        ? null
+        : (pair.value ?? Object.assign(new Scalar(null), { range: pair.key.range ?? null }));
     const isMissing = found === null || (isScalar(found) && found.value === null);
     const path = this.path === '' ? name : `${this.path}.${name}`;
     return new YamlValue(this.file, found ?? this.node, path, isMissing);

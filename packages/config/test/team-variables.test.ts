@@ -128,7 +128,9 @@ it('starts with all optional variables empty, and names each', async () => {
     .flatMap((index) => variablesOf(TEAM_SCHEMA, [index]))
     .map((name) => name.replace('VIVARIUM_', ''));
   const empty = [
-    ...new Set(names.filter((each) => !(each in SMALLEST) && !/BELOW|_MASK(?!_SECRETS)|PROTECT|^VERSION/.test(each))),
+    ...new Set(
+      names.filter((each) => !(each in SMALLEST) && !/BELOW|_MASK(?!_SECRETS)|PROTECT|^VERSION/.test(each)),
+    ),
   ];
   const warnings = await warningsOf(Object.fromEntries(empty.map((name) => [name, ''])));
   expect(warnings.map((warning) => /^VIVARIUM_(\w+): has no value/.exec(warning)?.[1]).sort()).toEqual(

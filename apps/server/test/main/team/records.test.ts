@@ -57,7 +57,8 @@ async function activityIn(ensemble: string): Promise<string[]> {
   return [...new Set(JSON.stringify(entries).match(/\/(?:kept-in-|old\/)\w+/g))].sort();
 }
 
-const PROD = ['/old/shared', '/old/own', '/old/untitled', '/in-prod', '/kept-in-prod'];
+const TOKENS = ['token:root', 'token:stage', 'token:half'];
+const PROD = ['/old/shared', '/old/own', '/old/untitled', ...TOKENS, '/in-prod', '/kept-in-prod'];
 
 it('keeps the audit records of two ensembles with one title apart', async () => {
   expect(await pathsIn('prod', 'root')).toEqual(PROD);
@@ -80,7 +81,7 @@ it('keeps records, old ones too, after a change of the title and a restart', asy
   await served.reload(declared('Payments', 'Shop', 'Store'));
   await served.restart();
   expect(await pathsIn('prod', 'root')).toEqual(PROD);
-  expect(await pathsIn('shop', 'root')).toEqual(['/old/shop']);
+  expect(await pathsIn('shop', 'root')).toEqual(['/old/shop', ...TOKENS]);
   expect(await activityIn('shop')).toEqual(['/old/shop']);
   expect(await pathsIn('staging', 'stage')).toEqual(['/in-staging', '/kept-in-staging']);
   const check = (await served.as('root').get('/api/c/prod/audit/check')).json<AuditCheck>();

@@ -1,6 +1,6 @@
 // @module-tag ci
 import { ZooKeeper } from '@vivarium/client';
-import type { AuditPage, JobResult, SetResult } from '@vivarium/contract';
+import type { AuditPage, JobResult, NodeView, SetResult } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { until } from '../../../../../../e2e/harness/until.ts';
 import type { Asker } from '../../../asker.ts';
@@ -25,8 +25,14 @@ beforeAll(async () => {
   for (const [path, value] of Object.entries(VALUES)) await zk.create(path, value);
   await zk.setData('/app/keys/a', 'old');
   await zk.close();
-  const write = { path: '/app/keys/a', data: btoa(VALUES['/app/keys/a']), version: 1, guard };
-  undoId = String((await ada.post(`${API}/tree/set`, write)).json<SetResult>().undo?.id);
+  const { czxid, version } = await until('the dashboard is connected', async () => {
+    const read = await ada.get(`${API}/tree/node?path=/app/keys/a`);
+    return read.status === 200 && read.json<NodeView>().stat;
+  });
+  const write = { path: '/app/keys/a', data: btoa(VALUES['/app/keys/a']), czxid, version, guard };
+  const saved = await ada.post(`${API}/tree/set`, write);
+  expect(saved.status, saved.text).toBe(200);
+  undoId = String(saved.json<SetResult>().undo?.id);
 });
 afterAll(() => page.close());
 
@@ -82,7 +88,11 @@ it.each<[string, () => Promise<Sent>, string[]]>([
     () => job('bulk/copy', { kind: 'copy', path: '/app/keys', target: '/copies/keys', guard }, 'items'),
     [],
   ],
-  ['a comparison', () => job('transfer/compare', { path: '/app/keys/a', otherPath: '/app/keys/b' }, 'items'), []],
+  [
+    'a comparison',
+    () => job('transfer/compare', { path: '/app/keys/a', otherPath: '/app/keys/b' }, 'items'),
+    [],
+  ],
 ])('records a reveal for %s only if the response has the value', async (_, request, paths) => {
   const before = await reveals();
   const { text } = await request();

@@ -23,13 +23,13 @@ export function Sentence({ record }: { readonly record: AuditRecord }) {
       : isReadOnlyJob(op)
         ? `${op} \0`
         : actionSentence({ what: 'controlled', ...action }, actionTexts, kind === 'job');
-  const isFinding = op === 'mute' || op === 'unmute';
+  const isText = op === 'mute' || op === 'unmute' || op.startsWith('role ');
   const [before, after] = text.split('\0');
   return (
     <>
       {before}
       {after === undefined ? null : (
-        <span className="mono">{isFinding ? escapeInvisible(about) : <ZnodeName of={about} />}</span>
+        <span className="mono">{isText ? escapeInvisible(about) : <ZnodeName of={about} />}</span>
       )}
       {after}
     </>
