@@ -50,7 +50,11 @@ export async function runEveryJob(admin: Asker, secret: string, now: () => Promi
   const search = { under: '/', in: ['data'], as: 'text', matchCase: true };
   await admin.run('/api/bulk/search', { ...search, query: secret });
   const found = await admin.run('/api/bulk/search', { ...search, query: secret.slice(0, 3) });
-  await previewAndRun('bulk/replace', { search: found.id, replacement: 'new' }, () => ({}));
+  await previewAndRun(
+    'bulk/replace',
+    { search: found.id, replacement: 'new', wholeWords: false },
+    () => ({}),
+  );
   const { czxid, version } = (await admin.get('/api/tree/node?path=/open')).json<NodeView>().stat;
   await previewAndRun(
     'bulk/edit',

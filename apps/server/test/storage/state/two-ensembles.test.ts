@@ -57,7 +57,7 @@ function importFile(root: string, nodes: number): string {
     const rest = { kind: 'persistent', ttlMs: null, ephemeralOwner: null, stat: { ...stat, numChildren: 0 } };
     lines.push({ path, data: 'AAAA', acl, ...rest });
   }
-  return lines.map((line) => JSON.stringify(line)).join('\n');
+  return [...lines, { end: true }].map((line) => JSON.stringify(line)).join('\n');
 }
 
 /** Stops the previous dashboard, and starts a new one that connects to `member` as an external server. */

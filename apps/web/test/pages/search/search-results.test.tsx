@@ -101,13 +101,20 @@ it('keeps the case of a link in the form, and does not warn of other cases befor
   await open('q=old&case="1"');
   expect(screen.getByLabelText<HTMLInputElement>('Match case').checked).toBe(true);
   await press('Replace…');
-  expect(document.body.textContent).not.toMatch(/regardless of case|Only the listed/);
+  expect(document.body.textContent).not.toMatch(/regardless of case/);
 });
 
-it('warns that a replacement ignores case, and leaves the results that are not listed', async () => {
+it('warns that a replacement ignores case', async () => {
+  await open('q=old');
+  await press('Replace…');
+  expect(document.body.textContent).toMatch(/regardless of case/);
+});
+
+it('offers no replacement if some results are not listed, and says what to do', async () => {
   await open('q=old', { job: { itemsFound: 9 } });
   await press('Replace…');
-  expect(document.body.textContent).toMatch(/regardless of case.*Only the listed/);
+  expect(screen.queryByLabelText('Replace with')).toBeNull();
+  expect(document.body.innerHTML).toContain('select results and replace them in batches');
 });
 
 it('lists each of the largest znodes under its own heading', async () => {
