@@ -1,4 +1,5 @@
 import { CALL_FAULT_TEXTS } from './call-fault-text.ts';
+import { GUARD_FAULT_TEXTS } from './guard-fault-text.ts';
 import { PLAN_FAULT_TEXTS } from './plan-fault-text.ts';
 
 /** An error in plain words: what it means, and what to do next. */
@@ -280,40 +281,7 @@ export const FAULT_TEXTS = {
     meaning: 'This is not the ensemble that Vivarium was connected to. Nothing was written.',
     next: 'Compare the two at the top of the page, then choose which ensemble this is.',
   },
-  LOCKS_EVERYBODY: {
-    meaning: 'This ACL grants the admin permission to no usable identity, so nobody could change it again.',
-    next: 'Add an entry with that permission, or confirm that the ACL is permanent. Digest IDs use the format user:hash.',
-  },
-  LOCKS_DASHBOARD: {
-    meaning: 'This ACL may lock Vivarium out, so that it cannot edit the ACL or undo this change.',
-    next: 'Add an entry for Vivarium, authenticate as a user in the ACL first, or confirm anyway. Scripts confirm with guard.lockOut.',
-  },
-  LIMIT_UNKNOWN: {
-    meaning:
-      'The write exceeds ZooKeeper’s default size limit, and Vivarium could not check jute.maxbuffer on {about}. A member with a lower limit may stop serving.',
-    next: 'Check that every member is running and in the connection string, or verify its jute.maxbuffer yourself. Scripts then list those members in guard.uncheckedMembers.',
-  },
-  ACL_NEEDED: {
-    meaning:
-      'The new znode cannot get its parent’s ACL, because Vivarium cannot read that ACL in full or would be locked out by it.',
-    next: 'Choose an ACL for it, or authenticate as an admin of the parent. For a copy or a move, first create the destination’s parent.',
-  },
-  MASK_NEEDED: {
-    meaning: 'Nothing was written because masked values would become visible to every viewer at {about}.',
-    next: 'Add {about} to “mask” for this ensemble in vivarium.yaml, and try again. To publish the values, remove their current mask instead.',
-  },
-  UNMASKS: {
-    meaning: 'This writes masked values back to {about}, which has no mask, so every viewer will see them.',
-    next: 'Add {about} to “mask” in vivarium.yaml first, or confirm anyway. Scripts confirm with guard.unmask.',
-  },
-  HARMS_APPLICATION: {
-    meaning: 'Nothing was written because this change may harm the application that owns {about}.',
-    next: 'Use the application’s own tools, or confirm anyway. Scripts confirm with guard.harmful.',
-  },
-  IRREVERSIBLE: {
-    meaning: 'The command was not run because its write to {about} could not be undone.',
-    next: 'To run it anyway, send guard.irreversible.',
-  },
+  ...GUARD_FAULT_TEXTS,
   JAVA_READ_LIMIT: {
     meaning: 'By default, Java clients such as zkCli cannot read values larger than 1,048,487 bytes.',
     next: 'Set jute.maxbuffer on those clients to at least the value’s size plus 88 bytes.',

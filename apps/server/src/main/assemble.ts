@@ -22,7 +22,6 @@ import { type EnsembleStorage, teamBrowserScope } from '../storage/state/ensembl
 import type { TreeObservation } from '../storage/state/tree-facts.ts';
 import { type PageState, StreamHub } from '../stream/hub.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
-import { harmCheck } from '../writes/guard/harm-check.ts';
 import type { JobRunner } from '../writes/jobs/job-runner.ts';
 import { MoveHistory } from '../writes/jobs/moves.ts';
 import { ShellSessions } from '../writes/shell/shell-sessions.ts';
@@ -82,9 +81,8 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
   const eventLog = stack.use(await EventLog.open(state.dir, wallMs));
   const notices = stack.use(new MemberNotices({ hub, viewModel }));
   const readers = openReaders(context);
-  const guard = await openGuard(writing, options, shared.locks);
+  const guard = await openGuard(writing, options, shared.locks, readers);
   const { writes, undo } = guard;
-  const permitHarm = harmCheck(writes, (path) => readers.applications.meanings(path));
   await moves.load({ audit, isUndone: (id) => undo.isUndone(id), wallMs }, shared.team !== null);
   const sessions = openSessions(context, writes, readers);
   const connectString = source.sandbox?.connectString ?? null;
@@ -107,7 +105,6 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
     ...guard,
     ...history,
     ...jobs,
-    permitHarm,
     name,
     browserScope: shared.team === null ? state.browserScope : teamBrowserScope(name, state.root),
     connection,
@@ -135,7 +132,6 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
       new ShellSessions({
         ...guard,
         jobs: jobs.jobs,
-        permitHarm,
         clients,
         may,
         rules,

@@ -14,6 +14,7 @@ import { JobChecks } from '../writes/approval/job-checks.ts';
 import { effectOf } from '../writes/approval/job-effect.ts';
 import { GuardedCanary } from '../writes/guard/guarded-canary.ts';
 import { GuardedWrites } from '../writes/guard/guarded-writes.ts';
+import { harmCheck } from '../writes/guard/harm-check.ts';
 import type { SafeModeGuard } from '../writes/guard/safe-mode.ts';
 import type { SharedLocks } from '../writes/guard/shared-locks.ts';
 import { declaredPaths, UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
@@ -63,7 +64,12 @@ export interface WriteServiceOptions {
 }
 
 /** Creates the write guard, and the services that make single writes through it. */
-export async function openGuard(context: EnsembleContext, options: WriteServiceOptions, locks: SharedLocks) {
+export async function openGuard(
+  context: EnsembleContext,
+  options: WriteServiceOptions,
+  locks: SharedLocks,
+  { applications }: Readers,
+) {
   const { stack, hub, source, dataDir, state, connection, audit, may, rules, wallMs } = context;
   const { status, writer, znodes: reader } = source;
   const { client, clients } = writer;
@@ -117,6 +123,7 @@ export async function openGuard(context: EnsembleContext, options: WriteServiceO
   );
   return {
     writes,
+    permitHarm: harmCheck(writes, applications),
     unmatched,
     configWarnings: [...new Set([...(flags.configWarnings ?? []), ...(options.configWarnings ?? [])])],
     undo,

@@ -25,7 +25,7 @@ type ApplicationLocation = Omit<ApplicationInstance, 'certainty'>;
 export async function meaningsOf(
   path: string,
   instances: readonly ApplicationInstance[],
-  owners: OwnerLookup,
+  owners: Pick<OwnerLookup, 'within'>,
 ): Promise<ZnodeMeanings> {
   const deepestFirst = instances.toSorted((a, b) => b.root.length - a.root.length);
   const candidates = deepestFirst.filter((each) => owns(each, path) || kindOf(each, path) !== null);
@@ -79,7 +79,7 @@ function meaningOf(place: ApplicationLocation, path: string): ZnodeMeaning {
 }
 
 /** Returns the meaning of a znode whose application the search has not found, because it is damaged or far down. */
-async function traced(path: string, owners: OwnerLookup): Promise<ZnodeMeaning | null> {
+async function traced(path: string, owners: Pick<OwnerLookup, 'within'>): Promise<ZnodeMeaning | null> {
   const owner = await owners.within(path);
   if (owner?.isKnown !== true || owner.name === null) return null;
   const { root } = owner;

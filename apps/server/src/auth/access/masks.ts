@@ -21,8 +21,19 @@ export interface HistoryMaskRules extends Pick<Masks, 'isMasked' | 'masksBelow'>
 
 type DeclaredMasks = Pick<DeclaredEnsemble, 'mask' | 'maskSecrets'>;
 
-const textOf = (declared?: DeclaredMasks): string =>
-  JSON.stringify([declared?.mask ?? [], declared?.maskSecrets !== false]);
+interface MaskState {
+  readonly paths: string;
+  readonly masksSecrets: boolean;
+  readonly rules: EnsembleRules;
+}
+
+function stateOf(declared: DeclaredMasks | undefined, rules: EnsembleRules): MaskState {
+  return {
+    paths: JSON.stringify(declared?.mask ?? []),
+    masksSecrets: declared?.maskSecrets !== false,
+    rules,
+  };
+}
 
 /**
  * The masks of one ensemble, as the configuration file sets them at each moment.
@@ -35,13 +46,13 @@ export class Masks {
   readonly #declared: () => DeclaredMasks | undefined;
   readonly #listeners: ((isAffected: MaskPredicate) => void)[] = [];
   readonly #pastListeners: (() => void)[] = [];
-  #cached: { readonly text: string; readonly rules: EnsembleRules };
+  #cached: MaskState;
 
   /** @param declared returns the ensemble's masks in the current file; undefined if the ensemble is not in it */
   constructor(rules: () => EnsembleRules, declared: () => DeclaredMasks | undefined) {
     this.#rules = rules;
     this.#declared = declared;
-    this.#cached = { text: textOf(declared()), rules: rules() };
+    this.#cached = stateOf(declared(), rules());
   }
 
   /** The masked paths as they are declared. */
@@ -80,7 +91,7 @@ export class Masks {
 
   /**
    * Calls `listener` after the masks have changed. Everything that keeps values that it has read must drop them then.
-   * `isAffected` is true for a subtree that can contain a masked value before or after the change.
+   * `isAffected` is true for a subtree that can contain a value whose mask has changed.
    */
   onChange(listener: (isAffected: MaskPredicate) => void): void {
     this.#listeners.push(listener);
@@ -92,10 +103,11 @@ export class Masks {
     // An ensemble that was removed from the file keeps its masks until it has stopped.
     if (declared === undefined) return;
     const before = this.#cached;
-    this.#cached = { text: textOf(declared), rules: this.#rules() };
-    if (this.#cached.text === before.text) return;
-    const isAffected: MaskPredicate = (path) =>
-      before.rules.masksBelow(path) || this.#rules().masksBelow(path);
+    this.#cached = stateOf(declared, this.#rules());
+    const keepsSecrets = this.#cached.masksSecrets === before.masksSecrets;
+    if (keepsSecrets && this.#cached.paths === before.paths) return;
+    const test = keepsSecrets ? 'masksNamesBelow' : 'masksBelow';
+    const isAffected: MaskPredicate = (path) => before.rules[test](path) || this.#rules()[test](path);
     for (const listener of this.#listeners) listener(isAffected);
   }
 }

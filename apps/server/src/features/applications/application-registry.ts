@@ -184,6 +184,15 @@ export class ApplicationRegistry {
     return result.value;
   }
 
+  /**
+   * Like `meanings`, but only for the applications that the last search has found. Each write asks, so it must not cost
+   * the ensemble a read. @throws errors of the first search
+   */
+  async knownMeanings(path: string): Promise<ZnodeMeanings> {
+    const { applications } = await this.#search.known(this.declared);
+    return meaningsOf(path, applications, { within: async () => null });
+  }
+
   /** Like `owned`, but returns the result of the last search without reading anything. */
   get lastOwned(): readonly string[] {
     return this.#search.last?.owned ?? [];

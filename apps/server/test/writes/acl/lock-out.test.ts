@@ -114,10 +114,11 @@ describe('lock-out confirmation', () => {
     expect((await run({ lockOut: true })).exitCode).toBe(0);
   });
 
-  it('is not required from programs, which could always set such ACLs', async () => {
+  it('is required from programs too', async () => {
     await other.create('/programs');
     const body = { path: '/programs', acl: [anyone(1)] };
-    expect((await program.run('/api/bulk/acl', body)).state).toBe('done');
+    expect((await program.post('/api/bulk/acl', body)).json()).toMatchObject({ code: 'LOCKS_EVERYBODY' });
+    expect((await program.run('/api/bulk/acl', { ...body, guard: { lockOut: true } })).state).toBe('done');
     expect((await other.getACL('/programs')).acl).toEqual([anyone(1)]);
   });
 });

@@ -1,6 +1,7 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type { Fault, JobView, ShellResult, UploadResult, WriteGuard } from '@vivarium/contract';
 import { digestIdOf, hex64 } from '@vivarium/jute';
+import { until } from '../../../../../e2e/harness/until.ts';
 import type { Asker } from '../../asker.ts';
 import type { MaskedTeam } from '../../auth/access/masks/masked-team.ts';
 
@@ -123,7 +124,7 @@ async function movedUnderMask({ team, zk, root, asker }: Attempt): Promise<{ id:
 }
 
 /** Creates the znodes by which Kafka is recognized, and returns one that it needs. */
-async function kafka({ zk, root }: Attempt): Promise<string> {
+async function kafka({ zk, root, asker }: Attempt): Promise<string> {
   for (const path of [
     'brokers/ids',
     'brokers/topics',
@@ -134,7 +135,11 @@ async function kafka({ zk, root }: Attempt): Promise<string> {
     'isr_change_notification',
   ])
     await zk.create(`${root}/kafka/${path}`, '', { parents: true });
-  return (await zk.create(`${root}/kafka/controller_epoch`, '7')).path;
+  const { path } = await zk.create(`${root}/kafka/controller_epoch`, '7');
+  await until('Kafka is detected', async () =>
+    (await asker.get('/api/applications')).text.includes(`${root}/kafka`),
+  );
+  return path;
 }
 
 const cli = ({ team }: Attempt, ...words: string[]) => ['cli', '-server', team.connect, ...words];

@@ -11,7 +11,7 @@ import { declared, line, signedIn, TestSettings } from '../../auth/access/team.t
 import { startTeamPage, type TeamPage } from '../../auth/access/team-page.ts';
 
 const settings = new TestSettings(
-  [declared('here', { mask: ['/app/db', '/vault'] }), declared('there', { mask: ['/keys/pin'] })],
+  [declared('here', { mask: ['/app/db', '/safe', '/vault'] }), declared('there', { mask: ['/keys/pin'] })],
   [
     line('admin', ['local:ada'], ['*']),
     line('editor', ['local:eve', 'local:vic', 'local:nob'], ['here']),
@@ -101,14 +101,16 @@ describe('a copy from another ensemble', () => {
   );
 
   it('needs the right to reveal a value that is masked there, hides it in the plan, and audits that there', async () => {
-    expect((await refusal('eve', 'copy-plan', copyOf('/keys'))).about).toBe('reveal');
+    expect((await run(as('eve'), 'copy-plan', copyOf('/keys'))).fault?.about).toBe('reveal');
     const ada = as('ada');
     const { id } = await run(ada, 'copy-plan', copyOf('/keys'));
     const { rows } = (await ada.get(`/api/c/here/jobs/plan?id=${id}`)).json<PlanRows>();
     expect(rows.at(-1)).toMatchObject({ path: '/keys/pin', data: { after: { isMasked: true, text: null } } });
     expect(rows.map(({ warnings }) => warnings)).toEqual([[], ['unmasked']]);
-    await run(ada, 'copy', { ...copyOf('/keys'), plan: id, guard });
-    expect(await textAt(here, '/keys/pin')).toBe('sesame');
+    const refused = await refusal('ada', 'copy', { ...copyOf('/keys'), plan: id, guard });
+    expect(refused).toMatchObject({ code: 'MASK_NEEDED', about: '/keys/pin' });
+    await run(ada, 'copy', { ...copyOf('/keys', '/safe'), guard });
+    expect(await textAt(here, '/safe/pin')).toBe('sesame');
     expect((await ada.get('/api/c/there/audit')).text).toContain('"use-masked"');
   });
 
@@ -143,7 +145,8 @@ it('copies a whole tree to the root, lists 2 before 10, and overwrites nothing',
   const plan = await run(as('ada'), 'copy-plan', copyOf('/'));
   const { rows } = (await as('ada').get(`/api/c/here/jobs/plan?id=${plan.id}`)).json<PlanRows>();
   expect(rows.map(({ path }) => path).filter((path) => /^\/(top|zookeeper|$)/.test(path))).toEqual(paths);
-  await run(as('ada'), 'copy', { ...copyOf('/'), plan: plan.id, guard });
+  const ticks = { subtrees: [{ path: '/keys/pin', isTicked: false }] };
+  await run(as('ada'), 'copy', { ...copyOf('/'), plan: plan.id, ticks, guard });
   const texts = await Promise.all(['/', '/top10', '/taken'].map((path) => textAt(here, path)));
   expect(texts).toEqual(['', 'theirs', 'ours']);
 });
@@ -183,7 +186,12 @@ describe('an undo after a move below a mask', () => {
   });
 
   it('audits the unmasking before the single write that restores a moved value', async () => {
-    expect(await undo(ada, ids.delete)).toMatchObject({ job: null });
+    expect(await undo(ada, ids.delete)).toMatchObject({ code: 'UNMASKS' });
+    const confirmed = await ada.post('/api/c/here/undo', {
+      id: ids.delete,
+      guard: { ...guard, unmask: true },
+    });
+    expect(confirmed.json()).toMatchObject({ job: null });
     expect(await textAt(here, '/box/deleted')).toBe('secret');
     expect(await newestRecords(2)).toMatchObject([
       { op: 'create', path: '/box/deleted' },

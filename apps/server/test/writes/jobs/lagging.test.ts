@@ -73,7 +73,7 @@ it.each([
     (path: string) => ({
       path,
       acl: [{ scheme: 'world', id: 'anyone', perms: 15 }],
-      guard,
+      guard: { ...guard, lockOut: true },
     }),
     'set',
   ],

@@ -83,7 +83,7 @@ describe('subtree whose ACLs forbid new children', () => {
     await other.create('/over');
     await other.create('/over/a');
     for (const target of ['/import', '/over']) {
-      const plan = await asker.run('/api/transfer/import-plan', { upload, target });
+      const plan = await asker.run('/api/transfer/import-plan', { upload, target, keepAcls: false });
       const job = await asker.run('/api/transfer/import', { plan: plan.id, overwrite: true });
       expect([job.state, countOf(job, 'failed')]).toEqual(['done', 0]);
       expect(await listed(target)).toEqual(WHOLE);

@@ -180,7 +180,7 @@ it('counts the values that an import has written if it is cancelled before the A
   });
   await plant(zk, treeOf('old', OPEN));
   const { upload } = (await asker.upload(exportOf(treeOf('new', RESTRICTED)))).json<UploadResult>();
-  const plan = await asker.run('/api/transfer/import-plan', { upload });
+  const plan = await asker.run('/api/transfer/import-plan', { upload, keepAcls: false });
   const started = asker.start('/api/transfer/import', { plan: plan.id, overwrite: true });
   onRequest = beforeNth(OpCode.setData, 1, async () =>
     asker.post('/api/jobs/cancel', { id: (await started).id }),

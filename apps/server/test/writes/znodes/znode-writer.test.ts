@@ -227,7 +227,7 @@ describe('a create from the page', () => {
   it('creates a container as one', async () => {
     const sent = vi.spyOn(ZooKeeper.prototype, 'create');
     await create({ path: `${path}/a`, kind: 'container' });
-    expect(sent).toHaveBeenCalledWith(`${path}/a`, expect.anything(), { mode: 'container' });
+    expect(sent).toHaveBeenCalledWith(`${path}/a`, expect.anything(), { mode: 'container', acl: OLD_ACL });
   });
 
   it('makes more parents than fit into one batch', async () => {

@@ -200,7 +200,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   LOCKS_EVERYBODY: {
     meaning: '设置后再也没有人能修改此 ACL：它没有把 admin 权限授予任何可用的身份。',
-    next: '请添加带 admin 权限的条目，或确认此 ACL 今后不再修改。digest 的 ID 格式为 user:hash。',
+    next: '请添加带 admin 权限的条目，或确认此 ACL 今后不再修改。digest 的 ID 格式为 user:hash。脚本通过 guard.lockOut 确认。',
   },
   LOCKS_DASHBOARD: {
     meaning: '设置后 Vivarium 可能无法再修改此 ACL，也无法撤销这次更改。',

@@ -188,19 +188,16 @@ describe('Undo in the message after a write', () => {
     return pressAction();
   }
 
-  it.each([{ wider: 1 }, { isFinal: true }, { unmasked: 1 }])(
-    'asks again before an undo with %j',
-    async (facts) => {
-      const bench = benchOf(facts);
-      await undo();
-      expect([said(), bench.posts]).toEqual([expect.stringMatching(/^Not undone yet/), []]);
-      await pressAction();
-      expect([said(), bench.posts]).toEqual([
-        'Undid the change to /app/db',
-        [['/undo', { id: 'u1', guard: { reviewed: true } }]],
-      ]);
-    },
-  );
+  it.each([{ wider: 1 }, { isFinal: true }])('asks again before an undo with %j', async (facts) => {
+    const bench = benchOf(facts);
+    await undo();
+    expect([said(), bench.posts]).toEqual([expect.stringMatching(/^Not undone yet/), []]);
+    await pressAction();
+    expect([said(), bench.posts]).toEqual([
+      'Undid the change to /app/db',
+      [['/undo', { id: 'u1', guard: { reviewed: true } }]],
+    ]);
+  });
 
   it('repeats the confirmation that was typed for a protected path', async () => {
     const bench = benchOf({});

@@ -58,14 +58,12 @@ export class ApplicationSearch {
     const detectedApplications = result.value;
     this.#last = detectedApplications;
     this.#age = ageOf(result);
-    // A declaration says more than a pattern that was guessed below its root.
-    const isGuessed = ({ application, root }: ApplicationInstance): boolean =>
-      application.isGeneral === true && declared.some((each) => isWithin(root, each.root));
-    const applications = [
-      ...detectedApplications.applications.filter((each) => !isGuessed(each)),
-      ...declared,
-    ];
-    return { ...detectedApplications, applications: applications.sort(byRoot) };
+    return withDeclared(detectedApplications, declared);
+  }
+
+  /** Like `find`, but reads nothing once a search has ended. */
+  async known(declared: readonly ApplicationInstance[]): Promise<DetectedApplications> {
+    return this.#last === null ? this.find('user', declared) : withDeclared(this.#last, declared);
   }
 
   #paceAtRest(): typeof AT_REST {
@@ -87,6 +85,17 @@ export class ApplicationSearch {
       if (!ids.has(idOf(instance)) && (await isStillThere(instance, sample))) applications.push(instance);
     return { ...detectedApplications, applications };
   }
+}
+
+function withDeclared(
+  detectedApplications: DetectedApplications,
+  declared: readonly ApplicationInstance[],
+): DetectedApplications {
+  // A declaration says more than a pattern that was guessed below its root.
+  const isGuessed = ({ application, root }: ApplicationInstance): boolean =>
+    application.isGeneral === true && declared.some((each) => isWithin(root, each.root));
+  const applications = [...detectedApplications.applications.filter((each) => !isGuessed(each)), ...declared];
+  return { ...detectedApplications, applications: applications.sort(byRoot) };
 }
 
 async function isStillThere({ application, root }: ApplicationInstance, tree: TreeSample): Promise<boolean> {

@@ -583,6 +583,22 @@ describe('the dialog that creates a znode', () => {
     expect(bench.posts).toMatchObject([['/tree/create', { path: '/a/b', kind: 'ttl-sequential', ttlMs: 1 }]]);
   });
 
+  it('shows the ACL that the znode will inherit, or requires one if there is none to inherit', async () => {
+    const acl = [{ scheme: 'digest', id: 'ann:hash', perms: 31 }];
+    bench.answers['/tree/inherited-acl'] = (query) => {
+      const path = query.get('parent');
+      return { path, acl: path === '/' ? acl : [] };
+    };
+    await bench.show(<CreateDialog parent="/" name="b" onClose={ignore} onMade={ignore} onAdded={ignore} />);
+    await settle();
+    expect(screen.getByTestId('inherited-acl').textContent).toContain('ACL, from /: digest:ann:x:cdrwa');
+    expect(button('Create').disabled).toBe(false);
+    fill('Name', 'closed/b');
+    await settle();
+    expect(document.body.textContent).toContain('Choose an ACL. Vivarium cannot read the ACL of /closed');
+    expect(button('Create').disabled).toBe(true);
+  });
+
   it('refuses an empty name, and sends the ACL and the wish for parents', async () => {
     await bench.show(<CreateDialog parent="/" name="b" onClose={ignore} onMade={ignore} onAdded={ignore} />);
     for (const name of ['', '/']) {
@@ -591,7 +607,7 @@ describe('the dialog that creates a znode', () => {
     }
     fill('Name', 'b/c/');
     fireEvent.click(screen.getByText(/^Change ACL/));
-    fill('Scheme', 'digest');
+    await press('Add an entry');
     fill('ID', 'ann:secret');
     await press('Create');
     const acl = [{ scheme: 'digest', id: 'ann:secret', perms: 31 }];
@@ -634,7 +650,8 @@ describe.each([
       expect(button(action).disabled).toBe(isDisabled);
     }
     await press(action);
-    await expectUndo({ ...guard, confirm: '/a' });
+    expect(bench.posts.at(-1)).toMatchObject([route, { guard: { harmful: true } }]);
+    await expectUndo({ ...guard, confirm: '/a', ...(route === '/tree/set' && { harmful: true }) });
   });
 });
 
