@@ -38,6 +38,7 @@ login:
 ensembles:
   - name: prod
     connect: ${vivarium.members.join(',')}
+    watch: { adminPort: 0 }
 access:
   - { role: operator, to: [group:sre], on: ['*'] }
   - { role: viewer, to: [local:bob], on: ['*'] }

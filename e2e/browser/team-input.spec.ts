@@ -22,7 +22,7 @@ test.beforeAll(async ({ vivarium }) => {
   const config = join(folder, 'vivarium.yaml');
   const listen = `127.0.0.1:${await freePort()}`;
   origin = `http://${listen}`;
-  const connection = `connect: '${vivarium.members.join(',')}', watch: { probe: false, tap: false }`;
+  const connection = `connect: '${vivarium.members.join(',')}', watch: { probe: false, tap: false, adminPort: 0 }`;
   writeFileSync(
     config,
     `version: 1
