@@ -128,9 +128,8 @@ export const MIGRATION: Exercise = {
     assert.equal((await newClient.exists('/copy/config'))?.version, 0);
     assert.deepEqual((await newClient.getChildren('/zookeeper/quota')).children, ['app']);
     assert.deepEqual(await nextNumbers(newClient, '/app'), NEXT);
-    // A copy does not restore the counter of a parent whose children are all non-sequential, and Compare must say so.
-    assert.deepEqual(await nextNumbers(newClient, '/copy'), { ...NEXT, mixed: 1 });
-    assert.deepEqual(differences, ['/copy/mixed counter']);
+    assert.deepEqual(await nextNumbers(newClient, '/copy'), NEXT);
+    assert.deepEqual(differences, []);
     return `numbering continues at ${JSON.stringify(NEXT)}; step 5 finds ${LATE_NUMBERS} late sequence numbers, and a late setAcl, create, set and delete; ${await writer.expectServed(destination.members)}`;
   },
 };
