@@ -28,9 +28,11 @@ export async function tryServe(): Promise<void> {
   const listen = `127.0.0.1:${await freePort()}`;
   const member = await startServer({ kind: 'vivarium' });
   try {
+    // An unrelated server may listen on the default port of the AdminServer.
+    const connect = `${member.address}\n    watch: { adminPort: 0 }`;
     const smallest = localised(example('guide/team.md', 'zk-staging.example.com'), {
-      'zk1.example.com:2181,zk2.example.com:2181': member.address,
-      'zk-staging.example.com:2181': member.address,
+      'zk1.example.com:2181,zk2.example.com:2181': connect,
+      'zk-staging.example.com:2181': connect,
     });
     const access = `access: [${inlineExample('reference/http-api.md', '{ role: ')}]`;
     writeFileSync(

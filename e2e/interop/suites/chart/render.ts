@@ -11,7 +11,7 @@ const CHART = fileURLToPath(new URL('../../../../apps/server/chart', import.meta
 export async function render(values: object = {}): Promise<string> {
   const input = JSON.stringify({
     image: 'vivarium',
-    ensembles: [{ name: 'orders', title: '订单: "east"', connect: HEADLESS }],
+    ensembles: [{ name: 'orders', title: '订单: "east"', connect: HEADLESS, watch: { adminPort: 0 } }],
     admin: { passwordSecret: 'admin' },
     ...values,
   });
