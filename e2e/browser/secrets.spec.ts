@@ -143,9 +143,10 @@ async function checkSecret(
 
   await runEveryJob(admin, MARKER, now);
   const { jobs } = (await admin.get('/api/jobs')).json<JobList>();
-  const ranKinds = new Set(
-    jobs.flatMap(({ kind, state, fault }) => (state === 'done' && !fault ? kind : [])),
-  );
+  // The replace skips the masked values that its search has found.
+  const faults = jobs.flatMap(({ kind, fault }) => (fault ? `${kind} ${fault.code}` : []));
+  expect(faults).toEqual(['replace PARTLY_DONE']);
+  const ranKinds = new Set(jobs.flatMap(({ kind, state }) => (state === 'done' ? kind : [])));
   expect([...ranKinds].sort()).toEqual(jobKind.anyOf.map((each) => each.const).sort());
   const warnedPlans = jobs.filter((job) => countOf(job, 'unmasked') > 0);
   expect(warnedPlans.map(({ kind }) => kind)).toEqual(['copyPlan', 'importPlan']);
