@@ -16,6 +16,10 @@ const PORT_COUNT = 50;
 /** Replacements with which an archive's own check follows a later change of a command or route. Its facts stay. */
 const CHECK_UPDATES: readonly (readonly [old: string, current: string])[] = [
   ["...args, '--to', to]", "...args, '--to', to, '--chroot-only']"],
+  // The last write of these checks moves masked values back to paths without a mask.
+  ...['the move, by an admin', 'the move of a selection, by an admin'].map(
+    (title) => [`await undo('${title}'`, `guard.unmask = true; await undo('${title}'`] as const,
+  ),
 ];
 
 /** The last line of an archive's own check if it passed. */

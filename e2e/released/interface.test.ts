@@ -12,7 +12,7 @@ import { DashboardClient } from '../harness/dashboard-client.ts';
 import { freePort } from '../harness/free-port.ts';
 import { startServe, terminate, Vivarium } from '../harness/vivarium-up.ts';
 import { accepts, runVivarium } from './command-line.ts';
-// The names of all releases up to badecaf. Add those of each release, and never remove an entry.
+// The names of all releases up to badecaf. Add those of each release, and remove one only for a documented break.
 import names from './interface.json' with { type: 'json' };
 // The first release has further kinds of names, and marks the required fields of requests.
 import released from './interface-43779e6.json' with { type: 'json' };
