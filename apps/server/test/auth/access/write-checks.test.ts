@@ -34,7 +34,7 @@ const LINES = [
 ];
 const ensembles = (writes: Partial<DeclaredEnsemble['writes']> = {}): DeclaredEnsemble[] => [
   declared('pay', {
-    mask: ['/pay/secrets'],
+    mask: ['/pay/secrets', '/pay/config/bak', '/other/demoted'],
     writes: { ...declared('pay').writes, isReasonRequired: true, approval: 'subtree', ...writes },
   }),
 ];
@@ -127,7 +127,7 @@ describe('resuming and cancelling', () => {
     expect(await exists('/pay/config/bak')).toBe(false);
     await action(await withToken('root'), 'resume', id, { guard: WHY });
     expect((await approved(ed, id)).state).toBe('done');
-    expect((await records('op=use-masked')).map(({ who }) => who)).toEqual(['token:root', 'ada']);
+    expect((await records('op=use-masked')).map(({ who }) => who)).toEqual(['token:root']);
   });
 
   it('names who rejected a request, in the audit log and to the requester', async () => {

@@ -45,7 +45,7 @@ const endOf = ({ state, fault }: JobView): string => `${state} ${fault?.code ?? 
 describe('a change after the preview', () => {
   it('stays, is listed, and makes the import partly done', async () => {
     await plant(zk, pay('/hot', 'db1', RESTRICTED));
-    const plan = await preview(exportOf(pay('/hot', 'db2', OPEN)));
+    const plan = await preview(exportOf(pay('/hot', 'db2', OPEN)), { keepAcls: false });
     await zk.setData('/hot/db', 'hotfix');
     const job = await carryOut(plan);
     expect((await readTree(zk, '/hot'))['/hot/db']).toEqual({ data: 'hotfix', acl: RESTRICTED });
@@ -125,7 +125,7 @@ describe('a change after the preview', () => {
 describe('the ACLs in a plan', () => {
   it('say of each row whether data, ACL or both change, and warn of a wider ACL', async () => {
     await plant(zk, pay('/pay', 'db1', RESTRICTED));
-    const plan = await preview(exportOf(pay('/pay', 'db2', OPEN)));
+    const plan = await preview(exportOf(pay('/pay', 'db2', OPEN)), { keepAcls: false });
     const acl = { before: entriesOf(RESTRICTED), after: entriesOf(OPEN) };
     const data = { before: { text: 'db1' }, after: { text: 'db2' } };
     const rows = await asker.rows(plan.id, 'wider');
@@ -137,9 +137,9 @@ describe('the ACLs in a plan', () => {
     expect((await asker.items(plan.id)).map(({ detail }) => detail)).toEqual(['acl', 'data acl']);
   });
 
-  it('stay as they are with keepAcls', async () => {
+  it('stay as they are by default', async () => {
     await plant(zk, pay('/keep', 'db1', RESTRICTED));
-    const plan = await preview(exportOf(pay('/keep', 'db2', OPEN)), { keepAcls: true });
+    const plan = await preview(exportOf(pay('/keep', 'db2', OPEN)));
     expect([countOf(plan, 'wider'), endOf(await carryOut(plan))]).toEqual([0, 'done']);
     expect(await readTree(zk, '/keep')).toEqual(pay('/keep', 'db2', RESTRICTED));
   });
@@ -157,7 +157,7 @@ describe('the ACLs in a plan', () => {
 
   it('warn of new znodes that are more open than their restricted parent', async () => {
     await plant(zk, { ...pay('/safe', 'db1', RESTRICTED), ...pay('/open', 'db1', OPEN) });
-    const imported = await preview(exportOf(pay('/safe/in', 'db1', OPEN)));
+    const imported = await preview(exportOf(pay('/safe/in', 'db1', OPEN)), { keepAcls: false });
     const copied = await asker.run('/api/bulk/copy-plan', { path: '/open', target: '/safe/copy' });
     expect([imported, copied].map((plan) => countOf(plan, 'widerThanParent'))).toEqual([2, 2]);
   });
@@ -342,12 +342,16 @@ describe('a stored plan', () => {
     }
   });
 
-  it.each([
-    ['cut', (path: string) => truncate(path, 200), 'failed FILE_DAMAGED'],
-    ['deleted', (path: string) => rm(path), 'failed PLAN_NOT_READY'],
-  ])('writes nothing if its steps were %s', async (_, damage, end) => {
+  it('writes nothing if its steps were cut', async () => {
     const plan = await preview(exportOf(pay('/damaged', 'db1', OPEN)));
-    await damage(stepsFile(plan));
-    expect([endOf(await carryOut(plan)), await zk.exists('/damaged')]).toEqual([end, null]);
+    await truncate(stepsFile(plan), 200);
+    expect([endOf(await carryOut(plan)), await zk.exists('/damaged')]).toEqual(['failed FILE_DAMAGED', null]);
+  });
+
+  it('starts no job if its steps were deleted', async () => {
+    const plan = await preview(exportOf(pay('/damaged', 'db1', OPEN)));
+    await rm(stepsFile(plan));
+    const answer = await asker.post('/api/transfer/import', { plan: plan.id, overwrite: true });
+    expect([answer.json<Fault>().code, await zk.exists('/damaged')]).toEqual(['PLAN_NOT_READY', null]);
   });
 });

@@ -318,6 +318,7 @@ describe('a guess of a masked value', () => {
     const editor = team.as('editor');
     expect((await editor.post('/api/bulk/replace-plan', request)).status).toBe(403);
     expect((await editor.post('/api/bulk/replace', { plan: plan.id, guard })).status).toBe(403);
+    expect((await admin.run('/api/bulk/replace', { plan: plan.id, guard })).fault?.code).toBe('PARTLY_DONE');
   });
 
   it('is neither shown nor changed by the plan of an edit', async () => {

@@ -49,9 +49,9 @@ async function move(path: string, target: string): Promise<string> {
   return job.id;
 }
 
-async function undo(who: Who, id: string): Promise<number> {
+async function undo(who: Who, id: string, confirmed: object = {}): Promise<number> {
   const asker = team.as(who);
-  const sent = await asker.post('/api/undo', { id, guard });
+  const sent = await asker.post('/api/undo', { id, guard: { ...guard, ...confirmed } });
   const { job } = sent.json<UndoResult>();
   if (job) await asker.until(job);
   return sent.status;
@@ -223,7 +223,7 @@ describe('a value that was moved below a mask', () => {
         .post('/api/bulk/copy', { kind: 'copy', path, target, plan: id, guard });
       if (sent.status === 200) await editor.until(sent.json<{ job: JobView }>().job.id);
     }
-    const { id } = await editor.run('/api/transfer/export', { path: '/' });
+    const { id } = await team.as('editor').run('/api/transfer/export', { path: '/' });
     const tree = await read('editor', `/api/jobs/file?id=${id}`);
     expect(values.map((value) => shows(tree, value))).toEqual(values.map((value) => !isMasked(value)));
   });
@@ -290,10 +290,13 @@ describe('a value that was moved below a mask', () => {
     await create('editor', '/mistake', 'moved-back');
     const hiding = await move('/mistake', '/vault/mistake');
     expect(await isShown('/mistake', hiding)).toBe(false);
-    expect(await undo('admin', hiding)).toBe(200);
+    expect(await undo('admin', hiding)).toBe(428);
+    expect(await undo('admin', hiding, { unmask: true })).toBe(200);
     expect(await isShown('/mistake', hiding)).toBe(true);
     await create('admin', '/vault/out', 'moved-back');
+    team.mask(['/vault', '/later', '/out']);
     const showing = await move('/vault/out', '/out');
+    team.mask(['/vault', '/later']);
     expect(await isShown('/out', showing)).toBe(true);
     expect(await undo('admin', showing)).toBe(200);
     expect(await isShown('/out', showing)).toBe(false);
