@@ -105,7 +105,11 @@ async function deleteBusy(bench: Bench, children: number, pauseMs: number, writt
   const last = await plantFolder(zk, top, children);
   let isRunning = true;
   const deleted = api
-    .post<ShellResult>('/api/shell', { session: null, line: `deleteall ${top}` })
+    .post<ShellResult>('/api/shell', {
+      session: null,
+      line: `deleteall ${top}`,
+      typedName: top.slice(top.lastIndexOf('/') + 1),
+    })
     .finally(() => {
       isRunning = false;
     });

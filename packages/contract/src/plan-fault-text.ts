@@ -4,6 +4,10 @@ export const PLAN_FAULT_TEXTS = {
     meaning: 'The move would lose a sequence counter or a quota.',
     next: 'Check its plan to see which ones, and confirm the loss. In scripts, send “guard.acceptLoss”.',
   },
+  MOVE_INCOMPLETE: {
+    meaning: 'Nothing was moved because some znodes cannot be copied.',
+    next: 'Preview the move to see which ones. Fix the cause, or leave them out of the selection.',
+  },
   EXPORT_TRUNCATED: {
     meaning: 'The export is truncated: its last line is missing, so it may lack znodes.',
     next: 'Download or create the export again. If you shortened it on purpose, add {"end":true} as its last line.',

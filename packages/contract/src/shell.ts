@@ -52,6 +52,8 @@ export const shellBody = Type.Object(
     guard: Type.Optional(writeGuard),
     /** If present, even empty, a command that has a plan or cannot be undone returns a `question` instead of running. */
     consent: Type.Optional(shellConsent),
+    /** For a `deleteall` without `consent`, as in `POST /api/bulk/delete`. */
+    typedName: Type.Optional(Type.String()),
     /** IANA name of the zone in which a new session prints times; UTC when missing. */
     timeZone: Type.Optional(Type.String({ maxLength: 64 })),
   },

@@ -1,7 +1,8 @@
-import { OPEN_ACL, ZooKeeper, ZooKeeperError, type ZooKeeperOptions } from '@vivarium/client';
-import { type Acl, ErrorCode, Perms, parentOf } from '@vivarium/jute';
+import { ZooKeeper, ZooKeeperError, type ZooKeeperOptions } from '@vivarium/client';
+import { ErrorCode, parentOf } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
 import type { EventBody, TimelineEvent } from '@vivarium/timeline';
+import { createInheriting } from './canary-acl.ts';
 import { type Clock, systemClock } from './clock.ts';
 
 /** Znode that the canary writes. It is ephemeral, so it disappears with the canary's session. */
@@ -233,29 +234,10 @@ async function write(client: ZooKeeper, signal: AbortSignal): Promise<void> {
     await client.setData(CANARY_PATH, DATA, { signal });
   } catch (error) {
     if (!isCode(error, ErrorCode.noNode)) throw error;
-    const acl = await rootAcl(client, signal);
-    await tolerating(ErrorCode.nodeExists, client.create(parentOf(CANARY_PATH), '', { acl, signal }));
-    // Ignore NodeExists: another canary session may have created the znode meanwhile.
-    await tolerating(
-      ErrorCode.nodeExists,
-      client.create(CANARY_PATH, DATA, { mode: 'ephemeral', acl, signal }),
-    );
-  }
-}
-
-/** Returns the root's ACL, so that the canary opens nothing. Hidden hashes leave access to the canary's own login. */
-async function rootAcl(client: ZooKeeper, signal: AbortSignal): Promise<readonly Acl[]> {
-  const { acl } = await client.getACL('/', { signal });
-  if (acl.length === 0) return OPEN_ACL;
-  const hasHiddenHash = acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
-  return hasHiddenHash ? [{ scheme: 'auth', id: '', perms: Perms.all }] : acl;
-}
-
-async function tolerating(code: number, made: Promise<unknown>): Promise<void> {
-  try {
-    await made;
-  } catch (error) {
-    if (!isCode(error, code)) throw error;
+    const parent = parentOf(CANARY_PATH);
+    if ((await client.exists(parent, { signal })) === null)
+      await createInheriting(client, parent, '', { signal });
+    await createInheriting(client, CANARY_PATH, DATA, { mode: 'ephemeral', signal });
   }
 }
 

@@ -30,6 +30,7 @@ import { memberActions } from '../writes/members/member-actions.ts';
 import { stepsOf } from '../writes/plans/plan-of-job.ts';
 import { permitSteps } from '../writes/plans/unmasking.ts';
 import { UndoStore } from '../writes/undo/undo-store.ts';
+import { quotaPathsIn } from '../writes/znodes/quota-paths.ts';
 import { Quotas } from '../writes/znodes/quotas.ts';
 import { sessionOpener } from '../writes/znodes/write-session.ts';
 import { ZnodeWriter } from '../writes/znodes/znode-writer.ts';
@@ -197,6 +198,8 @@ export async function openJobs(
     wallMs,
     isMasked: (author, path) => maskPredicateFor(context, author)(path),
     masksPast: (author, path) => maskPredicateFor(withPastRules(context), author)(path),
+    hasMasksFor: (author) => rules().masksBelow('/') && !may(author, 'reveal'),
+    quotaPathsIn: (path) => quotaPathsIn(source.writer.clients, client(), path),
     showsHashes: (author, path) => maySeeHashes(may, author, path),
     aliasOf: (session) => aliases.of(session),
     watchesOn: (paths) => source.sessions.watchesOn(paths),

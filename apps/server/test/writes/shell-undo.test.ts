@@ -244,6 +244,6 @@ it('a lock stops a running deleteall', async () => {
   await Promise.all(Array.from({ length: WRITES_AT_ONCE + 1 }, (_, index) => other.create(`/many/${index}`)));
   const lock = () => asker.post('/api/guard', { action: 'mode', mode: 'locked' });
   onRequest = beforeNth(OpCode.delete, 1, lock);
-  expect((await openShell()('deleteall /many')).code).toBe('LOCKED');
+  expect((await openShell()('deleteall /many', { typedName: 'many' })).code).toBe('LOCKED');
   expect((await other.getChildren('/many')).children.length).toBeGreaterThan(0);
 });

@@ -46,7 +46,7 @@ export interface RestoreTarget {
   readonly wanted: RestoreMoment;
   /** The only subtree that is restored, with the connection's chroot. Znodes that lack elsewhere are no loss. */
   readonly subtree?: string | undefined;
-  /** Allows a tree that lacks acknowledged writes. */
+  /** Allows a tree that lacks acknowledged writes. False if the command has no flag for that. */
   readonly acceptsLoss?: boolean | undefined;
   /** Allows a backup of a chroot to stand for a larger tree. */
   readonly acceptsChroot?: boolean | undefined;
@@ -56,7 +56,8 @@ export interface RestoreTarget {
 /** Returns `loss` if the user accepts it. `advice` names the other ways out. @throws StartError */
 export function accepted({ acceptsLoss }: RestoreTarget, loss: string, advice: string): string {
   if (acceptsLoss === true) return loss;
-  throw new StartError(`${loss} ${advice} To restore with this loss, add --accept-loss`);
+  const flag = acceptsLoss === false ? '' : ' To restore with this loss, add --accept-loss';
+  throw new StartError(`${loss} ${advice}${flag}`);
 }
 
 /** Formats a time in this machine's zone, with the offset, so that it can be given to `--at` again. */

@@ -34,6 +34,8 @@ export interface TextSearch {
   readonly limit: number;
   /** Whether a match in the data at this path is ignored. It does not count towards `limit` either. */
   readonly isMasked?: (path: string) => boolean;
+  /** Whether each masked value that is not empty counts as unreadable. That needs the path of every value. */
+  readonly countsMasked?: boolean;
   /** Replaces `text` for names. Only names that contain one of the `clues` are tested; all names if there is no clue. */
   readonly names?: { readonly clues: readonly string[]; readonly matches: (name: string) => boolean };
   /** Replaces `text` for encoded values, such as gzip. */
@@ -186,7 +188,8 @@ export class ReplicaReader {
         return true;
       }
       searched += 1;
-      if (!visibility.isReadable(node)) unreadable += 1;
+      const isTested = wanted.countsMasked === true && isInData && tree.dataLength(node) > 0;
+      if (!(isTested ? isOpen(node) : visibility.isReadable(node))) unreadable += 1;
       const inName = isInNames && node !== ROOT && isNamed(node);
       const isEncoded =
         isInData && tree.dataLength(node) > 0 && decoder?.accepts(tree.dataView(node) as Uint8Array);

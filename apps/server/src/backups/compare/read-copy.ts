@@ -16,7 +16,13 @@ interface TreeCopy {
 /** Reads a backup, the newest of several, or the files of one member. @throws StartError */
 export async function readCopy(source: string, signal: AbortSignal): Promise<TreeCopy> {
   if ((await namesIn(source)).some((name) => name === MANIFEST || isBackupId(name))) {
-    const { state, chroot = '/' } = await findPoint({ source, wanted: null, acceptsChroot: true, signal });
+    const { state, chroot = '/' } = await findPoint({
+      source,
+      wanted: null,
+      acceptsLoss: false,
+      acceptsChroot: true,
+      signal,
+    });
     const znodes = znodesOf(state.tree);
     // The ancestors of a chroot are placeholders, which were not read from the ensemble.
     for (const path of znodes.keys()) if (!isWithin(path, chroot)) znodes.delete(path);

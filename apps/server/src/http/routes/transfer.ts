@@ -37,8 +37,8 @@ export const transferRoutes = (deps: ChoiceDeps): Routes =>
       if (!whole) throw apiError('EXPORT_TRUNCATED');
       const target = targetPath(request.body.target ?? root);
       const query = deps.uploads.origins.get(request.body.upload) ?? source;
-      const { acl } = request.body;
-      const body = { ...request.body, ...(acl && { acl: withHashes(acl) }) };
+      const { upload, acl, keepAcls = !deps.uploads.withAcls.has(upload) } = request.body;
+      const body = { ...request.body, keepAcls, ...(acl && { acl: withHashes(acl) }) };
       return startJob(deps, request, 'importPlan', body, root, { target, query });
     },
     'POST /api/transfer/compare': (request) => {

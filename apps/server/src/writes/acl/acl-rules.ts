@@ -19,7 +19,9 @@ export function isWider(acl: readonly AclView[], than: readonly AclView[]): bool
 
 /** Whether `acl` may permit an anonymous client something that `than` does not. Null stands for an unknown ACL. */
 export function isWiderForAnyone(acl: readonly AclView[], than: readonly AclView[] | null): boolean {
-  const ofAnyone = acl.filter(({ scheme }) => scheme === 'world');
+  const ofAnyone = acl.filter(
+    ({ scheme, id }) => scheme === 'world' || (scheme === 'ip' && id.endsWith('/0')),
+  );
   return than === null ? ofAnyone.length > 0 : isWider(ofAnyone, than);
 }
 

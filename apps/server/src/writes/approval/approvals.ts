@@ -69,7 +69,9 @@ export class Approvals {
     if (rules().isApproverPerson && isToken(author)) throw apiError('PERSON_NEEDED');
     for (const each of writtenPaths(job.spec))
       if (!may(author, 'edit', each)) throw apiError('NO_RIGHT', { about: 'edit' });
-    await this.#record(alone === null ? 'approve' : 'goAlone', job, author, alone);
+    await this.#decide(id, waiting, () =>
+      this.#record(alone === null ? 'approve' : 'goAlone', job, author, alone),
+    );
     if (alone !== null) onAlone(job, author, alone);
     decide();
   }
@@ -83,16 +85,20 @@ export class Approvals {
     const waiting = this.#waiting.get(id);
     if (waiting === undefined || idOf(author) === idOf(waiting.job.spec.author)) return false;
     const { job } = waiting;
-    // Nobody can approve the job while its rejection is being recorded.
-    this.#waiting.delete(id);
-    try {
-      await this.#record('reject', job, author, null);
-    } catch (error) {
-      if (job.isHeld) this.#waiting.set(id, waiting);
-      throw error;
-    }
+    await this.#decide(id, waiting, () => this.#record('reject', job, author, null));
     job.reject(author.who);
     return true;
+  }
+
+  /** Records a decision. Nobody else can decide about the job meanwhile. */
+  async #decide(id: string, waiting: PendingApproval, record: () => Promise<void>): Promise<void> {
+    this.#waiting.delete(id);
+    try {
+      await record();
+    } catch (error) {
+      if (waiting.job.isHeld) this.#waiting.set(id, waiting);
+      throw error;
+    }
   }
 
   async #plan(job: Job): Promise<JobPlan> {

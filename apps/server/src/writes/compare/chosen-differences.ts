@@ -89,6 +89,7 @@ export async function storeChosen(
   );
   const source = movedPath(root, compared.path, compared.otherPath);
   if (masked.size > 0) await recordMaskedUse(other, source, author);
+  if (withAcls) uploads.withAcls.add(saved.upload);
   uploads.origins.set(
     saved.upload,
     `${COMPARISON_QUERY}${other === here ? '' : `${compared.ensemble}: `}${source}`,

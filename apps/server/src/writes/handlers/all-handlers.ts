@@ -16,7 +16,7 @@ import { planImport } from '../planners/import-plan.ts';
 import { planReplace } from '../planners/replace-plan.ts';
 import { planRestore } from '../planners/restore-plan.ts';
 import { planUndo } from '../planners/undo-plan.ts';
-import { requireAcceptedLoss } from '../plans/move-losses.ts';
+import { permitMove } from '../plans/move-losses.ts';
 import type { Planner } from '../plans/plan-draft.ts';
 import { type JobSteps, makePlan, planOfJob } from '../plans/plan-of-job.ts';
 import { exportTree } from '../read-only/export-tree.ts';
@@ -54,7 +54,7 @@ export async function planFor(job: Job, context: JobContext): Promise<JobSteps> 
     jobContextOf(job, context),
     PLANNERS[spec.kind as WritingJob] as Planner,
   );
-  if (spec.kind === 'move') requireAcceptedLoss(steps.plan.summary, spec.body.guard, spec.author.guard);
+  if (spec.kind === 'move') permitMove(steps.plan.summary, spec.body.guard, spec.author.guard);
   return steps;
 }
 

@@ -41,6 +41,10 @@ export interface JobContext extends Required<Sources> {
   readonly masksPast: (author: Author, path: string) => boolean;
   /** Whether the author of a job may see the password hashes in the ACL at a path. */
   readonly showsHashes: (author: Author, path: string) => boolean;
+  /** Whether any value may be hidden from the author of a job. */
+  readonly hasMasksFor: (author: Author) => boolean;
+  /** Returns the paths in a subtree that have a quota. */
+  readonly quotaPathsIn: (path: string) => Promise<string[]>;
   /** Returns the alias that the page shows in place of a session id. */
   readonly aliasOf: (session: bigint) => string;
   /** Returns the number of watches on these paths; null if no member reports them. */
@@ -48,7 +52,7 @@ export interface JobContext extends Required<Sources> {
 }
 
 /** Dependencies of the jobs that only read. A tree that never changes has no `client`, and opened files no `writes`. */
-export type ReadJobContext = Partial<Pick<JobContext, 'client' | 'writes' | 'masksPast'>> &
+export type ReadJobContext = Partial<Pick<JobContext, 'client' | 'writes' | 'masksPast' | 'hasMasksFor'>> &
   Pick<
     JobContext,
     | 'tree'

@@ -29,6 +29,8 @@ export class UploadStore {
   readonly #missing: (id: string) => FaultError;
   /** The source from which the server made an upload. A preview stores it in its job, so memory is enough. */
   readonly origins = new Map<string, string>();
+  /** The uploads that the server made for a user who asked for their ACLs. */
+  readonly withAcls = new Set<string>();
   /** For an upload that the server made: the paths whose values are masked at their source. */
   readonly maskedPaths = new Map<string, ReadonlySet<string>>();
 
@@ -175,7 +177,8 @@ export class UploadStore {
     );
     timed.sort((a, b) => b.atMs - a.atMs);
     for (const { name } of timed.slice(RETAINED_UPLOADS_MAX)) {
-      for (const byId of [this.origins, this.maskedPaths]) byId.delete(basename(name, '.jsonl'));
+      for (const byId of [this.origins, this.withAcls, this.maskedPaths])
+        byId.delete(basename(name, '.jsonl'));
       await rm(join(this.#dir, name), { force: true });
     }
   }

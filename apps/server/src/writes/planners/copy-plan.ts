@@ -87,8 +87,8 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   await planner.finish();
   if (kind !== 'move') return;
   if (report.counted('failed') > 0) return;
-  for (const { at } of await job.withRetry(() => context.quotas.around(from)))
-    if (at !== null && source.some(({ path }) => path === at)) draft.leaveOut('quotasLeft', at, null);
+  for (const at of await job.withRetry(() => context.quotaPathsIn(from)))
+    if (source.some(({ path }) => path === at)) draft.leaveOut('quotasLeft', at, null);
   // A child that came and went has advanced the sequence counter beyond that of the copy.
   await planDeletes(planning, checks, [source.reverse()], everythingOf);
   report.add('delete', source.length);

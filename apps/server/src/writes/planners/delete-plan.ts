@@ -1,5 +1,5 @@
 import { createHash, type Hash } from 'node:crypto';
-import { type DeleteTreeBody, type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
+import { type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { hex64, nameOf } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
 import { countOf } from '../jobs/job-counts.ts';
@@ -59,7 +59,7 @@ export async function planDelete(planning: PlannerContext<'deletePlan' | 'delete
 /** Checks that the user has confirmed all that a finished preview asks for. @throws WRONG_NAME, EPHEMERALS_INSIDE */
 export function checkDeleteIntent(
   { path, total, counts }: JobView,
-  { typedName, ephemeralsToo }: Partial<Pick<DeleteTreeBody, 'typedName' | 'ephemeralsToo'>>,
+  { typedName, ephemeralsToo }: { readonly typedName?: string | undefined; readonly ephemeralsToo?: boolean },
 ): void {
   const name = nameOf(path);
   if ((total ?? 0) - countOf({ counts }, 'remaining') > TYPED_NAME_ABOVE && typedName !== name)

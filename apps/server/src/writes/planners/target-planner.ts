@@ -149,7 +149,9 @@ export class TargetPlanner {
       return this.#leaveOut('failed', node, PARENT_FAULTS[parent.state], current);
     const isTooOpen = keepsAcls === true && node.acl !== null && isWiderForAnyone(node.acl, parent.acl);
     const own = (isTooOpen ? null : node.acl) ?? current?.acl ?? null;
-    const inherited = own === null ? (checks?.inheritable(parent.acl) ?? null) : null;
+    // Neither ACL will do if each gives everyone something that the other does not.
+    const mayInherit = own === null && !(node.acl && parent.acl && isWiderForAnyone(parent.acl, node.acl));
+    const inherited = mayInherit ? (checks?.inheritable(parent.acl) ?? null) : null;
     const wanted = own ?? inherited ?? chosenAcl;
     if (wanted === undefined) {
       this.#draft.report.add('aclNeeded');

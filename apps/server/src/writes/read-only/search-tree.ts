@@ -19,7 +19,8 @@ export async function searchTree(job: Job<'search'>, context: ReadJobContext): P
   job.names('looked', 'names', 'data', 'hidden');
   const replica = isForReplica(body) ? await upToDate(job, context, body.under) : null;
   const isHidden = (path: string): boolean => context.isMasked(job.author, path);
-  if (replica !== null) return searchReplica(job, replica, body, isHidden);
+  if (replica !== null)
+    return searchReplica(job, replica, body, isHidden, context.hasMasksFor?.(job.author) === true);
   for await (const chunk of readSubtree(job, context, body.under, wants)) {
     for (const node of chunk) {
       const { path, data, stat, fault } = node;
@@ -29,7 +30,11 @@ export async function searchTree(job: Job<'search'>, context: ReadJobContext): P
         job.add('names');
         job.item('name', path, { bytes: sizeOf(node) });
       }
-      if (data == null || isHidden(path)) continue;
+      if (data == null) continue;
+      if (isHidden(path)) {
+        if (data.length > 0) job.add('hidden');
+        continue;
+      }
       if (isEncoded(data)) {
         // Unpacking can take long, so let other work and a cancellation in between two values.
         await pause();
@@ -60,6 +65,7 @@ async function searchReplica(
   replica: Replica,
   body: SearchBody,
   isHidden: (path: string) => boolean,
+  countsMasked: boolean,
 ): Promise<void> {
   const match = valueMatcher(body);
   const isInBoth = body.in.includes('name') && body.in.includes('data');
@@ -72,6 +78,7 @@ async function searchReplica(
     isCaseSensitive: body.matchCase,
     limit: HITS_MAX,
     isMasked: isHidden,
+    countsMasked,
     decoder: {
       // Only a value with several lines can nest a key.
       accepts: (data: Uint8Array) =>

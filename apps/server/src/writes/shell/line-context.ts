@@ -16,6 +16,8 @@ export interface LineContext {
   readonly author: Author;
   /** Undefined for a script, which reviews no plan and gets errors instead of questions. */
   readonly consent: ShellConsent | undefined;
+  /** The name with which a script confirms the delete of a large subtree. */
+  readonly typedName: string | undefined;
   /** Aborts at the line's time limit. */
   readonly signal: AbortSignal;
   readonly made: { undo?: UndoOffer; job?: string };

@@ -44,7 +44,10 @@ export class ShellSessions {
    * @throws NO_RIGHT, LOCKED, REVIEW_NEEDED, PROTECTED, LOCKS_EVERYBODY, LOCKS_DASHBOARD, AUDIT_FAILED, TOO_MANY;
    * ZooKeeperError if there is no connection
    */
-  async run({ session, line, timeZone, consent }: ShellBody, author: Author): Promise<ShellResult> {
+  async run(
+    { session, line, timeZone, consent, typedName }: ShellBody,
+    author: Author,
+  ): Promise<ShellResult> {
     const [id, shell] = this.#session(session, author, timeZone);
     const plan = shell.plan(line);
     const path = plan?.words[1] ?? '/';
@@ -52,7 +55,7 @@ export class ShellSessions {
     const { outcome: _outcome, ...answer } =
       plan === null || plan.right === 'view'
         ? await shell.run(line, plan)
-        : await runWriting(this.#options, shell, { line, plan, author, consent });
+        : await runWriting(this.#options, shell, { line, plan, author, consent, typedName });
     if (isRevealed && answer.lines.length > 0 && answer.code === null)
       await recordReveal(this.#options, [path], author);
     const masksHashes = plan?.command === 'getAcl' && !maySeeHashes(this.#options.may, author, path);

@@ -51,6 +51,7 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
       const left = await stepsLeftByZkCli(context, plan, batch);
       if (left.reduce((sum, { start, end }) => sum + end - start, 0) === plan.total) return false;
       confirmIrreversible(context, plan);
+      checkDeleteIntent(plan, { typedName: context.typedName, ephemeralsToo: true });
       const request = { path, plan: plan.id, digest: plan.digest ?? '', isUnseen: true, left };
       return (await executePlan(context, 'delete', request)).fault === null;
     },

@@ -30,6 +30,7 @@ interface WritingLine {
   readonly plan: Plan;
   readonly author: Author;
   readonly consent: ShellConsent | undefined;
+  readonly typedName: string | undefined;
 }
 
 /** Runs a shell line that writes, or returns the question that the user must answer first. */
@@ -38,7 +39,7 @@ export async function runWriting(
   shell: ShellSession,
   requested: WritingLine,
 ): Promise<ShellReply> {
-  const { line, plan, author, consent } = requested;
+  const { line, plan, author, consent, typedName } = requested;
   permit(deps, requested);
   const change = changeOf(requested);
   if (change !== undefined) await deps.permitHarm([pathOf(plan)], change, author);
@@ -46,7 +47,17 @@ export async function runWriting(
   const made: LineContext['made'] = {};
   const warnings: Fault[] = [];
   const writerOf = (signal: AbortSignal): TreeWriter => {
-    const context = { writes, jobs, session: shell.session, author, consent, signal, made, warnings };
+    const context = {
+      writes,
+      jobs,
+      session: shell.session,
+      author,
+      consent,
+      typedName,
+      signal,
+      made,
+      warnings,
+    };
     return { ...znodeWrites(context), ...subtreeWrites(context) };
   };
   try {

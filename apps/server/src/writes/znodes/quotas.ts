@@ -155,7 +155,7 @@ async function remove(client: ZooKeeper, path: string): Promise<void> {
 }
 
 /** Returns the paths in a subtree that have a quota. */
-async function quotasBelow(tree: TreeReader, path: string): Promise<string[]> {
+export async function quotasBelow(tree: TreeReader, path: string): Promise<string[]> {
   const visit: Visit<string[]> = async (place) => {
     const names = unlessMissing(await namesOf(tree, place)) ?? [];
     if (names.includes(LIMITS)) return { found: [place.slice(ROOT.length)], next: [] };

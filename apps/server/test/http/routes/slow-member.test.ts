@@ -37,7 +37,7 @@ it('a shell command stops at its time limit, and cancels its job', async () => {
       later(run, ms === SHELL_WRITE_MS ? 20 * DELAY_MS : ms, ...rest),
     );
   onTestFinished(() => shortened.mockRestore());
-  const sent = await asker.post('/api/shell', { session: null, line: 'deleteall /many' });
+  const sent = await asker.post('/api/shell', { session: null, line: 'deleteall /many', typedName: 'many' });
   expect(sent.json<ShellResult>().cut).toBe('time');
   const { jobs } = (await asker.get('/api/jobs')).json<{ jobs: JobView[] }>();
   expect(jobs.filter(({ endedAtMs }) => endedAtMs === null)).toEqual([]);

@@ -89,3 +89,11 @@ it('imports nothing below a parent whose ACL would lock Vivarium out, until an A
   await imported('db=secret\n', '/locked', { acl: [{ scheme: 'digest', id: LOGIN, perms: 31 }] });
   expect(await aclsOf('/locked/db')).toEqual([OURS]);
 });
+
+it('lets a write-only znode of a file neither open nor inherit a readable ACL', async () => {
+  await zk.create('/public', '', { acl: PUBLIC });
+  await team.now();
+  const dropBox = { path: '/box', text: 'secret', acl: ['world:anyone:w'] };
+  const [plan] = await imported(`${JSON.stringify(dropBox)}\n{"end":true}\n`, '/public/box');
+  expect([countOf(plan, 'aclNeeded'), await zk.exists('/public/box')]).toEqual([1, null]);
+});

@@ -67,7 +67,7 @@ async function apply(asker: Asker, job: JobView, paths: string[], withAcls = tru
   const sent = await choose(asker, job, paths, withAcls);
   expect(sent.status, sent.text).toBe(200);
   const { upload, root } = sent.json<UploadResult>();
-  const plan = await ended(asker, 'transfer/import-plan', { upload, target: root, keepAcls: !withAcls });
+  const plan = await ended(asker, 'transfer/import-plan', { upload, target: root });
   const applied = await ended(asker, 'transfer/import', {
     plan: plan.id,
     overwrite: true,

@@ -66,7 +66,7 @@ async function prepare(scenario: Scenario): Promise<{ route: string; body: objec
   const preview = PREVIEWS[kind];
   if (preview === undefined) {
     const writes = kind === 'single' ? 1 : Object.keys(before).length - 1;
-    return { route: '/api/shell', body: { session: null, line }, writes };
+    return { route: '/api/shell', body: { session: null, line, typedName: 'here' }, writes };
   }
   const [plan, route, body] = await preview({
     ...scenario,

@@ -66,14 +66,13 @@ const previewed =
 const shell =
   ({ asker, isPage }: Attempt, line: string): Send =>
   async (guard) => {
-    const sent = await asker.post('/api/shell', {
-      session: null,
-      line,
-      guard,
-      ...(isPage && { consent: {} }),
-    });
-    if (sent.status !== 200) return sent.json<Fault>().code;
-    const { question, exitCode, code } = sent.json<ShellResult>();
+    const send = async (consent?: object) =>
+      (await asker.post('/api/shell', { session: null, line, guard, consent })).json<
+        ShellResult & { code: string | null }
+      >();
+    const first = await send(isPage ? {} : undefined);
+    const plan = first.question?.plan && (await asker.until(first.question.plan)).id;
+    const { question, exitCode, code } = plan ? await send({ plan }) : first;
     if (question?.final !== undefined) return 'IRREVERSIBLE';
     return exitCode === 0 ? 'ok' : (code ?? 'exit code 1');
   };
@@ -270,6 +269,14 @@ export const RISKY_WRITES: readonly RiskyWrite[] = [
       job(a, '/api/bulk/copy', { kind: 'move', path: await kafka(a), target: `${a.root}/epoch` }),
   },
   {
+    name: 'a cleanup that harms Kafka',
+    ...harms,
+    async stage(a) {
+      const request = { path: `${a.root}/kafka`, paths: [await kafka(a)], applicationsToo: true };
+      return previewed(a, '/api/bulk/cleanup', request, () => ({}));
+    },
+  },
+  {
     name: 'a shell command that cannot be undone',
     refusal: 'IRREVERSIBLE',
     confirmation: () => ({ irreversible: true }),
@@ -285,6 +292,23 @@ export const RISKY_WRITES: readonly RiskyWrite[] = [
       await a.zk.create(`/zookeeper/quota${path}/zookeeper_limits`, 'count=9,bytes=-1', { parents: true });
       await a.zk.create(`/zookeeper/quota${path}/zookeeper_stats`, 'count=0,bytes=0');
       return job(a, '/api/bulk/copy', { kind: 'move', path, target: `${a.root}/moved` });
+    },
+  },
+  {
+    name: 'a move that cannot read every znode',
+    refusal: 'MOVE_INCOMPLETE',
+    async stage(a) {
+      const { path } = await a.zk.create(`${a.root}/app`, '');
+      await a.zk.create(`${path}/theirs`, 'x', { acl: THEIRS });
+      return job(a, '/api/bulk/copy', { kind: 'move', path, target: `${a.root}/moved` });
+    },
+  },
+  {
+    name: 'a deleteall of many znodes without their name',
+    refusal: 'WRONG_NAME',
+    async stage(a) {
+      for (let each = 0; each < 21; each += 1) await a.zk.create(`${a.root}/${each}`, '');
+      return shell(a, `deleteall ${a.root}`);
     },
   },
   {

@@ -33,6 +33,8 @@ beforeAll(async () => {
   asker = await Asker.enter(page);
   other = new ZooKeeper(page.member);
   await other.connect();
+  // The first search for applications, which a delete would wait for, reads a sample of the tree.
+  await asker.get('/api/applications/meaning?path=/');
 });
 beforeEach(() => {
   onRequest = async () => undefined;

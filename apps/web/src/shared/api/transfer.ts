@@ -18,7 +18,7 @@ export const compareMutation = postMutation('/api/transfer/compare');
 /** Stores chosen differences as an upload, and starts the plan of its import. */
 export async function planDifferences(body: ChooseDifferencesBody): Promise<JobResult> {
   const { upload, root } = await post('/api/transfer/choose-differences', body);
-  return planImport({ upload, target: root, keepAcls: !body.withAcls });
+  return planImport({ upload, target: root });
 }
 
 /** The format and encoding in which the server reads a file. */

@@ -256,6 +256,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '此次移动会丢失顺序计数器或配额。',
     next: '请在计划中查看具体内容，再确认接受。脚本需传入 guard.acceptLoss。',
   },
+  MOVE_INCOMPLETE: {
+    meaning: '未移动任何内容：部分节点无法复制。',
+    next: '请预览这次移动，查看是哪些节点。排除原因，或不选择这些节点。',
+  },
   EXPORT_TRUNCATED: {
     meaning: '导出文件不完整：缺少最后一行，可能少了一些节点。',
     next: '请重新下载或重新导出。如果是有意删减的，请在末尾加上一行 {"end":true}。',

@@ -45,7 +45,10 @@ export function isCount(name: string, ...names: readonly PageCountName[]): boole
 /** Returns the counts of a job's plan. A job that has begun to write counts only its results, so it has none. */
 export function planCounts(job: JobView, overwrite = true): Counts {
   const counts = job.plan?.counts ?? (isPreview(job.kind) ? job.counts : []);
-  return overwrite ? counts : counts.map(([name, n]) => [isCount(name, 'change') ? 'differing' : name, n]);
+  if (overwrite) return counts;
+  return counts
+    .filter(([name]) => !isCount(name, 'wider'))
+    .map(([name, n]) => [isCount(name, 'change') ? 'differing' : name, n]);
 }
 
 /** Returns the counts that a plan shows. Nothing has failed yet, and the size of a copy follows from its writes. */

@@ -53,6 +53,16 @@ describe('by default', () => {
     expect(await team.zk.exists('/solr2')).toBeNull();
   });
 
+  it.each(['text', 'glob'])(
+    'ends a search as %s partly done if it skips a secret, whether or not that matches',
+    async (as) => {
+      const search = async (under: string) =>
+        (await editor.run('/api/bulk/search', { under, query: 'absent', as, in: ['data'], matchCase: true }))
+          .fault?.code;
+      expect([await search('/shop'), await search('/solr')]).toEqual([undefined, 'PARTLY_DONE']);
+    },
+  );
+
   it('hides only those jobs of an admin that have met a secret', async () => {
     const search = (under: string) =>
       admin.run('/api/bulk/search', { under, query: 'hunter', as: 'text', in: ['data'], matchCase: true });

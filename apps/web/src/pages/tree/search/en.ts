@@ -44,7 +44,7 @@ export const en = {
   'values.atLeast': ({ n }) =>
     n === 0 ? 'No matches in the searched znodes' : `At least ${plural(n, 'match', 'matches')}`,
   'values.hidden': ({ n }) =>
-    `${plural(n, 'znode was', 'znodes were')} not searched because Vivarium does not have permission to read ${Number(n) === 1 ? 'it' : 'them'}.`,
+    `${plural(n, 'znode was', 'znodes were')} not searched because an ACL or a mask hides ${Number(n) === 1 ? 'it' : 'them'}.`,
   onlyIn: ({ path }) => `Only in ${path}`,
   advanced: 'Advanced search',
   listed: ({ n }) => plural(n, 'znode', 'znodes'),

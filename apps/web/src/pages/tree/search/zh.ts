@@ -39,7 +39,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'values.reading': ({ n }) => `正在搜索…已读取 ${formatInteger(n)} 个节点`,
   'values.all': ({ n }) => (n === 0 ? '没有匹配的名称或值' : `${formatInteger(n)} 个节点的名称或值匹配`),
   'values.atLeast': ({ n }) => (n === 0 ? '已搜索的节点中没有匹配项' : `至少 ${formatInteger(n)} 个匹配项`),
-  'values.hidden': ({ n }) => `有 ${formatInteger(n)} 个节点无权读取，未能搜索。`,
+  'values.hidden': ({ n }) => `有 ${formatInteger(n)} 个节点无权读取或值已隐藏，未能搜索。`,
   onlyIn: ({ path }) => `仅限 ${path}`,
   advanced: '高级搜索',
   listed: ({ n }) => `${formatInteger(n)} 个节点`,
