@@ -187,6 +187,22 @@ describe.each(['Apache', 'a killed Vivarium', 'a stopped Vivarium'])('a start on
   });
 });
 
+it.each([
+  ['whole', () => 0],
+  ['from a record onward', (log: Buffer) => recordsOf(log)[5]?.at ?? expect.fail()],
+])('refuses its own log if that is zeroed %s, and starts after a repair', async (_, offsetIn) => {
+  const folder = folderWith({});
+  const server = await serverOn(folder, []);
+  await writeZnodes(server.clientPort ?? 0);
+  await server.stop();
+  const file = join(folder, 'version-2', 'log.1');
+  const log = readFileSync(file);
+  writeFileSync(file, log.fill(0, offsetIn(log)));
+  expect((await started(folder)).refusal).toMatch(/had already synced it\. .*"vivarium repair /);
+  expect(await repair(folder, { to: `${folder}-repaired` })).toContain('No file contains');
+  expect((await started(`${folder}-repaired`)).refusal).toBeNull();
+});
+
 describe('complete records behind a zeroed sector', () => {
   function folderOf(writer: string): string {
     const files = written.get(writer) ?? expect.fail();

@@ -117,13 +117,14 @@ export class Replay {
   /**
    * Call at the end of each log. What looks like an interrupted write there is refused if it proves to be older than
    * the last group commit: by `accept` if a later log has transactions, and by `finish` if it lies in `synced`.
+   * Zeros in `synced` are refused too, although they look like padding.
    */
   endLog(file: string, end: LogFileEnd, synced: SyncedPart | null = null): void {
-    if (end.lostWrite === null) return;
     const records = countStranded(end, this.last);
     const lacksSynced = synced !== null && this.last < synced.zxid;
-    // A log that was copied while it grew, or that someone has truncated, also ends inside a record.
-    const isEndLost = lacksSynced && synced.isOriginal && end.sizeBytes >= synced.bytes;
+    // A log that was copied while it grew, or that someone has truncated, also ends early.
+    const isEndLost =
+      lacksSynced && synced.isOriginal && end.validBytes < synced.bytes && end.sizeBytes >= synced.bytes;
     if (records === 0 && !isEndLost) return;
     const wasSynced = lacksSynced || end.validBytes < (synced?.bytes ?? 0);
     this.damage = { file, offset: end.validBytes, records, wasSynced };

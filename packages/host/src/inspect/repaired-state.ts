@@ -1,7 +1,9 @@
 import path from 'node:path';
 import { committedEvent, EPOCH_FILES, NO_LISTENER, readEntry, snapshotName } from '@vivarium/engine';
 import { ByteReader, isEpoch, JuteError, makeZxid, type Zxid } from '@vivarium/jute';
+import { nullIfSystemError } from '@vivarium/platform';
 import { copyTail } from '../storage/log-tails.ts';
+import { readSyncedNote, syncedPartOf } from '../storage/synced-note.ts';
 import { writeSynced } from '../storage/write-synced.ts';
 import { writeTree } from '../storage/write-tree.ts';
 import { numberIn } from './apache-start.ts';
@@ -89,7 +91,7 @@ export async function repairedState(
   const damaged = damagedAfter(source === undefined ? scan.logs : plan.links.map(({ log }) => log), reached);
   const missing =
     source === undefined
-      ? missingAfter(reached, later, [...namedZxids(scan), exactFrom(chain)])
+      ? missingAfter(reached, later, [...namedZxids(scan), exactFrom(chain), await syncedZxid(scan)])
       : missingAfter(reached, plan.links, []);
   const isExact = exactFrom(chain) <= reached && built.fitsDigest !== false;
   const isAltered =
@@ -147,6 +149,16 @@ function skippedOf(ends: readonly SkippedEnd[], { fitsDigest }: ChainTree): Repa
       }
     },
   };
+}
+
+/** Returns the zxid up to which the server has synced one of these very logs; 0 if it is unknown. */
+async function syncedZxid({ snapshotFolder, logs }: FolderScan): Promise<number> {
+  const note = await readSyncedNote(snapshotFolder).catch(nullIfSystemError);
+  for (const log of logs) {
+    const synced = await syncedPartOf(log.path, note).catch(nullIfSystemError);
+    if (synced?.isOriginal) return synced.zxid;
+  }
+  return 0;
 }
 
 function isMember({ texts }: FolderScan): boolean {

@@ -3,8 +3,8 @@
 // behind the log, but it is written only after the sync, so no power cut explains damage before that position.
 //
 // A note can outlive its log: Apache may run on the directory, and operators copy and replace files. So it identifies
-// the log by the start of its first record, and the file by its inode. It is one line, such as
-// `3e9 log.1 96114 5243011 00000000a1…42 c0ffee12`: zxid, log, offset, inode, start of the first record, checksum.
+// the log by the start of its first record, and the file by its inode and creation time. It is one line, such as
+// `3e9 log.1 96114 5243011@17991… 00000000a1…42 c0ffee12`: zxid, log, offset, file, start of the first record, checksum.
 
 import { createHash } from 'node:crypto';
 import { constants } from 'node:fs';
@@ -23,7 +23,7 @@ const LAG_MS = 100;
 const HEAD_BYTES = 44;
 /** Every note has this size, so that it overwrites the previous one within one sector. */
 const NOTE_BYTES = 256;
-const NOTE = /^(([0-9a-f]{1,14}) (log\.[0-9a-f]+) (\d+) (\d+) ([0-9a-f]+)) ([0-9a-f]{8}) *\n$/;
+const NOTE = /^(([0-9a-f]{1,14}) (log\.[0-9a-f]+) (\d+) ([\d@-]+) ([0-9a-f]+)) ([0-9a-f]{8}) *\n$/;
 
 /** The end of a log's last durable record. */
 export interface SyncedPosition {
@@ -34,6 +34,7 @@ export interface SyncedPosition {
 }
 
 interface LogIdentity {
+  /** With the creation time, because a restored file often gets the inode of the deleted one. */
   readonly inode: string;
   /** The first `HEAD_BYTES` after the file's header, in hex. */
   readonly head: string;
@@ -148,7 +149,10 @@ export async function syncedPartOf(file: string, note: SyncedNote | null): Promi
   if (log === null) return { zxid, bytes: 0, isOriginal: false };
   if (log.name !== path.basename(file)) return null;
   const { inode, head } = await identify(file);
-  return head === log.head ? { zxid, bytes: log.bytes, isOriginal: inode === log.inode } : null;
+  const isOriginal = inode === log.inode;
+  // In the original file, zeros in place of the first record are damage, and not another log.
+  const isSameLog = isOriginal ? log.head.startsWith(head.replace(/(00)+$/, '')) : head === log.head;
+  return isSameLog ? { zxid, bytes: log.bytes, isOriginal } : null;
 }
 
 /** Call before a start changes the logs, because they may get shorter. */
@@ -161,8 +165,8 @@ async function identify(file: string): Promise<LogIdentity> {
   const handle = await open(file, 'r');
   try {
     const { buffer } = await handle.read(Buffer.alloc(HEAD_BYTES), 0, HEAD_BYTES, FILE_HEADER_BYTES);
-    const { ino } = await handle.stat({ bigint: true });
-    return { inode: String(ino), head: buffer.toString('hex') };
+    const { ino, birthtimeNs } = await handle.stat({ bigint: true });
+    return { inode: `${ino}@${birthtimeNs}`, head: buffer.toString('hex') };
   } finally {
     await handle.close();
   }

@@ -1,8 +1,9 @@
 // @module-tag ci
 import fs from 'node:fs';
 import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { Prng } from '@vivarium/engine';
-import type { Zxid } from '@vivarium/jute';
+import { FILE_HEADER_BYTES, type Zxid } from '@vivarium/jute';
 import { describe, expect, test } from 'vitest';
 import type { StorageOptions } from '../../src/storage/open-storage.ts';
 import { readSyncedNote, SYNCED_NOTE_NAME } from '../../src/storage/synced-note.ts';
@@ -76,6 +77,20 @@ describe('a standalone server that was killed', () => {
     }
   });
 
+  test('refuses to start, and changes nothing, if its log is zeroed from any synced offset onward', async () => {
+    const { directory, end } = await killedDirectory();
+    const log = fs.readFileSync(fileIn(directory, 'log.1'));
+    // The whole file, every byte of the first records, and the last record.
+    const offsets = [0, ...Array.from({ length: 300 }, (_, at) => FILE_HEADER_BYTES + at), end - 1];
+    for (const at of offsets) {
+      const zeroed = Buffer.from(log.subarray(0, end + SECTOR)).fill(0, at);
+      fs.writeFileSync(fileIn(directory, 'log.1'), zeroed);
+      const before = contentOf(directory);
+      await expect(start(directory), `zeros from ${at}`).rejects.toThrow(/log\.1, offset \d+: /);
+      expect(contentOf(directory)).toEqual(before);
+    }
+  });
+
   test('refuses to start on a copy that has complete records behind synced damage', async () => {
     const { directory } = await killedDirectory();
     zero(directory, 4096, 4608);
@@ -125,11 +140,28 @@ describe('a note that no longer fits the files', () => {
     expect(await start(copy)).toBeLessThan(RECORDS);
   });
 
-  test('does not refuse a log that was truncated', async () => {
-    const { directory } = await killedDirectory();
-    fs.truncateSync(fileIn(directory, 'log.1'), 4096);
-    expect(await start(directory)).toBeLessThan(RECORDS);
-  });
+  test.each([0, FILE_HEADER_BYTES, 4096])(
+    'does not refuse a log that was truncated to %i bytes',
+    async (size) => {
+      const { directory } = await killedDirectory();
+      fs.truncateSync(fileIn(directory, 'log.1'), size);
+      expect(await start(directory)).toBeLessThan(RECORDS);
+    },
+  );
+
+  test.each([0, FILE_HEADER_BYTES, 4096])(
+    'does not refuse an older log of %i bytes and padding, which may get the inode of the deleted one',
+    async (size) => {
+      const { directory } = await killedDirectory();
+      const log = fileIn(directory, 'log.1');
+      const older = fs.readFileSync(log).fill(0, size);
+      // File times advance only with the kernel's tick.
+      await setTimeout(20);
+      fs.rmSync(log);
+      fs.writeFileSync(log, older);
+      expect(await start(directory)).toBeLessThan(RECORDS);
+    },
+  );
 
   test('does not refuse an interrupted write in another log of the same name', async () => {
     const { directory } = await killedDirectory();
