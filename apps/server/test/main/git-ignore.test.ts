@@ -1,10 +1,13 @@
 // @module-tag ci
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { Accounts } from '../../src/auth/login/accounts.ts';
 import { startDashboard } from '../../src/main/start-dashboard.ts';
+import { ignoreInGit } from '../../src/storage/files/git-ignore.ts';
+import { create, serveFile } from './team/team-server.ts';
 
 /** Files that Vivarium writes only when it is used. */
 const LATER_FILES = [
@@ -27,6 +30,11 @@ function repositoryWith(files: Readonly<Record<string, string>>): string {
   return root;
 }
 
+function untrackedIn(root: string): string[] {
+  const args = ['ls-files', '--others', '--exclude-per-directory=.gitignore'];
+  return execFileSync('git', args, { cwd: root, encoding: 'utf8' }).split('\n').filter(Boolean);
+}
+
 /** Runs the dashboard with its own member, and returns what `git add -A` would stage meanwhile. */
 async function untrackedWhileUp(root: string, folder: string): Promise<string[]> {
   const dataDir = join(root, folder);
@@ -34,8 +42,7 @@ async function untrackedWhileUp(root: string, folder: string): Promise<string[]>
   const dashboard = await startDashboard({ port: 0, dataDir, size, print: () => undefined });
   try {
     for (const name of LATER_FILES) writeFileSync(join(dataDir, name), '', { flag: 'a' });
-    const args = ['ls-files', '--others', '--exclude-per-directory=.gitignore'];
-    return execFileSync('git', args, { cwd: root, encoding: 'utf8' }).split('\n').filter(Boolean);
+    return untrackedIn(root);
   } finally {
     await dashboard.close();
     for (const name of LATER_FILES) rmSync(join(dataDir, name), { force: true });
@@ -47,6 +54,31 @@ it('hides all of a new data directory from Git, and of one from an earlier relea
   expect(await untrackedWhileUp(root, '.vivarium')).toEqual(['app.js']);
   rmSync(join(root, '.vivarium/.gitignore'));
   expect(await untrackedWhileUp(root, '.vivarium')).toEqual(['app.js']);
+});
+
+it("hides all of a team server's data directory from Git", async () => {
+  const yaml = `ensembles: { name: one, connect: MEMBER, watch: { adminPort: 0 } }
+access: { role: admin, to: token:root, on: '*' }`;
+  const served = await serveFile(yaml, ['root']);
+  onTestFinished(() => served.close());
+  await new Accounts(served.dataDir, Date.now).setPassword('ada', 'correct horse battery');
+  expect(await create(served.as('root'), 'one', '/app')).toBe('ok');
+  await served.restart();
+  expect(readdirSync(served.dataDir)).toEqual(expect.arrayContaining(['accounts.json', 'roles.json']));
+  execFileSync('git', ['init', '--quiet', served.dataDir]);
+  expect(untrackedIn(served.dataDir)).toEqual([]);
+});
+
+it('hides every dashboard file that the reference lists', async () => {
+  const page = readFileSync(new URL('../../../../docs/reference/stored-formats.md', import.meta.url), 'utf8');
+  const table = page.split('## Dashboard files')[1]?.split('\n\n')[1] ?? '';
+  const names = [...table.matchAll(/(?<=^\|[^|]*)`([^`|]+)`/gm)].map(([, name = '']) =>
+    name.replace('YYYY-MM', '2027-01').replace('N/', '1/myid'),
+  );
+  expect(names).toContain('people.json');
+  const root = repositoryWith(Object.fromEntries(names.map((name) => [name, ''])));
+  await ignoreInGit(root);
+  expect(untrackedIn(root).filter((name) => name !== '.gitignore')).toEqual([]);
 });
 
 it("hides none of the user's files if the data directory is the root of a repository", async () => {

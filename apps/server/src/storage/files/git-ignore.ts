@@ -19,6 +19,7 @@ const FILES = [
   'guard.json',
   'labels.jsonl',
   'people.json',
+  'roles.json',
   'vivarium.lock',
   'vivarium.log',
 ];
