@@ -7,4 +7,5 @@ export class ConfigError extends Error {
 }
 
 /** The warning for an empty key or variable. */
+export const VALUE_NEEDED = 'has no value: set a value or remove it';
 export const NO_VALUE = 'has no value, so it has no effect: set a value or remove it';

@@ -67,7 +67,9 @@ export const ensemble = mapping('An external ensemble.', {
     )
     .required('add a short, permanent name, such as name: prod'),
   title: text('Display name.'),
-  tag: text('Label for access and alert rules. PROD, or a similar tag such as prod-eu, locks writes.'),
+  tag: text(
+    'Label for access and alert rules. PROD, or a similar tag such as prod-eu, locks writes.',
+  ).nonBlank(),
   connect: text('Comma-separated host:port list of servers. Required without kube.')
     .required('specify a comma-separated host:port list of servers')
     .unless('kube'),
@@ -87,18 +89,22 @@ export const ensemble = mapping('An external ensemble.', {
     mode: choice(
       'Least restrictive mode the dashboard can select. Default: locked if tagged PROD, otherwise any.',
       ['open', 'review', 'locked'],
-    ),
+    ).nonBlank(),
     protect: guardedPaths('Paths where writes require confirmation.', 'protected'),
     reason: choice('Whether each write requires a reason.', ['required', 'optional'])
+      .nonBlank()
       .map((reason) => reason === 'required')
       .default(false, 'optional')
       .as('isReasonRequired'),
-    approval: choice('With subtree, a second person must approve subtree writes.', [
-      'none',
-      'subtree',
-    ]).default('none'),
-    approver: choice('With person, API tokens cannot approve. Default: anyone.', ['anyone', 'person']),
+    approval: choice('With subtree, a second person must approve subtree writes.', ['none', 'subtree'])
+      .nonBlank()
+      .default('none'),
+    approver: choice('With person, API tokens cannot approve. Default: anyone.', [
+      'anyone',
+      'person',
+    ]).nonBlank(),
   })
+    .nonBlank()
     .check(({ approval, approver }, at) =>
       approver === 'person' && approval === 'none'
         ? at.key('approver').wrong('has no effect without approval: add approval: subtree')

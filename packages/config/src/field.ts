@@ -1,4 +1,4 @@
-import type { ConfigError } from './config-error.ts';
+import { type ConfigError, VALUE_NEEDED } from './config-error.ts';
 import type { YamlValue } from './yaml-value.ts';
 
 export type Schema = Readonly<Record<string, unknown>>;
@@ -76,6 +76,15 @@ export class Field<T> implements FieldDeclaration<T> {
   /** Reads a missing mapping as null, and not as the defaults of its keys. */
   optional(): Field<T | null> {
     return this.reading((at) => (at.isMissing ? null : this.read(at)));
+  }
+
+  /** Rejects a key that is written without a value, as an unset variable in a template leaves it. For safeguards. */
+  nonBlank(): Field<T> {
+    return this.reading((at) => {
+      if (at.kind === 'scalar' ? at.text()?.trim() === '' : at.isMissing && at.isEmpty)
+        throw at.wrong(VALUE_NEEDED);
+      return this.read(at);
+    });
   }
 
   /** Makes the mapping reject a missing value and an empty list. */

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { Document } from 'yaml';
-import { ConfigError, NO_VALUE } from './config-error.ts';
+import { ConfigError, NO_VALUE, VALUE_NEEDED } from './config-error.ts';
 import { decodedText, isRegularFile } from './decoded-text.ts';
 import { type Environment, secretWarning } from './read-secret.ts';
 import { looksLikePath, looksLikeVariable, REDACTED, withoutPasswords, withoutToken } from './redact.ts';
@@ -27,6 +27,8 @@ type Warn = (warning: string) => void;
 
 /** An unknown variable in one of these sections stops the start. Any other gets a warning. */
 const OF_SECTION = /^VIVARIUM_(?:SERVER|LOGIN|ENSEMBLES?|ACCESS|ALERTS|ADMIN)(?:_|$)/;
+/** These may not be empty. `WRITES` sets no key, but the chart makes it from a `writes:` without a value. */
+const OF_SAFEGUARD = /^VIVARIUM_ENSEMBLES_\d+_(?:TAG|WRITES(?:_MODE|_REASON|_APPROVAL|_APPROVER)?)$/;
 /** Kubernetes sets these for each service, which may well be called `vivarium-server`. */
 const SERVICE_LINK = /_SERVICE_(?:HOST|PORT)|_PORT_\d+_(?:TCP|UDP|SCTP)|_PORT=(?:tcp|udp|sctp):/;
 const SECRET_NAME = /\benv["']?\s*:\s*["']?(\w+)/g;
@@ -120,6 +122,7 @@ async function documentOf(env: Environment, warn: Warn): Promise<Document> {
   };
   const empty = new Map<string, KeyPath>();
   for (const [variable, text] of variables) {
+    if (text === '' && OF_SAFEGUARD.test(variable)) throw new ConfigError(`${variable}: ${VALUE_NEEDED}`);
     checkVariable(variable, text, warn);
     const key = keyOf(variable, TEAM_SCHEMA);
     if (key === null) continue;

@@ -123,13 +123,15 @@ async function warningsOf(more: Record<string, string>): Promise<string[]> {
   return warnings;
 }
 
-it('starts with all optional variables empty, and names each', async () => {
+it('starts with all optional variables empty except safeguards, and names each', async () => {
   const names = [0, 1]
     .flatMap((index) => variablesOf(TEAM_SCHEMA, [index]))
     .map((name) => name.replace('VIVARIUM_', ''));
   const empty = [
     ...new Set(
-      names.filter((each) => !(each in SMALLEST) && !/BELOW|_MASK(?!_SECRETS)|PROTECT|^VERSION/.test(each)),
+      names.filter(
+        (each) => !(each in SMALLEST) && !/BELOW|_MASK(?!_SECRETS)|_WRITES|_TAG$|^VERSION/.test(each),
+      ),
     ),
   ];
   const warnings = await warningsOf(Object.fromEntries(empty.map((name) => [name, ''])));

@@ -148,20 +148,21 @@ it.each(['  mask: ""', '  mask:\n  -', '  writes: { protect }', '  mask: [""]'])
   },
 );
 
+const loadWith = (more: Record<string, string>) =>
+  loadTeam(
+    {
+      env: {
+        VIVARIUM_LOGIN_LOCAL: 'true',
+        VIVARIUM_ENSEMBLES_0_NAME: 'a',
+        VIVARIUM_ENSEMBLES_0_CONNECT: 'zk1',
+        ...more,
+      },
+    },
+    { parseConnect: () => ({ chroot: '' }), rules: new Map() },
+  );
+
 describe.each(['MASK', 'WRITES_PROTECT'])('the variable for %s', (key) => {
   const variable = `VIVARIUM_ENSEMBLES_0_${key}`;
-  const loadWith = (more: Record<string, string>) =>
-    loadTeam(
-      {
-        env: {
-          VIVARIUM_LOGIN_LOCAL: 'true',
-          VIVARIUM_ENSEMBLES_0_NAME: 'a',
-          VIVARIUM_ENSEMBLES_0_CONNECT: 'zk1',
-          ...more,
-        },
-      },
-      { parseConnect: () => ({ chroot: '' }), rules: new Map() },
-    );
 
   it.each([
     ['', ''],
@@ -179,6 +180,24 @@ describe.each(['MASK', 'WRITES_PROTECT'])('the variable for %s', (key) => {
     ]);
   });
 });
+
+describe.each(['tag', 'writes', 'writes.mode', 'writes.approval', 'writes.approver', 'writes.reason'])(
+  'the safeguard %s',
+  (path) => {
+    it.each(['', '~', '""', '" "', '# PROD'])('is refused with the value %j', async (value) => {
+      await expect(load(`  ${path.replace('.', ':\n    ')}: ${value}`)).rejects.toThrow(
+        `ensembles[0].${path}: has no value: set a value or remove it`,
+      );
+    });
+
+    it('is refused as an empty variable', async () => {
+      const variable = `VIVARIUM_ENSEMBLES_0_${path.replace('.', '_').toUpperCase()}`;
+      await expect(loadWith({ [variable]: '' })).rejects.toThrow(
+        `${variable}: has no value: set a value or remove it`,
+      );
+    });
+  },
+);
 
 it('refuses a slash at the end of a path', async () => {
   await expect(load('  mask: /a/')).rejects.toThrow('5:9: ensembles[0].mask: /a/ is not a valid path');
