@@ -238,5 +238,6 @@ function warnAboutOthers(settings: SettingsReader, hasSecurePort: boolean): void
     settings.withPrefix(prefix);
   settings.passOver(IGNORED_KEYS);
   if (!hasSecurePort) settings.withPrefix('ssl.');
+  settings.refuseMisspelledSafeguards();
   settings.warnUnknown();
 }

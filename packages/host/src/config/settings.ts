@@ -1,4 +1,4 @@
-import { ConfigError } from '@vivarium/config';
+import { ConfigError, editDistance } from '@vivarium/config';
 import { javaInteger } from './java-integer.ts';
 import { SAVE_PLAIN } from './plain-text.ts';
 
@@ -26,6 +26,20 @@ export const HIDDEN = '\ufeff';
 
 /** Keys whose values must never appear in a message. */
 export const SECRET = /password|passwd|superDigest|secret/i;
+
+/** Keys that turn on a safeguard. No other key of Apache's server is within one typo of them. */
+const SAFEGUARDS = [
+  'clientPortAddress',
+  'enforce.auth.enabled',
+  'quorum.auth.enableSasl',
+  'quorum.auth.learnerRequireSasl',
+  'quorum.auth.serverRequireSasl',
+  'secureClientPortAddress',
+  'sessionRequireClientSASLAuth',
+  'sslQuorum',
+];
+/** Values that leave those safeguards off anyway. */
+const OFF = /^(?:false|0\.0\.0\.0|::|)$/i;
 
 /**
  * Typed access to settings. Keys that are never read are reported as unknown. Every method throws ConfigError
@@ -154,6 +168,18 @@ export class SettingsReader {
   /** Returns the error for a value that parses but cannot be used. */
   wrong(key: string, allowed: string): ConfigError {
     return new ConfigError(`${this.byKey.get(key)?.place ?? key}: ${this.shown(key)}: ${allowed}`);
+  }
+
+  /** Rejects a line that would turn on a safeguard, but for a typo in its key or a byte-order mark. */
+  refuseMisspelledSafeguards(): void {
+    for (const [written, { value, place }] of this.byKey) {
+      if (OFF.test(value)) continue;
+      const plain = plainKey(written).toLowerCase();
+      const meant = SAFEGUARDS.find((key) => !this.has(key) && editDistance(key.toLowerCase(), plain) <= 1);
+      if (meant === undefined) continue;
+      if (written === HIDDEN + meant) throw this.missing(meant, '');
+      throw new ConfigError(`${place}: unknown key ${plainKey(written)}: did you mean ${meant}?`);
+    }
   }
 
   /** Warns about every key that was never read. */

@@ -56,6 +56,40 @@ describe('a zoo.cfg as editors save it', () => {
     ]);
   });
 
+  it.each([
+    ['enforce.auth.enabled', 'true'],
+    ['sessionRequireClientSASLAuth', 'true'],
+    ['quorum.auth.enableSasl', 'true'],
+    ['quorum.auth.learnerRequireSasl', 'true'],
+    ['quorum.auth.serverRequireSasl', 'true'],
+    ['sslQuorum', 'true'],
+    ['clientPortAddress', '127.0.0.1'],
+    ['secureClientPortAddress', '127.0.0.1'],
+  ])('is refused with the intended key if a typo leaves %s off', (key, value) => {
+    const rest = `\ndataDir=${data}\n${ensemble}`;
+    const swapped = key.slice(0, -3) + key.at(-2) + key.at(-3) + key.at(-1);
+    for (const typo of [key.toUpperCase(), key.slice(0, -1), `${key}x`, key.replace(/./, '$&_'), swapped])
+      expect(refusal(`${typo}=${value}${rest}`)).toBe(
+        `zoo.cfg line 1: unknown key ${typo}: did you mean ${key}?`,
+      );
+    expect(refusal(`${BYTE_ORDER_MARK}${key}=${value}${rest}`)).toContain(
+      `${key} is not set: a byte-order mark hides it at zoo.cfg line 1`,
+    );
+  });
+
+  it('is refused if sslQuorum is spelled like the keys below ssl.quorum', () => {
+    expect(refusal(`ssl.quorum=true\ndataDir=${data}\n${ensemble}`)).toContain('did you mean sslQuorum?');
+  });
+
+  it.each(['sslquorum=false', 'clientportaddress=0.0.0.0', 'clientportaddress=::1\nclientPortAddress=::1'])(
+    'is read with a warning if the typo in %j changes nothing',
+    (lines) => {
+      expect(read(`${lines}\ndataDir=${data}\nclientPort=1\n`).warnings).toEqual([
+        expect.stringContaining('line 1: unknown key'),
+      ]);
+    },
+  );
+
   it('is accepted if a byte-order mark precedes a comment or a blank line', () => {
     for (const first of ['# written by hand', ''])
       expect(read(`${BYTE_ORDER_MARK}${first}\ndataDir=${data}\nclientPort=1\n`).warnings).toEqual([]);
