@@ -13,5 +13,5 @@ or deleted since then are listed as changed.
   --with DIR                   compare with a directory from "vivarium restore --to" instead of an ensemble
 
 Exit codes: 0 nothing is missing; 1 something is missing or could not be compared; 2 invalid arguments;
-3 inconclusive because znodes have changed.
+3 inconclusive because znodes have changed, or an ACL or a sequence counter is hidden.
 `;

@@ -92,11 +92,13 @@ it('passes an exact comparison with a higher sequence counter and a reordered AC
   });
 });
 
-it('names an ACL whose digest hash is hidden, without failing an exact comparison', async () => {
+it('is inconclusive if a digest hash is hidden, and names the znode', async () => {
   const [source, target] = [await serve(), await serve()];
   for (const { zk } of [source, target]) await zk.setACL('/config', [WORLD_READ, OPS]);
   expect(await compare(source, ...connectTo(target), '--exact')).toMatchObject({
-    code: 0,
-    stdout: expect.stringMatching(/1 znode could not be fully compared.*\n +unchecked +\/config\n/),
+    code: 3,
+    stdout: expect.stringMatching(
+      /: no difference was found, but 1 znode could not be fully compared.*\n +unchecked +\/config\n/,
+    ),
   });
 });

@@ -113,7 +113,7 @@ function verdictOf(
   if (changed.length > 0)
     return `cannot tell whether writes to ${plural(changed.length, 'znode')} are missing`;
   return unchecked.length > 0
-    ? `nothing is missing, but ${plural(unchecked.length, 'znode')} could not be fully compared`
+    ? `no difference was found, but ${plural(unchecked.length, 'znode')} could not be fully compared`
     : 'nothing is missing';
 }
 

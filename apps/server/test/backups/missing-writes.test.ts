@@ -140,18 +140,23 @@ it('lists exactly the znodes that a restore of an earlier tree would set back', 
 });
 
 it.each([
-  [4, { counter: ['/'], unchecked: [] }],
-  [9, { counter: [], unchecked: ['/'] }],
-])('compares a counter of 5 with a ClickHouse Keeper whose cversion is %i', async (cversion, expected) => {
-  const stored = new Map([['/', { ...USUAL, acl: OPEN_ACL, counter: 5 }]]);
-  const stat = { ...USUAL, cversion, numChildren: 0, dataLength: 1, isKeeper: true };
-  const keeper = {
-    stat: async () => stat,
-    data: async () => ({ data: USUAL.data, stat }),
-    acl: async () => ({ acl: [], stat }),
-  } as unknown as TreeReader;
-  expect(await outcomesOf(stored, keeper, true)).toMatchObject({ acl: [], ...expected });
-});
+  [4, { counter: ['/'], unchecked: [] }, 'incomplete'],
+  [9, { counter: [], unchecked: ['/'] }, 'unproven'],
+])(
+  'compares a counter of 5 with a ClickHouse Keeper whose cversion is %i',
+  async (cversion, expected, outcome) => {
+    const stored = new Map([['/', { ...USUAL, acl: OPEN_ACL, counter: 5 }]]);
+    const stat = { ...USUAL, cversion, numChildren: 0, dataLength: 1, isKeeper: true };
+    const keeper = {
+      stat: async () => stat,
+      data: async () => ({ data: USUAL.data, stat }),
+      acl: async () => ({ acl: [], stat }),
+    } as unknown as TreeReader;
+    const outcomes = await outcomesOf(stored, keeper, true);
+    expect(outcomes).toMatchObject({ acl: [], ...expected });
+    expect(outcomeOf(outcomes)).toBe(outcome);
+  },
+);
 
 it('does not take the system tree of ClickHouse Keeper for a lost delete', async () => {
   const stored = model.treeOf([

@@ -19,6 +19,8 @@ const EMPTY: StoredZnode = {
   isEphemeral: false,
   deletes: 0,
   pzxid: 0,
+  acl: OPEN_ACL,
+  counter: 0,
 };
 
 /** Replays writes, with the counters that ZooKeeper keeps. */

@@ -27,7 +27,7 @@ export type ZnodesByOutcome = Record<
   string[]
 >;
 
-/** `unproven` if clients may have caused all differences. */
+/** `unproven` if clients may have caused all differences, or if an ACL or a counter could not be checked. */
 export type ComparisonOutcome = 'complete' | 'unproven' | 'incomplete';
 
 type StoredZnodes = ReadonlyMap<string, StoredZnode>;
@@ -143,10 +143,11 @@ export function outcomeOf({
   counter,
   undeleted,
   unreadable,
+  unchecked,
 }: ZnodesByOutcome): ComparisonOutcome {
   if ([missing, different, acl, counter, undeleted, unreadable].some(({ length }) => length > 0))
     return 'incomplete';
-  return changed.length > 0 ? 'unproven' : 'complete';
+  return changed.length + unchecked.length > 0 ? 'unproven' : 'complete';
 }
 
 async function undeletedBelow(
