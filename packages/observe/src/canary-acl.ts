@@ -19,7 +19,7 @@ export async function createInheriting(
   client: ZooKeeper,
   path: string,
   data: string,
-  options: Pick<CreateOptions, 'mode' | 'signal'> & { readonly signal: AbortSignal },
+  options: Pick<CreateOptions, 'mode'> & { readonly signal: AbortSignal },
 ): Promise<void> {
   const read = await client
     .getACL(parentOf(path), { signal: options.signal })
