@@ -42,7 +42,7 @@ export const writeGuard = Type.Object(
      */
     unmask: Type.Optional(Type.Boolean()),
     /**
-     * Confirms a save, delete, move or ACL change that would harm an application which Vivarium knows, such as Kafka.
+     * Confirms a save, delete, move, import, replace or ACL change that would harm a known application, such as Kafka.
      * Without it, the write fails with HARMS_APPLICATION.
      */
     harmful: Type.Optional(Type.Boolean()),

@@ -19,7 +19,7 @@ import type { SafeModeGuard } from '../writes/guard/safe-mode.ts';
 import type { SharedLocks } from '../writes/guard/shared-locks.ts';
 import { declaredPaths, UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
 import { allHandlers, planFor } from '../writes/handlers/all-handlers.ts';
-import { permitPlanned } from '../writes/handlers/planned-steps.ts';
+import { permitOverwrites, permitPlanned } from '../writes/handlers/planned-steps.ts';
 import { uncheckedMembersOf } from '../writes/handlers/unchecked-members.ts';
 import { type EnsembleHandle, EnsembleHandles } from '../writes/jobs/ensemble-handles.ts';
 import type { JobContext } from '../writes/jobs/job-context.ts';
@@ -153,6 +153,7 @@ export async function openJobs(
   context: EnsembleContext,
   {
     writes,
+    permitHarm,
     undo,
     missing,
     identity,
@@ -228,7 +229,10 @@ export async function openJobs(
     approvals,
     ensembleHandles,
     pastAt: past.treeAt,
-    permitPlanned: (spec, resumedId) => permitPlanned(jobContextOf(jobs), spec, resumedId),
+    async permitPlanned(spec, resumedId) {
+      await permitPlanned(jobContextOf(jobs), spec, resumedId);
+      await permitOverwrites(jobs, permitHarm, spec, resumedId);
+    },
     uncheckedMembersOf: (spec, resumedId) => uncheckedMembersOf(jobContextOf(jobs), spec, resumedId),
   });
   const jobs: JobRunner = await JobRunner.open({

@@ -71,7 +71,11 @@ export class JobChecks implements JobGate {
         throw apiError('NO_RIGHT', { about: 'reveal' });
   }
 
-  /** Refuses a job whose plan would make masked values visible. @throws MASK_NEEDED, UNMASKS, NO_RIGHT */
+  /**
+   * Refuses a job whose plan would make masked values visible, or overwrite what an application needs.
+   *
+   * @throws MASK_NEEDED, UNMASKS, NO_RIGHT, HARMS_APPLICATION
+   */
   permitExposure(spec: JobSpec, resumed?: JobView): Promise<void> {
     return this.#options.permitPlanned(spec, resumed?.id);
   }

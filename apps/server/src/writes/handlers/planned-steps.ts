@@ -1,4 +1,5 @@
 import { tickedBy } from '@vivarium/contract';
+import type { HarmCheck } from '../guard/harm-check.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
@@ -42,4 +43,22 @@ export async function permitPlanned(context: JobContext, spec: JobSpec, resumedI
     for await (const chunk of selectedSteps(from, spec)) yield* chunk;
   }
   await permitSteps({ id, spec }, context, plan, steps(plan));
+}
+
+/** Checks the znodes that an import or a replace overwrites against the known applications. @throws the errors of `HarmCheck` */
+export async function permitOverwrites(
+  jobs: JobRunner,
+  permitHarm: HarmCheck,
+  spec: JobSpec,
+  resumedId?: string,
+): Promise<void> {
+  if (spec.kind !== 'import' && spec.kind !== 'replace') return;
+  const plan = await planBeforeStart(jobs, spec, resumedId);
+  if (!plan?.counted('change')) return;
+  for await (const steps of selectedSteps(plan, spec)) {
+    const changed = (part: 'data' | 'acl'): string[] =>
+      steps.flatMap((step) => (step.op === 'change' && step[part] !== undefined ? step.path : []));
+    await permitHarm(changed('data'), 'save', spec.author);
+    await permitHarm(changed('acl'), 'acl', spec.author);
+  }
 }

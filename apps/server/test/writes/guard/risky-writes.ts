@@ -269,6 +269,25 @@ export const RISKY_WRITES: readonly RiskyWrite[] = [
       job(a, '/api/bulk/copy', { kind: 'move', path: await kafka(a), target: `${a.root}/epoch` }),
   },
   {
+    name: 'an import that harms Kafka',
+    ...harms,
+    async stage(a) {
+      const epoch = await kafka(a);
+      const file = await exported(a, epoch);
+      await a.zk.setData(epoch, '8');
+      return importOf(a, file, epoch);
+    },
+  },
+  {
+    name: 'a replace that harms Kafka',
+    ...harms,
+    async stage(a) {
+      const search = { under: await kafka(a), query: '7', as: 'text', in: ['data'], matchCase: true };
+      const { id } = await a.asker.run('/api/bulk/search', search);
+      return previewed(a, '/api/bulk/replace', { search: id, replacement: '1' }, () => ({}));
+    },
+  },
+  {
     name: 'a cleanup that harms Kafka',
     ...harms,
     async stage(a) {

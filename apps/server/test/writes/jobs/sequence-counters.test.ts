@@ -57,7 +57,7 @@ async function undo(offer: UndoOffer | null | undefined): Promise<JobView> {
 }
 
 /** Plans the import of an export whose root has given out `counter` numbers. */
-async function planImport(root: string, counter: number | null, children: string[], more = {}) {
+async function planImport(root: string, counter: number | null, children: string[], more = {}, options = {}) {
   const acl = ['world:anyone:cdrwa'];
   const numChildren = children.length;
   const stat = counter === null ? {} : { stat: { cversion: 2 * counter - numChildren, numChildren } };
@@ -68,7 +68,7 @@ async function planImport(root: string, counter: number | null, children: string
     { end: true },
   ];
   const sent = await asker.upload(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
-  return asker.run('/api/transfer/import-plan', { upload: sent.json<UploadResult>().upload });
+  return asker.run('/api/transfer/import-plan', { upload: sent.json<UploadResult>().upload, ...options });
 }
 const runImport = ({ id }: JobView) => asker.run('/api/transfer/import', { plan: id, overwrite: false });
 
@@ -169,7 +169,8 @@ describe('sequence counter of a parent', () => {
   });
 
   it('fails the znode if its counter cannot be read', async () => {
-    const job = await runImport(await planImport('/blind', 5, [task(4)], { acl: ['world:anyone:cd'] }));
+    const plan = await planImport('/blind', 5, [task(4)], { acl: ['world:anyone:cd'] }, { keepAcls: false });
+    const job = await runImport(plan);
     expect(job.fault?.code).toBe('PARTLY_DONE');
     expect(await asker.items(job.id)).toMatchObject([{ what: 'counterFailed', detail: 'NOAUTH' }]);
   });
