@@ -16,6 +16,11 @@ const PORT_COUNT = 50;
 /** Replacements with which an archive's own check follows a later change of a command or route. Its facts stay. */
 const CHECK_UPDATES: readonly (readonly [old: string, current: string])[] = [
   ["...args, '--to', to]", "...args, '--to', to, '--chroot-only']"],
+  // This connection leads to the ensemble of one that is tagged PROD, so it is locked too.
+  [
+    `await api(\`/api/c/\${facts.shop}/undo\``,
+    `await api(\`/api/c/\${facts.shop}/guard\`, { action: 'unlock', name: 'shop', reason: 'undo an edit' }); await api(\`/api/c/\${facts.shop}/undo\``,
+  ],
   // The last write of these checks moves masked values back to paths without a mask.
   ...['the move, by an admin', 'the move of a selection, by an admin'].map(
     (title) => [`await undo('${title}'`, `guard.unmask = true; await undo('${title}'`] as const,
