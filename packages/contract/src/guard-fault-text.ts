@@ -23,7 +23,7 @@ export const GUARD_FAULT_TEXTS = {
     next: 'Add {about} to “mask” for this ensemble in vivarium.yaml, and try again. To publish the values, remove their current mask instead.',
   },
   UNMASKS: {
-    meaning: 'This writes masked values back to {about}, where no mask applies, so every viewer will see them.',
+    meaning: 'This writes masked values back to {about}, where every viewer will see them.',
     next: 'Add {about} to “mask” in vivarium.yaml first, or confirm anyway. Scripts confirm with guard.unmask.',
   },
   HARMS_APPLICATION: {
