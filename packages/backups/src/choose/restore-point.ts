@@ -46,17 +46,23 @@ export interface RestoreTarget {
   readonly wanted: RestoreMoment;
   /** The only subtree that is restored, with the connection's chroot. Znodes that lack elsewhere are no loss. */
   readonly subtree?: string | undefined;
-  /** Allows a tree that lacks acknowledged writes. False if the command has no flag for that. */
+  /** Allows a tree that lacks acknowledged writes. */
   readonly acceptsLoss?: boolean | undefined;
+  /** Set if the command has no `--accept-loss`, so that no error recommends it. */
+  readonly lacksLossFlag?: boolean;
   /** Allows a backup of a chroot to stand for a larger tree. */
   readonly acceptsChroot?: boolean | undefined;
   readonly signal: AbortSignal;
 }
 
 /** Returns `loss` if the user accepts it. `advice` names the other ways out. @throws StartError */
-export function accepted({ acceptsLoss }: RestoreTarget, loss: string, advice: string): string {
+export function accepted(
+  { acceptsLoss, lacksLossFlag }: RestoreTarget,
+  loss: string,
+  advice: string,
+): string {
   if (acceptsLoss === true) return loss;
-  const flag = acceptsLoss === false ? '' : ' To restore with this loss, add --accept-loss';
+  const flag = lacksLossFlag ? '' : ' To restore with this loss, add --accept-loss';
   throw new StartError(`${loss} ${advice}${flag}`);
 }
 

@@ -19,7 +19,7 @@ export async function readCopy(source: string, signal: AbortSignal): Promise<Tre
     const { state, chroot = '/' } = await findPoint({
       source,
       wanted: null,
-      acceptsLoss: false,
+      lacksLossFlag: true,
       acceptsChroot: true,
       signal,
     });

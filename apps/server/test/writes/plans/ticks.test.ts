@@ -12,7 +12,7 @@ import {
   type UndoResult,
   withTick,
 } from '@vivarium/contract';
-import { isWithin, OpCode } from '@vivarium/jute';
+import { isWithin, OpCode, parentOf } from '@vivarium/jute';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
@@ -75,6 +75,16 @@ function writesBetween(before: Tree, after: Tree): string[] {
     .sort();
 }
 
+/** Returns the counters that a job must raise, in the form of `named`: those of new parents with an unticked child. */
+function shortCounters(rows: readonly PlanRow[], checked: readonly PlanRow[]): string[] {
+  const parents = rows.flatMap((row) =>
+    row.op === 'create' && !checked.includes(row) ? parentOf(row.path) : [],
+  );
+  return checked.flatMap(({ op, path }) =>
+    op === 'create' && parents.includes(path) ? `counter ${path}` : [],
+  );
+}
+
 function clicked(rows: readonly PlanRow[], first: PlanTicks, clicks: readonly number[]): PlanTicks {
   return clicks.reduce((ticks, at) => {
     const row = rows[at % rows.length] as PlanRow;
@@ -129,7 +139,8 @@ it.each(Object.entries(KINDS))(
         expect(job).toMatchObject({ state: 'done', fault: null });
         const after = await readTree(zk, root);
         expect(writesBetween(before, after)).toEqual(named(checked));
-        expect(named(await asker.rows(job.id))).toEqual(named(checked));
+        const counters = ['copy', 'move', 'restore'].includes(kind) ? shortCounters(rows, checked) : [];
+        expect(named(await asker.rows(job.id))).toEqual([...counters, ...named(checked)].sort());
         for (const { op, path, movedTo } of checked) {
           expect(isWithin(path, /^(copy|move)/.test(kind) && op === 'create' ? there : here), path).toBe(
             true,
