@@ -6,7 +6,7 @@ import { reportProblem } from '../../storage/files/data-file.ts';
 
 const VERSION = 1;
 
-/** Where and when Vivarium exported a file. An import asks that ensemble which of its values are masked. */
+/** The ensemble and time of an export. An import asks that ensemble which of its values are masked. */
 const exportOrigin = Type.Object({
   root: Type.String(),
   connection: Type.String(),

@@ -8,7 +8,7 @@ import { nameOf } from '../../../shared/path.ts';
 const LOCATED_ROWS_MAX = 8;
 const LOCATED_CHARS_MAX = 8_000;
 
-/** Where the user's rows were found when a listing replaced the previous one. */
+/** The positions of the user's rows in a listing that has replaced the previous one. */
 export interface Arrival {
   /** The query of that listing, as JSON. */
   readonly query: string;

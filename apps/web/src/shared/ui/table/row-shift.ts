@@ -15,7 +15,7 @@ const SKIPPED_ROWS_MAX = 1_000;
 /** Number of rows on each side of the view by which a visible row that sorts elsewhere now is recognized. */
 const NEIGHBORS = 8;
 
-/** What a table has last rendered. */
+/** The state of a table at its last render. */
 export interface RenderedView<Row> {
   readonly lines: Lines<Row>;
   /** Index of the first row in view. */

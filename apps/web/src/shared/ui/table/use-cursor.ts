@@ -14,13 +14,13 @@ interface Position {
   readonly at: number;
   readonly key: string;
   readonly current: CommonProps<unknown>['current'];
-  /** What the cursor was put on. Until then, it is on the first row or waits for the `current` one. */
+  /** The cursor's target. Without one, the cursor is on the first row or waits for the `current` one. */
   readonly on?: 'row' | 'placeholder';
   /** Whether the user has put the cursor there. */
   readonly isChosen?: boolean | undefined;
 }
 
-/** What a long table adds to its cursor. */
+/** Additional cursor options of a long table. */
 interface CursorWindow {
   readonly reveal: (at: number) => void;
   /** Returns the index that takes the place of the removed row that was rendered at `at`. */
