@@ -179,7 +179,9 @@ export class CrowdedWalk {
     await this.#expectWaiting();
     await this.#user.key('Control+s');
     const review = this.#page.getByRole('dialog');
-    await this.#user.press(review.getByRole('button', { name: /^Save/, disabled: false }));
+    // In direct mode, only a change that is out of view needs the review.
+    if ([...this.#unsaved.keys()].some((name) => !before.some(({ row }) => row === name)))
+      await this.#user.press(review.getByRole('button', { name: /^Save/, disabled: false }));
     await this.#folder.expectSaved(this.#unsaved);
     await expect(this.#page.getByTestId('edits')).toHaveCount(0);
     await this.#settle();
