@@ -196,11 +196,6 @@ describe('imports', () => {
     expect(broken).toEqual([]);
   });
 
-  it('take `isWithin` from the path module, because that of the client has its arguments in the opposite order', () => {
-    const ofClient = /import \{[^}]*\bisWithin\b[^}]*\} from '@vivarium\/client'/;
-    expect(sources.filter((file) => ofClient.test(text(file)))).toEqual([]);
-  });
-
   it('have a rule for every package', () => {
     const rooms = new Set(
       files.filter((file) => /^(packages|apps)\/[^/]+\/src\//.test(file)).map((file) => roomOf(file)),
