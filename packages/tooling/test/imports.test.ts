@@ -13,7 +13,7 @@ const ALLOWED: Record<string, readonly string[]> = {
   'packages/engine': ['jute', 'timeline'],
   'packages/sim': ['jute', 'engine'],
   'packages/platform': [],
-  'packages/config': ['timeline'],
+  'packages/config': ['platform', 'timeline'],
   'packages/host': ['timeline', 'platform', 'jute', 'engine', 'config'],
   'packages/client': ['platform', 'jute'],
   'packages/shell': ['jute', 'values', 'client'],
@@ -37,8 +37,8 @@ const ALLOWED: Record<string, readonly string[]> = {
     'backups',
     'scenarios',
   ],
-  'apps/web': ['jute', 'timeline', 'values', 'contract'],
-  'apps/cli': ['timeline', 'platform', 'config', 'host', 'client', 'shell', 'server'],
+  'apps/web': ['jute', 'timeline', 'values', 'contract', 'base'],
+  'apps/cli': ['timeline', 'base', 'platform', 'config', 'host', 'client', 'shell', 'server'],
 };
 /**
  * Layers within a source folder, lowest first. A folder may import itself and the layers before its own, types
