@@ -5,7 +5,7 @@ import type { RouteTable } from './route.ts';
  * cookie alone is accepted. /metrics exposes member names, but no znodes and no data.
  */
 export const aboutRoutes = {
-  'GET /api/openapi.json': { right: 'view', gives: 'application/json', proof: 'cookie' },
-  'GET /api/docs': { right: 'view', gives: 'text/html', proof: 'cookie' },
-  'GET /metrics': { right: 'view', gives: 'text/plain', proof: 'cookie' },
+  'GET /api/openapi.json': { right: 'view', isPublic: true, gives: 'application/json', proof: 'cookie' },
+  'GET /api/docs': { right: 'view', isPublic: true, gives: 'text/html', proof: 'cookie' },
+  'GET /metrics': { right: 'view', isPublic: true, gives: 'text/plain', proof: 'cookie' },
 } satisfies RouteTable;

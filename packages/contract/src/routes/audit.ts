@@ -5,6 +5,7 @@ import type { RouteTable } from './route.ts';
 export const auditRoutes = {
   'GET /api/audit': {
     right: 'view',
+    isPublic: true,
     query: auditQuery,
     response: auditPage,
     timeout: 'transfer',

@@ -21,12 +21,14 @@ export const childrenRoutes = {
   },
   'POST /api/bulk/cleanup-plan': {
     right: 'view',
+    isPublic: true,
     body: cleanupPlanBody,
     response: jobResult,
     bodyLimit: SELECTION_BYTES_MAX,
   },
   'POST /api/bulk/cleanup': {
     right: 'edit',
+    isPublic: true,
     body: cleanupBody,
     bodyLimit: SELECTION_BYTES_MAX,
     response: jobResult,

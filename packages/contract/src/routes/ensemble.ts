@@ -14,5 +14,10 @@ export const ensembleRoutes = {
   },
   'GET /api/ensemble/members': { right: 'view', response: membersView },
   'POST /api/ensemble/members': { right: 'operate', body: membersBody, response: membersView },
-  'POST /api/ensemble/canary': { right: 'maintain', body: canaryBody, response: standingView },
+  'POST /api/ensemble/canary': {
+    right: 'maintain',
+    isPublic: true,
+    body: canaryBody,
+    response: standingView,
+  },
 } satisfies RouteTable;

@@ -18,7 +18,12 @@ import type { RouteTable } from './route.ts';
 
 /** The server's ensembles. If it was started with `vivarium up`, the page can make and change connections. */
 export const ensemblesRoutes = {
-  'GET /api/server/ensembles': { right: 'view', response: ensembleList, allowsTrailingSlash: true },
+  'GET /api/server/ensembles': {
+    right: 'view',
+    isPublic: true,
+    response: ensembleList,
+    allowsTrailingSlash: true,
+  },
   // Each ensemble's chart data for the last hour.
   'GET /api/server/ensembles/hours': { right: 'view', response: ensembleHours },
   'POST /api/server/ensembles/read': {

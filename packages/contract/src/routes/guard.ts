@@ -3,6 +3,6 @@ import type { RouteTable } from './route.ts';
 
 /** Write protection settings. */
 export const guardRoutes = {
-  'GET /api/guard': { right: 'view', response: guardView },
-  'POST /api/guard': { right: 'edit', body: guardBody, response: guardView },
+  'GET /api/guard': { right: 'view', isPublic: true, response: guardView },
+  'POST /api/guard': { right: 'edit', isPublic: true, body: guardBody, response: guardView },
 } satisfies RouteTable;

@@ -13,7 +13,7 @@ import type { RouteTable } from './route.ts';
 
 /** Findings with the rules that passed or could not be checked, the same as a report to download, and mutes. */
 export const healthRoutes = {
-  'GET /api/health': { right: 'view', response: healthView },
+  'GET /api/health': { right: 'view', isPublic: true, response: healthView },
   'GET /api/health/report': { right: 'view', query: healthReportQuery, gives: 'application/json' },
   'GET /api/health/membership': { right: 'view', query: membershipQuery, response: membershipPlan },
   'POST /api/health/check': { right: 'operate', body: checkBody, response: healthView, timeout: 'patient' },

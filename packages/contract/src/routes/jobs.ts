@@ -15,12 +15,19 @@ import type { RouteTable } from './route.ts';
 
 /** Jobs and their results. Users who have only the `view` right can still cancel their own jobs. */
 export const jobsRoutes = {
-  'GET /api/jobs': { right: 'view', response: jobList, allowsTrailingSlash: true },
-  'GET /api/jobs/one': { right: 'view', query: jobQuery, response: jobResult },
-  'GET /api/jobs/items': { right: 'view', query: jobItemsQuery, response: jobItems },
-  'GET /api/jobs/plan': { right: 'view', query: planRowsQuery, response: planRows, timeout: 'patient' },
+  'GET /api/jobs': { right: 'view', isPublic: true, response: jobList, allowsTrailingSlash: true },
+  'GET /api/jobs/one': { right: 'view', isPublic: true, query: jobQuery, response: jobResult },
+  'GET /api/jobs/items': { right: 'view', isPublic: true, query: jobItemsQuery, response: jobItems },
+  'GET /api/jobs/plan': {
+    right: 'view',
+    isPublic: true,
+    query: planRowsQuery,
+    response: planRows,
+    timeout: 'patient',
+  },
   'POST /api/jobs/ticked': {
     right: 'view',
+    isPublic: true,
     body: tickedPlanBody,
     bodyLimit: SELECTION_BYTES_MAX,
     response: jobResult,
@@ -28,12 +35,19 @@ export const jobsRoutes = {
   },
   'GET /api/jobs/file': {
     right: 'export',
+    isPublic: true,
     query: jobFileQuery,
     gives: 'application/octet-stream',
     proof: 'ticket',
     timeout: 'transfer',
   },
-  'POST /api/jobs/cancel': { right: 'view', body: jobBody, response: jobResult },
-  'POST /api/jobs/approve': { right: 'edit', body: approveBody, response: jobResult },
-  'POST /api/jobs/resume': { right: 'edit', body: resumeBody, response: jobResult, timeout: 'patient' },
+  'POST /api/jobs/cancel': { right: 'view', isPublic: true, body: jobBody, response: jobResult },
+  'POST /api/jobs/approve': { right: 'edit', isPublic: true, body: approveBody, response: jobResult },
+  'POST /api/jobs/resume': {
+    right: 'edit',
+    isPublic: true,
+    body: resumeBody,
+    response: jobResult,
+    timeout: 'patient',
+  },
 } satisfies RouteTable;

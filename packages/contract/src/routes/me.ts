@@ -3,5 +3,5 @@ import type { RouteTable } from './route.ts';
 
 /** Route that names the signed-in person and the end of their session. */
 export const meRoutes = {
-  'GET /api/server/me': { right: 'view', response: me, isOnFirstScreen: true },
+  'GET /api/server/me': { right: 'view', isPublic: true, response: me, isOnFirstScreen: true },
 } satisfies RouteTable;

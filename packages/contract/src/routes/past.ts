@@ -49,9 +49,15 @@ export const pastRoutes = {
     response: restoreWarnings,
     timeout: 'patient',
   },
-  'POST /api/past/restore-plan': { right: 'view', body: restorePlanBody, response: jobResult },
+  'POST /api/past/restore-plan': {
+    right: 'view',
+    isPublic: true,
+    body: restorePlanBody,
+    response: jobResult,
+  },
   'POST /api/past/restore': {
     right: 'edit',
+    isPublic: true,
     body: restoreBody,
     bodyLimit: SELECTION_BYTES_MAX,
     response: jobResult,

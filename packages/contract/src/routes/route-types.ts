@@ -12,6 +12,10 @@ type Routes = Intersection<Tables>;
 /** Method and path of a route, such as `GET /api/tree/node`. */
 export type RouteKey = keyof Routes;
 
+export type PublicRouteKey = {
+  [Key in RouteKey]: Routes[Key] extends { isPublic: true } ? Key : never;
+}[RouteKey];
+
 /** Paths of the routes that have the given method and whose declaration matches `Having`. */
 export type RoutePath<Method extends 'GET' | 'POST', Having = unknown> = {
   [Key in RouteKey]: Key extends `${Method} ${infer Path}`

@@ -5,6 +5,8 @@ import type { Right } from '../right.ts';
 export interface Route {
   /** Right that the route needs; `open` for routes that work without a session. */
   readonly right: Right | 'open';
+  /** Marks a route that the manual documents and that scripts can rely on. Any other may change in any release. */
+  readonly isPublic?: true;
   readonly query?: TSchema;
   readonly body?: TSchema;
   /** Schema of the JSON response with status 200. */

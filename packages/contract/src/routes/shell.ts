@@ -15,6 +15,7 @@ const BODY_BYTES = 2 * 1_048_576;
 export const shellRoutes = {
   'POST /api/shell': {
     right: 'view',
+    isPublic: true,
     body: shellBody,
     response: shellResult,
     bodyLimit: BODY_BYTES,

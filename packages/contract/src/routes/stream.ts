@@ -6,5 +6,5 @@ import type { RouteTable } from './route.ts';
  * key` header to a handshake, so the first message contains a single-use ticket instead.
  */
 export const streamRoutes = {
-  'GET /api/stream': { right: PAGE_MESSAGE_RIGHTS.hello, proof: 'cookie', websocket: true },
+  'GET /api/stream': { right: PAGE_MESSAGE_RIGHTS.hello, isPublic: true, proof: 'cookie', websocket: true },
 } satisfies RouteTable;

@@ -8,12 +8,14 @@ import type { RouteTable } from './route.ts';
 export const transferRoutes = {
   'POST /api/transfer/export': {
     right: 'export',
+    isPublic: true,
     body: exportBody,
     response: jobResult,
     bodyLimit: SELECTION_BYTES_MAX,
   },
   'POST /api/transfer/upload': {
     right: 'edit',
+    isPublic: true,
     query: uploadQuery,
     response: uploadResult,
     takes: UPLOAD_TYPE,
@@ -23,6 +25,7 @@ export const transferRoutes = {
   // An upload that the first release stored is converted by this request.
   'POST /api/transfer/import-plan': {
     right: 'view',
+    isPublic: true,
     body: importPlanBody,
     response: jobResult,
     timeout: 'patient',
@@ -37,6 +40,7 @@ export const transferRoutes = {
   },
   'POST /api/transfer/import': {
     right: 'edit',
+    isPublic: true,
     body: importBody,
     bodyLimit: SELECTION_BYTES_MAX,
     response: jobResult,

@@ -43,6 +43,7 @@ const WRITE_BODY_BYTES = 1.5 * REQUEST_BYTES_MAX;
 export const treeRoutes = {
   'GET /api/tree/children': {
     right: 'view',
+    isPublic: true,
     query: childrenQuery,
     response: childrenPage,
     isOnFirstScreen: true,
@@ -53,7 +54,7 @@ export const treeRoutes = {
     response: childLists,
     isOnFirstScreen: true,
   },
-  'GET /api/tree/node': { right: 'view', query: readNodeQuery, response: nodeView },
+  'GET /api/tree/node': { right: 'view', isPublic: true, query: readNodeQuery, response: nodeView },
   'GET /api/tree/find': { right: 'view', query: findNodesQuery, response: foundNodes },
   // The same search, for a text that may contain a session id and must stay out of URLs.
   'POST /api/tree/find': { right: 'view', body: findNodesBody, response: foundNodes },
@@ -76,6 +77,7 @@ export const treeRoutes = {
   // Thousands of missing parents may have to be created.
   'POST /api/tree/create': {
     right: 'edit',
+    isPublic: true,
     body: createBody,
     response: createResult,
     bodyLimit: WRITE_BODY_BYTES,
@@ -83,11 +85,12 @@ export const treeRoutes = {
   },
   'POST /api/tree/set': {
     right: 'edit',
+    isPublic: true,
     body: setBody,
     response: setResult,
     bodyLimit: WRITE_BODY_BYTES,
     timeout: 'patient',
   },
-  'POST /api/tree/delete': { right: 'edit', body: deleteBody, response: deleteResult },
-  'POST /api/tree/acl': { right: 'edit', body: aclBody, response: aclResult },
+  'POST /api/tree/delete': { right: 'edit', isPublic: true, body: deleteBody, response: deleteResult },
+  'POST /api/tree/acl': { right: 'edit', isPublic: true, body: aclBody, response: aclResult },
 } satisfies RouteTable;

@@ -5,7 +5,7 @@ import type { RouteTable } from './route.ts';
 
 /** Previewing and undoing a write, and the history that the undo records hold. */
 export const undoRoutes = {
-  'GET /api/undo': { right: 'view', query: undoQuery, response: undoView },
+  'GET /api/undo': { right: 'view', isPublic: true, query: undoQuery, response: undoView },
   'GET /api/undo/forecast': {
     right: 'edit',
     query: undoForecastQuery,
@@ -24,5 +24,11 @@ export const undoRoutes = {
     response: changedValues,
     timeout: 'patient',
   },
-  'POST /api/undo': { right: 'edit', body: undoBody, response: undoResult, timeout: 'patient' },
+  'POST /api/undo': {
+    right: 'edit',
+    isPublic: true,
+    body: undoBody,
+    response: undoResult,
+    timeout: 'patient',
+  },
 } satisfies RouteTable;

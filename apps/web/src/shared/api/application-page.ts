@@ -32,6 +32,12 @@ export interface RowsOf {
   readonly backlogs: BacklogRow;
 }
 
+const ROWS_PATHS = {
+  processes: '/api/applications/processes',
+  units: '/api/applications/units',
+  backlogs: '/api/applications/backlogs',
+} as const;
+
 export interface RowsPage<Row> {
   readonly total: number;
   readonly offset: number;
@@ -52,7 +58,7 @@ export const rowsQuery = <Table extends keyof RowsOf>(
     queryKey: ['application', id, at, table, filter, page],
     queryFn: ({ signal }) =>
       get(
-        `/api/applications/${table}` as '/api/applications/units',
+        ROWS_PATHS[table] as '/api/applications/units',
         { id, at, ...filter, offset: String(page * PAGE_ROWS) },
         signal,
       ) as Promise<RowsPage<unknown>> as Promise<RowsPage<RowsOf[Table]>>,
