@@ -11,7 +11,7 @@ const CHAPTERS = [
   {
     en: 'Get started',
     zh: '上手',
-    topics: ['first-steps', 'install', 'running', 'troubleshooting', 'upgrading', 'glossary'],
+    topics: ['first-steps', 'install', 'running', 'troubleshooting', 'changelog', 'glossary'],
   },
   {
     en: 'Connect',
@@ -32,6 +32,11 @@ const CHAPTERS = [
   { en: 'Protect your data', zh: '保护数据', topics: ['backups', 'restore', 'migration'] },
   { en: 'Share the dashboard', zh: '团队共用', topics: ['team', 'variables', 'kubernetes', 'security'] },
   {
+    en: 'Automate',
+    zh: '自动化',
+    topics: ['scripts', 'http-api', 'error-codes', 'json-output', 'metrics', 'stability'],
+  },
+  {
     en: 'Reference',
     zh: '查阅',
     topics: [
@@ -44,8 +49,6 @@ const CHAPTERS = [
       'application-reference',
       'job-reference',
       'backup-reference',
-      'http-api',
-      'error-codes',
       'stored-formats',
       'performance',
     ],
@@ -62,7 +65,7 @@ const CHAPTERS = [
 const DEVELOPMENT = {
   en: 'Develop',
   zh: '参与开发',
-  topics: ['contributing', 'architecture', 'observer', 'protocol'],
+  topics: ['contributing', 'architecture', 'observer'],
 };
 
 /** Fills in the pages of each chapter. The English page stands in for a missing translation. */

@@ -18,7 +18,7 @@ const RELEASED = {
     alerts application-reference applications architecture backups bulk-writes commands compatibility
     configuration connecting contributing dashboard data-folders error-codes first-steps fixes health
     health-rules history http-api import install kerberos kubernetes observer operations pages performance
-    protocol restore security server team tree tree-index troubleshooting upgrading values variables
+    restore security server team tree tree-index troubleshooting values variables
     library stored-formats zoo-cfg
     README.zh applications.zh backups.zh connecting.zh first-steps.zh health.zh tree.zh troubleshooting.zh
     fixes.zh pages.zh values.zh

@@ -82,7 +82,7 @@ async function tryHttpApi(): Promise<void> {
     expect(await onceConnected(cwd, list, here), '"name":"zookeeper"');
     const creation = example('reference/http-api.md', '/api/tree/create');
     expect(await onceConnected(cwd, creation, here), '"path":"/hello"');
-    expect(await shell(cwd, example('reference/http-api.md', '/metrics'), here), '# TYPE ');
+    expect(await shell(cwd, example('reference/metrics.md', '/metrics'), here), '# TYPE ');
     const client = await server.client();
     const { data } = await client.getData('/hello');
     await client.close();

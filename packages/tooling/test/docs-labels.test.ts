@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { files, sources, text } from './sources.ts';
 
-const FOR_DEVELOPERS = /(architecture|contributing|performance|protocol)\.md$/;
+const FOR_DEVELOPERS = /(architecture|contributing|performance)\.md$/;
 const pages = files.filter((file) => /^docs\/.*\.md$/.test(file) && !FOR_DEVELOPERS.test(file));
 
 const PLACEHOLDER = /\$?\{[^{}]*\}/;

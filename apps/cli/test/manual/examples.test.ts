@@ -10,7 +10,7 @@ import { launcher, run } from '../built.ts';
 import { blocksOf, OTHER, OWN, obstacleIn, PAGES } from './blocks.ts';
 
 /** The commands of these pages build and measure the repository. */
-const FOR_DEVELOPERS = /(architecture|contributing|performance|protocol)\.md$/;
+const FOR_DEVELOPERS = /(architecture|contributing|performance)\.md$/;
 
 /** `doctor` watches for a second only, so it may end with findings or with open checks. */
 const PRELUDE = `set -eo pipefail

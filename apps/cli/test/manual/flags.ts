@@ -9,7 +9,7 @@ export const FURTHER_OPTIONS: Readonly<Record<string, string>> = {
   cli: `  -server HOST:PORT,…/CHROOT   servers (default: localhost:2181)
   -timeout 30000               session timeout in ms, and how long to wait for the session
   -r                           allow read-only members, which have no quorum
-  --json                       print one JSON object per command
+  --json                       print one JSON object per command and per event
   -waitforconnection           has no effect because the shell always waits for the connection`,
   server: `  --config DIR                 directory containing zoo.cfg; overrides ZOOCFGDIR
   -Dkey=value                  a system property, as in SERVER_JVMFLAGS`,

@@ -79,7 +79,7 @@ const IMPACTS = [
     (stage, path) => runsManyUnitTests(stage) || stage.arguments(1).some((word) => path.startsWith(word)),
   ],
   [
-    /^(\.github\/|docs\/development\/|docs\/reference\/(performance|upgrading)\.md$)/,
+    /^(\.github\/|docs\/development\/|docs\/(reference\/performance|changelog)\.md$)/,
     (stage) => runsManyUnitTests(stage) || runsBrowserTests(stage) || getSuiteName(stage) === 'workflow',
   ],
   [/^(apps\/web\/src\/|docs\/|README\.md$)/, (stage) => !runsSimulator(stage) && !runsNamedUnitTests(stage)],

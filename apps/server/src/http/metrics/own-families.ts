@@ -26,6 +26,10 @@ export function processFamilies(eventLoopDelay: EventLoopDelay): Family[] {
   ];
 }
 
+export function configFamily(isOk: boolean): Family {
+  return gauge('config_ok', 'Whether the configuration file was valid when it was last read.', Number(isOk));
+}
+
 const STARTUP_STATES = ['starting', 'running', 'failed'] as const;
 
 /** Returns the only metric that an ensemble has before it runs. */
@@ -102,6 +106,6 @@ function backupFamilies({ lastVerifiedAtMs, health }: NonNullable<MetricsDeps['b
   ];
 }
 
-export function gauge(name: string, text: string, value: number): Family {
+function gauge(name: string, text: string, value: number): Family {
   return { name: `vivarium_${name}`, type: 'gauge', text, samples: [{ value }] };
 }

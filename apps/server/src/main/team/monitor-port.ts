@@ -2,7 +2,12 @@ import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { DeclaredServer } from '@vivarium/config';
 import type { EventLoopDelay } from '../../base/event-loop-delay.ts';
 import type { NotRunningEnsemble } from '../../health/ensemble-card.ts';
-import { dashboardFamilies, gauge, processFamilies, startupFamily } from '../../http/metrics/own-families.ts';
+import {
+  configFamily,
+  dashboardFamilies,
+  processFamilies,
+  startupFamily,
+} from '../../http/metrics/own-families.ts';
 import { type Family, mergeEnsembleMetrics, prometheusText } from '../../http/metrics/prometheus.ts';
 import type { ServedEnsemble } from '../server.ts';
 
@@ -61,11 +66,7 @@ export class MonitorPort {
     ]);
     return [
       ...processFamilies(eventLoopDelay),
-      gauge(
-        'config_ok',
-        'Whether the configuration file was valid when it was last read.',
-        Number(isConfigOk()),
-      ),
+      configFamily(isConfigOk()),
       ...mergeEnsembleMetrics(new Map([...each, ...others])),
     ];
   }

@@ -163,7 +163,7 @@ export class Election {
 
   /**
    * Updates our final vote to the epoch that the leader established. Otherwise a member that joins late could never
-   * collect a quorum of identical votes (docs/development/protocol.md, pitfall 6).
+   * collect a quorum of identical votes (packages/jute/README.md, pitfall 6).
    */
   establish(epoch: number): void {
     this.lastVote = { ...this.lastVote, peerEpoch: epoch };
