@@ -128,7 +128,7 @@ async function checkSecret(
     until('the history has the latest zxid', async () => {
       await other.sync('/');
       const zxid = `0x${other.lastZxid.toString(16)}`;
-      return (await viewer.get(`/api/past/restore-plan?path=/&at=${zxid}`)).status === 200 && zxid;
+      return (await viewer.get(`/api/tree/node?path=/&at=${zxid}`)).status === 200 && zxid;
     });
   const moments = [await now()];
 

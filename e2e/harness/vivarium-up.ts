@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
+import type { EnsembleList } from '@vivarium/contract';
 import { spawnGroup } from './children.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -140,7 +141,19 @@ export class Vivarium {
   async open(page: Page, path = '/'): Promise<void> {
     const cookie = await this.signIn();
     await page.context().addCookies([{ ...cookie, url: this.origin, httpOnly: true, sameSite: 'Strict' }]);
-    await page.goto(`${this.origin}${path}`);
+    await page.goto(await this.pageUrl(path));
+  }
+
+  /** Returns the URL of a page. A path below `/c/local` leads to the first ensemble, also if it has another name. */
+  async pageUrl(path: string): Promise<string> {
+    const rest = /^\/c\/local(?![^/?#])(.*)/s.exec(path)?.[1];
+    if (rest === undefined) return `${this.origin}${path}`;
+    await this.signIn();
+    const answer = await fetch(`${this.origin}/api/server/ensembles`, {
+      headers: { cookie: this.cookieHeader() },
+    });
+    const names = ((await answer.json()) as EnsembleList).ensembles.map(({ name }) => name);
+    return `${this.origin}/c/${names.includes('local') ? 'local' : names[0]}${rest}`;
   }
 
   /** Uses the printed URL, unless that was done before, and returns the session cookie. */

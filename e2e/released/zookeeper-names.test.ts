@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ConfigError, readZooConfig } from '@vivarium/host';
+import { readZooConfig } from '@vivarium/host';
 import { COMMAND_LIST } from '@vivarium/shell';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Vivarium } from '../harness/vivarium-up.ts';
@@ -64,7 +64,7 @@ it('the server knows every key of zoo.cfg', () => {
       return readZooConfig(file).warnings.some((warning) => warning.includes('unknown key'));
     } catch (error) {
       // If the error names the key, only our test value was rejected, so the key itself is known.
-      return !(error instanceof ConfigError && error.message.includes(key));
+      return !(error instanceof Error && error.name === 'ConfigError' && error.message.includes(key));
     }
   });
   rmSync(folder, { recursive: true });

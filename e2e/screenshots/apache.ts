@@ -49,7 +49,7 @@ export async function takeOnApache(page: Page, capture: Capture): Promise<void> 
     await delay(RECORDED_MS);
     await cluster.stop(cluster.followers[0]!);
     await delay(REST_MS);
-    await page.goto(`${vivarium.origin}/c/local/ensemble`);
+    await page.goto(await vivarium.pageUrl('/c/local/ensemble'));
     await capture(page, 'ensemble', /./);
     await printStatus();
   } finally {

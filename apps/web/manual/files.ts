@@ -6,7 +6,6 @@ import { fileURLToPath } from 'node:url';
 import type { Plugin, ViteDevServer } from 'vite';
 import { contentsOf } from './contents.ts';
 import { documentOf, layOut } from './layout.ts';
-import { MERGED_PAGES } from './moved.ts';
 import { addressOf, type Page, readPages } from './pages.ts';
 import { SECTIONS } from './sections.ts';
 
@@ -50,7 +49,6 @@ export function manualFiles(): Map<string, string | Buffer> {
     if (files.has(page.address)) throw new Error(`Two pages in docs/ have the address ${page.address}`);
     files.set(page.address, layOut(page, pages));
   }
-  for (const [removed, merged] of Object.entries(MERGED_PAGES)) files.set(removed, files.get(merged) ?? '');
   for (const language of ['en', 'zh'] as const) {
     files.set(
       `search.${language}.json`,

@@ -1,6 +1,5 @@
 import { contentsOf } from './contents.ts';
 import { escaped } from './markdown.ts';
-import { renderMovedLinks } from './moved.ts';
 import type { Language, Page } from './pages.ts';
 
 const TEXTS = {
@@ -64,7 +63,7 @@ export function layOut(page: Page, pages: readonly Page[]): string {
     <p role="status" data-loading="${texts.loading}" data-found="${texts.found}" data-failed="${texts.failed}"></p>
     <ol></ol>
   </div>
-  <article>${page.html}</article>${renderMovedLinks(page.address)}
+  <article>${page.html}</article>
 </main>`;
   return documentOf(page.language, page.title, body);
 }

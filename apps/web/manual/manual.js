@@ -7,12 +7,6 @@ const CONTEXT = 90;
 /** A match in a title counts as this many matches in the text. */
 const TITLE_WEIGHT = 20;
 
-// An old URL can name a section that has moved to another page.
-const moved = [...document.querySelectorAll('.moved')].find(
-  ({ id }) => location.hash === `#${encodeURI(id)}`,
-);
-if (moved !== undefined) location.replace(moved.href);
-
 const field = document.querySelector('input');
 const results = document.querySelector('.results');
 const [status, list] = results.children;

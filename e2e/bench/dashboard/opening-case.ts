@@ -45,8 +45,9 @@ export async function measureOpening(browser: Browser, comparison: Comparison): 
     try {
       const page = await context.newPage();
       await vivarium.open(page, '/favicon.svg');
-      await measureNear(new Visit(page, vivarium.origin, note));
-      await measureFar(new Visit(page, `http://${network.address}`, note));
+      const tree = new URL(await vivarium.pageUrl('/c/local/tree'));
+      await measureNear(new Visit(page, tree.href, note));
+      await measureFar(new Visit(page, `http://${network.address}${tree.pathname}`, note));
     } finally {
       await context.close();
       await network.close();
@@ -84,19 +85,19 @@ const shownValue = (at: number): [string, string] => ['#editor', `{  "name": "se
 /** One user's steps on the page Tree. */
 class Visit {
   readonly #page: Page;
-  readonly #origin: string;
+  readonly #treeUrl: string;
   readonly #note: Note;
 
-  constructor(page: Page, origin: string, note: Note) {
+  constructor(page: Page, treeUrl: string, note: Note) {
     this.#page = page;
-    this.#origin = origin;
+    this.#treeUrl = treeUrl;
     this.#note = note;
   }
 
   async load(path: string, of?: ComparedCase): Promise<void> {
     await this.#page.goto('about:blank');
     const startedMs = nowMs();
-    await this.#page.goto(`${this.#origin}/c/local/tree?path=${path}`, { waitUntil: 'commit' });
+    await this.#page.goto(`${this.#treeUrl}?path=${path}`, { waitUntil: 'commit' });
     const paintedMs = await this.#painted(rowOf('/app'));
     if (of !== undefined) this.#note(of, paintedMs - startedMs);
   }

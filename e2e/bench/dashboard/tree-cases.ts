@@ -137,7 +137,7 @@ export async function measureValue(stage: Stage, sizes: TreeSizes, outcomes: Out
     await page.waitForLoadState('networkidle');
     const requests: Request[] = [];
     page.on('request', (request) => {
-      if (request.url().includes('/api/c/local/tree/')) requests.push(request);
+      if (/\/api\/c\/[^/]+\/tree\//.test(request.url())) requests.push(request);
     });
     const selector = '#editor, .cm-line, [data-testid=hex]';
     const painted = page.evaluate(`meter.painted(${JSON.stringify(selector)}, 'a line of')`);

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import type { ApplicationDetails, ConnectionView, HealthView } from '@vivarium/contract';
+import type { ApplicationDetails, ConnectionView, EnsembleList, HealthView } from '@vivarium/contract';
 import { freshDirectory, spawnGroup, vivariumCommand } from '../../harness/index.ts';
 import type { LargeApplication } from '../../harness/large-applications.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
@@ -63,7 +63,8 @@ export class Dashboard {
     const { origin } = this.#vivarium;
     const [name = '', value = ''] = this.#cookie.split('=');
     await page.context().addCookies([{ name, value, url: origin }]);
-    await page.goto(`${origin}/c/local/tree`, { timeout: GIVE_UP_MS });
+    const { ensembles } = (await (await this.#get('/api/server/ensembles')).json()) as EnsembleList;
+    await page.goto(`${origin}/c/${ensembles[0]?.name}/tree`, { timeout: GIVE_UP_MS });
     await page.getByRole('treeitem').nth(1).waitFor({ timeout: GIVE_UP_MS });
   }
 

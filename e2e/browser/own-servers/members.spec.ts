@@ -21,7 +21,7 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
   const ensemble = await startEnsemble({ members: ['vivarium', 'vivarium', 'vivarium'], label: 'by-hand' });
   const vivarium = await Vivarium.connectedTo(ensemble.address);
   try {
-    await vivarium.open(page, '/c/local/members');
+    await vivarium.open(page, '/c/local/ensemble');
     await page.getByRole('button', { name: 'Change members' }).click();
     await page.getByRole('menuitem', { name: 'Add' }).click();
     await page.getByLabel('New server ID').fill('4');
@@ -42,7 +42,7 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     await expect(restarts.nth(1)).toContainText('restart this one next');
     await expect(restarts.nth(1)).toHaveAttribute('data-done', 'false');
 
-    await vivarium.open(page, '/c/local/members?change=add&id=4&server=zk4:2888:3888');
+    await vivarium.open(page, '/c/local/ensemble?change=add&id=4&server=zk4:2888:3888');
     await expect(page.getByText('zkServer.sh restart')).toBeVisible();
     await ensemble.member(first).server.stop();
     const planAgain = page.getByRole('button', { name: 'Plan again' });

@@ -34,7 +34,7 @@ test('leaked lock parents are cleaned up while a client takes locks among them @
   await client.connect();
   await leak(client);
   await vivarium.open(page);
-  const address = `${vivarium.origin}/c/local/tree?path=/locks`;
+  const address = await vivarium.pageUrl('/c/local/tree?path=/locks');
   await test.step('the table filters, sorts, selects and deletes; undo restores', () =>
     useTable(page, address, client));
   await test.step('no lock in use is touched', () => cleanUp(page, address, client));

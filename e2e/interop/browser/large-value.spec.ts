@@ -48,7 +48,7 @@ test('a value of 5 MB is opened, edited, deleted, undone and restored, byte for 
   await press('Back up now');
   await expect(page.getByTestId('backups-headline')).toContainText('verified');
 
-  await page.goto(vivarium.origin + treeUrl(PATH));
+  await page.goto(await vivarium.pageUrl(treeUrl(PATH)));
   await expect(editor(page)).toContainText('word100000 => 同义词');
   await editor(page).focus();
   await page.keyboard.press('Control+End');
@@ -58,7 +58,7 @@ test('a value of 5 MB is opened, edited, deleted, undone and restored, byte for 
   await expect.poll(stored).toBe(hashOf(`${TEXT}last`));
   await expect(page.getByTestId('editor-state')).toHaveAttribute('data-state', 'clean');
 
-  await page.goto(vivarium.origin + treeUrl('/configs'));
+  await page.goto(await vivarium.pageUrl(treeUrl('/configs')));
   await page.getByRole('treeitem', { name: /configs/ }).click();
   await page.keyboard.press('Delete');
   await expect(page.getByRole('dialog')).toContainText('You can undo this.');
@@ -68,7 +68,7 @@ test('a value of 5 MB is opened, edited, deleted, undone and restored, byte for 
   await expect.poll(stored).toBe(hashOf(`${TEXT}last`));
 
   await zk.delete(PATH);
-  await page.goto(`${vivarium.origin}/c/local/backups`);
+  await page.goto(await vivarium.pageUrl('/c/local/backups'));
   await press('Restore…');
   await press('A subtree');
   await page.getByLabel('Subtree path').fill('/configs');

@@ -41,7 +41,10 @@ test('typing reaches the clicked control, and only listed changes are written to
     process.env.VIVARIUM_WALK_CHECKOUT,
     ...flags,
   );
-  const site: WalkSite = { ensembles: [{ url: `${vivarium.origin}/c/local`, client }], tally: new Map() };
+  const site: WalkSite = {
+    ensembles: [{ url: await vivarium.pageUrl('/c/local'), client }],
+    tally: new Map(),
+  };
   const failed: number[] = [];
   const runLane = async (): Promise<void> => {
     const context = await browser.newContext();

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
-import type { ExportedNode, OpenedCopyView } from '@vivarium/contract';
+import type { OpenedCopyView, TextExportedNode } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import {
@@ -118,13 +118,13 @@ async function walk(client: ZooKeeper, path: string): Promise<string[]> {
 }
 
 async function exported(api: DashboardClient, moment: object): Promise<string[]> {
-  const { id } = await api.job('/api/transfer/export', { path: '/app', version: 1, ...moment });
+  const { id } = await api.job('/api/transfer/export', { path: '/app', ...moment });
   const lines = (await api.text(`/api/jobs/file?id=${id}`)).trim().split('\n').slice(1, -1);
   return lines
     .map((line) => {
-      const { path, data, stat } = JSON.parse(line) as ExportedNode;
-      const { czxid, mzxid, pzxid, version, cversion, mtimeMs } = stat;
-      return lineOf(path, atob(data ?? ''), [czxid, mzxid, pzxid, version, cversion, mtimeMs]);
+      const { path, text, base64, stat } = JSON.parse(line) as TextExportedNode;
+      const { czxid, mzxid, pzxid, version, cversion, mtimeMs } = stat!;
+      return lineOf(path, text ?? atob(base64 ?? ''), [czxid, mzxid, pzxid, version, cversion, mtimeMs]);
     })
     .sort();
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { ZooKeeper } from '@vivarium/client';
-import type { BackupsView, ConnectionView, RestorePlan, UndoResult } from '@vivarium/contract';
+import type { BackupsView, ConnectionView, UndoResult } from '@vivarium/contract';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import {
   Conversation,
@@ -86,11 +86,8 @@ async function incident(report: SuiteReport, ensemble: Ensemble, stops: (() => P
 
   await report.check('restores a subtree from a walked backup without a tap, and undoes that', async () => {
     const asked = { path: '/app/config', at: `backup:${walked}` };
-    const { at, digest } = await plain.api.get<RestorePlan>('/api/past/restore-plan', {
-      ...asked,
-      below: 'true',
-    });
-    const body = { ...asked, at, digest, below: true, typedName: 'config', guard };
+    const { digest } = await plain.api.job('/api/past/restore-plan', { ...asked, below: true });
+    const body = { ...asked, digest, below: true, typedName: 'config', guard };
     const { undo } = await plain.api.job('/api/past/restore', body);
     const configOf = (tree: Tree) =>
       Object.entries(tree).flatMap(([path, text]) =>

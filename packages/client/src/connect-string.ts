@@ -136,16 +136,6 @@ export function withChroot(chroot: string, path: string): string {
 }
 
 /**
- * Returns true when a server path is the chroot or below it; /apple is not below /app.
- *
- * @deprecated Exported as `isWithin` for programs that use it. Its arguments are in the opposite order to those of
- * `isWithin` of `@vivarium/jute`, which Vivarium uses.
- */
-export function isInChroot(chroot: string, path: string): boolean {
-  return isWithin(path, chroot);
-}
-
-/**
  * Converts a server path to the caller's path. Paths outside the chroot, such as that of the ensemble's configuration,
  * stay unchanged.
  */

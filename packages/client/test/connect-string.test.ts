@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatConnectString, parseConnectString, withChroot, withoutChroot } from '../src/connect-string.ts';
-import { isWithin } from '../src/index.ts';
 
 describe('parseConnectString', () => {
   it.each([
@@ -106,13 +105,6 @@ describe('parseConnectString', () => {
     expect(withoutChroot('/app', '/app/a')).toBe('/a');
     expect(withoutChroot('/app', '/apple')).toBe('/apple');
     expect(withoutChroot('/zoo', '/zookeeper/config')).toBe('/zookeeper/config');
-    expect(['/app', '/app/a', '/apple', '/'].map((path) => isWithin('/app', path))).toEqual([
-      true,
-      true,
-      false,
-      false,
-    ]);
-    expect(isWithin('', '/a')).toBe(true);
   });
 
   it('reads back every formatted list of hosts and ports', () => {

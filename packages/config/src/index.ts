@@ -61,7 +61,6 @@ export {
   withRoute,
 } from './tunnel.ts';
 export {
-  DEFAULT_WATCH,
   overrideWatch,
   WATCH_FLAGS,
   type WatchFlag,

@@ -84,9 +84,6 @@ const OPTIONS = {
   ),
 };
 
-/** Released code returns these keys even if they are not set. All others are then left out. */
-const UNSET = { pollMs: null, probe: null, tap: null, maxReadsPerSecond: null, zookeeperAudit: [] } as const;
-
 const allOptions = mapping('How Vivarium observes the ensemble.', OPTIONS);
 
 type Values = ValueOf<typeof allOptions>;
@@ -96,21 +93,17 @@ type FlagKey = {
 }[keyof typeof OPTIONS];
 
 /** How Vivarium observes an ensemble. */
-export type WatchOptions = Pick<Values, keyof typeof UNSET> &
-  SetValues<Exclude<keyof Values, keyof typeof UNSET>>;
+export type WatchOptions = SetValues<keyof Values>;
 /** The options that a flag or the connection form can override. */
 export type WatchOverrides = SetValues<FlagKey>;
-
-export const DEFAULT_WATCH: WatchOptions = UNSET;
 
 export const WATCH_FLAGS: readonly (WatchFlag & { readonly key: FlagKey })[] = Object.entries(
   OPTIONS,
 ).flatMap(([key, option]) => ('cliFlag' in option ? [{ ...option.cliFlag, key: key as FlagKey }] : []));
 
-export const watch: Field<WatchOptions> = allOptions.map((values) => ({
-  ...DEFAULT_WATCH,
-  ...Object.fromEntries(Object.entries(values).filter(([, value]) => isSet(value))),
-}));
+export const watch: Field<WatchOptions> = allOptions.map((values) =>
+  Object.fromEntries(Object.entries(values).filter(([, value]) => isSet(value))),
+);
 
 /** Applies the overrides that are defined, and ignores any other property of `overrides`. */
 export function overrideWatch(options: WatchOptions, overrides: WatchOverrides): WatchOptions {

@@ -33,8 +33,7 @@ export const authBody = Type.Object(
 );
 export type AuthBody = Static<typeof authBody>;
 
-/** Not closed, because released versions of the route ignore other parameters. */
-export const identityQuery = Type.Object({ path: Type.Optional(znodePath) });
+export const identityQuery = Type.Object({ path: Type.Optional(znodePath) }, noExtraKeys);
 
 /** Identities of the dashboard's session, as reported by ZooKeeper. Null if the server is older than 3.7. */
 export const identityView = Type.Object(

@@ -44,8 +44,6 @@ export const activityQuery = Type.Object(
     application: Type.Optional(Type.String({ minLength: 1, maxLength: 4_096 })),
     /** Only what applications lost within a session timeout of the election with this id, each change by itself. */
     failover: Type.Optional(Type.String({ pattern: '^[0-9]{1,9}$' })),
-    /** Without the tap, count the writes and jobs of Vivarium in `ownChanges` instead of listing them. */
-    countOwn: Type.Optional(Type.Literal('true')),
     /** Also list the changes that the watch has seen, and the times without a watch. */
     seen: Type.Optional(Type.Literal('true')),
     /** Return the newest entries of the time range instead of the oldest. */
@@ -366,8 +364,6 @@ export const activityPage = Type.Object(
     accuracy: Type.Optional(Type.Object({ writes: countAccuracy, sessions: countAccuracy }, noExtraKeys)),
     /** Number of changes that were counted without their path, and may or may not match the query's `path` or `text`. */
     unnamed: Type.Optional(Type.Integer()),
-    /** Answers a query with `countOwn`: the number of entries that it left out. */
-    ownChanges: Type.Optional(Type.Integer()),
     /** Earliest first. */
     entries: Type.Array(activityEntry),
     /**

@@ -1,5 +1,4 @@
 import Type, { type Static } from 'typebox';
-import { controlBody } from './control.ts';
 import { localText } from './local-text.ts';
 import { noExtraKeys, orNull } from './scalars.ts';
 
@@ -31,18 +30,6 @@ const fixAction = Type.Union([
     noExtraKeys,
   ),
   /**
-   * Raises a limit of the process to at least `to`: bytes for `maxBuffer`, MiB for `heap`. `maxBuffer` becomes the
-   * highest value that any member has if `to` is null.
-   */
-  Type.Object(
-    {
-      ...kind('raise'),
-      limit: Type.Union([Type.Literal('maxBuffer'), Type.Literal('heap'), Type.Literal('openFiles')]),
-      to: orNull(Type.Integer()),
-    },
-    noExtraKeys,
-  ),
-  /**
    * Runs a line of a POSIX shell; without members, on the machine of Vivarium. The fix ends if it fails. In `dataLogDir`
    * with `isIfSeparate`, it is left out where that folder is `dataDir`.
    */
@@ -57,12 +44,8 @@ const fixAction = Type.Union([
   ),
   /** Stores the tree that each member serves as a backup below the folder `to`. */
   Type.Object({ ...kind('export'), to: Type.String() }, noExtraKeys),
-  /** Installs a release for the next start. */
-  Type.Object({ ...kind('install'), release: Type.String() }, noExtraKeys),
   /** Work outside ZooKeeper for which there is no general command, such as `stopClients` or `freeSpace`. */
   Type.Object({ ...kind('byHand'), task: Type.String() }, noExtraKeys),
-  /** Actions on members that Vivarium started. The page offers them as a button. */
-  Type.Object({ ...kind('control'), controls: Type.Array(controlBody) }, noExtraKeys),
 ]);
 export type FixAction = Static<typeof fixAction>;
 
@@ -77,10 +60,6 @@ export const fixStep = Type.Object(
     copy: orNull(Type.String()),
     /** How to see that it worked. */
     check: orNull(localText),
-    /** Whether it can lose data. An earlier step then saves them. */
-    isLossy: Type.Boolean(),
-    /** Never set. */
-    stage: Type.Optional(Type.Integer({ minimum: 1 })),
   },
   noExtraKeys,
 );

@@ -1,6 +1,6 @@
 import { DAY_MS } from '@vivarium/timeline';
 import Type, { type Static } from 'typebox';
-import { fixStep, procedure } from './fix-steps.ts';
+import { procedure } from './fix-steps.ts';
 import { PASTED_CHARS_MAX, UNITS_NAMED_MAX } from './limits.ts';
 import { localText } from './local-text.ts';
 import { noExtraKeys, orNull, wallMs } from './scalars.ts';
@@ -71,8 +71,6 @@ export const finding = Type.Object(
     copy: orNull(Type.String()),
     /** The procedure of the manual whose conditions apply before a member is changed. */
     procedure: Type.Optional(procedure),
-    /** Never set. It stays for programs that know it. */
-    steps: Type.Optional(Type.Array(fixStep)),
     link: orNull(findingLink),
     /** The measured value that the rule compares with its limit. */
     value: orNull(Type.Number()),

@@ -1,6 +1,5 @@
 export * from './acl.ts';
 export * from './acl-equality.ts';
-export * from './attention.ts';
 export * from './audit.ts';
 export * from './backup-moment.ts';
 export * from './call-fault-text.ts';
@@ -25,16 +24,15 @@ export * from './link-counts.ts';
 export * from './me.ts';
 export type * from './member-condition.ts';
 export * from './node.ts';
+export * from './outline-node.ts';
 export * from './own-changes.ts';
 export * from './own-lock.ts';
-export * from './plant.ts';
 export * from './problem-text.ts';
 export * from './problem-text-en.ts';
 export * from './problem-text-zh.ts';
 export * from './quota.ts';
 export * from './reason.ts';
 export * from './recipe-summary.ts';
-export * from './released-applications.ts';
 export * from './right.ts';
 export * from './routes/all-routes.ts';
 export * from './routes/route.ts';
@@ -122,7 +120,6 @@ export {
 } from './ensembles.ts';
 export type * from './file-problem.ts';
 export type * from './files.ts';
-export * from './fix-stages.ts';
 export type * from './fix-steps.ts';
 export type * from './health.ts';
 export { findingLevel, muteView } from './health.ts';
@@ -166,10 +163,7 @@ export {
   pastNodeQuery,
   pastSteps,
   presentOrPast,
-  RESTORE_LISTED,
   restoreBody,
-  restorePlan,
-  restorePlanQuery,
 } from './past.ts';
 export type * from './plan.ts';
 export type * from './plan-ticks.ts';
@@ -189,9 +183,6 @@ export type * from './txn.ts';
 export {
   historyQuery,
   nodeHistory,
-  TXNS_MAX,
-  txnsPage,
-  txnsQuery,
   txnView,
   VERSION_BYTES_MAX,
   VERSIONS_MAX,

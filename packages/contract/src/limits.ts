@@ -294,10 +294,6 @@ export const CREATE_KINDS: readonly CreateKind[] = [
   'ttl',
   'ttl-sequential',
 ];
-/** Maximum number of znodes drawn in the background of the overview page. */
-export const PLANT_NODES_MAX = 140;
-/** Maximum number of children per znode in the overview's tree drawing. The rest are collapsed into one symbol. */
-export const PLANT_SIBLINGS_MAX = 7;
 /** Up to this number of znodes, the overview draws each of them. Larger trees are summarized by subtree. */
 export const OUTLINE_NODES_MAX = 150;
 /**

@@ -1,11 +1,13 @@
 import Type, { type Static } from 'typebox';
-import { DATA_PATHS_MAX, statView } from './node.ts';
+import { statView } from './node.ts';
 import { isMasked, noExtraKeys, orNull, znodePath } from './scalars.ts';
 import { searchBody } from './search.ts';
 
+const MATCH_PATHS_MAX = 1_000;
+
 /** Repeats a search for single znodes, which keeps its results current without reading the tree again. */
 export const matchesBody = Type.Object(
-  { ...searchBody.properties, paths: Type.Array(znodePath, { maxItems: DATA_PATHS_MAX }) },
+  { ...searchBody.properties, paths: Type.Array(znodePath, { maxItems: MATCH_PATHS_MAX }) },
   noExtraKeys,
 );
 export type MatchesBody = Static<typeof matchesBody>;

@@ -120,37 +120,13 @@ export const largestNodes = Type.Object(
 );
 export type LargestNodes = Static<typeof largestNodes>;
 
-/** Maximum number of paths in one batch read. */
-export const DATA_PATHS_MAX = 1_000;
-/** Maximum data size per znode in a batch read, in bytes. Larger data is returned as null. */
-export const DATA_TOGETHER_MAX = 65_536;
-
-export const readDataBody = Type.Object(
-  { paths: Type.Array(znodePath, { maxItems: DATA_PATHS_MAX }), at: Type.Optional(moment) },
-  noExtraKeys,
-);
-
-/** Data in the order of the paths; null if a znode does not exist, may not be read, is masked, or is too large. */
-export const readDataResult = Type.Object(
-  {
-    data: Type.Array(orNull(base64Bytes)),
-    /** Paths of the znodes whose values are masked; missing if there are none. */
-    masked: Type.Optional(Type.Array(znodePath)),
-  },
-  noExtraKeys,
-);
-export type ReadDataResult = Static<typeof readDataResult>;
-
-/** Query to search znodes by a part of their stored or decoded name. */
-export const findNodesQuery = Type.Object(
-  { name: Type.String({ minLength: 1, maxLength: 1_000 }) },
-  noExtraKeys,
-);
-
-/** With `limit`, the answer has up to that many znodes, and their `total`. */
+/**
+ * Searches znodes by a part of their stored or decoded name. With `limit`, the answer has up to that many znodes, and
+ * their `total`.
+ */
 export const findNodesBody = Type.Object(
   {
-    ...findNodesQuery.properties,
+    name: Type.String({ minLength: 1, maxLength: 1_000 }),
     under: Type.Optional(znodePath),
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 5_000 })),
   },

@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { plantNode } from './plant.ts';
+import { outlineNode } from './outline-node.ts';
 import { noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 /** A number of things, or null if the number is unknown. */
@@ -73,8 +73,6 @@ export const outlineApplication = Type.Object(
     ...size,
     /** Number of writes in each recent interval of OUTLINE_STEP_MS, oldest first. Empty if unknown. */
     pace: Type.Array(Type.Integer()),
-    /** Time that `writes` covers, ms. Present only while Vivarium has watched for less than a minute. */
-    writesOverMs: Type.Optional(Type.Number()),
     /** Time of the last observed write; null if none was observed. */
     writtenAtMs: orNull(wallMs),
     /**
@@ -119,7 +117,7 @@ export const outlineView = Type.Object(
     /** Totals for the smaller children of `root` that are not listed in `applications`. */
     others: Type.Object({ count: Type.Integer(), znodes: known }, noExtraKeys),
     /** All znodes of the top-level subtrees, parents first; null if there are more than OUTLINE_NODES_MAX. */
-    nodes: orNull(Type.Array(plantNode)),
+    nodes: orNull(Type.Array(outlineNode)),
     /** Paths with most writes during the last minute, busiest first; null if the server does not report writes. */
     busiest: orNull(Type.Array(writeSum)),
     /** Writes to the whole tree during the last minute. `isPartial`: a part of that minute was not watched. */

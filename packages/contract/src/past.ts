@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { counterPlan, writeGuard } from './guard.ts';
+import { writeGuard } from './guard.ts';
 import { localText } from './local-text.ts';
 import { memberCondition } from './member-condition.ts';
 import { planTicks } from './plan-ticks.ts';
@@ -163,57 +163,6 @@ export const restoreWarnings = Type.Object(
   noExtraKeys,
 );
 export type RestoreWarning = Static<typeof restoreWarnings>['warnings'][number];
-
-/** Query for a dry run of restoring a znode to a past state; `below` includes its descendants. */
-export const restorePlanQuery = Type.Object(
-  { path: znodePath, at: moment, below: Type.Optional(Type.Literal('true')) },
-  noExtraKeys,
-);
-
-/**
- * Effect of a restore on a znode.
- * - `kept`: the znode is left alone, because it is now ephemeral or of another kind than in the past.
- * - `hidden`: an ACL denies reading the znode.
- */
-const restoreStep = Type.Union([
-  Type.Literal('create'),
-  Type.Literal('change'),
-  Type.Literal('same'),
-  Type.Literal('kept'),
-  /** The znode is skipped: it was ephemeral, and we cannot recreate it on behalf of the session that owned it. */
-  Type.Literal('ephemeral'),
-  Type.Literal('hidden'),
-]);
-export type RestoreStep = Static<typeof restoreStep>;
-
-/** Maximum number of znodes listed in a restore plan. The plan's totals also count those that are not listed. */
-export const RESTORE_LISTED = 500;
-
-export const restorePlan = Type.Object(
-  {
-    /** Zxid of the past state to restore, or the backup. */
-    at: fixedMoment,
-    create: Type.Integer(),
-    change: Type.Integer(),
-    same: Type.Integer(),
-    /** Number of znodes that the restore skips because of a conflict or a failure. */
-    kept: Type.Integer(),
-    ephemeral: Type.Integer(),
-    hidden: Type.Integer(),
-    /** Number of masked values that the restore writes to paths without a mask; absent if 0. */
-    unmasked: Type.Optional(Type.Integer()),
-    /** Size of the data to write. */
-    bytes: Type.Integer(),
-    /** Digest of the znodes' current state. The restore request must send it, and fails if they have changed since. */
-    digest: Type.String(),
-    /** The action that the restore would take on each znode. Znodes that need no change (`same`) are left out. */
-    list: Type.Array(Type.Object({ path: znodePath, step: restoreStep }, noExtraKeys)),
-    /** Absent if no sequence counter is too low after the writes. */
-    counters: Type.Optional(counterPlan),
-  },
-  noExtraKeys,
-);
-export type RestorePlan = Static<typeof restorePlan>;
 
 /**
  * Starts a `restorePlan` job, which stores the plan of a restore. Its `counts` are: create, change, same, conflict (now

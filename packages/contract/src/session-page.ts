@@ -127,10 +127,6 @@ export const sessionPage = Type.Object(
       },
       noExtraKeys,
     ),
-    /** Number of sessions besides the dashboard's own, for each member that is known to have any session. */
-    clientsByMember: Type.Optional(
-      Type.Array(Type.Object({ member: Type.Integer(), count: Type.Integer() }, noExtraKeys)),
-    ),
     matches: orNull(Type.Object({ count: Type.Integer(), sessions: Type.Array(sessionView) }, noExtraKeys)),
     /** The first 500 groups, and any other with a late or the chosen session. Those with a disconnected one come first. */
     groups: Type.Array(sessionGroup),

@@ -142,19 +142,6 @@ export type SessionList = Static<typeof sessionList>;
 
 export const sessionQuery = Type.Object({ alias: Type.String({ maxLength: 64 }) }, noExtraKeys);
 
-/**
- * Finds sessions by their full id, or those that own a znode at or below a path. This is a request body, not a query
- * string, because session ids must not appear in URLs.
- */
-export const findSessionsBody = Type.Object(
-  { id: Type.Optional(hex64), path: Type.Optional(znodePath) },
-  noExtraKeys,
-);
-export type FindSessionsBody = Static<typeof findSessionsBody>;
-
-export const foundSessions = Type.Object({ aliases: Type.Array(Type.String()) }, noExtraKeys);
-export type FoundSessions = Static<typeof foundSessions>;
-
 /** The predicted consequences of ending a session. */
 export const blastRadius = Type.Object(
   {

@@ -1,5 +1,4 @@
 import Type, { type Static } from 'typebox';
-import { attentionItem } from './attention.ts';
 import { dataSourceView } from './data-sources.ts';
 import { demoView, scenarioView } from './demo.ts';
 import {
@@ -22,11 +21,9 @@ import { linkCounts } from './link-counts.ts';
 import { statView } from './node.ts';
 import { noticeView } from './notice.ts';
 import { outlineView } from './outline.ts';
-import { plantView } from './plant.ts';
 import { followedRecipe, recipeView } from './recipes.ts';
 import type { Right } from './right.ts';
 import { isMasked, noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
-import { txnView } from './txn.ts';
 
 /**
  * Position from which a page resumes the change stream. `stream` identifies the current run of the server process, and
@@ -76,8 +73,6 @@ export const lookMessage = Type.Object(
     inView: Type.Optional(inView),
     /** Recipes to subscribe to. The server sends the current state of each, then every change. Default: none. */
     recipes: Type.Optional(Type.Array(followedRecipe, { maxItems: RECIPES_FOLLOWED_MAX })),
-    /** Whether to send `plant` changes, which list recently changed znodes and those near the root. Default: no. */
-    plant: Type.Optional(Type.Boolean()),
     /** Whether the page shows the overview, and so needs `outline` changes (the tree summary). Default: no. */
     outline: Type.Optional(Type.Boolean()),
     /** Interval at which updated metrics are sent, ms; other changes are sent immediately. Default: 0. */
@@ -116,11 +111,6 @@ export const change = Type.Union([
   ),
   /** New states of all data sources. */
   Type.Object({ kind: Type.Literal('means'), means: Type.Array(dataSourceView) }, noExtraKeys),
-  /**
-   * Committed transactions that the dashboard received as a ZooKeeper observer. If there are too many for one message,
-   * `left` is the number of transactions that were omitted from `txns`.
-   */
-  Type.Object({ kind: Type.Literal('txns'), txns: Type.Array(txnView), left: Type.Integer() }, noExtraKeys),
   Type.Object({ kind: Type.Literal('links'), links: linkCounts }, noExtraKeys),
   Type.Object({ kind: Type.Literal('client'), client: clientView }, noExtraKeys),
   Type.Object({ kind: Type.Literal('event'), event: eventView }, noExtraKeys),
@@ -156,12 +146,8 @@ export const change = Type.Union([
   Type.Object({ kind: Type.Literal('health'), health: healthState }, noExtraKeys),
   /** All stored files that could not be read whole, after another one was found. */
   Type.Object({ kind: Type.Literal('fileProblems'), fileProblems: Type.Array(fileProblem) }, noExtraKeys),
-  /** Recently changed znodes and those near the root. Sent on request, at most 4 times a second. */
-  Type.Object({ kind: Type.Literal('plant'), plant: plantView }, noExtraKeys),
   /** Current summary of the tree, for pages that show the overview; sent at most once a second. */
   Type.Object({ kind: Type.Literal('outline'), outline: outlineView }, noExtraKeys),
-  /** Everything that needs attention, most urgent first, for pages that show the overview. */
-  Type.Object({ kind: Type.Literal('attention'), items: Type.Array(attentionItem) }, noExtraKeys),
   /** All important events of the last week, newest first, for pages that show the overview. */
   Type.Object(
     {

@@ -4,47 +4,8 @@ import { writeGuard } from './guard.ts';
 import { aclView, statView } from './node.ts';
 import { moment } from './past.ts';
 import { planTicks } from './plan-ticks.ts';
-import { base64Bytes, noExtraKeys, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
+import { noExtraKeys, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 import { createKind } from './write.ts';
-
-/**
- * First line of an export file in format version 1, which stores data as base64. Do not add fields to this format,
- * because Vivarium's first release rejects unknown ones.
- */
-export const exportHead = Type.Object(
-  {
-    format: Type.Literal('vivarium-znodes'),
-    version: Type.Literal(1),
-    /** Root of the exported subtree; every path starts with it. */
-    root: znodePath,
-    connection: Type.String(),
-    atMs: wallMs,
-  },
-  noExtraKeys,
-);
-export type ExportHead = Static<typeof exportHead>;
-
-/** One znode, as a line of a version 1 export. The path is a JSON value, not a key, so that any znode name is safe. */
-export const exportedNode = Type.Object(
-  {
-    path: znodePath,
-    /** Null for a node without data; an empty string for data of zero bytes. */
-    data: orNull(base64Bytes),
-    acl: Type.Array(aclView),
-    kind: createKind,
-    /**
-     * False if `kind` may be wrong: ZooKeeper shows containers and TTL nodes to clients as persistent nodes, and there
-     * was no replica of the tree to distinguish them. Absent in older files, whose `kind` may be wrong too.
-     */
-    kindKnown: Type.Optional(Type.Boolean()),
-    ttlMs: orNull(Type.Integer()),
-    /** The session that owned an ephemeral node; an import cannot restore the node for that session. */
-    ephemeralOwner: orNull(sessionName),
-    stat: statView,
-  },
-  noExtraKeys,
-);
-export type ExportedNode = Static<typeof exportedNode>;
 
 /** The first line of an export. */
 export const textExportHead = Type.Object(
@@ -105,8 +66,8 @@ export const exportBody = Type.Object(
     path: znodePath,
     /** Default: `jsonl`. `zip` has a file for each znode, as Solr's `zk downconfig` writes them. */
     format: Type.Optional(Type.Union([Type.Literal('jsonl'), Type.Literal('zip')])),
-    /** Format version of a `jsonl` file; default 2. Version 1 is for old readers, such as Vivarium's first release. */
-    version: Type.Optional(Type.Union([Type.Literal(1), Type.Literal(2)])),
+    /** Format version of a `jsonl` file. Only the current one is written. */
+    version: Type.Optional(Type.Literal(2)),
     /** Exports from an earlier tree. Digest ids have their hashes only where the connection has the admin permission. */
     at: Type.Optional(moment),
     /** Exports only these children of `path`, with their descendants. */

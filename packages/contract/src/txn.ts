@@ -21,36 +21,6 @@ export const txnView = Type.Object(
 );
 export type TxnView = Static<typeof txnView>;
 
-/** Largest number of transactions in one answer. */
-export const TXNS_MAX = 1_000;
-
-export const txnsQuery = Type.Object(
-  {
-    /** First and last zxid, both inclusive. Without `from`, the newest transactions are returned. */
-    from: Type.Optional(hex64),
-    to: Type.Optional(hex64),
-    /** Only transactions that changed this path. */
-    path: Type.Optional(znodePath),
-    /** Only transactions of the session with this alias. */
-    session: Type.Optional(Type.String({ maxLength: 64 })),
-  },
-  noExtraKeys,
-);
-export type TxnsQuery = Static<typeof txnsQuery>;
-
-export const txnsPage = Type.Object(
-  {
-    /** Oldest first. */
-    txns: Type.Array(txnView),
-    /** Whether more transactions exist: newer ones if the query has `from`, otherwise older ones. */
-    more: Type.Boolean(),
-    /** Zxid of the oldest transaction in the history; null if the history is empty. */
-    keptFrom: orNull(hex64),
-  },
-  noExtraKeys,
-);
-export type TxnsPage = Static<typeof txnsPage>;
-
 /** Maximum number of versions in one response about a znode's history; the newest ones are returned. */
 export const VERSIONS_MAX = 200;
 /**

@@ -39,9 +39,8 @@ export const watchList = Type.Object(
     more: Type.Boolean(),
     /** Numbers of watching sessions and of distinct watched paths, listed or not. Absent if no rows were requested. */
     counts: Type.Optional(Type.Object({ sessions: Type.Integer(), paths: Type.Integer() }, noExtraKeys)),
-    /** The session aliases with the most watches, and the paths with the most watchers, among all watches. */
+    /** The session aliases with the most watches, among all watches. */
     topSessions: Type.Optional(ranking),
-    topPaths: Type.Optional(ranking),
     blind: Type.Array(blindSpot),
   },
   noExtraKeys,

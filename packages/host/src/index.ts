@@ -1,29 +1,3 @@
-// Kept for compatibility: import these from `@vivarium/config`.
-export {
-  ConfigError,
-  connectionOf,
-  type DeclaredAccess,
-  type DeclaredAlerts,
-  type DeclaredDestination,
-  type DeclaredEnsemble,
-  type DeclaredLogin,
-  type DeclaredRule,
-  type DeclaredServer,
-  type DeclaredSignIn,
-  type DeclaredTeam,
-  type DeclaredTls,
-  type DestinationKind,
-  destinationAddress,
-  type EnsembleConnection,
-  loadAlerts,
-  loadEnsemble,
-  loadTeam,
-  type Role,
-  readSecret,
-  type SecretSource,
-  TEAM_SCHEMA,
-} from '@vivarium/config';
-export { syncDirectory } from '@vivarium/platform';
 export {
   type ClientConfig,
   loadClientConfig,

@@ -43,7 +43,7 @@ export {
 export { type SubtreeSteps, subtreeSteps } from './history/subtree-steps.ts';
 export { TreeHistory, type TreeHistoryOptions } from './history/tree-history.ts';
 export { factsOf, type TxnFacts } from './history/txn-facts.ts';
-export { findTxns, type NodeChange, nodeChanges } from './history/txn-queries.ts';
+export { type NodeChange, nodeChanges } from './history/txn-queries.ts';
 export { type LinkedMember, MemberLinks, type MemberLinksOptions } from './member-links.ts';
 export { parseFaults } from './parse-faults.ts';
 export { parseConf, parseMntr, readNumber, wholeNumber } from './parse-key-values.ts';

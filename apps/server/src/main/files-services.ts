@@ -49,7 +49,7 @@ export async function assembleCopy(
   const masks = new Masks(rules, () => undefined);
   const may: EnsembleAuthorizer = (principal, right, path) => shared.may(principal, right, name, path);
   const aliasOf = (session: bigint) => aliases.of(session);
-  const reading = openTreeServices(copy, { hub, masks, shared }, stack);
+  const reading = openTreeServices(copy, { masks, shared }, stack);
   const { past, listings } = reading;
   const index = await openFilesActivity({ dir, history: copy.history, aliases, audit, wallMs, log }, stack);
   const activity: Omit<Activity, 'events'> = {
@@ -97,7 +97,7 @@ export async function assembleCopy(
 /** Creates the readers of the last tree and of earlier ones. Each waits until the last tree is loaded. */
 function openTreeServices(
   copy: OpenedCopy,
-  { hub, masks, shared: { wallMs, aliases } }: { hub: StreamHub; masks: Masks; shared: SharedServices },
+  { masks, shared: { wallMs, aliases } }: { masks: Masks; shared: SharedServices },
   stack: CloseStack,
 ) {
   const { isMasked } = masks;
@@ -136,7 +136,7 @@ function openTreeServices(
     counts: () => copy.last.value?.tree.counts ?? null,
     wallMs,
   });
-  const observation = stack.use(new TxnHistoryReader({ hub, transactions: copy, aliases, isMasked }));
+  const observation = new TxnHistoryReader({ transactions: copy, aliases, isMasked });
   return {
     lastReaders: readers,
     past: {
@@ -155,10 +155,7 @@ function openTreeServices(
     },
     names: { find: loaded(names.find.bind(names)) },
     largest: { list: loaded(largest.list.bind(largest)) },
-    observation: {
-      txns: loaded(observation.txns.bind(observation)),
-      history: loaded(observation.history.bind(observation)),
-    },
+    observation: { history: loaded(observation.history.bind(observation)) },
   };
 }
 

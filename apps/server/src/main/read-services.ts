@@ -15,8 +15,6 @@ import type { EventLog } from '../history/activity/event-log.ts';
 import { actionNotice } from '../history/notices/action-notice.ts';
 import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { NoticeRecorder } from '../history/notices/notices.ts';
-import { AttentionPublisher } from '../released/attention.ts';
-import { RecentZnodesPublisher } from '../released/plant.ts';
 import { TxnHistoryReader } from '../source/ensemble/txns/txn-history.ts';
 import { SessionEnds } from '../source/sessions/session-ends.ts';
 import type { TreeIndex } from '../tree/index/tree-index.ts';
@@ -38,15 +36,12 @@ export function openReaders(context: EnsembleContext) {
   const { tree } = source.writer;
   const replica = () => transactions.replica();
   const index = openIndex(context);
-  const observation = stack.use(
-    new TxnHistoryReader({
-      hub,
-      transactions,
-      aliases,
-      isMasked: masks.past.isMasked,
-      catchUp: () => znodes.currentReplica(),
-    }),
-  );
+  const observation = new TxnHistoryReader({
+    transactions,
+    aliases,
+    isMasked: masks.past.isMasked,
+    catchUp: () => znodes.currentReplica(),
+  });
   const sessionEnds = new SessionEnds(source);
   const { endOf, departureOf } = explainLosses(sessionEnds, aliases, () => observation.latest());
   const aliasOf = (owner: bigint) => aliases.of(owner);
@@ -82,7 +77,6 @@ export function openReaders(context: EnsembleContext) {
     departureOf,
     applications,
     recipes,
-    plant: stack.use(new RecentZnodesPublisher(hub, index, znodes.kindOf)),
     names: new NameFinder(openNameListing(context, index), replica),
     largest: new LargestNodesList({ replica, counts: () => transactions.counts, wallMs }),
   };
@@ -202,10 +196,8 @@ export async function openOverview(
     health.forgetValues();
   });
   stack.defer(audit.listen((action) => notices.add(actionNotice(action, source.status.viewModel.nameOf))));
-  const attention = stack.use(new AttentionPublisher(hub, health));
   const onOverviewOpened = (): void => {
     outline.refresh();
-    attention.repeat();
     health.refresh();
     notices.refresh();
   };

@@ -18,7 +18,6 @@ import { type Directory, Dispatcher, type UnavailableReason } from '../http/disp
 import { LazyApp } from '../http/dispatcher/lazy-app.ts';
 import { compileAhead, lazyCompilers } from '../http/lazy-compilers.ts';
 import { notePagePort } from '../source/connection/refusal-cause.ts';
-import { EMBEDDED_NAME } from '../storage/state/ensemble-state.ts';
 import { type AssembleOptions, assembleServices, type Services } from './assemble.ts';
 import { AddedEnsembles } from './ensembles/added-ensembles.ts';
 import { overloadReporter } from './overload-reporter.ts';
@@ -46,8 +45,6 @@ export interface DashboardServerOptions
   readonly canAdd?: boolean;
   /** Alerts of the ensembles that users add. */
   readonly alerts?: DeclaredAlerts | undefined;
-  /** Whether all ensembles are added on the page, so that the name `local` stands for none of them. */
-  readonly isSavedOnly?: boolean;
   readonly guardFlags?: GuardFlags;
   /** For a server of opened files: returns the name of the copy that pages open by default. */
   readonly firstCopy?: () => Promise<string>;
@@ -130,7 +127,7 @@ export class DashboardServer {
         added: () => server.added,
         visibleNames: (principal) => server.#names.filter((name) => shared.may(principal, 'view', name)),
         browserScopeOf: (name, principal) => server.#browserScopeOf(name, principal),
-        streamPositionOf: (name) => server.#servedAs(name)?.deps.hub,
+        streamPositionOf: (name) => server.#running.get(name)?.deps.hub,
         prepareOverview: (name) => server.#running.get(name)?.deps.onOverviewAsked(),
         firstCopy: options.firstCopy,
       });
@@ -140,7 +137,6 @@ export class DashboardServer {
       };
       const dispatcher = new Dispatcher(stack.use(await appOf(routes, shared)), directory, {
         basePath: basePathOf(shared),
-        isFirstLocal: options.isSavedOnly !== true,
         tls: shared.team?.current().server.tls ?? null,
         onRenewed: (fault) =>
           fault === null
@@ -265,14 +261,8 @@ export class DashboardServer {
     return this.#stack.close();
   }
 
-  #servedAs(name: string): ServedEnsemble | undefined {
-    const names = this.#names;
-    const isAlias = name === EMBEDDED_NAME && !names.includes(name);
-    return this.#running.get(isAlias ? (names[0] ?? name) : name);
-  }
-
   #browserScopeOf(name: string, principal: Principal): string | undefined {
-    const served = this.#servedAs(name);
+    const served = this.#running.get(name);
     return served?.deps.may(principal, 'view') ? served.deps.browserScope : undefined;
   }
 

@@ -102,7 +102,6 @@ async function start(
       log,
       print,
       alerts,
-      isSavedOnly,
       canAdd: true,
       guardFlags: options,
     }),

@@ -94,7 +94,6 @@ export async function openGuard(
   );
   const safeMode: SafeModeGuard = await locks.open(state.dir, stack, {
     connection: options.unlockName ?? usualName,
-    otherName: usualName,
     root: state.root,
     otherwise: options.defaultMode ?? usualMode,
     declared: options.safeMode,

@@ -56,9 +56,7 @@ function keyOf(change: Change): string | null {
     case 'guard':
     case 'health':
     case 'fileProblems':
-    case 'plant':
     case 'outline':
-    case 'attention':
     case 'notices':
     case 'demo':
     case 'scenario':

@@ -42,11 +42,6 @@ export interface Subscriber {
   /** Name of the signed-in user; missing if the page was opened with a sign-in URL from the terminal. */
   readonly person?: string | undefined;
   readonly znodes?: ShownZnodes;
-  /**
-   * Whether the client has subscribed to `plant` messages, which list recently changed znodes and those near the root.
-   * Only external programs use these messages (see `RecentZnodesPublisher`).
-   */
-  seesPlant(): boolean;
   /** Whether the page shows the summary of the tree's largest subtrees (`OutlineView`). Default: false. */
   seesOutline?(): boolean;
   /** Returns the recipes that the page shows. Default: none. */
@@ -171,11 +166,6 @@ export class StreamHub {
     if (this.#batch === undefined || performance.now() - this.#hurriedAtMs < EARLY_FLUSH_INTERVAL_MS) return;
     this.#hurriedAtMs = performance.now();
     this.#flush();
-  }
-
-  isPlantSeen(): boolean {
-    for (const subscriber of this.#subscribers) if (subscriber.seesPlant()) return true;
-    return false;
   }
 
   isOutlineSeen(): boolean {

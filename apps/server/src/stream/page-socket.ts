@@ -36,7 +36,7 @@ import { mergeBatches, Throttle } from './throttle.ts';
 /** A socket whose send buffer stays full for this long is closed. The page reconnects by itself. */
 const STUCK_MS = 30_000;
 /** Kinds of changes that only the Overview page needs. */
-const OF_OVERVIEW: ReadonlySet<Change['kind']> = new Set(['outline', 'attention', 'notices']);
+const OF_OVERVIEW: ReadonlySet<Change['kind']> = new Set(['outline', 'notices']);
 const HELLO_MS = 5_000;
 const MESSAGES_PER_SECOND_MAX = 50;
 
@@ -63,8 +63,6 @@ export interface PageSocketOptions {
   readonly seesJob: (job: JobView) => boolean;
   /** Returns a job without the parts that the user may not see. */
   readonly shownJob: (job: JobView) => JobView;
-  /** Called when the client subscribes to `plant` messages. */
-  readonly onPlant?: () => void;
   /** Called when the page starts to show the outline: the Overview's summary of the largest subtrees. */
   readonly onOutline?: () => void;
   /** Called when the page subscribes to live updates of recipes. */
@@ -76,7 +74,6 @@ export class PageSocket implements Subscriber {
   readonly #options: PageSocketOptions;
   #znodes = new ShownZnodes();
   #owesPong = false;
-  #seesPlant = false;
   #seesOutline = false;
   #recipes: readonly FollowedRecipe[] = [];
   #seq = 0;
@@ -113,10 +110,6 @@ export class PageSocket implements Subscriber {
 
   sees(path: string): boolean {
     return this.#znodes.has(path);
-  }
-
-  seesPlant(): boolean {
-    return this.#seesPlant;
   }
 
   seesOutline(): boolean {
@@ -175,7 +168,6 @@ export class PageSocket implements Subscriber {
 
   #concerns(change: Change): boolean {
     if (change.kind === 'job') return this.#options.seesJob(change.job);
-    if (change.kind === 'plant') return this.#seesPlant;
     if (OF_OVERVIEW.has(change.kind)) return this.#seesOutline;
     if (change.kind === 'recipe') {
       const { path, as } = change.recipe;
@@ -224,9 +216,6 @@ export class PageSocket implements Subscriber {
     const seq = message.inView?.seq;
     const missed = seq === undefined ? [] : this.#znodes.missedSince(before, hub.since(seq));
     if (missed.length > 0 && this.#stuckAtMs === null) this.#sendBatch(missed);
-    const saw = this.#seesPlant;
-    this.#seesPlant = message.plant === true;
-    if (this.#seesPlant && !saw) this.#options.onPlant?.();
     const sawOutline = this.#seesOutline;
     this.#seesOutline = message.outline === true && message.hidden !== true;
     if (this.#seesOutline && !sawOutline) this.#options.onOutline?.();
@@ -285,7 +274,6 @@ export class PageSocket implements Subscriber {
     this.#send(message);
     // A reset message does not contain these, and their changes may have been skipped.
     hub.viewChanged([...this.#znodes.named]);
-    if (this.#seesPlant) this.#options.onPlant?.();
     if (this.#seesOutline) this.#options.onOutline?.();
   }
 

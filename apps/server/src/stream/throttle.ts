@@ -87,11 +87,9 @@ export class Throttle {
   #hasChanges(change: Change): boolean {
     switch (change.kind) {
       case 'stratum':
-      case 'txns':
       case 'links':
         return false;
       case 'demo':
-      case 'plant':
       case 'outline':
         return this.#isNewState(change.kind, 'known') && !this.#isHidden;
       case 'recipe':

@@ -5,10 +5,8 @@ import {
   type AccessView,
   type ChildRow,
   type ChildrenPage,
-  DATA_TOGETHER_MAX,
   type NodeView,
   PAGE_ROWS,
-  type ReadDataResult,
   type StatView,
 } from '@vivarium/contract';
 import type { Stat, Zxid } from '@vivarium/jute';
@@ -26,7 +24,7 @@ import {
   type Replica,
   type ReplicaSource,
 } from './replica.ts';
-import { preferReplica, replicaTree } from './replica-tree.ts';
+import { replicaTree } from './replica-tree.ts';
 import { type MatchMasks, matchesAmong } from './search-matcher.ts';
 import { statViewOf } from './stat-view.ts';
 import { type DataRead, orNull, orThrow, type TreeReader, unlessMissing } from './tree-reader.ts';
@@ -35,7 +33,6 @@ import { type DataRead, orNull, orThrow, type TreeReader, unlessMissing } from '
 const LISTS_MAX = 8;
 /** A stat is under 100 bytes, so the stats of most folders can share one round trip. */
 const STATS_IN_FLIGHT = 256;
-const VALUES_IN_FLIGHT = 32;
 
 interface NameList {
   readonly czxid: number;
@@ -109,19 +106,6 @@ export class ZnodeReader {
       view: { ...contentOf(path, read, made), ...list, ...from, readAtMs: this.#deps.wallMs() },
       made,
     };
-  }
-
-  /** Returns the data of many small nodes as base64, from the replica if there is one; see `readDataResult`. */
-  async dataOf(paths: readonly string[]): Promise<ReadDataResult> {
-    const tree = maskedTree(preferReplica(this.#deps.replica, this.#deps.tree), this.#isMasked);
-    const masked: string[] = [];
-    const data = await inParallel(paths, VALUES_IN_FLIGHT, async (path) => {
-      const read = orNull(await tree.data(path));
-      if (read?.isMasked) masked.push(path);
-      if (read === null || read.isMasked || read.stat.dataLength > DATA_TOGETHER_MAX) return null;
-      return Buffer.from(read.data ?? []).toString('base64');
-    });
-    return masked.length === 0 ? { data } : { data, masked };
   }
 
   /** Repeats a search for single znodes. It does not use the replica, which may lack the change that was just reported. */

@@ -1,4 +1,4 @@
-import { exportedNode, jobView, pageMessage } from '@vivarium/contract';
+import { jobView, pageMessage, textExportedNode } from '@vivarium/contract';
 import fc from 'fast-check';
 import Type, { type TSchema } from 'typebox';
 import { Value } from 'typebox/value';
@@ -7,7 +7,7 @@ import { matchesSchema } from '../../src/base/matches-schema.ts';
 import { undoStep } from '../../src/writes/undo/undo-step.ts';
 
 const SAMPLES: readonly (readonly [TSchema, object])[] = [
-  [pageMessage, { type: 'look', open: ['/a'], focus: null, plant: true }],
+  [pageMessage, { type: 'look', open: ['/a'], focus: null, outline: true }],
   [pageMessage, { type: 'hello', ticket: 'x', since: { stream: 's', seq: 3 } }],
   [undoStep, { op: 'delete', path: '/a', version: 0, czxid: null, madeAfter: '0x1', dataSha256: 'y' }],
   [
@@ -20,7 +20,7 @@ const SAMPLES: readonly (readonly [TSchema, object])[] = [
       czxid: '0x1',
     },
   ],
-  [exportedNode, { path: '/a', data: null }],
+  [textExportedNode, { path: '/a', data: null }],
   [jobView, { id: 'x' }],
 ];
 

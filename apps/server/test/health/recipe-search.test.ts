@@ -68,9 +68,17 @@ function open(readsInBackground = true) {
 it('reports a large znode of a connected ensemble without a tap when the Overview is open', async () => {
   const page = await PageClient.enter(dashboard.serving);
   page.socket.send(JSON.stringify({ type: 'look', open: [], focus: null, outline: true }));
-  const change = await page.change((each) => each.kind === 'attention' && each.items.length > 0);
+  const change = await page.change(
+    (each) => each.kind === 'health' && each.health.findings.some(({ rule }) => rule === 'large-znode'),
+  );
   page.socket.close();
-  expect(change).toMatchObject({ items: [{ code: 'largeZnode', path: '/config', bytes: 900_000 }] });
+  expect(change).toMatchObject({
+    health: {
+      findings: expect.arrayContaining([
+        expect.objectContaining({ subject: expect.objectContaining({ name: '/config' }), value: 900_000 }),
+      ]),
+    },
+  });
 });
 
 it('finds locks, queues and large znodes, and then reads only what changes', async () => {

@@ -1,4 +1,4 @@
-import type { AttentionItem, Finding, MemberView } from '@vivarium/contract';
+import type { Finding, MemberView } from '@vivarium/contract';
 import { CheckRunner, type RuleSetting } from '../../src/health/engine/checks.ts';
 import type {
   CollectionRound,
@@ -13,7 +13,6 @@ import type { Rule } from '../../src/health/engine/rule.ts';
 import type { FactLookup } from '../../src/health/engine/rule-run.ts';
 import type { MemberAnswer } from '../../src/health/facts/member-history.ts';
 import { type StatusFact, status } from '../../src/health/facts/status.ts';
-import { attentionOf } from '../../src/released/attention.ts';
 import type { Age } from '../../src/tree/index/index-result.ts';
 import { ComparedRunner } from './compared-runner.ts';
 
@@ -83,8 +82,7 @@ export function judge(rule: Rule, facts: Readonly<Record<string, unknown>>, nowM
     return name in facts ? { value: facts[name] as T } : {};
   };
   const results = new CheckRunner([settingOf(rule, limit)], 0).step(latest, nowMs);
-  const health = healthOf({ results, muteOf: () => null, isUnreachable: false });
-  return { ...health, items: attentionOf(results, health.findings, latest) };
+  return healthOf({ results, muteOf: () => null, isUnreachable: false });
 }
 
 /** Reads a fact that does not come from the tree index. */
@@ -107,15 +105,15 @@ export class RuleBench {
     this.#hasStatus = (deps as Partial<CollectorDeps>).source?.status !== undefined;
   }
 
-  /** Reads what is due while a page is open. Returns the findings as the `attention` message has them. */
-  async run(nowMs: number): Promise<readonly AttentionItem[]> {
+  /** Reads what is due while a page is open, and returns the findings. */
+  async run(nowMs: number): Promise<readonly Finding[]> {
     this.#nowMs = nowMs;
     await this.facts.readDue('watched');
     const latest: FactLookup = (each) =>
       Object.is(each, status) && !this.#hasStatus ? {} : this.facts.latest(each);
     const results = this.#checks.step(latest, nowMs);
     this.findings = healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
-    return attentionOf(results, this.findings, this.facts.latest);
+    return this.findings;
   }
 }
 

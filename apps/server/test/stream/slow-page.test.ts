@@ -60,7 +60,6 @@ class Page {
       shownJob: (job) => job,
       hide: () => null,
       shown: (change) => change,
-      onPlant: () => undefined,
       onOutline: () => undefined,
       onRecipes: () => undefined,
     });

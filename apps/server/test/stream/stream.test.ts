@@ -175,6 +175,16 @@ describe('event stream', () => {
     await good.close();
   });
 
+  it('refuses a look that asks for plant messages', async () => {
+    const mine = new Page();
+    await once(mine.socket, 'open');
+    mine.send({ type: 'hello', ticket: await ticket() });
+    await mine.reset();
+    mine.socket.send(JSON.stringify({ type: 'look', open: [], focus: null, plant: true }));
+    await once(mine.socket, 'close');
+    expect(mine.messages.at(-1)).toMatchObject({ type: 'refused', fault: { code: 'BAD_REQUEST' } });
+  });
+
   it.each([
     ['no session', { cookie: '' }, 401],
     ['another origin', { origin: 'http://evil.example' }, 403],

@@ -112,11 +112,11 @@ describe('the sequence counter of a converted parent on ClickHouse Keeper', () =
     expect(await nextNumber(path, restored)).toBe(20);
   });
 
-  it.each([1, 2])('is kept by an export of version %i and its import', async (version) => {
-    await converted(`/export${version}`, 20);
-    const job = await asker.run('/api/transfer/export', { path: `/export${version}`, version });
-    await imported((await asker.get(`/api/jobs/file?id=${job.id}`)).text, `/import${version}`);
-    expect(await nextNumber(`/import${version}`)).toBe(20);
+  it('is kept by an export and its import', async () => {
+    await converted('/export', 20);
+    const job = await asker.run('/api/transfer/export', { path: '/export' });
+    await imported((await asker.get(`/api/jobs/file?id=${job.id}`)).text, '/import');
+    expect(await nextNumber('/import')).toBe(20);
   });
 
   it('is kept by a copy', async () => {

@@ -85,20 +85,6 @@ const ActivityPage = lazy(() => import('../pages/activity/activity-page.tsx'), '
 /** One component for both of its addresses, so that a replay survives the step from one to the other. */
 const FailoverPage = lazy(() => import('../pages/failover/failover-page.tsx'), 'FailoverPage');
 
-/** Saved links to a planned change of the members lead to the page Ensemble. */
-const MEMBERS = createRoute({
-  getParentRoute: () => root,
-  path: '/c/$conn/members',
-  beforeLoad: ({ params, search }): void => {
-    throw redirect({
-      to: '/c/$conn/ensemble',
-      params,
-      search: validateEnsembleSearch(search),
-      replace: true,
-    });
-  },
-});
-
 // biome-ignore format: a table, with one line for each address
 const ROUTES = [
   page('/', lazy(() => import('../pages/ensembles/ensembles-page.tsx'), 'EnsemblesPage'), validateEnsemblesSearch),
@@ -106,7 +92,6 @@ const ROUTES = [
   page('/c/$conn', OverviewPage, validateOverviewSearch, KEEPS_MOMENT),
   page('/c/$conn/tree', lazy(() => import('../pages/tree/tree-page.tsx'), 'TreePage'), validateTreeSearch, KEEPS_MOMENT),
   page('/c/$conn/ensemble', lazy(() => import('../pages/ensemble/ensemble-page.tsx'), 'EnsemblePage'), validateEnsembleSearch),
-  MEMBERS,
   page('/c/$conn/failover', FailoverPage, validateFailoverSearch),
   page('/c/$conn/failover/$id', FailoverPage, validateFailoverSearch),
   page('/c/$conn/recipes/$kind', lazy(() => import('../pages/recipes/recipes-page.tsx'), 'RecipesPage'), validateRecipeSearch, KEEPS_MOMENT),

@@ -1,6 +1,6 @@
 import type { ActivityEntry } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { entryByKey, keyOfEntry } from '../../src/shared/activity/entry-key.ts';
+import { keyOfEntry } from '../../src/shared/activity/entry-key.ts';
 import { validateActivitySearch } from '../../src/shared/url/activity-search.ts';
 
 const atMs = 1_800_000_000_000;
@@ -11,10 +11,5 @@ const entries = ['zk1:2181', 'zk2:2181'].flatMap((name) => [
 
 it('gives the simultaneous alerts and events of several members an address each', () => {
   const keys = entries.map((entry) => validateActivitySearch({ sel: keyOfEntry(entry) }).sel);
-  expect(keys.map((key) => entryByKey(entries, key))).toEqual(entries);
-});
-
-it('finds an entry by the address that earlier releases gave it', () => {
-  const keys = [`a${atMs}-member-silent`, `e${atMs}-memberdown`, undefined];
-  expect(keys.map((key) => entryByKey(entries, key))).toEqual([entries[0], entries[1], undefined]);
+  expect(keys.map((key) => entries.find((each) => keyOfEntry(each) === key))).toEqual(entries);
 });

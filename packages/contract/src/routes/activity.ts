@@ -18,7 +18,6 @@ export const activityRoutes = {
     right: 'view',
     query: activityQuery,
     response: activityPage,
-    allowsTrailingSlash: true,
   },
   // The newest entries of the record of events, with repeats folded.
   'GET /api/activity/latest': {

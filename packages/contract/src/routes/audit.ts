@@ -9,7 +9,6 @@ export const auditRoutes = {
     query: auditQuery,
     response: auditPage,
     timeout: 'transfer',
-    allowsTrailingSlash: true,
   },
   'GET /api/audit/check': { right: 'view', response: auditCheck, timeout: 'transfer' },
 } satisfies RouteTable;

@@ -22,7 +22,6 @@ export const ensemblesRoutes = {
     right: 'view',
     isPublic: true,
     response: ensembleList,
-    allowsTrailingSlash: true,
   },
   // Each ensemble's chart data for the last hour.
   'GET /api/server/ensembles/hours': { right: 'view', response: ensembleHours },

@@ -15,7 +15,7 @@ import type { RouteTable } from './route.ts';
 
 /** Jobs and their results. Users who have only the `view` right can still cancel their own jobs. */
 export const jobsRoutes = {
-  'GET /api/jobs': { right: 'view', isPublic: true, response: jobList, allowsTrailingSlash: true },
+  'GET /api/jobs': { right: 'view', isPublic: true, response: jobList },
   'GET /api/jobs/one': { right: 'view', isPublic: true, query: jobQuery, response: jobResult },
   'GET /api/jobs/items': { right: 'view', isPublic: true, query: jobItemsQuery, response: jobItems },
   'GET /api/jobs/plan': {

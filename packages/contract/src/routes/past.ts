@@ -12,9 +12,7 @@ import {
   pastNodeQuery,
   pastSteps,
   restoreBody,
-  restorePlan,
   restorePlanBody,
-  restorePlanQuery,
   restoreWarnings,
 } from '../past.ts';
 import type { RouteTable } from './route.ts';
@@ -37,12 +35,6 @@ export const pastRoutes = {
     timeout: 'patient',
   },
   'GET /api/past/steps': { right: 'view', query: pastNodeQuery, response: pastSteps, timeout: 'patient' },
-  'GET /api/past/restore-plan': {
-    right: 'view',
-    query: restorePlanQuery,
-    response: restorePlan,
-    timeout: 'patient',
-  },
   'GET /api/past/warnings': {
     right: 'view',
     query: pastNodeQuery,

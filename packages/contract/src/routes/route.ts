@@ -26,8 +26,6 @@ export interface Route {
   readonly timeout?: 'patient' | 'shell' | 'transfer';
   /** Largest request body in bytes, if it may exceed the server's default. */
   readonly bodyLimit?: number;
-  /** Also answers with `/` at the end of the path, which released clients may send. */
-  readonly allowsTrailingSlash?: true;
 }
 
 /** The routes of one resource, by method and path. */

@@ -20,7 +20,6 @@ export const shellRoutes = {
     response: shellResult,
     bodyLimit: BODY_BYTES,
     timeout: 'shell',
-    allowsTrailingSlash: true,
   },
   'POST /api/shell/complete': { right: 'view', body: shellCompleteBody, response: shellCompletions },
   'POST /api/shell/events': {

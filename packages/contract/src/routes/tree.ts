@@ -8,13 +8,10 @@ import {
   childrenPage,
   childrenQuery,
   findNodesBody,
-  findNodesQuery,
   foundNodes,
   largestNodes,
   nodeQuery,
   nodeView,
-  readDataBody,
-  readDataResult,
   readNodeQuery,
 } from '../node.ts';
 import {
@@ -55,8 +52,7 @@ export const treeRoutes = {
     isOnFirstScreen: true,
   },
   'GET /api/tree/node': { right: 'view', isPublic: true, query: readNodeQuery, response: nodeView },
-  'GET /api/tree/find': { right: 'view', query: findNodesQuery, response: foundNodes },
-  // The same search, for a text that may contain a session id and must stay out of URLs.
+  // The text may contain a session id and must stay out of URLs.
   'POST /api/tree/find': { right: 'view', body: findNodesBody, response: foundNodes },
   'POST /api/tree/matches': {
     right: 'view',
@@ -64,7 +60,6 @@ export const treeRoutes = {
     response: matchesResult,
     bodyLimit: BODY_BYTES,
   },
-  'POST /api/tree/data': { right: 'view', body: readDataBody, response: readDataResult },
   'GET /api/tree/largest': { right: 'view', response: largestNodes },
   'GET /api/tree/access': { right: 'view', query: nodeQuery, response: accessView },
   'GET /api/tree/size-check': {

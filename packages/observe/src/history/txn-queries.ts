@@ -1,45 +1,7 @@
 import { type AuthId, allows, readEntry, type TxnEntry } from '@vivarium/engine';
-import { type Acl, ByteReader, OpCode, Perms, type SessionId, type Zxid } from '@vivarium/jute';
+import { type Acl, ByteReader, OpCode, Perms, type Zxid } from '@vivarium/jute';
 import type { HistoryReader } from './history-reader.ts';
 import { factsOf, mentions, operationsOf, type TxnFacts } from './txn-facts.ts';
-
-export interface TxnsWanted {
-  /** Zxid to start at. If null, the query returns the newest matching transactions. */
-  readonly from: number | null;
-  /** Last zxid; null for no end. */
-  readonly to: number | null;
-  readonly path: string | null;
-  readonly session: SessionId | null;
-  readonly most: number;
-}
-
-/** Returns up to `most` matching transactions from disk, oldest first. `more` is true if further ones match. */
-export async function findTxns(
-  history: HistoryReader,
-  { from, to, path, session, most }: TxnsWanted,
-): Promise<{ readonly txns: readonly TxnFacts[]; readonly more: boolean }> {
-  const txns: TxnFacts[] = [];
-  let more = false;
-  const reader = new ByteReader();
-  await history.scan(((from ?? 1) - 1) as Zxid, (entry) => {
-    const facts = factsOf(readEntry(reader.reset(entry)), entry.length);
-    if (to !== null && facts.zxid > to) return false;
-    if (from !== null && facts.zxid < from) return true;
-    if (path !== null && !facts.paths.includes(path)) return true;
-    if (session !== null && facts.session !== session) return true;
-    if (from !== null && txns.length === most) {
-      more = true;
-      return false;
-    }
-    txns.push(facts);
-    if (txns.length > most) {
-      txns.shift();
-      more = true;
-    }
-    return true;
-  });
-  return { txns, more };
-}
 
 /** A znode after one transaction. */
 export interface NodeChange {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { DataTree, treeDigest } from '@vivarium/engine';
 import { type Acl, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { findTxns, nodeChanges, TreeHistory, TreeReplica } from '../../src/index.ts';
+import { nodeChanges, TreeHistory, TreeReplica } from '../../src/index.ts';
 import { CLOSED, Entries, OPEN } from '../entries.ts';
 
 let directory: string;
@@ -137,27 +137,6 @@ describe('TreeHistory', () => {
 });
 
 describe('queries of a history', () => {
-  const wanted = { from: null, to: null, path: null, session: null, most: 100 };
-
-  it('find transactions by zxid, path and session', async () => {
-    const { history } = await someTxns();
-    const all = await findTxns(history, wanted);
-    expect(all.txns.map(({ op, paths }) => [op, ...paths])).toEqual([
-      ['create', '/a'],
-      ['setData', '/a'],
-      ['create', '/b'],
-      ['delete', '/b'],
-    ]);
-    expect((await findTxns(history, { ...wanted, path: '/b' })).txns).toHaveLength(2);
-    expect((await findTxns(history, { ...wanted, session: 5n as never })).txns).toEqual([]);
-    const page = await findTxns(history, { ...wanted, from: 2 ** 32 + 2, most: 2 });
-    expect(page).toMatchObject({ more: true, txns: [{ op: 'setData' }, { op: 'create' }] });
-    const newest = await findTxns(history, { ...wanted, most: 1 });
-    expect(newest).toMatchObject({ more: true, txns: [{ op: 'delete' }] });
-    expect((await findTxns(history, { ...wanted, from: 1, to: 2 ** 32 + 1 })).txns).toHaveLength(1);
-    await history.close();
-  });
-
   it('return the versions of a node with their data', async () => {
     const { history } = await someTxns();
     const { changes } = await nodeChanges(history, '/a', [], true, 10);

@@ -41,7 +41,7 @@ const TYPES = {
   title: 'Copying the types of the package',
   sources: PROGRAM_SOURCES,
   output: join(packed, 'types'),
-  run: () => copyTypes(['client', 'testing'], join(packed, 'types')),
+  run: () => copyTypes(['client/published.d.ts', 'testing/index.d.ts'], join(packed, 'types')),
 };
 const PAGE = {
   name: 'page',

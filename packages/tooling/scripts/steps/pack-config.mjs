@@ -12,7 +12,7 @@ import { root } from './run.mjs';
 const ENTRIES = {
   main: ['apps/cli', 'main'],
   // The root package.json maps `import 'vivarium'` and `import 'vivarium/testing'` to the next two entries.
-  client: ['packages/client', 'index'],
+  client: ['packages/client', 'published'],
   testing: ['packages/testing', 'index'],
   'gss-process': ['packages/client', 'login/gss-process'],
   'member-worker': ['packages/host', 'thread/member-worker'],

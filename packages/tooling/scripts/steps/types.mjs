@@ -1,18 +1,18 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, normalize, relative } from 'node:path';
 import { root } from './run.mjs';
 
 const PACKAGES = join(root, 'packages');
 const SPECIFIER = /(\bfrom |\bimport\(|^import )'([^']+)'/gm;
 
 /**
- * Copies each package's `index.d.ts`, and all declarations that it imports, to `<to>/<package>/`, so that they can be
+ * Copies declarations, and all those that they import, to `<to>/<package>/`, so that they can be
  * used outside the repository. Imports between our packages are rewritten to relative paths.
- * @param {string[]} packages
+ * @param {string[]} entries paths such as `client/index.d.ts`
  * @param {string} to
  */
-export function copyTypes(packages, to) {
-  const waiting = packages.map((name) => join(name, 'index.d.ts'));
+export function copyTypes(entries, to) {
+  const waiting = entries.map((entry) => normalize(entry));
   const done = new Set();
   for (let file = waiting.pop(); file !== undefined; file = waiting.pop()) {
     if (done.has(file)) continue;

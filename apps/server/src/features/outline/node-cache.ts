@@ -1,4 +1,4 @@
-import { KEEPER_SYSTEM_PATH, type PlantNode } from '@vivarium/contract';
+import { KEEPER_SYSTEM_PATH, type OutlineNode } from '@vivarium/contract';
 import { hex64, NO_SESSION, nameOf, parentOf, type Stat } from '@vivarium/jute';
 import { isKeeperTop } from '../../tree/client-tree.ts';
 import { type KindSource, type NodeKind, nodeKind } from '../../tree/node-kind.ts';
@@ -7,7 +7,7 @@ import { holders } from './holders.ts';
 import type { RecencyTracker } from './recency.ts';
 
 /** If a node has more children than this, their names are not read. */
-export const LISTED_CHILDREN_MAX = 1_000;
+const LISTED_CHILDREN_MAX = 1_000;
 
 export interface CachedOutlineNode {
   readonly stat: Pick<Stat, 'numChildren' | 'dataLength' | 'ephemeralOwner'>;
@@ -59,7 +59,7 @@ export class NodeCache {
     path: string,
     { stat, made, names }: CachedOutlineNode,
     recency: RecencyTracker,
-  ): Promise<PlantNode> {
+  ): Promise<OutlineNode> {
     const isEphemeral = made.kind === 'ephemeral';
     const siblings = isEphemeral ? (await this.read(parentOf(path)))?.names : null;
     return {

@@ -117,7 +117,6 @@ export class OutlinePublisher {
     this.#drawnAtMs = performance.now();
     const { hub, nodeCount, sizes, isApplication, recipesBelow } = this.#deps;
     const hasWrites = this.#deps.areWritesReported();
-    const watchedMs = hub.nowMs - this.#startedMs;
     return readOutline({
       atMs: hub.nowMs,
       known: nodeCache,
@@ -131,7 +130,6 @@ export class OutlinePublisher {
             of: (path) => this.#rates.of(path, hub.nowMs),
             perMinute: (path) => this.#rates.perMinute(path, hub.nowMs, hub.nowMs - this.#startedMs),
             below: (path) => this.#rates.below(path),
-            overMs: watchedMs < MINUTE_MS ? Math.max(IDLE_MS, watchedMs) : null,
             isPartial: hub.nowMs - this.#wholeFromMs < MINUTE_MS,
           }
         : null,

@@ -31,8 +31,6 @@ interface CountedWrites {
   perMinute(path: string): number;
   /** Returns the children of a path for which `of` has counts. */
   below(path: string): readonly string[];
-  /** Time since counting began, ms; null after the first minute. */
-  readonly overMs: number | null;
   /** Whether a part of the minute was not watched. */
   readonly isPartial: boolean;
 }
@@ -86,14 +84,12 @@ async function applicationOf(
 ): Promise<OutlineApplication> {
   const parts = await partsOf(source, size);
   const sum = sumOf(sources, size.path);
-  const writesOverMs = sources.writes?.overMs ?? null;
   const rateOf = (path: string) => sources.writes && { writesPerMinute: sources.writes.perMinute(path) };
   return {
     ...size,
     ...rateOf(size.path),
     writes: totalOf(sum),
     pace: sum?.pace ?? [],
-    ...(writesOverMs === null ? {} : { writesOverMs }),
     writtenAtMs: sum?.writtenAtMs ?? null,
     parts: parts.map((part) => ({
       ...part,

@@ -21,9 +21,4 @@ export class RecencyTracker {
   at(path: string): number | null {
     return this.#changedAtMs.get(path) ?? null;
   }
-
-  /** Returns the most recently changed paths, newest first. */
-  newest(most: number): string[] {
-    return [...this.#changedAtMs.keys()].slice(-most).reverse();
-  }
 }

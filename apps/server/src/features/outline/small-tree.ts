@@ -1,4 +1,4 @@
-import { OUTLINE_NODES_MAX, type PlantNode } from '@vivarium/contract';
+import { OUTLINE_NODES_MAX, type OutlineNode } from '@vivarium/contract';
 import { joinPath, parentOrNull } from '@vivarium/jute';
 import { collectFromTree } from '../../tree/walk.ts';
 import { OWN_NODES } from './choose-applications.ts';
@@ -10,7 +10,7 @@ const READS_IN_FLIGHT = 16;
 
 /** All znodes of a small tree, parents before children, siblings by name. */
 export interface SmallTree {
-  readonly nodes: readonly PlantNode[];
+  readonly nodes: readonly OutlineNode[];
   readonly source: TreeSource;
 }
 

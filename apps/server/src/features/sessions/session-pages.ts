@@ -1,4 +1,3 @@
-import { grouped } from '@vivarium/base';
 import {
   hostOf,
   isSessionLate,
@@ -35,7 +34,7 @@ export interface SessionPagesDeps {
   readonly wallMs: () => number;
 }
 
-type SessionTotals = Pick<SessionPage, 'counts' | 'clientsByMember' | 'expiring' | 'holders' | 'hosts'>;
+type SessionTotals = Pick<SessionPage, 'counts' | 'expiring' | 'holders' | 'hosts'>;
 
 const retentionMsOf = ({ pauseMs }: SessionReading): number => Math.round(pauseMs * OPEN_PAUSE_SHARE);
 
@@ -130,7 +129,7 @@ export class SessionPages {
   ): Promise<readonly SessionView[]> {
     const search = readSessionSearch(q);
     const { digits, isWholeId, path } = search;
-    const { aliases } = await reading.find({
+    const aliases = await reading.find({
       ...(isWholeId ? { id: `0x${digits}` } : {}),
       ...(path === null ? {} : { path }),
     });
@@ -167,9 +166,6 @@ export class SessionPages {
 const figuresOf = memoized(
   (sessions: readonly SessionView[], list: SessionList): SessionTotals => ({
     counts: countsOf(list),
-    clientsByMember: [...grouped(sessions, ({ member }) => member)].flatMap(([member, all]) =>
-      member === null ? [] : { member, count: all.filter(({ own }) => !own).length },
-    ),
     expiring: expiringFirst(sessions),
     holders: mostEphemerals(sessions),
     hosts: busiestHosts(sessions, list.limits),

@@ -2,8 +2,6 @@ import {
   type BlastRadius,
   type CloseSessionResult,
   type ConnectionLimit,
-  type FindSessionsBody,
-  type FoundSessions,
   SESSION_PATHS_MAX,
   type SessionList,
   type SessionView,
@@ -51,6 +49,12 @@ export interface SessionRegistryOptions {
   readonly wallMs: () => number;
 }
 
+/** A full session id, or a path at or below which a session owns a znode. */
+interface SessionSearch {
+  readonly id?: string;
+  readonly path?: string;
+}
+
 /** The sessions at one time. */
 export interface SessionReading {
   readonly readAtMs: number;
@@ -60,7 +64,8 @@ export interface SessionReading {
   /** See `SessionsSnapshot.pauseMs`. */
   readonly pauseMs: number;
   list(withIds: boolean): SessionList;
-  find(body: FindSessionsBody): Promise<FoundSessions>;
+  /** Returns the aliases of the matching sessions. */
+  find(search: SessionSearch): Promise<string[]>;
   /** Returns the same reading with the owners of ephemeral znodes from the tree. Absent if a data source lists them. */
   readonly withOwners?: () => Promise<SessionReading>;
 }
@@ -179,14 +184,7 @@ export class SessionRegistry {
    * Finds sessions without revealing their ids. Only a complete id matches: with prefix matching, a user without the
    * right to end sessions could discover an id digit by digit.
    */
-  async find(body: FindSessionsBody): Promise<FoundSessions> {
-    return this.#find((await this.#options.sources.read(false)).sessions, body);
-  }
-
-  async #find(
-    sessions: ReadonlyMap<bigint, MergedSession>,
-    { id, path }: FindSessionsBody,
-  ): Promise<FoundSessions> {
+  async #find(sessions: ReadonlyMap<bigint, MergedSession>, { id, path }: SessionSearch): Promise<string[]> {
     const { aliases, ownIds, ownerOf } = this.#options;
     const sessionIds = new Set<bigint>();
     if (id !== undefined) {
@@ -201,7 +199,7 @@ export class SessionRegistry {
       const owner = mergedSessions.length === 0 ? await ownerOf(path) : null;
       if (owner !== null && nodeKind(owner).kind === 'ephemeral') sessionIds.add(BigInt.asUintN(64, owner));
     }
-    return { aliases: [...sessionIds].map((each) => aliases.of(each)) };
+    return [...sessionIds].map((each) => aliases.of(each));
   }
 
   /**

@@ -1,27 +1,24 @@
 import { SESSION_PATHS_MAX, WATCH_ROWS_MAX, type WatchList } from '@vivarium/contract';
 import { compareNames } from '@vivarium/jute';
 
-/** Length of the rankings of sessions and paths. */
+/** Length of the ranking of sessions. */
 const RANKED_MAX = 6;
 
 /** The watched paths of each session, or the watching sessions of each path. */
 type WatchGroups = ReadonlyMap<string, readonly string[]>;
 type WatchRows = Omit<WatchList, 'readAtMs' | 'totals' | 'blind'>;
 
-/** Lists watches by session or by path. Counts and rankings cover all watches, and a truncated list keeps the largest rows. */
+/** Lists watches by session or by path. Counts and the ranking cover all watches, and a truncated list keeps the largest rows. */
 export function listWatches(pathsBySession: WatchGroups, by: 'session' | 'path'): WatchRows {
   const sessionsByPath = inverted(pathsBySession);
   const sessions = largestFirst(pathsBySession);
   const paths = largestFirst(sessionsByPath);
   const rows = by === 'session' ? sessions : paths;
   const listed = rows.slice(0, WATCH_ROWS_MAX);
-  const ranking = (groups: typeof rows) =>
-    groups.slice(0, RANKED_MAX).map(([name, members]) => ({ name, count: members.length }));
   const summary = {
     more: rows.length > listed.length,
     counts: { sessions: sessions.length, paths: paths.length },
-    topSessions: ranking(sessions),
-    topPaths: ranking(paths),
+    topSessions: sessions.slice(0, RANKED_MAX).map(([name, watched]) => ({ name, count: watched.length })),
   };
   if (by === 'session') {
     const bySession = listed.map(([session, watched]) => ({

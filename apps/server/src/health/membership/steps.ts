@@ -12,7 +12,7 @@ const SAVED = 'saved';
 
 function step(members: Members, action: FixAction, text: LocalText, more: StepExtras = {}): FixStep {
   const addresses = members.map(({ address }) => address);
-  return { members: addresses, action, text, copy: null, check: null, isLossy: false, ...more };
+  return { members: addresses, action, text, copy: null, check: null, ...more };
 }
 
 function translatorOf(members: Members, pick: (t: typeof en) => (names: string) => string): LocalText {

@@ -27,8 +27,6 @@ export interface ReportedFinding {
   readonly fix: string;
   /** The procedure of the manual whose conditions apply before a member is changed. */
   readonly procedure?: Procedure;
-  /** Never set. It stays for programs that know it. */
-  readonly steps?: readonly ReportedStep[];
   /** Set for a symptom: the finding that explains it, which is the last one before it that is no symptom. */
   readonly symptomOf?: { readonly rule: string; readonly subject: string };
   /** Set if `fix` only refers to the cause. */

@@ -94,10 +94,7 @@ export class ActivityReader {
     const isPlain = Object.values(filters).every((filter) => filter === undefined);
     const isQuiet = ({ told }: TimedEntry): boolean =>
       isPlain && kind === undefined && told.kind === 'write' && told.reason === 'filter';
-    const countsOwn = query.countOwn === 'true' && !isTapped;
-    const isOwn = ({ told }: TimedEntry): boolean =>
-      countsOwn && told.kind === 'event' && told.facts.what === 'written';
-    const listed = events.filter((event) => isListed(event.about) && !isQuiet(event) && !isOwn(event));
+    const listed = events.filter((event) => isListed(event.about) && !isQuiet(event));
     const firsts = isOnlyChanges ? new Set<number>() : firstWrites(index, clients, fromMs, toMs);
     const most = ACTIVITY_PAGE;
     const list = new ActivityList(
@@ -136,7 +133,6 @@ export class ActivityReader {
         applications: countOf('applications'),
       },
       ...(failover === undefined ? {} : { election: this.#election(Number(failover), inRange) }),
-      ...(countsOwn ? { ownChanges: events.filter(isOwn).length } : {}),
       entries: shown.map((each) => entryView(each, clients)),
       more: list.isCut || reported.length > shown.length,
     };

@@ -6,7 +6,6 @@ import {
   type PastChanges,
   type PastMembers,
   type PastSteps,
-  type RestorePlan,
 } from '@vivarium/contract';
 import { hex64, type Zxid } from '@vivarium/jute';
 import { type PastTree, subtreeSteps } from '@vivarium/observe';
@@ -17,7 +16,7 @@ import type { Status, Transactions, Writer } from '../../source/source.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
-import { countRestore, presentOf } from '../../writes/planners/restore-plan.ts';
+import { countRestore, presentOf, type RestoreCounts } from '../../writes/planners/restore-plan.ts';
 import type { Activity } from '../activity/open-activity.ts';
 import { Comparisons, type LaterTree } from './compare.ts';
 import { membersThen } from './members-then.ts';
@@ -56,17 +55,11 @@ export interface PastTreeReader {
    */
   steps(at: string, path: string): Promise<PastSteps>;
   /**
-   * Returns the writes needed to restore a znode or, if `isWhole`, its whole subtree. `isMasked` returns which values
-   * must not be compared for the person who asks, and `unmasks` which ones would become visible.
+   * Counts the writes needed to restore a znode or, if `isWhole`, its whole subtree. `isMasked` returns which values
+   * must not be compared for the person who asks.
    * @throws PAST_NOT_KEPT, NONODE
    */
-  restorePlan(
-    at: string,
-    path: string,
-    isWhole: boolean,
-    isMasked: MaskPredicate,
-    unmasks?: MaskPredicate,
-  ): Promise<RestorePlan>;
+  restorePlan(at: string, path: string, isWhole: boolean, isMasked: MaskPredicate): Promise<RestoreCounts>;
 }
 
 /** The part of `PastTreeReader` that needs no running ensemble. */
@@ -95,7 +88,7 @@ export function openPast(deps: PastDeps): PastTreeReader {
       // The recorded leaders may be those of another ensemble with the same epochs.
       return membersThen(tree, tree.origin === undefined ? events() : [], status.viewModel.current.members);
     },
-    async restorePlan(at, path, isWhole, isMasked, unmasks) {
+    async restorePlan(at, path, isWhole, isMasked) {
       const past = await reader.treeAt(at);
       // Sync and let the replica catch up, so that the restore plan accounts for every acknowledged write.
       const client = writer.client();
@@ -110,7 +103,6 @@ export function openPast(deps: PastDeps): PastTreeReader {
         below: isWhole,
         read,
         isMasked,
-        unmasks: (node) => unmasks?.(node.path) === true,
       });
     },
   };

@@ -42,8 +42,6 @@ export interface Directory {
 export interface DispatcherOptions {
   /** Path at which browsers reach the server, with a slash at both ends. Default: `/`. */
   readonly basePath?: string;
-  /** Whether the name `local` falls back to the first ensemble. Default: true. */
-  readonly isFirstLocal?: boolean;
   /** Default: plain HTTP. */
   readonly tls?: CertificateFiles | null;
   /** Called with null when a renewed certificate is loaded, or with the reason why it cannot be used. */
@@ -61,7 +59,6 @@ export class Dispatcher {
   readonly #directory: Directory;
   readonly #apps = new Map<string, AppSource>();
   readonly #basePath: string;
-  readonly #isFirstLocal: boolean;
   readonly #certificate: Certificate | null;
 
   /**
@@ -72,12 +69,11 @@ export class Dispatcher {
   constructor(
     home: FastifyInstance,
     directory: Directory,
-    { basePath = '/', isFirstLocal = true, tls = null, onRenewed }: DispatcherOptions = {},
+    { basePath = '/', tls = null, onRenewed }: DispatcherOptions = {},
   ) {
     this.#home = home;
     this.#directory = directory;
     this.#basePath = basePath;
-    this.#isFirstLocal = isFirstLocal;
     const { http, requestTimeout, connectionTimeout } = CONNECTION_LIMITS;
     const limits = { ...http, requestTimeout, maxHeaderSize: HEADER_BYTES_MAX };
     const answer = (request: IncomingMessage, response: ServerResponse): void =>
@@ -168,8 +164,7 @@ export class Dispatcher {
     const [begin, name] = NAMED.exec(url) ?? [];
     if (begin === undefined || name === undefined)
       return OF_SERVER.test(url) ? this.#home : (this.#first() ?? this.#home);
-    // URLs from earlier releases call every ensemble `local`, so that name falls back to the first ensemble.
-    const target = this.#named(name) ?? (name === 'local' && this.#isFirstLocal ? this.#first() : null);
+    const target = this.#named(name);
     if (target === null) return this.#home;
     request.url = `/api${url.slice(begin.length)}`;
     return target;

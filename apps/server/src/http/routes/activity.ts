@@ -14,7 +14,7 @@ export const activityRoutes = ({ activity, aliases, may }: ActivityRouteDeps): R
     'GET /api/activity': ({ query, principal }) => {
       // Without the right `audit`, the list of changes lacks other people's edits, so they stay among the events.
       if (may(principal, 'audit')) return activity.page(query);
-      const { countOwn: _countOwn, others, ...listingAll } = query;
+      const { others, ...listingAll } = query;
       return activity.page(others === undefined ? listingAll : { ...listingAll, othersThan: principal.who });
     },
     'GET /api/activity/latest': ({ query, principal }) => {

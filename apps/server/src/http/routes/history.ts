@@ -6,12 +6,11 @@ import { authorOf } from './author-of.ts';
 import { implementRoutes, type Routes } from './implement.ts';
 
 interface HistoryRouteDeps extends MaskDeps {
-  readonly observation: Pick<TxnHistoryReader, 'txns' | 'history'>;
+  readonly observation: Pick<TxnHistoryReader, 'history'>;
 }
 
 export const historyRoutes = (deps: HistoryRouteDeps): Routes =>
   implementRoutes('history', {
-    'GET /api/txns': ({ query }) => deps.observation.txns(query),
     'GET /api/history': async (request) => {
       const { path, reveal } = request.query;
       const isRevealed = reveal === 'true' && permitReveal(withPastRules(deps), path, request.principal);

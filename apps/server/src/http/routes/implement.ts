@@ -45,14 +45,10 @@ export function implementSomeRoutes<Resource extends keyof typeof ROUTES>(
       const [method = '', url = ''] = key.split(' ');
       const handler = handlers[key as keyof typeof handlers] as RouteHandlerMethod | undefined;
       if (handler === undefined) continue;
-      const options = { method, url, handler, ...optionsOf(route) };
       // Uploads are too large to be kept in memory, so they are streams.
       if (route.takes !== undefined)
         app.addContentTypeParser(route.takes, (_request, payload, done) => done(null, payload));
-      // Fastify serves the path `/` below a prefix both with and without the slash.
-      if (route.allowsTrailingSlash)
-        await app.register(async (scope) => void scope.route({ ...options, url: '/' }), { prefix: url });
-      else app.route(options);
+      app.route({ method, url, handler, ...optionsOf(route) });
     }
   };
   // Fastify looks for the name of an unnamed plugin among all loaded modules.

@@ -1,7 +1,7 @@
 import { TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import { type MaskDeps, maskPredicateFor } from '../../auth/access/masks.ts';
-import { isUnmaskedByRestore, withPastRules } from '../../auth/access/past-rules.ts';
+import { withPastRules } from '../../auth/access/past-rules.ts';
 import { apiError } from '../../base/faults.ts';
 import { oldTreeWarnings } from '../../features/applications/old-tree-warnings.ts';
 import type { PastReader, PastTreeReader } from '../../history/past/open-past.ts';
@@ -36,14 +36,6 @@ export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
   implementRoutes('past', {
     ...pastReading({ past }),
     'GET /api/past/members': ({ query }) => past.members(query.at),
-    'GET /api/past/restore-plan': ({ query, principal }) =>
-      past.restorePlan(
-        query.at,
-        query.path,
-        query.below === 'true',
-        maskPredicateFor(withPastRules({ rules, may }), principal),
-        (path) => isUnmaskedByRestore(rules(), path),
-      ),
     'GET /api/past/warnings': async ({ query }) => {
       const applications = await (await past.readersAt(query.at)).applications.instances();
       return { warnings: oldTreeWarnings(applications, query.path) };

@@ -47,7 +47,6 @@ export const sessionRoutes = ({
         return id === null ? null : hex64(id);
       }),
     }),
-    'POST /api/sessions/find': ({ body }) => sessions.find(body),
     'POST /api/sessions/close': (request) =>
       sessions.close(request.body.alias, authorOf(request, request.body.guard)),
     'GET /api/load': ({ query, principal }) => load.view(query, may(principal, 'operate')),

@@ -1,7 +1,6 @@
 import type { SignInSecrets } from '../../auth/secrets.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
-import type { RecentZnodesPublisher } from '../../released/plant.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { PageState, StreamHub } from '../../stream/hub.ts';
 import { PageSocket, type PageSocketOptions } from '../../stream/page-socket.ts';
@@ -21,18 +20,16 @@ interface JobStreamDeps extends JobAccessDeps, Pick<GuardViewDeps, 'team'> {
 
 interface StreamRouteDeps extends GuardViewDeps, JobStreamDeps {
   readonly pageState: () => PageState;
-  readonly plant: RecentZnodesPublisher;
   readonly recipes: RecipeRegistry;
   readonly onOverviewOpened: () => void;
 }
 
-type SourceOptions = Pick<PageSocketOptions, 'state' | 'shown' | 'onPlant' | 'onOutline' | 'onRecipes'>;
+type SourceOptions = Pick<PageSocketOptions, 'state' | 'shown' | 'onOutline' | 'onRecipes'>;
 
 export const streamRoutes = (deps: StreamRouteDeps): Routes =>
   routesOf(deps, (principal) => ({
     state: deps.pageState,
     shown: shownTo(deps, principal),
-    onPlant: () => deps.plant.refresh(),
     onOutline: () => deps.onOverviewOpened(),
     onRecipes: () => deps.recipes.refresh(),
   }));

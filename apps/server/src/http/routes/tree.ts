@@ -42,7 +42,6 @@ const treeReading = (deps: TreeReadingDeps) =>
       if (isRevealed) await recordReveal(deps, [path], authorOf(request));
       return withShownAcl(deps.may, request.principal, node);
     },
-    'GET /api/tree/find': ({ query }) => deps.names.find(query),
     'POST /api/tree/find': ({ body }) => deps.names.find(body),
     'POST /api/tree/matches': async (request) => {
       const { principal, body } = request;
@@ -58,7 +57,6 @@ const treeReading = (deps: TreeReadingDeps) =>
       await recordReveal(deps, revealed, authorOf(request));
       return { matches };
     },
-    'POST /api/tree/data': async ({ body }) => (await readersAt(deps, body.at)).reader.dataOf(body.paths),
     'GET /api/tree/largest': () => deps.largest.list(),
     'GET /api/tree/access': async ({ principal, query }) =>
       withShownAcl(deps.may, principal, await (await readersAt(deps, query.at)).reader.access(query.path)),

@@ -77,7 +77,7 @@ export async function declaredEnsemble(
     name: name ?? withoutPasswords(ensemble.connect),
   });
   const { maxReadsPerSecond } = watch;
-  const pace = maxReadsPerSecond === null ? {} : { beforeRead: readBudget(maxReadsPerSecond) };
+  const pace = maxReadsPerSecond === undefined ? {} : { beforeRead: readBudget(maxReadsPerSecond) };
   const merged = withOptions<EnsembleClientOptions['options']>(options, clientOptions);
   const routed =
     tunnel &&

@@ -1,7 +1,6 @@
 import { formatConnectString, parseConnectString } from '@vivarium/client';
 import {
   ConfigError,
-  DEFAULT_WATCH,
   type DeclaredEnsemble,
   type DeclaredKerberos,
   type DeclaredTunnel,
@@ -79,7 +78,7 @@ export function plainConnection(connect: string): ConnectionDescription {
     connect,
     auth: [],
     tls: null,
-    watch: DEFAULT_WATCH,
+    watch: {},
     writes: { mode: null, protect: [], isReasonRequired: false, approval: 'none' },
     mask: [],
   };

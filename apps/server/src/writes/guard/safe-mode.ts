@@ -20,8 +20,6 @@ export interface SafeModeOptions {
   readonly file: string;
   /** Label of the connection. Users type it to unlock. */
   readonly connection: string;
-  /** Unlocks too, because scripts may send it. */
-  readonly otherName?: string;
   /** Chroot of the connection; `/` if there is no chroot. Paths stored in `file` include the chroot. */
   readonly root: string;
   /** These three are explained in `ModeSettings`. */
@@ -217,8 +215,8 @@ export class SafeModeGuard {
     { reason = '', ticket = '' }: WriteGuard = {},
     forMs?: number,
   ): Promise<void> {
-    const { connection, otherName, rules } = this.#options;
-    if (name !== connection && name !== otherName) throw apiError('WRONG_NAME', { about: connection });
+    const { connection, rules } = this.#options;
+    if (name !== connection) throw apiError('WRONG_NAME', { about: connection });
     if (rules?.().isPersonal === true && reason.trim().length < REASON_MIN) throw apiError('REASON_SHORT');
     this.#unlocks.begin(caller, reason.trim(), ticket.trim(), forMs);
     await this.#changed();

@@ -1,6 +1,4 @@
 import { createHash } from 'node:crypto';
-import { RESTORE_LISTED, type RestorePlan, type RestoreStep } from '@vivarium/contract';
-import { hex64 } from '@vivarium/jute';
 import type { PastTree } from '@vivarium/observe';
 import { apiError } from '../../base/faults.ts';
 import type { Replica } from '../../tree/replica.ts';
@@ -9,18 +7,9 @@ import { syncWithLeader, upToDate } from '../jobs/read-subtree.ts';
 import { type CurrentNodeResult, currentReaderOf, readCurrent, readReplica } from '../plans/current-node.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
 import { PlanDraft, type PlannerContext, PlanTally } from '../plans/plan-draft.ts';
-import { isCheck, type LeftOut, type PlannedStep } from '../plans/step.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import { unmaskTestOf } from '../plans/unmasking.ts';
 import { type TargetOptions, TargetPlanner } from './target-planner.ts';
-
-const PATHS_LISTED = 10;
-const LEFT_OUT: Partial<Record<LeftOut['what'], RestoreStep>> = {
-  conflict: 'kept',
-  failed: 'kept',
-  skipped: 'ephemeral',
-  hidden: 'hidden',
-};
 
 /** The subject of a restore: a past znode and, if `below`, its whole subtree. */
 interface Restore extends Pick<TargetOptions, 'read' | 'isMasked' | 'unmasks'> {
@@ -62,39 +51,25 @@ export async function planRestore({
   else if (result !== job.spec.body.digest) throw apiError('SUBTREE_CHANGED');
 }
 
+export interface RestoreCounts {
+  readonly create: number;
+  readonly change: number;
+  /** Digest of the znodes' current state. */
+  readonly digest: string;
+}
+
 /**
  * Counts the steps of a restore without storing them.
  * @throws NONODE if the znode did not exist at that past moment
  */
-export async function countRestore(restore: Restore): Promise<RestorePlan> {
-  const list: RestorePlan['list'] = [];
-  const lostPaths: string[] = [];
-  const note = (step: PlannedStep): void => {
-    if (isCheck(step)) return;
-    const { op, path } = step;
-    const listed = op === 'none' ? LEFT_OUT[step.what] : op === 'create' || op === 'change' ? op : undefined;
-    if (listed !== undefined && list.length < RESTORE_LISTED) list.push({ path, step: listed });
-    if (op === 'none' && step.what === 'countersLost' && lostPaths.length < PATHS_LISTED)
-      lostPaths.push(path);
-  };
+export async function countRestore(restore: Omit<Restore, 'unmasks'>): Promise<RestoreCounts> {
   const counts = new PlanTally();
-  const digest = await addSteps(new PlanDraft(counts, (steps) => steps.forEach(note)), restore, null);
-  const counters = { due: counts.counted('countersDue'), lost: counts.counted('countersLost'), lostPaths };
-  const unmasked = counts.counted('unmasked');
-  return {
-    at: restore.past.origin?.moment ?? hex64(restore.past.zxid),
-    create: counts.counted('create'),
-    change: counts.counted('change'),
-    same: counts.counted('same'),
-    kept: counts.counted('conflict') + counts.counted('failed'),
-    ephemeral: counts.counted('skipped'),
-    hidden: counts.counted('hidden'),
-    ...(unmasked === 0 ? {} : { unmasked }),
-    bytes: counts.counted('bytes'),
-    digest,
-    list,
-    ...(counters.due + counters.lost === 0 ? {} : { counters }),
-  };
+  const digest = await addSteps(
+    new PlanDraft(counts, () => undefined),
+    { ...restore, unmasks: () => false },
+    null,
+  );
+  return { create: counts.counted('create'), change: counts.counted('change'), digest };
 }
 
 /** Adds the steps of a restore, and returns a digest of the znodes' current state. */

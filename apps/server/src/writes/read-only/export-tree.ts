@@ -3,8 +3,6 @@ import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import {
-  type ExportedNode,
-  type ExportHead,
   type ExportTail,
   isMaskedAcl,
   maskDigests,
@@ -19,21 +17,19 @@ import { exportFileOf } from '../jobs/export-file.ts';
 import type { Job } from '../jobs/job.ts';
 import type { ReadJobContext } from '../jobs/job-context.ts';
 import type { SubtreeNode } from '../jobs/read-subtree.ts';
-import { base64 } from '../plans/step.ts';
 import { aclText, dataField } from '../transfer/node-line.ts';
 import { exportedNodes } from './exported-nodes.ts';
 
 const MISSED_MAX = 10_000;
 
-type ExportLine = ExportHead | TextExportHead | ExportedNode | TextExportedNode | ExportTail;
+type ExportLine = TextExportHead | TextExportedNode | ExportTail;
 
 /**
  * Writes a subtree as JSON lines. If the job is cancelled or fails, the partial file remains, without the final `end`
  * line.
  */
 export async function exportTree(job: Job<'export'>, context: ReadJobContext): Promise<void> {
-  const { path: root, body } = job.spec;
-  const version = body.version ?? 2;
+  const { path: root } = job.spec;
   job.names('nodes', 'bytes', 'missed');
   const missed: [string, string][] = [];
   const miss = (path: string, code: string): void => {
@@ -53,14 +49,14 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
   try {
     const { connection } = context;
     await write([
-      { format: 'vivarium-znodes', version, root, connection: connection(), atMs: context.wallMs() },
+      { format: 'vivarium-znodes', version: 2, root, connection: connection(), atMs: context.wallMs() },
     ]);
     for await (const chunk of chunks) {
       const nodes: ExportLine[] = [];
       for (const read of chunk) {
         const node = withShownAcl(job, context, read);
         const isHidden = context.isMasked(job.author, node.path);
-        const line = isHidden ? null : version === 1 ? lineOf(node, context) : textLineOf(node, context);
+        const line = isHidden ? null : textLineOf(node, context);
         if (line !== null) nodes.push(line);
         else {
           miss(node.path, isHidden ? 'MASKED' : (node.fault ?? 'NOAUTH'));
@@ -124,23 +120,6 @@ function textLineOf(
     ...(isKnown ? { kind } : {}),
     ...(ttlMs === null ? {} : { ttlMs }),
     ...owner,
-    stat: { ...statViewOf(stat), ...owner },
-  };
-}
-
-/** Converts a node to a line of the export format, version 1; null if the node could not be read. */
-function lineOf({ path, data, acl, stat, made }: SubtreeNode, context: ReadJobContext): ExportedNode | null {
-  if (data === undefined || acl === undefined) return null;
-  const { kind, ttlMs, isKnown } = made;
-  const owner = ownerOf(stat, kind, context);
-  return {
-    path,
-    data: base64(data),
-    acl: [...acl],
-    kind,
-    kindKnown: isKnown,
-    ttlMs,
-    ephemeralOwner: owner.ephemeralOwner ?? null,
     stat: { ...statViewOf(stat), ...owner },
   };
 }

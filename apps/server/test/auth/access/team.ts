@@ -11,7 +11,7 @@ export function declared(name: string, more: Partial<DeclaredEnsemble> = {}): De
     connect: '127.0.0.1:1',
     auth: [],
     tls: null,
-    watch: { pollMs: null, probe: null, tap: null, maxReadsPerSecond: null, zookeeperAudit: [] },
+    watch: {},
     writes: { mode: null, protect: [], isReasonRequired: false, approval: 'none' },
     mask: [],
     ...more,

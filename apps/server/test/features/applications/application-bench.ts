@@ -1,4 +1,4 @@
-import type { AlertView, AttentionItem, Finding, HealthView, ResolvedProblems } from '@vivarium/contract';
+import type { AlertView, Finding, HealthView, ResolvedProblems } from '@vivarium/contract';
 import type { RecordedTree } from '../../../../../packages/applications/test/recorded-tree.ts';
 import { ApplicationRegistry } from '../../../src/features/applications/application-registry.ts';
 import { Notifier } from '../../../src/health/alerts/notifier.ts';
@@ -13,7 +13,6 @@ import { replicationQueue } from '../../../src/health/rules/applications/replica
 import { SHARED_RULES } from '../../../src/health/rules/applications/shared-rules.ts';
 import { shrunkIsr } from '../../../src/health/rules/applications/shrunk-isr.ts';
 import { unreadTree } from '../../../src/health/rules/tree/unread-tree.ts';
-import { attentionOf } from '../../../src/released/attention.ts';
 import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import { ComparedRunner } from '../../health/compared-runner.ts';
@@ -45,7 +44,6 @@ export class ApplicationBench {
   nowMs: number;
   reads = 0;
   findings: readonly Finding[] = [];
-  items: readonly AttentionItem[] = [];
   unchecked: HealthView['unchecked'] = [];
   /** The rules that have reported anything so far. */
   readonly everFound = new Set<string>();
@@ -139,7 +137,6 @@ export class ApplicationBench {
     this.verdict = health.verdict.state;
     this.findings = health.findings;
     this.unchecked = health.unchecked;
-    this.items = attentionOf(results, this.findings, this.#facts.latest);
     for (const { rule } of this.findings) this.everFound.add(rule);
   }
 

@@ -119,8 +119,14 @@ describe('with no page open', () => {
     const bench = new ApplicationBench(kafka.tree);
     expect(await bench.run(290, 10)).toEqual([]);
     await bench.run(20, 10);
-    expect(bench.items).toEqual([
-      { code: 'shrunkIsr', root: '/kafka', partitions: 1, topics: ['t0'], sinceMs: 10_000 },
+    expect(bench.findings).toMatchObject([
+      {
+        rule: 'shrunk-isr',
+        subject: { name: '/kafka' },
+        value: 1,
+        units: [expect.stringContaining('t0')],
+        sinceMs: 10_000,
+      },
     ]);
     const doctor = () => new ApplicationBench(kafka.tree, { doctorS: 15, startMs: 3_600_000 }).run(15);
     kafka.state(0, 1, [1], 3_590_000);
@@ -242,7 +248,7 @@ describe('a large application', () => {
         tree.add(`${queueOf(index)}/queue-x`).delete(`${queueOf(index)}/queue-x`);
       await bench.run(10, 5);
     }
-    expect(bench.items).toMatchObject([{ code: 'replicationQueue', entries: 2_000 }]);
+    expect(bench.findings).toMatchObject([{ rule: 'replication-queue', value: 2_000 }]);
   });
 
   it('is not called broken for a state that changed while the connection was lost', async () => {
@@ -271,12 +277,14 @@ describe('a large application', () => {
     fill(3, 150);
     const bench = new ApplicationBench(tree);
     await bench.run(20, 5);
-    expect(bench.items).toMatchObject([{ code: 'replicationQueue', replica: 'ch-2', entries: 1_200 }]);
+    expect(bench.findings).toMatchObject([
+      { rule: 'replication-queue', units: [expect.stringContaining('ch-2')], value: 1_200 },
+    ]);
     tree.delete(long).add(long);
     await bench.run(60, 20);
     expect(bench.findings).toEqual([]);
     await bench.run(300, 20);
-    expect(bench.items).toMatchObject([{ code: 'replicationQueue', entries: 150 }]);
+    expect(bench.findings).toMatchObject([{ rule: 'replication-queue', value: 150 }]);
   });
 });
 

@@ -1,8 +1,6 @@
 import { once } from 'node:events';
 import { ZooKeeper } from '@vivarium/client';
 import type {
-  FindSessionsBody,
-  FoundSessions,
   NodeView,
   Right,
   SessionPage,
@@ -82,13 +80,15 @@ it('turns an alias into its session id only for users who may end sessions', asy
 it('finds a session by its whole id and answers with its alias, but not by its first digits', async () => {
   const viewer = await asker('view');
   const alias = (await viewer.get('/api/sessions/of?path=/mine')).json<ZnodeSessions>().owner;
-  const find = async (body: FindSessionsBody) =>
-    (await viewer.post('/api/sessions/find', body)).json<FoundSessions>().aliases;
-  expect(await find({ id })).toEqual([alias]);
-  expect(await find({ id: id.slice(0, -1) })).toEqual([]);
-  expect(await find({ path: '/mine' })).toEqual([alias]);
-  expect(await find({ path: '/min' })).toEqual([]);
-  expect(await find({ path: '/' })).toContain(alias);
+  const find = async (q: string) =>
+    (await viewer.post('/api/sessions/page', { q }))
+      .json<SessionPage>()
+      .matches?.sessions.map((each) => each.alias);
+  expect(await find(id)).toEqual([alias]);
+  expect(await find(id.slice(0, -1))).toEqual([]);
+  expect(await find('/mine')).toEqual([alias]);
+  expect(await find('/min')).toEqual([]);
+  expect(await find('/')).toContain(alias);
 });
 
 it('sends no session ids to a page that may not end sessions', async () => {
@@ -102,8 +102,8 @@ it('sends no session ids to a page that may not end sessions', async () => {
     expect(Value.Check(serverMessage, JSON.parse(String(message)))).toBe(true);
   });
   socket.send(JSON.stringify({ type: 'hello', ticket }));
-  socket.send(JSON.stringify({ type: 'look', open: ['/'], focus: '/mine', plant: true }));
-  await expect.poll(() => received).toContain('"kind":"plant"');
+  socket.send(JSON.stringify({ type: 'look', open: ['/'], focus: '/mine', outline: true }));
+  await expect.poll(() => received).toContain('"kind":"outline"');
   await other.setData('/mine', 'y');
   await expect.poll(() => received).toContain('"kind":"znode"');
   // The stream must contain neither the owner's session id nor the dashboard's own.

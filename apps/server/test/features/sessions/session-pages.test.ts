@@ -17,7 +17,7 @@ function open(sessions = SESSIONS, pauseMs = 0) {
     state.reads += 1;
     const list = () => ({ readAtMs, sessions: hasSource ? sessions : [], timeoutsCount: true, blind: [] });
     const count = list().sessions.length;
-    return { readAtMs, hasSource, count, pauseMs, list, find: async () => ({ aliases: [] }) };
+    return { readAtMs, hasSource, count, pauseMs, list, find: async () => [] };
   };
   const deps = { sessions: { read }, roles: () => new Map(), nameOf: (id: number) => `zk-${id}` };
   return { state, pages: new SessionPages({ ...deps, wallMs: () => state.nowMs }) };

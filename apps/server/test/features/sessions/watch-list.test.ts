@@ -4,15 +4,11 @@ import { listWatches } from '../../../src/features/sessions/watch-list.ts';
 
 const paths = (count: number, prefix = '/p') => Array.from({ length: count }, (_, n) => `${prefix}${n}`);
 
-it.each(['session', 'path'] as const)('ranks sessions and paths in a list by %s', (by) => {
+it.each(['session', 'path'] as const)('ranks sessions in a list by %s', (by) => {
   const list = listWatches(new Map(Object.entries({ 's-1': ['/a'], 's-2': ['/b', '/a'], 's-3': [] })), by);
   expect(list.topSessions).toEqual([
     { name: 's-2', count: 2 },
     { name: 's-1', count: 1 },
-  ]);
-  expect(list.topPaths).toEqual([
-    { name: '/a', count: 2 },
-    { name: '/b', count: 1 },
   ]);
 });
 
@@ -43,5 +39,4 @@ it('keeps the session with the most watches among ten times more sessions than a
   const list = listWatches(watches.set('s-last', paths(5)), 'session');
   expect(list).toMatchObject({ more: true, counts: { sessions: many + 1 } });
   expect(list.bySession[0]).toMatchObject({ session: 's-last', count: 5 });
-  expect(list.topPaths?.[0]).toEqual({ name: '/a', count: many });
 });

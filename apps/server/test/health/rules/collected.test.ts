@@ -1,4 +1,4 @@
-import type { AttentionItem, RecipeView } from '@vivarium/contract';
+import type { Finding, RecipeView } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
 import { MINUTE_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
@@ -14,7 +14,7 @@ import { answersOf, judge, member, RuleBench, recipeDeps, statusOf } from '../ru
 
 /** Runs a rule every 10 s for `minutes`. Returns the last result, and whether any run found a problem. */
 async function runFor(check: RuleBench, minutes: number, before: (nowMs: number) => void = () => undefined) {
-  let last: readonly AttentionItem[] = [];
+  let last: readonly Finding[] = [];
   let isEverFound = false;
   for (let nowMs = 0; nowMs <= minutes * MINUTE_MS; nowMs += 10_000) {
     before(nowMs);
@@ -54,8 +54,13 @@ describe('a queue', () => {
 
   it('needs attention once it has grown for five minutes', async () => {
     const { last } = await queue((nowMs) => nowMs / 1_000);
-    expect(last).toEqual([
-      { code: 'queueGrows', path: '/queue', depth: 600, perSecond: expect.closeTo(1, 1), sinceMs: 0 },
+    expect(last).toMatchObject([
+      {
+        subject: { name: '/queue' },
+        value: 600,
+        evidence: { en: expect.stringMatching(/by 60 per minute/) },
+        sinceMs: 0,
+      },
     ]);
   });
 
@@ -70,22 +75,22 @@ describe('a queue', () => {
 });
 
 describe('a silent member', () => {
-  const codesAfter = async (seconds: number, reason: object): Promise<string[]> => {
+  const rulesAfter = async (seconds: number, reason: object): Promise<string[]> => {
     const check = new RuleBench(
       memberSilent,
       statusDeps([{ ...member(1, { state: 'down' }), cause: '', reason }]),
     );
     await check.run(0);
-    return (await check.run(seconds * 1_000)).map(({ code }) => code);
+    return (await check.run(seconds * 1_000)).map(({ rule }) => rule);
   };
 
   it('needs attention after some seconds, and later if it may only be slow', async () => {
     const refused = { code: 'nothingListens', at: '10.0.0.1:2181' };
     const late = { code: 'noAnswer', at: '10.0.0.1:2181', withinMs: 5_000 };
-    expect(await codesAfter(4, refused)).toEqual([]);
-    expect(await codesAfter(5, refused)).toEqual(['memberDown']);
-    expect(await codesAfter(14, late)).toEqual([]);
-    expect(await codesAfter(15, late)).toEqual(['memberDown']);
+    expect(await rulesAfter(4, refused)).toEqual([]);
+    expect(await rulesAfter(5, refused)).toEqual(['member-silent']);
+    expect(await rulesAfter(14, late)).toEqual([]);
+    expect(await rulesAfter(15, late)).toEqual(['member-silent']);
   });
 });
 
@@ -100,8 +105,8 @@ describe('a member that is behind', () => {
 
   it('needs attention after it has lacked more than 500 transactions for 30 seconds', async () => {
     expect((await lagging(0.49, 0, () => 501)).isEverFound).toBe(false);
-    expect((await lagging(0.5, 0, () => 501)).last).toEqual([
-      { code: 'memberBehind', member: 1, name: 'zk-1', txns: 501, sinceMs: 0 },
+    expect((await lagging(0.5, 0, () => 501)).last).toMatchObject([
+      { subject: { member: 1, label: 'zk-1' }, value: 501, sinceMs: 0 },
     ]);
   });
 
@@ -154,14 +159,12 @@ describe('a lock', () => {
 
   it('needs attention if others wait for it for more than five minutes', async () => {
     const held = {
-      code: 'lockHeld',
-      path: '/lock',
-      holder: 'worker-1',
-      alias: 's-1',
-      waiting: 2,
+      subject: { name: '/lock' },
+      evidence: { en: expect.stringMatching(/^lock-0 is first/) },
+      text: { en: expect.stringMatching(/\b2\b/) },
       sinceMs: 0,
     };
-    expect((await lock(2, () => 0)).last).toEqual([held]);
+    expect((await lock(2, () => 0)).last).toMatchObject([held]);
   });
 
   it.each([
@@ -268,10 +271,14 @@ describe('sessions', () => {
         nowMs,
       );
     expect(at(21_000, 21_000)).toMatchObject({
-      items: [
-        { code: 'sessionSilent', alias: 's-silent', role: { role: 'broker', name: '3' }, expiresMs: 30_000 },
+      findings: [
+        {
+          subject: { kind: 'client', name: '10.0.0.7' },
+          link: { search: { id: 's-silent' } },
+          consequence: { en: expect.stringMatching(/broker 3/i) },
+          dueMs: 30_000,
+        },
       ],
-      findings: [{ subject: { kind: 'client', name: '10.0.0.7' }, dueMs: 30_000 }],
     });
     // An older answer does not show that the client has stayed silent since.
     expect(at(19_000, 25_000).findings).toEqual([]);
@@ -301,8 +308,12 @@ describe('sessions', () => {
         cons: [answersOf(1, { 0: lines })],
         conf: [answersOf(1, { 0: new Map([['maxClientCnxns', limit]]) })],
       });
-    expect(withLimit('60').items).toEqual([
-      { code: 'manyConnections', host: '10.0.0.7', member: 1, name: 'zk-1', connections: 48, limit: 60 },
+    expect(withLimit('60').findings).toMatchObject([
+      {
+        subject: { name: '10.0.0.7' },
+        text: { en: expect.stringMatching(/48 .*zk-1/) },
+        evidence: { en: expect.stringMatching(/allows 60/) },
+      },
     ]);
     const levels = ['48', '60', '61', '0'].map((limit) => withLimit(limit).findings[0]?.level);
     expect(levels).toEqual(['now', 'soon', undefined, undefined]);
@@ -311,17 +322,20 @@ describe('sessions', () => {
 
 describe('large znodes', () => {
   const found = (limitBytes: number | null, large: readonly LargeNode[]) =>
-    judge(largeZnode, { largeZnodes: { large, limitBytes } }).items;
+    judge(largeZnode, { largeZnodes: { large, limitBytes } }).findings;
   const data = { path: '/config', what: 'data', bytes: 900_000 } as const;
 
+  const finding = (name: string, value: number, evidence: RegExp) => [
+    { subject: { name }, value, evidence: { en: expect.stringMatching(evidence) } },
+  ];
+
   it('are compared with the limit of embedded members, and with the usual one of others', () => {
-    const item = { code: 'largeZnode', ...data, limitBytes: 1_048_575 };
-    expect(found(1_048_575, [data])).toEqual([item]);
-    expect(found(null, [data])).toEqual([{ ...item, isLimitAssumed: true }]);
+    expect(found(1_048_575, [data])).toMatchObject(finding('/config', 900_000, /\(1 MiB\)/));
+    expect(found(null, [data])).toMatchObject(finding('/config', 900_000, /\(1 MiB by default\)/));
   });
 
   it('are compared with a configured limit, even if they were written before it was lowered', () => {
-    expect(found(4_096, [data])).toEqual([{ code: 'largeZnode', ...data, limitBytes: 4_096 }]);
+    expect(found(4_096, [data])).toMatchObject(finding('/config', 900_000, /\(4 KiB\)/));
   });
 
   it('are all reported, so that muting the largest ones hides no other', () => {
@@ -333,7 +347,7 @@ describe('large znodes', () => {
     const accepted = { path: '/model', what: 'data', bytes: 3_000_000 } as const;
     const children = { path: '/jobs', what: 'children', bytes: 4_000_000 } as const;
     expect(found(null, [accepted, data])).toEqual([]);
-    expect(found(null, [children, accepted])).toMatchObject([{ path: '/jobs', limitBytes: 3_000_000 }]);
+    expect(found(null, [children, accepted])).toMatchObject(finding('/jobs', 4_000_000, /2\.86 MiB/));
   });
 });
 

@@ -8,7 +8,6 @@ import type {
   MomentView,
   NodeView,
   PastChanges,
-  RestorePlan,
   RestoreWarning,
 } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -64,8 +63,8 @@ const textAt = async (path: string): Promise<string> =>
 const SLOW = { timeout: 60_000 };
 
 async function restore(path: string): Promise<JobView> {
-  const plan = await get<RestorePlan>(`/api/past/restore-plan?path=${path}&at=${at}&below=true`);
-  return asker.run('/api/past/restore', { path, at: plan.at, below: true, digest: plan.digest });
+  const { digest } = await asker.run('/api/past/restore-plan', { path, at, below: true });
+  return asker.run('/api/past/restore', { path, at, below: true, digest });
 }
 
 describe('an export of a backup', () => {
@@ -129,13 +128,12 @@ describe('a backup as a moment, without a tap', () => {
     const editor = Asker.of(dashboard.base, { cookie, origin: dashboard.base });
     const job = await asker.run('/api/bulk/sizes', { under: '/', at });
     const answers = await Promise.all([
-      ...['tree/node', 'past/children', 'past/restore-plan', 'past/warnings'].map((route) =>
+      ...['tree/node', 'past/children', 'past/warnings'].map((route) =>
         editor.get(`/api/${route}?path=/app&at=${at}`),
       ),
       editor.get(`/api/applications?at=${at}`),
       editor.get(`/api/past/changes?path=/&at=0x1&with=${at}`),
       editor.get(`/api/jobs/items?id=${job.id}`),
-      editor.post('/api/tree/data', { paths: ['/app'], at }),
       editor.post('/api/tree/matches', {
         under: '/',
         query: 'a',
@@ -146,6 +144,7 @@ describe('a backup as a moment, without a tap', () => {
         at,
       }),
       editor.post('/api/transfer/export', { path: '/app', at }),
+      editor.post('/api/past/restore-plan', { path: '/app', at, below: true }),
       editor.post('/api/past/restore', { path: '/app', at, below: true, digest: '0'.repeat(64) }),
     ]);
     for (const sent of answers)
@@ -153,8 +152,14 @@ describe('a backup as a moment, without a tap', () => {
   });
 
   it('leaves the znodes of the servers out of a restore of the root', async () => {
-    const plan = await get<RestorePlan>(`/api/past/restore-plan?path=/&at=${at}&below=true`);
-    expect(plan).toMatchObject({ create: 5, change: 1, same: 3, ephemeral: 1, hidden: 2 });
+    const plan = await asker.run('/api/past/restore-plan', { path: '/', at, below: true });
+    expect(Object.fromEntries(plan.counts)).toMatchObject({
+      create: 5,
+      change: 1,
+      same: 3,
+      skipped: 1,
+      hidden: 2,
+    });
   });
 
   it('restores a subtree without ephemerals, continues its sequence, and undoes that', async () => {

@@ -15,10 +15,8 @@ import type {
   OutlineView,
   PastChanges,
   PastSteps,
-  ReadDataResult,
   RecipeView,
   RecognisedApplications,
-  RestorePlan,
   SetResult,
   UndoResult,
   UploadResult,
@@ -68,10 +66,8 @@ async function now(): Promise<string> {
 const textOf = ({ data }: Pick<NodeView, 'data'>): string => Buffer.from(data, 'base64').toString();
 
 async function restore(path: string, at: string, below: boolean, more: object = {}): Promise<JobView> {
-  const plan = await get<RestorePlan>(
-    `/api/past/restore-plan?path=${path}&at=${at}${below ? '&below=true' : ''}`,
-  );
-  return asker.run('/api/past/restore', { path, at: plan.at, below, digest: plan.digest, ...more });
+  const { digest } = await asker.run('/api/past/restore-plan', { path, at, below });
+  return asker.run('/api/past/restore', { path, at, below, digest, ...more });
 }
 
 describe('reads with `at`', () => {
@@ -95,8 +91,7 @@ describe('reads with `at`', () => {
     await expect.poll(compared).toEqual(['gone removed', 'kept same', 'new added']);
     const changes = await get<PastChanges>(`/api/past/changes?path=/then&at=${at}`);
     expect(changes).toMatchObject({ removed: 1, changed: 1, added: 1, isCut: false });
-    const data = (await asker.post('/api/tree/data', { paths: ['/then/gone'], at })).json<ReadDataResult>();
-    expect(data.data).toEqual([Buffer.from('x').toString('base64')]);
+    expect(textOf(await get<NodeView>(`/api/tree/node?path=/then/gone&at=${at}`))).toBe('x');
     const absent = await asker.get(`/api/tree/node?path=/then/new&at=${at}`);
     expect([absent.status, absent.json<Fault>().code]).toEqual([404, 'NONODE']);
   });
@@ -196,11 +191,11 @@ describe('restoring', () => {
     const at = await now();
     for (const path of [kept, '/queue']) await other.delete(path);
     await other.create('/queue');
-    const plan = await get<RestorePlan>(`/api/past/restore-plan?path=/queue&at=${at}&below=true`);
+    const plan = await asker.run('/api/past/restore-plan', { path: '/queue', at, below: true });
     await restore('/queue', at, true);
     await other.sync('/');
     expect(await add()).toBe('/queue/n-0000000005');
-    expect(plan.counters).toEqual({ due: 1, lost: 0, lostPaths: [] });
+    expect([countOf(plan, 'countersDue'), countOf(plan, 'countersLost')]).toEqual([1, 0]);
   });
 
   it('creates a deleted subtree with its ACLs, without ephemeral nodes, and keeps newer ones', async () => {
@@ -239,9 +234,9 @@ describe('restoring', () => {
     await other.create('/meanwhile', 'a');
     const at = await now();
     await other.setData('/meanwhile', 'b');
-    const plan = await get<RestorePlan>(`/api/past/restore-plan?path=/meanwhile&at=${at}`);
+    const plan = await asker.run('/api/past/restore-plan', { path: '/meanwhile', at, below: false });
     await other.setData('/meanwhile', 'c');
-    const body = { path: '/meanwhile', at: plan.at, below: false, digest: plan.digest };
+    const body = { path: '/meanwhile', at, below: false, digest: plan.digest };
     const refused = await asker.post('/api/past/restore', body);
     expect(refused.json<Fault>().code).toBe('SUBTREE_CHANGED');
     expect(Buffer.from((await other.getData('/meanwhile')).data ?? []).toString()).toBe('c');

@@ -75,10 +75,10 @@ describe('a server with two ensembles', () => {
     expect([await modeOf('red'), await modeOf('blue')]).toEqual(['open', 'locked']);
   });
 
-  it('refuses other names, except "local", which earlier releases use for the first one', async () => {
+  it('refuses other names, also that of the embedded ensemble', async () => {
     const headers = { cookie: await signIn() };
     const status = async (name: string) => (await send(`${base()}/api/c/${name}/guard`, { headers })).status;
-    expect([await status('local'), await status('green'), await status('')]).toEqual([200, 404, 404]);
+    expect([await status('local'), await status('green'), await status('')]).toEqual([404, 404, 404]);
   });
 
   it('lists both with their state, and redirects / once only one is left', async () => {

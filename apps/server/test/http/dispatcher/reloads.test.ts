@@ -75,7 +75,7 @@ it('sends no write for the first ensemble to the second through starts and reloa
   const statuses = new Set<number>();
   let sent = 0;
   let isOver = false;
-  const writers = ['/api', '/api/c/local', '/api/c/staging'].map(async (prefix) => {
+  const writers = ['/api', '/api/c/staging'].map(async (prefix) => {
     while (!isOver) {
       const name = `write${sent++}`;
       // Nothing listens between two starts.
@@ -115,7 +115,7 @@ it('answers requests and streams with 503 while the first ensemble cannot start'
   await start();
   await until('prod answers', async () => (await script.get('/api/c/prod/tree/node?path=/')).status === 200);
   const headers = { ...script.headers, connection: 'upgrade', upgrade: 'websocket' };
-  for (const prefix of ['/api', '/api/c/local', '/api/c/staging']) {
+  for (const prefix of ['/api', '/api/c/staging']) {
     const stream = await send(`${script.base}${prefix}/stream`, { headers });
     for (const answer of [stream, await create(script, prefix, 'lost')])
       expect([answer.status, answer.json()]).toMatchObject([503, { code: 'START_FAILED' }]);

@@ -31,7 +31,7 @@ const post = (path: string, body: unknown, as = cookie) =>
   });
 
 async function run(session: string | null, line: string, guard?: unknown): Promise<ShellResult> {
-  const sent = await post('/api/shell/', { session, line, ...(guard === undefined ? {} : { guard }) });
+  const sent = await post('/api/shell', { session, line, ...(guard === undefined ? {} : { guard }) });
   expect(sent.status, sent.text).toBe(200);
   return sent.json<ShellResult>();
 }
@@ -90,11 +90,11 @@ it('the shell does not record reads and invalid lines', async () => {
 it('the shell writes only what the safe mode allows', async () => {
   const { session } = await run(null, 'create /guarded x');
   await chooseGuard({ action: 'protect', prefixes: ['/guarded/deep'] });
-  const stopped = await post('/api/shell/', { session, line: 'deleteall /guarded' });
+  const stopped = await post('/api/shell', { session, line: 'deleteall /guarded' });
   expect(stopped.json<Fault>()).toMatchObject({ code: 'PROTECTED', about: '/guarded/deep' });
   await chooseGuard({ action: 'protect', prefixes: [] });
   await chooseGuard({ action: 'mode', mode: 'review' });
-  const unseen = await post('/api/shell/', { session, line: 'set /guarded y' });
+  const unseen = await post('/api/shell', { session, line: 'set /guarded y' });
   expect(unseen.json<Fault>().code).toBe('REVIEW_NEEDED');
   expect(said(await run(session, 'get /guarded'))).toEqual(['x']);
   await run(session, 'set /guarded y', { reviewed: true });
@@ -111,7 +111,7 @@ it('the shell refuses a redo that has become a write since it was sent, and reco
     await run(session, 'set /redone y');
     return this.run(...call);
   });
-  const refused = await post('/api/shell/', { session, line: 'redo 1' });
+  const refused = await post('/api/shell', { session, line: 'redo 1' });
   expect(refused.status, refused.text).toBe(400);
   const writesTo = async (path: string) =>
     (await records()).filter((each) => each.kind === 'write' && each.path === path).length;
@@ -177,7 +177,7 @@ it('the shell closes the session unused longest for a new one, and its page gets
 it('the shell does not share one browser’s session with another', async () => {
   const { session } = await run(null, 'addauth digest ada:secret');
   const other = await enter(dashboard);
-  const sent = await post('/api/shell/', { session, line: 'whoami' }, other);
+  const sent = await post('/api/shell', { session, line: 'whoami' }, other);
   expect(said(sent.json<ShellResult>()).join()).not.toContain('ada');
   expect((await post('/api/shell/events', { session }, other)).status).toBe(404);
 });

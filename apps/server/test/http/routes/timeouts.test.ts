@@ -115,7 +115,6 @@ describe('request time limit', () => {
       'GET /api/past/members',
       'GET /api/past/moment',
       'GET /api/past/outline',
-      'GET /api/past/restore-plan',
       'GET /api/past/steps',
       'GET /api/past/warnings',
       'GET /api/recipes/found',

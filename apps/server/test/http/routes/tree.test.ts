@@ -4,8 +4,6 @@ import {
   type ChildrenPage,
   CREATE_KINDS,
   type CreateResult,
-  DATA_PATHS_MAX,
-  DATA_TOGETHER_MAX,
   type Fault,
   FOUND_NODES_MAX,
   type FoundNodes,
@@ -247,23 +245,8 @@ describe('writing znodes', () => {
   });
 });
 
-describe('reading the data of many znodes', () => {
-  it('returns them in order, and null for those that are missing or too large', async () => {
-    await other.create('/many-data', 'one');
-    await other.create('/many-data/large', 'x'.repeat(DATA_TOGETHER_MAX + 1));
-    await other.create('/many-data/two', 'two');
-    const paths = ['/many-data/two', '/many-data/absent', '/many-data/large', '/many-data'];
-    expect((await post('data', { paths })).json()).toEqual({
-      data: [base64('two'), null, null, base64('one')],
-    });
-    const tooMany = Array.from({ length: DATA_PATHS_MAX + 1 }, () => '/');
-    expect((await post('data', { paths: tooMany })).status).toBe(400);
-  });
-});
-
 describe('finding znodes by a part of their name', () => {
-  const find = async (name: string) =>
-    (await get(`/api/tree/find?name=${encodeURIComponent(name)}`)).json<FoundNodes>();
+  const find = async (name: string) => (await post('find', { name })).json<FoundNodes>();
 
   beforeAll(async () => {
     for (const path of ['/find', '/find/my-Orders', '/find/reorders', '/find/orders', '/find/orders/a'])

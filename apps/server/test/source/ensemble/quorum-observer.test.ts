@@ -13,7 +13,6 @@ import type {
   NodeHistory,
   NodeView,
   SessionList,
-  TxnsPage,
 } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Dashboard, startDashboard } from '../../../src/index.ts';
@@ -47,11 +46,10 @@ afterAll(async () => {
 const isTapOn = (change: Change): boolean =>
   change.kind === 'means' &&
   change.means.some(({ name, state }) => name === 'observer-tap' && state === 'on');
-const touches =
-  (path: string) =>
-  (change: Change): boolean =>
-    change.kind === 'txns' && change.txns.some(({ paths }) => paths.includes(path));
 const get = async <T>(path: string): Promise<T> => (await page.get(path)).json<T>();
+/** Waits until the tap has received a write to the path. */
+const recorded = (path: string): Promise<void> =>
+  expect.poll(async () => (await get<NodeHistory>(`/api/history?path=${path}`)).versions).not.toEqual([]);
 
 const isStatOf =
   (path: string) =>
@@ -62,9 +60,9 @@ describe('election probe and observer tap', () => {
   it('send the new data of the open node, and only the stat of listed nodes', async () => {
     await client.create('/open', 'before');
     await client.create('/listed', 'before');
-    page.socket.send(JSON.stringify({ type: 'look', open: ['/'], focus: '/open', plant: true }));
-    // Wait until the server has processed the message above. It answers with the data for the tree drawing (`plant`).
-    await page.change(({ kind }) => kind === 'plant');
+    page.socket.send(JSON.stringify({ type: 'look', open: ['/'], focus: '/open', outline: true }));
+    // Wait until the server has processed the message above. It answers with the outline.
+    await page.change(({ kind }) => kind === 'outline');
     await client.setData('/open', 'after');
     const open = await page.change(isStatOf('/open'));
     expect(open).toMatchObject({ data: Buffer.from('after').toString('base64'), stat: { version: 1 } });
@@ -107,12 +105,12 @@ describe('election probe and observer tap', () => {
     await client.create('/told', 'first');
     await client.setData('/told', 'second');
     await client.delete('/told');
-    await client.create('/behind', null);
-    await page.change(touches('/behind'));
-    const { txns } = await get<TxnsPage>('/api/txns?path=/told');
+    const history = async () => (await get<NodeHistory>('/api/history?path=/told')).versions;
+    await expect.poll(history).toHaveLength(3);
+    const versions = await history();
+    const txns = versions.map(({ txn }) => txn);
     expect(txns.map(({ op }) => op)).toEqual(['create2', 'setData', 'delete']);
     expect(new Set(txns.map(({ session }) => session)).size).toBe(1);
-    const { versions } = await get<NodeHistory>('/api/history?path=/told');
     const data = versions.map(({ change, data }) => [change, data && Buffer.from(data, 'base64').toString()]);
     expect(data).toEqual([
       ['created', 'first'],
@@ -121,19 +119,16 @@ describe('election probe and observer tap', () => {
     ]);
   });
 
-  it('hide nodes that the dashboard’s own connection may not read, in feed and history', async () => {
+  it('hide nodes that the dashboard’s own connection may not read, in the history', async () => {
     const acl = [{ perms: 31, scheme: 'digest', id: 'somebody:x' }];
     await client.create('/shut', 'secret');
     await client.create('/shut/within', 'secret');
     await client.setACL('/shut', acl);
-    await client.setData('/shut/within', 'later');
-    await client.create('/behind/shut', null);
-    await page.change(touches('/behind/shut'));
-    expect((await get<TxnsPage>('/api/txns?path=/shut/within')).txns).toEqual([]);
+    await client.multi().setData('/shut/within', 'later').create('/behind', null).commit();
+    await expect
+      .poll(async () => (await get<NodeHistory>('/api/history?path=/behind')).versions)
+      .toMatchObject([{ txn: { paths: ['/behind'], hiddenPaths: 1 } }]);
     expect((await get<NodeHistory>('/api/history?path=/shut/within')).versions).toEqual([]);
-    const told = page.changes.flatMap((change) => (change.kind === 'txns' ? change.txns : []));
-    const hidden = told.filter(({ hiddenPaths }) => hiddenPaths > 0);
-    expect(hidden.map(({ op }) => op)).toEqual(['setData']);
   });
 
   it('list children from the replica in any order, including a node just created', async () => {
@@ -144,7 +139,7 @@ describe('election probe and observer tap', () => {
       return children.rows.map(({ name }) => name);
     };
     await client.create('/page/z', null);
-    await page.change(touches('/page/z'));
+    await recorded('/page/z');
     const { readFrom } = await get<ChildrenPage>('/api/tree/children?path=/page');
     expect(readFrom).toBe('replica');
     expect(await rows('')).toEqual(['a', 'b', 'c', 'z']);
@@ -203,12 +198,12 @@ describe('election probe and observer tap', () => {
     expect(replica?.leader).not.toBe(leader);
     expect(replica?.copies).toBeLessThanOrEqual(1);
     await client.create('/afterwards', null);
-    await page.change(touches('/afterwards'));
+    await recorded('/afterwards');
   });
 
   it('show the last known tree without a quorum, but only to users who may see it', async () => {
     await client.create('/known', 'as it was');
-    await page.change(touches('/known'));
+    await recorded('/known');
     const leader = page.ensemble?.standing.leader as number;
     await page.control({ action: 'kill', member: leader });
     await page.until(() => page.ensemble?.client.state !== 'connected');

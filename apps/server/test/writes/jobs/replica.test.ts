@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { deflateSync, gzipSync } from 'node:zlib';
 import { ZooKeeper } from '@vivarium/client';
 import type {
+  Change,
   ConnectionView,
   NodeView,
-  PlantView,
   SessionList,
   UndoResult,
   UploadResult,
@@ -88,14 +88,6 @@ async function costOf(path: string, body: unknown) {
   return { job, cost: (await asked()) - before };
 }
 
-it('returns empty data for a znode without data when several znodes are read from the replica', async () => {
-  await other.create('/no-data', null);
-  // The kind is known only once the replica has the znode.
-  expect(await arrived('/no-data')).toMatchObject({ kindKnown: true });
-  const answer = await asker.post('/api/tree/data', { paths: ['/no-data', '/missing'] });
-  expect(answer.json()).toEqual({ data: ['', null] });
-});
-
 describe('containers and TTL nodes, which clients cannot distinguish', () => {
   it('are shown with their kind and TTL', async () => {
     expect(await owners('/kinds')).toEqual(KEPT);
@@ -103,13 +95,10 @@ describe('containers and TTL nodes, which clients cannot distinguish', () => {
   });
 
   it('are shown in the background of the overview', async () => {
-    page.socket.send(JSON.stringify({ type: 'look', open: ['/'], focus: '/', plant: true }));
-    let plant: PlantView | null = null;
-    await page.change((change) => {
-      if (change.kind === 'plant') plant = change.plant;
-      return change.kind === 'plant' && change.plant.nodes.some(({ path }) => path === '/kinds/brief');
-    });
-    const kinds = new Map((plant as PlantView | null)?.nodes.map(({ path, kind }) => [path, kind]));
+    page.socket.send(JSON.stringify({ type: 'look', open: ['/'], focus: '/', outline: true }));
+    const nodesOf = (change: Change) => (change.kind === 'outline' && change.outline.nodes) || [];
+    const change = await page.change((each) => nodesOf(each).some(({ path }) => path === '/kinds/brief'));
+    const kinds = new Map(nodesOf(change).map(({ path, kind }) => [path, kind]));
     expect(['plain', 'box', 'brief'].map((name) => kinds.get(`/kinds/${name}`))).toEqual([
       'persistent',
       'container',

@@ -92,13 +92,9 @@ describe('export and import', () => {
     expect(of('/src/shut').acl).toEqual(['ip:127.0.0.1:cdrwa']);
   });
 
-  it('write version 1 for programs that read only that version', async () => {
-    const job = await asker.run('/api/transfer/export', { path: '/src/bytes', version: 1 });
-    const [head, line] = (await asker.get(`/api/jobs/file?id=${job.id}`)).text.split('\n');
-    expect(JSON.parse(head ?? '')).toMatchObject({ format: 'vivarium-znodes', version: 1 });
-    const known = 'path data acl kind kindKnown ttlMs ephemeralOwner stat'.split(' ');
-    expect(Object.keys(JSON.parse(line ?? ''))).toEqual(known);
-    expect(JSON.parse(line ?? '')).toMatchObject({ data: 'AP8KDSI=', kind: 'persistent', kindKnown: false });
+  it('refuse to write version 1', async () => {
+    const sent = await asker.post('/api/transfer/export', { path: '/src/bytes', version: 1 });
+    expect([sent.status, sent.json()]).toMatchObject([400, { code: 'BAD_REQUEST' }]);
   });
 
   it('restore a subtree under another root, with unusual names, and then find no difference', async () => {

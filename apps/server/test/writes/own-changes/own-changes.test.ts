@@ -1,5 +1,5 @@
 import { ZooKeeper } from '@vivarium/client';
-import type { ActivityPage, AuditPage } from '@vivarium/contract';
+import type { AuditPage } from '@vivarium/contract';
 import { digestIdOf } from '@vivarium/jute';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
@@ -87,12 +87,4 @@ it('lists a job once and without its preview, and finds it by a znode that it wr
   expect(await list('&path=/listed/a')).toMatchObject([{ op: 'create', job }]);
   await editing.undo(job);
   expect((await list()).slice(0, 2)).toMatchObject([{ op: 'undo' }, { job, undo: null, isUndone: true }]);
-});
-
-it('counts its own changes among the events instead of listing them again', async () => {
-  await editing.write('/counted', 'one');
-  const sent = await editing.asker.get(
-    `/api/activity?from=0&to=${'9'.repeat(14)}&path=/counted&countOwn=true`,
-  );
-  expect(sent.json<ActivityPage>()).toMatchObject({ ownChanges: 1, entries: [] });
 });

@@ -29,8 +29,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
   const { data, error } = useEnsembles();
   const [typed, setTyped] = useState('');
   const all = worstFirst(data?.ensembles ?? []);
-  // URLs from earlier releases call the first ensemble `local`. So use the first ensemble if no name matches.
-  const current = all.find(({ name }) => name === currentEnsemble) ?? data?.ensembles[0];
+  const current = all.find(({ name }) => name === currentEnsemble);
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const matches = all.filter(({ name, title, tag, members }) => {
     const text = [name, title, tag, ...members.map((member) => member.name)].join(' ').toLowerCase();

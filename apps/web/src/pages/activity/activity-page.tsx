@@ -1,6 +1,6 @@
 import { useNavigate, useParams } from '@tanstack/react-router';
 import { useRef, useState } from 'react';
-import { entryByKey, keyOfEntry } from '../../shared/activity/entry-key.ts';
+import { keyOfEntry } from '../../shared/activity/entry-key.ts';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -49,7 +49,7 @@ function FeedPage() {
   const { page, rows } = feed;
   const states = useFeedStates(feed, search);
   const change = useOpenChange(feed.audit.rows, search);
-  const entry = entryByKey(page?.entries ?? [], search.sel);
+  const entry = page?.entries.find((each) => keyOfEntry(each) === search.sel);
   const current = entry === undefined ? (change?.key ?? search.job) : keyOfEntry(entry);
   const unfinished = useStream((state) => state.jobs).filter(({ endedAtMs }) => endedAtMs === null);
   const isKnown = useStream((state) => state.ensemble !== null);

@@ -31,17 +31,6 @@ function keyOfGroup({ op, path, isBelow, atMs }: ZnodeEntry, isOngoing: boolean)
   return isOngoing ? key : `${key}-${Math.round(atMs)}`;
 }
 
-/** Returns the entry that a URL names. Earlier releases left the subject out of the keys of alerts and members. */
-export function entryByKey(
-  entries: readonly ActivityEntry[],
-  key: string | undefined,
-): ActivityEntry | undefined {
-  return (
-    entries.find((each) => keyOfEntry(each) === key) ??
-    entries.find((each) => keyOfEntry(each).startsWith(`${key}-`))
-  );
-}
-
 /** Tells apart the events of recipes or members that one check has found. */
 function keySuffixOf({ facts, who }: Extract<ActivityEntry, { kind: 'event' }>): string {
   if ('path' in facts) return suffixOf(who === null ? JSON.stringify(facts) : null);

@@ -1,8 +1,8 @@
 import type { RoutePath, RouteQuery } from '@vivarium/contract';
 import { adoptFormerKeys } from './former-keys.ts';
 
-/** Default ensemble name. Earlier releases used it in URLs for the first ensemble. */
-const FIRST = 'local';
+/** Name of the embedded ensemble. */
+const EMBEDDED = 'local';
 
 /** Base path of the server, with a trailing slash. It is `/` unless a proxy serves Vivarium under a prefix. */
 export const basePath: string = pathOf(
@@ -21,7 +21,7 @@ const shown = ensembleIn(`/${(globalThis.location?.pathname ?? '/').slice(basePa
 export const isHome: boolean = shown === null;
 
 /** Name of the ensemble that this page shows. Constant, because switching ensembles reloads the page. */
-export const currentEnsemble: string = shown ?? FIRST;
+export const currentEnsemble: string = shown ?? EMBEDDED;
 
 /** Identifies the ensemble in browser storage. Its name does not, because another run may give it to another ensemble. */
 export const storageScope: string = globalThis.document?.documentElement.dataset.scope ?? currentEnsemble;
@@ -32,7 +32,7 @@ adoptFormerKeys(storageScope);
  * that values stored by earlier releases are still found.
  */
 export function ensembleKey(key: string): string {
-  return storageScope === FIRST ? key : `${key}@${storageScope}`;
+  return storageScope === EMBEDDED ? key : `${key}@${storageScope}`;
 }
 
 /** Returns the URL of a page, given as `/c/NAME/…`. */

@@ -62,7 +62,6 @@ it.each([
 it('shows the current rate of an application, not its average since a burst', () => {
   const application = {
     writes: 5_000,
-    writesOverMs: 15_000,
     writesPerMinute: 780,
     writtenAtMs: Date.now() + 60_000,
   };

@@ -128,7 +128,7 @@ class Viewer implements Watcher {
 
   async #checkMembers({ ensemble, running, leader, isQuorum }: Truth, stage: Stage): Promise<void> {
     const { view, observed, vivarium, page } = this.#parts;
-    await page.goto(`${vivarium.origin}/c/local/ensemble`);
+    await page.goto(await vivarium.pageUrl('/c/local/ensemble'));
     const unobserved = ensemble.members.length - observed.length;
     for (const member of observed) {
       const card = page.getByTestId(`member-card-${member.server.address}`);
@@ -150,7 +150,7 @@ class Viewer implements Watcher {
 
   async #checkEditing({ ensemble, leader }: Truth): Promise<void> {
     const { path, vivarium, page } = this.#parts;
-    await page.goto(`${vivarium.origin}/c/local/tree?path=${encodeURIComponent(path)}`);
+    await page.goto(await vivarium.pageUrl(`/c/local/tree?path=${encodeURIComponent(path)}`));
     if (leader === null) {
       await expect(page.getByTestId('verdict')).toContainText('Clients cannot read or write.');
       await expect(page.locator(EDITOR)).toHaveCount(0);

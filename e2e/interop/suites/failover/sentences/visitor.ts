@@ -45,7 +45,8 @@ export class Visitor {
 
   /** Opens a page without loading the application again, as a link does. */
   async open(path: string): Promise<void> {
-    await this.page.evaluate(`history.pushState({}, '', ${JSON.stringify(`/c/local${path}`)})`);
+    const ensemble = new URL(this.page.url()).pathname.split('/', 3).join('/');
+    await this.page.evaluate(`history.pushState({}, '', ${JSON.stringify(ensemble + path)})`);
   }
 
   /** Reads a part of the page, one line for each element, until it is right or no lag can excuse it. */

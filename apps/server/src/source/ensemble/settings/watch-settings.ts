@@ -71,7 +71,7 @@ export function connectedWatch(
     busyPollMs: CONNECTED_BUSY_POLL_MS,
     txnBucketMs: CONNECTED_BUCKET_MS,
     canary: false,
-    auditLogs: watch.zookeeperAudit,
+    auditLogs: watch.zookeeperAudit ?? [],
     serverLogs: watch.serverLog ?? [],
     readsInBackground: watch.backgroundReads ?? true,
     embedded: false,

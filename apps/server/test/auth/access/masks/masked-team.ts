@@ -149,7 +149,7 @@ export function startMaskedTeam(stored: NoticeFacts, options: TeamOptions = {}):
         await zk.sync('/');
         const zxid = `0x${zk.lastZxid.toString(16)}`;
         const isKept = async () =>
-          (await as('viewer').get(`/api/past/restore-plan?path=/&at=${zxid}`)).status === 200;
+          (await as('viewer').get(`/api/tree/node?path=/&at=${zxid}`)).status === 200;
         await vi.waitUntil(isKept, PATIENTLY);
         return zxid;
       },

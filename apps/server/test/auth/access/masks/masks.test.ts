@@ -11,7 +11,6 @@ import {
   RECIPE_KINDS,
   type RecipeView,
   type RecognisedApplications,
-  type RestorePlan,
   type ServerMessage,
   type Since,
   type TicketResult,
@@ -59,7 +58,6 @@ class Page {
       focus: SECRET,
       inView: { lists: [], stats: [], values: [SECRET] },
       recipes,
-      plant: true,
       outline: true,
     };
     socket.send(JSON.stringify({ type: 'hello', ticket, since }));
@@ -150,7 +148,6 @@ describe('a marker in masked znodes', () => {
         'GET /api/recipes',
         'GET /api/recipes/found',
         'GET /api/tree/node',
-        'POST /api/tree/data',
       ]),
     );
     expect(before.applications).toEqual(MARKED_KINDS);
@@ -158,7 +155,7 @@ describe('a marker in masked znodes', () => {
 
   it('is in no message of an open, a new or a resumed stream', async () => {
     const pages = [await Page.open('viewer'), await Page.open('editor', before.since), ...before.pages];
-    const kinds = ['attention', 'notices', 'outline', 'plant', 'recipe', 'txns', 'znode'];
+    const kinds = ['notices', 'outline', 'recipe', 'znode'];
     await vi.waitFor(async () => {
       await rewrite();
       for (const { changes } of pages) {
@@ -189,8 +186,6 @@ describe('a marker in masked znodes', () => {
       }
       expect(kinds).toEqual(RECIPE_KINDS);
     }
-    const data = await viewer.post('/api/tree/data', { paths: [SECRET, '/', '/absent'] });
-    expect(data.json()).toEqual({ data: [null, '', null], masked: [SECRET] });
     const masked = (await applications()).filter(({ facts }) =>
       JSON.stringify(facts).includes('"isMasked":true'),
     );
@@ -380,10 +375,12 @@ describe('a guess of a masked value', () => {
     expect((await editor.get(`/api/past/changes?${later}`)).json<PastChanges>().changed).toBe(1);
     const { rows } = (await editor.get(`/api/past/children?${later}`)).json<ChildrenPage>();
     expect(rows.map(({ since }) => since?.what)).toEqual(['changed', 'same']);
-    const { list, digest } = (
-      await editor.get(`/api/past/restore-plan?${query}&below=true`)
-    ).json<RestorePlan>();
-    expect(list).toEqual([{ path: '/vault/past/guessed', step: 'change' }]);
+    const { id, digest } = await editor.run('/api/past/restore-plan', {
+      path: '/vault/past',
+      at,
+      below: true,
+    });
+    expect((await editor.rows(id, 'change')).map(({ path }) => path)).toEqual(['/vault/past/guessed']);
     const { counts } = await editor.run('/api/past/restore', {
       path: '/vault/past',
       at,

@@ -1,13 +1,6 @@
 // @module-tag ci
 import { createHash } from 'node:crypto';
-import type {
-  CreateResult,
-  JobView,
-  ListingView,
-  NodeView,
-  RestorePlan,
-  UndoResult,
-} from '@vivarium/contract';
+import type { CreateResult, JobView, ListingView, NodeView, UndoResult } from '@vivarium/contract';
 import { isWithin, movedPath } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { Random } from '../../../../../../packages/engine/test/fuzz/random.ts';
@@ -210,9 +203,8 @@ describe('a value that was moved below a mask', () => {
     for (const { paths, ids } of values.filter(isMasked)) {
       for (const id of ids.slice(1)) expect(await undo('editor', id)).toBe(403);
       const asked = { path: String(paths[0]), at: before };
-      const { digest } = (
-        await editor.get(`/api/past/restore-plan?${new URLSearchParams(asked)}`)
-      ).json<RestorePlan>();
+      expect((await editor.post('/api/past/restore-plan', { ...asked, below: false })).status).toBe(403);
+      const { digest } = await team.as('admin').run('/api/past/restore-plan', { ...asked, below: false });
       expect((await editor.post('/api/past/restore', { ...asked, below: false, digest, guard })).status).toBe(
         403,
       );
@@ -263,10 +255,7 @@ describe('a value that was moved below a mask', () => {
     const at = await team.now();
     const restore = async (path: string, below: boolean): Promise<number | string> => {
       const editor = team.as('editor');
-      const plan = await editor.get(
-        `/api/past/restore-plan?path=${path}&at=${at}${below ? '&below=true' : ''}`,
-      );
-      const { digest } = plan.json<RestorePlan>();
+      const { digest } = await team.as('admin').run('/api/past/restore-plan', { path, at, below });
       const sent = await editor.post('/api/past/restore', { path, at, below, digest, guard });
       return sent.status === 200
         ? (await editor.until(sent.json<{ job: JobView }>().job.id)).state

@@ -5,7 +5,6 @@ import type {
   JobResult,
   JobView,
   NodeView,
-  RestorePlan,
   UndoResult,
   UndoView,
   UploadResult,
@@ -133,9 +132,8 @@ describe('a value that was moved under a mask', () => {
   it('is restored to its old path only with a confirmation', async () => {
     const { at } = await hide('/restored');
     const request = { path: '/restored', at, below: true };
-    const counted = await admin.get(`/api/past/restore-plan?path=/restored&at=${at}&below=true`);
-    expect(counted.json<RestorePlan>().unmasked).toBe(1);
     const plan = await admin.run('/api/past/restore-plan', request);
+    expect(Object.fromEntries(plan.counts).unmasked).toBe(1);
     const restore = { ...request, digest: plan.digest, guard };
     for (const body of [restore, { ...restore, plan: plan.id }])
       expect(await faultOf('/api/past/restore', body)).toMatchObject({

@@ -29,9 +29,7 @@ export function useCrossEnsembleCopy(from: string, path: string, to: string, tar
   return { places: { path: locationText(from, path), target: locationText(to, target) }, open };
 }
 
-/** The address `/c/local` stands for the first ensemble, whatever its name is. */
-const ownCard = (cards: readonly EnsembleCard[]) =>
-  cards.find(({ name }) => name === currentEnsemble) ?? cards[0];
+const ownCard = (cards: readonly EnsembleCard[]) => cards.find(({ name }) => name === currentEnsemble);
 
 interface EnsembleChoiceProps {
   readonly value: string;

@@ -1,11 +1,11 @@
-import type { Change, PlantView } from '@vivarium/contract';
+import type { Change, OutlineView } from '@vivarium/contract';
 import type { SessionId, Stat, Zxid } from '@vivarium/jute';
 import { afterEach, describe, expect, it } from 'vitest';
-import { RecentZnodesPublisher } from '../../../../src/released/plant.ts';
-import { StreamHub } from '../../../../src/stream/hub.ts';
-import { TreeIndex } from '../../../../src/tree/index/tree-index.ts';
-import { kindsOf } from '../../../../src/tree/node-kind.ts';
-import type { TreeReader } from '../../../../src/tree/tree-reader.ts';
+import { OutlinePublisher } from '../../../src/features/outline/outline.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
+import { TreeIndex } from '../../../src/tree/index/tree-index.ts';
+import { kindsOf } from '../../../src/tree/node-kind.ts';
+import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 
 const STAT: Stat = {
   czxid: 1 as Zxid,
@@ -49,11 +49,11 @@ class MemoryTree implements TreeReader {
   readonly acl = () => Promise.reject(new Error('the drawing must not read ACLs'));
 }
 
-/** A fake page that subscribes to the drawing of the znode tree (the "plant"). */
+/** A fake page that subscribes to the drawing of the znode tree. */
 class Onlooker {
   readonly hub: StreamHub;
   seq = 0;
-  private waiting: ((plant: PlantView) => void)[] = [];
+  private waiting: ((outline: OutlineView) => void)[] = [];
 
   constructor(hub: StreamHub) {
     this.hub = hub;
@@ -64,19 +64,19 @@ class Onlooker {
     return false;
   }
 
-  seesPlant(): boolean {
+  seesOutline(): boolean {
     return true;
   }
 
-  next(): Promise<PlantView> {
+  next(): Promise<OutlineView> {
     return new Promise((resolve) => this.waiting.push(resolve));
   }
 
   flush(): void {
     const changes = this.hub.since(this.seq) ?? [];
     this.seq = this.hub.seq;
-    const last = changes.findLast((change: Change) => change.kind === 'plant');
-    if (last?.kind === 'plant') for (const resolve of this.waiting.splice(0)) resolve(last.plant);
+    const last = changes.findLast((change: Change) => change.kind === 'outline');
+    if (last?.kind === 'outline') for (const resolve of this.waiting.splice(0)) resolve(last.outline);
   }
 }
 
@@ -86,16 +86,22 @@ describe('background of the overview', () => {
     const hub = new StreamHub(() => 7);
     const index = new TreeIndex({ tree: reader, wallMs: () => 7 });
     hub.followEach((change) => change.kind === 'znode' && index.changed(change.path, true));
-    const plant = new RecentZnodesPublisher(
+    const outline = new OutlinePublisher({
       hub,
       index,
-      kindsOf(() => null),
-    );
+      kindOf: kindsOf(() => null),
+      sizes: () => Promise.reject(new Error('a small tree needs no counts')),
+      nodeCount: () => reader.nodes.size,
+      areWritesReported: () => false,
+      isApplication: () => false,
+      recipesBelow: () => [],
+      onUpdate: () => undefined,
+    });
     ends.push(() => {
-      plant.close();
+      outline.close();
       hub.close();
     });
-    return { reader, hub, plant };
+    return { reader, hub, outline };
   };
   const ends: (() => void)[] = [];
   afterEach(() => {
@@ -103,13 +109,12 @@ describe('background of the overview', () => {
   });
 
   it('shows the session of an ephemeral node, and the first node of a line', async () => {
-    const { reader, hub, plant } = garden();
+    const { reader, hub, outline } = garden();
     reader.nodes.set('/locks', 0n).set('/locks/x-0000000003', 5n).set('/locks/x-0000000002', 6n);
     const page = new Onlooker(hub);
-    plant.refresh();
+    outline.refresh();
     const { nodes } = await page.next();
-    expect(nodes.map(({ path, owner, holds }) => [path, owner, holds])).toEqual([
-      ['/', null, false],
+    expect(nodes?.map(({ path, owner, holds }) => [path, owner, holds])).toEqual([
       ['/locks', null, false],
       ['/locks/x-0000000002', '0x6', true],
       ['/locks/x-0000000003', '0x5', false],
@@ -117,33 +122,18 @@ describe('background of the overview', () => {
   });
 
   it('reads only changed nodes again', async () => {
-    const { reader, hub, plant } = garden();
+    const { reader, hub, outline } = garden();
     for (let index = 0; index < 30; index += 1)
       reader.nodes.set(`/n${index % 5}`, 0n).set(`/n${index % 5}/m${index}`, 0n);
     const page = new Onlooker(hub);
-    plant.refresh();
+    outline.refresh();
     await page.next();
     reader.reads = 0;
     reader.nodes.set('/n1/new', 0n);
     hub.publish({ kind: 'znode', change: 'created', path: '/n1/new', stat: null });
     const { nodes } = await page.next();
-    expect(nodes.find(({ path }) => path === '/n1/new')?.changedAtMs).toBe(7);
+    expect(nodes?.find(({ path }) => path === '/n1/new')?.changedAtMs).toBe(7);
     // Expect three reads: the new node's stat, its parent's stat, and its parent's child names.
     expect(reader.reads).toBe(3);
-  });
-
-  it('limits the number of nodes, and shows changes deep in the tree', async () => {
-    const { reader, hub, plant } = garden();
-    for (let index = 0; index < 7; index += 1)
-      for (let deep = 0; deep < 7; deep += 1)
-        for (let last = 0; last < 7; last += 1)
-          reader.nodes.set(`/${index}`, 0n).set(`/${index}/${deep}`, 0n).set(`/${index}/${deep}/${last}`, 0n);
-    reader.nodes.set('/6/6/6/6', 0n);
-    hub.publish({ kind: 'znode', change: 'created', path: '/6/6/6/6', stat: null });
-    const page = new Onlooker(hub);
-    plant.refresh();
-    const { nodes } = await page.next();
-    expect(nodes.length).toBeLessThanOrEqual(140);
-    expect(nodes.map(({ path }) => path)).toContain('/6/6/6');
   });
 });

@@ -1,8 +1,8 @@
 import Type, { type Static } from 'typebox';
 import { noExtraKeys, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 
-/** A znode in the stream's `plant` message or in the tree outline. */
-export const plantNode = Type.Object(
+/** A znode in the tree outline. */
+export const outlineNode = Type.Object(
   {
     path: znodePath,
     kind: Type.Union([
@@ -24,12 +24,4 @@ export const plantNode = Type.Object(
   },
   noExtraKeys,
 );
-export type PlantNode = Static<typeof plantNode>;
-
-/**
- * The stream's `plant` message: recently changed znodes and those near the root, parents first. It is kept for API
- * clients; the dashboard does not read it.
- */
-export const plantView = Type.Object({ nodes: Type.Array(plantNode), readAtMs: wallMs }, noExtraKeys);
-/** Recently changed znodes and those near the root, for API clients. */
-export type PlantView = Static<typeof plantView>;
+export type OutlineNode = Static<typeof outlineNode>;
