@@ -21,6 +21,11 @@ const CHECK_UPDATES: readonly (readonly [old: string, current: string])[] = [
     `await api(\`/api/c/\${facts.shop}/undo\``,
     `await api(\`/api/c/\${facts.shop}/guard\`, { action: 'unlock', name: 'shop', reason: 'undo an edit' }); await api(\`/api/c/\${facts.shop}/undo\``,
   ],
+  // The preview of a restore is a job.
+  [
+    `await api(\`/api/past/restore-plan?path=/gone&below=true&at=\${at}\`);`,
+    `await api('/api/past/restore-plan', { path: '/gone', below: true, at }).then(({ job }) => job ? until(async () => { const now = (await api('/api/jobs/one?id=' + job.id)).job; return now.endedAtMs && now; }, 10_000) : {});`,
+  ],
   // The last write of these checks moves masked values back to paths without a mask.
   ...['the move, by an admin', 'the move of a selection, by an admin'].map(
     (title) => [`await undo('${title}'`, `guard.unmask = true; await undo('${title}'`] as const,

@@ -118,7 +118,10 @@ describe('an intact folder', () => {
       state: 'ready',
       total: 2,
     });
-    expect(await get('whole', 'tree/find?name=secr')).toEqual({ paths: ['/app/secret'], isComplete: true });
+    expect((await asker.post('/api/c/whole/tree/find', { name: 'secr' })).json()).toEqual({
+      paths: ['/app/secret'],
+      isComplete: true,
+    });
     expect(await get('whole', 'tree/largest')).toMatchObject({
       subtrees: expect.arrayContaining([{ path: '/app', nodes: 3, bytes: 18 }]),
     });

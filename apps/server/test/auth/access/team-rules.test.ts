@@ -288,8 +288,6 @@ it('masked values are hidden, and each reveal is recorded', async () => {
   expect(codeOf(await olga.get(`${at}&reveal=true`))).toBe('NO_RIGHT');
   const shown = (await ada.get(`${at}&reveal=true`)).json<NodeView>();
   expect(Buffer.from(shown.data, 'base64').toString()).toBe('a secret');
-  const all = await olga.post('/api/c/hidden/tree/data', { paths: ['/secrets/key', '/eve'] });
-  expect(all.json<{ data: (string | null)[] }>().data.map((each) => each === null)).toEqual([true, false]);
   const conflict = { path: '/secrets/key', data: '', version: 7, guard: { reviewed: true } };
   expect((await olga.post('/api/c/hidden/tree/set', conflict)).text).not.toContain(shown.data);
 

@@ -161,7 +161,7 @@ describe('a lock', () => {
     const held = {
       subject: { name: '/lock' },
       evidence: { en: expect.stringMatching(/^lock-0 is first/) },
-      text: { en: expect.stringMatching(/\b2\b/) },
+      consequence: { en: expect.stringMatching(/^2 /) },
       sinceMs: 0,
     };
     expect((await lock(2, () => 0)).last).toMatchObject([held]);
@@ -263,19 +263,16 @@ describe('sessions', () => {
       session('s-short', { timeoutMs: 6_000, expiresMs: 22_000 }),
       session('s-own', { isOwn: true }),
     ];
-    const role = { session: 's-silent', role: 'broker', name: '3', path: '/kafka/brokers/ids/3' } as const;
+    const processNames = (alias: string) =>
+      alias === 's-silent' ? { en: 'Broker 3', zh: 'Broker 3' } : null;
     const at = (expiriesAtMs: number | null, nowMs: number) =>
-      judge(
-        silentSession,
-        { sessions: { sessions, expiriesAtMs }, 'roles of clients': [{ clients: [role] }] },
-        nowMs,
-      );
+      judge(silentSession, { sessions: { sessions, expiriesAtMs }, processNames }, nowMs);
     expect(at(21_000, 21_000)).toMatchObject({
       findings: [
         {
           subject: { kind: 'client', name: '10.0.0.7' },
           link: { search: { id: 's-silent' } },
-          consequence: { en: expect.stringMatching(/broker 3/i) },
+          text: { en: expect.stringMatching(/^Broker 3 at/) },
           dueMs: 30_000,
         },
       ],
