@@ -1,5 +1,15 @@
 import type { DeclaredTeam } from '@vivarium/config';
 
+/** The safeguards that an entry gets from the other entries for the same ensemble. Paths are relative to its chroot. */
+export interface TwinGuards {
+  readonly mask: readonly string[];
+  readonly protect: readonly string[];
+  /** The setting that locks it unless it has `writes.mode`, such as `tag: PROD on payments`; null if there is none. */
+  readonly lock: string | null;
+}
+
+export const NO_TWINS: TwinGuards = { mask: [], protect: [], lock: null };
+
 /** The team's configuration file, which is reloaded while the server runs. */
 export interface TeamSettings {
   /** Returns the last valid configuration. */
@@ -8,6 +18,8 @@ export interface TeamSettings {
   readonly fault?: string | null;
   /** Probable mistakes in the configuration that is in force. */
   readonly warnings?: readonly string[];
+  /** The result for an entry stays the same object until the listeners of `onChange` are called. */
+  readonly twinGuardsOf?: (name: string) => TwinGuards | undefined;
   /** Calls the listener after each change. */
   readonly onChange: (listener: (team: DeclaredTeam) => void) => void;
   /** Calls the listener when a changed file was rejected. */

@@ -26,6 +26,8 @@ export interface PageOptions {
   readonly isRestart?: boolean;
   /** Default: the page address stays, and gets fresh state until the process ends. */
   readonly separate?: StateSeparator;
+  /** Runs once the ensemble's records are open. Nothing is served before it resolves. */
+  readonly beforeServing?: (opened: OpenedState) => Promise<void>;
   /** See `WriteOptions.configWarnings`. */
   readonly configWarnings?: readonly string[];
   /** See `WriteOptions.warn`. Default: prints the warning. */
@@ -47,6 +49,7 @@ export async function openConnected(
     checkUpMs,
     isRestart = false,
     separate: ownSeparate,
+    beforeServing,
     configWarnings,
     print,
     warn = (warning) => print(`Warning: ${external.title}: ${warning}`),
@@ -59,6 +62,7 @@ export async function openConnected(
     print(`Connecting to ${title} through ${clients.tunnel.name}`);
   const savedAs = server.added?.storedAs(external.name);
   const opened = await openConnectedState({ dataDir, log: print }, clients, external.name, savedAs);
+  await beforeServing?.(opened);
   const saved = await server.added?.identityOf(opened, external);
   const { name } = saved ?? opened.state;
   const tag = saved?.tag ?? external.tag ?? null;
@@ -76,7 +80,7 @@ export async function openConnected(
       ...connectedWatch({ ...external, label: labelOf(latest().title, tag) }, join(state.dir, 'history')),
       check,
     },
-    // A team's entries have their own rights, so one must not lock another.
+    // A team's entries have their own rights, so a lock chosen in one must not reach another.
     ...(server.shared.team === null && {
       async shareLock() {
         const { folders, isComplete } = await twinFolders(dataDir, state.name, clients.below(''));

@@ -29,7 +29,7 @@ interface MaskState {
 
 function stateOf(declared: DeclaredMasks | undefined, rules: EnsembleRules): MaskState {
   return {
-    paths: JSON.stringify(declared?.mask ?? []),
+    paths: JSON.stringify([declared?.mask ?? [], rules.twins.mask]),
     masksSecrets: declared?.maskSecrets !== false,
     rules,
   };

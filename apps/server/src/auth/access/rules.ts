@@ -1,7 +1,7 @@
 import { type DeclaredEnsemble, isProdTag } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
-import type { TeamSettings } from '../../base/team-settings.ts';
+import { NO_TWINS, type TeamSettings, type TwinGuards } from '../../base/team-settings.ts';
 import type { LaterPaths } from './past-rules.ts';
 
 /** Restrictions that the configuration file puts on writing to an ensemble and on reading its values. */
@@ -9,6 +9,8 @@ export interface EnsembleRules {
   readonly tag: string | null;
   /** `writes.mode` of a team's file; null if it is not set. */
   readonly declaredMode: SafeMode | null;
+  /** The masks among them are already part of the tests below. */
+  readonly twins: TwinGuards;
   /** Whether each person must unlock writes separately and state a reason. */
   readonly isPersonal: boolean;
   /** Whether each write needs a reason and a ticket. */
@@ -41,6 +43,7 @@ export function rulesOfOne(written: string | null): EnsembleRules {
   return {
     tag,
     declaredMode: null,
+    twins: NO_TWINS,
     isPersonal: isProdTag(tag),
     isReasonRequired: false,
     needsApproval: false,
@@ -53,16 +56,24 @@ export function rulesOfOne(written: string | null): EnsembleRules {
 }
 
 /** Returns the rules that the configuration file sets for an ensemble. */
-export function rulesOf(declared: DeclaredEnsemble, isSecret: IsSecret = () => false): EnsembleRules {
+export function rulesOf(
+  declared: DeclaredEnsemble,
+  isSecret: IsSecret = () => false,
+  twins = NO_TWINS,
+): EnsembleRules {
   const { writes, mask, maskSecrets = true } = declared;
   const tag = usualTag(declared.tag);
   const isMasked = (path: string): boolean =>
-    mask.some((top) => isWithin(path, top) || isWithin(wholePath(declared, path), top));
+    mask.some((top) => isWithin(path, top) || isWithin(wholePath(declared, path), top)) ||
+    twins.mask.some((top) => isWithin(path, top));
   const masksNamesBelow = (path: string): boolean =>
-    isMasked(path) || mask.some((top) => isWithin(top, path) || isWithin(top, wholePath(declared, path)));
+    isMasked(path) ||
+    mask.some((top) => isWithin(top, path) || isWithin(top, wholePath(declared, path))) ||
+    twins.mask.some((top) => isWithin(top, path));
   return {
     tag,
     declaredMode: writes.mode,
+    twins,
     isPersonal: true,
     isReasonRequired: writes.isReasonRequired,
     needsApproval: writes.approval === 'subtree',
@@ -83,7 +94,7 @@ export function rulesNow(
   isSecret?: IsSecret,
 ): EnsembleRules {
   const declared = team?.current().ensembles.find((each) => each.name === name);
-  return declared === undefined ? rulesOfOne(tag) : rulesOf(declared, isSecret);
+  return declared === undefined ? rulesOfOne(tag) : rulesOf(declared, isSecret, team?.twinGuardsOf?.(name));
 }
 
 /** Prepends the ensemble's chroot to a path, because paths in the configuration file include it. */

@@ -8,6 +8,7 @@ import { withFlags } from '../backup-services.ts';
 import { readFirstAccount } from './first-account.ts';
 import { guardLines } from './guard-lines.ts';
 import { readWithWarnings } from './team-file.ts';
+import { twinGuardsOf } from './twin-guards.ts';
 
 const CONNECT_MS = 5_000;
 
@@ -56,8 +57,9 @@ export async function checkTeam(
   const unmatched = compared.flatMap((paths) => paths ?? []);
   for (const warning of unmatched) warn?.(warning);
   const why = connects ? ' because it cannot be read from this machine' : '';
+  const twins = twinGuardsOf(team);
   const guards = team.ensembles.flatMap((each, index) => [
-    ...guardLines(team, each),
+    ...guardLines(team, each, twins.get(each.name)),
     ...(compared[index] === null ? [`  Its paths were not checked against the tree${why}.`] : []),
   ]);
   return { team, missing, warnings: [...warnings, ...unmatched], guards };

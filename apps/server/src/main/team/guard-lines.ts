@@ -1,26 +1,33 @@
 import type { DeclaredBackups, DeclaredEnsemble, DeclaredTeam } from '@vivarium/config';
+import { movedPath } from '@vivarium/jute';
 import { isLimited, isOn } from '../../auth/access/access-rules.ts';
 import { roleGrants } from '../../auth/access/roles.ts';
 import { seenFrom } from '../../base/chroot.ts';
+import { NO_TWINS } from '../../base/team-settings.ts';
 import { ALWAYS_PROTECTED } from '../../writes/guard/always-protected.ts';
 import { decideMode } from '../../writes/guard/decide-mode.ts';
 
 /** Returns the guards that the configuration puts on an ensemble, as lines for a terminal. */
-export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble): string[] {
+export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble, twins = NO_TWINS): string[] {
   const { name, tag, chroot, writes, mask, maskSecrets = true, tls, backups } = ensemble;
   const { mode, least } = decideMode({
     tag,
+    twinLock: twins.lock,
     declared: writes.mode,
     flag: null,
     chosen: null,
     otherwise: 'review',
   });
+  const withChroot = (path: string): string => movedPath(path, '/', chroot ?? '/');
   const approver = writes.approver === 'person' ? 'a second person' : 'a second person or a token';
   const rows = {
     'Safe mode': least === null ? `${mode}, unless changed in the dashboard` : `${mode} (${least.setting})`,
     Chroot: chroot ?? 'none',
-    Protected: listed([ALWAYS_PROTECTED, ...writes.protect]),
-    Masked: [listed(mask), maskSecrets ? 'application secrets' : ''].filter(Boolean).join(', ') || 'nothing',
+    Protected: listed([ALWAYS_PROTECTED, ...writes.protect, ...twins.protect.map(withChroot)]),
+    Masked:
+      [listed([...mask, ...twins.mask.map(withChroot)]), maskSecrets ? 'application secrets' : '']
+        .filter(Boolean)
+        .join(', ') || 'nothing',
     Reason: writes.isReasonRequired ? 'required' : 'optional',
     Approval: writes.approval === 'none' ? 'none' : `by ${approver}, for subtrees`,
     Writers: writersOf(team, ensemble).join('; ') || 'nobody',

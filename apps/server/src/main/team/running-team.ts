@@ -39,7 +39,7 @@ export class RunningTeam {
     this.#logEvent = logEvent;
     this.#print = print;
     this.#server = server;
-    this.#ensembles = new TeamEnsembles({ server, dataDir, logEvent, log: log.add });
+    this.#ensembles = new TeamEnsembles({ server, settings, dataDir, logEvent, log: log.add });
     this.#accessAudit = new AccessAudit({ team: settings.current, audit: server.shared.audit, log: log.add });
     this.#monitor =
       metrics === null
@@ -103,6 +103,7 @@ export class RunningTeam {
     await this.#accessAudit.close();
     // Stop the server first, so that /readyz reports the shutdown while it lasts.
     await this.#server.close();
+    await this.#ensembles.close();
     this.#monitor?.close();
   }
 

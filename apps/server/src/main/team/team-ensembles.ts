@@ -3,9 +3,12 @@ import type { EventLogger } from '../../base/log-event.ts';
 import { type ConnectedEnsemble, declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { openConnected } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
+import type { TeamFile } from './team-file.ts';
+import { TwinSearch } from './twin-search.ts';
 
 export interface TeamEnsemblesOptions {
   readonly server: DashboardServer;
+  readonly settings: TeamFile;
   readonly dataDir: string;
   readonly logEvent: EventLogger;
   readonly log: (text: string) => void;
@@ -16,6 +19,7 @@ export class TeamEnsembles {
   readonly #options: TeamEnsemblesOptions;
   /** Settings with which each running ensemble was started, by name. */
   readonly #started = new Map<string, string>();
+  readonly #searches = new Map<string, TwinSearch>();
 
   constructor(options: TeamEnsemblesOptions) {
     this.#options = options;
@@ -47,6 +51,10 @@ export class TeamEnsembles {
     await Promise.all(missing.map((each) => this.#start(each, team)));
   }
 
+  async close(): Promise<void> {
+    await Promise.all([...this.#searches.values()].map((search) => search.close()));
+  }
+
   /** If the new settings cannot be applied, stops the ensemble, whose next start then reports why. */
   async #reconfigure(ensemble: DeclaredEnsemble): Promise<void> {
     const running = this.#options.server.ensembles.find(({ name }) => name === ensemble.name);
@@ -59,7 +67,7 @@ export class TeamEnsembles {
   }
 
   async #start(ensemble: DeclaredEnsemble, team: DeclaredTeam): Promise<void> {
-    const { server, dataDir, log, logEvent } = this.#options;
+    const { server, settings, dataDir, log, logEvent } = this.#options;
     const { name } = ensemble;
     const print = (line: string): void => logEvent('notice', { ensemble: name, text: line });
     const warn = (text: string): void => logEvent('config-warning', { ensemble: name, text });
@@ -75,10 +83,16 @@ export class TeamEnsembles {
         log,
         print,
         warn,
+        beforeServing: (opened) => {
+          const search = new TwinSearch({ name, opened, clients: external.clients, settings, log });
+          this.#searches.set(name, search);
+          return search.start();
+        },
       });
       this.#started.set(name, startOf(ensemble));
       logEvent('ensemble-started', { ensemble: name });
     } catch (error) {
+      await this.#endSearch(name);
       if (server.isStopping) return;
       server.setFailed(name, true);
       logEvent('ensemble-failed', { ensemble: name, fault: (error as Error).message });
@@ -86,8 +100,14 @@ export class TeamEnsembles {
     }
   }
 
+  async #endSearch(name: string): Promise<void> {
+    await this.#searches.get(name)?.close();
+    this.#searches.delete(name);
+  }
+
   async #stop(name: string): Promise<void> {
     await this.#options.server.remove(name);
+    await this.#endSearch(name);
     this.#started.delete(name);
     this.#options.logEvent('ensemble-stopped', { ensemble: name });
   }

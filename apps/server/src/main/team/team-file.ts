@@ -1,10 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { parseConnectString } from '@vivarium/client';
 import { adminOf, type DeclaredTeam, loadTeam, type TeamSource } from '@vivarium/config';
 import { Accounts } from '../../auth/login/accounts.ts';
-import type { TeamSettings } from '../../base/team-settings.ts';
+import type { TeamSettings, TwinGuards } from '../../base/team-settings.ts';
 import { KNOWN_RULES } from '../../health/rule-settings.ts';
+import { twinGuardsOf } from './twin-guards.ts';
 
 /** Poll interval for the configuration file, ms. Kubernetes swaps symlinks, which a file watch would miss. */
 const CHECK_INTERVAL_MS = 10_000;
@@ -55,7 +57,9 @@ export class TeamFile implements TeamSettings {
   readonly #warn: (warning: string) => void;
   readonly #listeners: ((team: DeclaredTeam) => void)[] = [];
   readonly #faultListeners: (() => void)[] = [];
+  readonly #foundTwins = new Map<string, readonly string[]>();
   #team: DeclaredTeam;
+  #twinGuards: ReadonlyMap<string, TwinGuards>;
   #warnings: readonly string[];
   /** The file content that was read last, whether valid or not. */
   #seen: string;
@@ -71,6 +75,7 @@ export class TeamFile implements TeamSettings {
     this.#source = source;
     this.#warn = warn;
     this.#team = team;
+    this.#twinGuards = twinGuardsOf(team);
     this.#warnings = warnings;
     this.#seen = seen;
   }
@@ -82,6 +87,17 @@ export class TeamFile implements TeamSettings {
   }
 
   readonly current = (): DeclaredTeam => this.#team;
+
+  readonly twinGuardsOf = (name: string): TwinGuards | undefined => this.#twinGuards.get(name);
+
+  /** Notes the entries that lead to the same ensemble as the entry `name`, and applies their safeguards. */
+  setTwins(name: string, twins: readonly string[]): void {
+    this.#foundTwins.set(name, twins);
+    const guards = twinGuardsOf(this.#team, this.#foundTwins);
+    if (isDeepStrictEqual(guards, this.#twinGuards)) return;
+    this.#twinGuards = guards;
+    for (const listener of this.#listeners) listener(this.#team);
+  }
 
   readonly onChange = (listener: (team: DeclaredTeam) => void): void => {
     this.#listeners.push(listener);
@@ -124,6 +140,7 @@ export class TeamFile implements TeamSettings {
       const { team: read, warnings } = await readWithWarnings(this.#source, this.#warn);
       const { server } = this.#team;
       this.#team = { ...read, server };
+      this.#twinGuards = twinGuardsOf(this.#team, this.#foundTwins);
       this.#warnings = warnings;
       this.#fault = null;
       for (const listener of this.#listeners) listener(this.#team);

@@ -56,6 +56,8 @@ export class TreeCheck {
   #refreshing: NodeJS.Timeout | undefined;
   #retrying: NodeJS.Timeout | undefined;
   #onChange: () => void = () => undefined;
+  /** Called after a fingerprint of the tree was stored. */
+  onLearn: () => void = () => undefined;
 
   constructor(options: TreeCheckOptions) {
     this.#options = options;
@@ -201,6 +203,7 @@ export class TreeCheck {
     this.#known = reading;
     // If storing fails, the fingerprint stays in memory until this process ends.
     await this.#options.store(reading).catch(nullIf(StoredFileError)).catch(nullIfSystemError);
+    this.onLearn();
   }
 
   #settle(doubt: Doubt | null): void {

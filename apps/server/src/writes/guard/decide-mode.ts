@@ -5,6 +5,8 @@ import { strictestMode } from '../../base/strictest-mode.ts';
 /** Everything that affects the safe mode of an ensemble. Null means not set. */
 export interface ModeSettings {
   readonly tag: string | null;
+  /** See `TwinGuards.lock`. */
+  readonly twinLock: string | null;
   /** `writes.mode`. It is the only setting that replaces the lock of the tag PROD. */
   readonly declared: SafeMode | null;
   /** `--safe-mode`. */
@@ -22,11 +24,12 @@ export interface DecidedMode {
 }
 
 /** Decides the safe mode, for `up`, `serve` and the commands. */
-export function decideMode({ tag, declared, flag, chosen, otherwise }: ModeSettings): DecidedMode {
-  const own = declared ?? (isProdTag(tag) ? 'locked' : null);
+export function decideMode({ tag, twinLock, declared, flag, chosen, otherwise }: ModeSettings): DecidedMode {
+  const lock = isProdTag(tag) ? `tag: ${tag}` : twinLock;
+  const own = declared ?? (lock === null ? null : 'locked');
   const least = strictestMode([own, flag]);
   const mode = strictestMode([chosen ?? own ?? otherwise, least]) ?? otherwise;
   if (least === null) return { mode, least };
-  const ownSetting = declared === null ? `tag: ${tag}` : `writes.mode: ${declared}`;
+  const ownSetting = declared === null && lock !== null ? lock : `writes.mode: ${declared}`;
   return { mode, least: { mode: least, setting: least === flag ? `--safe-mode ${flag}` : ownSetting } };
 }

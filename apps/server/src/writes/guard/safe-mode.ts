@@ -3,8 +3,10 @@ import { isWithin } from '@vivarium/jute';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { seenFrom } from '../../base/chroot.ts';
 import { apiError, FaultError, faultOf } from '../../base/faults.ts';
+import { memoizedLast } from '../../base/memoized.ts';
 import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import { strictestMode } from '../../base/strictest-mode.ts';
+import { NO_TWINS, type TwinGuards } from '../../base/team-settings.ts';
 import { type GuardChoice, GuardFile } from '../../storage/state/guard-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import { ALWAYS_PROTECTED } from './always-protected.ts';
@@ -54,7 +56,11 @@ export class SafeModeGuard {
   readonly #unlocks: UnlockTracker;
   #choice: GuardChoice;
   /** The protected paths for a choice. A job asks for them with each znode. */
-  #protected: { readonly choice: GuardChoice; readonly prefixes: readonly string[] } | undefined;
+  readonly #protectedBy = memoizedLast((choice: GuardChoice, twins: TwinGuards): readonly string[] => {
+    const { root, prefixes } = this.#options;
+    const chosen = choice.prefixes.flatMap((prefix) => seenFrom(root, prefix));
+    return normal([...chosen, ...prefixes, ...twins.protect]);
+  });
   #isFileDamaged: boolean;
 
   private constructor(options: SafeModeOptions, file: GuardFile, choice: GuardChoice) {
@@ -85,6 +91,7 @@ export class SafeModeGuard {
     const { tag = null, declaredMode } = rules?.() ?? {};
     return decideMode({
       tag,
+      twinLock: this.#twins.lock,
       declared: declaredMode ?? declared,
       flag,
       chosen: this.#choice.mode,
@@ -96,21 +103,18 @@ export class SafeModeGuard {
     return this.decided.mode;
   }
 
+  get #twins(): TwinGuards {
+    return this.#options.rules?.().twins ?? NO_TWINS;
+  }
+
   get #prefixes(): readonly string[] {
-    const choice = this.#choice;
-    if (this.#protected?.choice !== choice) {
-      const { root, prefixes } = this.#options;
-      const chosen = choice.prefixes.flatMap((prefix) => seenFrom(root, prefix));
-      this.#protected = { choice, prefixes: normal([...chosen, ...prefixes]) };
-    }
-    return this.#protected.prefixes;
+    return this.#protectedBy(this.#choice, this.#twins);
   }
 
   /** The protected paths that were only set on the page. */
   get chosenPrefixes(): readonly string[] {
-    return this.#prefixes.filter(
-      (prefix) => prefix !== ALWAYS_PROTECTED && !this.#options.prefixes.includes(prefix),
-    );
+    const declared = [ALWAYS_PROTECTED, ...this.#options.prefixes, ...this.#twins.protect];
+    return this.#prefixes.filter((prefix) => !declared.includes(prefix));
   }
 
   get view(): GuardView {
