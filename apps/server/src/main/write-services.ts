@@ -5,6 +5,7 @@ import { maskPredicateFor } from '../auth/access/masks.ts';
 import { withPastRules } from '../auth/access/past-rules.ts';
 import { protectedBelow } from '../base/chroot.ts';
 import { ApplicationOwners } from '../features/applications/ownership/application-owners.ts';
+import { EnclosingApplication } from '../features/applications/ownership/enclosing-application.ts';
 import type { WatchedEnsemble } from '../source/ensemble/settings/watched-ensemble.ts';
 import { missingFrom } from '../storage/state/missing-record.ts';
 import { SessionLogins } from '../writes/acl/identity.ts';
@@ -121,9 +122,11 @@ export async function openGuard(
   const undo = await UndoStore.open(join(state.recordsDir, 'undo'), wallMs, (id) =>
     missing('undo', id, 'NOT_UNDOABLE'),
   );
+  const enclosing = new EnclosingApplication(clients, wallMs);
   return {
     writes,
-    permitHarm: harmCheck(writes, applications),
+    permitHarm: harmCheck(writes, applications, enclosing),
+    enclosing,
     unmatched,
     configWarnings: [...new Set([...(flags.configWarnings ?? []), ...(options.configWarnings ?? [])])],
     undo,
@@ -153,6 +156,7 @@ export async function openJobs(
   {
     writes,
     permitHarm,
+    enclosing,
     undo,
     missing,
     identity,
@@ -193,7 +197,8 @@ export async function openJobs(
     pastAt: past.treeAt,
     unfinished,
     listings,
-    ownersIn: (reader) => new ApplicationOwners(reader, JOB_NODES_MAX, context.declaredApplications),
+    ownersIn: (reader) =>
+      enclosing.around(new ApplicationOwners(reader, JOB_NODES_MAX, context.declaredApplications)),
     connection,
     wallMs,
     isMasked: (author, path) => maskPredicateFor(context, author)(path),

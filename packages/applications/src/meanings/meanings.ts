@@ -27,9 +27,8 @@ export async function meaningsOf(
   instances: readonly ApplicationInstance[],
   owners: Pick<OwnerLookup, 'within'>,
 ): Promise<ZnodeMeanings> {
-  const deepestFirst = instances.toSorted((a, b) => b.root.length - a.root.length);
-  const candidates = deepestFirst.filter((each) => owns(each, path) || kindOf(each, path) !== null);
-  const [owner] = candidates;
+  const candidates = instances.filter((each) => owns(each, path) || kindOf(each, path) !== null);
+  const [owner] = candidates.sort((a, b) => b.root.length - a.root.length);
   const isBelow = (each: ApplicationInstance): boolean =>
     each !== owner && each.application !== group && isWithin(each.root, path);
   return {

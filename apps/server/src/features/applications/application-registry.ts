@@ -185,12 +185,11 @@ export class ApplicationRegistry {
   }
 
   /**
-   * Like `meanings`, but only for the applications that the last search has found. Each write asks, so it must not cost
-   * the ensemble a read. @throws errors of the first search
+   * Like `instances`, but returns those that the last search has found. Each write asks, so it must not cost the
+   * ensemble a read. @throws errors of the first search
    */
-  async knownMeanings(path: string): Promise<ZnodeMeanings> {
-    const { applications } = await this.#search.known(this.declared);
-    return meaningsOf(path, applications, { within: async () => null });
+  async knownInstances(): Promise<readonly ApplicationInstance[]> {
+    return (await this.#search.known(this.declared)).applications;
   }
 
   /** Like `owned`, but returns the result of the last search without reading anything. */

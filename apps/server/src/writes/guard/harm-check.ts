@@ -1,5 +1,6 @@
+import { type ApplicationInstance, meaningsOf, type OwningApplication } from '@vivarium/applications';
 import { changeEffects, type ProposedChange, type ZnodeMeanings } from '@vivarium/contract';
-import { isWithin } from '@vivarium/jute';
+import { isWithin, movedPath } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import type { GuardedWrites } from './guarded-writes.ts';
@@ -12,17 +13,30 @@ export type HarmCheck = (paths: readonly string[], change: ProposedChange, autho
 
 export function harmCheck(
   writes: GuardedWrites,
-  applications: { knownMeanings(path: string): Promise<ZnodeMeanings> },
+  applications: { knownInstances(): Promise<readonly ApplicationInstance[]> },
+  enclosing: { readonly chroot: string; owner(): Promise<OwningApplication | null> },
 ): HarmCheck {
   return async (paths, change, author) => {
-    if (author.guard?.harmful === true) return;
+    if (author.guard?.harmful === true || paths.length === 0) return;
+    const [instances, owner] = await Promise.all([applications.knownInstances(), enclosing.owner()]);
+    const harmedBy = async (path: string): Promise<string | undefined> => {
+      const inside = harmedRoot(await meaningsOf(path, instances, { within: async () => null }), change);
+      if (inside !== undefined || owner === null) return inside;
+      const around = await meaningsOf(movedPath(path, '/', enclosing.chroot), [], {
+        within: async () => owner,
+      });
+      return harmedRoot(around, change) === undefined ? undefined : path;
+    };
     for (const path of paths) {
-      const effects = changeEffects(await applications.knownMeanings(path), change);
-      const harmed = effects.find(({ effect }) => effect.risk === 'harmful')?.meaning.root;
+      const harmed = await harmedBy(path);
       if (harmed === undefined) continue;
       // Do not ask for a confirmation if the guard will reject the write anyway.
       writes.permit(path, author);
       throw apiError('HARMS_APPLICATION', { about: isWithin(harmed, path) ? harmed : path });
     }
   };
+}
+
+function harmedRoot(meanings: ZnodeMeanings, change: ProposedChange): string | undefined {
+  return changeEffects(meanings, change).find(({ effect }) => effect.risk === 'harmful')?.meaning.root;
 }

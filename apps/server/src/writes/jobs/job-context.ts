@@ -28,7 +28,7 @@ export interface JobContext extends Required<Sources> {
   readonly ensembleHandles: EnsembleHandles;
   readonly listings: ListingCache;
   /** Returns who owns the znodes of a tree, as it is from now on. */
-  readonly ownersIn: (tree: TreeReader) => OwnerLookup;
+  readonly ownersIn: (tree: TreeReader) => Promise<OwnerLookup>;
   /** Returns the tree at an earlier moment, or that of a backup. */
   readonly pastAt: (at: string) => Promise<PastTree>;
   /** Temporary ACL entry that lets a job create a node's children even if the node's final ACL forbids it. */

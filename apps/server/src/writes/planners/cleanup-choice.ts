@@ -58,7 +58,7 @@ export async function chooseCleanup(job: Job<'cleanupPlan'>, context: JobContext
   const survey: Survey = {
     job,
     context,
-    owners: context.ownersIn(tree),
+    owners: await context.ownersIn(tree),
     notes: new CleanupNotes(job),
     isProtected: (path) => prefixes.some((prefix) => isWithin(path, prefix)),
     keep(why, path) {
