@@ -13,6 +13,7 @@ import { UnfinishedMark } from '../writes/acl/unfinished-mark.ts';
 import { Approvals } from '../writes/approval/approvals.ts';
 import { JobChecks } from '../writes/approval/job-checks.ts';
 import { effectOf } from '../writes/approval/job-effect.ts';
+import { requestedChangeOf } from '../writes/approval/requested-change.ts';
 import { GuardedCanary } from '../writes/guard/guarded-canary.ts';
 import { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import { harmCheck } from '../writes/guard/harm-check.ts';
@@ -20,8 +21,7 @@ import type { SafeModeGuard } from '../writes/guard/safe-mode.ts';
 import type { SharedLocks } from '../writes/guard/shared-locks.ts';
 import { declaredPaths, UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
 import { allHandlers, planFor } from '../writes/handlers/all-handlers.ts';
-import { permitOverwrites, permitPlanned } from '../writes/handlers/planned-steps.ts';
-import { uncheckedMembersOf } from '../writes/handlers/unchecked-members.ts';
+import { checkPlanned } from '../writes/handlers/planned-steps.ts';
 import { type EnsembleHandle, EnsembleHandles } from '../writes/jobs/ensemble-handles.ts';
 import type { JobContext } from '../writes/jobs/job-context.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
@@ -233,11 +233,9 @@ export async function openJobs(
     approvals,
     ensembleHandles,
     pastAt: past.treeAt,
-    async permitPlanned(spec, resumedId) {
-      await permitPlanned(jobContextOf(jobs), spec, resumedId);
-      await permitOverwrites(jobs, permitHarm, spec, resumedId);
-    },
-    uncheckedMembersOf: (spec, resumedId) => uncheckedMembersOf(jobContextOf(jobs), spec, resumedId),
+    permitHarm,
+    requestedChangeOf: (spec) => requestedChangeOf({ jobs, listings }, spec),
+    checkPlanned: (spec, resumedId) => checkPlanned(jobContextOf(jobs), spec, resumedId),
   });
   const jobs: JobRunner = await JobRunner.open({
     dir: join(state.recordsDir, 'jobs'),

@@ -2,12 +2,10 @@ import { SELECTION_QUERY, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
 import type { ListingCache } from '../../tree/listing/listings.ts';
-import type { HarmCheck } from '../../writes/guard/harm-check.ts';
 import { countsOf } from '../../writes/jobs/job-counts.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { checkSelection } from '../../writes/jobs/selection.ts';
 import { selectedView } from '../../writes/plans/selected-plan.ts';
-import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { finishedPreview, startJob } from './start-job.ts';
 
@@ -34,7 +32,6 @@ export const childrenReadingRoutes = (deps: ChildrenReadingDeps): Routes =>
   implementSomeRoutes('children', childrenReading(deps));
 
 interface ChildrenRouteDeps extends ChildrenReadingDeps {
-  readonly permitHarm: HarmCheck;
   readonly jobs: JobRunner;
 }
 
@@ -66,9 +63,6 @@ export const childrenRoutes = (deps: ChildrenRouteDeps): Routes =>
           throw apiError('WRONG_NAME', { about: name });
         if ((counted.get('ephemeral') ?? 0) > 0 && ephemeralsToo !== true)
           throw apiError('EPHEMERALS_INSIDE');
-        if ((counted.get('ofApplications') ?? 0) === 0) return;
-        const { paths = [path] } = deps.jobs.body(plan, 'cleanupPlan');
-        await deps.permitHarm(paths, 'delete', authorOf(request, guard));
       };
       return startJob(deps, request, 'cleanup', request.body, path, { query, guard, verify });
     },

@@ -115,7 +115,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       if (steps.length + lost > 1 || needsJob(step) || isInDoubt || (await lacksParent())) return startJob();
       // One step is a single write: it passes the same checks, but needs neither a job nor an approval.
       deps.checks.permit(spec);
-      await deps.checks.permitExposure(spec);
+      await deps.checks.permitWrites(spec);
       if (unmaskedPaths(deps.rules(), steps).size > 0) await recordUnmask(deps, step.path, author);
       let undo: UndoOffer | undefined;
       let warnings: Fault[] | undefined;

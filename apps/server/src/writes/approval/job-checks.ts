@@ -4,6 +4,7 @@ import { type MaskDeps, requireReveal } from '../../auth/access/masks.ts';
 import { isMovedUnder, isUnmaskedByRestore } from '../../auth/access/past-rules.ts';
 import { apiError } from '../../base/faults.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
+import type { HarmCheck } from '../guard/harm-check.ts';
 import type { EnsembleHandles } from '../jobs/ensemble-handles.ts';
 import type { Job } from '../jobs/job.ts';
 import { permitMoments } from '../jobs/job-moment.ts';
@@ -12,14 +13,26 @@ import type { JobSpec } from '../jobs/job-spec.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
 import { requireConfirmed } from '../znodes/write-limits.ts';
 import type { Approvals } from './approvals.ts';
+import type { RequestedChange } from './requested-change.ts';
+
+/** The results of reading a job's plan before it starts. */
+export interface PlanFindings {
+  /** The znodes whose values or ACLs an import or a replace overwrites. */
+  readonly saved: readonly string[];
+  readonly aclChanged: readonly string[];
+  /** The members that cannot be asked now whether they accept the large writes; null if there is no such write. */
+  readonly uncheckedMembers: string[] | null;
+}
 
 export interface JobChecksOptions extends MaskDeps {
   readonly writes: GuardedWrites;
   readonly approvals: Approvals;
   readonly ensembleHandles: EnsembleHandles;
   readonly pastAt: (at: string) => Promise<PastTree>;
-  readonly permitPlanned: (spec: JobSpec, resumedId?: string) => Promise<void>;
-  readonly uncheckedMembersOf: (spec: JobSpec, resumedId?: string) => Promise<string[] | null>;
+  readonly permitHarm: HarmCheck;
+  readonly requestedChangeOf: (spec: JobSpec) => Promise<RequestedChange | null>;
+  /** @throws if the plan would make masked values visible */
+  readonly checkPlanned: (spec: JobSpec, resumedId?: string) => Promise<PlanFindings>;
 }
 
 /** Decides whether a job may run. `JobRunner` asks at each start, at each resume, and again after an approval. */
@@ -72,24 +85,23 @@ export class JobChecks implements JobGate {
   }
 
   /**
-   * Refuses a job whose plan would make masked values visible, or overwrite what an application needs.
+   * Refuses a job that would make masked values visible, or that lacks the confirmation of its harm to an application
+   * or of its large writes. Each large write is checked again when it is sent.
    *
-   * @throws MASK_NEEDED, UNMASKS, NO_RIGHT, HARMS_APPLICATION
+   * @throws MASK_NEEDED, UNMASKS, NO_RIGHT, HARMS_APPLICATION, LIMIT_UNKNOWN
    */
-  permitExposure(spec: JobSpec, resumed?: JobView): Promise<void> {
-    return this.#options.permitPlanned(spec, resumed?.id);
-  }
-
-  /**
-   * Requires the confirmation of a job's large writes before its first write. Each is checked again when it is sent.
-   *
-   * @throws LIMIT_UNKNOWN
-   */
-  async permitSize(spec: JobSpec, resumed?: JobView): Promise<void> {
-    const planned = await this.#options.uncheckedMembersOf(spec, resumed?.id);
+  async permitWrites(spec: JobSpec, resumed?: JobView): Promise<void> {
+    const { requestedChangeOf, checkPlanned, permitHarm } = this.#options;
+    const { author } = spec;
+    // The first start has checked the request, whose selection may have expired since.
+    const requested = resumed === undefined ? await requestedChangeOf(spec) : null;
+    if (requested !== null) await permitHarm(requested.paths, requested.change, author);
+    const { saved, aclChanged, uncheckedMembers } = await checkPlanned(spec, resumed?.id);
+    await permitHarm(saved, 'save', author);
+    await permitHarm(aclChanged, 'acl', author);
     // The write that stopped the job may not be in its plan, such as that of a parent which a server has removed.
     const stoppedBy = resumed?.fault?.code === 'LIMIT_UNKNOWN' ? resumed.fault.about?.split(', ') : undefined;
-    requireConfirmed(planned ?? stoppedBy ?? [], spec.author);
+    requireConfirmed(uncheckedMembers ?? stoppedBy ?? [], author);
   }
 
   /**

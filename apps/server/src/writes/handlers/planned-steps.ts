@@ -1,64 +1,82 @@
-import { tickedBy } from '@vivarium/contract';
-import type { HarmCheck } from '../guard/harm-check.ts';
+import { checkRequest } from '@vivarium/client';
+import { isReadOnlyJob, type JobKind, tickedBy } from '@vivarium/contract';
+import type { PlanFindings } from '../approval/job-checks.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import type { JobRunner } from '../jobs/job-runner.ts';
 import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
+import { stepOf } from '../planners/undo-plan.ts';
 import { StoredPlan } from '../plans/plan-file.ts';
 import { stepFor } from '../plans/plan-of-job.ts';
 import { rowOf } from '../plans/selected-plan.ts';
 import type { PlannedStep } from '../plans/step.ts';
-import { permitSteps, permitUnmasking } from '../plans/unmasking.ts';
+import { StepSizes } from '../plans/step-sizes.ts';
+import { maskCheckOf, permitUnmasking } from '../plans/unmasking.ts';
 import { unmaskedPaths } from '../undo/permit-undo.ts';
 
-/** Returns the plan of a job that is about to start: that of its earlier run or of its preview; null if it has none. */
-export async function planBeforeStart(
-  jobs: JobRunner,
+const MAY_UNMASK: readonly JobKind[] = ['copy', 'move', 'import', 'restore'];
+/** Kinds of jobs of which only the plan says which znodes they overwrite. */
+const OVERWRITING: readonly JobKind[] = ['import', 'replace'];
+
+const NO_FINDINGS: PlanFindings = { saved: [], aclChanged: [], uncheckedMembers: null };
+
+/**
+ * Reads the plan or the undo record of a job that is about to start, at most once. Checks it against the masks, and
+ * returns what the other checks need.
+ *
+ * @param resumedId the job's id, if it has run before
+ * @throws the errors of `MaskCheck`
+ */
+export async function checkPlanned(
+  context: JobContext,
   spec: JobSpec,
   resumedId?: string,
-): Promise<StoredPlan | null> {
-  const planOf = async (id?: string): Promise<StoredPlan | null> =>
-    id === undefined ? null : StoredPlan.open(jobs.folder(id));
-  return (await planOf(resumedId)) ?? (await planOf(previewOf(spec)));
+): Promise<PlanFindings> {
+  if (spec.kind === 'undo') return checkUndo(context, spec);
+  const id = resumedId ?? previewOf(spec);
+  if (id === undefined || isReadOnlyJob(spec.kind)) return NO_FINDINGS;
+  const planOf = async (of?: string): Promise<StoredPlan | null> =>
+    of === undefined ? null : StoredPlan.open(context.jobs.folder(of));
+  const plan = (await planOf(resumedId)) ?? (await planOf(previewOf(spec)));
+  if (plan === null) return NO_FINDINGS;
+  const masks = MAY_UNMASK.includes(spec.kind) ? maskCheckOf({ id, spec }, context, plan) : null;
+  const overwrites = OVERWRITING.includes(spec.kind) && plan.counted('change');
+  const mayBeLarge = plan.summary.hasLargeWrites !== false;
+  if (masks === null && !overwrites && !mayBeLarge) return NO_FINDINGS;
+  const sizes = new StepSizes(context.chroot);
+  const saved: string[] = [];
+  const aclChanged: string[] = [];
+  for await (const steps of selectedSteps(plan, spec)) {
+    if (mayBeLarge) sizes.add(steps);
+    for (const step of steps) {
+      masks?.add(step);
+      if (!overwrites || step.op !== 'change') continue;
+      if (step.data !== undefined) saved.push(step.path);
+      if (step.acl !== undefined) aclChanged.push(step.path);
+    }
+  }
+  masks?.permit();
+  return { saved, aclChanged, uncheckedMembers: await uncheckedMembersFor(context, sizes) };
 }
 
-/** Yields the steps of that plan which the job will carry out. */
-export async function* selectedSteps(plan: StoredPlan, spec: JobSpec): AsyncGenerator<PlannedStep[]> {
+async function checkUndo(context: JobContext, { kind, body, author }: JobSpec<'undo'>): Promise<PlanFindings> {
+  const { steps } = await context.undo.readRecord(body.id);
+  permitUnmasking(context, kind, [...unmaskedPaths(context.ensembleHandles.current.rules(), steps)], author);
+  const sizes = new StepSizes(context.chroot);
+  const parents = new Set<string>();
+  sizes.add(steps.filter((step) => step.op !== 'setQuota').map((step) => stepOf(step, parents)));
+  return { ...NO_FINDINGS, uncheckedMembers: await uncheckedMembersFor(context, sizes) };
+}
+
+/** Yields the steps of a plan that the job will carry out. */
+async function* selectedSteps(plan: StoredPlan, spec: JobSpec): AsyncGenerator<PlannedStep[]> {
   const isChecked = tickedBy(ticksOf(spec) ?? {});
   for await (const lines of plan.lines())
     yield lines.map((line) => stepFor(spec, plan.parse(line))).filter((step) => isChecked(rowOf(spec, step)));
 }
 
-/** Checks the plan or the undo record of a job that is about to start against the masks. @throws the errors of `permitSteps` */
-export async function permitPlanned(context: JobContext, spec: JobSpec, resumedId?: string): Promise<void> {
-  if (spec.kind === 'undo') {
-    const { steps } = await context.undo.readRecord(spec.body.id);
-    const paths = unmaskedPaths(context.ensembleHandles.current.rules(), steps);
-    return permitUnmasking(context, spec.kind, [...paths], spec.author);
+async function uncheckedMembersFor({ client }: JobContext, { large }: StepSizes): Promise<string[] | null> {
+  for (const bytes of [...large].sort((a, b) => b - a)) {
+    const { fits, uncheckedMembers } = await checkRequest(client(), bytes);
+    if (fits) return [...uncheckedMembers];
   }
-  const id = resumedId ?? previewOf(spec);
-  if (id === undefined || !['copy', 'move', 'import', 'restore'].includes(spec.kind)) return;
-  const plan = await planBeforeStart(context.jobs, spec, resumedId);
-  if (plan === null) return;
-  async function* steps(from: StoredPlan): AsyncGenerator<PlannedStep> {
-    for await (const chunk of selectedSteps(from, spec)) yield* chunk;
-  }
-  await permitSteps({ id, spec }, context, plan, steps(plan));
-}
-
-/** Checks the znodes that an import or a replace overwrites against the known applications. @throws the errors of `HarmCheck` */
-export async function permitOverwrites(
-  jobs: JobRunner,
-  permitHarm: HarmCheck,
-  spec: JobSpec,
-  resumedId?: string,
-): Promise<void> {
-  if (spec.kind !== 'import' && spec.kind !== 'replace') return;
-  const plan = await planBeforeStart(jobs, spec, resumedId);
-  if (!plan?.counted('change')) return;
-  for await (const steps of selectedSteps(plan, spec)) {
-    const changed = (part: 'data' | 'acl'): string[] =>
-      steps.flatMap((step) => (step.op === 'change' && step[part] !== undefined ? step.path : []));
-    await permitHarm(changed('data'), 'save', spec.author);
-    await permitHarm(changed('acl'), 'acl', spec.author);
-  }
+  return null;
 }

@@ -41,8 +41,7 @@ export interface JobGate {
   permit(spec: JobSpec): void;
   permitRestored(spec: JobSpec): Promise<void>;
   /** @param resumed the job's last state, if it has run before */
-  permitExposure(spec: JobSpec, resumed?: JobView): Promise<void>;
-  permitSize(spec: JobSpec, resumed?: JobView): Promise<void>;
+  permitWrites(spec: JobSpec, resumed?: JobView): Promise<void>;
   /** Resolves once a job that has started may do its work. */
   admit(job: Job): Promise<void>;
 }
@@ -164,8 +163,7 @@ export class JobRunner {
       throw apiError(owner === idOf(spec.author) ? 'SHELL_ENDED' : 'PLAN_NOT_READY');
     await this.#options.checks?.permitRestored(spec);
     await verify?.();
-    await this.#options.checks?.permitExposure(spec);
-    await this.#options.checks?.permitSize(spec);
+    await this.#options.checks?.permitWrites(spec);
     return this.#begin(newId(this.#options.wallMs()), spec, session);
   }
 
@@ -192,8 +190,7 @@ export class JobRunner {
     const guard = { ...confirmedBefore(before.author, author), ...author.guard };
     const spec = { ...before, ...scope, author: { ...author, guard } };
     this.#options.checks?.permit(spec);
-    await this.#options.checks?.permitExposure(spec, this.view(id));
-    await this.#options.checks?.permitSize(spec, this.view(id));
+    await this.#options.checks?.permitWrites(spec, this.view(id));
     // Another request may have resumed the job meanwhile.
     if (!this.view(id).canResume) throw apiError('JOB_ENDED');
     return this.#begin(id, spec);

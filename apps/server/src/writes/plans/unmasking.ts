@@ -52,37 +52,52 @@ export function permitUnmasking(
   if (author.guard?.unmask !== true) throw apiError('UNMASKS', { about });
 }
 
-/**
- * Checks the steps of a plan against the current masks, and returns the paths at which they make masked values visible.
- *
- * @throws SUBTREE_CHANGED if the plan of a restore lacks that warning; NO_RIGHT; the errors of `permitUnmasking`
- */
+export interface MaskCheck {
+  /** @throws SUBTREE_CHANGED if the plan of a restore lacks the warning about a masked value; NO_RIGHT */
+  add(step: PlannedStep): void;
+  /** Returns the paths at which the steps make masked values visible. @throws the errors of `permitUnmasking` */
+  permit(): string[];
+}
+
+/** Returns a check of a plan's steps against the current masks; null if none of them can expose a masked value. */
+export function maskCheckOf(job: NamedJob, context: UnmaskContext, plan: StoredPlan): MaskCheck | null {
+  const { kind, author } = job.spec;
+  const source = context.ensembleHandles.sourceOf(job.spec);
+  const sourceRules = source.rules();
+  const isTraced = TRACED.includes(kind) && sourceRules.masksBelow('/');
+  if (!isTraced && !plan.counted('unmasked')) return null;
+  const unmasks = unmaskTestOf(job, context);
+  const { isMasked } = context.ensembleHandles.current.rules();
+  const mayReveal = source.may(author, 'reveal');
+  const paths: string[] = [];
+  return {
+    add(step) {
+      if (step.op === 'create' && step.from !== undefined)
+        requireReveal(mayReveal || !sourceRules.isMasked(step.from));
+      const isWarned = step.warnings?.includes('unmasked') === true;
+      if (!(TRACED.includes(kind) ? writesValue(step) && unmasks(step) : isWarned && !isMasked(step.path)))
+        return;
+      if (kind === 'restore' && !isWarned) throw apiError('SUBTREE_CHANGED');
+      paths.push(step.path);
+    },
+    permit() {
+      permitUnmasking(context, kind, paths, author);
+      return paths;
+    },
+  };
+}
+
+/** Runs the `MaskCheck` of a plan on these steps, and returns its result. */
 export async function permitSteps(
   job: NamedJob,
   context: UnmaskContext,
   plan: StoredPlan,
   steps: AsyncIterable<PlannedStep>,
 ): Promise<string[]> {
-  const { kind, author } = job.spec;
-  const source = context.ensembleHandles.sourceOf(job.spec);
-  const sourceRules = source.rules();
-  const isTraced = TRACED.includes(kind) && sourceRules.masksBelow('/');
-  if (!isTraced && !plan.counted('unmasked')) return [];
-  const unmasks = unmaskTestOf(job, context);
-  const { isMasked } = context.ensembleHandles.current.rules();
-  const mayReveal = source.may(author, 'reveal');
-  const paths: string[] = [];
-  for await (const step of steps) {
-    if (step.op === 'create' && step.from !== undefined)
-      requireReveal(mayReveal || !sourceRules.isMasked(step.from));
-    const isWarned = step.warnings?.includes('unmasked') === true;
-    if (!(TRACED.includes(kind) ? writesValue(step) && unmasks(step) : isWarned && !isMasked(step.path)))
-      continue;
-    if (kind === 'restore' && !isWarned) throw apiError('SUBTREE_CHANGED');
-    paths.push(step.path);
-  }
-  permitUnmasking(context, kind, paths, author);
-  return paths;
+  const check = maskCheckOf(job, context, plan);
+  if (check === null) return [];
+  for await (const step of steps) check.add(step);
+  return check.permit();
 }
 
 /** Runs `permitSteps` before a job's first write, and audits what it does with masked values. @throws AUDIT_FAILED */
