@@ -171,11 +171,11 @@ export class SettingsReader {
   }
 
   /** Rejects a line that would turn on a safeguard, but for a typo in its key or a byte-order mark. */
-  refuseMisspelledSafeguards(): void {
+  refuseMisspelledSafeguards(keys: readonly string[] = SAFEGUARDS): void {
     for (const [written, { value, place }] of this.byKey) {
       if (OFF.test(value)) continue;
       const plain = plainKey(written).toLowerCase();
-      const meant = SAFEGUARDS.find((key) => !this.has(key) && editDistance(key.toLowerCase(), plain) <= 1);
+      const meant = keys.find((key) => !this.has(key) && editDistance(key.toLowerCase(), plain) <= 1);
       if (meant === undefined) continue;
       if (written === HIDDEN + meant) throw this.missing(meant, '');
       throw new ConfigError(`${place}: unknown key ${plainKey(written)}: did you mean ${meant}?`);

@@ -10,10 +10,14 @@ const VERSIONS: Readonly<Record<string, Version>> = { 'tlsv1.2': 'TLSv1.2', 'tls
 /** Maximum number of simultaneous TLS handshakes. Apache has no such limit. */
 const MAX_HANDSHAKES = 250;
 
+/** Keys that are stricter than their defaults, so that a typo in them would weaken TLS. */
+const RESTRICTIONS = ['ciphersuites', 'crl', 'enabledProtocols', 'ocsp'];
+
 const STORE_TYPES = { jks: 'JKS', pem: 'PEM', pkcs12: 'PKCS12' };
 
 /** Reads the zoo.cfg settings of the TLS client port. */
 export function readTlsConfig(settings: SettingsReader, hasSecurePort: boolean): TlsConfig {
+  settings.refuseMisspelledSafeguards(['ssl.clientHostnameVerification']);
   const reload = settings.boolean('client.certReload', false);
   const tls = readTlsKeys(
     settings,
@@ -39,6 +43,7 @@ export function readTlsKeys(
   reload: boolean,
   side: 'server' | 'client' = 'server',
 ): TlsKeys {
+  settings.refuseMisspelledSafeguards(RESTRICTIONS.map((key) => `${prefix}.${key}`));
   const storeNames = storesOfSide(settings, prefix, side);
   const { keyStore = `${prefix}.keyStore`, trustStore = `${prefix}.trustStore` } = storeNames ?? {};
   const keyStorePath = storePath(settings, keyStore);

@@ -77,6 +77,20 @@ describe('a zoo.cfg as editors save it', () => {
     );
   });
 
+  it.each([
+    ['ssl.cipherSuites=TLS_AES_256_GCM_SHA384', 'ssl.ciphersuites'],
+    ['ssl.enabledProtocol=TLSv1.3', 'ssl.enabledProtocols'],
+    ['ssl.CRL=true', 'ssl.crl'],
+    ['ssl.clientHostNameVerification=true', 'ssl.clientHostnameVerification'],
+    ['ssl.quorum.enabledprotocols=TLSv1.3', 'ssl.quorum.enabledProtocols'],
+    ['ssl.quorum.oscp=true', 'ssl.quorum.ocsp'],
+  ])('is refused if the typo in %s weakens TLS that is in use', (line, key) => {
+    const plain = `${line}\ndataDir=${data}\n${ensemble}`;
+    const tls = key.startsWith('ssl.quorum') ? 'sslQuorum=true' : 'secureClientPort=30101';
+    expect(refusal(`${plain}${tls}\n`)).toContain(`did you mean ${key}?`);
+    expect(() => read(plain)).not.toThrow();
+  });
+
   it('is refused if sslQuorum is spelled like the keys below ssl.quorum', () => {
     expect(refusal(`ssl.quorum=true\ndataDir=${data}\n${ensemble}`)).toContain('did you mean sslQuorum?');
   });
