@@ -59,7 +59,7 @@ export type ExportTail = Static<typeof exportTail>;
  *
  * A ZIP export also counts and lists: skipped (ephemeral nodes), withoutAcl (the ACL is not open), withoutKind (known
  * containers and TTL nodes), hiddenName (an import of the archive would skip the znode), badFileName (some systems
- * cannot unpack it; the `detail` is longName, windowsName or sameName).
+ * cannot unpack it; the `detail` is longName, windowsName or sameName). With `withoutAcl`, it is partly done.
  */
 export const exportBody = Type.Object(
   {

@@ -79,7 +79,10 @@ export class ZipLayout {
     }
     this.#job.add('nodes');
     this.#job.add('bytes', data?.length ?? 0);
-    if (acl?.some(isOpenEntry) !== true) this.list('withoutAcl', path, null);
+    if (acl?.some(isOpenEntry) !== true) {
+      this.#job.endsPartly();
+      this.list('withoutAcl', path, null);
+    }
     if (made.kind !== 'persistent') this.list('withoutKind', path, null);
     return data ?? new Uint8Array();
   }

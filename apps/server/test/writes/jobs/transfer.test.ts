@@ -359,6 +359,13 @@ describe('a ZIP export', () => {
     expect(await valuesAt('/odd-copy')).toEqual(await valuesAt('/odd'));
   });
 
+  it('ends as partly done if it drops a restricted ACL', async () => {
+    await other.create('/guarded/open', 'x', { parents: true });
+    expect((await throughZip('/guarded', '/guarded-open')).job.fault).toBeNull();
+    await other.create('/guarded/shut', 's', { acl: [{ scheme: 'ip', id: '127.0.0.1', perms: 31 }] });
+    expect((await throughZip('/guarded', '/guarded-shut')).job.fault?.code).toBe('PARTLY_DONE');
+  });
+
   it('lists each znode that it does not bring back whole', async () => {
     for (const name of ['', '/.dot', '/a\\b', '/a\\b/c', '/zknode.data', '/plain'])
       await other.create(`/lossy${name}`, 'x');
