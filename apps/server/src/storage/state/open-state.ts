@@ -4,7 +4,7 @@ import { ErrorCode } from '@vivarium/jute';
 import { ensembleFolder, nullIf } from '@vivarium/platform';
 import { EMBEDDED_NAME, type EnsembleStorage, NAME } from './ensemble-state.ts';
 import { moveFirstHistory, moveFirstLayout } from './first-layout.ts';
-import { isLockStored, storeLock } from './guard-file.ts';
+import { GuardFile, guardPathIn, isLockStored, storeLock } from './guard-file.ts';
 import { KnownEnsembles } from './known-ensembles.ts';
 import { TreeCheck } from './tree-check.ts';
 import { hasZnodeOf, readTreeFacts, type TreeObservation } from './tree-facts.ts';
@@ -100,10 +100,21 @@ export async function nameConnection(
     if (registry.isSame(current, hosts, tree)) return current;
   }
   const name = await registry.register(wanted, hosts, tree);
-  const { folders } = await twinFolders(options.dataDir, name, clients.below(''));
-  if ((await Promise.all(folders.map(isLockStored))).includes(true))
-    await storeLock(ensembleFolder(options.dataDir, name));
+  await inheritLock(options.dataDir, name, clients.below(''));
   return name;
+}
+
+/**
+ * Locks the records `name` if another connection to their ensemble is locked, unless a mode was chosen for them. Their
+ * dashboard must not be running.
+ *
+ * @param clients without a chroot
+ */
+export async function inheritLock(dataDir: string, name: string, clients: ClientFactory): Promise<void> {
+  const dir = ensembleFolder(dataDir, name);
+  if ((await new GuardFile(guardPathIn(dir)).read())?.mode) return;
+  const { folders } = await twinFolders(dataDir, name, clients);
+  if ((await Promise.all(folders.map(isLockStored))).includes(true)) await storeLock(dir);
 }
 
 /**

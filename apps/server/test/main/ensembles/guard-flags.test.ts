@@ -1,6 +1,10 @@
 // @module-tag ci
+import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream';
+import { ZooKeeper } from '@vivarium/client';
 import { type GuardView, UNLOCKED_MS } from '@vivarium/contract';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { backUpOnce } from '../../../src/main/backup-once.ts';
@@ -75,6 +79,37 @@ it.each([{}, { name: 'other' }])(
     expect([outcome, printed.at(-1)]).toEqual(['declined', expect.stringContaining('is locked (tag: PROD)')]);
   },
 );
+
+it('refuses a restore through a new address if a connection with another chroot is locked', async () => {
+  const { address, port } = await startStandalone('app');
+  const zk = new ZooKeeper(address);
+  await zk.connect();
+  await zk.create('/app/deep');
+  await zk.close();
+  const desktop = await Desktop.start({ isSavedOnly: true });
+  const name = await desktop.add(`${address}/app/deep`);
+  await desktop.ask(`/c/${name}/guard`, { action: 'mode', mode: 'locked' });
+  await desktop.stop();
+  const forwarder = createServer({ allowHalfOpen: true }, (socket) =>
+    pipeline(socket, connect(port, '127.0.0.1'), socket, () => undefined),
+  );
+  await once(forwarder.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void forwarder.close());
+  const source = await temporaryFolder();
+  await backUpOnce({ connect: address, adminPort: 0, backups: { to: source, source: 'walk' } });
+  const forwarded = `127.0.0.1:${(forwarder.address() as AddressInfo).port}`;
+  const printed: string[] = [];
+  const outcome = await restoreSubtree({
+    source,
+    wanted: null,
+    signal: new AbortController().signal,
+    path: '/app',
+    connection: { connect: forwarded, adminPort: 0, dataDir: desktop.dataDir },
+    print: (line) => printed.push(line),
+    confirm: async () => true,
+  });
+  expect([outcome, printed.at(-1)]).toEqual(['declined', expect.stringContaining('is locked')]);
+});
 
 it('keeps the unlock of a restore through a slow answer and slow writes', async () => {
   const [old, target, source] = [
