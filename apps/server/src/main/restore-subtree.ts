@@ -15,7 +15,7 @@ import { FaultError } from '../base/faults.ts';
 import { RIGHTS } from '../base/principal.ts';
 import { oldTreeWarnings } from '../features/applications/old-tree-warnings.ts';
 import { connectedEnsemble, withWatch } from '../source/connection/connected-ensemble.ts';
-import { inheritLock, type OpenedState } from '../storage/state/open-state.ts';
+import { inheritLock, type OpenedState, twinFolders } from '../storage/state/open-state.ts';
 import { auditedChange } from '../writes/guard/audited-change.ts';
 import type { JobBodies } from '../writes/jobs/job-spec.ts';
 import { storedPlanOf } from '../writes/plans/plan-of-job.ts';
@@ -79,8 +79,10 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
     const log = (): void => undefined;
     // The saved connections are never opened here, but their tags hold.
     const server = stack.use(await DashboardServer.open({ dataDir, log, canAdd: true }));
-    const beforeServing = ({ state }: OpenedState): Promise<void> =>
-      inheritLock(dataDir, state.name, external.clients.below(''));
+    const beforeServing = async ({ state }: OpenedState): Promise<void> => {
+      const { folders } = await twinFolders(dataDir, state.name, external.clients.below(''));
+      await inheritLock(state.dir, folders);
+    };
     const page = { dataDir, declaredBackups: { ...NO_BACKUPS, to: dir }, print, log, warn: log, beforeServing };
     const { deps } = await openConnected(server, withWatch(external, { probe: false, tap: false }), page);
     await untilConnected(deps, signal);

@@ -100,21 +100,30 @@ export async function nameConnection(
     if (registry.isSame(current, hosts, tree)) return current;
   }
   const name = await registry.register(wanted, hosts, tree);
-  await inheritLock(options.dataDir, name, clients.below(''));
+  const { names, folders } = await twinFolders(options.dataDir, name, clients.below(''));
+  const dir = ensembleFolder(options.dataDir, name);
+  if (current !== null && names.includes(current))
+    await inheritPrefixes(dir, ensembleFolder(options.dataDir, current));
+  await inheritLock(dir, folders);
   return name;
 }
 
+/** Adds the protected paths of the records in `from` to those in `dir`, whose dashboard must not be running. */
+async function inheritPrefixes(dir: string, from: string): Promise<void> {
+  const { prefixes = [] } = (await new GuardFile(guardPathIn(from)).read()) ?? {};
+  if (prefixes.length === 0) return;
+  const file = new GuardFile(guardPathIn(dir));
+  const own = (await file.read()) ?? { mode: null, prefixes: [] };
+  await file.write({ ...own, prefixes: [...new Set([...own.prefixes, ...prefixes])] });
+}
+
 /**
- * Locks the records `name` if another connection to their ensemble is locked, unless a mode was chosen for them. Their
- * dashboard must not be running.
- *
- * @param clients without a chroot
+ * Locks the records in `dir` if one of the `twins` folders is locked, unless a mode was chosen for them. Their dashboard
+ * must not be running.
  */
-export async function inheritLock(dataDir: string, name: string, clients: ClientFactory): Promise<void> {
-  const dir = ensembleFolder(dataDir, name);
+export async function inheritLock(dir: string, twins: readonly string[]): Promise<void> {
   if ((await new GuardFile(guardPathIn(dir)).read())?.mode) return;
-  const { folders } = await twinFolders(dataDir, name, clients);
-  if ((await Promise.all(folders.map(isLockStored))).includes(true)) await storeLock(dir);
+  if ((await Promise.all(twins.map(isLockStored))).includes(true)) await storeLock(dir);
 }
 
 /**

@@ -4,9 +4,9 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { ZooKeeper } from '@vivarium/client';
-import type { GuardView } from '@vivarium/contract';
+import type { AddEnsembleResult, GuardView } from '@vivarium/contract';
 import { expect, it, onTestFinished } from 'vitest';
-import { Desktop, SAVED, startStandalone } from './desktop.ts';
+import { Desktop, formOf, SAVED, startStandalone } from './desktop.ts';
 
 it('locks every saved connection to the ensemble, and no other', async () => {
   const [server, other] = [await startStandalone('app'), await startStandalone('app')];
@@ -85,4 +85,19 @@ it.each(['', '/app'])('locks connections that are saved after the one with the c
     desktop.send(`/c/${await desktop.add(servers)}/tree/create`, write);
   expect((await writeTo(`${server.address}/shop/deep`)).text).toContain('LOCKED');
   expect((await writeTo(`${other.address}/app`)).status).toBe(200);
+});
+
+it('keeps the protected paths of a connection whose deep chroot is removed', async () => {
+  const { address } = await startStandalone('app');
+  const zk = new ZooKeeper(address);
+  await zk.connect();
+  await zk.create('/app/deep/db', '', { parents: true });
+  await zk.close();
+  const desktop = await Desktop.start(SAVED);
+  const name = await desktop.add(`${address}/app/deep`);
+  await desktop.ask(`/c/${name}/guard`, { action: 'protect', prefixes: ['/db'] });
+  const form = { ...formOf(address), name, keep: [] };
+  const edited = await desktop.ask<AddEnsembleResult>('/server/ensembles/edit', form);
+  const { prefixes } = await desktop.ask<GuardView>(`/c/${edited.name}/guard`);
+  expect(prefixes).toEqual(['/zookeeper', '/app/deep/db']);
 });
