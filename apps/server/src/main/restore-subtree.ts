@@ -83,7 +83,14 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
       const { folders } = await twinFolders(dataDir, state.name, external.clients.below(''));
       await inheritLock(state.dir, folders);
     };
-    const page = { dataDir, declaredBackups: { ...NO_BACKUPS, to: dir }, print, log, warn: log, beforeServing };
+    const page = {
+      dataDir,
+      declaredBackups: { ...NO_BACKUPS, to: dir },
+      print,
+      log,
+      warn: log,
+      beforeServing,
+    };
     const { deps } = await openConnected(server, withWatch(external, { probe: false, tap: false }), page);
     await untilConnected(deps, signal);
     const outcome = await previewAndWrite(deps, at, { ...options, print });

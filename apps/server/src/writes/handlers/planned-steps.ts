@@ -57,7 +57,10 @@ export async function checkPlanned(
   return { saved, aclChanged, uncheckedMembers: await uncheckedMembersFor(context, sizes) };
 }
 
-async function checkUndo(context: JobContext, { kind, body, author }: JobSpec<'undo'>): Promise<PlanFindings> {
+async function checkUndo(
+  context: JobContext,
+  { kind, body, author }: JobSpec<'undo'>,
+): Promise<PlanFindings> {
   const { steps } = await context.undo.readRecord(body.id);
   permitUnmasking(context, kind, [...unmaskedPaths(context.ensembleHandles.current.rules(), steps)], author);
   const sizes = new StepSizes(context.chroot);
