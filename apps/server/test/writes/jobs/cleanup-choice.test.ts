@@ -70,7 +70,7 @@ async function choose(recorded: RecordedTree, body: CleanupPlanBody, { statOf, c
     kindOf: async (_: string, stat: Stat) => nodeKind(stat.ephemeralOwner),
     writes: { isKeeperSystem: () => false, safeMode: { view: { prefixes: [] } } },
     listings: { get: () => ({ selected }) },
-    ownersIn: (reader: TreeReader) => new ApplicationOwners(reader, 1_000, []),
+    ownersIn: async (reader: TreeReader) => new ApplicationOwners(reader, 1_000, []),
     wallMs: () => NOW_MS,
     ...context,
   };
@@ -104,7 +104,7 @@ describe('the default clean-up', () => {
       { path: '/', rule: DEFAULT },
       {
         statOf: (path) => (layout.neverParents.has(path) ? { cversion: 0 } : {}),
-        context: { ownersIn: () => ({ of: nobody, within: nobody, commandFor: nobody }) },
+        context: { ownersIn: async () => ({ of: nobody, within: nobody, commandFor: nobody }) },
       },
     );
     expect(offered).toEqual([]);
