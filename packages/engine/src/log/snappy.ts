@@ -1,3 +1,4 @@
+import { snappyUncompressor } from 'hysnappy';
 import { i32At } from './log-tail.ts';
 import { SnapshotError } from './snapshot-error.ts';
 
@@ -5,6 +6,7 @@ import { SnapshotError } from './snapshot-error.ts';
 const MAGIC = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00];
 const HEADER_BYTES = 16;
 const LENGTH_BYTES = 4;
+const VARINT_BYTES_MAX = 5;
 /**
  * Largest unpacked block that is accepted. Real blocks are far smaller: ZooKeeper uses snappy-java's default of 32 KiB.
  */
@@ -19,6 +21,7 @@ const PACKED_BYTES_MAX = 32 + BLOCK_BYTES_MAX + Math.ceil(BLOCK_BYTES_MAX / 6);
  */
 export class SnappyUnpacker {
   private readonly visit: (unpacked: Uint8Array) => void;
+  private readonly uncompress = snappyUncompressor();
   private rest = new Uint8Array(0);
   /** Offset in the file of the bytes that are not unpacked yet (`rest`). */
   private start = 0;
@@ -56,10 +59,21 @@ export class SnappyUnpacker {
     if (packed < 1 || packed > PACKED_BYTES_MAX) throw this.damage(at, `a snappy block of ${packed} bytes`);
     const from = at + LENGTH_BYTES;
     if (left < LENGTH_BYTES + packed) return at;
-    const unpacked = unpackBlock(bytes, from, from + packed);
+    const unpacked = this.unpackBlock(bytes.subarray(from, from + packed));
     if (unpacked === null) throw this.damage(at, 'a snappy block is corrupt');
     this.visit(unpacked);
     return from + packed;
+  }
+
+  /** Returns null if the block is damaged. */
+  private unpackBlock(block: Uint8Array): Uint8Array | null {
+    const length = unpackedLength(block);
+    if (length > BLOCK_BYTES_MAX) return null;
+    try {
+      return this.uncompress(block, length);
+    } catch {
+      return null;
+    }
   }
 
   private readHeader(bytes: Uint8Array, at: number): number {
@@ -74,44 +88,12 @@ export class SnappyUnpacker {
   }
 }
 
-/**
- * Unpacks one block of Snappy's raw format: the unpacked length, then literals and copies of earlier bytes.
- * Returns null if the block is damaged. Source: format_description.txt of google/snappy.
- */
-function unpackBlock(bytes: Uint8Array, from: number, end: number): Uint8Array | null {
-  let at = from;
+/** Reads the varint that begins a block. Source: format_description.txt of google/snappy. */
+function unpackedLength(block: Uint8Array): number {
   let length = 0;
-  for (let shift = 0; ; shift += 7) {
-    if (at === end || shift > 28) return null;
-    const byte = bytes[at++] as number;
-    length += (byte & 0x7f) * 2 ** shift;
+  for (const [at, byte] of block.subarray(0, VARINT_BYTES_MAX).entries()) {
+    length += (byte & 0x7f) * 2 ** (7 * at);
     if (byte < 0x80) break;
   }
-  if (length > BLOCK_BYTES_MAX) return null;
-  const out = new Uint8Array(length);
-  let size = 0;
-  while (at < end) {
-    const tag = bytes[at++] as number;
-    const kind = tag & 3;
-    const high = tag >>> 2;
-    // Number of bytes after the tag that hold a literal's length or a copy's distance, lowest byte first.
-    const extra = kind === 0 ? Math.max(0, high - 59) : kind === 3 ? 4 : kind;
-    if (at + extra > end) return null;
-    let number = 0;
-    for (let i = 0; i < extra; i++) number += (bytes[at++] as number) * 2 ** (8 * i);
-    if (kind === 0) {
-      const count = (extra === 0 ? high : number) + 1;
-      if (count > end - at || count > length - size) return null;
-      out.set(bytes.subarray(at, at + count), size);
-      at += count;
-      size += count;
-      continue;
-    }
-    const count = kind === 1 ? 4 + (high & 7) : high + 1;
-    const distance = kind === 1 ? ((tag >>> 5) << 8) + number : number;
-    if (distance === 0 || distance > size || count > length - size) return null;
-    // Copy byte by byte: if `distance` is less than `count`, the copy repeats bytes that it has just written.
-    for (let i = 0; i < count; i++, size++) out[size] = out[size - distance] as number;
-  }
-  return size === length ? out : null;
+  return length;
 }
