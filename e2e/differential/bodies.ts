@@ -1,4 +1,4 @@
-import { type Acl, ByteWriter, base64, type Codec, multiHeader, Perms, sha1 } from '@vivarium/jute';
+import { type Acl, ByteWriter, type Codec, multiHeader, Perms, sha1 } from '@vivarium/jute';
 
 export function encode<T>(codec: Codec<T>, value: T): Uint8Array {
   const writer = new ByteWriter();
@@ -26,7 +26,7 @@ export function encodeMulti(parts: readonly Part[]): Uint8Array {
 const open: Acl = { perms: Perms.all, scheme: 'world', id: 'anyone' };
 /** Returns the digest id of `user:password`. */
 export function digestId(credentials: string): string {
-  return `${credentials.split(':')[0]}:${base64(sha1(new TextEncoder().encode(credentials)))}`;
+  return `${credentials.split(':')[0]}:${Buffer.from(sha1(new TextEncoder().encode(credentials))).toString('base64')}`;
 }
 const ADA = digestId('ada:love');
 

@@ -1,4 +1,3 @@
-import { base64 } from './base64.ts';
 import { sha1 } from './sha1.ts';
 
 const utf8 = new TextEncoder();
@@ -10,5 +9,5 @@ const utf8 = new TextEncoder();
 export function digestIdOf(userPassword: string): string {
   const colon = userPassword.indexOf(':');
   const user = colon === -1 ? userPassword : userPassword.slice(0, colon);
-  return `${user}:${base64(sha1(utf8.encode(userPassword)))}`;
+  return `${user}:${btoa(String.fromCharCode(...sha1(utf8.encode(userPassword))))}`;
 }

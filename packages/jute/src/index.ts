@@ -1,5 +1,4 @@
 export { adler32, adler32OfView } from './adler32.ts';
-export { base64 } from './base64.ts';
 export {
   type Acl,
   acl,

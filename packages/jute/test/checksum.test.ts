@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { deflateSync, crc32 as platformCrc32 } from 'node:zlib';
-import { adler32, base64, crc32, sha1 } from '@vivarium/jute';
+import { adler32, crc32, sha1 } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toHex } from './records.ts';
@@ -59,16 +59,14 @@ describe('crc32', () => {
   });
 });
 
-describe('sha1 and base64', () => {
-  it("equal the platform's", () => {
+describe('sha1', () => {
+  it("equals the platform's", () => {
     for (const input of inputs) {
       expect(toHex(sha1(input))).toBe(createHash('sha1').update(input).digest('hex'));
-      expect(base64(input)).toBe(Buffer.from(input).toString('base64'));
     }
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         expect(toHex(sha1(bytes))).toBe(createHash('sha1').update(bytes).digest('hex'));
-        expect(base64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
       }),
     );
   });

@@ -1,9 +1,9 @@
-import { type Acl, base64, Perms, sha1 } from '@vivarium/jute';
+import { type Acl, Perms, sha1 } from '@vivarium/jute';
 import type { Access } from '../history/call.ts';
 
 /** Returns a client's ACL id in the digest scheme: `user:hash`. */
 function userOf(client: number): string {
-  return `c${client}:${base64(sha1(new TextEncoder().encode(passwordOf(client))))}`;
+  return `c${client}:${btoa(String.fromCharCode(...sha1(new TextEncoder().encode(passwordOf(client)))))}`;
 }
 
 /** Returns the credentials, `user:password`, that the client sends in its auth packet. */
