@@ -35,4 +35,3 @@ export {
   stepsOf,
   viewOf,
 } from './view.ts';
-export { ZipWriter } from './zip-writer.ts';

@@ -1,10 +1,8 @@
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
 import { ZipArchive } from '@vivarium/backups';
 import { ARCHIVE_ENTRIES_MAX, UPLOAD_BYTES_MAX } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
-import { ZipWriter } from '@vivarium/values';
 import { tooLarge } from '../../base/faults.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { exportFileOf } from '../jobs/export-file.ts';
@@ -13,6 +11,7 @@ import type { ReadJobContext } from '../jobs/job-context.ts';
 import { DATA_FILE, EXPORT_COMMENT } from '../transfer/folder-layout.ts';
 import { exportedNodes } from './exported-nodes.ts';
 import { ZipLayout } from './zip-layout.ts';
+import { ZipWriter } from './zip-writer.ts';
 
 /** Compressing blocks the server, so it pauses after this much. */
 const PIECE = { bytes: 262_144, entries: 256 };
@@ -78,7 +77,7 @@ async function* compressed(
   scratch: FileHandle,
   comment: string,
 ): AsyncGenerator<Uint8Array> {
-  const zip = new ZipWriter({ isCompressed: true, compress: gzipSync });
+  const zip = new ZipWriter();
   let piece: Entry[] = [];
   let start = 0;
   for (const entry of entries) {

@@ -1,5 +1,5 @@
 import { ARCHIVE_ENTRIES_MAX, type Fault, LIMIT_TEXTS, UPLOAD_BYTES_MAX } from '@vivarium/contract';
-import { ZipWriter } from '@vivarium/values';
+import { zipSync } from 'fflate';
 
 /** A file, or a folder if `file` is null. The path begins with the name of the picked folder. */
 interface FolderEntry {
@@ -93,18 +93,17 @@ export async function packFolder(folder: PickedFolder): Promise<Blob | Fault | '
   if (folder.isUnreadable) return 'unreadable';
   if (folder.entries.length > ARCHIVE_ENTRIES_MAX) return tooLarge('ARCHIVE_ENTRIES');
   if (bytesOf(folder) > UPLOAD_BYTES_MAX) return tooLarge('UPLOAD');
-  const zip = new ZipWriter({ isCompressed: false });
-  const pieces: BlobPart[] = [];
+  const contents: Record<string, Uint8Array> = {};
   try {
     for (const { path, file } of folder.entries) {
-      const data = file === null ? undefined : new Uint8Array(await file.arrayBuffer());
-      pieces.push(zip.entry(file === null ? `${path}/` : path, new Date(), data));
+      if (file === null) contents[`${path}/`] = new Uint8Array();
+      else contents[path] = new Uint8Array(await file.arrayBuffer());
     }
   } catch (error) {
     if (!(error instanceof DOMException)) throw error;
     return 'unreadable';
   }
-  return new Blob([...pieces, zip.end()]);
+  return new Blob([zipSync(contents, { level: 0 })]);
 }
 
 function tooLarge(limit: keyof typeof LIMIT_TEXTS): Fault {

@@ -1,5 +1,4 @@
-import { gzip } from 'pako';
-import { type Bytes, joined } from './layer.ts';
+import { gzipSync } from 'node:zlib';
 
 const DEFLATED = 8;
 const UTF8_NAMES = 0x800;
@@ -17,36 +16,18 @@ const SMALL = { windowBits: 12, memLevel: 5, chunkSize: 2_048 };
 /** A number and its size in bytes. */
 type Field = readonly [value: number, bytes: 2 | 4];
 
-type Gzip = (
-  data: Uint8Array,
-  options: { level: 0 | 6; windowBits: number; memLevel: number; chunkSize: number },
-) => Uint8Array;
-
-interface ZipOptions {
-  readonly isCompressed: boolean;
-  /** Replaces the portable compression, for example with that of Node.js, which is several times as fast. */
-  readonly compress?: Gzip;
-}
-
-/** Writes a ZIP archive piece by piece (PKWARE's APPNOTE.TXT). The caller stays below 65,535 entries and 4 GiB. */
+/**
+ * Writes a ZIP archive piece by piece (PKWARE's APPNOTE.TXT). The caller stays below 65,535 entries and 4 GiB.
+ * `yazl` takes many times as long for small values, and `fflate` cannot write the comment that marks an export.
+ */
 export class ZipWriter {
-  readonly #level: 0 | 6;
-  readonly #compress: Gzip;
-  readonly #directory: Bytes[] = [];
+  readonly #directory: Buffer[] = [];
   #offset = 0;
 
-  constructor({ isCompressed, compress = gzip }: ZipOptions) {
-    this.#compress = compress;
-    this.#level = isCompressed ? 6 : 0;
-  }
-
   /** Returns the bytes of the next entry. The name of a folder ends in `/`. */
-  entry(name: string, modified: Date, data: Uint8Array = new Uint8Array()): Bytes {
+  entry(name: string, modified: Date, data: Uint8Array = new Uint8Array()): Buffer {
     // A gzip stream has both the deflated data and their checksum.
-    const packed = this.#compress(data, {
-      level: this.#level,
-      ...(data.length < SMALL.chunkSize ? SMALL : USUAL),
-    });
+    const packed = gzipSync(data, data.length < SMALL.chunkSize ? SMALL : USUAL);
     const trailer = Uint8Array.from(packed.subarray(-GZIP_TRAILER_BYTES));
     const body = data.length === 0 ? data : packed.subarray(GZIP_HEADER_BYTES, -GZIP_TRAILER_BYTES);
     const nameBytes = new TextEncoder().encode(name);
@@ -63,15 +44,17 @@ export class ZipWriter {
     );
     const mode = name.endsWith('/') ? FOLDER_MODE : FILE_MODE;
     const place = fields([0, 2], [0, 2], [0, 2], [mode << 16, 4], [this.#offset, 4]);
-    this.#directory.push(joined([fields([0x02014b50, 4], [UNIX | VERSION, 2]), shared, place, nameBytes]));
-    const entry = joined([fields([0x04034b50, 4]), shared, nameBytes, body]);
+    this.#directory.push(
+      Buffer.concat([fields([0x02014b50, 4], [UNIX | VERSION, 2]), shared, place, nameBytes]),
+    );
+    const entry = Buffer.concat([fields([0x04034b50, 4]), shared, nameBytes, body]);
     this.#offset += entry.length;
     return entry;
   }
 
   /** Returns the last bytes of the archive: the list of its entries, and its comment. */
-  end(comment = ''): Bytes {
-    const [directory, entries] = [joined(this.#directory), this.#directory.length];
+  end(comment = ''): Buffer {
+    const [directory, entries] = [Buffer.concat(this.#directory), this.#directory.length];
     const text = new TextEncoder().encode(comment);
     const end = fields(
       [0x06054b50, 4],
@@ -82,7 +65,7 @@ export class ZipWriter {
       [this.#offset, 4],
       [text.length, 2],
     );
-    return joined([directory, end, text]);
+    return Buffer.concat([directory, end, text]);
   }
 }
 
