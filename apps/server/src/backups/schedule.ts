@@ -1,5 +1,6 @@
 import type { DeclaredBackups } from '@vivarium/config';
 import { DAY_MS, HOUR_MS } from '@vivarium/timeline';
+import { addDays, fromFields, toZonedDateTime } from 'temporal-polyfill/fns/PlainDateTime';
 
 /** The times at which a backup is due. */
 export interface Schedule {
@@ -28,13 +29,10 @@ export function scheduleOf({
     return { ...common, at: null, timeZone: 'UTC', around };
   }
   const { hour, minute, timeZone } = at;
-  const offsetAt = offsetIn(timeZone);
-  const dueOn = (day: number): number => {
-    const localMs = day * DAY_MS + hour * HOUR_MS + minute * 60_000;
-    const [early, late] = [localMs - offsetAt(localMs - DAY_MS), localMs - offsetAt(localMs + DAY_MS)];
-    // A time that the clocks repeat counts once; one that they skip counts by the offset before the change.
-    return early + offsetAt(early) !== localMs && late + offsetAt(late) === localMs ? late : early;
-  };
+  const first = fromFields({ year: 1970, month: 1, day: 1, hour, minute });
+  // A time that the clocks repeat counts once; one that they skip counts by the offset before the change.
+  const dueOn = (day: number): number =>
+    toZonedDateTime(addDays(first, day), timeZone, { disambiguation: 'compatible' }).epochMilliseconds;
   return {
     ...common,
     at: [hour, minute].map((each) => String(each).padStart(2, '0')).join(':'),
@@ -46,14 +44,5 @@ export function scheduleOf({
         nextMs: Math.min(...times.filter((each) => each > nowMs)),
       };
     },
-  };
-}
-
-/** Returns a function that gives the zone's offset from UTC at a moment, ms. */
-function offsetIn(timeZone: string): (atMs: number) => number {
-  const format = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
-  return (atMs) => {
-    const [, sign, hours = 0, minutes = 0] = /GMT([+\-−])(\d\d):(\d\d)/.exec(format.format(atMs)) ?? [];
-    return (sign === '+' ? 1 : -1) * (Number(hours) * HOUR_MS + Number(minutes) * 60_000);
   };
 }
