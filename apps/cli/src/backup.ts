@@ -1,3 +1,4 @@
+import { bytes as formatBytes } from '@vivarium/base';
 import { parseBackupInterval } from '@vivarium/config';
 import { printable } from '@vivarium/host';
 import { onStopSignal } from '@vivarium/platform';
@@ -99,7 +100,7 @@ function summaryOf(backup: Backup): string {
   const { znodes, bytes, zxid, isExact, source } = backup;
   const moment = isExact ? `exact at zxid ${zxid}` : `not a point-in-time copy, started at zxid ${zxid}`;
   const count = znodes === null ? '' : `${znodes.toLocaleString('en')} znodes, `;
-  return `${stateOf(backup)}: ${count}${sizeOf(bytes)}, ${moment} (${SOURCES[source]})`;
+  return `${stateOf(backup)}: ${count}${formatBytes(bytes)}, ${moment} (${SOURCES[source]})`;
 }
 
 function stateOf({ problem, treeChange, transactions }: Backup): string {
@@ -107,10 +108,6 @@ function stateOf({ problem, treeChange, transactions }: Backup): string {
     (each) => each?.title.en ?? [],
   );
   return titles.join(', ') || 'Verified';
-}
-
-function sizeOf(bytes: number): string {
-  return bytes < 1_048_576 ? `${Math.ceil(bytes / 1_024)} KiB` : `${(bytes / 1_048_576).toFixed(1)} MiB`;
 }
 
 const timeOf = (ms: number): string => new Date(ms).toISOString().slice(0, 19).replace('T', ' ');
@@ -141,7 +138,7 @@ const COLUMNS: readonly Column[] = [
   ['Time (UTC)', ({ atMs }) => timeOf(atMs)],
   ['zxid', ({ isExact, zxid }) => (isExact ? zxid : `from ${zxid}`)],
   ['Znodes', ({ znodes }) => znodes?.toLocaleString('en') ?? ''],
-  ['Size', ({ bytes }) => sizeOf(bytes)],
+  ['Size', ({ bytes }) => formatBytes(bytes)],
   ['Source', ({ source }) => SOURCES[source]],
   [
     'State',

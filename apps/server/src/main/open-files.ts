@@ -9,7 +9,7 @@ import {
   temporaryFolder,
   warningLines,
 } from '@vivarium/backups';
-import { CloseStack } from '@vivarium/base';
+import { CloseStack, plural } from '@vivarium/base';
 import { printable } from '@vivarium/host';
 import { stagePoint } from '../backups/restore/stage-point.ts';
 import { FilesCheck } from '../health/files/files-check.ts';
@@ -107,7 +107,7 @@ async function fetchChosen(
 }
 
 function describe({ name, kind, snapshots, logs, snapshotFolder, logFolder }: MemberFiles): string[] {
-  const counted = (n: number, noun: string): string => `${n === 0 ? 'no' : n} ${noun}${n === 1 ? '' : 's'}`;
+  const counted = (n: number, noun: string): string => (n === 0 ? `no ${noun}s` : plural(n, noun));
   const folders = [...new Set([snapshotFolder.shown, logFolder.shown])].join(' and ');
   const line = `${name}: ${counted(snapshots.length, 'snapshot')} and ${counted(logs.length, 'log')} in ${folders}`;
   const mayLackLogs =

@@ -1,8 +1,8 @@
-import { count } from '@vivarium/base';
+import { count, plural } from '@vivarium/base';
 import type { Noun } from '../application.ts';
 
-const plural = ([one, other = `${one}s`]: Noun): string => other;
-const counted = (n: number, noun: Noun): string => `${count(n)} ${n === 1 ? noun[0] : plural(noun)}`;
+const pluralOf = ([one, other = `${one}s`]: Noun): string => other;
+const counted = (n: number, noun: Noun): string => plural(n, noun[0], noun[1]);
 const named = (n: number, noun: Noun, name?: string): string =>
   name === undefined ? counted(n, noun) : `${noun[0]} ${name}`;
 const has = (n: number): string => (n === 1 ? 'has' : 'have');
@@ -14,7 +14,7 @@ export const en = {
   unit: ['unit'] as Noun,
   node: 'node',
   copy: ['copy', 'copies'] as Noun,
-  title: (noun: Noun) => capital(plural(noun)),
+  title: (noun: Noun) => capital(pluralOf(noun)),
   heading: (noun: Noun) => capital(noun[0]),
   list: (names: readonly string[], more: string | null) =>
     more === null ? names.join(', ') : `${names.join(', ')} and ${more} more`,
@@ -23,7 +23,7 @@ export const en = {
   source: (root: string) => `znodes under ${root}`,
 
   summary: {
-    unknown: (noun: Noun) => `Its ${plural(noun)} could not be read.`,
+    unknown: (noun: Noun) => `Its ${pluralOf(noun)} could not be read.`,
     none: (noun: Noun) => `No ${noun[0]} is live.`,
     live: (n: number, noun: Noun) => `${counted(n, noun)} ${is(n)} live.`,
     some: (n: number, of: number, noun: Noun) => `${count(n)} of ${counted(of, noun)} ${is(n)} live.`,
@@ -94,7 +94,7 @@ export const en = {
   },
   copiesMissing: {
     text: (n: number, unit: Noun, copy: Noun) =>
-      `${counted(n, unit)} ${has(n)} fewer working ${plural(copy)} than expected`,
+      `${counted(n, unit)} ${has(n)} fewer working ${pluralOf(copy)} than expected`,
     consequence: 'Another failure could make them unavailable.',
   },
   noProvider: {
@@ -108,13 +108,13 @@ export const en = {
       more === 0 ? measured : `${measured} (and ${counted(more, ['more service'])})`,
     evidence: (copy: Noun, others: readonly string[], more: number) =>
       [
-        `It lost more than half of its ${plural(copy)} within 2 minutes.`,
+        `It lost more than half of its ${pluralOf(copy)} within 2 minutes.`,
         ...others.map((each) => `${each}.`),
         ...(more === 0 ? [] : [`${counted(more, ['more service'])} also lost more than half.`]),
       ].join(' '),
-    consequence: (copy: Noun) => `Fewer ${plural(copy)} are available to handle calls.`,
+    consequence: (copy: Noun) => `Fewer ${pluralOf(copy)} are available to handle calls.`,
     fix: (copy: Noun) =>
-      `Unless the service was scaled down on purpose, check that the missing ${plural(copy)} are running and can reach ZooKeeper.`,
+      `Unless the service was scaled down on purpose, check that the missing ${pluralOf(copy)} are running and can reach ZooKeeper.`,
   },
   units: {
     evidence: (names: string, gone: string | null) =>

@@ -20,11 +20,7 @@ export function tickText(value: number, unit: MetricUnit, t: Translate): string 
   if (value === 0) return '0';
   // Abbreviate to "B": "300 bytes" does not fit beside the axis.
   if (unit === 'bytes' && value < 1_024) return `${formatInteger(Math.round(value))} B`;
-  // Drop trailing zeros after the decimal point: "1.50 MiB" becomes "1.5 MiB", but "300 KiB" is unchanged.
-  if (unit === 'bytes')
-    return formatBytes(Math.round(value), t)
-      .replace(/(\.\d*?)0+ /, '$1 ')
-      .replace('. ', ' ');
+  if (unit === 'bytes') return formatBytes(Math.round(value), t);
   const text = value < 10 ? String(Number(value.toFixed(2))) : formatInteger(Math.round(value));
   return unit === 'ms' ? `${text} ms` : text;
 }

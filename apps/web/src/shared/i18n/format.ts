@@ -1,3 +1,4 @@
+import { bytes } from '@vivarium/base';
 import type { Translate } from './language.ts';
 
 // English and Chinese write counts and times alike. All times are in the browser's time zone.
@@ -61,10 +62,7 @@ export function formatAge(ageMs: number, t: Translate): string {
 
 /** Size in powers of 1024; exact below 1 KiB. */
 export function formatBytes(n: number, t: Translate): string {
-  if (n < 1_024) return t('unit.bytes', { n });
-  if (n < 1_048_576) return `${(n / 1_024).toFixed(1)} KiB`;
-  if (n < 1_073_741_824) return `${(n / 1_048_576).toFixed(2)} MiB`;
-  return `${(n / 1_073_741_824).toFixed(2)} GiB`;
+  return n < 1_024 ? t('unit.bytes', { n }) : bytes(n);
 }
 
 /** Duration with a precision that suits its length: `412 ms`, `12.3 s`, `7 min 2 s`, `33 min`, `1 h 3 min`. */

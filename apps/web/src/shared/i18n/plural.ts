@@ -1,3 +1,4 @@
+import { plural as countWithNoun } from '@vivarium/base';
 import { formatCount } from './format.ts';
 
 /** Formats a number with separators: `1,234`. Chinese uses the same format. */
@@ -7,5 +8,5 @@ export function formatInteger(n: unknown): string {
 
 /** Formats a number with its noun: `1 znode`, `1,234 znodes`. */
 export function plural(n: unknown, one: string, other: string): string {
-  return `${formatInteger(n)} ${Number(n) === 1 ? one : other}`;
+  return countWithNoun(Number(n ?? 0), one, other);
 }
