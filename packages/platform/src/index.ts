@@ -30,5 +30,6 @@ export {
   processStart,
   stopSignals,
 } from './processes.ts';
+export { replaceFile } from './replace-file.ts';
 export { claimName, isAbandoned, openScratch, removeWhole, type Scratch, sweepScratch } from './scratch.ts';
 export { containerRuntime, gssLibraries, isLinux, isPortTaken, isWindows } from './system.ts';

@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { rename } from '@vivarium/platform';
+import { replaceFile } from '@vivarium/platform';
 import { portError, StartError } from '../server/start-error.ts';
 import { isFree, LAST_PORT, takeFreePort } from './free-ports.ts';
 import { anyBlock } from './port-blocks.ts';
@@ -65,9 +65,11 @@ export async function layOut(
   }
   const members = await withPorts(retained ?? blank(size), anyPorts, chosen, innerFrom);
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
-  const file = join(dataDir, LAYOUT_FILE);
-  writeFileSync(`${file}.new`, `${JSON.stringify({ version: 1, members }, null, 2)}\n`);
-  await rename(`${file}.new`, file);
+  await replaceFile(
+    join(dataDir, LAYOUT_FILE),
+    `${JSON.stringify({ version: 1, members }, null, 2)}\n`,
+    0o644,
+  );
   return members;
 }
 

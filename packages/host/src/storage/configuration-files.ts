@@ -1,13 +1,12 @@
 import { access, readFile, realpath, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { type DiskOrder, type Membership, readMembership } from '@vivarium/engine';
-import { rename, syncDirectory } from '@vivarium/platform';
+import { replaceFile, syncDirectory } from '@vivarium/platform';
 import type { EnsembleConfig } from '../config/ensemble-settings.ts';
 import { withoutKeys } from '../config/without-keys.ts';
 import type { ZooConfig } from '../config/zoo-config.ts';
 import type { Logger } from '../server/logger.ts';
 import { codeOf, DiskError } from './storage-error.ts';
-import { writeSynced } from './write-synced.ts';
 
 type StoreOrder = Extract<DiskOrder, { type: 'storeConfiguration' }>;
 
@@ -71,7 +70,7 @@ export class ConfigurationFiles {
     const { file } = this;
     if (file === null) return;
     try {
-      if (order.name === 'proposed') await replaceFile(`${file}.dynamic.next`, sorted(order.text, true));
+      if (order.name === 'proposed') await replaceTarget(`${file}.dynamic.next`, sorted(order.text, true));
       else await this.commit(file, order, membership);
       await syncDirectory(path.dirname(file));
     } catch (error) {
@@ -90,9 +89,9 @@ export class ConfigurationFiles {
 
   private async commit(file: string, { text, version }: StoreOrder, { members }: Membership): Promise<void> {
     const dynamic = `${file}.dynamic.${version.toString(16)}`;
-    await replaceFile(dynamic, sorted(text, false));
+    await replaceTarget(dynamic, sorted(text, false));
     const before = await readFile(file, 'latin1');
-    if (!/^\s*dynamicConfigFile\b/m.test(before)) await replaceFile(`${file}.bak`, before);
+    if (!/^\s*dynamicConfigFile\b/m.test(before)) await replaceTarget(`${file}.bak`, before);
     // Remove the client addresses from zoo.cfg that this member's server line has.
     const hasClient = (members.get(this.sid)?.client ?? null) !== null;
     const hasSecure = members.get(this.sid)?.secureClient !== undefined;
@@ -104,7 +103,7 @@ export class ConfigurationFiles {
         (hasSecure && SECURE_ADDRESS.test(key)),
     );
     const end = rest === '' || rest.endsWith('\n') ? '' : '\n';
-    await replaceFile(file, `${rest}${end}dynamicConfigFile=${escaped(await realpath(dynamic))}\n`);
+    await replaceTarget(file, `${rest}${end}dynamicConfigFile=${escaped(await realpath(dynamic))}\n`);
     if (this.known.proposed === null) await rm(`${file}.dynamic.next`, { force: true });
   }
 }
@@ -130,12 +129,10 @@ function sorted(text: string, withVersion: boolean): string {
 }
 
 /** Replaces a file atomically, so that a crash leaves the old or the new one. Follows a symbolic link. */
-async function replaceFile(file: string, text: string): Promise<void> {
+async function replaceTarget(file: string, text: string): Promise<void> {
   const target = await access(file).then(
     () => realpath(file),
     () => file,
   );
-  const temporary = `${target}.tmp`;
-  await writeSynced(temporary, text);
-  await rename(temporary, target);
+  await replaceFile(target, text, 0o644);
 }

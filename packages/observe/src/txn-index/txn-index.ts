@@ -1,6 +1,6 @@
-import { mkdir, open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { MISSING, nullIf, rename } from '@vivarium/platform';
+import { MISSING, nullIf, replaceFile } from '@vivarium/platform';
 import { DAY_MS } from '@vivarium/timeline';
 import { DeletedSubtrees } from './deleted-subtrees.ts';
 import { type IndexedOp, RowFlag } from './indexed-op.ts';
@@ -207,8 +207,7 @@ export class TxnIndex {
     this.#writing = this.#writing.then(async () => {
       const file = join(this.#options.directory, nameOf(base));
       try {
-        await writeFile(`${file}.part`, content, { mode: 0o600 });
-        await rename(`${file}.part`, file);
+        await replaceFile(file, content);
         const written = {
           base,
           head: { fromMs, toMs, lastZxid, writers },

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { basename, resolve, sep } from 'node:path';
+import { basename, dirname, resolve, sep } from 'node:path';
 import { FILE_PROBLEM_TEXTS, type FileProblem, STORE_TEXTS } from '@vivarium/contract';
+import { makeFolder, replaceFile } from '@vivarium/platform';
 import { apiError, StoredFileError } from '../../base/faults.ts';
-import { replaceFile } from './replace-file.ts';
 import { REWRITTEN, storeKindOf } from './store-kinds.ts';
 
 /** Why a file, or a part of it, cannot be used. `cut`: only its end is missing. */
@@ -118,6 +118,7 @@ export abstract class DataFile {
     text: string | readonly Buffer[],
     damaged: string | Buffer = '',
   ): Promise<void> {
+    await makeFolder(dirname(this.path));
     if (damaged.length > 0) await replaceFile(asidePath(this.path), damaged);
     await replaceFile(this.path, text);
   }

@@ -1,12 +1,17 @@
 import { open, rm } from 'node:fs/promises';
-import { dirname } from 'node:path';
-import { makeFolder, rename } from '@vivarium/platform';
+import { rename } from './files.ts';
 
-/** Writes a file completely or not at all, readable by its owner only. */
-export async function replaceFile(file: string, content: string | Buffer | readonly Buffer[]): Promise<void> {
-  await makeFolder(dirname(file));
+/**
+ * Writes a file completely or not at all, by default readable by its owner only. A crash may still leave the old file
+ * until its directory is synced.
+ */
+export async function replaceFile(
+  file: string,
+  content: string | Uint8Array | readonly Uint8Array[],
+  mode = 0o600,
+): Promise<void> {
   const part = `${file}.part`;
-  const handle = await open(part, 'w', 0o600);
+  const handle = await open(part, 'w', mode);
   try {
     for (const chunk of [content].flat()) await handle.writeFile(chunk);
     await handle.datasync();
