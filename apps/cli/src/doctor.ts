@@ -1,7 +1,8 @@
+import { parseDuration } from '@vivarium/config';
 import { operatorMessage } from '@vivarium/host';
 import { onStopSignal } from '@vivarium/platform';
 import { type DoctorOptions, exitCodeOf, printReport, printSummary, runDoctor } from '@vivarium/server';
-import { DAY_MS, UNIT_MS } from '@vivarium/timeline';
+import { DAY_MS } from '@vivarium/timeline';
 import { noEnsemble, parseWithConnection } from './connection-flags.ts';
 import { COULD_NOT_CHECK, clearProgress, progressLine } from './progress-line.ts';
 import { UsageError } from './usage-error.ts';
@@ -53,9 +54,9 @@ export function parseDoctorArguments(
 
 /** @throws UsageError */
 function durationOf(text: string): number {
-  const [, number, unit = 's'] = /^(\d+(?:\.\d+)?) ?(s|m|min|h)?$/i.exec(text) ?? [];
-  const ms = Number(number) * (UNIT_MS[unit.toLowerCase()] ?? Number.NaN);
-  if (!(ms >= 1_000 && ms <= FOR_MAX_MS))
+  // A bare number means seconds.
+  const ms = parseDuration(text) ?? parseDuration(`${text}s`);
+  if (ms === null || ms < 1_000 || ms > FOR_MAX_MS)
     throw new UsageError(`--for ${text}: must be a duration from 1s to 24h, such as 60s or 5m`);
   return ms;
 }

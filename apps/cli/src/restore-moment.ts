@@ -1,8 +1,8 @@
+import { parseDuration } from '@vivarium/config';
 import type { RestoreOptions } from '@vivarium/server';
-import { DAY_MS, HOUR_MS, UNIT_MS } from '@vivarium/timeline';
+import { DAY_MS, HOUR_MS } from '@vivarium/timeline';
 import { UsageError } from './usage-error.ts';
 
-const SPAN = /(\d{1,6}) ?(s(?:ec(?:ond)?s?)?|m(?:in(?:ute)?s?)?|h(?:ours?)?|d(?:ays?)?) ?/g;
 const DATE = /(?<year>\d{4})[-/](?<month>\d\d?)[-/](?<day>\d\d?)|(?<word>today|yesterday)/.source;
 /** ZooKeeper's logs have a comma before the milliseconds. */
 const CLOCK = /(?<hour>\d\d?):(?<minute>\d\d)(?::(?<second>\d\d)(?:[.,](?<fraction>\d{1,9}))?)?/.source;
@@ -39,11 +39,11 @@ export function parseMoment(given: string, nowMs: number): NonNullable<RestoreOp
 function timeOf(text: string, nowMs: number): number | string {
   if (/^\d{13}$/.test(text)) return Number(text);
   if (/^@?\d{10}$/.test(text)) return Number(text.replace('@', '')) * 1_000 - 1;
-  if (text !== 'ago' && text.replace(SPAN, '') === 'ago')
-    return [...text.matchAll(SPAN)].reduce(
-      (ms, [, n, unit = '']) => ms - Number(n) * (UNIT_MS[unit[0] ?? ''] ?? 0),
-      nowMs,
-    );
+  if (text.includes('ago')) {
+    const spans = text.replace('ago', '').split(/(?<=[a-z]) ?(?=\d)/);
+    const agoMs = spans.reduce((sum, span) => sum + (parseDuration(span) ?? Number.NaN), 0);
+    return Number.isNaN(new Date(nowMs - agoMs).getTime()) ? FORMS : nowMs - agoMs;
+  }
   const parts = TIME.exec(text)?.groups;
   if (parts === undefined || (parts.year ?? parts.hour) === undefined) return FORMS;
   const {
@@ -61,6 +61,7 @@ function timeOf(text: string, nowMs: number): number | string {
     minutes,
   } = parts;
   const east = (sign === '-' ? -1 : 1) * (Number(hours ?? 0) * HOUR_MS + Number(minutes ?? 0) * 60_000);
+  // `Temporal` would take a zone without an IANA name, such as TZ=CST-8, for UTC.
   const offsetAt = (ms: number): number =>
     (utc ?? sign) === undefined ? -new Date(ms).getTimezoneOffset() * 60_000 : east;
   if (Number(hour) > 23 || Number(minute) > 59 || Number(second) > 59 || Math.abs(east) > 14 * HOUR_MS)

@@ -12,6 +12,8 @@ describe('the moment of vivarium restore', () => {
     ['21:32:05 GMT+8', '2026-12-26T13:32:04.999Z'],
     ['Yesterday 9:00 utc', '2026-12-25T08:59:59.999Z'],
     ['1h 30 min ago', '2026-12-26T12:30:00.000Z'],
+    ['1day2hours 3 minutes4secs ago', '2026-12-25T11:56:56.000Z'],
+    ['10Mago', '2026-12-26T13:50:00.000Z'],
     ['1798291925', '2026-12-26T13:32:04.999Z'],
     ['1798291925120', '2026-12-26T13:32:05.120Z'],
   ])('reads %s', (text, last) => {
@@ -33,6 +35,8 @@ describe('the moment of vivarium restore', () => {
     ['25:00', 'must be a zxid'],
     ['14:00 CET', 'must be a zxid'],
     ['', 'must be a zxid'],
+    ['ago', 'must be a zxid'],
+    ['10 ago', 'must be a zxid'],
     ['0xffffffffffffffff', 'must be a zxid'],
   ])('refuses "%s"', (text, why) => {
     expect(() => parseMoment(text, NOW_MS)).toThrow(why);

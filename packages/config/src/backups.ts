@@ -1,5 +1,6 @@
-import { UNIT_MS } from '@vivarium/timeline';
+import { DAY_MS, SECOND_MS } from '@vivarium/timeline';
 import { ConfigError } from './config-error.ts';
+import { parseDuration } from './duration.ts';
 import { mapping, type ValueOf } from './field.ts';
 import { choice, filePath, flag, secret, text, texts } from './field-types.ts';
 import type { YamlValue } from './yaml-value.ts';
@@ -37,16 +38,19 @@ export interface DeclaredBackups {
 
 export const BACKUP_SOURCES = ['tap', 'admin', 'walk'] as const;
 
+/** Longest period, which keeps every due time within the range of a `Date`. */
+const PERIOD_MAX_MS = 7_000_000 * DAY_MS;
+
 // The flags and the keys of vivarium.yaml have the same values. Each parser throws a ConfigError that says the rule.
 
 function periodOf(written: string): number {
-  const [, digits, unit = ''] = /^(\d{1,6})\s*(s|m|h|d|w)$/.exec(written.trim().toLowerCase()) ?? [];
-  return written.trim() === '0' ? 0 : Number(digits) * (UNIT_MS[unit] ?? Number.NaN);
+  const ms = written.trim() === '0' ? 0 : parseDuration(written);
+  return ms === null || ms > PERIOD_MAX_MS ? Number.NaN : ms;
 }
 
 export function parseBackupInterval(written: string): number {
   const ms = periodOf(written);
-  if (!(ms > 0)) throw new ConfigError('must be a number followed by s, m, h, d or w, such as 6h');
+  if (!(ms >= SECOND_MS)) throw new ConfigError('must be a number followed by s, m, h, d or w, such as 6h');
   return ms;
 }
 

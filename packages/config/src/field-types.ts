@@ -1,10 +1,8 @@
 import { resolve } from 'node:path';
-import { UNIT_MS } from '@vivarium/timeline';
+import { DURATION_PATTERN, parseDuration } from './duration.ts';
 import { Field, type FieldValidator, list, mapping } from './field.ts';
 import { type SecretSource, secretWarning } from './read-secret.ts';
 import type { YamlValue } from './yaml-value.ts';
-
-const DURATION = /^(\d+)\s*(ms|s|m|h|d)$/;
 
 export function text(description: string): Field<string | null> {
   return new Field({ type: 'string', description }, (at) => at.text());
@@ -44,12 +42,12 @@ export function count(description: string): Field<number | null> {
 /** Reads `500ms`, `1s` or `5m` as ms. */
 export function duration(description: string): Field<number | null> {
   return text(description)
-    .withSchema({ pattern: '^\\d+\\s*(ms|s|m|h|d)$' })
+    .withSchema({ pattern: DURATION_PATTERN })
     .map((written, at) => {
-      const [, digits, unit] = DURATION.exec(written) ?? [];
-      if (digits === undefined)
+      const ms = parseDuration(written);
+      if (ms === null)
         throw at.wrong(`${written} is not a duration: use a number followed by ms, s, m, h or d, such as 5s`);
-      return Number(digits) * (UNIT_MS[unit as string] as number);
+      return ms;
     });
 }
 

@@ -23,6 +23,7 @@ export { type SkippedSetting, skippedText } from './client-files/written-setting
 export { ConfigError } from './config-error.ts';
 export { decodedText } from './decoded-text.ts';
 export { destinationAddress, destinationSecret } from './destination-address.ts';
+export { parseDuration } from './duration.ts';
 export { editDistance } from './edit-distance.ts';
 export type { DeclaredEnsemble, DeclaredLogin, DeclaredTls } from './ensemble.ts';
 export { connectionOf, type EnsembleConnection, withKerberos, withOptions } from './ensemble-connection.ts';

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { DURATION_PATTERN } from '../src/duration.ts';
 import { TEAM_SCHEMA } from '../src/index.ts';
 
 interface Schema {
@@ -47,7 +48,7 @@ function typeOf(schema: Schema): string {
   if (item !== undefined) return `list of ${typeOf(item)}s`;
   if (schema.anyOf !== undefined) return schema.anyOf.map(typeOf).join(' or ');
   if (isSecret(schema)) return 'secret';
-  if (schema.pattern?.includes('ms|s')) return 'duration';
+  if (schema.pattern === DURATION_PATTERN) return 'duration';
   if (schema.type !== undefined) return NAMES[schema.type] ?? schema.type;
   return (schema.enum ?? [schema.const]).map(code).join(', ');
 }

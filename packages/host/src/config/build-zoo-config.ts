@@ -1,8 +1,7 @@
 import { isIP, SocketAddress } from 'node:net';
 import { resolve } from 'node:path';
-import { ConfigError } from '@vivarium/config';
+import { ConfigError, parseDuration } from '@vivarium/config';
 import { FOUR_LETTER_COMMANDS } from '@vivarium/engine';
-import { UNIT_MS } from '@vivarium/timeline';
 import { readAdminConfig } from './admin-settings.ts';
 import { readEnsembleConfig } from './ensemble-settings.ts';
 import { IGNORED_KEYS } from './ignored-keys.ts';
@@ -230,7 +229,7 @@ function readPurgeInterval(settings: SettingsReader): number {
       key,
       'must be a whole number of hours, or a whole number followed by ms, s, m, h or d',
     );
-  return Math.max(0, Number(digits) * UNIT_MS[unit.toLowerCase()]!);
+  return Math.max(0, Number(digits) * parseDuration(`1${unit}`)!);
 }
 
 function warnAboutOthers(settings: SettingsReader, hasSecurePort: boolean): void {

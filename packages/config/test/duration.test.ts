@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { parseBackupInterval, parseBackupKeep } from '../src/backups.ts';
+import { parseDuration } from '../src/duration.ts';
+
+const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
+
+it.each(Object.entries(UNIT_MS))(
+  'reads whole numbers of %s in either case, with any blanks',
+  (unit, unitMs) => {
+    for (const digits of ['0', '1', '007', '90', '999999'])
+      for (const blank of ['', ' ', '  ', '\t', '\u00a0'])
+        for (const text of [`${digits}${blank}${unit}`, ` ${digits}${blank}${unit.toUpperCase()} `]) {
+          const ms = Number(digits) * unitMs;
+          expect([parseDuration(text), parseBackupKeep(text).allMs], text).toEqual([ms, ms]);
+          if (ms >= 1_000) expect(parseBackupInterval(text), text).toBe(ms);
+        }
+  },
+);
+
+it.each([
+  ['1.1h', 3_960_000],
+  ['5 min', 300_000],
+  ['2 days', 172_800_000],
+])('reads %s', (text, ms) => {
+  expect(parseDuration(text)).toBe(ms);
+});
+
+it.each(['', '5', '0', '1.5', '-5s', 's', '1,5h', '1 000s', '1h30m', '1 month', '1e3s'])(
+  'does not take "%s" for a duration',
+  (text) => {
+    expect(parseDuration(text)).toBeNull();
+  },
+);
+
+it.each(['0', '0s', '500ms', '6', '999999y'])('refuses the backup interval %s', (text) => {
+  expect(() => parseBackupInterval(text)).toThrow('must be a number followed by');
+});
