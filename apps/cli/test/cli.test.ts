@@ -167,6 +167,18 @@ it('vivarium cli names a line in GBK instead of storing it garbled', async () =>
   expect([ended.code, ended.stderr.includes('Created')]).toEqual([1, false]);
 });
 
+it('vivarium cli runs nothing of a script in UTF-16 without a byte order mark', async () => {
+  const ended = await piped(Buffer.from('create /unmarked\n', 'utf16le'));
+  expect([ended.code, ended.stderr]).toEqual([1, expect.stringContaining('without a byte-order mark')]);
+});
+
+it('reconfig -file reads the servers from a file in UTF-16', async () => {
+  const path = join(folder, 'members.cfg');
+  writeFileSync(path, '\ufeffserver.1=127.0.0.1:1:2;3\r\n', 'utf16le');
+  // Only the server can give this answer.
+  expect((await single('reconfig', '-file', path)).stderr).toMatch(/^KeeperErrorCode = /m);
+});
+
 it('vivarium cli runs a script whose remarks alone are in Latin-1', async () => {
   const script = 'create /remarks x\nset /remarks y # café\n// réglages\nget /remarks\n';
   const ended = await piped(Buffer.from(script, 'latin1'));

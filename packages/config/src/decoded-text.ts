@@ -1,21 +1,28 @@
-import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import { decodeText } from '@vivarium/platform';
 import { ConfigError } from './config-error.ts';
 
-/** Reads a file as UTF-8, or as UTF-16 as written by PowerShell's `>`. @throws ConfigError */
-export function decodedText(path: string, isLatin1Allowed = false): string {
+/**
+ * Reads a text file.
+ *
+ * @param ifInvalid what happens to a file that is not valid text. The formats of other programs may allow that: Java
+ * replaces the invalid bytes of a JAAS file, and its properties files are ISO 8859-1.
+ * @throws ConfigError, whose cause is the system's error or an EncodingError
+ */
+export function decodedText(path: string, ifInvalid: 'refuse' | 'replace' | 'latin1' = 'refuse'): string {
   let bytes: Buffer;
   try {
     bytes = readFileSync(path);
   } catch (cause) {
     throw new ConfigError(`${path} cannot be read: ${(cause as NodeJS.ErrnoException).code}`, { cause });
   }
-  const mark = bytes.readUInt16BE.bind(bytes);
-  const encoding =
-    bytes.length < 2 ? 'utf-8' : mark(0) === 0xfffe ? 'utf-16le' : mark(0) === 0xfeff ? 'utf-16be' : 'utf-8';
-  // Java's properties files are ISO 8859-1.
-  if (encoding === 'utf-8' && isLatin1Allowed && !isUtf8(bytes)) return bytes.toString('latin1');
-  return new TextDecoder(encoding).decode(bytes);
+  let isLatin1 = false;
+  const text = decodeText(bytes, (cause) => {
+    if (ifInvalid === 'refuse')
+      throw new ConfigError(`${path}:${cause.line}:${cause.column}: ${cause.message}`, { cause });
+    isLatin1 ||= ifInvalid === 'latin1' && cause.problem === 'utf-8';
+  });
+  return isLatin1 ? bytes.toString('latin1') : text;
 }
 
 /** Whether a path exists and can be read more than once, unlike a pipe. */

@@ -35,6 +35,7 @@ export { checkKerberosFiles, type DeclaredKerberos, KERBEROS_FLAGS, TYPED_CACHE 
 export { KeyStores, stateOf } from './key-store.ts';
 export { loadAlerts, loadEnsemble, loadS3, loadTeam } from './load.ts';
 export { isLoopback } from './loopback.ts';
+export { pemText } from './pem-text.ts';
 export { isProdTag } from './prod-tag.ts';
 export { proxyAddress, proxyOfFlag } from './proxy.ts';
 export { readSecret, type SecretSource } from './read-secret.ts';

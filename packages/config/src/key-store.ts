@@ -3,11 +3,10 @@ import { readFileSync, statSync } from 'node:fs';
 import type forge from 'node-forge';
 import { ConfigError } from './config-error.ts';
 import { isJks, JksPasswordError, readJks } from './jks.ts';
+import { isPem, PEM, pemText } from './pem-text.ts';
 import { contentsOf, type StoreContents, type StoreEntries } from './store-contents.ts';
 
 type Forge = typeof forge;
-
-const PEM = '-----BEGIN ';
 
 interface ParsedStore {
   readonly state: string;
@@ -55,8 +54,9 @@ export class KeyStores {
 
   private parse(path: string, password: string | null, key: string): StoreContents {
     const bytes = bytesOf(path, key);
+    if (bytes.length === 0) throw new ConfigError(`${key}: ${path} is empty`);
     if (isPem(bytes)) {
-      const text = bytes.toString('latin1');
+      const text = pemText(bytes, `${key}: ${path}`);
       return {
         certificates: text.includes(`${PEM}CERTIFICATE`) || text.includes(`${PEM}TRUSTED`) ? text : null,
         privateKey: /-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(text) ? text : null,
@@ -96,8 +96,6 @@ export function stateOf(path: string): string {
   const stat = statSync(path, { throwIfNoEntry: false });
   return stat === undefined ? 'missing' : `${stat.ino} ${stat.size} ${stat.mtimeMs}`;
 }
-
-const isPem = (bytes: Buffer): boolean => bytes.includes(PEM);
 
 function pkcs12In({ asn1, pkcs12, pki, util }: Forge, bytes: Buffer, password: string): StoreEntries {
   const store = pkcs12.pkcs12FromAsn1(

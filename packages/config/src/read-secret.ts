@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { EncodingError } from '@vivarium/platform';
 import { ConfigError } from './config-error.ts';
 import { decodedText, isRegularFile } from './decoded-text.ts';
 import { looksLikePath, looksLikeVariable } from './redact.ts';
@@ -42,7 +43,7 @@ function surplusIn(secret: string): string | null {
   if (/^\s|\s$/.test(secret)) return 'starts or ends with whitespace';
   if (/[\r\n]/.test(secret)) return 'contains multiple lines';
   if (/^(["']).*\1$/.test(secret)) return 'is in quotes';
-  return /[\0\ufffd]/.test(secret) ? 'is not saved as UTF-8' : null;
+  return secret.includes('\ufffd') ? 'is not saved as UTF-8' : null;
 }
 
 function variableText(name: string, place: string, env: Environment): string {
@@ -56,7 +57,9 @@ function fileText(file: string, place: string, env: Environment): string {
   try {
     return decodedText(file);
   } catch (error) {
-    const { code } = (error as Error).cause as NodeJS.ErrnoException;
+    const { cause, message } = error as Error;
+    if (cause instanceof EncodingError) throw new ConfigError(`${place}: ${message}`);
+    const { code } = cause as NodeJS.ErrnoException;
     const shown = code !== 'EACCES' && mayBeSecret(file, env) ? `the file (${NOT_SHOWN})` : file;
     throw new ConfigError(`${place}: ${shown} cannot be read: ${code}`);
   }

@@ -61,7 +61,7 @@ export function adminOf(env: Environment): Admin | null {
 export function unreadVariables(env: Environment, files: readonly string[], noEffect: string): string[] {
   const secrets = files
     .filter(isRegularFile)
-    .flatMap((file) => [...decodedText(file).matchAll(SECRET_NAME)].map(([, name]) => name));
+    .flatMap((file) => [...decodedText(file, 'replace').matchAll(SECRET_NAME)].map(([, name]) => name));
   return variablesIn(env).flatMap(([name, value]) => {
     if (secrets.includes(name)) return value === '' ? `${name}: has no value: set it to the secret` : [];
     return isKnown(name) ? `${name}: ${noEffect}` : unknownVariable(name, noEffect);

@@ -11,7 +11,6 @@ const MESSAGES = {
   COLON: 'a colon needs a space after it, as in "local: true"',
   NESTED:
     'unexpected content: the line above may be missing a space after its colon, or may already have a value',
-  UTF16: 'the file is UTF-16 text without a byte-order mark: save it as UTF-8',
   ENCODING: 'this character is not UTF-8: save the file as UTF-8',
   FENCE: 'this line is a Markdown code fence, possibly copied from a web page or chat: delete both fences',
   SPACE: 'this is a special space character, possibly copied from a web page: use a normal space',
@@ -40,7 +39,6 @@ const BY_CODE: Readonly<Record<string, Cause>> = {
 
 /** Text that looks harmless but breaks or changes YAML parsing. */
 const LOOKALIKES: readonly (readonly [RegExp, Cause])[] = [
-  [/\0/, 'UTF16'],
   [/\ufffd/, 'ENCODING'],
   [/^(?:```|~~~)/m, 'FENCE'],
   [/[\u00a0\u2000-\u200b\u202f\u3000]/, 'SPACE'],

@@ -1,10 +1,12 @@
 // @module-tag needs-linux
 import { execFileSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createSecureContext } from 'node:tls';
+import { connect, createSecureContext, createServer } from 'node:tls';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ConfigError } from '../src/config-error.ts';
@@ -57,8 +59,43 @@ it('reads a key store again when it has changed, and explains what is wrong with
   expect(() => stores.read(path, 'wrong', 'tls.cert')).toThrow(`tls.cert: ${path} cannot be opened with`);
   writeFileSync(path, 'nothing of the kind');
   expect(() => stores.read(path, null, 'tls.cert')).toThrow('is not a PEM, PKCS#12 or JKS file');
+  writeFileSync(path, '');
+  expect(() => stores.read(path, null, 'tls.cert')).toThrow(`${path} is empty`);
   rmSync(path);
   expect(() => stores.read(path, null, 'tls.cert')).toThrow('cannot be read: ENOENT');
+});
+
+it.each<[string, (files: string[]) => string | Buffer]>([
+  ['a byte order mark', (files) => `\ufeff${files.join('')}`],
+  ['a byte order mark before each certificate', (files) => files.map((pem) => `\ufeff${pem}`).join('')],
+  ['UTF-16LE', (files) => Buffer.from(`\ufeff${files.join('')}`, 'utf16le')],
+  ['UTF-16BE', (files) => Buffer.from(`\ufeff${files.join('')}`, 'utf16le').swap16()],
+  ['a Latin-1 remark', (files) => Buffer.from(`friendlyName: Zürich\n${files.join('')}`, 'latin1')],
+  ['CR line ends', (files) => files.join('').replaceAll('\n', '\r')],
+  ['indented lines', (files) => files.join('').replace(/^/gm, '  ')],
+  ['no line end between certificates', (files) => files.map((pem) => pem.trim()).join('')],
+])('trusts every certificate of a PEM file with %s', async (_, save) => {
+  const pem = (name: string): string => readFileSync(at(name), 'utf8');
+  const path = at('saved.pem');
+  writeFileSync(path, save([pem('rsa.crt'), pem('ec.crt')]));
+  const ca = (await KeyStores.open([path])).read(path, null, 'tls.ca').certificates as string;
+  for (const kind of ['rsa', 'ec']) {
+    const server = createServer({ cert: pem(`${kind}.crt`), key: pem(`${kind}.key`) }).listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    const { port } = server.address() as AddressInfo;
+    const socket = connect({ host: '127.0.0.1', port, ca, servername: kind, rejectUnauthorized: false });
+    await once(socket, 'secureConnect');
+    socket.destroy();
+    server.close();
+    expect(socket.authorizationError).toBeNull();
+  }
+});
+
+it('names the cause for a PEM file in UTF-16 without a byte order mark', async () => {
+  const path = at('unmarked.pem');
+  writeFileSync(path, readFileSync(at('ec.crt'), 'utf8'), 'utf16le');
+  const stores = await KeyStores.open([path]);
+  expect(() => stores.read(path, null, 'tls.ca')).toThrow('UTF-16 text without a byte-order mark');
 });
 
 const subjectsIn = (pem = '') =>

@@ -265,7 +265,7 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'UTF-16 without a mark',
       Buffer.from(WHOLE, 'utf16le'),
-      '1:2: the file is UTF-16 text without a byte-order mark: save it as UTF-8',
+      '1:2: the file is binary, or UTF-16 text without a byte-order mark: save it as UTF-8',
     ],
     ['an empty file', '', '1:1: the file is empty: start with "version: 1" and "ensembles:"'],
     [

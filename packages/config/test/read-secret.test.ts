@@ -27,10 +27,18 @@ it.each([
   ['a:b \r\n', 'ends with whitespace'],
   ['"a:b"\n', 'is in quotes'],
   ['a\nb\n', 'contains multiple lines'],
-  ['a\0:\0b\0', 'is not saved as UTF-8'],
+  ['a:\ufffd', 'is not saved as UTF-8'],
 ])('warns that the secret %j %s', (text, cause) => {
   writeFileSync(file, text);
   expect(secretWarning({ file })).toContain(cause);
+});
+
+it.each([
+  ['latin1', ':1:3: this character is not UTF-8'],
+  ['utf16le', ':1:2: the file is binary, or UTF-16 text without a byte-order mark'],
+] as const)('refuses a secret in %s without a byte order mark', (encoding, cause) => {
+  writeFileSync(file, 'a:é', encoding);
+  expect(() => readSecret({ file }, 'auth')).toThrow(`auth: ${file}${cause}`);
 });
 
 it.each([

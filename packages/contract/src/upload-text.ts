@@ -40,8 +40,9 @@ export const UPLOAD_TEXTS = {
   'file.LIST': ({ line }) =>
     `Line ${line}: the items of a JSON or YAML list have no names, so they cannot become znodes.`,
   'file.NOT_GBK': ({ line }) => `Line ${line} is not valid GBK. Choose Latin-1, or save the file as UTF-8.`,
+  'file.NOT_UTF16': ({ line }) => `Line ${line} is not valid UTF-16. Save the file as UTF-8.`,
   'file.TAR': 'The file is a tar archive. Extract it and choose the directory, or repackage it as ZIP.',
-  'file.BINARY': 'This is not a text file.',
+  'file.BINARY': 'The file is binary, or UTF-16 text without a byte-order mark. Save text files as UTF-8.',
   'file.ALIAS_CYCLE': ({ line }) =>
     `Line ${line}: an alias refers to itself, which would create an infinite tree.`,
   'file.VERSION': 'Unknown export format version. The file may be from a newer version of Vivarium.',

@@ -33,3 +33,4 @@ export {
 export { replaceFile } from './replace-file.ts';
 export { claimName, isAbandoned, openScratch, removeWhole, type Scratch, sweepScratch } from './scratch.ts';
 export { containerRuntime, gssLibraries, isLinux, isPortTaken, isWindows } from './system.ts';
+export { decodeText, EncodingError, encodingOf, type TextEncoding, TextFileDecoder } from './text-decoder.ts';

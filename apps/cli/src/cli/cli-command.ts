@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { parseSessionTarget, ZooKeeperError } from '@vivarium/client';
 import { FULL_VERSION } from '@vivarium/host';
+import { decodeText } from '@vivarium/platform';
 import { type Outcome, Shell } from '@vivarium/shell';
 import { type CliArguments, parseCliArguments } from './cli-arguments.ts';
 import { type CliOutput, jsonOutput, stderrOutput, textOutput } from './cli-output.ts';
@@ -50,6 +51,13 @@ const REQUEST_BYTES_MAX = 33_554_432;
 /** The language has no comments, but scripts contain them. They are reported as unknown commands. */
 const REMARK = /^\s*(#|\/\/)/;
 
+/** Reads the file of `reconfig -file`. As in any Java properties file, its comments may be in any encoding. */
+async function readProperties(path: string): Promise<string> {
+  return decodeText(await readFile(path), (error) => {
+    if (error.problem === 'zero') throw error;
+  });
+}
+
 class CliSession {
   readonly #args: CliArguments;
   readonly #target: CliTarget;
@@ -92,7 +100,7 @@ class CliSession {
       ...(timeZone === undefined || timeZone === '' ? {} : { timeZone }),
       input,
       output: args.output === undefined ? undefined : keep,
-      readTextFile: (path) => readFile(path, 'utf8'),
+      readTextFile: readProperties,
     });
   }
 
@@ -181,12 +189,12 @@ class CliSession {
   async #fromPipe(): Promise<void> {
     this.#output.printNote('Welcome to ZooKeeper!');
     let hasFailed = false;
-    for await (const { number, text, isGarbled } of scriptLines(process.stdin)) {
+    for await (const { number, text, error } of scriptLines(process.stdin)) {
       // A later line may delete what this one should have replaced.
-      if (isGarbled && usesLostCharacters(this.#shell.plan(text))) {
-        process.stderr.write(
-          `Stopped before line ${number}, which is not UTF-8. Save the script as UTF-8.\n`,
-        );
+      if (error !== null && (error.problem === 'zero' || usesLostCharacters(this.#shell.plan(text)))) {
+        const cause =
+          error.problem === 'zero' ? `: ${error.message}` : ', which is not UTF-8. Save the script as UTF-8';
+        process.stderr.write(`Stopped before line ${number}${cause}.\n`);
         this.#exitCode = 1;
         break;
       }

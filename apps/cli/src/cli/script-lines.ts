@@ -1,11 +1,7 @@
-import { isUtf8 } from 'node:buffer';
 import { createInterface } from 'node:readline';
 import { type Readable, Transform } from 'node:stream';
-import { TextDecoder } from 'node:util';
+import { type EncodingError, TextFileDecoder } from '@vivarium/platform';
 import type { Plan } from '@vivarium/shell';
-
-/** The first byte of each byte-order mark of UTF-16. Neither occurs in UTF-8. */
-const WIDE: Readonly<Record<number, string>> = { 255: 'utf-16le', 254: 'utf-16be' };
 
 /** How many arguments a command writes, searches for or connects with, if that is not just the path of a write. */
 const USED_ARGUMENTS: Readonly<Record<string, number>> = {
@@ -22,20 +18,30 @@ export interface ScriptLine {
   /** Counted from 1. */
   readonly number: number;
   readonly text: string;
-  /** Whether the line is in another encoding, so that `text` has lost characters. */
-  readonly isGarbled: boolean;
+  /** Set if the line is in another encoding, so that `text` has lost characters or has zero bytes. */
+  readonly error: EncodingError | null;
 }
 
-/** Yields the lines of a script as they arrive. It is in UTF-8, or in UTF-16 as PowerShell writes it. */
+/** Yields the lines of a script as they arrive. */
 export async function* scriptLines(script: Readable): AsyncGenerator<ScriptLine> {
-  // Latin-1 keeps each byte, so that a whole line can be checked.
-  const input = script.pipe(fromUtf16()).setEncoding('latin1');
+  const errors: { zero?: EncodingError; invalid?: EncodingError } = {};
+  const decoder = new TextFileDecoder((error) => {
+    errors[error.problem === 'zero' ? 'zero' : 'invalid'] = error;
+  });
+  const input = script.pipe(
+    new Transform({
+      transform: (chunk: Buffer, _, done) => done(null, decoder.write(chunk)),
+      flush: (done) => done(null, decoder.end()),
+    }),
+  );
   let number = 0;
   try {
     for await (const line of createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })) {
-      const bytes = Buffer.from(line, 'latin1');
       number += 1;
-      yield { number, text: bytes.toString().replace(/^\ufeff/, ''), isGarbled: !isUtf8(bytes) };
+      const error =
+        (line.includes('\0') && errors.zero) || (line.includes('\ufffd') && errors.invalid) || null;
+      // Each of several joined files may begin with a byte order mark.
+      yield { number, text: line.replace(/^\ufeff/, ''), error };
     }
   } finally {
     script.unpipe(input);
@@ -49,16 +55,4 @@ export function usesLostCharacters(plan: Plan | null): boolean {
   return [...plan.words.slice(1, 1 + count), ...plan.options.values()].some((word) =>
     word.includes('\ufffd'),
   );
-}
-
-/** Converts UTF-16 to UTF-8, and passes any other bytes on. */
-function fromUtf16(): Transform {
-  let decoder: TextDecoder | null | undefined;
-  return new Transform({
-    transform(chunk: Buffer, _, done) {
-      const encoding = WIDE[chunk[0] ?? 0];
-      if (decoder === undefined) decoder = encoding === undefined ? null : new TextDecoder(encoding);
-      done(null, decoder?.decode(chunk, { stream: true }) ?? chunk);
-    },
-  });
 }

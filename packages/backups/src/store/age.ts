@@ -18,7 +18,8 @@ export async function loadIdentities(files: readonly string[]): Promise<string[]
       throw new ConfigError(
         '--identity must be the path to a key file, because other users can see the command line',
       );
-    const text = decodedText(file);
+    // A key file that has a passphrase is binary.
+    const text = decodedText(file, 'replace');
     const keys = text.toUpperCase().match(/AGE-SECRET-KEY-(?:PQ-)?1[0-9A-Z]+/g) ?? [];
     if (keys.length === 0) throw new ConfigError(`${file} ${whyNoIdentity(text)}`);
     const { Decrypter } = await library();

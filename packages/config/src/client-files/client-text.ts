@@ -34,7 +34,7 @@ const COMMENT_LINE = /^[ \t]*(?:#|!|\/\/|rem\b|@echo\b).*/gim;
 
 /** Whether a file is one that `readClientText` reads, and not Vivarium's own YAML. @throws ConfigError */
 export function isClientFile(path: string): boolean {
-  const text = tidy(decodedText(path)).replace(COMMENT_LINE, '');
+  const text = tidy(decodedText(path, 'replace')).replace(COMMENT_LINE, '');
   if (XML.test(text) || CLICKHOUSE_YAML.test(text) || hasJaas(text)) return true;
   // A Spring file has keys such as `name` too, but vivarium.yaml has neither of these at its top.
   if (SPRING_AT_TOP.test(text)) return true;

@@ -32,7 +32,7 @@ export function readJaasFile(location: string): JaasSections {
   const named = location.replace(/^=/, '');
   let text: string;
   try {
-    text = decodedText(/^file:\/\/?[^/]?/.test(named) ? pathOf(named) : named);
+    text = decodedText(/^file:\/\/?[^/]?/.test(named) ? pathOf(named) : named, 'replace');
   } catch (cause) {
     const code = (((cause as Error).cause ?? cause) as NodeJS.ErrnoException).code ?? String(cause);
     throw new ConfigError(`the credentials in ${named} cannot be read: ${code}`, { cause });

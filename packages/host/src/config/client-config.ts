@@ -78,7 +78,7 @@ export function flagTexts(env: Environment): ClientText[] {
 /** Returns the text of a file, and its name for messages. @throws ConfigError */
 export function clientFile(file: string): [text: string, source: string] {
   try {
-    return [decodedText(file, true), basename(file)];
+    return [decodedText(file, 'latin1'), basename(file)];
   } catch (cause) {
     const { code } = (cause as Error).cause as NodeJS.ErrnoException;
     throw new ConfigError(`cannot read the configuration ${resolve(file)}: ${code}`, { cause });

@@ -1,4 +1,3 @@
-import { isUtf8 } from 'node:buffer';
 import { ConfigError } from '@vivarium/config';
 import { SECRET } from './settings.ts';
 
@@ -17,12 +16,11 @@ const ADVICE = 'a comment needs its own line; here "#" and the text after it are
 
 /** Finds the values with a `#` in the file `name`, whose `content` has one character per byte. */
 export function trailingComments(content: string, name: string): TrailingComment[] {
-  const decoder = new TextDecoder(isUtf8(Buffer.from(content, 'latin1')) ? 'utf-8' : 'gb18030');
   return content.split(/\r\n?|\n/).flatMap((line, at) => {
     const [, key, text] = /^[ \t]*([\w.-]+)[ \t=:][^#]*(#.*)$/.exec(line) ?? [];
     if (key === undefined || text === undefined) return [];
     const place = `${name} line ${at + 1}`;
-    const written = decoder.decode(Buffer.from(line, 'latin1')).trim();
+    const written = Buffer.from(line, 'latin1').toString().trim();
     const shown = SECRET.test(key) ? `${key}=(hidden)` : written;
     const isLikely = /\s#|#.*[^!-~]/.test(written);
     return [{ place, text: text.trim(), isLikely, message: `${place}: ${shown}: ${ADVICE}` }];

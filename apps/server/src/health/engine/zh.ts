@@ -7,6 +7,7 @@ const FILE_FAULTS: Readonly<Record<string, string>> = {
   [NOT_TEXT.snapshot]: '这是快照，不是文本日志，请用 vivarium open 检查',
   [NOT_TEXT.archive]: '文件不是用 gzip 压缩的，请先解压',
   [NOT_TEXT.damagedGzip]: 'gzip 文件已损坏或不完整',
+  [NOT_TEXT.zeroBytes]: '这是二进制文件，或没有字节顺序标记的 UTF-16 文本，请另存为 UTF-8',
 };
 
 const PROCEDURES = { restart: '逐个重启成员', replace: '替换一个成员的数据', restore: '恢复整个集群' };

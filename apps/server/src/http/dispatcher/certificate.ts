@@ -1,6 +1,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Server } from 'node:https';
+import { ConfigError, pemText } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
 
 export interface CertificateFiles {
@@ -9,8 +10,8 @@ export interface CertificateFiles {
 }
 
 interface Pair {
-  readonly cert: Buffer;
-  readonly key: Buffer;
+  readonly cert: string;
+  readonly key: string;
 }
 
 const CHECK_INTERVAL_MS = 10_000;
@@ -45,7 +46,7 @@ export class Certificate {
       let fault: string | null = null;
       try {
         const pair = pairIn(this.#files);
-        if (pair.cert.equals(this.#pair.cert) && pair.key.equals(this.#pair.key)) return;
+        if (pair.cert === this.#pair.cert && pair.key === this.#pair.key) return;
         server.setSecureContext(pair);
         this.#pair = pair;
       } catch (error) {
@@ -72,10 +73,11 @@ function pairIn({ cert, key }: CertificateFiles): Pair {
   return pair;
 }
 
-function contentOf(name: string, path: string): Buffer {
+function contentOf(name: string, path: string): string {
   try {
-    return readFileSync(path);
+    return pemText(readFileSync(path), `server.tls.${name}: ${path}`);
   } catch (cause) {
+    if (cause instanceof ConfigError) throw new StartError(cause.message, { cause });
     const { code } = cause as NodeJS.ErrnoException;
     throw new StartError(`server.tls.${name}: ${path} cannot be read: ${code}`, { cause });
   }

@@ -1,5 +1,5 @@
 import { type FileHandle, open, stat } from 'node:fs/promises';
-import { encodingOf, HEAD_BYTES, isGzip, unpackedTail } from './packed-text.ts';
+import { HEAD_BYTES, isGzip, logEncodingOf, unpackedTail } from './packed-text.ts';
 
 const CHUNK = 262_144;
 /** An unterminated line is discarded once it exceeds this size. */
@@ -114,7 +114,7 @@ export class FollowedFile {
       if (bytesRead < 2) return;
       const head = chunk.subarray(0, bytesRead);
       if (isGzip(head)) return this.#unpack(handle);
-      const encoding = encodingOf(head);
+      const encoding = logEncodingOf(head);
       if (encoding !== 'utf-8') this.#at += this.#at % 2;
       this.#decoder = new TextDecoder(encoding);
     }

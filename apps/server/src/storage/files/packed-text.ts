@@ -1,6 +1,7 @@
 import type { FileHandle } from 'node:fs/promises';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { encodingOf, type TextEncoding } from '@vivarium/platform';
 
 const CHUNK = 262_144;
 /** Number of bytes at the start of a file that show its kind and encoding. */
@@ -12,6 +13,7 @@ export const NOT_TEXT = {
   snapshot: 'it is a snapshot, not a text log; check it with "vivarium open"',
   archive: 'it is compressed in a format other than gzip; extract it first',
   damagedGzip: 'the gzip file is corrupt or incomplete',
+  zeroBytes: 'it is binary, or UTF-16 text without a byte-order mark; save it as UTF-8',
 } as const;
 
 /** The first bytes of ZooKeeper's data files, and of ZIP, bzip2, xz, zstd and 7z. */
@@ -24,15 +26,18 @@ const MAGIC: readonly (readonly [hex: RegExp, keyof typeof NOT_TEXT])[] = [
 export const isGzip = (head: Buffer): boolean => head[0] === 0x1f && head[1] === 0x8b;
 
 /**
- * Returns the encoding of a file that begins with `head`. PowerShell's `>` writes UTF-16.
+ * Returns the encoding of a log that begins with `head`. Invalid bytes further on must not hide the rest of a log, so
+ * its readers replace them.
  * @throws Error with a message of `NOT_TEXT`
  */
-export function encodingOf(head: Buffer): 'utf-8' | 'utf-16le' | 'utf-16be' {
+export function logEncodingOf(head: Buffer): TextEncoding {
   const hex = head.toString('hex');
   const kind = MAGIC.find(([pattern]) => pattern.test(hex))?.[1];
   if (kind !== undefined) throw new Error(NOT_TEXT[kind]);
-  if (/^(?:fffe|(?:(?!00)..00){2})/.test(hex)) return 'utf-16le';
-  return /^(?:feff|(?:00(?!00)..){2})/.test(hex) ? 'utf-16be' : 'utf-8';
+  const encoding = encodingOf(head);
+  // A log that was truncated while its writer kept the position begins with nothing but zero bytes.
+  if (encoding === 'utf-8' && head.includes(0) && head.some(Boolean)) throw new Error(NOT_TEXT.zeroBytes);
+  return encoding;
 }
 
 /**
@@ -65,7 +70,7 @@ export async function unpackedTail(
   } catch (cause) {
     throw new Error(NOT_TEXT.damagedGzip, { cause });
   }
-  const encoding = encodingOf(head ?? Buffer.alloc(0));
+  const encoding = logEncodingOf(head ?? Buffer.alloc(0));
   const first = Math.max(from, end - tailBytes);
   const aligned = encoding === 'utf-8' ? first : first + (first % 2);
   return { text: new TextDecoder(encoding).decode(Buffer.concat(retained).subarray(aligned - start)), end };

@@ -6,8 +6,8 @@ import { apiError, FaultError } from '../../base/faults.ts';
 
 export type LegacyEncoding = NonNullable<UploadResult['encoding']>['name'];
 
-/** The characters of Windows-1252 for the bytes 0x80 to 0x9f. Some versions of Node.js decode them as control codes. */
-const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
+/** GB 18030 is a superset of GBK. */
+const LABELS: Readonly<Record<LegacyEncoding, string>> = { gbk: 'gb18030', latin1: 'windows-1252' };
 /** Number of characters that a sample has on each side of the first one that is not ASCII. */
 const SAMPLE_SIDE = 40;
 
@@ -34,14 +34,7 @@ export async function* fromLegacy(
   chunks: AsyncIterable<Buffer>,
   name: LegacyEncoding,
 ): AsyncGenerator<Buffer> {
-  if (name === 'latin1') {
-    const mapped = (code: string): string => WINDOWS_1252.charAt(code.charCodeAt(0) - 0x80);
-    for await (const chunk of chunks)
-      yield Buffer.from(chunk.toString('latin1').replace(/[\x80-\x9f]/g, mapped));
-    return;
-  }
-  // GB 18030 is a superset of GBK.
-  const decoder = new TextDecoder('gb18030');
+  const decoder = new TextDecoder(LABELS[name]);
   let line = 1;
   const checked = (text: string): Buffer => {
     const bad = text.indexOf('\ufffd');
@@ -49,6 +42,7 @@ export async function* fromLegacy(
     if (bad >= 0) throw apiError('BAD_UPLOAD', { about: `NOT_GBK ${line}` });
     return Buffer.from(text);
   };
+  // Without `stream`, some versions of Node.js decode the bytes 0x80 to 0x9f of Windows-1252 as control codes.
   for await (const chunk of chunks) yield checked(decoder.decode(chunk, { stream: true }));
   yield checked(decoder.decode());
 }

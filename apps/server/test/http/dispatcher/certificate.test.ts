@@ -1,6 +1,6 @@
 // @module-tag needs-linux
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -27,6 +27,14 @@ beforeAll(() => {
     );
 });
 afterAll(() => rmSync(folder, { recursive: true }));
+
+it.each(['utf8', 'utf16le'] as const)('reads a certificate and key that Windows saved as %s', (encoding) => {
+  install('old');
+  const { pair } = new Certificate(files);
+  for (const path of Object.values(files))
+    writeFileSync(path, `\ufeff${readFileSync(path, 'utf8').replaceAll('\n', '\r\n')}`, encoding);
+  expect(new Certificate(files).pair).toEqual(pair);
+});
 
 it('a renewed certificate is used once both of its files are there', async () => {
   install('old');

@@ -40,7 +40,10 @@ it.each([
   ['no-break spaces', Buffer.from(ENTRY.join('\n').replaceAll(' ', '\u00a0'))],
   ['gzip', gzipSync(ENTRY.join('\n'))],
   ['UTF-16 within a long gzip', gzipSync(utf16(`${'x'.repeat(1_500_000)}\n${ENTRY.join('\n')}\n`))],
-  ['UTF-16 without a byte order mark', utf16(`${ENTRY.join('\n')}\n`).subarray(2)],
+  [
+    'a log that rotation has filled with zero bytes',
+    Buffer.from(`${'\0'.repeat(99)}\n${ENTRY.join('\n')}\n`),
+  ],
   ['UTF-16BE', utf16(`${ENTRY.join('\n')}\n`).swap16()],
   ['UTF-16LE after a huge line', utf16(`${'x'.repeat(2_000_000)}\r\n${ENTRY.join('\r\n')}\r\n`)],
 ])("reads %s, with the time in the server's zone", async (_, bytes) => {
@@ -81,6 +84,7 @@ it('says that a folder is no log', async () => {
 it.each([
   ['a transaction log', Buffer.from('ZKLG\0\0\0\x02\0\0\0\0'), 'it is a transaction log'],
   ['a gzipped snapshot', gzipSync('ZKSN\0\0\0\x02\0\0\0\0'), 'it is a snapshot'],
+  ['UTF-16 without a byte order mark', utf16(ENTRY.join('\n')).subarray(2), 'without a byte-order mark'],
   ['a ZIP archive', Buffer.from('PK\x03\x04 and so on'), 'extract it first'],
   ['a truncated gzip file', gzipSync(ENTRY.join('\n')).subarray(0, 40), 'corrupt or incomplete'],
 ])('says that %s cannot be read as a log', async (_, bytes, fault) => {

@@ -35,7 +35,6 @@ describe('uploaded file', () => {
     ['old Mac line ends', CLEAN.join('\r')],
     ['UTF-16', wide],
     ['UTF-16, the other byte order', Buffer.from(wide).swap16()],
-    ['UTF-16 without a mark', wide.subarray(2)],
     ['gzip', gzipSync(text)],
     ['UTF-16 within gzip', gzipSync(wide)],
     ['children before parents', [CLEAN[0], ...CLEAN.slice(1, -1).reverse(), END].join('\n')],
@@ -48,6 +47,15 @@ describe('uploaded file', () => {
       root: '/cfg',
       whole: true,
       source: 'vivarium',
+    });
+  });
+
+  it('is refused with the cause if it is UTF-16 without a mark, or cut within a character', async () => {
+    expect(await refusal(wide.subarray(2), { encoding: 'detect' })).toMatchObject({
+      meaning: expect.stringContaining('UTF-16 text without a byte-order mark'),
+    });
+    expect(await refusal(wide.subarray(0, -1), { encoding: 'detect' })).toMatchObject({
+      about: 'NOT_UTF16 5',
     });
   });
 
