@@ -211,7 +211,7 @@ export class DashboardClient {
 
 function describe({ members, standing, failovers }: EnsembleView): string {
   const modes = members.map(
-    ({ address, state, mode, cause }) => `${address} ${state} ${mode} ${cause ?? ''}`,
+    ({ address, condition, mode, reason }) => `${address} ${condition.state} ${mode} ${reason?.code ?? ''}`,
   );
   return [...modes, JSON.stringify(standing), ...failovers.map(summaryOf)].join('\n');
 }

@@ -26,6 +26,7 @@ const CHECK_UPDATES: readonly (readonly [old: string, current: string])[] = [
     `await api(\`/api/past/restore-plan?path=/gone&below=true&at=\${at}\`);`,
     `await api('/api/past/restore-plan', { path: '/gone', below: true, at }).then(({ job }) => job ? until(async () => { const now = (await api('/api/jobs/one?id=' + job.id)).job; return now.endedAtMs && now; }, 10_000) : {});`,
   ],
+  ['counted.id)?.clients, counted.clients', 'counted.id)?.highestClientTotal, counted.clients'],
   // The last write of these checks moves masked values back to paths without a mask.
   ...['the move, by an admin', 'the move of a selection, by an admin'].map(
     (title) => [`await undo('${title}'`, `guard.unmask = true; await undo('${title}'`] as const,

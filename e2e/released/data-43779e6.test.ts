@@ -136,7 +136,7 @@ it('opens the recording of a failover', () => {
   const file = readFileSync(join(folder, name), 'utf8');
   const { marks } = readRecording(file);
   expect(marks).toHaveLength(JSON.parse(file).record.marks.length);
-  expect(marks.filter((mark) => 'cause' in mark)).toContainEqual(
+  expect(marks).toContainEqual(
     expect.objectContaining({ reason: { code: 'leaderLinkClosed', why: { code: 'closedByOther' } } }),
   );
 });

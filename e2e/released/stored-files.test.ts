@@ -25,7 +25,14 @@ const STORES: Record<string, (dir: string) => Promise<unknown>> = {
   'accounts.json': (dir) => new Accounts(dir, () => 0).remove('nobody'),
   'api-tokens.json': (dir) => new ApiTokens(dir, () => 0).remove('nobody'),
   'people.json': async (dir) => (await PeopleStore.open(dir, () => 0)).close(),
-  'alerts.json': (dir) => rewrite(new AlertsFile(dir)),
+  'alerts.json': async (dir) => {
+    const file = new AlertsFile(dir);
+    const stored = JSON.parse(readFileSync(file.path, 'utf8'), (key, value) =>
+      key === 'cause' ? undefined : value,
+    );
+    await rewrite(file);
+    expect(await file.read()).toMatchObject({ ...stored, version: 2 });
+  },
   'guard.json': (dir) => rewrite(new GuardFile(join(dir, 'guard.json'))),
   'events.jsonl': (dir) => Promise.all([EventLog.open(dir, () => 0), rewrite(ensembleFile(dir))]),
   'elections.jsonl': (dir) => FailoverLog.open(dir, () => 0),
@@ -40,14 +47,16 @@ const STORES: Record<string, (dir: string) => Promise<unknown>> = {
   },
 };
 
-it('reads the stored files of release 48787fe without a problem, and writes the same bytes but for the count of undo steps', async () => {
+it('reads the stored files of release 48787fe without a problem, and writes the same bytes but for the count of undo steps and the alerts', async () => {
   const { folder } = unpack('48787fe');
   onTestFinished(() => rmSync(dirname(folder), { recursive: true }));
   const problems: string[] = [];
   onTestFinished(onFileProblem(folder, ({ message }) => problems.push(message)));
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name));
   const texts = () =>
-    paths.filter((path) => /\.jsonl?$/.test(path)).map((path) => readFileSync(path, 'utf8'));
+    paths
+      .filter((path) => /\.jsonl?$/.test(path) && basename(path) !== 'alerts.json')
+      .map((path) => readFileSync(path, 'utf8'));
   const before = texts();
   expect(paths.map((path) => basename(path))).toEqual(expect.arrayContaining(Object.keys(STORES)));
   for (const path of paths) await STORES[basename(path)]?.(dirname(path));

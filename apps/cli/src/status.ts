@@ -38,8 +38,7 @@ function textOf({ members, summary, advice = [] }: StatusReport): string {
       .join('  ')
       .trimEnd(),
   );
-  const causes = members.flatMap(({ name, cause, diagnosis }) => {
-    if (diagnosis !== undefined) return diagnosis;
+  const causes = members.flatMap(({ name, cause }) => {
     if (cause === null) return [];
     return cause.includes(name) ? cause : `${name}: ${cause}`;
   });

@@ -20,7 +20,7 @@ export const UPGRADE: Exercise = {
     scene.atEnd(() => vivarium.discard());
     const dashboard = () => DashboardClient.beside(vivarium).view();
     const stateOf = async (address: string) =>
-      (await dashboard()).members.find((each) => each.address === address)?.state;
+      (await dashboard()).members.find((each) => each.address === address)?.condition.state;
     const browser = await startChromium();
     scene.atEnd(() => browser.close());
     const failover = await newPage(browser, { reducedMotion: 'reduce' });

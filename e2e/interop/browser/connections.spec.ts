@@ -73,13 +73,13 @@ async function compareWays(): Promise<string> {
 async function sightOf(dashboard: DashboardClient) {
   const { passed, findings, unchecked } = await dashboard.post<HealthView>('/api/health/check', {});
   const { capabilities, members } = await dashboard.view();
-  const { means } = await dashboard.get<ConnectionView>('/api/connections');
+  const { dataSources } = await dashboard.get<ConnectionView>('/api/connections');
   const rulesOf = (results: readonly { readonly rule: string }[]) =>
     [...new Set(results.map(({ rule }) => rule))].sort();
   return {
     capabilities,
     modes: members.map(({ mode }) => mode),
-    sources: means.map(({ name, state }) => `${name} ${state}`),
+    sources: dataSources.map(({ name, state }) => `${name} ${state}`),
     checked: rulesOf([...passed, ...findings]),
     unchecked: rulesOf(unchecked),
   };

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
+import { isAnswering } from '@vivarium/timeline';
 import { expectClean } from '../../browser/page-checks.ts';
 import { press, treeUrl } from '../../browser/vivarium.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
@@ -36,7 +37,7 @@ async function connect(page: Page, ensemble: Ensemble, sids: number[], hasLogin 
   await zk.create('/app');
   await vivarium.open(page, treeUrl('/app'));
   const membersUp = async (): Promise<number> =>
-    (await DashboardClient.beside(vivarium).view()).members.filter(({ state }) => state === 'up').length;
+    (await DashboardClient.beside(vivarium).view()).members.filter(isAnswering).length;
   const close = async (): Promise<void> => {
     await zk.close();
     await vivarium.discard();

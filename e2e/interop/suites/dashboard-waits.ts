@@ -25,7 +25,7 @@ export async function untilWritable(dashboard: DashboardClient): Promise<void> {
 /** Waits until a data source, such as `election-probe`, has this state. */
 export async function untilSource(dashboard: DashboardClient, name: string, state: string): Promise<void> {
   const sources = async (): Promise<unknown> =>
-    (await dashboard.get<ConnectionView>('/api/connections')).means;
+    (await dashboard.get<ConnectionView>('/api/connections')).dataSources;
   await expect
     .poll(sources, { timeout: PATIENCE_MS })
     .toContainEqual(expect.objectContaining({ name, state }));

@@ -15,6 +15,7 @@ import type {
   UndoOffer,
 } from '@vivarium/contract';
 import { AddWatchMode, OpCode } from '@vivarium/jute';
+import { englishReason } from '@vivarium/timeline';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { freshDirectory, Keeper, run, startServer, vivariumCommand } from '../../harness/index.ts';
 import { int, RawSession, text } from '../../harness/raw-session.ts';
@@ -81,9 +82,9 @@ async function errorCodeOf(api: DashboardClient, route: string, body: object): P
 
 async function checkRecognition(report: SuiteReport, api: DashboardClient, address: string): Promise<void> {
   await report.check('it is recognized without srvr, and is not called unreachable', async () => {
-    const view = await api.until('a poll', ({ members }) => members[0]?.cause != null);
+    const view = await api.until('a poll', ({ members }) => members[0]?.reason != null);
     assert.equal(view.members[0]?.version, 'ClickHouse Keeper');
-    assert.match(view.members[0]?.cause ?? '', /^srvr is not in four_letter_word_allow_list/);
+    assert.match(englishReason(view.members[0]!.reason!), /^srvr is not in four_letter_word_allow_list/);
     assert.deepEqual(view.standing.verdict, { kind: 'unknown', isBlocked: true });
     const flags = ['--connect', address, '--admin-port', '0', '--json'];
     const { stdout, stderr } = await run(vivariumCommand.file, [...vivariumCommand.args, 'doctor', ...flags]);

@@ -103,8 +103,8 @@ async function linkTo({ server, stops }: Scene, kBs: number): Promise<string> {
   return link.address;
 }
 
-const isWide = ({ client, treeMeans }: EnsembleView): boolean =>
-  client.state === 'connected' && client.narrowedSinceMs === undefined && treeMeans === 'recursive watch';
+const isWide = ({ client, watchKind }: EnsembleView): boolean =>
+  client.state === 'connected' && client.narrowedSinceMs === undefined && watchKind === 'recursive watch';
 
 async function dashboard(scene: Scene, { kBs, use }: Case): Promise<Watcher> {
   const vivarium = await Vivarium.connectedTo(await linkTo(scene, kBs));
@@ -121,7 +121,7 @@ async function dashboard(scene: Scene, { kBs, use }: Case): Promise<Watcher> {
       }
       if (use === 'stopped for a minute') {
         await delay(STOPPED_MS);
-        scene.report.note(`${name}: stopped with ${(await api.view()).treeMeans}`);
+        scene.report.note(`${name}: stopped with ${(await api.view()).watchKind}`);
         vivarium.process.kill('SIGSTOP');
         await delay(STOPPED_MS);
         vivarium.process.kill('SIGCONT');

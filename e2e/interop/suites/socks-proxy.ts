@@ -5,6 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import type { ConnectionView, EnsembleView, SessionList } from '@vivarium/contract';
+import { isAnswering, isOut } from '@vivarium/timeline';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import {
   type Ensemble,
@@ -103,9 +104,7 @@ interface Stage {
 }
 
 const isLed = ({ client, standing, members }: EnsembleView): boolean =>
-  client.state === 'connected' &&
-  standing.verdict.kind === 'led' &&
-  members.every(({ state }) => state === 'up');
+  client.state === 'connected' && standing.verdict.kind === 'led' && members.every(isAnswering);
 
 async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
   const { folder, adminPort, tunnel, ensemble } = stage;
@@ -160,12 +159,9 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
         ({ client, standing, members }) =>
           client.problem?.kind === 'proxyDown' &&
           standing.verdict.kind === 'unknown' &&
-          members.every(({ state }) => state !== 'up'),
+          !members.some(isAnswering),
       );
-      assert.deepEqual(
-        members.map(({ state }) => state),
-        ['unknown', 'unknown', 'unknown'],
-      );
+      assert.deepEqual(members.map(isOut), [false, false, false]);
     });
     await report.check('everything recovers with the tunnel, and no election is invented', async () => {
       await tunnel.open();
@@ -178,12 +174,9 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
       const { members, standing } = await dashboard.until(
         'a member that the proxy cannot reach, beside two that serve',
         ({ members: [ended, ...others] }) =>
-          ended?.reason?.code === 'notForwarded' && others.every(({ cause }) => cause === null),
+          ended?.reason?.code === 'notForwarded' && others.every(({ reason }) => reason === null),
       );
-      assert.deepEqual(
-        members.map(({ state }) => state === 'up'),
-        [false, true, true],
-      );
+      assert.deepEqual(members.map(isAnswering), [false, true, true]);
       assert.notEqual(standing.verdict.kind, 'unknown');
     });
     await report.check('a connection that is made on the page uses the proxy and TLS', async () => {
@@ -217,10 +210,10 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
 async function untilObserved(dashboard: DashboardClient): Promise<void> {
   const deadline = performance.now() + PATIENCE_MS;
   for (;;) {
-    const { replica, means } = await dashboard.get<ConnectionView>('/api/connections');
-    const probed = means.find(({ name }) => name === 'election-probe')?.members ?? [];
+    const { replica, dataSources } = await dashboard.get<ConnectionView>('/api/connections');
+    const probed = dataSources.find(({ name }) => name === 'election-probe')?.members ?? [];
     if (replica?.streaming === true && probed.filter(({ state }) => state === 'on').length === 3) return;
-    assert(performance.now() < deadline, JSON.stringify(means));
+    assert(performance.now() < deadline, JSON.stringify(dataSources));
     await delay(100);
   }
 }

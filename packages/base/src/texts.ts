@@ -1,5 +1,5 @@
 import type { LocalText } from '@vivarium/contract';
-import { DAY_MS, HOUR_MS, type Reason, readableReason, textOf, zhReasons } from '@vivarium/timeline';
+import { DAY_MS, englishReason, HOUR_MS, type Reason, textOf, zhReasons } from '@vivarium/timeline';
 
 export type TextLanguage = keyof LocalText;
 export type ByLanguage<T> = Readonly<Record<TextLanguage, T>>;
@@ -26,7 +26,7 @@ export function plain(text: string): LocalText {
 }
 
 export function reasonText(reason: Reason): LocalText {
-  return { en: readableReason(reason), zh: textOf(zhReasons, reason) };
+  return { en: englishReason(reason), zh: textOf(zhReasons, reason) };
 }
 
 /** Created on first use, because loading the locale's data delays the start of every command. */

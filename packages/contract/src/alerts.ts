@@ -3,27 +3,8 @@ import { findingLevel } from './health.ts';
 import { localText } from './local-text.ts';
 import { noExtraKeys, orNull, wallMs } from './scalars.ts';
 
-/** Alerts that earlier releases stored without a text. The page composes their sentences. */
-export type PlainAlertRule =
-  | 'no-leader'
-  | 'two-leaders'
-  | 'member-silent'
-  | 'leader-changes'
-  | 'outstanding'
-  | 'fsync'
-  | 'open-files'
-  | 'lag'
-  | 'znodes'
-  | 'certificate'
-  | 'audit'
-  /** Vivarium's own process gets too little CPU time. */
-  | 'overloaded'
-  /** An admin changed a whole subtree alone, although the configuration requires a second person's approval. */
-  | 'no-approval';
-
 /** Name of a rule, as written in the configuration file. */
-export type AlertRule = PlainAlertRule | (string & {});
-const alertRule = Type.Unsafe<AlertRule>(Type.String());
+const alertRule = Type.String();
 
 /** One alert, active or resolved. */
 export const alertView = Type.Object(
@@ -31,14 +12,14 @@ export const alertView = Type.Object(
     rule: alertRule,
     /** Name of the member, client or znode that the alert is about; null for the whole ensemble. */
     about: orNull(Type.String()),
-    /** The level of the finding. Absent in alerts stored by earlier versions of Vivarium. */
-    level: Type.Optional(findingLevel),
+    /** The level of the finding. */
+    level: findingLevel,
     /** The level that it had before it became advice only because of its age. */
     agedFrom: Type.Optional(findingLevel),
     /** Latest value that the rule compares with its threshold; null if the rule has none. */
     value: orNull(Type.Number()),
-    /** The text of the finding, which is absent from a `PlainAlertRule` of an earlier release. */
-    text: Type.Optional(localText),
+    /** The text of the finding. */
+    text: localText,
     /** In a message: the units, such as shards, that broke since the last one, and the names of the first. */
     newUnits: Type.Optional(
       Type.Object({ count: Type.Integer(), names: Type.Array(Type.String()) }, noExtraKeys),
@@ -96,9 +77,7 @@ export const alertDelivery = Type.Object(
     to: Type.Integer({ minimum: 0 }),
     state: Type.Union([Type.Literal('waiting'), Type.Literal('sent'), Type.Literal('failed')]),
     /** Reason why the last attempt failed; null if none did. */
-    cause: orNull(Type.String()),
-    /** Structured form of `cause`. Absent in messages stored by earlier versions of Vivarium. */
-    reason: Type.Optional(deliveryReason),
+    reason: orNull(deliveryReason),
   },
   noExtraKeys,
 );
@@ -154,9 +133,7 @@ export const alertsView = Type.Object(
           /** Host and port of the destination's URL. The rest of the URL is omitted because it may contain a secret. */
           host: Type.String(),
           /** Why the destination cannot be reached; null if there is no problem. */
-          fault: orNull(Type.String()),
-          /** Structured form of `fault`. */
-          reason: Type.Optional(deliveryReason),
+          reason: orNull(deliveryReason),
         },
         noExtraKeys,
       ),
@@ -168,9 +145,6 @@ export type AlertsView = Static<typeof alertsView>;
 
 export const alertTestBody = Type.Object({ to: Type.Integer({ minimum: 0, maximum: 100 }) }, noExtraKeys);
 
-/** Result of a test message; `cause` is null if it arrived. */
-export const alertTestResult = Type.Object(
-  { cause: orNull(Type.String()), reason: Type.Optional(deliveryReason) },
-  noExtraKeys,
-);
+/** Result of a test message; `reason` is null if it arrived. */
+export const alertTestResult = Type.Object({ reason: orNull(deliveryReason) }, noExtraKeys);
 export type AlertTestResult = Static<typeof alertTestResult>;

@@ -25,9 +25,6 @@ export const clientRecovery = Type.Object(
     afterOn: countedMembers,
     /** The largest difference between `before` and `after` that counts as no change. */
     fluctuation: Type.Integer(),
-    /** Both are 0, except in records of version 0.7, where they count connections left out of `before` and `after`. */
-    transient: Type.Integer(),
-    unconfirmed: Type.Integer(),
     /** Whether a member does not answer, so that clients may still be connected to it. */
     hasSilentMember: Type.Boolean(),
     /** In a final record: since when the total had been at least `before`. Otherwise null. */

@@ -30,8 +30,7 @@ export const dataSourceView = Type.Object(
   {
     name: dataSourceName,
     state: dataSourceState,
-    /** Why the data source failed or is off, as English text and as structured data; null while it is on. */
-    cause: orNull(Type.String()),
+    /** Why the data source failed or is off; null while it is on. */
     reason: orNull(reasonData),
     /** Timing precision of the data source in ± ms: normally (`idle`), and during an election (`busy`). */
     resolutionMs: orNull(Type.Object({ idle: Type.Number(), busy: Type.Number() }, noExtraKeys)),
@@ -41,7 +40,6 @@ export const dataSourceView = Type.Object(
         {
           id: Type.Integer(),
           state: dataSourceState,
-          cause: orNull(Type.String()),
           reason: orNull(reasonData),
         },
         noExtraKeys,
@@ -54,7 +52,7 @@ export type DataSourceView = Static<typeof dataSourceView>;
 
 /** A four-letter command that a member did not answer, and why. */
 export const refusedWord = Type.Object(
-  { id: Type.Integer(), word: Type.String(), cause: Type.String(), reason: reasonData },
+  { id: Type.Integer(), word: Type.String(), reason: reasonData },
   noExtraKeys,
 );
 
@@ -74,7 +72,7 @@ export const connectionView = Type.Object(
     label: Type.String(),
     embedded: Type.Boolean(),
     /** State of each data source. */
-    means: Type.Array(dataSourceView),
+    dataSources: Type.Array(dataSourceView),
     refusedWords: Type.Array(refusedWord),
     whitelist: Type.Optional(whitelistView),
     /**
@@ -110,8 +108,7 @@ export const connectionView = Type.Object(
         {
           bytes: Type.Number(),
           fromZxid: orNull(hex64),
-          /** Why recording has stopped, as English text and as structured data; null if there is no problem. */
-          fault: orNull(Type.String()),
+          /** Why recording has stopped; null if there is no problem. */
           reason: orNull(reasonData),
         },
         noExtraKeys,

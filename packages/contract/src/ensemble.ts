@@ -49,22 +49,10 @@ export const memberView = Type.Object(
     name: Type.String(),
     address: Type.String(),
     embedded: Type.Boolean(),
-    /** The member's named state, from which `state` and the flags below are derived. */
     condition: memberCondition,
     /** Its changes of the last five minutes, and the one before them, oldest first; at most 50. */
     changes: Type.Optional(Type.Array(stateChange)),
-    /** `down` needs evidence, such as a refused connection. A member that merely does not answer is `unknown`. */
-    state: Type.Union([Type.Literal('unknown'), Type.Literal('up'), Type.Literal('down')]),
-    /** Present while the member is not reachable from here. Its `state` is then `unknown`. */
-    unreachableSinceMs: Type.Optional(wallMs),
-    /** Present if the leader still counts such a member, although it has had the time to notice a loss. */
-    isCounted: Type.Optional(Type.Literal(true)),
-    /** Present if such a member is silent while others answer. The margin then counts it as lost. */
-    isMissing: Type.Optional(Type.Literal(true)),
-    /** Present while the last answer does not prove that the member still serves in the current epoch. */
-    isStale: Type.Optional(Type.Literal(true)),
-    /** Why the member gives no status, as English text (`cause`) and as structured data (`reason`); null while it is up. */
-    cause: orNull(Type.String()),
+    /** Why the member gives no status; null while it is up. */
     reason: orNull(reasonData),
     mode: orNull(modeView),
     version: orNull(Type.String()),
@@ -185,7 +173,7 @@ const seen = {
    * extra lines that Vivarium members append to `srvr`. `conf`: inferred from the members' replies to `conf`. `config`:
    * inferred from /zookeeper/config.
    */
-  means: Type.Optional(
+  dataSource: Type.Optional(
     Type.Union([
       Type.Literal('member-feed'),
       Type.Literal('srvr'),
@@ -230,7 +218,6 @@ export const reasonView = Type.Union([
     {
       kind: Type.Literal('memberRefused'),
       at: Type.String(),
-      cause: Type.String(),
       reason: reasonData,
       ...seen,
     },
@@ -338,7 +325,7 @@ export const ensembleView = Type.Object(
     /** Present in the stream's reset message. */
     capabilities: Type.Optional(Type.Array(capability)),
     /**
-     * How and how often the members are polled, which limits the precision of their metrics. `stratumMs` is the time
+     * How and how often the members are polled, which limits the precision of their metrics. `txnBucketMs` is the time
      * that one bar of the transaction timeline covers. It is present only if it differs from `intervalMs`.
      */
     poll: Type.Object(
@@ -347,12 +334,12 @@ export const ensembleView = Type.Object(
         /** The four-letter commands used for polling. The field `command` has the same information as English text. */
         commands: Type.Optional(Type.Array(Type.String())),
         intervalMs: Type.Integer(),
-        stratumMs: Type.Optional(Type.Integer()),
+        txnBucketMs: Type.Optional(Type.Integer()),
       },
       noExtraKeys,
     ),
     /** How the dashboard is notified of znode changes. */
-    treeMeans: Type.Union([Type.Literal('recursive watch'), Type.Literal('watches on what is open')]),
+    watchKind: Type.Union([Type.Literal('recursive watch'), Type.Literal('watches on what is open')]),
     members: Type.Array(memberView),
     /** Status of the ensemble as a whole. */
     standing: standingView,
@@ -377,7 +364,7 @@ export const txnBucket = Type.Object(
     /**
      * Data source of the zxids from which `txns` is computed; absent if no committed zxid was known in this interval.
      */
-    means: Type.Optional(dataSourceName),
+    dataSource: Type.Optional(dataSourceName),
   },
   noExtraKeys,
 );
@@ -415,8 +402,7 @@ export const eventView = Type.Object(
     ]),
     path: orNull(znodePath),
     member: orNull(Type.String()),
-    detail: orNull(Type.String()),
-    /** Structured form of `detail`: why a member is down (`reason`), or a member's new mode (`mode`). */
+    /** Why a member is down (`reason`), or a member's new mode (`mode`). */
     reason: Type.Optional(reasonData),
     mode: Type.Optional(modeView),
     /** For a member that does not answer: its state, of which `what` is a summary. */

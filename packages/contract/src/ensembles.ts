@@ -242,7 +242,7 @@ export const addEnsembleResult = Type.Object(
         /** These addresses would get a saved login for the first time. Repeat the edit with them in `trusted`. */
         Type.Object({ kind: Type.Literal('untrusted'), addresses: Type.Array(Type.String()) }, noExtraKeys),
         /** `ssh` or `kubectl` opened no route. */
-        Type.Object({ kind: Type.Literal('tunnel'), cause: Type.String(), reason: reasonData }, noExtraKeys),
+        Type.Object({ kind: Type.Literal('tunnel'), reason: reasonData }, noExtraKeys),
         /** A setting is unusable. The text is English; `mistake` is set if it can be translated. */
         Type.Object(
           { kind: Type.Literal('mistake'), text: Type.String(), mistake: Type.Optional(inputMistake) },
@@ -278,7 +278,7 @@ export const kubeChoices = Type.Object(
     /** The Services and StatefulSets in the namespace that look like ZooKeeper. */
     names: Type.Array(Type.String()),
     /** Why the lists are incomplete. */
-    failure: orNull(Type.Object({ cause: Type.String(), reason: reasonData }, noExtraKeys)),
+    failure: orNull(reasonData),
   },
   noExtraKeys,
 );

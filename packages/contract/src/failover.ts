@@ -102,7 +102,7 @@ export const failoverSummary = Type.Object(
      */
     gapMs: orNull(Type.Number()),
     gapSinceMs: orNull(wallMs),
-    /** How the write outage `gapMs` was measured. `gapResolutionMs` is its uncertainty in ± ms. */
+    /** How the write outage `gapMs` was measured. */
     gapBy: orNull(
       Type.Union([
         Type.Literal('canary'),
@@ -116,23 +116,21 @@ export const failoverSummary = Type.Object(
         Type.Literal('poll'),
       ]),
     ),
-    gapResolutionMs: orNull(Type.Number()),
     /** The shortest and the longest write outage that fit what was seen from outside the members. */
     gapBoundsMs: Type.Optional(Type.Object({ min: Type.Number(), max: Type.Number() }, noExtraKeys)),
     /** Set if only the result of the election was seen. It took place between `startedAtMs` and `endedAtMs`. */
     isUnobserved: Type.Optional(Type.Literal(true)),
     /** Set if the outage began while Vivarium did not run: between which times. `startedAtMs` is then only a guess. */
     startBoundsMs: Type.Optional(Type.Object({ min: wallMs, max: wallMs }, noExtraKeys)),
-    /** The ensemble's client connections, without Vivarium's own. Absent if they were not counted before. */
-    clients: Type.Optional(
+    /** Stands in for `clientRecovery` in a stored record that has only the highest total after the outage. */
+    highestClientTotal: Type.Optional(
       Type.Object(
         {
           before: Type.Integer(),
-          /** The highest total since the outage, and when it was first counted; null until there is one. */
-          after: orNull(Type.Integer()),
-          afterTMs: orNull(Type.Number()),
-          /** When the counting ended; null while further clients are awaited. */
-          untilTMs: orNull(Type.Number()),
+          after: Type.Integer(),
+          /** When that total was first counted, and when the counting ended. */
+          afterTMs: Type.Number(),
+          untilTMs: Type.Number(),
           /** Whether a member could not be counted. */
           isPartial: Type.Boolean(),
         },
@@ -143,8 +141,6 @@ export const failoverSummary = Type.Object(
     clientRecovery: Type.Optional(clientRecovery),
     /** Set in the last message about a record that turned out to be no failover. Lists do not contain it. */
     isWithdrawn: Type.Optional(Type.Literal(true)),
-    /** Number of members whose lane has `figures`. They arrive shortly after the election has ended. */
-    membersWithFigures: Type.Optional(Type.Integer()),
     /** How long Vivarium did not run just before or during the election. For its own members, `gapMs` includes that. */
     suspendedMs: Type.Optional(Type.Number()),
     /** Number of events (marks) in this election so far, including those dropped because of FAILOVER_MARKS_MAX. */
@@ -169,12 +165,12 @@ export const voteDecision = Type.Union([
 export type VoteDecision = Static<typeof voteDecision>;
 
 /**
- * For an election event observed from outside the member: `means` is the data source, and `resolutionMs` is the
+ * For an election event observed from outside the member: `dataSource` is the data source, and `resolutionMs` is the
  * uncertainty of the event's time in ± ms. Both are absent if the member itself reported the event.
  */
 const seenBy = {
   /** The data source that observed this. */
-  means: Type.Optional(dataSourceName),
+  dataSource: Type.Optional(dataSourceName),
   resolutionMs: Type.Optional(Type.Number()),
 };
 const at = { n: Type.Integer(), tMs: Type.Number(), member: Type.Integer(), ...seenBy };
@@ -186,7 +182,7 @@ const mark = <K extends string, P extends Record<string, Type.TSchema>>(kind: K,
  * numbers the marks from 0 in order of arrival, which is usually also their order in time.
  */
 export const failoverMark = Type.Union([
-  mark('looking', { round: Type.Integer(), cause: Type.String(), reason: reasonData }),
+  mark('looking', { round: Type.Integer(), reason: reasonData }),
   /** `vote` is null for a starting observer, which votes for nobody. */
   mark('voteSent', { to: Type.Integer(), round: Type.Integer(), vote: orNull(vote) }),
   mark('voteReceived', {
@@ -216,10 +212,10 @@ export const failoverMark = Type.Union([
     txns: Type.Integer(),
   }),
   mark('synced', { learner: Type.Integer() }),
-  mark('learnerLost', { learner: Type.Integer(), cause: Type.String(), reason: reasonData }),
+  mark('learnerLost', { learner: Type.Integer(), reason: reasonData }),
   mark('established', { epoch: Type.Integer() }),
   mark('serving', { mode: Type.String() }),
-  mark('roleEnded', { cause: Type.String(), reason: reasonData }),
+  mark('roleEnded', { reason: reasonData }),
   mark('thread', { state: Type.String() }),
   mark('link', { to: Type.Integer(), state: Type.Union([Type.Literal('cut'), Type.Literal('healed')]) }),
   mark('sessionBack', { session: Type.String() }),

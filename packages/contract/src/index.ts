@@ -139,6 +139,7 @@ export {
   jobView,
   resumeBody,
 } from './job.ts';
+export * from './job-counts.ts';
 export type * from './latest-events.ts';
 export type * from './load.ts';
 export type * from './local-text.ts';
@@ -188,16 +189,3 @@ export {
   VERSIONS_MAX,
 } from './txn.ts';
 export { type VerdictView, verdictView } from './verdict.ts';
-
-// Names of earlier releases.
-
-export {
-  type DataSourceName as MeansName,
-  type DataSourceStateName as MeansStateName,
-  type DataSourceView as MeansView,
-  dataSourceName as meansName,
-  dataSourceView as meansView,
-} from './data-sources.ts';
-export { type TxnBucket as Stratum, txnBucket as stratum } from './ensemble.ts';
-export * from './job-counts.ts';
-export { TXN_BUCKETS_KEPT as STRATA_KEPT } from './limits.ts';

@@ -19,7 +19,6 @@ export const spareAddress = Type.Object(
       Type.Literal('duplicate'),
     ]),
     /** Why it does not answer. */
-    cause: Type.Optional(Type.String()),
     reason: Type.Optional(reasonData),
   },
   noExtraKeys,

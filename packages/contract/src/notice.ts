@@ -62,8 +62,6 @@ export const noticeFacts = Type.Union([
       name: memberNames,
       /** Absent in events of earlier releases. An event with the same time and another state corrects this one. */
       condition: Type.Optional(memberCondition),
-      /** Why the member is down: as English text in `cause`, and as structured data in `reason`. */
-      cause: orNull(Type.String()),
       reason: orNull(reasonData),
       /** Set if the member was only not reachable from here, and may have served all the time. */
       isUnobserved: Type.Optional(Type.Literal(true)),

@@ -9,7 +9,6 @@ export const blindSpot = Type.Object(
   {
     member: Type.Integer(),
     word: Type.String(),
-    cause: Type.String(),
     reason: reasonData,
     /** Line for the member's zoo.cfg that would allow the command; null if the command failed for another reason. */
     line: orNull(Type.String()),

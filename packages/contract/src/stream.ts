@@ -110,11 +110,11 @@ export const change = Type.Union([
     noExtraKeys,
   ),
   /** New states of all data sources. */
-  Type.Object({ kind: Type.Literal('means'), means: Type.Array(dataSourceView) }, noExtraKeys),
+  Type.Object({ kind: Type.Literal('dataSources'), dataSources: Type.Array(dataSourceView) }, noExtraKeys),
   Type.Object({ kind: Type.Literal('links'), links: linkCounts }, noExtraKeys),
   Type.Object({ kind: Type.Literal('client'), client: clientView }, noExtraKeys),
   Type.Object({ kind: Type.Literal('event'), event: eventView }, noExtraKeys),
-  Type.Object({ kind: Type.Literal('stratum'), stratum: txnBucket }, noExtraKeys),
+  Type.Object({ kind: Type.Literal('txnBucket'), txnBucket: txnBucket }, noExtraKeys),
   /**
    * A znode changed. If `change` is "stat", the field `stat` holds the new Stat, or null if the node has been deleted.
    * `data` is the node's data in base64. It is included only for a `focus` with short data, and never for a znode
@@ -177,11 +177,11 @@ export const resetMessage = Type.Object(
     nowMs: wallMs,
     ensemble: ensembleView,
     events: Type.Array(eventView),
-    strata: Type.Array(txnBucket),
+    txnBuckets: Type.Array(txnBucket),
     jobs: Type.Array(jobView),
     guard: guardView,
-    /** State of each data source. Later updates arrive as changes of kind `means`. */
-    means: Type.Optional(Type.Array(dataSourceView)),
+    /** State of each data source. Later updates arrive as changes of kind `dataSources`. */
+    dataSources: Type.Optional(Type.Array(dataSourceView)),
     health: Type.Optional(healthState),
     /** Stored files of this ensemble or of the whole server that could not be read whole. */
     fileProblems: Type.Optional(Type.Array(fileProblem)),

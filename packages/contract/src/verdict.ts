@@ -3,7 +3,7 @@ import { reasonData } from './reason.ts';
 import { noExtraKeys, orNull } from './scalars.ts';
 
 const silentMember = Type.Object(
-  { id: Type.Integer(), name: Type.String(), cause: Type.String(), reason: reasonData },
+  { id: Type.Integer(), name: Type.String(), reason: reasonData },
   noExtraKeys,
 );
 

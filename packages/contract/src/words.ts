@@ -27,7 +27,6 @@ export const wordView = Type.Object(
      */
     pairs: Type.Array(Type.Tuple([Type.String(), Type.String()])),
     /** Why the member gave no response to the command. */
-    cause: orNull(Type.String()),
     reason: orNull(reasonData),
     /** The zoo.cfg line that would allow the blocked command; null if the command is not blocked. */
     line: orNull(Type.String()),

@@ -1,8 +1,8 @@
-import { readableReason } from '@vivarium/timeline';
+import { englishReason } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { describeProblem, enProblems, type ProblemKind, zhProblems } from '../src/index.ts';
 
-const context = { server: 'zk1:2181', explain: readableReason };
+const context = { server: 'zk1:2181', explain: englishReason };
 
 it('names no flag or YAML key in advice for the connection form', () => {
   for (const texts of [enProblems, zhProblems])

@@ -1,11 +1,4 @@
-export {
-  because,
-  type Caused,
-  englishReason,
-  type Reason,
-  readableReason,
-  type StorageAction,
-} from '@vivarium/timeline';
+export { englishReason, type Reason, type StorageAction } from '@vivarium/timeline';
 export {
   logFiles,
   logName,

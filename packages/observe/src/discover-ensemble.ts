@@ -1,5 +1,5 @@
 import type { MemberAddress } from '@vivarium/engine';
-import { englishReason, type Reason } from '@vivarium/timeline';
+import type { Reason } from '@vivarium/timeline';
 import { EVERYWHERE, readConfiguration } from './configured-members.ts';
 import type { Ask, Where } from './four-letter-word.ts';
 
@@ -9,9 +9,7 @@ export interface Discovery {
   readonly members: ReadonlyMap<number, MemberAddress>;
   /** Server id of each queried address, in the order of `targets`. An entry is null if its id is unknown. */
   readonly sids: readonly (number | null)[];
-  /** English message that says what could not be discovered and how to fix that; null if everything is known. */
-  readonly cause: string | null;
-  /** Structured form of `cause`. */
+  /** What could not be discovered; null if everything is known. */
   readonly reason: Reason | null;
 }
 
@@ -41,7 +39,7 @@ export async function discoverEnsemble({ targets, ask, config }: DiscoveryOption
     (target, at) => sidOf(texts[at] ?? '') ?? bySocket(list, target) ?? byHost(list, targets, target),
   );
   const reason = missingOf(members.size, sids, targets);
-  return { members, sids, cause: reason === null ? null : englishReason(reason), reason };
+  return { members, sids, reason };
 }
 
 function missingOf(

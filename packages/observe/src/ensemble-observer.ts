@@ -15,7 +15,6 @@
 import { epochOf, type Zxid } from '@vivarium/jute';
 import {
   answersOf,
-  because,
   EMPTY_VIEW,
   type EnsembleView,
   type FailoverRecord,
@@ -291,7 +290,7 @@ export class EnsembleObserver {
         isPodName(name) && next !== undefined && addressOf(next) === address && next.name !== name;
       if (next !== undefined && !isOtherPod) continue;
       const stamp = { seq: 0, atMs: clock.nowMs(), wallMs: clock.wallMs(), member: id };
-      this.accept({ ...stamp, type: 'memberUnlisted', ...because({ code: 'serverIdKnown' }) });
+      this.accept({ ...stamp, type: 'memberUnlisted', reason: { code: 'serverIdKnown' } });
     }
     this.links?.relist(members);
     this.poller.relist(members);
@@ -369,11 +368,12 @@ function predatesSuspension({ suspension }: EnsembleView, event: TimelineEvent):
 }
 
 /** Whether the tap or the probe has lost its connection to the leader. That may be the first sign of an election. */
-function breaksLinkToLeader({ verdict, members, means }: EnsembleView, event: TimelineEvent): boolean {
-  if (event.type !== 'meansChanged' || event.state.name !== 'failed' || verdict.kind !== 'led') return false;
-  if (event.means === 'observer-tap') return means[event.means].name === 'on';
+function breaksLinkToLeader({ verdict, members, dataSources }: EnsembleView, event: TimelineEvent): boolean {
+  if (event.type !== 'dataSourceChanged' || event.state.name !== 'failed' || verdict.kind !== 'led')
+    return false;
+  if (event.dataSource === 'observer-tap') return dataSources[event.dataSource].name === 'on';
   const leader = members.find(({ id }) => id === verdict.leader);
-  return event.member === leader?.id && leader.means[event.means]?.name === 'on';
+  return event.member === leader?.id && leader.dataSources[event.dataSource]?.name === 'on';
 }
 
 /** Whether a member has just fallen silent, and no other has answered since. On a slow link that takes two requests. */

@@ -1,11 +1,4 @@
-import {
-  because,
-  type Reason,
-  type ReasonCode,
-  type ReasonOf,
-  type StandingFault,
-  type StorageAction,
-} from '@vivarium/timeline';
+import type { Reason, ReasonCode, ReasonOf, StandingFault, StorageAction } from '@vivarium/timeline';
 
 /** A fault that a Vivarium member reports in its answer to `srvr`. */
 export type ReportedFault = StandingFault | { readonly kind: 'diskFull'; readonly reason: Reason };
@@ -76,7 +69,8 @@ export function readFaultData(json: string): ReportedFault | null {
   const fault = knownFields(sent, 'kind', FAULTS);
   if (fault === null || !isText(fault.cause)) return fault as ReportedFault | null;
   const reason = knownFields((sent as { reason?: unknown }).reason, 'code', REASONS) as Reason | null;
-  return { ...fault, ...because(reason ?? { code: 'quoted', text: fault.cause }) } as ReportedFault;
+  const { cause: text, ...facts } = fault;
+  return { ...facts, reason: reason ?? { code: 'quoted', text } } as ReportedFault;
 }
 
 function parseJson(json: string): unknown {

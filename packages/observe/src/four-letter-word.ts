@@ -11,7 +11,7 @@ import {
   type Route,
   TunnelError,
 } from '@vivarium/client';
-import { because, type Caused, type FailureKind, type Reason } from '@vivarium/timeline';
+import type { FailureKind, Reason } from '@vivarium/timeline';
 import { afterAwake } from './after-awake.ts';
 
 export const MAX_ANSWER_BYTES = 1024 * 1024;
@@ -32,7 +32,12 @@ export interface Where {
  */
 export type Answer =
   | { readonly outcome: 'text'; readonly text: string }
-  | ({ readonly outcome: FailureKind; readonly rest?: string; readonly cutOffAt?: number } & Caused);
+  | {
+      readonly outcome: FailureKind;
+      readonly rest?: string;
+      readonly cutOffAt?: number;
+      readonly reason: Reason;
+    };
 
 /** Sends one command to one server. Never rejects. */
 export type Ask = (where: Where, word: string) => Promise<Answer>;
@@ -93,11 +98,11 @@ function converse(
   const stopTimer = afterAwake(limits.timeoutMs, () => {
     const code = connected ? 'noAnswer' : 'noConnection';
     const cutOff = bytes === 0 ? {} : { cutOffAt: bytes };
-    end({ outcome: 'timeout', ...cutOff, ...because({ code, at, withinMs: limits.timeoutMs }) });
+    end({ outcome: 'timeout', ...cutOff, reason: { code, at, withinMs: limits.timeoutMs } });
   });
   socket.on(tls === undefined ? 'connect' : 'secureConnect', () => {
     if (route.proxy === undefined && isStranger(where)) {
-      end({ outcome: 'refused', ...because({ code: 'otherProgram', at }) });
+      end({ outcome: 'refused', reason: { code: 'otherProgram', at } });
       return;
     }
     connected = true;
@@ -107,7 +112,7 @@ function converse(
     bytes += chunk.length;
     if (bytes > limits.maxBytes) {
       const reason: Reason = { code: 'answerTooLong', at, command: word, maxBytes: limits.maxBytes };
-      end({ outcome: 'not-zookeeper', cutOffAt: bytes, ...because(reason) });
+      end({ outcome: 'not-zookeeper', cutOffAt: bytes, reason });
     } else {
       chunks.push(chunk);
       if (isTunnel(route.proxy) && route.proxy.delaysClose && SHORT_ANSWERS.has(word)) socket.end();
@@ -149,14 +154,13 @@ function failure(error: NodeJS.ErrnoException & { readonly podStatus?: string },
   if (error.code === 'ECONNREFUSED') {
     const { podStatus } = error;
     const reason = { code: 'nothingListens', at } as const;
-    return { outcome: 'refused', ...because(podStatus === undefined ? reason : { ...reason, podStatus }) };
+    return { outcome: 'refused', reason: podStatus === undefined ? reason : { ...reason, podStatus } };
   }
-  if (error.code === NOT_FORWARDED)
-    return { outcome: 'refused', ...because(notForwardedReason(error, where)) };
+  if (error.code === NOT_FORWARDED) return { outcome: 'refused', reason: notForwardedReason(error, where) };
   const ofProxy = proxyReason(error);
-  if (ofProxy !== null) return { outcome: 'unreachable', ...because(ofProxy) };
+  if (ofProxy !== null) return { outcome: 'unreachable', reason: ofProxy };
   const text = error.message || (error.code ?? '');
-  return { outcome: 'unreachable', ...because({ code: 'connectionFailed', at, error: text }) };
+  return { outcome: 'unreachable', reason: { code: 'connectionFailed', at, error: text } };
 }
 
 function whereText({ host, port }: Where): string {
@@ -168,15 +172,15 @@ export function readAnswer(received: string, where: Where): Answer {
   // On Windows, Apache ends lines with CRLF. A path cannot contain CR, so this never changes one.
   const text = received.replaceAll('\r\n', '\n');
   const at = whereText(where);
-  if (text === '') return { outcome: 'unreachable', ...because({ code: 'closedUnanswered', at }) };
+  if (text === '') return { outcome: 'unreachable', reason: { code: 'closedUnanswered', at } };
   if (REFUSED_WORD.test(text)) {
     const command = text.slice(0, 4);
-    return { outcome: 'not-whitelisted', ...because({ code: 'notWhitelisted', command, at }) };
+    return { outcome: 'not-whitelisted', reason: { code: 'notWhitelisted', command, at } };
   }
   if (NOT_SERVING.test(text)) {
     const rest = text.slice(text.indexOf('\n') + 1);
-    const caused = because({ code: 'notServing', at });
-    return { outcome: 'not-serving', ...caused, ...(rest === '' || !text.includes('\n') ? {} : { rest }) };
+    const reason: Reason = { code: 'notServing', at };
+    return { outcome: 'not-serving', reason, ...(rest === '' || !text.includes('\n') ? {} : { rest }) };
   }
   return { outcome: 'text', text };
 }

@@ -1,8 +1,7 @@
-import { type Reason, readDiskFault, readFault, type StandingFault } from '@vivarium/timeline';
+import type { Reason, StandingFault } from '@vivarium/timeline';
 import { type ReportedFault, readFaultData } from './fault-data.ts';
 
 const DATA = /^Fault data: (.+)$/gm;
-const SENTENCE = /^Fault: (.+)$/gm;
 
 /**
  * Returns the configuration problems that Vivarium's members list at the end of their answer to `srvr`.
@@ -18,11 +17,5 @@ export function parseFullDisk(text: string): Reason | null {
 }
 
 function reportedFaults(text: string): ReportedFault[] {
-  const data = [...text.matchAll(DATA)];
-  if (data.length > 0) return data.flatMap(([, json = '']) => readFaultData(json) ?? []);
-  // Earlier Vivarium releases send each fault only as an English sentence, without a JSON line.
-  return [...text.matchAll(SENTENCE)].flatMap<ReportedFault>(([, sentence = '']) => {
-    const reason = readDiskFault(sentence);
-    return reason === null ? (readFault(sentence) ?? []) : { kind: 'diskFull', reason };
-  });
+  return [...text.matchAll(DATA)].flatMap(([, json = '']) => readFaultData(json) ?? []);
 }

@@ -1,7 +1,9 @@
-import { because, type Caused, type MemberStatus, type Mode } from '@vivarium/timeline';
+import type { MemberStatus, Mode, Reason } from '@vivarium/timeline';
 import { readNumber } from './parse-key-values.ts';
 
-export type Parsed<T> = { readonly ok: true; readonly value: T } | ({ readonly ok: false } & Caused);
+export type Parsed<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly reason: Reason };
 
 const MODES: readonly Mode[] = ['leader', 'follower', 'observer', 'standalone', 'read-only', 'looking'];
 /** Matches the first line of `srvr`: "Zookeeper version: …". Other servers print their own name, not "Zookeeper". */
@@ -16,7 +18,7 @@ const MAX_LINES = 100;
 export function parseSrvr(text: string): Parsed<MemberStatus> {
   const lines = text.split(/\r?\n/, MAX_LINES);
   const [, product, release] = VERSION.exec(lines[0] ?? '') ?? [];
-  if (product === undefined || release === undefined) return { ok: false, ...because({ code: 'noVersion' }) };
+  if (product === undefined || release === undefined) return { ok: false, reason: { code: 'noVersion' } };
   const fields = new Map<string, string>();
   for (const line of lines.slice(1)) {
     const colon = line.indexOf(': ');
@@ -47,8 +49,8 @@ export function parseSrvr(text: string): Parsed<MemberStatus> {
   return { ok: true, value };
 }
 
-function missing(line: string): { readonly ok: false } & Caused {
-  return { ok: false, ...because({ code: 'noLine', line }) };
+function missing(line: string): Parsed<never> {
+  return { ok: false, reason: { code: 'noLine', line } };
 }
 
 /** Parses min/avg/max, such as `0/4.1696/18`. Java prints an average below a thousandth as `9.0E-4`. */

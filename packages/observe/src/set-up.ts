@@ -13,7 +13,7 @@ export interface SetUpFault {
   /** Ids of the members whose server list shows the problem; empty if it was found in /zookeeper/config. */
   readonly seenBy: readonly number[];
   /** Data source that revealed the problem: the members' `conf` answers, or /zookeeper/config. */
-  readonly means: 'conf' | 'config';
+  readonly dataSource: 'conf' | 'config';
 }
 
 /** Matches a configuration with weights or groups. In such a configuration, an even number of voters is no problem. */
@@ -35,7 +35,7 @@ export function setUpFaults(reported: readonly ToldList[], config: string | null
   const differing = lists.flatMap(({ id, text: theirs }): SetUpFault[] => {
     const difference = firstDifference(ours, theirs);
     if (difference === null) return [];
-    return [{ fault: { kind: 'listsDiffer', by: id, ...difference }, seenBy: holders, means: 'conf' }];
+    return [{ fault: { kind: 'listsDiffer', by: id, ...difference }, seenBy: holders, dataSource: 'conf' }];
   });
   return [...evenIn(text, holders, 'conf'), ...differing];
 }
@@ -53,9 +53,9 @@ function mostCommon(lists: readonly ToldList[]): { text: string; holders: number
   return best;
 }
 
-function evenIn(text: string, seenBy: readonly number[], means: SetUpFault['means']): SetUpFault[] {
+function evenIn(text: string, seenBy: readonly number[], dataSource: SetUpFault['dataSource']): SetUpFault[] {
   const members = [...readMembership(text).members.values()];
   const voters = members.filter(({ role }) => role === 'participant').length;
   if (voters === 0 || voters % 2 !== 0 || WEIGHED.test(text)) return [];
-  return [{ fault: { kind: 'evenVoters', voters }, seenBy, means }];
+  return [{ fault: { kind: 'evenVoters', voters }, seenBy, dataSource }];
 }

@@ -1,5 +1,5 @@
 import { epochOf, type Zxid } from '@vivarium/jute';
-import { because, type EventBody, type Mode, type TimelineEvent } from '@vivarium/timeline';
+import type { EventBody, Mode, TimelineEvent } from '@vivarium/timeline';
 import type { Clock } from './clock.ts';
 import type { EstimatedStart } from './estimated-start.ts';
 import type { Answer } from './four-letter-word.ts';
@@ -53,16 +53,16 @@ export class StatusEvents {
       if (isAbsent(answer.outcome)) each.session.absent(nowMs);
       if (answer.outcome === 'not-serving') this.changeMode(each, 'looking', since);
       if (this.reportFullDisk(each, answer.rest ?? '', since)) return;
-      const { outcome: kind, cause, reason } = answer;
-      this.emit(id, { type: 'statusUnavailable', kind, cause, reason }, since);
+      const { outcome: kind, reason } = answer;
+      this.emit(id, { type: 'statusUnavailable', kind, reason }, since);
       return;
     }
     each.isDiskFull = false;
     const parsed = parseSrvr(answer.text);
     if (!parsed.ok) {
       each.last = 'not-zookeeper';
-      const { cause, reason } = parsed;
-      this.emit(id, { type: 'statusUnavailable', kind: 'not-zookeeper', cause, reason });
+      const { reason } = parsed;
+      this.emit(id, { type: 'statusUnavailable', kind: 'not-zookeeper', reason });
       return;
     }
     const epoch = epochOf(parsed.value.zxid as Zxid);
@@ -92,8 +92,7 @@ export class StatusEvents {
   /** Reports a full disk once. Returns true while a full disk keeps the member from serving. */
   private reportFullDisk(each: PollState, rest: string, since: EstimatedStart): boolean {
     const reason = this.options.tellsFaults === false ? null : parseFullDisk(rest);
-    if (reason !== null && !each.isDiskFull)
-      this.emit(each.member.id, { type: 'diskFailed', ...because(reason) }, since);
+    if (reason !== null && !each.isDiskFull) this.emit(each.member.id, { type: 'diskFailed', reason }, since);
     each.isDiskFull = reason !== null;
     return each.isDiskFull;
   }
@@ -101,7 +100,7 @@ export class StatusEvents {
   private changeMode(each: PollState, mode: Mode, since: EstimatedStart): void {
     if (each.mode === mode) return;
     each.mode = mode;
-    this.emit(each.member.id, { type: 'modeChanged', mode, ...because({ code: 'statusPoll' }) }, since);
+    this.emit(each.member.id, { type: 'modeChanged', mode, reason: { code: 'statusPoll' } }, since);
   }
 }
 

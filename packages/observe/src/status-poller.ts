@@ -20,7 +20,7 @@
 // 50 ms until the election is over, or less often if the outage is long. The outage's start time is the time at which
 // the connection closed, not the time of the poll that confirmed the outage.
 
-import { because, type DataSourceState } from '@vivarium/timeline';
+import type { DataSourceState } from '@vivarium/timeline';
 import type { PollResult, SessionSign } from './address-survey.ts';
 import { between, type EstimatedStart } from './estimated-start.ts';
 import type { Answer, Ask } from './four-letter-word.ts';
@@ -305,7 +305,7 @@ export class StatusPoller {
     if ('reason' in answer && answer.reason.code === 'proxyFailed') {
       // The member was not asked, so this is a failure of the data source.
       each.last = answer.outcome;
-      this.reportState({ name: 'failed', ...because(answer.reason) });
+      this.reportState({ name: 'failed', reason: answer.reason });
       return;
     }
     if (this.mayBeLeaving(each, answer)) return;
@@ -408,17 +408,17 @@ export class StatusPoller {
     const useless = this.watched.every(({ last }) => last === 'not-whitelisted' || last === 'not-zookeeper');
     if (!useless) this.reportState({ name: 'on' });
     else if ('reason' in latest && latest.reason.code === 'notInAllowList') {
-      this.reportState({ name: 'failed', ...because(latest.reason) });
+      this.reportState({ name: 'failed', reason: latest.reason });
     } else if (this.watched.some(({ last }) => last === 'not-whitelisted')) {
-      this.reportState({ name: 'failed', ...because({ code: 'statusBlocked' }) });
-    } else this.reportState({ name: 'failed', ...because({ code: 'notZooKeeper' }) });
+      this.reportState({ name: 'failed', reason: { code: 'statusBlocked' } });
+    } else this.reportState({ name: 'failed', reason: { code: 'notZooKeeper' } });
   }
 
   private reportState(state: DataSourceState): void {
     const before = this.sourceState;
     if (state.name === before.name && tunnelFaultOf(state) === tunnelFaultOf(before)) return;
     this.sourceState = state;
-    this.events.emit(0, { type: 'meansChanged', means: 'status-poll', state });
+    this.events.emit(0, { type: 'dataSourceChanged', dataSource: 'status-poll', state });
   }
 }
 
@@ -440,7 +440,7 @@ function isMissed({ outcome }: Answer): boolean {
 }
 
 function notAsked(word: string): Answer {
-  return { outcome: 'unreachable', ...because({ code: 'notAsked', command: word }) };
+  return { outcome: 'unreachable', reason: { code: 'notAsked', command: word } };
 }
 
 export function addressOf({ host, port }: { readonly host: string; readonly port: number }): string {

@@ -1,11 +1,10 @@
-import { because } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { AddressSurvey, type SessionSign } from '../src/address-survey.ts';
 import type { Answer } from '../src/index.ts';
 
 const EPOCH = 2 ** 32;
-const NOT_SERVING: Answer = { outcome: 'not-serving', ...because({ code: 'notServing', at: 'lb:2181' }) };
-const HUNG_UP: Answer = { outcome: 'unreachable', ...because({ code: 'closedUnanswered', at: 'lb:2181' }) };
+const NOT_SERVING: Answer = { outcome: 'not-serving', reason: { code: 'notServing', at: 'lb:2181' } };
+const HUNG_UP: Answer = { outcome: 'unreachable', reason: { code: 'closedUnanswered', at: 'lb:2181' } };
 
 interface Server {
   mode: string;

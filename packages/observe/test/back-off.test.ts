@@ -1,12 +1,11 @@
 import { PassThrough } from 'node:stream';
-import { because } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { type Answer, ElectionProbe, StatusPoller } from '../src/index.ts';
 import { SRVR_STANDALONE } from './answers.ts';
 import { ManualClock } from './manual-clock.ts';
 
-const CLOSED: Answer = { outcome: 'unreachable', ...because({ code: 'closedUnanswered', at: 'zk:2181' }) };
-const REFUSED: Answer = { outcome: 'refused', ...because({ code: 'nothingListens', at: 'zk:2181' }) };
+const CLOSED: Answer = { outcome: 'unreachable', reason: { code: 'closedUnanswered', at: 'zk:2181' } };
+const REFUSED: Answer = { outcome: 'refused', reason: { code: 'nothingListens', at: 'zk:2181' } };
 
 async function run(clock: ManualClock, ms: number): Promise<void> {
   for (let left = ms; left > 0; left -= 50) {

@@ -1,4 +1,4 @@
-import { because, EMPTY_VIEW, type EventBody, foldEvent } from '@vivarium/timeline';
+import { EMPTY_VIEW, type EventBody, foldEvent } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { STATUS } from '../../timeline/test/events.ts';
 import { ClientCensus, type OwnConnection } from '../src/client-census.ts';
@@ -39,13 +39,13 @@ describe('the number of clients', () => {
   it('is not reset by a member that says it is not serving during a handover', () => {
     const census = new ClientCensus(() => []);
     const polled = { type: 'statusPolled', status: { ...STATUS, mode: 'follower', connections: 8 } } as const;
-    const handedOver = because({ code: 'handedOver', leader: 2 });
+    const handedOver = { reason: { code: 'handedOver', leader: 2 } } as const;
     const events: EventBody[] = [
       { type: 'memberListed', name: 'zk1', address: 'zk1:2181' },
       polled,
       polled,
       { type: 'roleEnded', ...handedOver },
-      { type: 'statusUnavailable', kind: 'not-serving', ...because({ code: 'quoted', text: '' }) },
+      { type: 'statusUnavailable', kind: 'not-serving', reason: { code: 'quoted', text: '' } },
       polled,
     ];
     const view = events.reduce((known, body, second) => {

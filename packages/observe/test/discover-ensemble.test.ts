@@ -1,8 +1,7 @@
-import { because } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { type Answer, discoverEnsemble, reachableMembers } from '../src/index.ts';
 
-const REFUSED: Answer = { outcome: 'not-whitelisted', ...because({ code: 'quoted', text: '' }) };
+const REFUSED: Answer = { outcome: 'not-whitelisted', reason: { code: 'quoted', text: '' } };
 const at = (host: string, port = 2181) => ({ host, port });
 
 function discover(
@@ -31,13 +30,13 @@ describe('discoverEnsemble', () => {
       three((sid) => `;0.0.0.0:218${sid}`),
       () => null,
     );
-    expect(found).toMatchObject({ sids: [3, 1, 2], cause: null });
+    expect(found).toMatchObject({ sids: [3, 1, 2], reason: null });
     expect(found.members.get(2)).toMatchObject({ electionPort: 3882, quorumPort: 2882 });
   });
 
   it('identifies members by their own `conf` answer where it is allowed', async () => {
     const conf = (port: number): string => `serverId=${port - 2180}\nmembership: \n${three(() => '')}`;
-    expect(await discover(here, null, conf)).toMatchObject({ sids: [3, 1, 2], cause: null });
+    expect(await discover(here, null, conf)).toMatchObject({ sids: [3, 1, 2], reason: null });
   });
 
   it('identifies members by their host if no two share one', async () => {
@@ -46,7 +45,7 @@ describe('discoverEnsemble', () => {
       .join('\n');
     expect(await discover([at('ZK2'), at('zk1')], config, () => null)).toMatchObject({
       sids: [2, 1],
-      cause: null,
+      reason: null,
     });
   });
 
@@ -62,14 +61,14 @@ describe('discoverEnsemble', () => {
   });
 
   it('explains what would help if members cannot be identified', async () => {
-    const { sids, cause } = await discover(
+    const { sids, reason } = await discover(
       here,
       three(() => ''),
       () => null,
     );
     expect(sids).toEqual([null, null, null]);
-    expect(cause).toMatch(/add conf to 4lw\.commands\.whitelist/);
-    expect((await discover(here, null, () => null)).cause).toMatch(/no configuration/);
+    expect(reason?.code).toBe('unknownServerIds');
+    expect((await discover(here, null, () => null)).reason).toEqual({ code: 'noConfiguration' });
   });
 });
 

@@ -1,4 +1,4 @@
-import { because, type DataSourceState, EMPTY_VIEW, foldEvent } from '@vivarium/timeline';
+import { type DataSourceState, EMPTY_VIEW, foldEvent } from '@vivarium/timeline';
 import { describe, expect, it, vi } from 'vitest';
 import { EnsembleObserver } from '../src/index.ts';
 import { SRVR_STANDALONE } from './answers.ts';
@@ -14,7 +14,7 @@ function observer(historyCapacity = 100) {
     ask: async (_, word) =>
       word === 'srvr'
         ? { outcome: 'text', text: SRVR_STANDALONE }
-        : { outcome: 'not-whitelisted', ...because({ code: 'quoted', text: '' }) },
+        : { outcome: 'not-whitelisted', reason: { code: 'quoted', text: '' } },
   });
   const polled = () =>
     new Promise<void>((resolve) => {
@@ -40,11 +40,11 @@ describe('EnsembleObserver', () => {
     expect(ensemble.view).toMatchObject({
       verdict: { kind: 'standalone', name: 'zk-1' },
       members: [{ id: 1, address: 'h1:2181', mode: 'standalone', nodeCount: 23 }],
-      means: { 'status-poll': { name: 'on' }, 'observer-tap': { name: 'off' } },
+      dataSources: { 'status-poll': { name: 'on' }, 'observer-tap': { name: 'off' } },
     });
     expect(seen).toEqual([1, 2, 3, 4]);
     ensemble.stop();
-    expect(ensemble.view.means['status-poll']).toEqual({ name: 'off' });
+    expect(ensemble.view.dataSources['status-poll']).toEqual({ name: 'off' });
   });
 
   it('combines events of an embedded member with those of the poll', async () => {
@@ -138,19 +138,19 @@ it.each([
   ['election-probe', 1],
 ] as const)(
   'polls at once when the %s loses the leader, but not when it fails to connect',
-  async (means, member) => {
+  async (dataSource, member) => {
     const text = SRVR_STANDALONE.replace('standalone', 'leader');
     const ask = vi.fn(async () => ({ outcome: 'text', text }) as const);
     const members = [{ id: 1, name: 'zk-1', host: 'h1', port: 2181 }];
     const ensemble = new EnsembleObserver({ members, busyIntervalMs: 50, clock: new ManualClock(), ask });
     const pollsAfter = (state: DataSourceState): number => {
       ask.mockClear();
-      ensemble.accept({ seq: 0, atMs: 0, wallMs: 0, member, type: 'meansChanged', means, state });
+      ensemble.accept({ seq: 0, atMs: 0, wallMs: 0, member, type: 'dataSourceChanged', dataSource, state });
       return ask.mock.calls.length;
     };
     ensemble.start();
     await new Promise(setImmediate);
-    const failed = { name: 'failed', ...because({ code: 'quoted', text: 'closed' }) } as const;
+    const failed = { name: 'failed', reason: { code: 'quoted', text: 'closed' } } as const;
     expect([pollsAfter(failed), pollsAfter({ name: 'on' }), pollsAfter(failed)]).toEqual([0, 0, 1]);
     ensemble.stop();
   },

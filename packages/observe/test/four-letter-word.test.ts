@@ -1,4 +1,5 @@
 import { createServer, type Server, type Socket } from 'node:net';
+import { englishReason } from '@vivarium/timeline';
 import { afterEach, describe, expect, it } from 'vitest';
 import { fourLetterWord, type Where } from '../src/index.ts';
 import { SRVR_STANDALONE } from './answers.ts';
@@ -46,13 +47,14 @@ describe('a four-letter command', () => {
       'mntr is not executed because it is not in the whitelist.\n',
       'mntr is not in 4lw.commands.whitelist',
     ],
-    ['not-serving', 'This ZooKeeper instance is not currently serving requests\n', 'serves no requests yet'],
-    ['not-serving', 'This instance is not currently serving requests', 'serves no requests yet'],
-    ['unreachable', '', 'closed the connection without an answer'],
+    ['not-serving', 'This ZooKeeper instance is not currently serving requests\n', 'running but not serving requests'],
+    ['not-serving', 'This instance is not currently serving requests', 'running but not serving requests'],
+    ['unreachable', '', 'closed the connection without responding'],
   ])('reports %s', async (outcome, text, cause) => {
     const where = await serverThat((socket) => socket.end(text));
     const answer = await fourLetterWord()(where, 'mntr');
-    expect(answer).toMatchObject({ outcome, cause: expect.stringContaining(cause) });
+    expect(answer.outcome).toBe(outcome);
+    expect('reason' in answer && englishReason(answer.reason)).toContain(cause);
   });
 
   it('reports that nothing listens on the port', async () => {
@@ -72,7 +74,7 @@ describe('a four-letter command', () => {
     const ask = () => fourLetterWord({ timeoutMs: 50 })(where, 'srvr');
     await expect.poll(ask).toMatchObject({
       outcome: 'timeout',
-      cause: expect.stringContaining('did not answer within 50 ms'),
+      reason: { code: 'noAnswer', withinMs: 50 },
     });
   });
 

@@ -1,4 +1,4 @@
-import { because, changesOf, type EnsembleView } from '@vivarium/timeline';
+import { changesOf, type EnsembleView } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { type Answer, EnsembleObserver } from '../src/index.ts';
 import { SRVR_LEADER, SRVR_STANDALONE } from './answers.ts';
@@ -8,9 +8,9 @@ const [POLL_MS, TIMEOUT_MS, STEP_MS, STOP_MS] = [6_000, 5_000, 50, 3_000];
 const START_MS = new ManualClock().wallMs();
 const at = 'zk:2181';
 const STANDALONE: Answer = { outcome: 'text', text: SRVR_STANDALONE };
-const REFUSED: Answer = { outcome: 'refused', ...because({ code: 'nothingListens', at }) };
-const NOT_SERVING: Answer = { outcome: 'not-serving', ...because({ code: 'notServing', at }) };
-const TIMEOUT: Answer = { outcome: 'timeout', ...because({ code: 'noAnswer', at, withinMs: TIMEOUT_MS }) };
+const REFUSED: Answer = { outcome: 'refused', reason: { code: 'nothingListens', at } };
+const NOT_SERVING: Answer = { outcome: 'not-serving', reason: { code: 'notServing', at } };
+const TIMEOUT: Answer = { outcome: 'timeout', reason: { code: 'noAnswer', at, withinMs: TIMEOUT_MS } };
 
 type Server = (nowMs: number) => readonly [answer: Answer, afterMs?: number];
 
@@ -26,7 +26,7 @@ async function observeFor(forMs: number, servers: Server[]): Promise<EnsembleVie
     clock,
     async ask({ port }, command) {
       if (command !== 'srvr')
-        return { outcome: 'not-whitelisted', ...because({ code: 'notWhitelisted', command, at }) };
+        return { outcome: 'not-whitelisted', reason: { code: 'notWhitelisted', command, at } };
       const [answer, afterMs = 0] = servers[port]!(clock.nowMs());
       if (afterMs > 0) await new Promise<void>((done) => clock.after(Math.min(afterMs, TIMEOUT_MS), done));
       return afterMs > TIMEOUT_MS ? TIMEOUT : answer;

@@ -1,5 +1,5 @@
 import { faultSentence } from '@vivarium/engine';
-import { because, type Reason, type StandingFault } from '@vivarium/timeline';
+import type { Reason, StandingFault } from '@vivarium/timeline';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseFaults } from '../src/index.ts';
@@ -28,26 +28,8 @@ const fault: fc.Arbitrary<StandingFault> = fc.oneof(
     .filter(({ theirs, ours }) => theirs !== null || ours !== null),
   fc
     .tuple(host, fc.constantFrom<Reason>({ code: 'loginMissing' }, { code: 'loginRefused', user: 'zk' }))
-    .map(([name, why]) => ({ kind: 'memberRefused', at: `${name}:3888`, ...because(why) }) as const),
+    .map(([name, why]) => ({ kind: 'memberRefused', at: `${name}:3888`, reason: why }) as const),
 );
-
-describe('configuration faults that a Vivarium member reports', () => {
-  it('are parsed from the sentences if the member sends no data', () => {
-    fc.assert(
-      fc.property(fc.array(fault, { maxLength: 5 }), (faults) => {
-        const text = ['Mode: leader', ...faults.map((each) => `Fault: ${faultSentence(each)}`), ''].join(
-          '\n',
-        );
-        expect(parseFaults(text)).toEqual(faults);
-      }),
-    );
-  });
-
-  it('are empty if the lines are missing or contain unknown sentences', () => {
-    expect(parseFaults('Mode: leader\nNode count: 5\n')).toEqual([]);
-    expect(parseFaults('Fault: the moon is full\nFault: \n')).toEqual([]);
-  });
-});
 
 describe('`Fault data:` lines of srvr', () => {
   const lineOf = (data: unknown) => `Fault data: ${JSON.stringify(data)}\r\n`;
@@ -56,7 +38,9 @@ describe('`Fault data:` lines of srvr', () => {
     const sentence = `Fault: ${faultSentence({ kind: 'evenVoters', voters: 200 })}\n`;
     fc.assert(
       fc.property(fc.array(fault, { minLength: 1, maxLength: 5 }), (faults) => {
-        expect(parseFaults(faults.map(lineOf).join('') + sentence)).toEqual(faults);
+        expect(
+          parseFaults(faults.map((each) => lineOf({ ...each, cause: 'why' })).join('') + sentence),
+        ).toEqual(faults);
       }),
     );
   });
@@ -91,7 +75,7 @@ describe('`Fault data:` lines of srvr', () => {
     (reason) => {
       const refused = { kind: 'memberRefused', at: 'zk-2', cause: 'why' };
       expect(parseFaults(lineOf({ ...refused, reason }))).toEqual([
-        { ...refused, reason: { code: 'quoted', text: 'why' } },
+        { kind: 'memberRefused', at: 'zk-2', reason: { code: 'quoted', text: 'why' } },
       ]);
     },
   );

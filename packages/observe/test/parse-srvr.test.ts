@@ -75,7 +75,6 @@ describe('parseSrvr', () => {
     ]) {
       expect(parseSrvr(text)).toEqual({
         ok: false,
-        cause: `the answer to srvr has no readable line "${name}"`,
         reason: { code: 'noLine', line: name },
       });
     }

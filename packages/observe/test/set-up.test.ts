@@ -18,10 +18,10 @@ describe('configuration faults of members that do not report them', () => {
   it('include an even number of voters, whatever the number of observers', () => {
     const four = [...three, line(4), line(5, 'zk5:2888:3888:observer')];
     expect(setUpFaults([conf(1, ...four), conf(3, ...four)], null)).toEqual([
-      { fault: { kind: 'evenVoters', voters: 4 }, seenBy: [1, 3], means: 'conf' },
+      { fault: { kind: 'evenVoters', voters: 4 }, seenBy: [1, 3], dataSource: 'conf' },
     ]);
     expect(setUpFaults([], [...four, 'version=100000000'].join('\n'))).toEqual([
-      { fault: { kind: 'evenVoters', voters: 4 }, seenBy: [], means: 'config' },
+      { fault: { kind: 'evenVoters', voters: 4 }, seenBy: [], dataSource: 'config' },
     ]);
     const weighed = [...four, 'group.1=1:2:3:4', 'weight.1=1'];
     expect(setUpFaults([conf(1, ...weighed)], null)).toEqual([]);
@@ -39,7 +39,7 @@ describe('configuration faults of members that do not report them', () => {
           ours: 'zk3:2888:3888:participant',
         },
         seenBy: [2, 3],
-        means: 'conf',
+        dataSource: 'conf',
       },
     ]);
   });

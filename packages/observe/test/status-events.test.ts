@@ -1,4 +1,4 @@
-import { because, type TimelineEvent } from '@vivarium/timeline';
+import type { TimelineEvent } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { systemClock } from '../src/clock.ts';
 import { between } from '../src/estimated-start.ts';
@@ -19,7 +19,7 @@ it.each([
   member.session.silent(between(0, 0), nowMs);
   for (const outcome of outcomes) {
     nowMs += 10_000;
-    events.tell(member, { outcome, ...because({ code: 'quoted', text: outcome }) }, 1, between(nowMs, nowMs));
+    events.tell(member, { outcome, reason: { code: 'quoted', text: outcome } }, 1, between(nowMs, nowMs));
   }
   const failures = told.filter(({ type }) => type === 'statusUnavailable');
   expect(failures.map(({ sinceAtMs }) => sinceAtMs)).toEqual([0, 20_000, 30_000]);
@@ -39,7 +39,7 @@ it.each([
     const member = watch({ id: 1, name: 'zk1', host: 'zk1', port: 2181 });
     member.last = 'text';
     member.session.heard(readMs + 20, readMs);
-    const refusal = { outcome: 'refused', ...because({ code: 'nothingListens', at: 'zk1' }) } as const;
+    const refusal = { outcome: 'refused', reason: { code: 'nothingListens', at: 'zk1' } } as const;
     events.tell(member, refusal, 1, between(pollMs, nowMs));
     expect(told).toMatchObject([between(Math.max(readMs, pollMs), nowMs)]);
   },

@@ -1,4 +1,4 @@
-import { because, type TimelineEvent, violations } from '@vivarium/timeline';
+import { type TimelineEvent, violations } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { type Answer, type PolledMember, StatusPoller } from '../src/index.ts';
 import { SRVR_3_4, SRVR_LEADER, SRVR_STANDALONE } from './answers.ts';
@@ -7,10 +7,10 @@ import { ManualClock } from './manual-clock.ts';
 const text = (answer: string): Answer => ({ outcome: 'text', text: answer });
 const REFUSED_WORD: Answer = {
   outcome: 'not-whitelisted',
-  ...because({ code: 'quoted', text: 'not in 4lw.commands.whitelist' }),
+  reason: { code: 'quoted', text: 'not in 4lw.commands.whitelist' },
 };
-const CLOSED: Answer = { outcome: 'refused', ...because({ code: 'nothingListens', at: 'h1:2181' }) };
-const TIMEOUT: Answer = { outcome: 'timeout', ...because({ code: 'quoted', text: 'no answer' }) };
+const CLOSED: Answer = { outcome: 'refused', reason: { code: 'nothingListens', at: 'h1:2181' } };
+const TIMEOUT: Answer = { outcome: 'timeout', reason: { code: 'quoted', text: 'no answer' } };
 const member = (id: number): PolledMember => ({ id, name: `zk-${id}`, host: `h${id}`, port: 2181 });
 
 /** Test fixture around a status poller. The test answers the poller's requests itself. */
@@ -50,7 +50,7 @@ class Rig {
 
   said(): string[] {
     return this.events.splice(0).map((event) => {
-      const what = event.type === 'meansChanged' ? ` ${event.state.name}` : '';
+      const what = event.type === 'dataSourceChanged' ? ` ${event.state.name}` : '';
       return `${event.member} ${event.type}${what}${event.type === 'statusUnavailable' ? ` ${event.kind}` : ''}`;
     });
   }
@@ -60,7 +60,7 @@ describe('StatusPoller', () => {
   it('reports members, mode and status, and polls again at every interval', async () => {
     const rig = new Rig(1);
     rig.poller.start();
-    expect(rig.said()).toEqual(['1 memberListed', '0 meansChanged on']);
+    expect(rig.said()).toEqual(['1 memberListed', '0 dataSourceChanged on']);
     await rig.answer('h1', 'srvr', text(SRVR_STANDALONE));
     await rig.answer('h1', 'mntr', text('zk_global_sessions\t3\nzk_local_sessions\t1\n'));
     expect(rig.events.at(-1)).toMatchObject({
@@ -75,19 +75,19 @@ describe('StatusPoller', () => {
     await rig.answer('h1', 'mntr', REFUSED_WORD);
     expect(rig.said()).toEqual(['1 modeChanged', '1 statusPolled']);
     rig.poller.stop();
-    expect(rig.said()).toEqual(['0 meansChanged off']);
+    expect(rig.said()).toEqual(['0 dataSourceChanged off']);
   });
 
   it('reports a member’s configuration faults once, until it withdraws them', async () => {
     const rig = new Rig(1);
     rig.poller.start();
-    const even = 'Fault: an even number of voters (4) survives no more failures than 3 would\n';
+    const even = 'Fault data: {"kind":"evenVoters","voters":4}\n';
     const faults = () =>
       rig.events.splice(0).flatMap((event) => (event.type === 'faultsChanged' ? event.faults : []));
     const kinds: number[] = [];
     const NOT_SERVING = {
       outcome: 'not-serving',
-      ...because({ code: 'quoted', text: 'serves no requests yet' }),
+      reason: { code: 'quoted', text: 'serves no requests yet' },
       rest: even,
     } as const;
     for (const answer of [text(SRVR_LEADER + even), NOT_SERVING, text(SRVR_LEADER)]) {
@@ -105,15 +105,17 @@ describe('StatusPoller', () => {
     const rig = new Rig(1);
     rig.poller.start();
     rig.said();
-    const rest = 'Fault: the disk is full: cannot write log.1: no space is left\n';
+    const rest = 'Fault data: {"kind":"diskFull","cause":"cannot write log.1: no space is left"}\n';
     for (const expected of [['1 modeChanged', '1 diskFailed'], []]) {
       await rig.answer('h1', 'srvr', {
         outcome: 'not-serving',
-        ...because({ code: 'quoted', text: 'serves no requests yet' }),
+        reason: { code: 'quoted', text: 'serves no requests yet' },
         rest,
       });
       if (expected.length > 0)
-        expect(rig.events.at(-1)).toMatchObject({ cause: 'cannot write log.1: no space is left' });
+        expect(rig.events.at(-1)).toMatchObject({
+          reason: { code: 'quoted', text: 'cannot write log.1: no space is left' },
+        });
       expect(rig.said()).toEqual(expected);
       rig.clock.pass(1_000);
     }
@@ -128,20 +130,20 @@ describe('StatusPoller', () => {
     for (let round = 0; round < 5; round++) {
       await rig.answer('h2', 'srvr', {
         outcome: 'refused',
-        ...because({ code: 'quoted', text: 'nothing listens' }),
+        reason: { code: 'quoted', text: 'nothing listens' },
       });
       expect(rig.asked.map(({ host }) => host)).toEqual(['h1']);
       rig.clock.pass(1_000);
     }
     expect(rig.said().filter((line) => line.startsWith('2 statusUnavailable'))).toHaveLength(5);
-    await rig.answer('h1', 'srvr', { outcome: 'timeout', ...because({ code: 'quoted', text: 'no answer' }) });
+    await rig.answer('h1', 'srvr', { outcome: 'timeout', reason: { code: 'quoted', text: 'no answer' } });
     rig.clock.pass(1_000);
     expect(rig.asked.map(({ host }) => host).sort()).toEqual(['h1', 'h2']);
   });
 
   it('sends mntr only once in its interval, but at once when a member is back', async () => {
     const rig = new Rig(1, 3_000);
-    const down: Answer = { outcome: 'refused', ...because({ code: 'quoted', text: 'nothing listens' }) };
+    const down: Answer = { outcome: 'refused', reason: { code: 'quoted', text: 'nothing listens' } };
     const up = text(SRVR_STANDALONE);
     const sentMntr: boolean[] = [];
     rig.poller.start();
@@ -190,23 +192,23 @@ describe('StatusPoller', () => {
     await rig.answer('h1', 'srvr', REFUSED_WORD);
     expect(rig.said()).toEqual(['1 statusUnavailable not-whitelisted']);
     await rig.answer('h2', 'srvr', REFUSED_WORD);
-    expect(rig.said()).toEqual(['2 statusUnavailable not-whitelisted', '0 meansChanged failed']);
+    expect(rig.said()).toEqual(['2 statusUnavailable not-whitelisted', '0 dataSourceChanged failed']);
     rig.clock.pass(1_000);
-    await rig.answer('h1', 'srvr', { outcome: 'refused', ...because({ code: 'quoted', text: '' }) });
-    expect(rig.said()).toEqual(['1 statusUnavailable refused', '0 meansChanged on']);
+    await rig.answer('h1', 'srvr', { outcome: 'refused', reason: { code: 'quoted', text: '' } });
+    expect(rig.said()).toEqual(['1 statusUnavailable refused', '0 dataSourceChanged on']);
   });
 
   it('reports a member that does not serve as electing, and foreign text as not ZooKeeper', async () => {
     const rig = new Rig(1);
     rig.poller.start();
     rig.said();
-    await rig.answer('h1', 'srvr', { outcome: 'not-serving', ...because({ code: 'quoted', text: '' }) });
+    await rig.answer('h1', 'srvr', { outcome: 'not-serving', reason: { code: 'quoted', text: '' } });
     expect(rig.events[0]).toMatchObject({ type: 'modeChanged', mode: 'looking' });
     expect(rig.said()).toEqual(['1 modeChanged', '1 statusUnavailable not-serving']);
     rig.clock.pass(1_000);
     await rig.answer('h1', 'srvr', text('HTTP/1.1 400 Bad Request'));
     await rig.answer('h1', 'mntr', text('HTTP/1.1 400 Bad Request'));
-    expect(rig.said()).toEqual(['1 statusUnavailable not-zookeeper', '0 meansChanged failed']);
+    expect(rig.said()).toEqual(['1 statusUnavailable not-zookeeper', '0 dataSourceChanged failed']);
   });
 
   it('dates a change between the last answered request and the first that shows it', async () => {
@@ -229,14 +231,14 @@ describe('StatusPoller', () => {
     [
       'a proxy cannot connect',
       {},
-      { outcome: 'refused', ...because({ code: 'notForwarded', at: 'h1:2181' }) },
+      { outcome: 'refused', reason: { code: 'notForwarded', at: 'h1:2181' } },
       '1 statusUnavailable unreachable',
     ],
     [
       'the proxy is down',
       {},
-      { outcome: 'unreachable', ...because({ code: 'proxyFailed', at: 'proxy:1080', fault: 'down' }) },
-      '0 meansChanged failed',
+      { outcome: 'unreachable', reason: { code: 'proxyFailed', at: 'proxy:1080', fault: 'down' } },
+      '0 dataSourceChanged failed',
     ],
   ])('does not report that a member refuses if %s', async (_, facts, answer, said) => {
     const rig = new Rig(0);
@@ -268,7 +270,7 @@ describe('StatusPoller', () => {
     rig.poller.start();
     rig.poller.stop();
     rig.said();
-    await rig.answer('h1', 'srvr', { outcome: 'refused', ...because({ code: 'quoted', text: '' }) });
+    await rig.answer('h1', 'srvr', { outcome: 'refused', reason: { code: 'quoted', text: '' } });
     expect(rig.said()).toEqual([]);
     rig.clock.pass(10_000);
     expect(rig.asked).toEqual([]);
@@ -305,8 +307,7 @@ function sparing(answerTo: (word: string) => Answer, version = SRVR_LEADER) {
     onEvent: (event) => events.push(event),
     ask: async ({ host }, word) => {
       asked.push({ atMs: clock.nowMs(), word, host });
-      if (down.has(host))
-        return { outcome: 'refused', ...because({ code: 'quoted', text: 'nothing listens' }) };
+      if (down.has(host)) return { outcome: 'refused', reason: { code: 'quoted', text: 'nothing listens' } };
       return word === 'srvr' ? text(version) : answerTo(word);
     },
   });

@@ -6,7 +6,7 @@ import type { Stage } from './stage/stage.ts';
 /** Thrown when something that the scenario expects does not happen. */
 export class ScenarioFailure extends Error {
   /** The name under which the package exports this class. */
-  override readonly name = 'PlayFailure';
+  override readonly name = 'ScenarioFailure';
 }
 
 export interface ScenarioOptions {

@@ -4,15 +4,14 @@ import { judge } from './judgement/judge.ts';
 import type { EnsembleView } from './model/ensemble-view.ts';
 import type { TimelineEvent } from './model/event.ts';
 import { dated } from './model/event-times.ts';
-import { type ReleasedEvent, withReason } from './released/read-released.ts';
 
 /**
  * Returns the view after one more event. The event is dated once, and then passes through facts, judgement and history.
  * The old view is not changed, and unchanged parts are shared with it, so readers can compare by identity. An event that
  * changes nothing returns the same view.
  */
-export function foldEvent(view: EnsembleView, given: TimelineEvent | ReleasedEvent): EnsembleView {
-  const event = dated(withReason(given), view);
+export function foldEvent(view: EnsembleView, given: TimelineEvent): EnsembleView {
+  const event = dated(given, view);
   if (hasBetterSource(view, event)) return view;
   const noted = foldFacts(view, event);
   const judged = judge(view, noted);

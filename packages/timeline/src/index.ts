@@ -1,5 +1,4 @@
 export { History, type HistoryEntry } from './event-buffer.ts';
-export { POLLED_MODE } from './facts/fold-facts.ts';
 export { lacksWrites } from './facts/fold-round.ts';
 export { isDropped, isPodName, isUnobserved } from './facts/member-facts.ts';
 export { foldEvent } from './fold-event.ts';
@@ -48,14 +47,11 @@ export type {
   ConfiguredMember,
   CutLink,
   DataSourceName,
-  DataSourceName as MeansName,
   DataSourceState,
-  DataSourceState as MeansState,
   EnsembleEventBody,
   EventBody,
   EventStamp,
   FailureKind,
-  FaultEventBody as TheatreEventBody,
   MemberStatus,
   Mode,
   PeerState,
@@ -119,10 +115,8 @@ export {
 export { startBoundsOf } from './readers/start-bounds.ts';
 export { type StateWords, stateClause, type Tense } from './readers/state-words.ts';
 export { zhReasons } from './reason/chinese-reasons.ts';
-export { because, type Caused, englishReason, textOf } from './reason/english-reasons.ts';
+export { englishReason, textOf } from './reason/english-reasons.ts';
 export { foreignProtocolOf } from './reason/foreign-protocol.ts';
-export { plainReason } from './reason/plain-reasons.ts';
-export { readableReason } from './reason/readable-reason.ts';
 export {
   isStoppedOnRequest,
   type Reason,
@@ -131,16 +125,7 @@ export {
   type ReasonTexts,
   type StorageAction,
 } from './reason/reason.ts';
-export {
-  asStoppable,
-  failureMarginOf,
-  type StoppableEnsemble,
-  type StoppableMember,
-  stateOf,
-  stopSafetyOf,
-  votersInStep,
-} from './released/member-flags.ts';
-export { type ReleasedEvent, readDiskFault, readFault, readReason } from './released/read-released.ts';
+export { readHighestTotal, upgradeObservation, upgradeReason, upgradeRecovery } from './stored/upgrade.ts';
 export {
   modesChange,
   seqRisesByOne,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { because, type ClientRecovery, clientCountOf } from '../src/index.ts';
+import { type ClientRecovery, clientCountOf } from '../src/index.ts';
 import { THREE, Watched, zxidIn } from './watched.ts';
 
 /** The clients of zk1, zk2 and the leader zk3. Null is a member that refuses connections. */
@@ -113,15 +113,14 @@ it('keeps counting the clients of a member during a handover, and not once it ha
     state: 'running',
     cause: 'asked',
     untilMs: null,
-    detail: '',
     reason: { code: 'quoted', text: '' },
   });
   watched.says(3, 'leader', zxidIn(1), { clients: 7 });
-  watched.fold(3, { type: 'modeChanged', mode: 'looking', ...because({ code: 'handedOver', leader: 2 }) });
+  watched.fold(3, { type: 'modeChanged', mode: 'looking', reason: { code: 'handedOver', leader: 2 } });
   expect(count()).toBe(7);
   watched.says(3, 'leader', zxidIn(1), { clients: 6 });
   expect(count()).toBe(6);
-  watched.fold(3, { type: 'modeChanged', mode: 'looking', ...because({ code: 'noLeaderFound' }) });
+  watched.fold(3, { type: 'modeChanged', mode: 'looking', reason: { code: 'noLeaderFound' } });
   expect(count()).toBe(0);
 });
 

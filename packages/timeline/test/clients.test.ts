@@ -21,20 +21,12 @@ function counted(watched: Watched, first: number, second: number): Watched {
 const clientsOf = ({ view }: Watched) => view.failovers[0]?.clients;
 
 describe('the clients of a failover', () => {
-  it('are awaited until all are back, and their highest total is final after that', () => {
+  it('are counted for each member until all are back, also at the member that returns', () => {
     const watched = counted(afterKill(), 9, 11);
-    expect(clientsOf(watched)).toMatchObject({ before: 30, after: 20, untilTMs: null, isPartial: false });
+    expect(clientsOf(watched)?.recovery).toMatchObject({ before: 30, after: 20, isFinal: false });
     const whole = clientsOf(watched.wait(30_000).says(3, 'follower', zxidIn(2), { clients: 10 }));
-    expect(whole).toMatchObject({ after: 30, afterTMs: 30_250, untilTMs: 30_250 });
     expect(whole?.counts[3]?.map(({ count }) => count)).toEqual([17, 0, 10]);
     expect(whole?.laterChanges?.[3]).toMatchObject([{ mode: 'follower' }]);
-    expect(clientsOf(counted(watched, 50, 50))).toMatchObject({
-      before: 30,
-      after: 30,
-      afterTMs: 30_250,
-      untilTMs: 30_250,
-      isPartial: false,
-    });
   });
 
   it('are drawn until after a job has ended', () => {
@@ -45,25 +37,13 @@ describe('the clients of a failover', () => {
 
   it('are given up after two minutes', () => {
     const watched = counted(counted(afterKill(), 9, 11).wait(120_000), 9, 11);
-    expect(clientsOf(watched)).toMatchObject({ after: 20, untilTMs: expect.any(Number) });
-  });
-
-  it('are not called missing for the length of a sleep', () => {
-    const watched = counted(afterKill(), 9, 11)
-      .wait(3_600_000)
-      .fold(0, { type: 'suspended', forMs: 3_600_000, hasSlept: false });
-    expect(clientsOf(watched)?.untilTMs).toBe(clientsOf(watched)?.afterTMs);
+    expect(clientsOf(watched)?.recovery).toMatchObject({ after: 20, isFinal: true });
   });
 
   it('are those from before the previous failover if that has only just ended', () => {
     const watched = counted(afterKill().fails(1, 'not-serving').fails(2, 'not-serving').wait(20_000), 0, 0);
-    expect(watched.fails(2, 'refused').view.failovers.map(({ clients }) => clients?.before)).toEqual([
-      30, 30,
-    ]);
-  });
-
-  it('do not include a count from before the election', () => {
-    expect(clientsOf(afterKill().says(2, 'leader', zxidIn(2), { clients: 1 }))?.after).toBe(1);
+    const { failovers } = watched.fails(2, 'refused').view;
+    expect(failovers.map(({ clients }) => clients?.recovery?.before)).toEqual([30, 30]);
   });
 
   it.each([{ seats: THREE }, { seats: null }])(
@@ -74,7 +54,7 @@ describe('the clients of a failover', () => {
         .says(2, 'leader', zxidIn(2), { clients: 9 })
         .says(3, 'follower', zxidIn(2), { clients: 0 })
         .says(2, 'leader', zxidIn(2), { clients: 9 });
-      expect(clientsOf(watched)).toMatchObject({ before: 24, after: 9, isPartial: true });
+      expect(clientsOf(watched)?.recovery).toMatchObject({ before: 24, after: 9, verdict: 'unknown' });
     },
   );
 });

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import {
-  because,
   changesOf,
   drawnState,
   type EventBody,
@@ -48,11 +47,11 @@ describe('the state of a member', () => {
     expect(drawn).toEqual(['notServing', 'read-only', 'notServing']);
   });
 
-  const proxyFailed = because({ code: 'proxyFailed', at: 'proxy:1080', fault: 'down' });
+  const proxyFailed = { reason: { code: 'proxyFailed', at: 'proxy:1080', fault: 'down' } } as const;
   it.each<[string, EventBody]>([
     [
       'the proxy fails',
-      { type: 'meansChanged', means: 'status-poll', state: { name: 'failed', ...proxyFailed } },
+      { type: 'dataSourceChanged', dataSource: 'status-poll', state: { name: 'failed', ...proxyFailed } },
     ],
     ['this process was suspended', { type: 'suspended', forMs: 60_000, hasSlept: true }],
   ])('is unknown for all members, without a failover, after %s', (_, event) => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { because, recordedLanes, stateAt } from '../src/index.ts';
+import { recordedLanes, stateAt } from '../src/index.ts';
 import { THREE, Watched, zxidIn } from './watched.ts';
 
 function led(watched: Watched, seconds: number): Watched {
@@ -50,7 +50,7 @@ describe('the start of an incident', () => {
 
   it('is the end of the followers if the leader is stopped after them, behind forwarded ports', () => {
     const watched = led(new Watched(THREE, [1, 2, 3]), 5);
-    const why = because({ code: 'nothingListens', at: 'localhost' });
+    const why = { reason: { code: 'nothingListens', at: 'localhost' } } as const;
     const closed = (...ids: number[]): Watched =>
       ids.reduce(
         (all, id) => all.fold(id, { type: 'statusUnavailable', kind: 'unreachable', ...why }),

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { because, type EventBody } from '../src/index.ts';
+import type { EventBody } from '../src/index.ts';
 import { EPOCH, Timeline } from './timeline.ts';
 
-const caused = because({ code: 'quoted', text: 'why' });
+const caused = { reason: { code: 'quoted', text: 'why' } } as const;
 const vote = { leader: 2, zxid: EPOCH, peerEpoch: 1 };
-const thread = { type: 'threadChanged', untilMs: null, detail: 'why', reason: caused.reason } as const;
+const thread = { type: 'threadChanged', untilMs: null, reason: caused.reason } as const;
 const cuts = [1, 2].map((a) => ({ a, b: 3 }));
 const electing = (): Timeline => Timeline.serving().thread(200, 3, 'killed').look(210, 1, 2).look(210, 2, 2);
 
@@ -16,11 +16,7 @@ describe('the record of a failover of embedded members', () => {
     ['isolated', 3, { type: 'linksChanged', cuts, cause: 'isolate' }],
     ['linkCut', 0, { type: 'linksChanged', cuts, cause: 'cut' }],
     ['leaderLost', 3, { type: 'diskFailed', ...caused }],
-    [
-      'handedOver',
-      3,
-      { type: 'modeChanged', mode: 'looking', ...because({ code: 'handedOver', leader: 2 }) },
-    ],
+    ['handedOver', 3, { type: 'modeChanged', mode: 'looking', reason: { code: 'handedOver', leader: 2 } }],
   ])('has the cause %s', (kind, member, body) => {
     expect(Timeline.serving().at(200, member, body).last?.cause).toMatchObject({
       kind,
@@ -56,7 +52,7 @@ describe('the record of a failover of embedded members', () => {
   });
 
   it.each<[string, EventBody, object]>([
-    ['looking', { type: 'electionStarted', round: 5, ...caused }, { round: 5, cause: 'why' }],
+    ['looking', { type: 'electionStarted', round: 5, ...caused }, { round: 5, reason: caused.reason }],
     ['elected', { type: 'elected', round: 5, vote, by: 'round' }, { leader: 2, round: 5 }],
     ['epochProposed', { type: 'epochProposed', epoch: 2, by: [1, 2, 4] }, { epoch: 2, voters: [1, 2] }],
     ['epochAccepted', { type: 'epochAccepted', epoch: 2 }, { epoch: 2 }],

@@ -31,12 +31,11 @@ const reason = fc.string().map((text) => ({ code: 'quoted' as const, text }));
 
 /** Generates random event bodies, including ones that a real ensemble could not produce. */
 export const anyBody: fc.Arbitrary<EventBody> = fc.oneof(
-  fc.record({ type: fc.constant('modeChanged' as const), mode, cause: fc.string(), reason }),
+  fc.record({ type: fc.constant('modeChanged' as const), mode, reason }),
   fc.record({ type: fc.constant('connectionOpened' as const), address: fc.string() }),
   fc.record({
     type: fc.constant('connectionClosed' as const),
     address: fc.string(),
-    cause: fc.string(),
     reason,
   }),
   fc.record({
@@ -62,7 +61,7 @@ export const anyBody: fc.Arbitrary<EventBody> = fc.oneof(
   }),
   fc.record({ type: fc.constant('snapshotStarted' as const), zxid }),
   fc.record({ type: fc.constant('snapshotFinished' as const), zxid, bytes: fc.nat() }),
-  fc.record({ type: fc.constant('diskFailed' as const), cause: fc.string(), reason }),
+  fc.record({ type: fc.constant('diskFailed' as const), reason }),
   mode.map((each) => ({ type: 'statusPolled' as const, status: { ...STATUS, mode: each } })),
   fc.record({
     type: fc.constant('statusUnavailable' as const),
@@ -72,14 +71,13 @@ export const anyBody: fc.Arbitrary<EventBody> = fc.oneof(
       'not-serving' as const,
       'not-whitelisted' as const,
     ),
-    cause: fc.constantFrom('one', 'two'),
     reason,
   }),
   fc.record({ type: fc.constant('memberListed' as const), name: fc.string(), address: fc.string() }),
-  fc.record({ type: fc.constant('memberUnlisted' as const), cause: fc.string(), reason }),
+  fc.record({ type: fc.constant('memberUnlisted' as const), reason }),
   fc.record({
-    type: fc.constant('meansChanged' as const),
-    means: fc.constant('status-poll' as const),
+    type: fc.constant('dataSourceChanged' as const),
+    dataSource: fc.constant('status-poll' as const),
     state: fc.constant({ name: 'on' as const }),
   }),
 );

@@ -1,12 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  because,
-  type EventBody,
-  electionMsOf,
-  FAILOVER_MARKS_MAX,
-  FAILOVERS_KEPT,
-  type Mode,
-} from '../src/index.ts';
+import { type EventBody, electionMsOf, FAILOVER_MARKS_MAX, FAILOVERS_KEPT, type Mode } from '../src/index.ts';
 import { EPOCH, Timeline } from './timeline.ts';
 
 describe('the verdict on an ensemble with an event feed', () => {
@@ -52,7 +45,7 @@ describe('the verdict on an ensemble with an event feed', () => {
   });
 
   it.each<[string, EventBody]>([
-    ['electing', { type: 'electionStarted', round: 2, ...because({ code: 'quoted', text: '' }) }],
+    ['electing', { type: 'electionStarted', round: 2, reason: { code: 'quoted', text: '' } }],
     ['syncing', { type: 'elected', round: 2, vote: { leader: 3, zxid: EPOCH, peerEpoch: 1 }, by: 'joined' }],
   ])('does not count a follower that is %s as in sync', (reason, event) => {
     const { members, verdict } = Timeline.serving().at(200, 1, event).view;
@@ -75,7 +68,7 @@ describe('the verdict on an ensemble with an event feed', () => {
     timeline.at(210, 1, {
       type: 'statusUnavailable',
       kind: 'timeout',
-      ...because({ code: 'quoted', text: '' }),
+      reason: { code: 'quoted', text: '' },
     });
     expect(timeline.view.members[0]).toMatchObject({ connections: 0, failure: { kind: 'killed' } });
     expect(timeline.thread(300, 1, 'starting').view.members[0]?.condition.reason).toBe('starting');
@@ -186,7 +179,7 @@ describe('a recorded failover', () => {
     timeline.at(
       300,
       3,
-      { type: 'statusUnavailable', kind: 'refused', ...because({ code: 'quoted', text: 'nothing listens' }) },
+      { type: 'statusUnavailable', kind: 'refused', reason: { code: 'quoted', text: 'nothing listens' } },
       since,
     );
     expect(timeline.view.gap?.sinceAtMs).toBe(200);
@@ -223,9 +216,9 @@ describe('a recorded failover', () => {
     (kind) => {
       const timeline = Timeline.serving();
       const before = timeline.view;
-      const polled = because({ code: 'statusPoll' });
+      const polled = { reason: { code: 'statusPoll' } } as const;
       timeline.at(150, 3, { type: 'modeChanged', mode: 'looking', ...polled });
-      timeline.at(150, 3, { type: 'statusUnavailable', kind, ...because({ code: 'quoted', text: kind }) });
+      timeline.at(150, 3, { type: 'statusUnavailable', kind, reason: { code: 'quoted', text: kind } });
       expect(timeline.view).toBe(before);
     },
   );
@@ -233,7 +226,7 @@ describe('a recorded failover', () => {
   it('shows once when an embedded member began to serve, although a poll reports it again', () => {
     const timeline = Timeline.serving().thread(200, 3, 'killed').look(201, 1, 2).look(202, 2, 2);
     timeline.establish(250, 2, 2, [1], [4]);
-    timeline.at(300, 2, { type: 'modeChanged', mode: 'leader', ...because({ code: 'statusPoll' }) });
+    timeline.at(300, 2, { type: 'modeChanged', mode: 'leader', reason: { code: 'statusPoll' } });
     const marks = timeline.view.failovers.at(-1)?.marks ?? [];
     expect(marks.filter(({ kind, member }) => kind === 'serving' && member === 2)).toMatchObject([
       { tMs: 50 },
@@ -323,7 +316,7 @@ describe('members that are only polled', () => {
   const gone: EventBody = {
     type: 'statusUnavailable',
     kind: 'refused',
-    ...because({ code: 'quoted', text: 'nothing listens' }),
+    reason: { code: 'quoted', text: 'nothing listens' },
   };
 
   it('have failovers that begin at the estimated time of the failure, by both clocks', () => {

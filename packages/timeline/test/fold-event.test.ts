@@ -1,13 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  because,
-  EMPTY_VIEW,
-  type EnsembleView,
-  type EventBody,
-  foldEvent,
-  verdictOf,
-} from '../src/index.ts';
+import { EMPTY_VIEW, type EnsembleView, type EventBody, foldEvent, verdictOf } from '../src/index.ts';
 import { anyTrace, STATUS, source } from './events.ts';
 import { zxidIn } from './watched.ts';
 
@@ -26,7 +19,7 @@ const polled = (id: number, mode: typeof STATUS.mode): [number, EventBody] => [
 ];
 const silent = (id: number, kind: 'refused' | 'not-serving' = 'refused'): [number, EventBody] => [
   id,
-  { type: 'statusUnavailable', kind, ...because({ code: 'quoted', text: 'nothing listens' }) },
+  { type: 'statusUnavailable', kind, reason: { code: 'quoted', text: 'nothing listens' } },
 ];
 
 describe('foldEvent', () => {
@@ -45,7 +38,7 @@ describe('foldEvent', () => {
       mode: 'standalone',
       zxid: 7,
       asOfMs: 1020,
-      failure: { kind: 'refused', cause: 'nothing listens', sinceMs: 1030 },
+      failure: { kind: 'refused', reason: { code: 'quoted', text: 'nothing listens' }, sinceMs: 1030 },
     });
     expect(view.verdict).toMatchObject({
       kind: 'unreachable',
@@ -202,14 +195,17 @@ describe('the verdict', () => {
       [
         listed(1),
         polled(1, 'standalone'),
-        [1, { type: 'diskFailed', ...because({ code: 'quoted', text: 'EIO' }) }],
+        [1, { type: 'diskFailed', reason: { code: 'quoted', text: 'EIO' } }],
         silent(1),
       ],
-      { kind: 'unreachable', silent: [{ failure: { kind: 'disk', cause: 'EIO' } }] },
+      {
+        kind: 'unreachable',
+        silent: [{ failure: { kind: 'disk', reason: { code: 'quoted', text: 'EIO' } } }],
+      },
     ],
     [
       'a member taken off the list',
-      [listed(1), silent(1), [1, { type: 'memberUnlisted', ...because({ code: 'quoted', text: '' }) }]],
+      [listed(1), silent(1), [1, { type: 'memberUnlisted', reason: { code: 'quoted', text: '' } }]],
       { kind: 'unknown' },
     ],
   ])('%s', (_, bodies, verdict) => {

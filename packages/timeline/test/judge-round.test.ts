@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { because, hasQuorum, isVague, marginOf, serviceStateOf, stateOf } from '../src/index.ts';
-import { FIVE, THREE, Watched, zxidIn } from './watched.ts';
+import { hasQuorum, isVague, marginOf, serviceStateOf } from '../src/index.ts';
+import { FIVE, stateOf, THREE, Watched, zxidIn } from './watched.ts';
 
 /** A published port whose container has stopped. */
 const CLOSED = {
   type: 'statusUnavailable',
   kind: 'unreachable',
-  ...because({ code: 'nothingListens', at: 'localhost' }),
+  reason: { code: 'nothingListens', at: 'localhost' },
 } as const;
 
 const led = (): Watched =>

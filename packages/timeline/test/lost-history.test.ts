@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { because } from '../src/index.ts';
 import { THREE, Watched, zxidIn } from './watched.ts';
 
 function serving(watched: Watched, zxid: number): Watched {
@@ -19,7 +18,7 @@ it.each([1, 5])('records an outage after which wiped members leave epoch %i for 
 
 it('keeps the history of a removed member until it is listed again', () => {
   const watched = serving(new Watched(THREE, [1, 2, 3]), zxidIn(1));
-  watched.fold(3, { type: 'memberUnlisted', ...because({ code: 'serverIdKnown' }) });
+  watched.fold(3, { type: 'memberUnlisted', reason: { code: 'serverIdKnown' } });
   expect(watched.view.removedMembers).toMatchObject([{ name: 'zk3', server: 3 }]);
   expect(watched.view.removedMembers?.[0]?.changes.at(-1)?.mode).toBe('leader');
   watched.fold(3, { type: 'memberListed', name: 'zk3', address: 'zk3:2181' });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { because, consequenceOf, hasQuorum, marginOf, stateOf } from '../src/index.ts';
-import { FIVE, type Seat, THREE, Watched, zxidIn } from './watched.ts';
+import { consequenceOf, hasQuorum, marginOf } from '../src/index.ts';
+import { FIVE, type Seat, stateOf, THREE, Watched, zxidIn } from './watched.ts';
 
 const WEIGHTS: readonly Seat[] = [3, 1, 1].map((weight) => ({ group: 1, weight }));
 const GROUPS: readonly Seat[] = [1, 1, 1, 2, 3].map((group) => ({ group, weight: 1 }));
@@ -91,7 +91,7 @@ describe('a leader that is named but not seen to lead', () => {
 
   it('records the epoch of a new leader whose mode was reported before its zxid', () => {
     const watched = led().fails(3, 'refused').fails(1, 'not-serving').fails(2, 'not-serving');
-    watched.fold(2, { type: 'modeChanged', mode: 'leader', ...because({ code: 'statusPoll' }) });
+    watched.fold(2, { type: 'modeChanged', mode: 'leader', reason: { code: 'statusPoll' } });
     const { view } = watched.says(2, 'leader', zxidIn(2)).says(1, 'follower');
     expect(view.failovers).toMatchObject([{ state: 'ended', fromLeader: 3, toLeader: 2, toEpoch: 2 }]);
   });
@@ -263,7 +263,7 @@ describe('a member that is not reachable from here', () => {
       type: 'statusUnavailable',
       kind: 'unreachable',
       sinceAtMs: 60_400,
-      ...because({ code: 'nothingListens', at: 'localhost:2181' }),
+      reason: { code: 'nothingListens', at: 'localhost:2181' },
     } as const;
     const watched = led().wait(60_000).says(1, 'leader').fold(1, closed);
     expect(watched.view.failovers).toEqual([]);

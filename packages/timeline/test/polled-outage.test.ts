@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../e2e/harness/runs.ts';
-import { because, type EventStamp, electionMsOf, type FailureKind, type Mode } from '../src/index.ts';
+import { type EventStamp, electionMsOf, type FailureKind, type Mode } from '../src/index.ts';
 import { STATUS } from './events.ts';
 import { Timeline } from './timeline.ts';
 import { zxidIn } from './watched.ts';
@@ -29,7 +29,7 @@ class Polled extends Timeline {
   }
 
   fails(atMs: number, id: number, kind: FailureKind): this {
-    const caused = because({ code: 'quoted', text: kind });
+    const caused = { reason: { code: 'quoted', text: kind } } as const;
     return this.at(atMs, id, { type: 'statusUnavailable', kind, ...caused }, this.#asked(atMs, id));
   }
 
@@ -113,7 +113,7 @@ describe('the write outage of polled members', () => {
 
   it('is drawn from its start to its end, with one mark for each member that stopped or began to serve', () => {
     expect(killed().elected(600).last?.marks).toMatchObject([
-      { kind: 'roleEnded', member: 3, tMs: 0, means: 'status-poll', resolutionMs: 50 },
+      { kind: 'roleEnded', member: 3, tMs: 0, dataSource: 'status-poll', resolutionMs: 50 },
       { kind: 'gapOpened', tMs: 0 },
       { kind: 'roleEnded', member: 1, tMs: 10 },
       { kind: 'roleEnded', member: 2, tMs: 10 },
@@ -161,7 +161,7 @@ describe('the write outage of polled members', () => {
   });
 
   it('moves back, with its mark, if a late poll shows when the leader fell silent', () => {
-    const caused = because({ code: 'quoted', text: 'timeout' });
+    const caused = { reason: { code: 'quoted', text: 'timeout' } } as const;
     const stamp = { askedAtMs: 200, sinceAtMs: 100, resolutionMs: 100 };
     const { last } = new Polled()
       .electing(1_000)
@@ -198,7 +198,7 @@ describe('the write outage of polled members', () => {
     const starting = {
       type: 'statusUnavailable',
       kind: 'not-serving',
-      ...because({ code: 'notServing', at: '' }),
+      reason: { code: 'notServing', at: '' },
     } as const;
     for (const id of [1, 2]) polled.fails(5_000, id, 'timeout');
     // The poller dates this answer by the end of the member's session.

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  because,
   type DataSourceName,
   EMPTY_VIEW,
   type EnsembleView,
@@ -23,11 +22,11 @@ function watched() {
     atMs: number,
     member: number,
     body: EventBody,
-    means?: DataSourceName,
+    dataSource?: DataSourceName,
     since: Partial<TimelineEvent> = {},
   ): EnsembleView => {
     seq += 1;
-    const seen = means === undefined ? since : { means, resolutionMs: 20 };
+    const seen = dataSource === undefined ? since : { dataSource, resolutionMs: 20 };
     const event: TimelineEvent = { seq, atMs, wallMs: 1_000_000 + atMs, member, ...seen, ...body };
     view = foldEvent(view, event);
     return view;
@@ -73,7 +72,7 @@ describe('a failover seen from outside', () => {
     tell(180, 3, {
       type: 'statusUnavailable',
       kind: 'refused',
-      ...because({ code: 'quoted', text: 'nothing listens' }),
+      reason: { code: 'quoted', text: 'nothing listens' },
     });
     probe(190, 2, 'leading', 2, 2);
     serve(200);
@@ -108,7 +107,7 @@ describe('a failover seen from outside', () => {
     tell(500, 3, {
       type: 'statusUnavailable',
       kind: 'refused',
-      ...because({ code: 'quoted', text: 'nothing listens' }),
+      reason: { code: 'quoted', text: 'nothing listens' },
     });
     serve(510);
     const [record] = view().failovers;
@@ -145,9 +144,9 @@ describe('a failover seen from outside', () => {
     expect(
       marks
         .filter(({ kind }) => kind !== 'gapOpened' && kind !== 'gapClosed')
-        .every(({ means }) => means !== undefined),
+        .every(({ dataSource }) => dataSource !== undefined),
     ).toBe(true);
-    expect(marks.find(({ kind }) => kind === 'established')).toMatchObject({ means: 'observer-tap' });
+    expect(marks.find(({ kind }) => kind === 'established')).toMatchObject({ dataSource: 'observer-tap' });
   });
 
   it('names the killed leader, not the survivor that started the election', () => {
@@ -161,7 +160,7 @@ describe('a failover seen from outside', () => {
     const silent = {
       type: 'statusUnavailable',
       kind: 'refused',
-      ...because({ code: 'quoted', text: 'nothing listens' }),
+      reason: { code: 'quoted', text: 'nothing listens' },
     } as const;
     tell(530, 3, silent, undefined, { sinceAtMs: 480, resolutionMs: 10 });
     expect(view().gap).toEqual({ sinceAtMs: 480, sinceMs: 1_000_480, resolutionMs: 10 });
@@ -182,7 +181,7 @@ describe('a failover seen from outside', () => {
 
   it('ends with a vote that carries the later epoch, if only the probe sees it', () => {
     const { probe, tell, view } = watched();
-    const blocked = because({ code: 'notWhitelisted', command: 'srvr', at: 'zk' });
+    const blocked = { reason: { code: 'notWhitelisted', command: 'srvr', at: 'zk' } } as const;
     for (const id of [1, 2]) probe(100, id, 'looking', id, 1);
     probe(300, 2, 'leading', 2, 1);
     probe(300, 1, 'following', 2, 1);
@@ -208,7 +207,7 @@ describe('a failover seen from outside', () => {
   it('is not hidden by a status from the moment before the election', () => {
     const { probe, tell, view } = watched();
     for (const id of [1, 2]) probe(100, id, 'looking', id, 1);
-    tell(105, 1, { type: 'modeChanged', mode: 'follower', ...because({ code: 'statusPoll' }) });
+    tell(105, 1, { type: 'modeChanged', mode: 'follower', reason: { code: 'statusPoll' } });
     tell(105, 1, { type: 'statusPolled', status: { ...STATUS, mode: 'follower', zxid: EPOCH + 5 } });
     expect(view().members[0]?.mode).toBe('looking');
     expect(view().gap).not.toBeNull();
@@ -221,7 +220,6 @@ describe('a failover seen from outside', () => {
       state: 'running',
       untilMs: null,
       cause: 'asked',
-      detail: 'started',
       reason: { code: 'started' },
     });
     const before = view();
@@ -230,10 +228,10 @@ describe('a failover seen from outside', () => {
 
   it('is stored with the data sources of each member', () => {
     const { tell, view } = watched();
-    const state = { name: 'failed', ...because({ code: 'electionPortRefused', at: 'zk2:3888' }) } as const;
-    tell(10, 2, { type: 'meansChanged', means: 'election-probe', state }, 'election-probe');
-    expect(view().members[1]?.means['election-probe']).toEqual(state);
-    expect(view().means['election-probe']).toEqual({ name: 'off' });
+    const state = { name: 'failed', reason: { code: 'electionPortRefused', at: 'zk2:3888' } } as const;
+    tell(10, 2, { type: 'dataSourceChanged', dataSource: 'election-probe', state }, 'election-probe');
+    expect(view().members[1]?.dataSources['election-probe']).toEqual(state);
+    expect(view().dataSources['election-probe']).toEqual({ name: 'off' });
   });
 });
 
@@ -241,9 +239,9 @@ describe("Apache's pause between a winner's new vote and its first answer to srv
   const NOT_SERVING: EventBody & { type: 'statusUnavailable' } = {
     type: 'statusUnavailable',
     kind: 'not-serving',
-    ...because({ code: 'quoted', text: 'not serving' }),
+    reason: { code: 'quoted', text: 'not serving' },
   };
-  const LOOKING: EventBody = { type: 'modeChanged', mode: 'looking', ...because({ code: 'statusPoll' }) };
+  const LOOKING: EventBody = { type: 'modeChanged', mode: 'looking', reason: { code: 'statusPoll' } };
 
   /** Returns an ensemble whose members 1 and 2 have just reported epoch 2 to the probe, at 400 ms. */
   function justElected(): ReturnType<typeof watched> {

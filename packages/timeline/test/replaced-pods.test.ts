@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runs } from '../../../e2e/harness/runs.ts';
-import { because, changesOf, formerAddressesOf, isPodName, type Mode } from '../src/index.ts';
+import { changesOf, formerAddressesOf, isPodName, type Mode } from '../src/index.ts';
 import { THREE, Watched, zxidIn } from './watched.ts';
 
 const POD = (id: number): string => `zookeeper-${id - 1}.zookeeper-headless:2181`;
-const CLOSED = because({ code: 'nothingListens', at: 'localhost' });
-const DROPPED = because({ code: 'closedUnanswered', at: 'localhost' });
-const RESET = because({ code: 'connectionFailed', at: 'localhost', error: 'read ECONNRESET' });
+const CLOSED = { reason: { code: 'nothingListens', at: 'localhost' } } as const;
+const DROPPED = { reason: { code: 'closedUnanswered', at: 'localhost' } } as const;
+const RESET = { reason: { code: 'connectionFailed', at: 'localhost', error: 'read ECONNRESET' } } as const;
 type Seen = Mode | 'pending' | 'reset' | 'closed' | 'dropped' | 'refused' | 'timeout';
 
 /** Three members, of which the second leads. */

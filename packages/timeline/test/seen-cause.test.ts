@@ -1,14 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../e2e/harness/runs.ts';
-import {
-  because,
-  drawnState,
-  estimateOutage,
-  hasWaitedForSyncLimit,
-  seenCause,
-  stateName,
-} from '../src/index.ts';
+import { drawnState, estimateOutage, hasWaitedForSyncLimit, seenCause, stateName } from '../src/index.ts';
 import { FIVE, THREE, Watched, zxidIn } from './watched.ts';
 
 describe.each([{ seats: THREE }, { seats: FIVE }])('among $seats.length voters', ({ seats }) => {
@@ -113,7 +106,7 @@ describe.each([{ seats: THREE }, { seats: FIVE }])('among $seats.length voters',
     watched.fold(1, {
       type: 'statusUnavailable',
       kind: 'timeout',
-      ...because({ code: 'noAnswer', at: 'zk1', withinMs: 5_000 }),
+      reason: { code: 'noAnswer', at: 'zk1', withinMs: 5_000 },
     });
     answer(watched.wait(200), others, 1, zxidIn(1)).wait(1_000).fails(1, 'refused');
     expect(replaced(watched, true).told).toEqual(['down', 'silent', false]);

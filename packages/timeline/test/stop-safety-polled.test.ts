@@ -1,28 +1,39 @@
 import { expect, it } from 'vitest';
-import { type StoppableEnsemble, type StoppableMember, stopSafetyOf } from '../src/index.ts';
-import { knownMarginOf } from '../src/judgement/stop-safety.ts';
-import { withConditions } from '../src/released/member-flags.ts';
+import {
+  type JudgedEnsemble,
+  type JudgedMember,
+  judgeStop,
+  knownMarginOf,
+} from '../src/judgement/stop-safety.ts';
+
+const STALE = { state: 'serving', reason: 'sessionBroke' } as const;
+const DOWN = { state: 'down', reason: 'refused' } as const;
 
 const FACTS = {
   leader: { mode: 'leader' },
   follower: {},
   observer: { role: 'observer', mode: 'observer' },
   looking: { mode: 'looking' },
-  stale: { isStale: true },
-  staleLeader: { mode: 'leader', isStale: true },
+  stale: { condition: STALE },
+  staleLeader: { mode: 'leader', condition: STALE },
   noMode: { mode: null },
-  down: { state: 'down' },
-  unseen: { state: 'unknown' },
-  missing: { state: 'unknown', isMissing: true },
+  down: { condition: DOWN },
+  unseen: { condition: { state: 'unknown', reason: 'notAsked' } },
+  missing: { condition: { state: 'silent', reason: 'noAnswer' } },
   stray: { server: null },
-  doubted: { state: 'down', isDoubted: true },
-} satisfies Record<string, Partial<StoppableMember>>;
+  doubted: { condition: DOWN, isDoubted: true },
+} satisfies Record<string, Partial<JudgedMember>>;
 
 /** Creates members that are known only from polls. Without a leader among them, followers follow an unseen one. */
-function polled(words: string): StoppableEnsemble {
-  const usual = { role: 'voter', mode: 'follower', state: 'up', thread: null, phase: null } as const;
+function polled(words: string): JudgedEnsemble {
+  const usual = {
+    role: 'voter',
+    mode: 'follower',
+    condition: { state: 'serving', reason: 'answers' },
+    thread: null,
+  } as const;
   const kinds = words.split(' ') as (keyof typeof FACTS)[];
-  const members = kinds.map((kind, at): StoppableMember => ({ id: at + 1, ...usual, ...FACTS[kind] }));
+  const members = kinds.map((kind, at): JudgedMember => ({ id: at + 1, ...usual, ...FACTS[kind] }));
   const leader = members.find(({ mode }) => mode === 'leader')?.id ?? null;
   return { members, cuts: [], leader, isLeaderUnseen: leader === null && kinds.includes('follower') };
 }
@@ -46,9 +57,7 @@ it.each([
   ['looking unseen unseen', 'unknown - -'],
 ])('stopping each of the polled members "%s" is "%s"', (members, outcomes) => {
   const ensemble = polled(members);
-  expect(ensemble.members.map(({ id }) => stopSafetyOf(ensemble, id)?.outcome ?? '-').join(' ')).toBe(
-    outcomes,
-  );
+  expect(ensemble.members.map(({ id }) => judgeStop(ensemble, id)?.outcome ?? '-').join(' ')).toBe(outcomes);
 });
 
 it.each([
@@ -59,5 +68,5 @@ it.each([
   ['leader follower follower doubted', null],
   ['leader follower follower follower unseen', 1],
 ])('the polled members "%s" can surely lose this many voters: %s', (members, margin) => {
-  expect(knownMarginOf(withConditions(polled(members)))).toBe(margin);
+  expect(knownMarginOf(polled(members))).toBe(margin);
 });

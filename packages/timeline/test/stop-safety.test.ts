@@ -1,36 +1,35 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  consequenceOf,
-  failureMarginOf,
-  type StoppableEnsemble,
-  type StoppableMember,
-  stopSafetyOf,
-} from '../src/index.ts';
+import { consequenceOf, judgeStop } from '../src/index.ts';
+import { type JudgedEnsemble, type JudgedMember, leastMarginOf } from '../src/judgement/stop-safety.ts';
+
+const SERVING = { state: 'serving', reason: 'answers' } as const;
 
 /**
  * Creates an ensemble from one letter per voter (l leader, f follower in sync, s still synchronizing, p paused, d
  * down), followed by observers.
  */
-function ensemble(letters: string, observers = 1, cuts: [number, number][] = []): StoppableEnsemble {
-  const voters = [...letters].map((letter, at): StoppableMember => {
-    const base = { id: at + 1, role: 'voter', mode: 'follower', state: 'up' } as const;
-    if (letter === 'l') return { ...base, mode: 'leader', thread: 'running', phase: 'broadcast' };
-    if (letter === 's') return { ...base, thread: 'running', phase: 'synchronization' };
-    if (letter === 'p') return { ...base, thread: 'paused', phase: 'broadcast' };
-    if (letter === 'd') return { ...base, state: 'down', thread: null, phase: null };
-    return { ...base, thread: 'running', phase: 'broadcast' };
+function ensemble(letters: string, observers = 1, cuts: [number, number][] = []): JudgedEnsemble {
+  const voters = [...letters].map((letter, at): JudgedMember => {
+    const base = { id: at + 1, role: 'voter', mode: 'follower', condition: SERVING } as const;
+    if (letter === 'l') return { ...base, mode: 'leader', thread: 'running' };
+    if (letter === 's')
+      return { ...base, thread: 'running', condition: { state: 'notServing', reason: 'syncing' } };
+    if (letter === 'p')
+      return { ...base, thread: 'paused', condition: { state: 'silent', reason: 'paused' } };
+    if (letter === 'd') return { ...base, thread: null, condition: { state: 'down', reason: 'refused' } };
+    return { ...base, thread: 'running' };
   });
-  const watching = Array.from({ length: observers }, (_, at): StoppableMember => {
+  const watching = Array.from({ length: observers }, (_, at): JudgedMember => {
     const id = voters.length + at + 1;
-    return { id, role: 'observer', mode: 'observer', state: 'up', thread: 'running', phase: 'broadcast' };
+    return { id, role: 'observer', mode: 'observer', condition: SERVING, thread: 'running' };
   });
   const leader = letters.includes('l') ? letters.indexOf('l') + 1 : null;
   return { members: [...voters, ...watching], cuts: cuts.map(([a, b]) => ({ a, b })), leader };
 }
 
 describe('the safety of stopping a member', () => {
-  it.each<[string, StoppableEnsemble, number, object]>([
+  it.each<[string, JudgedEnsemble, number, object]>([
     ['a follower of three', ensemble('lff'), 2, { outcome: 'safe', needed: 2, inStep: 3, after: 2 }],
     ['the leader of three', ensemble('lff'), 1, { outcome: 'newElection', after: 2 }],
     ['a follower beside one that still syncs', ensemble('lfs'), 2, { outcome: 'quorumLost', after: 1 }],
@@ -47,34 +46,33 @@ describe('the safety of stopping a member', () => {
       { outcome: 'quorumLost', after: 1 },
     ],
   ])('%s', (_, given, id, expected) => {
-    expect(stopSafetyOf(given, id)).toMatchObject(expected);
+    expect(judgeStop(given, id)).toMatchObject(expected);
   });
 
   it('is unknown for a member that does not run or does not exist', () => {
-    expect(stopSafetyOf(ensemble('lfp'), 3)).toBeNull();
-    expect(stopSafetyOf(ensemble('lfd'), 3)).toBeNull();
-    expect(stopSafetyOf(ensemble('lff'), 9)).toBeNull();
+    expect(judgeStop(ensemble('lfp'), 3)).toBeNull();
+    expect(judgeStop(ensemble('lfd'), 3)).toBeNull();
+    expect(judgeStop(ensemble('lff'), 9)).toBeNull();
   });
 
   it('is never "safe" for a standalone server', () => {
-    const alone: StoppableMember = {
+    const alone: JudgedMember = {
       id: 1,
       role: null,
       mode: 'standalone',
-      state: 'up',
+      condition: SERVING,
       thread: 'running',
-      phase: null,
     };
-    expect(stopSafetyOf({ members: [alone], cuts: [], leader: null }, 1)).toMatchObject({
+    expect(judgeStop({ members: [alone], cuts: [], leader: null }, 1)).toMatchObject({
       outcome: 'onlyServer',
     });
   });
 
   it('includes how many more members may fail', () => {
-    expect(failureMarginOf(ensemble('lffff'))).toBe(2);
-    expect(failureMarginOf(ensemble('lff'))).toBe(1);
-    expect(failureMarginOf(ensemble('lfs'))).toBe(0);
-    expect(failureMarginOf(ensemble('fdd'))).toBe(-2);
+    expect(leastMarginOf(ensemble('lffff'))).toBe(2);
+    expect(leastMarginOf(ensemble('lff'))).toBe(1);
+    expect(leastMarginOf(ensemble('lfs'))).toBe(0);
+    expect(leastMarginOf(ensemble('fdd'))).toBe(-2);
   });
 
   it('agrees with the predicted consequence of a kill when all running voters are in sync', () => {
@@ -83,7 +81,7 @@ describe('the safety of stopping a member', () => {
     fc.assert(
       fc.property(cases, ([text, at]) => {
         const given = ensemble(text);
-        const safety = stopSafetyOf(given, at + 1);
+        const safety = judgeStop(given, at + 1);
         fc.pre(safety !== null && safety.outcome !== 'noQuorum');
         const members = given.members.map((member) => ({ ...member, connections: 0 }));
         const { outcome } = consequenceOf({ ...given, members }, { action: 'kill', member: at + 1 });

@@ -1,5 +1,4 @@
 import {
-  because,
   EMPTY_VIEW,
   type EnsembleView,
   type EventBody,
@@ -40,20 +39,19 @@ export class Timeline {
       state,
       untilMs: null,
       cause: 'asked',
-      detail: state,
       reason: { code: 'quoted', text: state },
     });
   }
 
   mode(atMs: number, member: number, mode: Mode): this {
-    return this.at(atMs, member, { type: 'modeChanged', mode, ...because({ code: 'quoted', text: '' }) });
+    return this.at(atMs, member, { type: 'modeChanged', mode, reason: { code: 'quoted', text: '' } });
   }
 
   look(atMs: number, member: number, round: number): this {
     return this.mode(atMs, member, 'looking').at(atMs, member, {
       type: 'electionStarted',
       round,
-      ...because({ code: 'quoted', text: 'the leader went' }),
+      reason: { code: 'quoted', text: 'the leader went' },
     });
   }
 

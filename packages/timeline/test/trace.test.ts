@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { because, type EventBody, type TimelineEvent, violations } from '../src/index.ts';
+import { type EventBody, type TimelineEvent, violations } from '../src/index.ts';
 import { source } from './events.ts';
 
 const committed = (zxid: number): EventBody => ({
@@ -19,7 +19,7 @@ const opened = (session: string, cause: 'created' | 'reattached' = 'created'): E
   cause,
 });
 const closed = (session: string): EventBody => ({ type: 'sessionClosed', session, cause: 'expired' });
-const looking: EventBody = { type: 'modeChanged', mode: 'looking', ...because({ code: 'quoted', text: '' }) };
+const looking: EventBody = { type: 'modeChanged', mode: 'looking', reason: { code: 'quoted', text: '' } };
 
 function trace(...bodies: EventBody[]): TimelineEvent[] {
   const stamp = source();

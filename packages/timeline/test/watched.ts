@@ -1,15 +1,16 @@
 import {
-  asStoppable,
-  because,
   type ConfiguredMember,
   EMPTY_VIEW,
   type EnsembleView,
   type EventBody,
   type FailureKind,
   foldEvent,
+  isAnswering,
+  isOut,
+  type Judged,
+  judgeStop,
   type MemberStatus,
   type Mode,
-  stopSafetyOf,
 } from '../src/index.ts';
 import { STATUS } from './events.ts';
 
@@ -17,6 +18,12 @@ export type Seat = Partial<Pick<ConfiguredMember, 'role' | 'group' | 'weight'>>;
 export const THREE: readonly Seat[] = [{}, {}, {}];
 export const FIVE: readonly Seat[] = [...THREE, {}, {}];
 export const zxidIn = (epoch: number, count = 1): number => epoch * 2 ** 32 + count;
+
+/** Returns `up` if a member answers, `down` on evidence that it does not run or serve, and otherwise `unknown`. */
+export function stateOf(member: Judged): 'unknown' | 'up' | 'down' {
+  if (isAnswering(member)) return 'up';
+  return isOut(member) ? 'down' : 'unknown';
+}
 
 /** A view of the members `polled` of an ensemble whose server ids begin at 1. */
 export class Watched {
@@ -50,15 +57,14 @@ export class Watched {
   }
 
   fails(id: number, kind: FailureKind): this {
-    return this.fold(id, { type: 'statusUnavailable', kind, ...because({ code: 'quoted', text: kind }) });
+    return this.fold(id, { type: 'statusUnavailable', kind, reason: { code: 'quoted', text: kind } });
   }
 
   /** The outcome of stopping each member; null for one that does not answer. */
   get stops(): (string | null)[] {
-    const { verdict, cuts } = this.view;
-    const members = this.view.members.map(asStoppable);
+    const { members, verdict, cuts } = this.view;
     const leader = verdict.kind === 'led' ? verdict.leader : null;
     const ensemble = { members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' };
-    return members.map(({ id }) => stopSafetyOf(ensemble, id)?.outcome ?? null);
+    return members.map(({ id }) => judgeStop(ensemble, id)?.outcome ?? null);
   }
 }

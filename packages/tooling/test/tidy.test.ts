@@ -7,9 +7,6 @@ const FUNCTION_LINES_MAX = 90;
 /** Private words for things that have a usual name, such as "means" for a data source. */
 const PRIVATE_WORD =
   /\b(desk|book|soil|troupe|theatre|story|stories|strata|stratum|means|door|picture|(?<!thundering )herd|play|plate)s?\b/;
-/** Released names of fields on the wire and of exports. */
-const RELEASED_NAME =
-  /^(means|treeMeans|strata|stratum|stratumMs|herds|[Mm]eans(Name|View)|MeansState(Name)?|Stratum|STRATA_KEPT|TheatreEventBody|Play(Failure|Options)?)$/;
 /** Matches the names of variables, functions, types, aliases, fields and methods where they are declared. */
 const DECLARED_NAME =
   /(?<=\b(?:const|let|function\*?|class|interface|type|as|private|readonly|async|get) |#)\w+|(?<=^ +)\w+(?=\(.*\{$)/gm;
@@ -71,7 +68,7 @@ describe('the repository', () => {
   it('uses no private words in the names of files and declarations', () => {
     const declared = files.filter(isCode).flatMap((file) => {
       const code = text(file).replace(/^\s*(\/\/|\/?\*).*$/gm, '');
-      const names = [...new Set(code.match(DECLARED_NAME))].filter((name) => !RELEASED_NAME.test(name));
+      const names = [...new Set(code.match(DECLARED_NAME))];
       return names.filter(hasPrivateWord).map((name) => `${file}: ${name}`);
     });
     expect([...files.filter(hasPrivateWord), ...declared]).toEqual([]);

@@ -56,7 +56,7 @@ export function cardState({ nowMs, ensemble, txnBuckets, health, alerts }: CardF
   const { members, standing } = ensemble;
   const { verdict } = standing;
   const open = health.findings.filter(({ level, mute }) => mute === null && level !== 'advice');
-  const rank = ({ level = 'now' }: AlertView): number => LEVELS.indexOf(level);
+  const rank = ({ level }: AlertView): number => LEVELS.indexOf(level);
   const sorted = alerts.toSorted((a, b) => rank(a) - rank(b) || a.sinceMs - b.sinceMs);
   const behind = open.flatMap(({ rule, subject }) => (rule === 'lag' ? [subject.label] : []));
   const last = members

@@ -162,10 +162,10 @@ function pageStateReader(
   const fileProblems = followFileProblems(context, shared);
   return () => ({
     ensemble: { ...status.viewModel.view(), capabilities: capabilitiesOf(context.source) },
-    strata: status.viewModel.txnBuckets(TXN_BUCKETS_KEPT),
+    txnBuckets: status.viewModel.txnBuckets(TXN_BUCKETS_KEPT),
     jobs: jobs.list(),
     guard: writes.safeMode.view,
-    means: status.dataSources(),
+    dataSources: status.dataSources(),
     fileProblems: fileProblems(),
     health: health.state,
   });

@@ -1,6 +1,6 @@
 import { parseSessionTarget } from '@vivarium/client';
 import { type Diagnosis, describeProblem, enProblems } from '@vivarium/contract';
-import { readableReason } from '@vivarium/timeline';
+import { englishReason } from '@vivarium/timeline';
 import { diagnose } from '../source/connection/diagnose.ts';
 import { type EnsembleClientOptions, EnsembleClients } from '../source/connection/ensemble-clients.ts';
 
@@ -15,7 +15,7 @@ export async function explainConnection(connection: EnsembleClientOptions): Prom
       describeProblem(enProblems, problem, {
         server: problem.server,
         place: clients.configuredIn,
-        explain: readableReason,
+        explain: englishReason,
       })
     );
   } finally {

@@ -40,9 +40,9 @@ export function openIndex({ stack, hub, source, masks, audit, wallMs }: Ensemble
     wallMs,
   });
   const noteWatch = (): void => {
-    const { client, treeMeans } = status.viewModel.view();
+    const { client, watchKind } = status.viewModel.view();
     // A member without a quorum does not learn of changes.
-    const isSet = treeMeans === 'recursive watch' && client.state === 'connected' && !client.isReadOnly;
+    const isSet = watchKind === 'recursive watch' && client.state === 'connected' && !client.isReadOnly;
     watch = isSet ? (watch ?? {}) : null;
   };
   noteWatch();

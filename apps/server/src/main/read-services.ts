@@ -102,7 +102,7 @@ function openListings({ stack, hub, source, masks, wallMs }: EnsembleContext): L
     isMasked: masks.isMaskedSince,
     wallMs,
     live: {
-      seesAll: () => source.status.viewModel.view().treeMeans !== 'watches on what is open',
+      seesAll: () => source.status.viewModel.view().watchKind !== 'watches on what is open',
       currentReplica: () => source.znodes.currentReplica(),
       isShown,
       onOutdated(path) {

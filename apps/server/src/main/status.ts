@@ -1,5 +1,5 @@
 import { type ConnectionProblem, describeProblem, enProblems } from '@vivarium/contract';
-import { readableReason } from '@vivarium/timeline';
+import { englishReason } from '@vivarium/timeline';
 import { type StatusReport, statusReportOf } from '../health/report/status-report.ts';
 import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { diagnoseServer, SERVERS_MAX } from '../source/connection/diagnose.ts';
@@ -44,7 +44,7 @@ async function withDiagnosis(
     describeProblem(enProblems, problem, {
       server: problem.server,
       place: clients.configuredIn,
-      explain: readableReason,
+      explain: englishReason,
     });
   if (loginProblem) {
     const { cause, fix } = describe(loginProblem);
@@ -64,7 +64,7 @@ async function withDiagnosis(
   );
   const rows = report.members.map((row, index) => {
     const diagnosis = diagnoses.get(members[index]?.address ?? '');
-    return diagnosis === undefined ? row : { ...row, diagnosis: diagnosis.cause };
+    return diagnosis === undefined ? row : { ...row, cause: diagnosis.cause };
   });
   return withAdvice({ ...report, members: rows }, [
     ...new Set([...diagnoses.values()].map(({ fix }) => fix)),
@@ -82,7 +82,6 @@ function withPodNames(report: StatusReport): StatusReport {
     ...row,
     name: shorten(row.name),
     cause: row.cause && shorten(row.cause),
-    diagnosis: row.diagnosis && shorten(row.diagnosis),
   }));
   return { ...report, summary: shorten(report.summary), members };
 }

@@ -51,7 +51,7 @@ function keyOf(change: Change): string | null {
         ? null
         : `${change.isCheck ? 'check' : change.change} ${change.path}`;
     case 'standing':
-    case 'means':
+    case 'dataSources':
     case 'client':
     case 'guard':
     case 'health':

@@ -54,7 +54,7 @@ type Follower = (changes: readonly Change[], isRenewed: boolean) => void;
 /** The parts of a page's complete state that the hub does not hold itself. */
 export type PageState = Pick<
   ResetMessage,
-  'ensemble' | 'strata' | 'jobs' | 'guard' | 'means' | 'fileProblems' | 'health'
+  'ensemble' | 'txnBuckets' | 'jobs' | 'guard' | 'dataSources' | 'fileProblems' | 'health'
 >;
 
 /** Numbers the changes and broadcasts them to all connected pages. */
@@ -196,12 +196,10 @@ export class StreamHub {
   /** Adds a line to the event list. If the same event repeats immediately, only its count increases. */
   addEvent(
     what: EventView['what'],
-    about: Partial<
-      Pick<EventView, 'path' | 'member' | 'detail' | 'reason' | 'mode' | 'sinceMs' | 'condition'>
-    > = {},
+    about: Partial<Pick<EventView, 'path' | 'member' | 'reason' | 'mode' | 'sinceMs' | 'condition'>> = {},
   ): void {
     const atMs = this.#wallMs();
-    const event = { atMs, what, path: null, member: null, detail: null, ...about };
+    const event = { atMs, what, path: null, member: null, ...about };
     const last = this.#events.at(-1);
     if (
       last?.what === what &&
@@ -286,7 +284,6 @@ export class StreamHub {
       what: 'eventsThinned',
       path: null,
       member: null,
-      detail: null,
       count: (past?.count ?? 0) + 1,
     };
     this.#second.thinned = line;

@@ -86,7 +86,7 @@ export class Throttle {
 
   #hasChanges(change: Change): boolean {
     switch (change.kind) {
-      case 'stratum':
+      case 'txnBucket':
       case 'links':
         return false;
       case 'demo':

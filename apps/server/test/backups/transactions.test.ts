@@ -47,7 +47,7 @@ async function start(): Promise<void> {
     directory,
     hashSeed: 1,
     wallMs,
-    onFault: (cause) => expect.fail(cause),
+    onFault: (reason) => expect.fail(JSON.stringify(reason)),
   });
   replica = new TreeReplica(history.recovered);
   const reader = new ReplicaReader(replica, () => []);

@@ -1,14 +1,13 @@
 import type { Finding, HealthVerdict, MemberView, StandingView, TxnBucket } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { type CardFacts, cardState } from '../../src/health/ensemble-card.ts';
-import { conditionOf } from './rule-bench.ts';
+import { conditionOf, DOWN } from './rule-bench.ts';
 
 const NOW = 1_000_000_000;
 const MIN = 60_000;
 const member = (name: string, part: Partial<MemberView> = {}): MemberView =>
   ({
     name,
-    state: 'up',
     mode: 'follower',
     role: 'voter',
     lagTxns: 0,
@@ -85,8 +84,7 @@ describe('the state of an ensemble in the list of all', () => {
   });
 
   it('is unknown after 20 s without any answer', () => {
-    const silent = (agoMs: number) =>
-      three.map((each) => ({ ...each, state: 'down' as const, polledAtMs: NOW - agoMs }));
+    const silent = (agoMs: number) => three.map((each) => ({ ...each, polledAtMs: NOW - agoMs }));
     const state = (agoMs: number) => cardOf({ kind: 'unreachable', silent: [] }, silent(agoMs)).state;
     expect([state(10_000), state(21_000)]).toEqual(['attention', 'unknown']);
   });
@@ -104,9 +102,7 @@ describe('the state of an ensemble in the list of all', () => {
     });
     const mute = { reason: 'known', who: 'ann', atMs: 0, untilMs: NOW + MIN };
     expect(cardOf(led, three, health('healthy', { ...lag, mute })).state).toBe('well');
-    expect(cardOf(led, [...three, member('d', { state: 'down' })], health('checking')).state).toBe(
-      'attention',
-    );
+    expect(cardOf(led, [...three, member('d', DOWN)], health('checking')).state).toBe('attention');
     expect(cardOf(led, three, health('soon', { rule: 'certificate', level: 'soon' })).state).toBe('soon');
   });
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { planMembership } from '../../src/health/membership/plan.ts';
-import { answersOf, member } from './rule-bench.ts';
+import { answersOf, DOWN, member } from './rule-bench.ts';
 
 const AT = 'zk9:2888:3888';
 
@@ -72,7 +72,7 @@ it('does not stop the server that has already replaced a member', () => {
 
 it('waits while a member that stays is down or has unsafe data, but not for the one that leaves', () => {
   const isBlocked = (down: number, unsafe: number): boolean => {
-    const members = [1, 2, 3].map((id) => member(id, { server: id, state: id === down ? 'down' : 'up' }));
+    const members = [1, 2, 3].map((id) => member(id, { server: id, ...(id === down && DOWN) }));
     return planMembership(
       { server: 3, leaves: true, joinsAt: AT },
       { members, confs: [], unsafe: [member(unsafe).address] },

@@ -1,7 +1,6 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { because, type Reason } from '@vivarium/timeline';
+import type { Reason } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
-import { alertText } from '../../src/health/alerts/alert-text.ts';
 import { Notifier } from '../../src/health/alerts/notifier.ts';
 import type { Collector, Reading } from '../../src/health/engine/collector.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
@@ -10,14 +9,14 @@ import { noLeader } from '../../src/health/rules/members/no-leader.ts';
 import { noSession } from '../../src/health/rules/members/no-session.ts';
 import { ensembleFamilies } from '../../src/http/metrics/ensemble-families.ts';
 import { ComparedRunner } from './compared-runner.ts';
-import { judge, member, settingOf, statusOf } from './rule-bench.ts';
+import { DOWN, judge, member, settingOf, statusOf, UNREACHABLE } from './rule-bench.ts';
 import { Scene, staged } from './scene.ts';
 
 const TIMEOUT: Reason = { code: 'noConnection', at: 'zk:2181', withinMs: 2_000 };
 const NO_ADDRESS: Reason = { code: 'connectionFailed', at: 'zk:2181', error: 'getaddrinfo ENOTFOUND zk' };
 
 const unreachable = (id: number, reason: Reason = TIMEOUT): MemberView =>
-  member(id, { state: 'unknown', unreachableSinceMs: 0, ...because(reason) });
+  member(id, { ...UNREACHABLE, reason });
 const leader = (followersInSync: number): MemberView => member(1, { figures: { followersInSync } });
 const standing = (verdict: object) => ({ standing: { verdict, reasons: [], gapSinceMs: null } });
 
@@ -62,7 +61,7 @@ describe('an ensemble of which no member is reachable', () => {
       const { results, view } = scene.at(1_000 * second, {
         findings: [staged('no-leader', undefined, { isUnobserved })],
       });
-      return alerts.step(results, view).map(({ alert }) => alertText(alert));
+      return alerts.step(results, view).map(({ alert }) => alert.text.en);
     });
     expect(sent).toEqual([['no-leader'], [], ['no-leader'], [], []]);
   });
@@ -107,7 +106,7 @@ describe('a member that is not reachable from here', () => {
 });
 
 it('reports members that are not polled only if the leader misses one of them', () => {
-  const others = [2, 3].map((id) => member(id, { state: 'unknown', mode: null, isPolled: false }));
+  const others = [2, 3].map((id) => member(id, { mode: null, isPolled: false }));
   const found = (inSync: number): string[] =>
     judge(memberSilent, { status: statusOf([leader(inSync), ...others]) }).findings.map(
       ({ text }) => text.en,
@@ -116,14 +115,8 @@ it('reports members that are not polled only if the leader misses one of them', 
 });
 
 it.each([
-  ['refuses', { state: 'down' }, false, 'Clients of these servers cannot read or write.', '无法读写'],
-  [
-    'times out',
-    { unreachableSinceMs: 0 },
-    true,
-    'Vivarium cannot tell whether clients can read and write.',
-    '无法得知',
-  ],
+  ['refuses', DOWN, false, 'Clients of these servers cannot read or write.', '无法读写'],
+  ['times out', UNREACHABLE, true, 'Vivarium cannot tell whether clients can read and write.', '无法得知'],
 ] as const)('says what is known about clients if every member %s', (_, fields, isUncertain, en, zh) => {
   for (const ids of [[1], [1, 2, 3]]) {
     const members = ids.map((id) => member(id, fields));
@@ -138,7 +131,7 @@ it.each([
   [5_000, { state: 'down', reason: 'leftOut', sinceMs: 0 }],
   [15_000, { state: 'silent', reason: 'noAnswer', sinceMs: 0 }],
 ] as const)('reports a frozen member after %i ms if it is %o', (pendingMs, condition) => {
-  const frozen = member(3, { condition, ...because({ code: 'noAnswer', at: 'zk:2181', withinMs: 5_000 }) });
+  const frozen = member(3, { condition, reason: { code: 'noAnswer', at: 'zk:2181', withinMs: 5_000 } });
   const value: unknown = statusOf([member(1), member(2), frozen]);
   const latest = <T>({ name }: Collector<T>): Reading<T> => (name === 'status' ? { value: value as T } : {});
   const checks = new ComparedRunner([settingOf(memberSilent)]);

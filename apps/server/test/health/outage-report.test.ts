@@ -7,7 +7,7 @@ import { printSummary } from '../../src/health/report/print-report.ts';
 import { reportOf } from '../../src/health/report/report.ts';
 import { RULES } from '../../src/health/rules/all-rules.ts';
 import { healthFamilies } from '../../src/http/metrics/health-families.ts';
-import { member, settingOf, statusOf } from './rule-bench.ts';
+import { DOWN, member, settingOf, statusOf } from './rule-bench.ts';
 
 /** Applies all rules to members that refuse connections. */
 function outageOf(size: number, domain: string) {
@@ -16,7 +16,7 @@ function outageOf(size: number, domain: string) {
     return member(index + 1, {
       name: address,
       address,
-      state: 'down',
+      ...DOWN,
       version: null,
       reason: { code: 'nothingListens', at: address },
     });

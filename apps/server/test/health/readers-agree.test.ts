@@ -58,9 +58,7 @@ it('lanes, events, findings, status and the past view tell a silent member alike
         );
         expect(findings.map(({ text }) => text.en)).toContain(clause);
         const mode = modeCell(statusReportOf(view).members[id - 1]!);
-        // The mode column keeps its released words.
-        if (state === 'silent') expect(mode).toBe('does not answer');
-        else expect(clause).toContain(mode);
+        expect(clause).toContain(mode);
       }
     }
   });

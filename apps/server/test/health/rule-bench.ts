@@ -22,10 +22,15 @@ export const settingOf = (rule: Rule, limit = rule.limit ?? null): RuleSetting =
   alertAfterMs: null,
 });
 
+export const DOWN = { condition: { state: 'down', reason: 'refused', sinceMs: null } } as const;
+export const UNREACHABLE = {
+  condition: { state: 'unreachable', reason: 'noWitness', sinceMs: null },
+} as const;
+
 /** Returns member `id` of a healthy ensemble that member 1 leads. */
 export function member(id: number, more: Partial<MemberView> = {}): MemberView {
   const mode = id === 1 ? 'leader' : 'follower';
-  const usual = { state: 'up', cause: null, reason: null, thread: null, lagTxns: 0, outstanding: 0 };
+  const usual = { reason: null, thread: null, lagTxns: 0, outstanding: 0 };
   return {
     id,
     name: `zk-${id}`,
@@ -37,13 +42,11 @@ export function member(id: number, more: Partial<MemberView> = {}): MemberView {
   } as MemberView;
 }
 
-/** Returns the condition from which these fields would have been derived. */
+/** Returns the usual condition of a member with these fields. */
 export function conditionOf(fields: Partial<MemberView>): Omit<MemberView['condition'], 'sinceMs'> {
-  const { state, thread, mode } = fields;
-  if (state === 'down' || thread === 'killed') return { state: 'down', reason: 'refused' };
-  if (fields.unreachableSinceMs !== undefined)
-    return { state: 'unreachable', reason: fields.isCounted ? 'countedByLeader' : 'noWitness' };
-  if (state === 'unknown') return { state, reason: fields.isPolled === false ? 'notPolled' : 'notAsked' };
+  const { thread, mode, isPolled } = fields;
+  if (thread === 'killed') return DOWN.condition;
+  if (isPolled === false) return { state: 'unknown', reason: 'notPolled' };
   return mode === 'looking'
     ? { state: 'notServing', reason: 'saysSo' }
     : { state: 'serving', reason: 'answers' };

@@ -16,7 +16,7 @@ import { serverLogs } from '../../src/health/facts/server-logs.ts';
 import { status, statusWithCounters } from '../../src/health/facts/status.ts';
 import { RULES } from '../../src/health/rules/all-rules.ts';
 import { ComparedRunner } from './compared-runner.ts';
-import { member, settingOf, statusOf } from './rule-bench.ts';
+import { DOWN, member, settingOf, statusOf } from './rule-bench.ts';
 import { staged } from './scene.ts';
 
 const collectorOf = <T>(read: () => Reading<T>): Collector<T> => ({
@@ -155,8 +155,7 @@ it('gives the results of running every rule in every step, for the real rules an
     {},
     {},
     {
-      state: 'down',
-      cause: 'refused',
+      ...DOWN,
       reason: { code: 'connectionFailed', at: 'zk', error: 'ECONNREFUSED' },
     },
     { mode: 'looking' },

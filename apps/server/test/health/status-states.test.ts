@@ -1,4 +1,3 @@
-import { because } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { THREE, Watched, zxidIn } from '../../../../packages/timeline/test/watched.ts';
 import { statusReportOf } from '../../src/health/report/status-report.ts';
@@ -56,11 +55,14 @@ describe('a row of vivarium status', () => {
     expect(statusReportOf(view).members[0]).toMatchObject({ state: 'not observed', isSilent: true });
   });
 
-  const failed = { name: 'failed', ...because({ code: 'quoted', text: 'no proxy' }) } as const;
+  const failed = { name: 'failed', reason: { code: 'quoted', text: 'no proxy' } } as const;
   it.each([
-    ['no answer in time', led],
-    ['no address of it is known to work from here', () => new Watched(THREE, [3])],
-    ['no proxy', () => three().fold(0, { type: 'meansChanged', means: 'status-poll', state: failed })],
+    ['timed out', led],
+    ['Vivarium has no working address for it', () => new Watched(THREE, [3])],
+    [
+      'no proxy',
+      () => three().fold(0, { type: 'dataSourceChanged', dataSource: 'status-poll', state: failed }),
+    ],
   ])('says why a member was not observed: %s', (cause, watched) => {
     expect(statusReportOf(watched().view).members[0]).toMatchObject({ state: 'not observed', cause });
   });

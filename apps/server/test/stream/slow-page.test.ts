@@ -18,10 +18,10 @@ const NAME = 'x'.repeat(4_000);
 let nowMs: number;
 const STATE: PageState = {
   ensemble: new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0).view(),
-  strata: [],
+  txnBuckets: [],
   jobs: [],
   guard: { connection: '', mode: 'locked', unlockedUntilMs: null, prefixes: [] },
-  means: [],
+  dataSources: [],
 };
 
 let hub: StreamHub;

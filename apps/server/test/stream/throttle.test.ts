@@ -7,7 +7,7 @@ const standing = (verdict: string): Change =>
   ({ kind: 'standing', standing: { verdict } }) as unknown as Change;
 const event = (path: string | null): Change => ({ kind: 'event', event: { path } as EventView });
 const znode: Change = { kind: 'znode', change: 'changed', path: '/a', stat: null };
-const stratum = { kind: 'stratum', stratum: {} } as Change;
+const txnBucket = { kind: 'txnBucket', txnBucket: {} } as Change;
 
 describe('pace of a page that gets figures once a second', () => {
   const after = (...changes: readonly Change[]): boolean => {
@@ -21,7 +21,7 @@ describe('pace of a page that gets figures once a second', () => {
   };
 
   it('delays figures, timeline bars and writes of other clients', () => {
-    expect(after(member({ mode: 'leader', sent: 2 }), stratum, event('/a'), standing('led'))).toBe(false);
+    expect(after(member({ mode: 'leader', sent: 2 }), txnBucket, event('/a'), standing('led'))).toBe(false);
   });
 
   it.each([
@@ -51,7 +51,7 @@ describe('pace of a hidden page', () => {
     throttle.note(standing('led'));
     throttle.sent(0);
     throttle.set(1_000, true);
-    for (const change of [znode, event(null), member({ mode: 'leader' }), stratum]) throttle.note(change);
+    for (const change of [znode, event(null), member({ mode: 'leader' }), txnBucket]) throttle.note(change);
     expect(throttle.isDue(3_600_000)).toBe(false);
     throttle.note(standing('noQuorum'));
     expect(throttle.isDue(3_600_000)).toBe(true);

@@ -6,7 +6,9 @@ import type { Page } from './pages.ts';
 export function useEmptyPages(): Page['name'][] {
   const { connection, isLoading: isAsking, byAll } = useBlockedCommands();
   const isLoading = useStream(({ ensemble }) => ensemble === null) || isAsking;
-  const hasTap = connection?.means.some(({ name, state }) => name === 'observer-tap' && state !== 'off');
+  const hasTap = connection?.dataSources.some(
+    ({ name, state }) => name === 'observer-tap' && state !== 'off',
+  );
   const hasNoWatches = useIsWatchCountBlocked();
   const hasNoLoad = byAll('cons') && byAll('mntr') && !hasTap;
   // A tab that appears late is better than one that vanishes under the pointer.

@@ -40,7 +40,7 @@ it.each([
   ['No quorum: zk-2 and zk-3 are down. Clients cannot read or write.', 'now', lost, [], 'live'],
   ['Last known: 3 of 3 voters · leader zk-1', 'unknown', led, [], 'connecting'],
 ])('the top bar says "%s" with the level %s', (text, level, verdict, reasons, state) => {
-  const members = [member(1), ...[2, 3].map((id) => member(id, { thread: 'killed', state: 'down' }))];
+  const members = [member(1), ...[2, 3].map((id) => member(id, { thread: 'killed' }))];
   const ensemble = { members, failovers: [], standing: { verdict, reasons, gapSinceMs: null } };
   streamStore.set({ ...before, link: { state }, ensemble } as unknown as StreamState);
   const shown = renderAt(null).getByRole('paragraph');

@@ -8,7 +8,7 @@ import { en } from '../../src/shared/i18n/en.ts';
 import { translate } from '../../src/shared/i18n/message.ts';
 import { verdictSentence } from '../../src/shared/member/verdict.ts';
 import { type StreamState, streamStore } from '../../src/shared/stores/stream-store.ts';
-import { ensemble, lost, member } from './ensemble/members.ts';
+import { DOWN, ensemble, lost, member } from './ensemble/members.ts';
 import { finding, unchecked } from './findings.ts';
 
 function page(view: EnsembleView, state: HealthVerdict['state'] = 'healthy'): StreamState {
@@ -44,7 +44,7 @@ describe('the verdict of the page', () => {
   const otherTree = { sinceMs: 1, expectedZxid: '0x10000041e', foundZxid: '0x9' };
   it.each<[string, StreamState]>([
     ['just after the leader was lost', page(lost())],
-    ['while a member is down', page(ensemble({ members: [member(1), member(4, { state: 'down' })] }))],
+    ['while a member is down', page(ensemble({ members: [member(1), member(4, DOWN)] }))],
     ['while a voter has not joined', page(ensemble({ standing: { ...standing, verdict: led(2) } }))],
     ['after a wipe', page(ensemble({ standing: { ...standing, otherTree } }))],
     ['without a session', page(ensemble({ client: { ...client, state: 'connecting' } }))],

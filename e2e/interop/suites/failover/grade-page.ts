@@ -1,5 +1,13 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { hasQuorum, marginOf, type StopSafety, stopSafetyOf } from '@vivarium/timeline';
+import {
+  hasQuorum,
+  isAnswering,
+  isOut,
+  isUnreachable,
+  judgeStop,
+  marginOf,
+  type StopSafety,
+} from '@vivarium/timeline';
 import { LAG_MS } from './pace.ts';
 import { type Flaw, needless, type Reading, wrong } from './reading.ts';
 import {
@@ -53,8 +61,7 @@ function stopAdvice(
   { id }: MemberView,
 ): Card['stop'] {
   const leader = verdict.kind === 'led' ? verdict.leader : null;
-  return stopSafetyOf({ members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' }, id)
-    ?.outcome;
+  return judgeStop({ members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' }, id)?.outcome;
 }
 
 function* gradeList(
@@ -71,12 +78,13 @@ function* gradeList(
       yield needless(`${sid} is not listed`);
 }
 
-function* gradeCard({ state, mode, server }: Card, member: MemberTruth, truth: Truth): Iterable<Flaw> {
+function* gradeCard(card: Card, member: MemberTruth, truth: Truth): Iterable<Flaw> {
+  const { mode, server } = card;
   const { sid, answer, isInSight, fault } = member;
   if ((server ?? sid) !== sid) yield wrong(`${sid} has the server id ${server}`);
-  if (state === 'down') {
+  if (isOut(card)) {
     if (answers(member) && (isInSight || isWell(member))) yield wrong(`${sid} is down`);
-  } else if (state === 'up' && mode !== null) {
+  } else if (isAnswering(card) && mode !== null) {
     if (answer !== (mode === 'looking' ? 'not serving' : mode)) yield wrong(`${sid} has the mode ${mode}`);
   } else if (isInSight && answers(member)) {
     yield needless(`${sid} answers, but has no mode`);
@@ -118,7 +126,7 @@ function* gradeVerdict({ standing, failovers }: EnsembleView, truth: Truth): Ite
 /** Whether the page may count on a member. No lag excuses counting one whose own card says that it is lost. */
 function mayCount(member: MemberTruth, cards: readonly Card[]): boolean {
   const card = cards.find(({ sid }) => sid === member.sid);
-  const isLost = card?.state === 'down' || (member.isInSight && card?.unreachableSinceMs !== undefined);
+  const isLost = card !== undefined && (isOut(card) || (member.isInSight && isUnreachable(card)));
   return isServing(member) && !isLost;
 }
 
@@ -159,8 +167,15 @@ function* gradeAdvice({ sid, name, stop }: Card, cards: readonly Card[], truth: 
 }
 
 function describe({ standing, client, failovers }: EnsembleView, cards: readonly Card[]): string {
-  const members = cards.map(({ sid, address, state, mode, reason, stop, isShared }) =>
-    [`${sid ?? '?'}=${address}`, state, mode, reason?.code, isShared && 'shared', stop && `stop:${stop}`]
+  const members = cards.map(({ sid, address, condition, mode, reason, stop, isShared }) =>
+    [
+      `${sid ?? '?'}=${address}`,
+      condition.state,
+      mode,
+      reason?.code,
+      isShared && 'shared',
+      stop && `stop:${stop}`,
+    ]
       .filter(Boolean)
       .join(' '),
   );

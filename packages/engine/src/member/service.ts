@@ -1,5 +1,5 @@
 import { hex64, type SessionId, type Zxid } from '@vivarium/jute';
-import { because, type EventBody, type Mode, type Reason } from '@vivarium/timeline';
+import type { EventBody, Mode, Reason } from '@vivarium/timeline';
 import { PendingChanges } from '../pipeline/pending-changes.ts';
 import { Pipeline } from '../pipeline/pipeline.ts';
 import type { PipelineOwner } from '../pipeline/pipeline-owner.ts';
@@ -7,7 +7,6 @@ import type { ServerState } from '../pipeline/server-state.ts';
 import { type MemberConfig, SESSIONLESS_TIMEOUT_MS } from '../ports/config.ts';
 import type { ClientOrigin, ConnectionId, Instant, MemberInput } from '../ports/input.ts';
 import type { Outbox } from '../ports/outbox.ts';
-import { reasonOf } from '../ports/reason-of.ts';
 import type { RecoveredState } from '../ports/recovered-state.ts';
 import { Statistics } from '../ports/statistics.ts';
 import { Connection } from '../session/connection.ts';
@@ -115,13 +114,13 @@ export class Service implements PipelineOwner, IntakeOwner {
         this.clientConnected(input.connection, input.origin, input.at, outbox);
         break;
       case 'clientGone':
-        this.clientGone(input.connection, reasonOf(input));
+        this.clientGone(input.connection, input.reason);
         break;
       case 'clientDrained':
         this.clientDrained(input.connection, input.at, outbox);
         break;
       case 'diskFailed':
-        this.diskFailed(reasonOf(input));
+        this.diskFailed(input.reason);
         break;
       case 'snapshotDrained':
       case 'snapshotStored':
@@ -147,7 +146,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.begin(at, outbox);
     if (mode === 'looking' || this.isReadOnly) this.dismissClients(reason);
     this.mode = mode;
-    this.emitEvent({ type: 'modeChanged', mode, ...because(reason) });
+    this.emitEvent({ type: 'modeChanged', mode, reason });
     if (mode === 'looking') return;
     this.sessions.setExpiring(mode === 'leader' || mode === 'read-only', at.monotonicMs);
     this.sweep.start(at.monotonicMs);
@@ -174,7 +173,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.holdWrites(true, at, outbox);
     this.pipeline.disband();
     this.pipeline.toLeader.recall(this.connections.values());
-    this.emitEvent({ type: 'modeChanged', mode: 'looking', ...because(reason) });
+    this.emitEvent({ type: 'modeChanged', mode: 'looking', reason });
   }
 
   /** Shuts this service down before a new `Service` replaces it: disconnects all clients and stops writing. */
@@ -202,7 +201,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.forget(connection, reason);
     const { id, session } = connection;
     const expired = reason.code === 'sessionExpired' && session !== null ? { expired: session.id } : {};
-    this.running().clientOrders.push({ type: 'close', connection: id, ...expired, ...because(reason) });
+    this.running().clientOrders.push({ type: 'close', connection: id, ...expired, reason });
   }
 
   pause(connection: Connection): void {
@@ -257,7 +256,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.started = true;
     this.sessions.start(at.monotonicMs, at.wallMs, this.tree.lastProcessedZxid);
     this.sweep.start(at.monotonicMs);
-    this.emitEvent({ type: 'modeChanged', mode: this.mode, ...because({ code: 'started' }) });
+    this.emitEvent({ type: 'modeChanged', mode: this.mode, reason: { code: 'started' } });
   }
 
   private clientConnected(id: ConnectionId, origin: ClientOrigin, at: Instant, outbox: Outbox): void {
@@ -351,7 +350,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.pipeline.dropAll();
     this.snapshotting.stop();
     for (const connection of [...this.connections.values()]) this.close(connection, { code: 'diskFailed' });
-    this.emitEvent({ type: 'diskFailed', ...because(reason) });
+    this.emitEvent({ type: 'diskFailed', reason });
   }
 
   private noteLogged(outbox: Outbox): void {
@@ -371,7 +370,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.sessionless.delete(connection);
     this.paused.delete(connection);
     if (connection.session?.connection === connection) connection.session.connection = null;
-    this.emitEvent({ type: 'connectionClosed', address: addressOf(connection), ...because(reason) });
+    this.emitEvent({ type: 'connectionClosed', address: addressOf(connection), reason });
   }
 
   /**

@@ -50,8 +50,7 @@ export type QuorumInput =
       readonly type: 'linkClosed';
       readonly at: Instant;
       readonly link: LinkId;
-      readonly cause: string;
-      readonly reason?: Reason;
+      readonly reason: Reason;
       readonly refused: boolean;
     }
   | { readonly type: 'linkBytes'; readonly at: Instant; readonly link: LinkId; readonly bytes: Uint8Array }
@@ -106,8 +105,7 @@ export type MemberInput =
       readonly type: 'clientGone';
       readonly at: Instant;
       readonly connection: ConnectionId;
-      readonly cause: string;
-      readonly reason?: Reason;
+      readonly reason: Reason;
     }
   /**
    * Answer to the command `tellDrained`: all queued replies of this connection were sent, so its next requests can be
@@ -117,11 +115,11 @@ export type MemberInput =
   /** Every record up to and including this zxid is durable. */
   | { readonly type: 'flushed'; readonly at: Instant; readonly zxid: Zxid }
   /** The log cannot be written any more. No `flushed` follows. */
-  | { readonly type: 'diskFailed'; readonly at: Instant; readonly cause: string; readonly reason?: Reason }
+  | { readonly type: 'diskFailed'; readonly at: Instant; readonly reason: Reason }
   /** The I/O code is ready for the next chunk of the snapshot that is being written. */
   | { readonly type: 'snapshotDrained'; readonly at: Instant }
   | { readonly type: 'snapshotStored'; readonly at: Instant; readonly zxid: Zxid; readonly bytes: number }
-  | { readonly type: 'snapshotFailed'; readonly at: Instant; readonly cause: string }
+  | { readonly type: 'snapshotFailed'; readonly at: Instant; readonly reason: Reason }
   /**
    * Request to take a snapshot now, from an administrator or from the member itself. `inPlaceOf` is set if a snapshot
    * from the leader replaces a longer local history; it is the last zxid of that local history.

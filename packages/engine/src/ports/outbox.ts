@@ -1,5 +1,5 @@
 import { ByteWriter, epochOf, type SessionId, type Zxid } from '@vivarium/jute';
-import type { Caused, EventBody } from '@vivarium/timeline';
+import type { EventBody, Reason } from '@vivarium/timeline';
 import { appendRecord } from '../log/txn-record.ts';
 import type { ConnectionId, LinkId, MemberPortName, Ticket } from './input.ts';
 import type { Notice } from './notice.ts';
@@ -7,7 +7,12 @@ import type { Notice } from './notice.ts';
 /** Commands for client sockets. The I/O code must run them in order, after it has sent the replies. */
 export type ClientOrder =
   /** `expired` is the connection's session if its expiry is the reason. */
-  | ({ readonly type: 'close'; readonly connection: ConnectionId; readonly expired?: SessionId } & Caused)
+  | {
+      readonly type: 'close';
+      readonly connection: ConnectionId;
+      readonly expired?: SessionId;
+      readonly reason: Reason;
+    }
   /** Stop or resume reading from the socket: back-pressure that keeps queues bounded. */
   | { readonly type: 'pause' | 'resume'; readonly connection: ConnectionId }
   /**
@@ -75,7 +80,7 @@ export type LinkOrder =
       readonly timeoutMs: number;
     }
   /** Close the link after sending what was queued. */
-  | ({ readonly type: 'close'; readonly link: LinkId } & Caused)
+  | { readonly type: 'close'; readonly link: LinkId; readonly reason: Reason }
   /** Open or close the quorum port, which is only open while this member leads. */
   | { readonly type: 'listen'; readonly on: boolean };
 

@@ -1,8 +1,7 @@
 import { ErrorCode, type QuorumPacket } from '@vivarium/jute';
-import { because, type EnsembleEventBody, type Reason } from '@vivarium/timeline';
+import type { EnsembleEventBody, Reason } from '@vivarium/timeline';
 import type { Instant, LinkId, MemberInput, MemberPortName, QuorumInput, Ticket } from '../ports/input.ts';
 import type { LoggedEntry } from '../ports/logged-entry.ts';
-import { reasonOf } from '../ports/reason-of.ts';
 import type { ForwardedRequest, ZabReplica } from '../ports/replica.ts';
 import type { StepContext } from '../ports/step-context.ts';
 import { QuorumConfiguration } from './configuration.ts';
@@ -151,7 +150,7 @@ export class Peer {
         this.linkOpened(input.link);
         break;
       case 'linkClosed':
-        this.linkClosed(input.link, reasonOf(input), input.refused);
+        this.linkClosed(input.link, input.reason, input.refused);
         break;
       case 'linkBytes':
         this.linkBytes(input.link, input.bytes);
@@ -373,7 +372,7 @@ export class Peer {
     if (this.change.defers(reason)) return;
     this.counts.startLooking(at.monotonicMs);
     // Emit this event first, so that it precedes the events for the votes that `election.start` sends.
-    this.owner.note({ type: 'electionStarted', round: this.election.round + 1, ...because(reason) });
+    this.owner.note({ type: 'electionStarted', round: this.election.round + 1, reason });
     this.dissent.clear();
     const { appointed, favourite } = this.succession.take();
     const candidate = this.candidate();

@@ -1,4 +1,4 @@
-import { because, type Caused, type Reason, type StandingFault } from '@vivarium/timeline';
+import type { Reason, StandingFault } from '@vivarium/timeline';
 import type { LinkId } from '../ports/input.ts';
 import type { LatencySummary } from '../ports/view.ts';
 import type { PeerState } from './election/notification.ts';
@@ -26,7 +26,6 @@ export interface QuorumView {
   /** Server id of the current leader (may be this server); null during an election. */
   readonly leader: number | null;
   /** Cause of the current or last election. */
-  readonly cause: string | null;
   readonly reason: Reason | null;
   /** Number of members that may vote. */
   readonly voters: number;
@@ -101,7 +100,7 @@ export function quorumViewOf(peer: PeerFields): QuorumView {
   const { election, leader, learner, serving, reason, counts, configuration, epochs } = peer;
   const { state, round } = election;
   return {
-    ...{ state, round, serving, counts, ...causeAnd(reason) },
+    ...{ state, round, serving, counts, reason },
     phase: phaseOf(serving, state, leader?.phase ?? null, learner?.phase ?? null),
     epoch: epochs.current,
     acceptedEpoch: epochs.accepted,
@@ -129,9 +128,4 @@ function phaseOf(
   return learner === null || learner === 'greeting' || learner === 'accepting'
     ? 'discovery'
     : 'synchronization';
-}
-
-/** Returns `reason` together with its English text (`cause`). If `reason` is null, both fields are null. */
-function causeAnd(reason: Reason | null): Caused | { readonly cause: null; readonly reason: null } {
-  return reason === null ? { cause: null, reason } : because(reason);
 }

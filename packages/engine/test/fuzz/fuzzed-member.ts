@@ -100,7 +100,7 @@ export class FuzzedMember {
   /** Closes all fuzzing connections and lets their sessions expire. The well-behaved client stays connected. */
   calm(): void {
     for (const connection of this.live.splice(0)) {
-      this.step({ type: 'clientGone', connection, cause: 'the client left' });
+      this.step({ type: 'clientGone', connection, reason: { code: 'quoted', text: 'the client left' } });
     }
     for (let passed = 0; passed < 60; passed++) {
       this.pass(1_000);
@@ -124,7 +124,7 @@ export class FuzzedMember {
     const { chunk, random } = this;
     if (random.oneIn(300)) {
       this.live.splice(this.live.indexOf(connection), 1);
-      this.step({ type: 'clientGone', connection, cause: 'the client left' });
+      this.step({ type: 'clientGone', connection, reason: { code: 'quoted', text: 'the client left' } });
       return;
     }
     chunk.reset();
@@ -180,7 +180,10 @@ export class FuzzedMember {
         const at = this.live.indexOf(connection);
         if (at !== -1) this.live.splice(at, 1);
         if (order.type === 'fourLetterWord') {
-          this.member.step({ type: 'clientGone', connection, cause: 'answered', at: this.at }, outbox);
+          this.member.step(
+            { type: 'clientGone', connection, reason: { code: 'quoted', text: 'answered' }, at: this.at },
+            outbox,
+          );
         }
       }
     }

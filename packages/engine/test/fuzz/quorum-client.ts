@@ -74,7 +74,11 @@ export class SharedClient {
   }
 
   hangUp(): void {
-    this.net.step(this.seat, { type: 'clientGone', connection: this.connection, cause: 'closed' });
+    this.net.step(this.seat, {
+      type: 'clientGone',
+      connection: this.connection,
+      reason: { code: 'quoted', text: 'closed' },
+    });
   }
 
   private send(bytes: Uint8Array): void {

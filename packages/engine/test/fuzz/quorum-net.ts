@@ -1,4 +1,5 @@
 import { ByteReader, type Zxid } from '@vivarium/jute';
+import { englishReason } from '@vivarium/timeline';
 import { EnsembleMember, type LinkId, type MemberInput, type Membership, Outbox } from '../../src/index.ts';
 import { SnapshotReader } from '../../src/log/snapshot-reader.ts';
 import { applyTxn } from '../../src/tree/apply-txn.ts';
@@ -99,7 +100,7 @@ export class Seat {
           break;
         case 'snapshotChunk':
           if (this.isFull) {
-            if (order.last) done.push({ type: 'snapshotFailed', cause: 'ENOSPC' });
+            if (order.last) done.push({ type: 'snapshotFailed', reason: { code: 'quoted', text: 'ENOSPC' } });
             break;
           }
           if (order.first) this.snapshot = [];
@@ -204,7 +205,7 @@ export class QuorumNet {
   hangUp(seat: Seat, link: LinkId): void {
     if (!this.isOpen(seat, link)) return;
     this.closed.set(`${seat.sid}/${link}`, 'the attacker left');
-    this.step(seat, { type: 'linkClosed', link, cause: 'reset', refused: false });
+    this.step(seat, { type: 'linkClosed', link, reason: { code: 'quoted', text: 'reset' }, refused: false });
   }
 
   /**
@@ -219,7 +220,12 @@ export class QuorumNet {
         if ((port === first) !== isFirst) continue;
         to.wires.delete(link);
         this.closed.set(`${to.sid}/${link}`, 'crashed');
-        this.step(to, { type: 'linkClosed', link, cause: 'reset', refused: false });
+        this.step(to, {
+          type: 'linkClosed',
+          link,
+          reason: { code: 'quoted', text: 'reset' },
+          refused: false,
+        });
       }
       this.run(10);
     }
@@ -257,7 +263,7 @@ export class QuorumNet {
       seat.outbox.recycle(writer);
     }
     seat.outbox.linkBytes.clear();
-    for (const order of closes) this.close(seat, order.link, order.cause);
+    for (const order of closes) this.close(seat, order.link, englishReason(order.reason));
     for (const answer of seat.disk()) this.step(seat, answer);
   }
 
@@ -267,7 +273,12 @@ export class QuorumNet {
     if (this.onDial(dial)) return;
     if (other === undefined || (port === 'quorum' && !other.listening)) {
       this.closed.set(`${from.sid}/${link}`, 'refused');
-      this.step(from, { type: 'linkClosed', link, cause: 'refused', refused: true });
+      this.step(from, {
+        type: 'linkClosed',
+        link,
+        reason: { code: 'quoted', text: 'refused' },
+        refused: true,
+      });
       return;
     }
     const accepted = this.nextLink++;
@@ -302,6 +313,11 @@ export class QuorumNet {
     if (wire === undefined) return;
     wire.to.wires.delete(wire.link);
     this.closed.set(`${wire.to.sid}/${wire.link}`, cause);
-    this.step(wire.to, { type: 'linkClosed', link: wire.link, cause, refused: false });
+    this.step(wire.to, {
+      type: 'linkClosed',
+      link: wire.link,
+      reason: { code: 'quoted', text: cause },
+      refused: false,
+    });
   }
 }

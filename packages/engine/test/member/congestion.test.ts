@@ -54,7 +54,7 @@ describe('SE14 replies that are larger than the requests', () => {
     const other = dialogue.client(2);
     client.send(reads(client, 20));
     expect(exists(other, '/large').err).toBe(0);
-    dialogue.step({ type: 'clientGone', connection: 1, cause: 'reset' });
+    dialogue.step({ type: 'clientGone', connection: 1, reason: { code: 'quoted', text: 'reset' } });
     dialogue.step({ type: 'clientDrained', connection: 1 });
     expect(dialogue.member.view().connections).toBe(1);
   });

@@ -8,6 +8,7 @@ import {
   type SessionId,
   type Zxid,
 } from '@vivarium/jute';
+import { englishReason } from '@vivarium/timeline';
 import {
   type ClientOrder,
   type ConnectionId,
@@ -135,7 +136,7 @@ export class Dialogue {
 
   closeCause(connection: ConnectionId): string | undefined {
     for (const order of this.clientOrders) {
-      if (order.type === 'close' && order.connection === connection) return order.cause;
+      if (order.type === 'close' && order.connection === connection) return englishReason(order.reason);
     }
     return undefined;
   }

@@ -131,14 +131,14 @@ describe('SE8 four-letter commands', () => {
     (word) => {
       const dialogue = new Dialogue();
       dialogue.open(1).send(utf8(word));
-      expect(dialogue.closeCause(1)).toContain('jute.maxbuffer');
+      expect(dialogue.clientOrders).toMatchObject([{ type: 'close', reason: { code: 'frameTooLong' } }]);
     },
   );
 
   test('SE8 a four-letter command after the handshake is treated as a length', () => {
     const dialogue = new Dialogue();
     dialogue.client(1).send(utf8('ruok'));
-    expect(dialogue.closeCause(1)).toContain('jute.maxbuffer');
+    expect(dialogue.clientOrders.at(-1)).toMatchObject({ type: 'close', reason: { code: 'frameTooLong' } });
   });
 
   test('SE8 a telnet client that disconnects early causes no error', () => {

@@ -66,7 +66,7 @@ describe('SE14 hostile bytes', () => {
       fc.property(fc.array(request, { minLength: 1, maxLength: 30 }), (requests) => {
         const client = dialogue.client(++connection);
         for (const { xid, op, pieces } of requests) client.send(encode(xid, op, pieces));
-        dialogue.step({ type: 'clientGone', connection, cause: 'done' });
+        dialogue.step({ type: 'clientGone', connection, reason: { code: 'quoted', text: 'done' } });
         expect(exists(neighbour, '/')).toMatchObject({ err: 0 });
         expect(dialogue.member.view()).toMatchObject({ serving: true, outstanding: 0, connections: 1 });
       }),
@@ -90,7 +90,7 @@ describe('SE14 hostile bytes', () => {
             const bytes = Uint8Array.from([0, 0, 0, chunk.length, ...chunk]);
             client.send(bytes);
           }
-          dialogue.step({ type: 'clientGone', connection, cause: 'done' });
+          dialogue.step({ type: 'clientGone', connection, reason: { code: 'quoted', text: 'done' } });
           expect(exists(neighbour, '/').err).toBe(0);
         },
       ),

@@ -245,7 +245,7 @@ describe('SE4 the end of a session', () => {
     const dialogue = new Dialogue();
     const client = dialogue.client(1);
     create(client, '/e', { flags: 1 });
-    dialogue.step({ type: 'clientGone', connection: 1, cause: 'end of stream' });
+    dialogue.step({ type: 'clientGone', connection: 1, reason: { code: 'quoted', text: 'end of stream' } });
     expect(dialogue.member.view()).toMatchObject({ globalSessions: 1, connections: 0, ephemeralsCount: 1 });
   });
 });

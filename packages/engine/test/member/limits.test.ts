@@ -37,7 +37,7 @@ describe('SE12 overload', () => {
     const client = dialogue.client(1);
     dialogue.flushing = false;
     send(client, 3);
-    dialogue.step({ type: 'clientGone', connection: 1, cause: 'reset' });
+    dialogue.step({ type: 'clientGone', connection: 1, reason: { code: 'quoted', text: 'reset' } });
     expect(dialogue.member.view().outstanding).toBe(0);
     dialogue.flush();
     expect(dialogue.take(1)).toHaveLength(0);
@@ -52,13 +52,12 @@ describe('SE13 a failing disk', () => {
     dialogue.flushing = false;
     send(client, 2);
     dialogue.outbox.eventsWanted = true;
-    dialogue.step({ type: 'diskFailed', cause: 'EIO' });
+    dialogue.step({ type: 'diskFailed', reason: { code: 'quoted', text: 'EIO' } });
     expect(dialogue.take(1)).toHaveLength(0);
     expect(dialogue.closeCause(1)).toBe('the disk failed');
     expect(dialogue.member.view()).toMatchObject({ serving: false, outstanding: 0, connections: 0, zxid: 2 });
     expect(dialogue.outbox.events.at(-1)).toEqual({
       type: 'diskFailed',
-      cause: 'EIO',
       reason: { code: 'quoted', text: 'EIO' },
     });
     dialogue.open(2).handshake();

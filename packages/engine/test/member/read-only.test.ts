@@ -67,8 +67,8 @@ describe('SE15 a member without a leader', () => {
     dialogue.advance(GRACE_MS);
     dialogue.open(1).handshake({ readOnly: false });
     dialogue.open(2).handshake({ readOnly: null });
-    expect(dialogue.closeCause(1)).toContain('did not ask to read only');
-    expect(dialogue.closeCause(2)).toContain('did not ask to read only');
+    expect(dialogue.closeCause(1)).toContain('does not allow read-only mode');
+    expect(dialogue.closeCause(2)).toContain('does not allow read-only mode');
     expect(dialogue.take(1)).toHaveLength(0);
   });
 
@@ -83,7 +83,7 @@ describe('SE15 a member without a leader', () => {
     const unknown = (KNOWN + 1n) as SessionId;
     dialogue.open(2).handshake({ readOnly: true, sessionId: unknown, password: sessionPassword(unknown) });
     expect(dialogue.take(2)).toHaveLength(0);
-    expect(dialogue.closeCause(2)).toContain('no leader to ask');
+    expect(dialogue.closeCause(2)).toContain('no leader to validate');
     for (let ticks = 0; ticks < 30; ticks++) dialogue.advance(2000);
     expect(dialogue.member.sessionViews().map(({ id }) => id)).toEqual([KNOWN]);
   });

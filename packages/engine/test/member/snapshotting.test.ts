@@ -75,7 +75,7 @@ describe('PI13 snapshots', () => {
     };
     expect(wanted()).toBe(1);
     expect(wanted()).toBe(1);
-    dialogue.step({ type: 'snapshotFailed', cause: 'ENOSPC' });
+    dialogue.step({ type: 'snapshotFailed', reason: { code: 'quoted', text: 'ENOSPC' } });
     expect(wanted()).toBe(2);
     dialogue.step({ type: 'snapshotStored', zxid: 1 as Zxid, bytes: 100 });
     expect(wanted()).toBe(3);

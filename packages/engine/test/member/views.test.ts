@@ -124,7 +124,7 @@ describe('PI14 the view of a member', () => {
       { ...committed, op: 'error', paths: [], zxid: 5, cxid: 2 },
       { ...committed, op: 'setData', paths: ['/a'], zxid: 6, cxid: 3 },
       { ...committed, op: 'closeSession', paths: ['/a'], zxid: 7, cxid: 4 },
-      { type: 'connectionClosed', address, cause: 'session closed' },
+      { type: 'connectionClosed', address, reason: { code: 'sessionClosed' } },
       { type: 'sessionClosed', session, cause: 'closed' },
     ]);
   });

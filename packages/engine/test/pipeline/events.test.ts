@@ -105,7 +105,7 @@ describe('PI10 events', () => {
     });
     expect(dialogue.member.watchesByPath()).toEqual(new Map([['/a', [client.sessionId]]]));
     expect(dialogue.member.watchesBySession()).toEqual(new Map([[client.sessionId, ['/a']]]));
-    dialogue.step({ type: 'clientGone', connection: 1, cause: 'reset' });
+    dialogue.step({ type: 'clientGone', connection: 1, reason: { code: 'quoted', text: 'reset' } });
     expect(dialogue.member.view().watchCount).toBe(0);
     create(dialogue.client(2), '/a');
     expect(dialogue.take(1)).toHaveLength(0);

@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter, makeZxid, type Zxid } from '@vivarium/jute';
-import type { EnsembleEventBody } from '@vivarium/timeline';
+import { type EnsembleEventBody, englishReason } from '@vivarium/timeline';
 import type { LinkId, MemberInput, QuorumInput } from '../../src/ports/input.ts';
 import type { LoggedEntry } from '../../src/ports/logged-entry.ts';
 import { Outbox } from '../../src/ports/outbox.ts';
@@ -292,7 +292,7 @@ export class Cluster {
       else {
         this.flushLink(seat, order.link);
         const wire = this.wireOf(seat.sid, order.link);
-        if (wire !== undefined) this.breakWire(wire, order.cause, seat.sid);
+        if (wire !== undefined) this.breakWire(wire, englishReason(order.reason), seat.sid);
       }
     }
     for (const link of [...outbox.linkBytes.keys()]) this.flushLink(seat, link);
@@ -344,7 +344,13 @@ export class Cluster {
       if (!answers) {
         wire.closed = true;
         const refused = !other.up || this.cutsRefuse;
-        this.step(seat, { type: 'linkClosed', at: this.at(), link, cause: 'refused', refused });
+        this.step(seat, {
+          type: 'linkClosed',
+          at: this.at(),
+          link,
+          reason: { code: 'quoted', text: 'refused' },
+          refused,
+        });
         return;
       }
       wire.toLink = this.nextAccepted++;
@@ -410,7 +416,13 @@ export class Cluster {
       if (sid === by || link === null) continue;
       const seat = this.seat(sid);
       this.later(30, seat, () =>
-        this.step(seat, { type: 'linkClosed', at: this.at(), link, cause, refused: false }),
+        this.step(seat, {
+          type: 'linkClosed',
+          at: this.at(),
+          link,
+          reason: { code: 'quoted', text: cause },
+          refused: false,
+        }),
       );
     }
   }

@@ -41,7 +41,7 @@ class Net {
         ask(new SharedClient(this.net, this.net.leader()!, this.sessions));
         return;
       } catch (error) {
-        expect(String(error)).toMatch(/the counter of this epoch is used up|no session/);
+        expect(String(error)).toMatch(/zxid counter is exhausted|no session/);
       }
     }
   }

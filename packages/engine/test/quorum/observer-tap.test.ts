@@ -66,7 +66,7 @@ describe('ObserverTap', () => {
       `committed ${makeZxid(7, 1)} 40`,
       `committed ${makeZxid(7, 2)} 50`,
     ]);
-    expect(tap.over).toBeNull();
+    expect(tap.endReason).toBeNull();
   });
 
   it.each([
@@ -85,7 +85,7 @@ describe('ObserverTap', () => {
       hear(PacketType.ping, EPOCH, null, at(ms));
     }
     tap.tick(at(tickMs + limitMs));
-    expect(tap.over).toBeNull();
+    expect(tap.endReason).toBeNull();
     tap.tick(at(tickMs + limitMs + 1));
     expect(tap.endReason?.code).toBe('leaderSilent');
   });
@@ -95,7 +95,7 @@ describe('ObserverTap', () => {
     hear(PacketType.leaderInfo, EPOCH, Uint8Array.of(0, 1, 0, 0));
     hear(PacketType.snap, makeZxid(7, 5));
     expect(tap.endReason).toEqual({ code: 'onlyWholeCopy' });
-    expect(tap.over).toBe('the leader offers only a whole copy');
+    expect(tap.endReason).toEqual({ code: 'onlyWholeCopy' });
     expect(told).toEqual([]);
   });
 
@@ -112,7 +112,7 @@ describe('ObserverTap', () => {
     }
     const { tap } = tapped();
     tap.tick({ monotonicMs: 59_000, wallMs: 0 });
-    expect(tap.over).toBeNull();
+    expect(tap.endReason).toBeNull();
     tap.tick({ monotonicMs: 61_000, wallMs: 0 });
     expect(tap.endReason?.code).toBe('leaderSilent');
   });

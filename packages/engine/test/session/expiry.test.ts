@@ -63,6 +63,6 @@ describe('SE5 the expiry of a session', () => {
     dialogue.advance(9999);
     expect(dialogue.closeCause(1)).toBeUndefined();
     dialogue.advance(1);
-    expect(dialogue.closeCause(1)).toContain('no session');
+    expect(dialogue.closeCause(1)).toContain('did not open a session');
   });
 });

@@ -1,4 +1,4 @@
-import { englishReason, type LearnerTraffic, type Outbox, type WatchView } from '@vivarium/engine';
+import type { LearnerTraffic, Outbox, WatchView } from '@vivarium/engine';
 import type { MemberEvent } from '../server/event-feed.ts';
 import type { Logger } from '../server/logger.ts';
 import { reasonOfError } from '../server/reasoned-error.ts';
@@ -313,8 +313,9 @@ export class EmbeddedEnsemble {
   private fell(place: MemberSlot, thread: MemberThread, cause: Error): void {
     if (place.thread !== thread) return;
     place.thread = null;
-    this.options.logger.error(`member ${place.member.sid} has stopped: ${cause.message}`);
     const reason = reasonOfError(cause, 'memberFailed');
+    const text = reason.code === 'memberFailed' ? reason.error : cause.message;
+    this.options.logger.error(`member ${place.member.sid} has stopped: ${text}`);
     this.changeState(place, 'killed', { untilMs: null, cause: 'failed', reason });
     void thread.kill();
   }
@@ -329,7 +330,6 @@ export class EmbeddedEnsemble {
       type: 'threadChanged',
       state,
       ...facts,
-      detail: englishReason(facts.reason),
     });
   }
 

@@ -1,17 +1,17 @@
-import { because, englishReason, faultSentence, type Reason } from '@vivarium/engine';
+import { englishReason, faultSentence, type Reason } from '@vivarium/engine';
 import { printable } from '../server/logger.ts';
 import type { WordContext } from './context.ts';
 
 /**
  * Formats the fault lines at the end of the `srvr` answer; "" if there are no faults. A full disk and the faults of an
- * ensemble appear twice: as JSON for the dashboard, and as a sentence for people and for older versions of the
- * dashboard. Apache has no such lines, but tools skip lines that they do not know.
+ * ensemble appear twice: as JSON for the dashboard, and as a sentence for people.
+ * Apache has no such lines, but tools skip lines that they do not know.
  */
 export function faultLines(context: WordContext): string {
   const diskFull = context.diskFull();
   const faults = context.quorum()?.faults ?? [];
   return [
-    diskFull === null ? '' : dataLine({ kind: 'diskFull', ...because(diskFull) }),
+    diskFull === null ? '' : dataLine({ kind: 'diskFull', reason: diskFull }),
     ...faults.map(dataLine),
     diskLine(diskFull),
     ...faults.map((fault) => sentenceLine(faultSentence(fault))),
@@ -30,8 +30,9 @@ function sentenceLine(sentence: string): string {
 
 /**
  * Formats a fault as a JSON line. Writes the word "Mode" with a JSON escape, because `zkServer.sh status` treats any
- * line with that word as the server's mode.
+ * line with that word as the server's mode. `cause` is for a dashboard that does not know the reason's code.
  */
-function dataLine(fault: object): string {
-  return `Fault data: ${printable(JSON.stringify(fault)).replaceAll('Mode', '\\u004dode')}\n`;
+function dataLine(fault: { readonly kind: string; readonly reason?: Reason }): string {
+  const json = JSON.stringify({ ...fault, cause: fault.reason && englishReason(fault.reason) });
+  return `Fault data: ${printable(json).replaceAll('Mode', '\\u004dode')}\n`;
 }

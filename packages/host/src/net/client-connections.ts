@@ -1,4 +1,4 @@
-import { because, type ClientOrder, type ConnectionId, type Outbox, type Reason } from '@vivarium/engine';
+import type { ClientOrder, ConnectionId, Outbox, Reason } from '@vivarium/engine';
 import { now } from '../server/clock.ts';
 import { closingLine } from '../server/log-lines.ts';
 import type { Logger } from '../server/logger.ts';
@@ -46,7 +46,7 @@ export class ClientConnections {
     socket.on('close', () => {
       this.byId.delete(id);
       this.closing.delete(connection);
-      step({ type: 'clientGone', at: now(), connection: id, ...because(reason) });
+      step({ type: 'clientGone', at: now(), connection: id, reason });
     });
     const { address, port, secure, certificateSubject } = client;
     const subject = certificateSubject === null ? {} : { certificateSubject };

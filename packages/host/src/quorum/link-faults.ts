@@ -1,4 +1,4 @@
-import { type Reason, readableReason } from '@vivarium/engine';
+import { englishReason, type Reason } from '@vivarium/engine';
 import { now } from '../server/clock.ts';
 import type { Logger } from '../server/logger.ts';
 import { reasonOfError } from '../server/reasoned-error.ts';
@@ -52,7 +52,7 @@ export class LinkFaults {
 
   failed(end: MemberEnd, remote: string, error: Error): void {
     const why = reasonOfError(error);
-    const reason = readableReason(why);
+    const reason = englishReason(why);
     if (end.side === 'dialled') this.checked(remote, why);
     else if (this.members.has(end.host)) this.checked(end.host, why);
     const fault = `${placeOf(end, remote)}${reason}`;

@@ -1,13 +1,12 @@
 import { type AddressInfo, createConnection, createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import {
-  because,
+  englishReason,
   type LinkId,
   type LinkOrder,
   type MemberPortName,
   type Outbox,
   type Reason,
-  readableReason,
 } from '@vivarium/engine';
 import { KnownAddresses } from '@vivarium/platform';
 import { plainAddress } from '../net/address.ts';
@@ -194,9 +193,9 @@ export class MemberSockets {
       // The link is cut (see `cutFrom`). Report it like a refused connection: asynchronously, once the member's state
       // machine has finished its current input.
       setImmediate(() => {
-        const caused = because({ code: 'linkCut', at: remote });
+        const reason: Reason = { code: 'linkCut', at: remote };
         if (!this.closed)
-          this.options.step({ type: 'linkClosed', at: now(), link: id, ...caused, refused: true });
+          this.options.step({ type: 'linkClosed', at: now(), link: id, reason, refused: true });
       });
       return;
     }
@@ -267,8 +266,8 @@ export class MemberSockets {
       // Do not report an inbound link (id > 0) that never opened: the member does not know about it.
       if (!link.opened && id > 0) return;
       const refused = failure?.code === 'ECONNREFUSED';
-      const caused = because(failure === null ? { code: 'closedByOther' } : reasonOfError(failure));
-      this.options.step({ type: 'linkClosed', at: now(), link: id, ...caused, refused });
+      const reason: Reason = failure === null ? { code: 'closedByOther' } : reasonOfError(failure);
+      this.options.step({ type: 'linkClosed', at: now(), link: id, reason, refused });
     });
   }
 
@@ -300,7 +299,7 @@ export class MemberSockets {
     const link = this.links.get(id);
     if (link === undefined) return;
     this.links.delete(id);
-    this.options.logger.info(`closing the link to ${link.remote}: ${readableReason(reason)}`);
+    this.options.logger.info(`closing the link to ${link.remote}: ${englishReason(reason)}`);
     link.stream.end();
     link.stream.resume();
     link.socket.setTimeout(1000, () => link.socket.destroy());

@@ -2,13 +2,13 @@ import { randomInt } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import {
   EnsembleMember,
+  englishReason,
   entryBytesMax,
   faultSentence,
   type LearnerTraffic,
   type LinkId,
   type Outbox,
   type QuorumView,
-  readableReason,
 } from '@vivarium/engine';
 import { DEFAULT_BIND_ATTEMPTS, type EnsembleConfig } from '../config/ensemble-settings.ts';
 import { MemberSockets, type PortAddress } from '../quorum/member-links.ts';
@@ -154,6 +154,6 @@ export class EnsembleServer extends MemberServer {
       : state;
     if (part === this.shown) return;
     this.shown = part;
-    this.parts.logger.info(reason === null || serving ? part : `${part}: ${readableReason(reason)}`);
+    this.parts.logger.info(reason === null || serving ? part : `${part}: ${englishReason(reason)}`);
   }
 }

@@ -1,4 +1,4 @@
-import { type ClientOrder, type Notice, type Reason, readableReason } from '@vivarium/engine';
+import { type ClientOrder, englishReason, type Notice, type Reason } from '@vivarium/engine';
 import { hex64 } from '@vivarium/jute';
 
 // These lines contain Apache's words for the same events, because operators and their alerts search for those.
@@ -15,7 +15,7 @@ export function closingLine(
   client: string,
   { reason, expired }: Extract<ClientOrder, { type: 'close' }>,
 ): string {
-  const why = readableReason(reason);
+  const why = englishReason(reason);
   if (expired !== undefined)
     return `Closed socket connection for client /${client} which had sessionid ${hex64(expired)}: ${why}`;
   return withApacheWords(`closing the connection from ${client}: ${why}`, reason);

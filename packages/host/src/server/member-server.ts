@@ -1,14 +1,15 @@
-import type {
-  ConnectionView,
-  DiskOrder,
-  LearnerTraffic,
-  LinkId,
-  MemberView,
-  Outbox,
-  QuorumView,
-  Reason,
-  SessionView,
-  WatchView,
+import {
+  type ConnectionView,
+  type DiskOrder,
+  englishReason,
+  type LearnerTraffic,
+  type LinkId,
+  type MemberView,
+  type Outbox,
+  type QuorumView,
+  type Reason,
+  type SessionView,
+  type WatchView,
 } from '@vivarium/engine';
 import { hex64 } from '@vivarium/jute';
 import type { AdminContext } from '../admin/admin-commands.ts';
@@ -166,13 +167,14 @@ export abstract class MemberServer {
     if (report.type === 'snapshotStored') {
       this.snapshots.add(now().monotonicMs - this.snapshotSinceMs);
       logger.info(`stored a snapshot at zxid ${hex64(report.zxid)}: ${report.bytes} bytes`);
-    } else if (report.type === 'snapshotFailed') logger.error(`no snapshot was stored: ${report.cause}`);
+    } else if (report.type === 'snapshotFailed')
+      logger.error(`no snapshot was stored: ${englishReason(report.reason)}`);
     this.driver.step({ ...report, at: now() });
     if (report.type === 'snapshotStored') this.requests.stored(report.zxid);
-    else if ('cause' in report) this.requests.end(new Error(report.cause));
+    else if ('reason' in report) this.requests.end(new ReasonedError(report.reason));
     if (report.type !== 'diskFailed') return;
-    if (report.isFull) this.leave(report.reason, report.cause);
-    else this.fail(new ReasonedError(report.reason), report.cause);
+    if (report.isFull) this.leave(report.reason);
+    else this.fail(new ReasonedError(report.reason), englishReason(report.reason));
   };
 
   /** Returns the first part of the line that is logged at startup. The recovered zxid is appended to it. */
@@ -267,9 +269,10 @@ export abstract class MemberServer {
   }
 
   /** Stops serving because the disk is full. */
-  private leave(reason: Reason, cause: string): void {
+  private leave(reason: Reason): void {
     if (this.diskFull !== null || this.stopping !== null) return;
     this.diskFull = reason;
+    const cause = englishReason(reason);
     this.parts.logger.error(withApacheWords(`${cause}; not serving clients until space is freed`, reason));
     this.closeLinks();
     this.closeStorage().then(() => this.resolveFailed(new DiskFullError(cause)));

@@ -1,8 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {
-  because,
-  type Caused,
   type DiskOrder,
   type Epochs,
   type LogAppend,
@@ -27,7 +25,7 @@ import { type Rebuild, truncateDirectory } from './truncate-directory.ts';
 type Failure = Extract<MemberReport, { readonly type: 'diskFailed' | 'snapshotFailed' }>;
 
 /** Result of a disk operation. `isFull` is true if it failed because the disk is full, which may be temporary. */
-export type DiskResult = Exclude<MemberReport, Failure> | (Failure & Caused & { readonly isFull: boolean });
+export type DiskResult = Exclude<MemberReport, Failure> | (Failure & { readonly isFull: boolean });
 
 export interface LogStoreOptions extends LogFileOptions {
   /** The `version-2` folders for snapshots and for logs; the same folder unless dataLogDir is set. */
@@ -342,7 +340,7 @@ export class LogStore {
     for (const resolve of this.whenIdle.splice(0)) resolve();
     this.options.report({
       type: 'diskFailed',
-      ...because(diskReason(what, file, error)),
+      reason: diskReason(what, file, error),
       isFull: this.isFull,
     });
   }

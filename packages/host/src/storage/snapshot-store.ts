@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { because, type DiskOrder, SNAPSHOT_TEMPORARY_PREFIX, snapshotName } from '@vivarium/engine';
+import { type DiskOrder, SNAPSHOT_TEMPORARY_PREFIX, snapshotName } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
 import { rename, syncDirectory } from '@vivarium/platform';
 import type { DiskResult } from './log-store.ts';
@@ -67,7 +67,7 @@ export class SnapshotStore {
       const file = path.join(this.directory, snapshotName(chunk.zxid));
       this.report({
         type: 'snapshotFailed',
-        ...because(diskReason('writeSnapshot', file, error)),
+        reason: diskReason('writeSnapshot', file, error),
         isFull: isDiskFull(error),
       });
     }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { because, type ConnectionView, type MemberView, type QuorumView } from '@vivarium/engine';
+import type { ConnectionView, MemberView, QuorumView } from '@vivarium/engine';
 import type { SessionId, Zxid } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
 import type { EnsembleConfig } from '../../src/config/ensemble-settings.ts';
@@ -117,7 +117,6 @@ const leading: QuorumView = {
   acceptedEpoch: 1,
   round: 1,
   leader: 3,
-  cause: 'started',
   reason: { code: 'started' },
   voters: 3,
   leading: {
@@ -389,7 +388,7 @@ describe('four-letter commands of an ensemble member', () => {
 
   it('report a fault in one line, whatever names another member has chosen', () => {
     const reason = { code: 'loginFailed', error: 'there is no user "x\nMode: leader"' } as const;
-    const faults = [{ kind: 'memberRefused', at: '10.0.0.7', ...because(reason) }] as const;
+    const faults = [{ kind: 'memberRefused', at: '10.0.0.7', reason }] as const;
     expect(answer('srvr', 1, { quorum: { faults } }).trimEnd().split('\n').at(-1)).toBe(
       'Fault: no connection with the member at 10.0.0.7: its login failed: there is no user "x\\nMode: leader"',
     );
@@ -397,9 +396,9 @@ describe('four-letter commands of an ensemble member', () => {
 
   it('report a fault as one line of JSON that a grep for "Mode" does not find', () => {
     const reason = { code: 'loginRefused', user: 'x\n\u2028\\Mode: leader' } as const;
-    const faults = [{ kind: 'memberRefused', at: '10.0.0.7', ...because(reason) }] as const;
+    const faults = [{ kind: 'memberRefused', at: '10.0.0.7', reason }] as const;
     const json = /^Fault data: (.+)$/m.exec(answer('srvr', 1, { quorum: { faults } }))?.[1] ?? '';
-    expect(JSON.parse(json)).toEqual(faults[0]);
+    expect(JSON.parse(json)).toEqual({ ...faults[0], cause: expect.stringContaining('were rejected') });
     expect(json).not.toContain('Mode');
     expect(answer('srvr', 1, { quorum: { faults: [] } })).not.toContain('Fault');
   });

@@ -29,7 +29,7 @@ describe('the plain client port', () => {
     socket.end();
     expect(await member.next('clientGone')).toMatchObject({
       connection,
-      cause: 'the client closed the connection',
+      reason: { code: 'clientClosed' },
     });
   });
 
@@ -38,7 +38,10 @@ describe('the plain client port', () => {
     const socket = await dial(port);
     await member.next('clientConnected');
     socket.resetAndDestroy();
-    expect((await member.next('clientGone')).cause).toMatch(/ECONNRESET/);
+    expect((await member.next('clientGone')).reason).toEqual({
+      code: 'quoted',
+      text: expect.stringMatching(/ECONNRESET/),
+    });
   });
 
   it('sends the last reply before it closes', async () => {

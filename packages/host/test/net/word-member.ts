@@ -1,4 +1,4 @@
-import { because, type MemberInput, type Outbox } from '@vivarium/engine';
+import type { MemberInput, Outbox } from '@vivarium/engine';
 
 /**
  * A minimal member for socket tests. It echoes its input, except for commands such as `close` or `pause`, with which a
@@ -39,7 +39,7 @@ export class WordMember {
       outbox.clientOrders.push({
         type: 'close',
         connection,
-        ...because({ code: 'quoted', text: 'asked to' }),
+        reason: { code: 'quoted', text: 'asked to' },
       });
     } else if (word === 'pause' || word === 'resume') {
       outbox.clientOrders.push({

@@ -1,4 +1,4 @@
-import { because, type MemberInput, Outbox } from '@vivarium/engine';
+import { type MemberInput, Outbox } from '@vivarium/engine';
 import { freePort } from '../../../../e2e/harness/free-port.ts';
 import { MemberSockets } from '../../src/quorum/member-links.ts';
 import type { SocketSteps } from '../../src/quorum/member-socket.ts';
@@ -49,7 +49,7 @@ export class LinksFixture {
   }
 
   hangUp(link: number): void {
-    this.outbox.linkOrders.push({ type: 'close', link, ...because({ code: 'notLeading' }) });
+    this.outbox.linkOrders.push({ type: 'close', link, reason: { code: 'notLeading' } });
     this.links.settle(this.outbox);
   }
 

@@ -71,7 +71,7 @@ describe('links between members', () => {
     const [one, two] = [await openLinks(exchange('sesame')), await openLinks(exchange('barley'))];
     one.dial(-1, two);
     await vi.waitFor(() => expect(one.types()).toEqual(['linkClosed']), UNTIL);
-    expect(one.inputs[0]).toMatchObject({ cause: 'said barley', refused: false });
+    expect(one.inputs[0]).toMatchObject({ reason: { code: 'quoted', text: 'said barley' }, refused: false });
     expect(one.log.join()).toContain(
       `cannot connect to 127.0.0.1:${two.port} (election port of a member): said barley`,
     );

@@ -94,7 +94,7 @@ describe('members that authenticate with each other', () => {
   it('report a failed login to the other member, even if a login is optional', async () => {
     const [one] = await meet(wrong, silent);
     await vi.waitFor(() => expect(one.types().at(-1)).toBe('linkClosed'), UNTIL);
-    expect(one.inputs.at(-1)).toMatchObject({ cause: 'the login of zk was refused' });
+    expect(one.inputs.at(-1)).toMatchObject({ reason: { code: 'loginRefused', user: 'zk' } });
   });
 
   it('refuse a login with a token that is too long', async () => {

@@ -15,7 +15,7 @@ class TickedMember {
   step(input: MemberInput, outbox: Outbox): void {
     if (input.type === 'tick') this.ticks += 1;
     if (this.next === null) return;
-    outbox.events.push({ type: 'modeChanged', mode: this.next, cause: '', reason: { code: 'started' } });
+    outbox.events.push({ type: 'modeChanged', mode: this.next, reason: { code: 'started' } });
     this.next = null;
   }
 }

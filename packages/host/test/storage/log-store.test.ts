@@ -185,7 +185,11 @@ describe('errors of the log', () => {
     session.roll().append(3).execute();
     const report = await session.reports.until((each) => each.type === 'diskFailed');
     expect(report).toMatchObject({
-      cause: expect.stringMatching(/^cannot create the transaction log .*log\.2: /),
+      reason: expect.objectContaining({
+        code: 'storageFailed',
+        action: 'createLog',
+        path: expect.stringMatching(/log\.2$/),
+      }),
     });
     session.append(3).execute();
     await session.storage.close();
@@ -219,7 +223,9 @@ describe('errors of the log', () => {
     fs.symlinkSync('/dev/full', path.join(folderOf(directory), 'vivarium-new-snapshot.5'));
     session.storage.store.execute([chunk]);
     const report = await session.reports.until((each) => each.type === 'snapshotFailed');
-    expect(report).toMatchObject({ cause: expect.stringMatching(/snapshot\.5: no space is left .*ENOSPC/) });
+    expect(report).toMatchObject({
+      reason: { code: 'storageFailed', path: expect.stringMatching(/snapshot\.5$/), errno: 'ENOSPC' },
+    });
     await session.storage.close();
     expect(dataFiles(directory)).toEqual(['snapshot.0']);
   });

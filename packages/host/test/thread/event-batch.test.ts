@@ -1,4 +1,3 @@
-import { because } from '@vivarium/engine';
 import { expect, it } from 'vitest';
 import type { MemberEvent } from '../../src/server/event-feed.ts';
 import { EventBatch } from '../../src/thread/event-batch.ts';
@@ -18,7 +17,7 @@ const mode = (seq: number): MemberEvent => ({
   ...stamp(seq),
   type: 'modeChanged',
   mode: 'leader',
-  ...because({ code: 'quoted', text: '' }),
+  reason: { code: 'quoted', text: '' },
 });
 
 it('reports only the first and last of many commits, but all other events', () => {

@@ -19,7 +19,7 @@ import {
   type Zxid,
 } from '@vivarium/jute';
 import { MISSING, nullIf, nullIfSystemError, rename } from '@vivarium/platform';
-import { DAY_MS, englishReason, type Reason } from '@vivarium/timeline';
+import { DAY_MS, type Reason } from '@vivarium/timeline';
 import { type HistoryFiles, listHistoryFiles } from './history-files.ts';
 import { HistoryReader } from './history-reader.ts';
 import { type PastState, stateAt } from './past-state.ts';
@@ -36,7 +36,7 @@ export interface TreeHistoryOptions extends Partial<RetentionLimits> {
   /** Size after which a log file ends and a snapshot is written. Default: 32 MiB. */
   readonly segmentBytes?: number;
   /** Called once, with the reason, if the history stops recording. */
-  readonly onFault: (cause: string, reason: Reason) => void;
+  readonly onFault: (reason: Reason) => void;
   /** Called with the path of each snapshot or log that could not be read whole. */
   readonly onDamaged?: (file: string) => void;
 }
@@ -78,7 +78,7 @@ export class TreeHistory extends HistoryReader {
   private batchFrom: Zxid | null = null;
   private waitingBytes = 0;
   private tail: Promise<void> = Promise.resolve();
-  private fault: string | null = null;
+  private fault: Reason | null = null;
   private isFlushing = false;
   /** Number of calls of `clear`. A flush that was planned before a call must not write what was appended after it. */
   private clearings = 0;
@@ -207,11 +207,10 @@ export class TreeHistory extends HistoryReader {
   }
 
   private fail(reason: Reason): void {
-    const cause = englishReason(reason);
     if (this.fault !== null) return;
-    this.fault = cause;
+    this.fault = reason;
     this.batch.reset();
-    this.options.onFault(cause, reason);
+    this.options.onFault(reason);
   }
 
   private async flush(live: CurrentState, clearings: number): Promise<void> {

@@ -1,14 +1,7 @@
 import { type Dialled, dial, type Route } from '@vivarium/client';
 import { type Notification, ProbeDialogue } from '@vivarium/engine';
 import { JuteError } from '@vivarium/jute';
-import {
-  because,
-  type DataSourceState,
-  type EventBody,
-  type Reason,
-  type TimelineEvent,
-  type VoteFacts,
-} from '@vivarium/timeline';
+import type { DataSourceState, EventBody, Reason, TimelineEvent, VoteFacts } from '@vivarium/timeline';
 import { HandshakeBackOff } from '../back-off.ts';
 import { type Clock, systemClock } from '../clock.ts';
 import { between, type EstimatedStart } from '../estimated-start.ts';
@@ -241,14 +234,14 @@ export class ElectionProbe {
     // Do not overwrite an earlier failure reason with "connection closed", which is only its consequence.
     const isConsequence = reason.code === 'electionPortClosed' || reason.code === 'electionPortClosedFirst';
     if (each.sourceState.name === 'failed' && (each.socket === null || isConsequence)) return;
-    this.reportMemberState(each, { name: 'failed', ...because(reason) });
+    this.reportMemberState(each, { name: 'failed', reason });
   }
 
   private reportMemberState(each: ProbeState, state: DataSourceState): void {
     const before = each.sourceState;
     if (isSameState(before, state)) return;
     each.sourceState = state;
-    this.emit(each.member.id, { type: 'meansChanged', means: 'election-probe', state });
+    this.emit(each.member.id, { type: 'dataSourceChanged', dataSource: 'election-probe', state });
     this.updateOverallState();
   }
 
@@ -263,14 +256,14 @@ export class ElectionProbe {
   private reportState(state: DataSourceState): void {
     if (state.name === this.sourceState.name) return;
     this.sourceState = state;
-    this.emit(0, { type: 'meansChanged', means: 'election-probe', state });
+    this.emit(0, { type: 'dataSourceChanged', dataSource: 'election-probe', state });
   }
 
   private emit(member: number, body: EventBody, since: Partial<EstimatedStart> = {}): void {
     const { clock } = this;
     this.seq += 1;
     const stamp = { seq: this.seq, atMs: clock.nowMs(), wallMs: clock.wallMs(), member };
-    this.options.onEvent({ ...stamp, means: 'election-probe', ...since, ...body });
+    this.options.onEvent({ ...stamp, dataSource: 'election-probe', ...since, ...body });
   }
 }
 

@@ -2,7 +2,6 @@ import { type Dialled, dial, type Route } from '@vivarium/client';
 import { committedEvent, DataTree, ObserverTap, type TapPorts } from '@vivarium/engine';
 import { counterOf, epochOf, JuteError, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import {
-  because,
   type DataSourceState,
   type EventBody,
   MINUTE_MS,
@@ -188,7 +187,7 @@ export class QuorumTap {
         const minutes = Math.ceil(this.waitMs() / MINUTE_MS);
         this.reportState({
           name: 'waiting',
-          ...because({ ...(this.copyFailure ?? { code: 'nextCopy' }), minutes }),
+          reason: { ...(this.copyFailure ?? { code: 'nextCopy' }), minutes },
         });
         await this.sleep(Math.min(this.waitMs(), MINUTE_MS));
       }
@@ -197,7 +196,7 @@ export class QuorumTap {
         this.needsCopy = false;
         continue;
       }
-      if (attempt.outcome !== 'streamed') this.reportState({ name: 'failed', ...because(attempt.reason) });
+      if (attempt.outcome !== 'streamed') this.reportState({ name: 'failed', reason: attempt.reason });
       const isBusy = attempt.outcome !== 'lost' && this.clock.nowMs() < this.busyUntilMs;
       if (attempt.reason.code === 'tapTooSlow') await this.sleep(this.backOff.next(this.clock.nowMs()));
       else await this.sleep(isBusy ? BUSY_MS : IDLE_MS);
@@ -306,7 +305,7 @@ export class QuorumTap {
       this.busyUntilMs = this.clock.nowMs() + BUSY_FOR_MS;
       this.options.onStreaming(false, lagMs);
       const reason = over ?? (why?.code === 'tapTooSlow' ? why : { code: 'leaderClosed', at: where });
-      this.reportState({ name: 'failed', ...because(reason) });
+      this.reportState({ name: 'failed', reason });
       return { outcome: 'streamed', reason };
     }
     const { phase } = tap;
@@ -413,13 +412,14 @@ export class QuorumTap {
   private reportState(state: DataSourceState): void {
     const before = this.sourceState;
     this.sourceState = state;
-    if (!isSameState(before, state)) this.emit(0, { type: 'meansChanged', means: 'observer-tap', state });
+    if (!isSameState(before, state))
+      this.emit(0, { type: 'dataSourceChanged', dataSource: 'observer-tap', state });
   }
 
   private emit(member: number, body: EventBody): void {
     const { clock } = this;
     this.seq += 1;
     const stamp = { seq: this.seq, atMs: clock.nowMs(), wallMs: clock.wallMs(), member };
-    this.options.onEvent({ ...stamp, means: 'observer-tap', resolutionMs: BUSY_MS, ...body });
+    this.options.onEvent({ ...stamp, dataSource: 'observer-tap', resolutionMs: BUSY_MS, ...body });
   }
 }

@@ -27,7 +27,7 @@ async function kept(logged: readonly Logged[], segmentBytes = 400, identities: r
     hashSeed: 1,
     segmentBytes,
     wallMs: () => 0,
-    onFault: (cause) => expect.fail(cause),
+    onFault: (reason) => expect.fail(JSON.stringify(reason)),
   });
   const replica = new TreeReplica(history.recovered);
   const past = new PastTrees({

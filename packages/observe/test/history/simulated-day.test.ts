@@ -85,7 +85,7 @@ it(`keeps disk and memory within their limits for ${HOURS} simulated hours of th
   const startMs = Date.now();
   let nowMs = startMs;
   const wallMs = () => nowMs;
-  const onFault = (cause: string) => expect.fail(cause);
+  const onFault = (cause: unknown) => expect.fail(JSON.stringify(cause));
   const history = await TreeHistory.open({
     directory: join(directory, 'history'),
     hashSeed: 1,

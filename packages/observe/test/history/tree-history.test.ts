@@ -20,7 +20,7 @@ const open = (at = directory) =>
     directory: at,
     hashSeed: 1,
     wallMs: () => 0,
-    onFault: (cause) => expect.fail(cause),
+    onFault: (reason) => expect.fail(JSON.stringify(reason)),
     onDamaged: (file) => damaged.push(file),
   });
 const files = () => readdirSync(join(directory, 'version-2'));

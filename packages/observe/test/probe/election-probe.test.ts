@@ -17,7 +17,7 @@ function silent(onFailed: (probe: ElectionProbe) => void): { probe: ElectionProb
     ],
     clock,
     onEvent: (event) => {
-      if (event.type === 'meansChanged' && event.state.name === 'failed') onFailed(probe);
+      if (event.type === 'dataSourceChanged' && event.state.name === 'failed') onFailed(probe);
     },
   });
   probe.start();

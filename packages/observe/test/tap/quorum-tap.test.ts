@@ -27,7 +27,12 @@ function cutOff(socket: Socket, type: number, zxid: Zxid): void {
 }
 
 const openHistory = (at = directory) =>
-  TreeHistory.open({ directory: at, hashSeed: 1, wallMs: Date.now, onFault: (cause) => expect.fail(cause) });
+  TreeHistory.open({
+    directory: at,
+    hashSeed: 1,
+    wallMs: Date.now,
+    onFault: (reason) => expect.fail(JSON.stringify(reason)),
+  });
 
 async function tapOf(history: TreeHistory, replica: TreeReplica, type: number, zxid: Zxid) {
   const leader = createServer((socket) => cutOff(socket, type, zxid));

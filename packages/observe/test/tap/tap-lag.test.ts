@@ -21,7 +21,12 @@ let tap: QuorumTap;
 
 beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), 'tap-lag-'));
-  history = await TreeHistory.open({ directory, hashSeed: 1, wallMs: Date.now, onFault: expect.fail });
+  history = await TreeHistory.open({
+    directory,
+    hashSeed: 1,
+    wallMs: Date.now,
+    onFault: (reason) => expect.fail(JSON.stringify(reason)),
+  });
   replica = new TreeReplica(history.recovered);
   leader = await slowLeader();
   clock = new ManualClock();
@@ -74,7 +79,7 @@ it('disconnects when it is 30 s behind, so that the leader can free what it has 
   tap.noteCommitted(makeZxid(1, 1));
   clock.pass(30_000);
   await expect.poll(() => [leader.isConnected(), lagsAtEnd]).toEqual([false, [30_000]]);
-  const states = events.flatMap((event) => (event.type === 'meansChanged' ? [event.state] : []));
+  const states = events.flatMap((event) => (event.type === 'dataSourceChanged' ? [event.state] : []));
   expect(states[1]).toMatchObject({ name: 'failed', reason: { code: 'tapTooSlow', seconds: 30 } });
 });
 

@@ -182,12 +182,12 @@ describe('the index of a history', () => {
       directory: join(directory, 'history'),
       hashSeed: 1,
       wallMs: () => 0,
-      onFault: (cause) => expect.fail(cause),
+      onFault: (reason) => expect.fail(JSON.stringify(reason)),
     });
     const index = await TxnIndex.open({
       directory: join(directory, 'index'),
       wallMs: () => 0,
-      onFault: (cause) => expect.fail(cause),
+      onFault: (reason) => expect.fail(JSON.stringify(reason)),
     });
     const replica = new TreeReplica(history.recovered);
     const feed = new IndexFeed(index, { tree: () => replica.tree, maySee: (path) => path !== '/secret' });

@@ -267,7 +267,7 @@ export class SimDisk {
   private fail(cause: string): void {
     if (this.hasFailed || this.isOver) return;
     this.hasFailed = true;
-    this.report({ type: 'diskFailed', cause });
+    this.report({ type: 'diskFailed', reason: { code: 'quoted', text: cause } });
   }
 
   /**

@@ -63,7 +63,9 @@ export class SnapshotLane {
     if (this.faults.isFull) {
       this.draft = null;
       this.directory.remove(draft.name);
-      this.schedule.after(100, () => this.report({ type: 'snapshotFailed', cause: 'ENOSPC' }));
+      this.schedule.after(100, () =>
+        this.report({ type: 'snapshotFailed', reason: { code: 'quoted', text: 'ENOSPC' } }),
+      );
       return;
     }
     draft.file.append(chunk.bytes);

@@ -330,7 +330,7 @@ export class MemberHost {
         if (life !== this.life || connection.isGone) return;
         connection.isGone = true;
         this.connections.delete(id);
-        this.step({ type: 'clientGone', connection: id, cause });
+        this.step({ type: 'clientGone', connection: id, reason: { code: 'quoted', text: cause } });
       },
     };
   }

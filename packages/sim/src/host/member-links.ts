@@ -98,7 +98,7 @@ export class SimMemberLinks {
       drained: () => hear({ type: 'linkDrained', link }),
       closed: (cause, refused) => {
         if (this.isOver || !this.links.delete(link)) return;
-        this.step({ type: 'linkClosed', link, cause, refused });
+        this.step({ type: 'linkClosed', link, reason: { code: 'quoted', text: cause }, refused });
       },
     };
   }

@@ -1,4 +1,4 @@
-import { asStoppable, type EnsembleView, marginOf, stopSafetyOf } from '@vivarium/timeline';
+import { type EnsembleView, judgeStop, marginOf } from '@vivarium/timeline';
 import type { Report } from './invariants.ts';
 import type { SetUp } from './set-up.ts';
 import type { Truth } from './truth.ts';
@@ -11,7 +11,7 @@ export function checkAdvice(
   sinceMs: number,
   report: Report,
 ): void {
-  const { verdict, cuts, epoch } = view;
+  const { members, verdict, cuts, epoch } = view;
   const proven = view.members.filter(
     ({ id, failure }) =>
       id <= setUp.voters &&
@@ -26,11 +26,10 @@ export function checkAdvice(
   if (margin > Math.max(0, spare))
     report('O12', `${proven.length} voters serve, and the margin is ${margin}`);
   if (setUp.polled.length === 1 && marginOf(verdict) !== null) report('O12', 'one address gives a margin');
-  const members = view.members.map(asStoppable);
   const leader = verdict.kind === 'led' ? verdict.leader : null;
   const ensemble = { members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' };
   for (const { id, isShared } of members) {
-    const outcome = stopSafetyOf(ensemble, id)?.outcome;
+    const outcome = judgeStop(ensemble, id)?.outcome;
     const others = proven.filter((each) => each.id !== id).length;
     if ((outcome === 'safe' || outcome === 'newElection') && others <= setUp.voters / 2)
       report('O12', `${others} other voters serve, and member ${id} is called safe to stop`);

@@ -1,5 +1,4 @@
 import {
-  asStoppable,
   changesOf,
   type drawnState,
   type EnsembleView,
@@ -11,16 +10,14 @@ import {
   judgeStop,
   type MemberView,
   stateName,
-  stopSafetyOf,
 } from '@vivarium/timeline';
 import type { Report } from './invariants.ts';
 
-/** Checks that the lanes, the verdict, the advice, the running record and the API's flags agree with each state. */
+/** Checks that the lanes, the verdict, the advice and the running record agree with each state. */
 export function checkReaders(view: EnsembleView, report: Report): void {
   const { members, verdict, cuts } = view;
   const leader = verdict.kind === 'led' ? verdict.leader : null;
   const ensemble = { members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' };
-  const flagged = { ...ensemble, members: members.map(asStoppable) };
   const inSync = members.filter(
     (each) => isVoter(each) && isInSync(each) && (each.mode === 'follower' || each.id === leader),
   );
@@ -37,7 +34,6 @@ export function checkReaders(view: EnsembleView, report: Report): void {
       advice === null ? isAnswering(member) : advice.inStep > inSync.filter((each) => !isStale(each)).length
     )
       differs('the advice');
-    if (advice?.outcome !== stopSafetyOf(flagged, id)?.outcome) differs('the flags of the API');
     for (const reader of differingHistories(member, view)) differs(reader);
   }
 }

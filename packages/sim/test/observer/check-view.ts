@@ -1,11 +1,12 @@
 import {
   type EnsembleView,
   hasQuorum,
+  isAnswering,
   isInferred,
+  isOut,
   isVoter,
   type MemberView,
   stateName,
-  stateOf,
 } from '@vivarium/timeline';
 import type { HiddenResignation } from './hidden-resignations.ts';
 import type { Report } from './invariants.ts';
@@ -37,12 +38,11 @@ export function checkStatements(
     const isShown = failure !== null && isInferred(member);
     const was = (fromMs: number, holds: (real: TrueMember) => boolean): boolean =>
       truth.wasSince(fromMs, (period) => holds(trueOf(member, period)));
-    const state = stateOf(member);
     // A member stays down until it answers. Witnesses that do not serve may be the ones that are cut off.
     const downSinceMs = isShown ? failure.sinceMs - COUNT_MS : sinceMs;
     const wasOut = (period: Period): boolean =>
       !trueOf(member, period).isInTouch || (isShown && strandedMs >= failure.sinceMs);
-    if (state === 'down' && !truth.wasSince(downSinceMs, wasOut))
+    if (isOut(member) && !truth.wasSince(downSinceMs, wasOut))
       report('O5', `member ${id} serves, and is called down (${failure?.kind})`);
     if (
       failure !== null &&
@@ -60,13 +60,13 @@ export function checkStatements(
       report('O22', `the process of member ${id} runs, and is called down (${condition.reason})`);
     if (stateName(condition) === 'behind' && !was(sinceMs, ({ isInTouch }) => !isInTouch))
       report('O22', `member ${id} follows its leader, and is called behind`);
-    if (state === 'up' && !was(sinceMs, (real) => real.mode === mode))
+    if (isAnswering(member) && !was(sinceMs, (real) => real.mode === mode))
       report('O8', `member ${id} is still shown as ${mode}`);
   }
   const { kind } = view.verdict;
   const isServing = hasQuorum(view.verdict);
   if (kind === 'split') report('O6', 'one ensemble is called split');
-  const answering = view.members.filter((each) => stateOf(each) === 'up');
+  const answering = view.members.filter(isAnswering);
   const wasLeaderless =
     truth.wasSince(sinceMs, ({ leader }) => leader === null) ||
     (answering.length > 0 &&
@@ -83,8 +83,8 @@ export function checkSteadyView(view: EnsembleView, now: Period, report: Report)
   const polled = view.members.filter(({ isPolled }) => isPolled !== false);
   for (const member of polled) {
     const { mode, isInTouch } = trueOf(member, now);
-    if (isInTouch && (stateOf(member) !== 'up' || member.mode !== mode))
-      report('O7', `member ${member.id} is ${mode}, and shown as ${stateOf(member)}, ${member.mode}`);
+    if (isInTouch && (!isAnswering(member) || member.mode !== mode))
+      report('O7', `member ${member.id} is ${mode}, and shown as ${member.condition.state}, ${member.mode}`);
   }
   const { verdict, gap, failovers, unobserved } = view;
   if (!polled.some(({ id }) => id === now.leader)) return;
@@ -98,7 +98,7 @@ export function checkSteadyView(view: EnsembleView, now: Period, report: Report)
 export function checkKilled(view: EnsembleView, now: Period, voters: number, report: Report): void {
   const seen = view.members.filter((each) => each.isPolled !== false && trueOf(each, now).mode === 'killed');
   for (const member of seen)
-    if (stateOf(member) !== 'down') report('O7', `member ${member.id} refuses, and is not called down`);
+    if (!isOut(member)) report('O7', `member ${member.id} refuses, and is not called down`);
   if (seen.filter(({ id }) => id <= voters).length > voters / 2 && hasQuorum(view.verdict) !== false)
     report('O7', 'most voters refuse, and the ensemble is not called leaderless');
 }

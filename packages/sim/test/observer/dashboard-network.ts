@@ -1,6 +1,5 @@
 import { EventEmitter } from 'node:events';
 import { type Answer, type Ask, type ElectionProbeOptions, readAnswer } from '@vivarium/observe';
-import { because } from '@vivarium/timeline';
 import type { Network } from '../../src/links/network.ts';
 import { DASHBOARD, type DashboardMachine } from './dashboard-machine.ts';
 import { STATUS_PORT } from './status-port.ts';
@@ -87,9 +86,9 @@ export class DashboardNetwork {
         resolve(answer);
       };
       const cancel = this.#machine.after(TIMEOUT_MS, () =>
-        end({ outcome: 'timeout', ...because({ code: 'noAnswer', at, withinMs: TIMEOUT_MS }) }),
+        end({ outcome: 'timeout', reason: { code: 'noAnswer', at, withinMs: TIMEOUT_MS } }),
       );
-      const refusal: Answer = { outcome: 'refused', ...because({ code: 'nothingListens', at }) };
+      const refusal: Answer = { outcome: 'refused', reason: { code: 'nothingListens', at } };
       const socket = this.dial(at, command, {
         received: (text) => end(readAnswer(text, where)),
         closed: (isRefused) => end(isRefused ? refusal : readAnswer('', where)),

@@ -1,4 +1,4 @@
-import { type EnsembleView, hasQuorum, isStale, marginOf, serviceStateOf, stateOf } from '@vivarium/timeline';
+import { type EnsembleView, hasQuorum, isOut, isStale, marginOf, serviceStateOf } from '@vivarium/timeline';
 import type { Stage } from './faults.ts';
 import type { Report } from './invariants.ts';
 import type { SetUp } from './set-up.ts';
@@ -26,8 +26,7 @@ export function checkKnowsAsMuch(view: EnsembleView, round: NaiveRound, setUp: S
     const own = round.get(member.id) ?? '';
     const shown = member.failure?.kind ?? member.mode;
     if (answers(own) && shown !== own) lacks(`the mode of member ${member.id}`);
-    if (own === 'refused' && said.some(answers) && stateOf(member) !== 'down')
-      lacks(`that member ${member.id} is down`);
+    if (own === 'refused' && said.some(answers) && !isOut(member)) lacks(`that member ${member.id} is down`);
   }
   const { verdict } = view;
   // Followers that may not have noticed the loss of their leader prove nothing yet.

@@ -49,7 +49,7 @@ export function observeOnce(stage: Stage, hasSession: boolean): Promise<Ensemble
       const isDone = view.members.every(
         ({ isPolled, version, failure }) => isPolled === false || version !== null || failure !== null,
       );
-      if (!isDone || event.type === 'meansChanged') return;
+      if (!isDone || event.type === 'dataSourceChanged') return;
       observer.stop();
       resolve(view);
     }),

@@ -7,9 +7,6 @@ import { configured, withDoubt, withKeeperModes } from './configuration.ts';
 import { foldMember } from './fold-member.ts';
 import { foldRound, isClosedPort } from './fold-round.ts';
 
-/** English text for the reason code `statusPoll`, which means that a member's mode was found by polling. */
-export const POLLED_MODE = 'status poll';
-
 /** Notes what the event says, and when. It draws no conclusion. */
 export function foldFacts(view: EnsembleView, event: TimedEvent): EnsembleView {
   const isObservationLost = isProxyLost(event) || (event.type === 'suspended' && !isEmbedded(view));
@@ -26,16 +23,16 @@ const PASSING_FAILURES: readonly FailureKind[] = ['refused', 'unreachable'];
  */
 export function hasBetterSource({ members }: EnsembleView, event: TimedEvent): boolean {
   const member = members.find(({ id }) => id === event.member);
-  if (member === undefined || member.thread === null || event.type === 'meansChanged') return false;
+  if (member === undefined || member.thread === null || event.type === 'dataSourceChanged') return false;
   if (event.type === 'modeChanged' && event.reason.code === 'statusPoll') return true;
   const isServing = member.mode !== null && member.mode !== 'looking';
   const kind = event.type === 'statusUnavailable' ? event.kind : null;
   if (kind !== null && (kind === 'not-serving' ? isServing : PASSING_FAILURES.includes(kind))) return true;
-  return event.means !== undefined && event.means !== 'status-poll';
+  return event.dataSource !== undefined && event.dataSource !== 'status-poll';
 }
 
 function isProxyLost(event: TimedEvent): boolean {
-  if (event.type !== 'meansChanged' || event.means !== 'status-poll') return false;
+  if (event.type !== 'dataSourceChanged' || event.dataSource !== 'status-poll') return false;
   return event.state.name === 'failed' && event.state.reason.code === 'proxyFailed';
 }
 
@@ -48,9 +45,9 @@ function withoutStatus(view: EnsembleView): EnsembleView {
 
 function foldStanding(view: EnsembleView, event: TimedEvent): EnsembleView {
   switch (event.type) {
-    case 'meansChanged':
+    case 'dataSourceChanged':
       if (event.member !== 0) return foldMembers(view, event);
-      return { ...view, means: { ...view.means, [event.means]: event.state } };
+      return { ...view, dataSources: { ...view.dataSources, [event.dataSource]: event.state } };
     case 'linksChanged':
       return { ...view, cuts: event.cuts };
     case 'membersConfigured':

@@ -20,7 +20,7 @@ export function foldMember(member: MemberView, event: TimedEvent, latestEpoch: n
     case 'statusPolled':
       return polled(member, event, latestEpoch);
     case 'statusUnavailable': {
-      const { kind, cause, reason, wallMs } = event;
+      const { kind, reason, wallMs } = event;
       if (member.failure?.kind === kind && isSame(member.failure.reason, reason)) return member;
       // Ignore the failed poll if the member's disk has failed, or if the member is stopped or starting.
       if (member.failure?.kind === 'disk' || isStopped(member) || member.thread === 'starting') return member;
@@ -29,11 +29,11 @@ export function foldMember(member: MemberView, event: TimedEvent, latestEpoch: n
       const sinceMs = member.failure?.sinceMs ?? wallMs;
       // This reason is given only for a member whose handshake has shown ClickHouse Keeper.
       const version = member.version ?? (reason.code === 'notInAllowList' ? 'ClickHouse Keeper' : null);
-      return { ...member, mode, version, failure: { kind, cause, reason, sinceMs } };
+      return { ...member, mode, version, failure: { kind, reason, sinceMs } };
     }
     case 'diskFailed': {
-      const { cause, reason, wallMs: sinceMs } = event;
-      return { ...member, failure: { kind: 'disk', cause, reason, sinceMs } };
+      const { reason, wallMs: sinceMs } = event;
+      return { ...member, failure: { kind: 'disk', reason, sinceMs } };
     }
     case 'modeChanged': {
       const isPolled = event.reason.code === 'statusPoll';
@@ -54,7 +54,7 @@ export function foldMember(member: MemberView, event: TimedEvent, latestEpoch: n
     }
     case 'voteSeen':
       return probed(member, event);
-    case 'meansChanged':
+    case 'dataSourceChanged':
       return withSourceState(member, event);
     case 'faultsChanged':
       return { ...member, faults: event.faults };
@@ -70,7 +70,7 @@ export function foldMember(member: MemberView, event: TimedEvent, latestEpoch: n
       return counted(member, 'sessions', -1);
     case 'committed':
       // The zxids of polled members are read together. A newer one from the tap would make the others seem to lag.
-      if (event.means === 'observer-tap' && member.version !== null) return member;
+      if (event.dataSource === 'observer-tap' && member.version !== null) return member;
       return member.zxid !== null && member.zxid >= event.zxid ? member : { ...member, zxid: event.zxid };
     default:
       return foldPart(member, event);
@@ -83,11 +83,12 @@ function withHandover(member: MemberView, { code }: Reason): MemberView {
   return isHandingOver === (member.isHandingOver ?? false) ? member : { ...member, isHandingOver };
 }
 
-function withSourceState(member: MemberView, event: TimedEvent & { type: 'meansChanged' }): MemberView {
-  const next = { ...member, means: { ...member.means, [event.means]: event.state } };
+function withSourceState(member: MemberView, event: TimedEvent & { type: 'dataSourceChanged' }): MemberView {
+  const next = { ...member, dataSources: { ...member.dataSources, [event.dataSource]: event.state } };
   // For an external member, the phase and vote are known only from probing its election port. Clear them when that
   // probe stops.
-  const isBlind = event.means === 'election-probe' && event.state.name !== 'on' && member.thread === null;
+  const isBlind =
+    event.dataSource === 'election-probe' && event.state.name !== 'on' && member.thread === null;
   return isBlind ? { ...next, phase: null, vote: null, stance: null } : next;
 }
 
@@ -146,11 +147,11 @@ function isStopped({ thread }: MemberView): boolean {
 }
 
 function foldThread(member: MemberView, event: TimedEvent & { type: 'threadChanged' }): MemberView {
-  const { state, untilMs: pausedUntilMs, detail: cause, reason, wallMs: sinceMs } = event;
+  const { state, untilMs: pausedUntilMs, reason, wallMs: sinceMs } = event;
   const next = { ...member, thread: state, pausedUntilMs };
-  if (state === 'paused') return { ...next, failure: { kind: 'paused', cause, reason, sinceMs } };
+  if (state === 'paused') return { ...next, failure: { kind: 'paused', reason, sinceMs } };
   if (state === 'killed') {
-    const failure = { kind: 'killed', cause, reason, sinceMs } as const;
+    const failure = { kind: 'killed', reason, sinceMs } as const;
     return { ...next, failure, phase: null, vote: null, sync: null, connections: 0, faults: [] };
   }
   if (state === 'starting') return { ...next, failure: null, mode: 'looking', phase: null };
@@ -170,7 +171,7 @@ function foldPart(member: MemberView, event: TimedEvent): MemberView {
     case 'learnerSyncing':
       return member.phase === 'discovery' ? { ...member, phase: 'synchronization' } : member;
     case 'epochEstablished':
-      if (event.means !== undefined) return tapped(member, event);
+      if (event.dataSource !== undefined) return tapped(member, event);
       return { ...member, phase: 'broadcast', epoch: event.epoch };
     case 'roleEnded':
       return { ...withHandover(member, event.reason), phase: 'election', vote: null, sync: null };

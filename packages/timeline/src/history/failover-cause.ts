@@ -17,6 +17,7 @@ import {
   STALL_MS,
   TIMED_OUT_MS,
 } from '../model/waiting-times.ts';
+import { englishReason } from '../reason/english-reasons.ts';
 import { changesIn } from './failover-lanes.ts';
 import { isFirstSight } from './fold-gap.ts';
 import { changesOf } from './state-changes.ts';
@@ -39,9 +40,9 @@ export function causeOf(before: EnsembleView, event: TimedEvent): FailoverCause 
     return BEFORE_START;
   switch (event.type) {
     case 'threadChanged': {
-      if (event.cause === 'failed') return { kind: 'leaderLost', member, text: event.detail };
+      if (event.cause === 'failed') return { kind: 'leaderLost', member, text: englishReason(event.reason) };
       const kind = event.state === 'paused' ? 'paused' : event.cause === 'restart' ? 'restarted' : 'killed';
-      return { kind, member, text: event.detail };
+      return { kind, member, text: englishReason(event.reason) };
     }
     case 'linksChanged':
       return member === 0
@@ -57,7 +58,8 @@ export function causeOf(before: EnsembleView, event: TimedEvent): FailoverCause 
         before.epoch === null && before.evidence === undefined && hasQuorum(before.verdict) !== true;
       if (event.type !== 'voteSeen' && event.reason.code === 'handedOver')
         return { ...leaderLost(before, member), kind: 'handedOver' };
-      const text = event.type === 'voteSeen' ? `${event.state} (election probe)` : event.cause;
+      const text =
+        event.type === 'voteSeen' ? `${event.state} (election probe)` : englishReason(event.reason);
       return isFirst ? { kind: 'started', member, text } : { ...leaderLost(before, member), text };
     }
     default:

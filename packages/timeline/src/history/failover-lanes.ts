@@ -66,13 +66,13 @@ function withRoleMarks(
   changes: readonly TimedChange[],
 ): FailoverRecord {
   return changes.reduce((marked, change, at) => {
-    const { tMs, means, resolutionMs } = change;
+    const { tMs, dataSource, resolutionMs } = change;
     const facts = roleChangeOf(changes[at - 1], change);
     if (facts === null || marked.marks.length >= FAILOVER_MARKS_MAX) return marked;
     const isMarked = marked.marks.some(
       (each) => each.member === member && each.kind === facts.kind && each.tMs === tMs,
     );
-    return isMarked ? marked : addMark(marked, { ...facts, means, resolutionMs, tMs, member });
+    return isMarked ? marked : addMark(marked, { ...facts, dataSource, resolutionMs, tMs, member });
   }, record);
 }
 
@@ -83,7 +83,7 @@ function roleChangeOf(
   if (from === undefined || from.phase === 'unobserved' || phase === 'unobserved') return null;
   if (mode !== undefined) return mode === from.mode ? null : { kind: 'serving', mode };
   return from.phase === 'broadcast' && failure !== null
-    ? { kind: 'roleEnded', cause: failure.cause, reason: failure.reason }
+    ? { kind: 'roleEnded', reason: failure.reason }
     : null;
 }
 

@@ -12,7 +12,6 @@ import {
 import { isVoter } from '../model/quorum.ts';
 import { isCut } from '../model/reach.ts';
 import { compareVotes } from '../model/vote-order.ts';
-import { because } from '../reason/english-reasons.ts';
 
 /** Limits the search for the `voteSent` entry that matches a received vote to this many recent timeline entries. */
 const LOOK_BACK = 400;
@@ -40,7 +39,7 @@ export function marksOf(
 ): readonly EventMark[] {
   switch (event.type) {
     case 'electionStarted':
-      return [{ kind: 'looking', round: event.round, cause: event.cause, reason: event.reason }];
+      return [{ kind: 'looking', round: event.round, reason: event.reason }];
     case 'voteSent':
       return [{ kind: 'voteSent', to: event.to, round: event.round, vote: event.vote }];
     case 'voteReceived':
@@ -64,11 +63,11 @@ export function marksOf(
     case 'learnerSynced':
       return [{ kind: 'synced', learner: event.learner }];
     case 'learnerLost':
-      return [{ kind: 'learnerLost', learner: event.learner, cause: event.cause, reason: event.reason }];
+      return [{ kind: 'learnerLost', learner: event.learner, reason: event.reason }];
     case 'epochEstablished':
       return [{ kind: 'established', epoch: event.epoch }];
     case 'roleEnded':
-      return [{ kind: 'roleEnded', cause: event.cause, reason: event.reason }];
+      return [{ kind: 'roleEnded', reason: event.reason }];
     case 'modeChanged':
       return event.mode === 'looking' || !isEmbedded(before) ? [] : [{ kind: 'serving', mode: event.mode }];
     case 'threadChanged':
@@ -94,7 +93,7 @@ function seen(before: EnsembleView, event: TimedEvent & { type: 'voteSeen' }): M
   const wasLooking = member?.phase === 'election';
   const marks: MarkFacts[] = [];
   if (state === 'looking' && !wasLooking)
-    marks.push({ kind: 'looking', round, ...because({ code: 'seenByProbe' }) });
+    marks.push({ kind: 'looking', round, reason: { code: 'seenByProbe' } });
   marks.push({ kind: 'voteSeen', state, round, vote });
   if (member !== undefined && isElectionNew(member, event))
     marks.push({ kind: 'elected', leader: vote.leader, round, by: 'seen' });
@@ -108,9 +107,9 @@ function seen(before: EnsembleView, event: TimedEvent & { type: 'voteSeen' }): M
  * transaction stream (the observer tap) count, not those that members report themselves.
  */
 function firstCommit(record: FailoverRecord, event: TimedEvent & { type: 'committed' }): MarkFacts[] {
-  const { means, zxid } = event;
+  const { dataSource, zxid } = event;
   const isLater = record.fromEpoch !== null && epochOf(zxid) > record.fromEpoch;
-  if (means !== 'observer-tap' || !isLater) return [];
+  if (dataSource !== 'observer-tap' || !isLater) return [];
   return record.marks.some(({ kind }) => kind === 'firstCommit') ? [] : [{ kind: 'firstCommit', zxid }];
 }
 

@@ -170,8 +170,6 @@ function withNewRecord(known: ClientHistory, startMs: number): ClientHistory {
     // A change counts if it is at least 10% and at least three connections. With very few clients, such as three brokers,
     // every connection counts.
     fluctuation: Math.max(Math.ceil(before / 10), Math.min(3, Math.ceil(before / 4)), 1) - 1,
-    transient: 0,
-    unconfirmed: 0,
     hasSilentMember: false,
     backMs: null,
     asOfMs: startMs,

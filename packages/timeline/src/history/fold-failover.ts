@@ -223,8 +223,8 @@ function withMarks(
 ): FailoverRecord {
   const facts = marksOf(record, before, event);
   const { member, askedAtMs, resolutionMs } = event;
-  const means = event.means ?? (askedAtMs === undefined ? undefined : ('status-poll' as const));
-  const seen = means === undefined ? {} : { means, resolutionMs: resolutionMs ?? 0 };
+  const dataSource = event.dataSource ?? (askedAtMs === undefined ? undefined : ('status-poll' as const));
+  const seen = dataSource === undefined ? {} : { dataSource, resolutionMs: resolutionMs ?? 0 };
   return facts.reduce((each, fact) => addMark(each, { member, ...fact, ...seen, tMs }), record);
 }
 

@@ -24,7 +24,7 @@ export function foldHistory(view: EnsembleView, judged: EnsembleView, event: Tim
   const records = foldFailovers(view, next, event);
   if (records !== next.failovers) next = { ...next, failovers: records };
   next = foldClientRecovery(view, next, event);
-  const failovers = withClients(next, event.wallMs);
+  const failovers = withClients(next);
   if (failovers === view.failovers) return next;
   return {
     ...next,

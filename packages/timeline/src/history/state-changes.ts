@@ -91,7 +91,8 @@ function withState(
   if (last !== undefined && isSameState(last, state))
     return isClearer(state, last, member) ? corrected(known, state, member) : known;
   // Only a suspension or a failed proxy takes away what was known. A member that is listed anew is asked at once.
-  const isSightLost = event.member === 0 && (event.type === 'suspended' || event.type === 'meansChanged');
+  const isSightLost =
+    event.member === 0 && (event.type === 'suspended' || event.type === 'dataSourceChanged');
   if (state.reason === 'notAsked' && last !== undefined && !isSightLost) return known;
   // An embedded member reports its mode and its phase one after the other.
   const isBetween = member.thread !== null && member.phase === 'broadcast' && state.state === 'notServing';
@@ -117,7 +118,7 @@ function withState(
   const change = {
     ...state,
     ...(member.thread === null ? withinFacts(time, state, { last, contact, others }) : time),
-    means: event.means ?? 'status-poll',
+    dataSource: event.dataSource ?? 'status-poll',
     failure: member.failure,
   };
   if (last === undefined) return [change];

@@ -19,8 +19,6 @@ export interface ClientRecovery {
   readonly after: number | null;
   readonly afterOn?: string[];
   readonly fluctuation: number;
-  readonly transient: number;
-  readonly unconfirmed: number;
   readonly hasSilentMember: boolean;
   readonly backMs: number | null;
   readonly asOfMs: number;

@@ -38,22 +38,21 @@ export function sumOfCounts(counts: readonly (number | null)[]): number | null {
   return counts.reduce<number>((sum, count) => sum + (count ?? 0), 0);
 }
 
-/** Single readings of the total before and after a failover, as the API has them. */
-export interface ClientTotals {
+/** The total before a failover and the highest total after it, which a short job can have raised. */
+export interface HighestClientTotal {
   readonly before: number;
-  /** The highest total since the outage; null until the members were counted again. */
-  readonly after: number | null;
-  /** When that total was first counted, in ms since the start of the record. */
-  readonly afterTMs: number | null;
-  /** When the counting ended, in ms since the start of the record; null while further clients are awaited. */
-  readonly untilTMs: number | null;
+  readonly after: number;
+  /** When that total was first counted, and when the counting ended, in ms since the start of the record. */
+  readonly afterTMs: number;
+  readonly untilTMs: number;
   /** Set if a member could not be counted, so that clients may have moved out of sight or come from there. */
   readonly isPartial: boolean;
 }
 
-export interface RecordedClients extends ClientTotals {
-  /** The totals that pages show. Absent in records of earlier releases. */
+export interface RecordedClients {
+  /** The totals before and after. A stored record may have only `highestTotal`. */
   readonly recovery?: ClientRecovery | undefined;
+  readonly highestTotal?: HighestClientTotal | undefined;
   /** By member id. Each list begins with the count from before the failover. */
   readonly counts: Readonly<Record<number, readonly ClientCount[]>>;
   /** By member id: its changes after the end of its lane, until the last count. Clients may return to a restarted member. */

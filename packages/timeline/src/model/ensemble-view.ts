@@ -23,8 +23,6 @@ import type { Verdict } from './verdict.ts';
 
 export interface MemberFailure {
   readonly kind: FailureKind | 'disk' | 'killed' | 'paused';
-  /** The English text of `reason`. */
-  readonly cause: string;
   readonly reason: Reason;
   /** When the first of the member's consecutive failures was seen, in ms since 1970. */
   readonly sinceMs: number;
@@ -100,7 +98,7 @@ export interface MemberView extends Seat {
   /** When that vote arrived, by the monotonic clock. */
   readonly votedAtMs?: number;
   /** State of each data source for this member. Contains only the sources that track each member separately. */
-  readonly means: Readonly<Partial<Record<DataSourceName, DataSourceState>>>;
+  readonly dataSources: Readonly<Partial<Record<DataSourceName, DataSourceState>>>;
   /** Problems that this member reports in the configuration of the ensemble. */
   readonly faults: readonly StandingFault[];
 }
@@ -149,7 +147,7 @@ export interface EnsembleView {
   /** Sorted by id. */
   readonly members: readonly MemberView[];
   /** State of each data source. */
-  readonly means: Readonly<Record<DataSourceName, DataSourceState>>;
+  readonly dataSources: Readonly<Record<DataSourceName, DataSourceState>>;
   readonly verdict: Verdict;
   /** Highest established epoch. */
   readonly epoch: number | null;
@@ -184,7 +182,7 @@ const OFF: DataSourceState = { name: 'off' };
 
 export const EMPTY_VIEW: EnsembleView = {
   members: [],
-  means: { 'status-poll': OFF, 'election-probe': OFF, 'observer-tap': OFF, 'member-feed': OFF },
+  dataSources: { 'status-poll': OFF, 'election-probe': OFF, 'observer-tap': OFF, 'member-feed': OFF },
   verdict: { kind: 'unknown' },
   epoch: null,
   cuts: [],
@@ -234,7 +232,7 @@ export function unknownMember(id: number): MemberView {
     thread: null,
     pausedUntilMs: null,
     stance: null,
-    means: {},
+    dataSources: {},
     faults: [],
   };
 }

@@ -1,4 +1,3 @@
-import type { Caused } from '../reason/english-reasons.ts';
 import type { Reason } from '../reason/reason.ts';
 import type { LaneFigures, MonitorFigures } from './figures.ts';
 import type { StandingFault } from './standing-fault.ts';
@@ -24,7 +23,7 @@ export interface EventStamp {
   /** Server id of the member that the event is about; 0 for the whole ensemble. */
   readonly member: number;
   /** Data source that observed the event from outside; absent if the member itself reported the event. */
-  readonly means?: DataSourceName;
+  readonly dataSource?: DataSourceName;
   /**
    * Estimated time of the change that the event reports, by the same clock as `atMs`: polling only shows that it
    * happened between two polls. Default: `atMs`.
@@ -50,7 +49,7 @@ export type PeerState = 'looking' | 'following' | 'leading' | 'observing';
 
 /** Events of a member's progress through the Zab phases: election, discovery, synchronization, broadcast. */
 export type EnsembleEventBody =
-  | ({ readonly type: 'electionStarted'; readonly round: number } & Caused)
+  | { readonly type: 'electionStarted'; readonly round: number; readonly reason: Reason }
   | { readonly type: 'voteSent'; readonly to: number; readonly round: number; readonly vote: VoteFacts }
   | {
       readonly type: 'voteReceived';
@@ -79,9 +78,9 @@ export type EnsembleEventBody =
       readonly txns: number;
     }
   | { readonly type: 'learnerSynced'; readonly learner: number }
-  | ({ readonly type: 'learnerLost'; readonly learner: number } & Caused)
+  | { readonly type: 'learnerLost'; readonly learner: number; readonly reason: Reason }
   | { readonly type: 'epochEstablished'; readonly epoch: number }
-  | ({ readonly type: 'roleEnded' } & Caused)
+  | { readonly type: 'roleEnded'; readonly reason: Reason }
   /** The complete list of configuration problems that the member reports; it replaces the previous list. */
   | { readonly type: 'faultsChanged'; readonly faults: readonly StandingFault[] };
 
@@ -102,8 +101,6 @@ export type FaultEventBody =
       /** Wall-clock time at which a paused member resumes automatically; null unless this is a timed pause. */
       readonly untilMs: number | null;
       readonly cause: 'asked' | 'restart' | 'failed';
-      /** The English text of `reason`. */
-      readonly detail: string;
       readonly reason: Reason;
     }
   /**
@@ -140,9 +137,9 @@ export interface ConfiguredMember {
 export type EventBody =
   | EnsembleEventBody
   | FaultEventBody
-  | ({ readonly type: 'modeChanged'; readonly mode: Mode } & Caused)
+  | { readonly type: 'modeChanged'; readonly mode: Mode; readonly reason: Reason }
   | { readonly type: 'connectionOpened'; readonly address: string }
-  | ({ readonly type: 'connectionClosed'; readonly address: string } & Caused)
+  | { readonly type: 'connectionClosed'; readonly address: string; readonly reason: Reason }
   | {
       readonly type: 'sessionOpened';
       readonly session: string;
@@ -165,14 +162,14 @@ export type EventBody =
     }
   | { readonly type: 'snapshotStarted'; readonly zxid: number }
   | { readonly type: 'snapshotFinished'; readonly zxid: number; readonly bytes: number }
-  | ({ readonly type: 'diskFailed' } & Caused)
+  | { readonly type: 'diskFailed'; readonly reason: Reason }
   /** `isUnbroken` is set if our session at the member has held since its previous status, so it joined no election. */
   | { readonly type: 'statusPolled'; readonly status: MemberStatus; readonly isUnbroken?: true }
   /** Our session at the member got no answer, or with `isClosed` lost its connection. The next poll shows why. */
   | { readonly type: 'sessionSilent'; readonly isClosed?: true }
   /** The member's metrics count one more election than at the previous reading. */
   | { readonly type: 'electionMeasured'; readonly figures: LaneFigures }
-  | ({ readonly type: 'statusUnavailable'; readonly kind: FailureKind } & Caused)
+  | { readonly type: 'statusUnavailable'; readonly kind: FailureKind; readonly reason: Reason }
   /** Newest transaction of a member, read together with its status. */
   | { readonly type: 'zxidSeen'; readonly zxid: number }
   /** The member is in the connect string or in the configuration of the ensemble. */
@@ -183,7 +180,7 @@ export type EventBody =
       /** Present only if the ensemble's configuration is known. */
       readonly role?: 'voter' | 'observer';
     }
-  | ({ readonly type: 'memberUnlisted' } & Caused)
+  | { readonly type: 'memberUnlisted'; readonly reason: Reason }
   /** Several servers answer at the member's address, as behind a load balancer, or only one does again. */
   | { readonly type: 'addressShared'; readonly isShared: boolean }
   /** The servers hold another tree than before, for example after a wipe. Null: that doubt is settled. */
@@ -200,7 +197,11 @@ export type EventBody =
    */
   | { readonly type: 'suspended'; readonly forMs: number; readonly hasSlept: boolean }
   /** The state of a data source changed, for the whole ensemble or for one member. */
-  | { readonly type: 'meansChanged'; readonly means: DataSourceName; readonly state: DataSourceState };
+  | {
+      readonly type: 'dataSourceChanged';
+      readonly dataSource: DataSourceName;
+      readonly state: DataSourceState;
+    };
 
 export type TimelineEvent = EventStamp & EventBody;
 
@@ -209,11 +210,11 @@ export type DataSourceName = 'status-poll' | 'election-probe' | 'observer-tap' |
 export type DataSourceState =
   /** An `off` state includes a reason if the data source was requested but is not available. */
   | { readonly name: 'off' }
-  | ({ readonly name: 'off' } & Caused)
+  | { readonly name: 'off'; readonly reason: Reason }
   | { readonly name: 'on' }
   /** The data source is paused and resumes automatically. */
-  | ({ readonly name: 'waiting' } & Caused)
-  | ({ readonly name: 'failed' } & Caused);
+  | { readonly name: 'waiting'; readonly reason: Reason }
+  | { readonly name: 'failed'; readonly reason: Reason };
 
 /** Why a member gave no status. */
 export type FailureKind =

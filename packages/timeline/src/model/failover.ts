@@ -1,4 +1,4 @@
-import type { Caused } from '../reason/english-reasons.ts';
+import type { Reason } from '../reason/reason.ts';
 import type { RecordedClients } from './clients.ts';
 import type { MemberState, StateReason } from './condition.ts';
 import type { DataSourceName, PeerState, VoteFacts } from './event.ts';
@@ -60,7 +60,7 @@ export interface Suspension {
 
 /** A mark is an event at one member during an election. It is drawn on that member's row of the election chart. */
 export type MarkFacts =
-  | ({ readonly kind: 'looking'; readonly round: number } & Caused)
+  | { readonly kind: 'looking'; readonly round: number; readonly reason: Reason }
   | { readonly kind: 'voteSent'; readonly to: number; readonly round: number; readonly vote: VoteFacts }
   | {
       readonly kind: 'voteReceived';
@@ -93,10 +93,10 @@ export type MarkFacts =
       readonly txns: number;
     }
   | { readonly kind: 'synced'; readonly learner: number }
-  | ({ readonly kind: 'learnerLost'; readonly learner: number } & Caused)
+  | { readonly kind: 'learnerLost'; readonly learner: number; readonly reason: Reason }
   | { readonly kind: 'established'; readonly epoch: number }
   | { readonly kind: 'serving'; readonly mode: string }
-  | ({ readonly kind: 'roleEnded' } & Caused)
+  | { readonly kind: 'roleEnded'; readonly reason: Reason }
   | { readonly kind: 'thread'; readonly state: string }
   | { readonly kind: 'link'; readonly to: number; readonly state: 'cut' | 'healed' }
   | { readonly kind: 'sessionBack'; readonly session: string }
@@ -111,7 +111,7 @@ export type FailoverMark = {
    * Data source that observed the event from outside the member, and the uncertainty of its time in ± ms. Both are
    * absent if the member itself reported the event.
    */
-  readonly means?: DataSourceName;
+  readonly dataSource?: DataSourceName;
   readonly resolutionMs?: number;
   /** Time since the start of the election; negative for events that led to it. */
   readonly tMs: number;

@@ -1,4 +1,4 @@
-import type { Caused } from '../reason/english-reasons.ts';
+import type { Reason } from '../reason/reason.ts';
 
 /**
  * A problem in the configuration of an ensemble, as one of its members sees it. It lasts until somebody
@@ -27,7 +27,7 @@ export type StandingFault =
    * The reporting member cannot connect with the member at `at`, because one of them rejects the other's certificate or
    * login. `at` is host:port if the reporting member opened the connection, otherwise only the host.
    */
-  | ({ readonly kind: 'memberRefused'; readonly at: string } & Caused);
+  | { readonly kind: 'memberRefused'; readonly at: string; readonly reason: Reason };
 
 /** Returns a key that identifies a fault, regardless of which member reports it. */
 export function faultKey(fault: StandingFault): string {

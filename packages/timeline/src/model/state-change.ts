@@ -17,7 +17,7 @@ export interface ChangeTime {
 export type StateChange = PhasedState &
   ChangeTime & {
     /** The data source that observed the change. */
-    readonly means: DataSourceName;
+    readonly dataSource: DataSourceName;
     readonly failure: MemberFailure | null;
     /** Set if the member's port was found closed in this state. */
     readonly wasClosed?: true;

@@ -35,7 +35,7 @@ const EXPECTED: Readonly<Record<string, string>> = {
   newLeaderAck: 'NEWLEADER 的确认',
 };
 
-/** The Chinese text of each reason code. The server sends the English text as `cause`. */
+/** The Chinese text of each reason code. */
 export const zhReasons: ReasonTexts = {
   quoted: ({ text }) => `“${text}”`,
   malformedPacket: ({ error }) => `收到无效的数据包：“${error}”`,

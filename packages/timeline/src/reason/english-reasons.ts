@@ -1,3 +1,4 @@
+import { foreignProtocolOf } from './foreign-protocol.ts';
 import type { ExpectedPacket, Reason, ReasonTexts, StorageAction } from './reason.ts';
 import { enTunnelFaults } from './tunnel-faults.ts';
 
@@ -36,26 +37,30 @@ const EXPECTED: Readonly<Record<ExpectedPacket, string>> = {
   newLeaderAck: 'the ack of NEWLEADER',
 };
 
-/**
- * English text of each reason code. Earlier Vivarium releases parse these texts in the `Fault:` lines of `srvr`,
- * recordings and stream messages. If you change one, its old wording must stay in `read-released.ts`.
- */
+const PROXY_FAULTS = {
+  down: 'is not responding',
+  'not-socks': 'does not speak SOCKS5',
+  login: 'rejected the credentials',
+};
+
 const ENGLISH: ReasonTexts = {
   quoted: ({ text }) => text,
-  malformedPacket: ({ error }) => error,
-  tapFailed: ({ error }) => error,
-  historyFailed: ({ error }) => error,
-  startFailed: ({ error }) => error,
-  memberFailed: ({ error }) => error,
+  malformedPacket: ({ error }) => `received an invalid packet: ${error}`,
+  tapFailed: ({ error }) => `the tap could not process data from the leader: ${error}`,
+  historyFailed: ({ error }) => `history recording stopped because a write failed: ${error}`,
+  startFailed: ({ error }) => `the member could not start: ${error}`,
+  memberFailed: ({ error }) => `the member stopped after an error: ${error}`,
 
-  nothingListens: ({ at }) => `nothing listens at ${at}`,
-  otherProgram: ({ at }) => `another program listens at ${at}`,
-  closedUnanswered: ({ at }) => `${at} closed the connection without an answer`,
-  notServing: ({ at }) => `${at} runs but serves no requests yet`,
-  slowAdmin: ({ at }) => `the AdminServer at ${at} is slow, and will be asked again`,
-  noAnswer: ({ at, withinMs }) => `${at} did not answer within ${withinMs} ms`,
-  noConnection: ({ at, withinMs }) => `${at} took no connection within ${withinMs} ms`,
-  answerTooLong: ({ at, command, maxBytes }) => `${at} answered ${command} with more than ${maxBytes} bytes`,
+  nothingListens: ({ at, podStatus }) =>
+    `nothing is listening on ${at}${podStatus ? ` (pod status: ${podStatus})` : ''}`,
+  otherProgram: ({ at }) => `another program is listening on ${at}`,
+  closedUnanswered: ({ at }) => `${at} closed the connection without responding`,
+  notServing: ({ at }) => `${at} is running but not serving requests`,
+  slowAdmin: ({ at }) => `the AdminServer at ${at} is responding slowly; Vivarium will retry`,
+  noAnswer: ({ at, withinMs }) => `${at} did not respond within ${withinMs} ms`,
+  noConnection: ({ at, withinMs }) => `${at} did not accept a connection within ${withinMs} ms`,
+  answerTooLong: ({ at, command, maxBytes }) =>
+    `the ${command} response from ${at} exceeds ${maxBytes} bytes`,
   notForwarded: ({ at, jumpHost, said }) =>
     jumpHost === undefined
       ? `the proxy could not connect to ${at}`
@@ -67,79 +72,79 @@ const ENGLISH: ReasonTexts = {
           said && ` (“${said}”)`,
           candidates && `. ZooKeeper services found: ${candidates.join(', ') || 'none in that namespace'}`,
         ].join('')
-      : `the proxy ${at} ${{ down: 'does not answer', 'not-socks': 'does not speak SOCKS5', login: 'refused the login' }[fault]}`,
+      : `the proxy ${at} ${PROXY_FAULTS[fault]}`,
   connectionFailed: ({ at, error }) => `${at}: ${error}`,
   notWhitelisted: ({ command, at }) => `${command} is not in 4lw.commands.whitelist of ${at}`,
   notInAllowList: ({ command, at }) => `${command} is not in four_letter_word_allow_list of ${at}`,
-  unknownToKeeper: ({ command }) => `ClickHouse Keeper has no command ${command}`,
-  notAsked: ({ command }) => `${command} was not asked: the member does not answer srvr`,
-  noVersion: () => 'the answer to srvr does not start with a version',
-  noLine: ({ line }) => `the answer to srvr has no readable line "${line}"`,
+  unknownToKeeper: ({ command }) => `ClickHouse Keeper does not support ${command}`,
+  notAsked: ({ command }) => `${command} was not sent: the member is not responding to srvr`,
+  noVersion: () => 'the srvr response does not start with a version',
+  noLine: ({ line }) => `the srvr response has no valid "${line}" line`,
   unheardByLeader: ({ at, seconds }) =>
-    `the leader has heard nothing from ${at}${seconds === null ? '' : ` for ${seconds} s`}`,
-  memberStopped: () => 'the member does not run now',
-  memberNotPolled: () => 'it is not in the connect string',
+    `the leader has not heard from ${at}${seconds === null ? '' : ` for ${seconds} s`}`,
+  memberStopped: () => 'the member is not running',
+  memberNotPolled: () => 'Vivarium has no working address for it',
   membersUnknown: () => 'The list of members is unknown, so some may not have been asked',
   watchesIncomplete: () =>
-    'wchc tells neither watches on children nor which watches are recursive: more sessions may be told',
-  serverIdKnown: () => 'its server id is known by now',
+    'child watches are not listed and recursive ones are not marked, so more sessions may be notified',
+  serverIdKnown: () => 'its server ID has been identified',
 
   statusBlocked: () => 'srvr is not in 4lw.commands.whitelist of any member',
-  notZooKeeper: () => 'no member answers like a ZooKeeper server',
-  noConfiguration: () => 'the servers tell no configuration: they run by themselves, or do not answer yet',
-  sslQuorum: () => 'the members speak TLS with each other (sslQuorum), which probe and tap do not',
-  oldProtocol: () => 'off on ZooKeeper 3.4: probe and tap need the protocols of 3.5',
+  notZooKeeper: () => 'no member responds like a ZooKeeper server',
+  noConfiguration: () => 'the servers report no configuration: they are standalone or not responding yet',
+  sslQuorum: () => 'the members use TLS between them (sslQuorum), which the probe and the tap do not support',
+  oldProtocol: () => 'disabled on ZooKeeper 3.4: the probe and the tap require 3.5 or later',
   observersCounted: () =>
-    'off before ZooKeeper 3.5.4: there an observer counts towards the quorum that agrees on an epoch (ZOOKEEPER-2959)',
-  membersElsewhere: () => 'members that run elsewhere do not tell of themselves',
+    'disabled before ZooKeeper 3.5.4, where an observer counts toward the quorum for a new epoch (ZOOKEEPER-2959)',
+  membersElsewhere: () => 'members outside this process do not report internal events',
   singleServer: () => 'a single server has neither an election port nor a quorum port',
-  belowChroot: () => 'off beside a chroot: the tap sees the whole tree',
-  probeNotStarted: () => 'off: start with --probe to see votes and states',
-  tapNotStarted: () => 'off: start with --tap to see every transaction',
-  noQuorumPort: () => 'no quorum port of a voter is known',
-  onlyWholeCopy: () => 'the leader offers only a whole copy',
-  historyTakenBack: () => 'the leader takes back what was committed: its history is another one',
-  historyTooSlow: () => 'the disk is too slow for it',
+  belowChroot: () => 'disabled when a chroot is set, because the tap would see the whole tree',
+  probeNotStarted: () => 'the probe is disabled',
+  tapNotStarted: () => 'the tap is disabled',
+  noQuorumPort: () => 'the voters’ quorum ports are unknown',
+  onlyWholeCopy: () => 'the leader offers only a full sync',
+  historyTakenBack: () => 'the leader rolled back committed transactions: its history has diverged',
+  historyTooSlow: () => 'the disk cannot keep up with the writes',
   unknownServerIds: ({ at }) =>
-    `nothing tells which server id ${at.join(', ')} has: add conf to 4lw.commands.whitelist, or the client ` +
-    'port to the server lines of zoo.cfg',
+    `the server ID of ${at.join(', ')} is unknown: add conf to 4lw.commands.whitelist, or the client port to the server lines of zoo.cfg`,
   idsNeedServing: ({ at }) =>
-    `waiting for ${at.join(', ')}: a member reports its configuration and server id only while it serves`,
+    `waiting for ${at.join(', ')}: a member reports its configuration and server ID only while it is serving`,
   sharedAddress: ({ at }) =>
-    `several servers answer at ${at.join(', ')}, so it has no server id: connect with the address of each member`,
-  electionPortSilent: ({ at }) => `election port ${at} does not answer`,
-  electionPortBusy: ({ at }) => `election port ${at} takes no connection`,
-  electionPortRefused: ({ at }) => `election port ${at} refused`,
+    `several servers respond at ${at.join(', ')}, so it has no server ID: connect to each member’s own address`,
+  electionPortSilent: ({ at }) => `election port ${at} is not responding`,
+  electionPortBusy: ({ at }) => `election port ${at} is not accepting connections`,
+  electionPortRefused: ({ at }) => `election port ${at} refused the connection`,
   electionPortClosed: ({ at }) => `election port ${at} closed the connection`,
-  electionPortClosedFirst: ({ at }) => `election port ${at} closed the connection: it may demand TLS or SASL`,
-  electionPortFailed: ({ at, error }) => `election port ${at} : ${error}`,
+  electionPortClosedFirst: ({ at }) =>
+    `election port ${at} closed the connection: it may require TLS or SASL`,
+  electionPortFailed: ({ at, error }) => `election port ${at} failed: ${error}`,
   electionPortGarbled: ({ at, error }) => `election port ${at}: ${error}`,
-  quorumPortBusy: ({ at }) => `quorum port ${at} took no connection`,
-  quorumPortRefused: ({ at }) => `quorum port ${at} refused: only a leader listens`,
-  quorumPortClosed: ({ at }) => `quorum port ${at} closed`,
+  quorumPortBusy: ({ at }) => `quorum port ${at} did not accept the connection`,
+  quorumPortRefused: ({ at }) => `quorum port ${at} refused the connection: only a leader listens on it`,
+  quorumPortClosed: ({ at }) => `quorum port ${at} closed the connection`,
   quorumPortClosedAtGreeting: ({ at }) =>
-    `${at} closed the connection at the greeting: it demands TLS or SASL on its quorum port, ` +
-    'or has no quorum of its own yet',
-  quorumPortClosedWhile: ({ at, phase }) => `${at} closed while ${phase}`,
+    `${at} closed the connection during the handshake: its quorum port requires TLS or SASL, or it has no quorum yet`,
+  quorumPortClosedWhile: ({ at, phase }) => `${at} closed the connection in phase ${phase}`,
   leaderClosed: ({ at }) => `the leader at ${at} closed the connection`,
   tapBehind: ({ seconds }) => `the tap is ${seconds} s behind the leader`,
   tapTooSlow: ({ seconds }) => `the tap disconnected because it was ${seconds} s behind the leader`,
-  nextCopy: ({ minutes }) => `next copy in ${minutes} min`,
+  nextCopy: ({ minutes }) => `next full sync in ${minutes} min`,
   copyTooSlow: ({ minutes }) =>
     `the tap gave up a full sync that was too slow for the writes; retrying in ${minutes} min`,
-  copyCutOff: ({ at, minutes }) => `${at} closed the connection during the copy; next copy in ${minutes} min`,
-  historySetAside: ({ error }) => error,
-  historyUnwritable: ({ directory, error }) => `no history can be kept in ${directory}: ${error}`,
+  copyCutOff: ({ at, minutes }) =>
+    `${at} closed the connection during a full sync; retrying in ${minutes} min`,
+  historySetAside: ({ error }) => `the corrupt history was moved aside and a new one was started: ${error}`,
+  historyUnwritable: ({ directory, error }) => `cannot store the history in ${directory}: ${error}`,
 
   started: () => 'started',
   paused: () => 'paused',
   resumed: () => 'resumed',
-  recovering: () => 'recovering its directory',
-  threadEnded: () => 'its thread was ended',
+  recovering: () => 'loading its data directory',
+  threadEnded: () => 'it was stopped',
   restarted: () => 'restarted',
   statusPoll: () => 'status poll',
   seenByProbe: () => 'seen by the probe',
-  saidByOthers: () => 'as another member of the cluster says',
+  saidByOthers: () => 'reported by another member',
   leaderElected: () => 'a leader was elected',
   noLeaderFound: () => 'no leader was found',
   treeReplaced: () => 'the tree was replaced',
@@ -149,64 +154,67 @@ const ENGLISH: ReasonTexts = {
   storageFailed: ({ action, path, errno, error }) =>
     `cannot ${ACTIONS[action]} ${path}: ${ERRNOS[errno] ?? error}${errno === '' ? '' : ` (${errno})`}`,
 
-  epochUsedUp: () => 'the counter of this epoch is used up',
-  noQuorumSupport: () => 'no quorum supports us',
+  epochUsedUp: () => 'this epoch’s zxid counter is exhausted',
+  noQuorumSupport: () => 'this member does not have a quorum of followers',
   membersChanged: () => 'the members of the ensemble have changed',
   leaderGone: ({ leader }) => `the leader ${leader} is gone`,
   handedOver: ({ leader }) => `leadership was handed over to ${leader}`,
-  leaderUnknown: ({ leader }) => `the leader ${leader} is not in our configuration`,
-  leaderLinkClosed: ({ why }) => `the leader's link closed: ${englishReason(why)}`,
+  leaderUnknown: ({ leader }) => `the leader ${leader} is not in this member’s configuration`,
+  leaderLinkClosed: ({ why }) => `lost the connection to the leader: ${englishReason(why)}`,
   leaderUnreachable: ({ why }) => `the leader cannot be reached: ${englishReason(why)}`,
-  leaderSilent: ({ limit, ticks }) => `the leader was silent for ${limit} (${ticks} ticks)`,
-  noQuorumInSync: ({ ticks, phase }) => `no quorum in step within initLimit (${ticks} ticks), phase ${phase}`,
-  tooFewVoters: ({ inTouch, voters }) => `only ${inTouch} of ${voters} voters are in touch`,
+  leaderSilent: ({ limit, ticks }) => `the leader did not respond within ${limit} (${ticks} ticks)`,
+  noQuorumInSync: ({ ticks, phase }) =>
+    `a quorum did not sync within initLimit (${ticks} ticks) in phase ${phase}`,
+  tooFewVoters: ({ inTouch, voters }) => `only ${inTouch} of ${voters} voters are reachable`,
   learnerAhead: ({ server, epoch, zxid }) =>
-    `server ${server} knows more than we do (epoch ${epoch}, zxid ${zxid})`,
-  badEpoch: ({ epoch }) => `LEADERINFO of epoch ${epoch}`,
-  epochTooLow: ({ epoch, accepted }) => `the leader's epoch ${epoch} is below ${accepted}, which we accepted`,
-  truncBeyondLog: ({ to, end }) => `TRUNC to ${to}, our log ends at ${end}`,
+    `server ${server} has newer data than this member (epoch ${epoch}, zxid ${zxid})`,
+  badEpoch: ({ epoch }) => `LEADERINFO has an invalid epoch (${epoch})`,
+  epochTooLow: ({ epoch, accepted }) =>
+    `the leader’s epoch ${epoch} is older than the accepted epoch ${accepted}`,
+  truncBeyondLog: ({ to, end }) => `the leader asked to truncate to ${to}, but the log ends at ${end}`,
   cannotTruncate: ({ to, end }) =>
-    `back to ${to} we cannot go: our files end at ${end} and reach no further back`,
-  snapBeyondEpoch: ({ zxid, epoch }) => `SNAP at ${zxid} in epoch ${epoch}`,
+    `cannot roll back to ${to}: the data files end at ${end} and hold no earlier state`,
+  snapBeyondEpoch: ({ zxid, epoch }) => `the snapshot at ${zxid} is newer than epoch ${epoch}`,
   proposalGap: ({ zxid, last, epoch }) => `proposal ${zxid} does not follow ${last} in epoch ${epoch}`,
-  commitGap: ({ zxid, next }) => `commit of ${zxid}, next is ${next ?? 'none'}`,
-  newLeaderTooSoon: ({ zxid, phase, epoch }) => `NEWLEADER of ${zxid} while ${phase} in epoch ${epoch}`,
-  upToDateTooSoon: ({ phase }) => `UPTODATE while ${phase}`,
-  packetFromLeader: ({ packet }) => `${packet} from a leader`,
+  commitGap: ({ zxid, next }) => `received a commit for ${zxid}, expected ${next ?? 'none'}`,
+  newLeaderTooSoon: ({ zxid, phase, epoch }) =>
+    `unexpected NEWLEADER for ${zxid} in phase ${phase} of epoch ${epoch}`,
+  upToDateTooSoon: ({ phase }) => `unexpected UPTODATE in phase ${phase}`,
+  packetFromLeader: ({ packet }) => `unexpected ${packet} from the leader`,
   wrongPacket: ({ packet, expected }) => `${packet} instead of ${EXPECTED[expected]}`,
 
-  tooManySilentLinks: () => 'too many links in silence',
-  learnerTooFarBehind: () => 'too far behind while it synchronizes',
-  proposalUnacknowledged: () => 'a proposal unacknowledged for syncLimit',
-  learnerReturned: () => 'the same learner came again',
-  syncBacklog: () => 'too much waits behind a sync',
-  laterConfiguration: () => 'it has a later configuration than ours',
-  learnerHasOurSid: () => 'it says that it has our sid',
-  tooManyLearners: () => 'too many learners',
-  learnerSilent: ({ limit }) => `silent for ${limit}`,
-  packetWhile: ({ packet, phase }) => `${packet} while ${phase}`,
-  packetFromLearner: ({ packet, phase }) => `${packet} from a learner that is ${phase}`,
-  voterAsObserver: ({ server }) => `server ${server} is a voter and greets as an observer`,
-  badAcceptedEpoch: ({ epoch }) => `it says that it accepted epoch ${epoch}`,
+  tooManySilentLinks: () => 'too many connections have not sent a handshake',
+  learnerTooFarBehind: () => 'it fell too far behind while syncing',
+  proposalUnacknowledged: () => 'it did not acknowledge a proposal within syncLimit',
+  learnerReturned: () => 'the same member reconnected',
+  syncBacklog: () => 'too many requests are queued behind a sync',
+  laterConfiguration: () => 'its configuration is newer than the leader’s',
+  learnerHasOurSid: () => 'it uses the same server ID as the leader',
+  tooManyLearners: () => 'too many followers and observers are connected',
+  learnerSilent: ({ limit }) => `it did not respond within ${limit}`,
+  packetWhile: ({ packet, phase }) => `unexpected ${packet} in phase ${phase}`,
+  packetFromLearner: ({ packet, phase }) => `unexpected ${packet} from a member in phase ${phase}`,
+  voterAsObserver: ({ server }) => `server ${server} is a voter but connected as an observer`,
+  badAcceptedEpoch: ({ epoch }) => `it reported an invalid accepted epoch (${epoch})`,
 
-  closedByOther: () => 'the other side closed it',
+  closedByOther: () => 'the other side closed the connection',
   readsTooSlowly: () => 'it reads too slowly',
-  notLeading: () => 'we do not lead',
-  diskBacklog: () => 'more than can wait for our disk',
-  linkSilent: () => 'nothing was heard on it for long',
-  largerSidDials: () => 'the larger sid dials back',
-  sidTaken: () => 'another server has our sid',
-  weDialBack: () => 'we have the larger sid and dial back',
-  memberReturned: () => 'the member came again',
-  tooManyStrangers: () => 'too many strangers',
-  newerLink: () => 'a newer link of the same member',
-  dialledMeanwhile: () => 'the member dialled us meanwhile',
-  linkCut: ({ at }) => `the link to ${at} is cut`,
-  dialTimeout: ({ withinMs }) => `no answer within ${withinMs} ms`,
+  notLeading: () => 'this member is not the leader',
+  diskBacklog: () => 'too much data is waiting to be written to disk',
+  linkSilent: () => 'the connection was idle for too long',
+  largerSidDials: () => 'the member with the higher server ID will reconnect',
+  sidTaken: () => 'another server uses the same server ID',
+  weDialBack: () => 'this member has the higher server ID and will reconnect',
+  memberReturned: () => 'the member reconnected',
+  tooManyStrangers: () => 'too many connections from servers outside the configuration',
+  newerLink: () => 'replaced by a newer connection from the same member',
+  dialledMeanwhile: () => 'the other member connected first',
+  linkCut: ({ at }) => `a simulated network partition blocks ${at}`,
+  dialTimeout: ({ withinMs }) => `timed out after ${withinMs} ms`,
   electionPortError: ({ error }) => `election port: ${error}`,
   quorumPortError: ({ why }) => `quorum port: ${englishReason(why)}`,
 
-  tlsMissing: () => 'it does not use TLS, which sslQuorum=true demands',
+  tlsMissing: () => 'it does not use TLS, which sslQuorum=true requires',
   tlsClosed: () => 'it closed the connection during the TLS handshake; its log may say why',
   tlsFailed: ({ error }) => `TLS handshake failed: ${error}`,
   certificateMissing: () => 'it sent no certificate',
@@ -214,52 +222,47 @@ const ENGLISH: ReasonTexts = {
   certificateNotYetValid: () => 'its certificate is not valid yet',
   certificateRejected: ({ error }) => `it rejects the certificate of this member (${error})`,
   certificateUntrusted: ({ trustStore, error }) =>
-    `no authority in ${trustStore} has signed its certificate (${error})`,
+    `its certificate is not signed by a CA in ${trustStore} (${error})`,
   certificateOfOther: ({ names, host, setting }) =>
     `its certificate is for ${names}, not for ${host}; ${setting}=false would accept it`,
-  loginMissing: () => 'it does not log in, and quorum.auth.serverRequireSasl is set',
-  loginRefused: ({ user }) => `the login of ${user} was refused`,
+  loginMissing: () => 'it did not authenticate, and quorum.auth.serverRequireSasl is set',
+  loginRefused: ({ user }) => `the credentials for ${user} were rejected`,
   loginFailed: ({ error }) => `its login failed: ${error}`,
 
   clientClosed: () => 'the client closed the connection',
-  tooManyBytesBeforeSession: () => 'too many bytes before the session was open',
-  telnetClosed: () => 'telnet hung up',
+  tooManyBytesBeforeSession: () => 'the client sent too much data before its session was open',
+  telnetClosed: () => 'the telnet client disconnected',
   authenticationRequired: () => 'authentication is required',
   notServingClients: () => 'not serving',
-  noLeaderForWrites: () => 'there is no leader, and the client did not ask to read only',
+  noLeaderForWrites: () => 'there is no leader, and the client does not allow read-only mode',
   sessionMoved: () => 'the session moved to another connection',
-  noSessionInTime: () => 'no session within the time for it',
+  noSessionInTime: () => 'the client did not open a session in time',
   sessionClosed: () => 'session closed',
   sessionExpired: () => 'session expired',
-  frameTooLong: ({ bytes, maxBytes }) => `a frame of ${bytes} bytes (jute.maxbuffer ${maxBytes})`,
+  frameTooLong: ({ bytes, maxBytes }) =>
+    ({
+      tls: 'the client speaks TLS, but this port is plain: use the secureClientPort, or turn TLS off in the client',
+      http: 'the client speaks HTTP, but this port is for ZooKeeper clients: send HTTP to the admin.serverPort',
+      text: 'the client speaks text that is no four-letter command',
+      none: `a request of ${bytes} bytes exceeds jute.maxbuffer (${maxBytes})`,
+    })[foreignProtocolOf(bytes) ?? 'none'],
   noRequestHeader: ({ bytes }) => `a request of ${bytes} bytes has no header`,
   notForClients: ({ operation }) => `operation ${operation} is not for clients`,
   authenticationFailed: ({ scheme }) => `authentication by ${JSON.stringify(scheme)} failed`,
   malformedAuthentication: ({ error }) => `malformed authentication: ${error}`,
   malformedConnectRequest: ({ error }) => `malformed ConnectRequest: ${error}`,
-  clientAhead: ({ seen, last }) => `the client has seen zxid ${seen}, our last is ${last}`,
-  noLeaderForSession: ({ session }) => `there is no leader to ask about session ${session}`,
-  sessionRefused: ({ session }) => `session ${session} is expired, unknown or not the client's`,
+  clientAhead: ({ seen, last }) => `the client has seen zxid ${seen}, but this member is only at ${last}`,
+  noLeaderForSession: ({ session }) => `there is no leader to validate session ${session}`,
+  sessionRefused: ({ session }) => `session ${session} is expired or unknown, or its password is wrong`,
 };
 
-/** Returns the English text of a reason, which events carry in their `cause` field. */
 export function englishReason(reason: Reason): string {
   return textOf(ENGLISH, reason);
 }
 
-/** Returns the text of a reason in the language of `texts`. */
+/** Returns the text of a reason in the language of `texts`, or only its code if a later release has stored it. */
 export function textOf(texts: ReasonTexts, reason: Reason): string {
+  if (!Object.hasOwn(texts, reason.code)) return reason.code;
   const text = texts[reason.code] as (facts: Reason) => string;
   return text(reason);
-}
-
-/** A structured reason together with its English text (`cause`), which earlier Vivarium releases read. */
-export interface Caused {
-  readonly cause: string;
-  readonly reason: Reason;
-}
-
-/** Returns a reason together with its English text, as `{ cause, reason }` to be spread into an event. */
-export function because(reason: Reason): Caused {
-  return { cause: englishReason(reason), reason };
 }

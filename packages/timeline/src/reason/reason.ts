@@ -32,8 +32,7 @@ export type ReasonTexts = { readonly [C in ReasonCode]: (facts: ReasonOf<C>) => 
 
 /**
  * An exception that Vivarium caught in its own code. `code` says what failed, so that the page can describe it in every
- * language. `error` is the exception's English message. An event with this reason has only that message in its `cause`
- * field.
+ * language. `error` is the exception's English message.
  */
 type ErrorReason = {
   readonly code: 'malformedPacket' | 'tapFailed' | 'historyFailed' | 'startFailed' | 'memberFailed';

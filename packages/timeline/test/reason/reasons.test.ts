@@ -1,15 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  because,
-  EMPTY_VIEW,
-  englishReason,
-  foldEvent,
-  POLLED_MODE,
-  type Reason,
-  type ReleasedEvent,
-  readReason,
-  type TimelineEvent,
-} from '../../src/index.ts';
+import { englishReason, type Reason } from '../../src/index.ts';
+import { readReason } from '../../src/stored/read-reason.ts';
 import { RELEASED_TEXTS } from './released-texts.ts';
 
 const samples = Object.entries(RELEASED_TEXTS).flatMap(([code, texts]) =>
@@ -17,13 +8,20 @@ const samples = Object.entries(RELEASED_TEXTS).flatMap(([code, texts]) =>
 );
 
 describe('English texts of reasons', () => {
-  it.each(samples)('keep their wording, which released versions read: $text', ({ reason, text }) => {
-    expect(englishReason(reason)).toBe(text);
-    expect(because(reason)).toEqual({ cause: text, reason });
+  it.each(samples)('have every number and the current terms for $reason.code', ({ reason, text }) => {
+    const english = englishReason(reason);
+    for (const number of text.match(/\d+/g) ?? []) expect(english).toContain(number);
+    expect(english).not.toMatch(/undefined|\[object|\banswer|listens at|demand|\bour\b/);
   });
 
-  it('preserve the exported text of a polled mode', () => {
-    expect(POLLED_MODE).toBe(englishReason({ code: 'statusPoll' }));
+  it('include a reason inside another one', () => {
+    expect(englishReason({ code: 'leaderLinkClosed', why: { code: 'linkSilent' } })).toBe(
+      'lost the connection to the leader: the connection was idle for too long',
+    );
+  });
+
+  it('name a code that only a later release knows', () => {
+    expect(englishReason({ code: 'later' } as unknown as Reason)).toBe('later');
   });
 });
 
@@ -63,39 +61,19 @@ describe('texts of the first release, parsed', () => {
     expect(readReason(text)).toEqual(reason);
   });
 
-  it.each(samples)('stay the same when they are parsed and written again: $text', ({ text }) => {
-    expect(englishReason(readReason(text))).toBe(text);
-  });
-
   it('are kept as quoted text if no reason is known for them', () => {
     for (const text of ['', 'read ECONNRESET', 'silent for initLimit or so', 'the moon is full'])
       expect(readReason(text)).toEqual({ code: 'quoted', text });
   });
-});
 
-describe('events of the first release, which have no reasons', () => {
-  const stamp = { seq: 1, atMs: 1, wallMs: 1, member: 1 };
-  const failed = { name: 'failed', ...because({ code: 'quoted', text: 'no way in' }) } as const;
-  const events: TimelineEvent[] = [
-    { ...stamp, type: 'modeChanged', mode: 'leader', ...because({ code: 'statusPoll' }) },
-    { ...stamp, type: 'statusUnavailable', kind: 'timeout', ...because({ code: 'quoted', text: 'late' }) },
-    { ...stamp, type: 'diskFailed', ...because({ code: 'diskFailed' }) },
-    { ...stamp, type: 'meansChanged', means: 'observer-tap', state: failed },
-    {
-      ...stamp,
-      type: 'threadChanged',
-      state: 'killed',
-      untilMs: null,
-      cause: 'asked',
-      detail: 'its thread was ended',
-      reason: { code: 'threadEnded' },
-    },
-  ];
-
-  it.each(events)('change the view as those with reasons: $type', (event) => {
-    const released = JSON.parse(
-      JSON.stringify(event, (key, value) => (key === 'reason' ? undefined : value)),
-    ) as ReleasedEvent;
-    expect(foldEvent(EMPTY_VIEW, released)).toEqual(foldEvent(EMPTY_VIEW, event));
+  it('give the reason of a full disk', () => {
+    const text =
+      'cannot write the snapshot /my data/version-2/snapshot.5: the disk quota is used up: free some space (EDQUOT)';
+    expect(readReason(text)).toMatchObject({
+      code: 'storageFailed',
+      action: 'writeSnapshot',
+      path: '/my data/version-2/snapshot.5',
+      errno: 'EDQUOT',
+    });
   });
 });

@@ -4,10 +4,7 @@ type Samples = {
   readonly [C in ReasonCode]: readonly (readonly [facts: Omit<ReasonOf<C>, 'code'>, text: string])[];
 };
 
-/**
- * Sample parameters for each reason code, with the resulting English text. The wording must not change, because earlier
- * Vivarium releases parse it.
- */
+/** Sample parameters for each reason code, with the English text that releases up to 0.8 stored as `cause`. */
 export const RELEASED_TEXTS: Samples = {
   quoted: [[{ text: 'read ECONNRESET' }, 'read ECONNRESET']],
   malformedPacket: [[{ error: 'vector count -2 at offset 16' }, 'vector count -2 at offset 16']],

@@ -6,6 +6,7 @@ import { snapshotChunks } from '@vivarium/host';
 import { counterOf, epochOf, type Zxid } from '@vivarium/jute';
 import { listHistoryFiles, positionOf } from '@vivarium/observe';
 import { nullIf } from '@vivarium/platform';
+import { englishReason } from '@vivarium/timeline';
 import { FaultError } from '../../base/faults.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { CaptureSource } from './capture.ts';
@@ -27,7 +28,8 @@ export function isTapOn(live: TappedSource | null): boolean {
 }
 
 export function tapDown(live: TappedSource | null): SourceError {
-  return new SourceError((t) => (live === null ? t.noTap : t.tapDown(stateOf(live)?.cause ?? null)));
+  const reason = stateOf(live)?.reason ?? null;
+  return new SourceError((t) => (live === null ? t.noTap : t.tapDown(reason && englishReason(reason))));
 }
 
 /**
@@ -49,7 +51,7 @@ export function tapSource(
     async read({ client, signal, wallMs }, write) {
       if (live === null) throw whyNot();
       const hasOneLine = !isOn() && (await serverLinesOf(client)) === 1;
-      for (let ms = 0; !isOn() && ms < (stateOf(live)?.cause == null ? START_MS : FAULT_MS); ms += STEP_MS) {
+      for (let ms = 0; !isOn() && ms < (stateOf(live)?.reason == null ? START_MS : FAULT_MS); ms += STEP_MS) {
         // With one member the tap never starts, and so reports no fault.
         if (hasOneLine || live.status.viewModel.view().members.some(({ mode }) => mode === 'standalone'))
           throw new SourceError((t) => t.tapAlone);

@@ -34,7 +34,7 @@ export function openOutline(
     const counts = viewModel.current.members.flatMap(({ nodeCount: count }) => count ?? []);
     return counts.length === 0 ? null : Math.max(...counts);
   };
-  const areWritesReported = (): boolean => viewModel.view().treeMeans === 'recursive watch';
+  const areWritesReported = (): boolean => viewModel.view().watchKind === 'recursive watch';
   const requested = new SubtreeCounts({
     areWritesReported,
     count: (path) => client().getAllChildrenNumber(path).catch(nullIfRefused),

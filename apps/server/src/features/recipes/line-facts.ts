@@ -82,15 +82,15 @@ export function lockFacts(read: LineRead, memory: RecipeMemory): LockFacts {
 
 /** Returns the writers whose deletion wakes several readers, counted over the whole line. */
 function sharedWatchTargets({ path, line }: LineRead): LockFacts['herds'] {
-  const herds: LockFacts['herds'] = [];
+  const targets: LockFacts['herds'] = [];
   let current: LockFacts['herds'][number] | undefined;
   for (const { name, access } of line) {
     if (access !== 'read') {
       current = { path: joinPath(path, name), waiters: 0 };
-      herds.push(current);
+      targets.push(current);
     } else if (current !== undefined) current.waiters += 1;
   }
-  return herds.filter(({ waiters }) => waiters > 1).slice(0, RECIPE_ROWS_MAX);
+  return targets.filter(({ waiters }) => waiters > 1).slice(0, RECIPE_ROWS_MAX);
 }
 
 export function electionFacts(

@@ -8,7 +8,6 @@ import type { CollectorDeps } from '../engine/collector.ts';
 import type { HealthEngine } from '../engine/engine.ts';
 import { alertOf, alertsWithoutCheck, OVERLOADED } from '../rule-settings.ts';
 import { AlertChannel } from './channel.ts';
-import { deliveryOutcome } from './delivery-outcome.ts';
 import { localize } from './localize.ts';
 import { hasSameAddress, isSameDestination, matchDestinations } from './match-destinations.ts';
 import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
@@ -99,10 +98,11 @@ export class AlertService implements Alerts {
       ],
       firing: this.#firing,
       messages: [...this.#messages],
-      destinations: this.#channels.map(({ destination: { kind }, host, fault }) => {
-        const { cause, ...rest } = deliveryOutcome(fault);
-        return { kind, host, fault: cause, ...rest };
-      }),
+      destinations: this.#channels.map(({ destination: { kind }, host, fault }) => ({
+        kind,
+        host,
+        reason: fault,
+      })),
     };
   }
 
@@ -259,7 +259,7 @@ export class AlertService implements Alerts {
       id: (this.#messages[0]?.id ?? 0) + 1,
       atMs: this.#deps.wallMs(),
       alert,
-      deliveries: destinations.map((to) => ({ to, state: 'waiting', cause: null })),
+      deliveries: destinations.map((to) => ({ to, state: 'waiting', reason: null })),
     };
     this.#messages = [message, ...this.#messages].slice(0, RETAINED_MESSAGES_MAX);
     this.#send(message);
@@ -271,7 +271,7 @@ export class AlertService implements Alerts {
       const channel = this.#channels[to];
       if (state !== 'waiting') continue;
       if (channel === undefined)
-        this.#note(id, { to, state: 'failed', ...deliveryOutcome({ code: 'destinationRemoved' }) });
+        this.#note(id, { to, state: 'failed', reason: { code: 'destinationRemoved' } });
       else
         channel.post(
           () => this.#messageFor(channel, alert),

@@ -14,17 +14,12 @@ export interface Details {
   readonly fix: readonly ReportLine[];
 }
 
-/** Returns a description of an alert's problem, without a full stop. Earlier releases stored some without a text. */
-export function alertText({ text, rule, about }: AlertView, language: TextLanguage = 'en'): string {
-  return text?.[language] ?? (about === null ? rule : `${rule} (${about})`);
-}
-
 /** Returns the first line of a message: the severity or the end, and the problem. */
 export function alertHeading(alert: AlertView, language: TextLanguage): string {
-  const { level = 'now', endedMs, isUnconfirmed } = alert;
+  const { level, endedMs, isUnconfirmed } = alert;
   return localize((t) => {
     const state = endedMs === null ? t.levels[level] : isUnconfirmed ? t.unconfirmed : t.resolved;
-    return t.labelled(state, alertText(alert, language));
+    return t.labelled(state, alert.text[language]);
   })[language];
 }
 

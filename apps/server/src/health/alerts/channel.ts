@@ -9,7 +9,6 @@ import type { AlertDelivery, DeliveryReason } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
 import { memoized } from '../../base/memoized.ts';
 import { CHAT_SERVICES } from './chat-services.ts';
-import { deliveryOutcome } from './delivery-outcome.ts';
 import { postOnce } from './post-once.ts';
 import { SendRate } from './send-rate.ts';
 
@@ -90,7 +89,7 @@ export class AlertChannel {
   post(body: Message['body'], report: Message['report'], subject: string): void {
     const oldest = this.#queue.length >= WAITING_MAX ? this.#queue.shift() : undefined;
     if (oldest !== undefined) this.#dropped.add(oldest.subject);
-    oldest?.report({ state: 'failed', ...deliveryOutcome({ code: 'queueFull' }) });
+    oldest?.report({ state: 'failed', reason: { code: 'queueFull' } });
     this.#sendNow((each) => each.subject === subject);
     this.#queue.push({ body, report, subject, failures: 0, dueMs: this.#dueAfter(0), isEarly: false });
     this.#sending ??= this.#sendAll();
@@ -172,7 +171,7 @@ export class AlertChannel {
     if (index !== -1 && isLast) this.#queue.splice(index, 1);
     message.report({
       state: reason === null ? 'sent' : isLast ? 'failed' : 'waiting',
-      ...deliveryOutcome(reason),
+      reason,
     });
     if (reason !== null || this.#queue.length > 0 || this.#dropped.size === 0) return;
     this.onDropped([...this.#dropped]);

@@ -4,7 +4,7 @@ import type { AlertView, Finding, FindingLevel } from '@vivarium/contract';
 import type { ReportLine } from '../report/fix-lines.ts';
 import { escapeInvisible } from '../report/print-report.ts';
 import { reportedFindings } from '../report/report.ts';
-import { alertDetails, alertHeading, alertLocation, alertText, type Details } from './alert-text.ts';
+import { alertDetails, alertHeading, alertLocation, type Details } from './alert-text.ts';
 import { CHAT_SERVICES, type ChatService, type ChatText } from './chat-services.ts';
 import { localize } from './localize.ts';
 
@@ -50,7 +50,7 @@ export function messageFor(
   nowMs: number,
   findings: readonly Finding[] = [],
 ): unknown {
-  const text = alertText(alert, language);
+  const text = alert.text[language];
   const url = `${pageOf(sender)}/metrics?${momentOf(alert.sinceMs)}`;
   const { rule, about, value, level, sinceMs, endedMs, newUnits, spreads, isUnconfirmed = false } = alert;
   const details = alertDetails(alert, findings, language);
@@ -84,8 +84,8 @@ export function messageFor(
     version: 1,
     state: endedMs === null ? 'firing' : 'resolved',
     rule,
-    level: level ?? 'now',
-    severity: SEVERITIES[level ?? 'now'],
+    level,
+    severity: SEVERITIES[level],
     ensemble: sender.ensemble,
     title: sender.title,
     about,
@@ -165,7 +165,7 @@ function slackText(
   url: string,
   language: TextLanguage,
 ): string {
-  const { level = 'now', endedMs, isUnconfirmed } = alert;
+  const { level, endedMs, isUnconfirmed } = alert;
   const sign =
     endedMs === null ? SLACK_SIGNS[level] : isUnconfirmed ? ':grey_question:' : ':white_check_mark:';
   const what = `${alertHeading(alert, language)} (${alertLocation(alert, title, language)})`;

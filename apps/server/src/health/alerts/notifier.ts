@@ -234,7 +234,6 @@ export class Notifier {
 
 /** Returns the level of an alert. It rises with that of its finding at once, and falls after `LOWER_MS`. */
 function followLevel({ alert, level }: AlertDraft, nowMs: number): FindingLevel {
-  // Alerts of earlier releases were stored without a level.
   const notified = alert.sent?.alert.level ?? level;
   alert.lowerSinceMs = isWorse(notified, level) ? (alert.lowerSinceMs ?? nowMs) : undefined;
   return alert.lowerSinceMs !== undefined && nowMs - alert.lowerSinceMs < LOWER_MS ? notified : level;
@@ -247,7 +246,7 @@ function isRepeatDue(
   crowd: ReadonlySet<string>,
   nowMs: number,
 ): boolean {
-  if (level !== (sent.alert.level ?? level) || added.includes('no-leader')) return true;
+  if (level !== sent.alert.level || added.includes('no-leader')) return true;
   // The pause doubles with each message about a crowd, which may never stop changing.
   const doublings = added.every((unit) => crowd.has(unit)) ? (sent.alert.spreads ?? 0) : 0;
   return nowMs - sent.toldMs >= Math.min(added.length > 0 ? GROUP_MS * 2 ** doublings : Infinity, REPEAT_MS);

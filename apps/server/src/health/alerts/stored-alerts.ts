@@ -1,11 +1,40 @@
 import { join } from 'node:path';
-import { alertMessage, alertView } from '@vivarium/contract';
+import type { DeliveryReason } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
 import { JsonFile } from '../../storage/files/json-file.ts';
+import { upgradeAlerts } from '../../storage/upgrade/alerts.ts';
+
+const level = Type.Enum(['now', 'soon', 'advice']);
+const storedAlert = Type.Object({
+  rule: Type.String(),
+  about: Type.Union([Type.String(), Type.Null()]),
+  level,
+  agedFrom: Type.Optional(level),
+  value: Type.Union([Type.Number(), Type.Null()]),
+  text: Type.Object({ en: Type.String(), zh: Type.String() }),
+  newUnits: Type.Optional(Type.Object({ count: Type.Integer(), names: Type.Array(Type.String()) })),
+  spreads: Type.Optional(Type.Integer()),
+  sinceMs: Type.Number(),
+  endedMs: Type.Union([Type.Number(), Type.Null()]),
+  isUnconfirmed: Type.Optional(Type.Boolean()),
+});
+
+const storedDelivery = Type.Object({
+  to: Type.Integer({ minimum: 0 }),
+  state: Type.Enum(['waiting', 'sent', 'failed']),
+  reason: Type.Union([Type.Unsafe<DeliveryReason>(Type.Object({ code: Type.String() })), Type.Null()]),
+});
+
+const storedMessage = Type.Object({
+  id: Type.Integer(),
+  atMs: Type.Number(),
+  alert: storedAlert,
+  deliveries: Type.Array(storedDelivery),
+});
 
 /** A firing alert, the time of its last message, and the broken units that its messages have reported. */
 const sentAlert = Type.Object({
-  alert: alertView,
+  alert: storedAlert,
   toldMs: Type.Number(),
   /** Whether the alert only says that its subject is not observed. */
   isUnobserved: Type.Optional(Type.Boolean()),
@@ -16,9 +45,9 @@ export type SentAlert = Static<typeof sentAlert>;
 const schema = Type.Object({
   firing: Type.Array(sentAlert),
   /** The firing alert about an overloaded process. */
-  overload: Type.Optional(alertView),
+  overload: Type.Optional(storedAlert),
   /** Newest first. */
-  messages: Type.Array(alertMessage),
+  messages: Type.Array(storedMessage),
   /** Hourly samples of the znode count, oldest first. */
   znodes: Type.Array(Type.Object({ atMs: Type.Number(), count: Type.Number() })),
 });
@@ -27,7 +56,7 @@ export type StoredAlerts = Static<typeof schema>;
 /** File with the state of the alerts, in the folder of an ensemble. */
 export class AlertsFile extends JsonFile<typeof schema> {
   constructor(folder: string) {
-    super(join(folder, 'alerts.json'), { version: 1, schema });
+    super(join(folder, 'alerts.json'), { version: 2, schema, migrate: upgradeAlerts });
   }
 
   override async read(): Promise<StoredAlerts> {

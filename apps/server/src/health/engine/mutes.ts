@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { type Finding, findingLevel, type MuteBody, type MuteView, muteView } from '@vivarium/contract';
+import type { Finding, MuteBody, MuteView } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
@@ -14,8 +14,13 @@ import type { IsMuted } from './pending-problems.ts';
 /** `level` is that of the finding when it was muted. Earlier releases stored no `units`. */
 const storedMute = Type.Object({
   id: Type.String(),
-  level: findingLevel,
-  mute: muteView,
+  level: Type.Enum(['now', 'soon', 'advice']),
+  mute: Type.Object({
+    reason: Type.String(),
+    who: Type.String(),
+    atMs: Type.Number(),
+    untilMs: Type.Number(),
+  }),
   units: Type.Optional(Type.Array(Type.String())),
 });
 const schema = Type.Object({ mutes: Type.Array(storedMute) });

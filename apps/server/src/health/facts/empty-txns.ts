@@ -50,11 +50,11 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
         stopAudit();
       },
       async read(round) {
-        const { members, client, treeMeans } = source.status.viewModel.view();
+        const { members, client, watchKind } = source.status.viewModel.view();
         const serving = members.filter(isServing);
         const zxid = newestZxid(serving);
         const isWatched =
-          treeMeans === 'recursive watch' && client.state === 'connected' && !client.isReadOnly;
+          watchKind === 'recursive watch' && client.state === 'connected' && !client.isReadOnly;
         const applies = metrics().value === undefined && source.writer.clients.chroot === '';
         if (!applies || !isWatched || zxid === undefined) {
           samples.forget();

@@ -92,7 +92,7 @@ export function isUnresolved({ reason }: MemberState): boolean {
 
 /** Whether a member serves, and its figures are current. The probe can show the first while `srvr` is blocked. */
 export function isServing(member: MemberState): boolean {
-  return servesClients(member) && member.cause === null;
+  return servesClients(member) && member.reason === null;
 }
 
 /** Whether a member serves, and has begun to after `atMs` because it is new or was out. It may then have a new zoo.cfg. */

@@ -14,6 +14,7 @@ import { StoredFileError } from '../../base/faults.ts';
 import type { KnownClient } from '../../features/applications/tracker/known-clients.ts';
 import type { EnsembleAt } from '../../source/ensemble/past/ensemble-at.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
+import { upgradeEvent } from '../../storage/upgrade/events.ts';
 import { type CountedNotice, NoticeList } from '../notices/notice-list.ts';
 import { CompressedList } from './compressed-list.ts';
 
@@ -127,7 +128,11 @@ export class EventLog {
   }
 
   static async open(directory: string, wallMs: () => number): Promise<EventLog> {
-    const file = new JsonLines(join(directory, 'events.jsonl'), { version: 1, schema });
+    const file = new JsonLines(join(directory, 'events.jsonl'), {
+      version: 2,
+      schema,
+      migrate: upgradeEvent,
+    });
     // The file itself reports to the pages that it cannot be read.
     return new EventLog(file, (await file.read().catch(nullIf(StoredFileError))) ?? [], wallMs);
   }

@@ -56,7 +56,7 @@ export function searchableOf(item: ListItem): Searchable {
     case 'application':
       return { texts: [...Object.values(item.name), ...Object.values(item.text)], session: item.session };
     case 'alert':
-      return { texts: [item.alert.rule, item.alert.about, ...Object.values(item.alert.text ?? {})] };
+      return { texts: [item.alert.rule, item.alert.about, ...Object.values(item.alert.text)] };
     case 'event':
       return { texts: [item.who, ...Object.values(item.facts).filter((value) => typeof value === 'string')] };
     default:

@@ -139,7 +139,7 @@ export async function openActivity(deps: ActivityDeps, log: EventLog, stack: Clo
     openGap,
     wallMs,
     past: () => pastOf(status.viewModel.current),
-    watchesAll: () => status.viewModel.view().treeMeans === 'recursive watch',
+    watchesAll: () => status.viewModel.view().watchKind === 'recursive watch',
     watchedAfter: (failover) => changes.watchedAfter(failover),
   });
   deps.masks.onChange(() => reader.forgetResults());
@@ -171,7 +171,7 @@ function recordChanges(deps: ActivityDeps, log: EventLog, stack: CloseStack): Ch
     applications,
     sessionEnds: deps.sessionEnds,
     past: () => pastOf(status.viewModel.current),
-    hasWatches: () => status.viewModel.view().treeMeans === 'recursive watch',
+    hasWatches: () => status.viewModel.view().watchKind === 'recursive watch',
   });
   const stopSteps = repeat(1_000, () => recorder.step(wallMs()));
   stack.defer(() => {

@@ -161,7 +161,7 @@ export class MemberNotices {
       this.#unended.set(QUORUM, { fault: earlier.fault, sinceMs: earlier.sinceMs });
   }
 
-  #member({ what, member, condition, detail, reason, atMs, sinceMs = atMs }: EventView): void {
+  #member({ what, member, condition, reason, atMs, sinceMs = atMs }: EventView): void {
     if (member === null) return;
     const key = keyOfFault({ what: 'memberDown', name: member });
     if (what === 'memberUp') {
@@ -177,7 +177,6 @@ export class MemberNotices {
         what: 'memberDown',
         name: member,
         condition,
-        cause: detail,
         reason: reason ?? null,
         ...unseen,
       } as const;
@@ -197,7 +196,7 @@ export class MemberNotices {
       (each) => this.#seen.has(each) || this.#unended.has(keyOfFault({ what: 'memberDown', name: each })),
     );
     if (absence === undefined || isKnown || atMs - absence.sinceMs < STEADY_MS) return;
-    const fault = { what: 'memberDown', name, cause: null, reason: null } as const;
+    const fault = { what: 'memberDown', name, reason: null } as const;
     this.#unended.set(keyOfFault(fault), { fault, sinceMs: absence.sinceMs, wasOutAtStart: true });
   }
 

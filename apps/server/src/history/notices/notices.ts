@@ -10,6 +10,7 @@ import Type from 'typebox';
 import { matchesSchema } from '../../base/matches-schema.ts';
 import type { DepartureOf } from '../../features/recipes/reign-end.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
+import { upgradeEventList } from '../../storage/upgrade/events.ts';
 import type { StreamHub } from '../../stream/hub.ts';
 import type { EventLog } from '../activity/event-log.ts';
 import { LockNotices } from './lock-notices.ts';
@@ -21,7 +22,14 @@ import { SubtreeNotices } from './subtree-notices.ts';
 /** Interval at which recipes and deletions are checked for changes to report, ms. */
 const CHECK_MS = 5_000;
 
-const schema = Type.Object({ events: Type.Array(noticeView) });
+const storedNotice = Type.Object({
+  id: Type.Integer(),
+  atMs: Type.Number(),
+  firstAtMs: Type.Number(),
+  count: Type.Integer(),
+  facts: Type.Unsafe<NoticeFacts>(Type.Object({ what: Type.String() })),
+});
+const schema = Type.Object({ events: Type.Array(storedNotice) });
 
 export interface NoticesDeps {
   readonly hub: StreamHub;
@@ -126,7 +134,10 @@ export async function readEarlierList(dir: string): Promise<NoticeView[]> {
   const file = new JsonFile(join(dir, 'events.json'), {
     version: 1,
     schema,
-    salvage: ({ events }) => ({ events: [events].flat().filter((each) => matchesSchema(noticeView, each)) }),
+    migrate: upgradeEventList,
+    salvage: ({ events }) => ({
+      events: [events].flat().filter((each) => matchesSchema(storedNotice, each)),
+    }),
   });
   const events = (await file.read())?.events ?? [];
   // Saving sets the damaged file aside, so that it is not reported at every start.

@@ -16,7 +16,7 @@ const labelsOf = (member: MemberView): Record<string, string> => ({
 const fresh =
   <T>(of: (member: MemberView) => T | null) =>
   (member: MemberView): T | null =>
-    isAnswering(member) && member.cause === null ? of(member) : null;
+    isAnswering(member) && member.reason === null ? of(member) : null;
 
 const single = (name: string, text: string, value: number | null): Family => ({
   name: `vivarium_${name}`,

@@ -1,6 +1,5 @@
 import { apiError } from '../../base/faults.ts';
 import type { Alerts } from '../../health/alerts/alert-service.ts';
-import { deliveryOutcome } from '../../health/alerts/delivery-outcome.ts';
 import { implementRoutes, type Routes } from './implement.ts';
 
 export const alertsRoutes = ({ alerts }: { readonly alerts: Alerts }): Routes =>
@@ -9,6 +8,6 @@ export const alertsRoutes = ({ alerts }: { readonly alerts: Alerts }): Routes =>
     'POST /api/alerts/test': async ({ body }) => {
       const reason = await alerts.test(body.to);
       if (reason === undefined) throw apiError('NOT_FOUND');
-      return deliveryOutcome(reason);
+      return { reason };
     },
   });

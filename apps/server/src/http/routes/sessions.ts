@@ -68,13 +68,12 @@ export const sessionRoutes = ({
       const aliasOf = (id: bigint): string => aliases.of(id);
       if (admin !== null) {
         const raw = isWhole ? admin.raw : withoutAdminIds(admin.raw, word, aliasOf);
-        return { ...base, raw, pairs: adminPairs(word, admin), cause: null, reason: null, url: admin.url };
+        return { ...base, raw, pairs: adminPairs(word, admin), reason: null, url: admin.url };
       }
       if (answer.outcome !== 'text') {
-        const { cause, reason } = answer;
-        return { ...base, raw: null, pairs: [], cause, reason };
+        return { ...base, raw: null, pairs: [], reason: answer.reason };
       }
       const raw = isWhole ? answer.text : withoutIds(answer.text, word, aliasOf);
-      return { ...base, raw, pairs: answerPairs(word, answer.text), cause: null, reason: null };
+      return { ...base, raw, pairs: answerPairs(word, answer.text), reason: null };
     },
   });

@@ -351,7 +351,7 @@ export class AddedEnsembles {
 
 function asMistake(error: unknown): AddEnsembleResult {
   if (isTunnelFailure(error))
-    return { name: null, hosts: [], refusal: { kind: 'tunnel', cause: error.message, reason: error.reason } };
+    return { name: null, hosts: [], refusal: { kind: 'tunnel', reason: error.reason } };
   if (error instanceof FormMistake)
     return {
       name: null,

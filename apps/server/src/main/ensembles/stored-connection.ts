@@ -1,5 +1,29 @@
-import { connectionOptions, type SavedConnection } from '@vivarium/contract';
+import type { SavedConnection } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
+
+const storedOptions = Type.Partial(
+  Type.Object({
+    probe: Type.Boolean(),
+    tap: Type.Boolean(),
+    backgroundReads: Type.Boolean(),
+    trustFoundMembers: Type.Boolean(),
+    adminPort: Type.Integer({ minimum: 0, maximum: 65_535 }),
+    proxy: Type.String(),
+    ssh: Type.String(),
+    kube: Type.String(),
+    kubeContext: Type.String(),
+    kerberos: Type.Partial(
+      Type.Object({
+        principal: Type.String(),
+        keytab: Type.String(),
+        ticketCache: Type.String(),
+        servicePrincipal: Type.String(),
+      }),
+    ),
+    serverLog: Type.Array(Type.String()),
+    zookeeperAudit: Type.Array(Type.String()),
+  }),
+);
 
 /** A connection that the user made on the page. Its secrets are never sent to a browser. */
 export const storedConnection = Type.Object({
@@ -26,7 +50,7 @@ export const storedConnection = Type.Object({
     Type.Null(),
   ]),
   proxyPassword: Type.Optional(Type.String()),
-  options: Type.Optional(Type.Object(connectionOptions.properties)),
+  options: Type.Optional(storedOptions),
   isDisconnected: Type.Optional(Type.Boolean()),
 });
 export type StoredConnection = Static<typeof storedConnection>;

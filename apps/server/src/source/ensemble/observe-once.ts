@@ -1,7 +1,7 @@
 import { formatEndpoint, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { ConnectionProblem, SpareAddress, UncountedServer } from '@vivarium/contract';
 import { type Answer, type Ask, EnsembleObserver, type PolledMember } from '@vivarium/observe';
-import { type EnsembleView, isInSync, type MemberView } from '@vivarium/timeline';
+import { type EnsembleView, englishReason, isInSync, type MemberView } from '@vivarium/timeline';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import type { ReachProblem } from '../connection/server-check.ts';
 import { loginProblemOf } from '../connection/session-check.ts';
@@ -92,7 +92,8 @@ function withoutSecondTimeout(ask: Ask): Ask {
     const answer = await reply;
     // A host that is powered off on the local network fails with EHOSTUNREACH after three seconds.
     const isSilent =
-      answer.outcome === 'timeout' || ('cause' in answer && answer.cause.includes('EHOSTUNREACH'));
+      answer.outcome === 'timeout' ||
+      ('reason' in answer && englishReason(answer.reason).includes('EHOSTUNREACH'));
     if (!isSilent) open.delete(key);
     return answer;
   };
@@ -127,8 +128,9 @@ function polled(observer: EnsembleObserver, isEnough = (_member: MemberView) => 
       resolve();
     };
     const check = (): void => {
-      const { members, means } = observer.view;
-      if (members.some(isEnough) || members.every(isDone) || means['status-poll'].name === 'failed') end();
+      const { members, dataSources } = observer.view;
+      if (members.some(isEnough) || members.every(isDone) || dataSources['status-poll'].name === 'failed')
+        end();
     };
     const timer = setTimeout(end, ANSWERS_MS);
     const unsubscribe = observer.subscribe(check);

@@ -1,5 +1,4 @@
 import type { Answer, Where } from '@vivarium/observe';
-import { because } from '@vivarium/timeline';
 import type { AnswerCost } from './ask-members.ts';
 import type { JsonAnswer, NamedHosts } from './named-hosts.ts';
 
@@ -56,7 +55,7 @@ export class AdminServers {
   lateAnswer({ host, port }: Where, word: string): Answer | null {
     if (!(word in COMMANDS) || (this.#clientPorts.get(host) ?? port) !== port) return null;
     if (!this.#hosts.isSlow(host, this.#port, `/commands/${COMMANDS[word as AdminCommandName]}`)) return null;
-    return { outcome: 'timeout', ...because({ code: 'slowAdmin', at: `${host}:${this.#port}` }) };
+    return { outcome: 'timeout', reason: { code: 'slowAdmin', at: `${host}:${this.#port}` } };
   }
 
   /**

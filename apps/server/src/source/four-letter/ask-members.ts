@@ -159,7 +159,7 @@ export class FourLetterClient {
           replies.push({ member: id, list: text(answer.text), atMs, source: 'fourLetter' });
         else if (admin !== null)
           replies.push({ member: id, list: json(admin.json), atMs, source: 'adminServer' });
-        else blind.push({ member: id, word, cause: answer.cause, reason: answer.reason, line });
+        else blind.push({ member: id, word, reason: answer.reason, line });
       }),
     );
     return {
@@ -246,8 +246,8 @@ export class FourLetterClient {
   #unlessAnswering({ id }: PolledMember): Answer | null {
     const failure = this.#failureOf?.(id);
     if (!failure || Date.now() - failure.sinceMs < SPARED_AFTER_MS) return null;
-    const { kind, cause, reason } = failure;
-    return kind === 'timeout' || kind === 'unreachable' ? { outcome: kind, cause, reason } : null;
+    const { kind, reason } = failure;
+    return kind === 'timeout' || kind === 'unreachable' ? { outcome: kind, reason } : null;
   }
 
   /** Returns the answer to use instead of sending a command that the member may not know; null if it knows it. */

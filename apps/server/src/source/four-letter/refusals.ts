@@ -1,5 +1,5 @@
 import { type Answer, parseConf, type Where } from '@vivarium/observe';
-import { because, type Reason } from '@vivarium/timeline';
+import type { Reason } from '@vivarium/timeline';
 
 /** Commands that ClickHouse Keeper allows by default. */
 const KEEPER_DEFAULT =
@@ -31,10 +31,10 @@ export function isEmpty({ outcome, ...answer }: Answer): boolean {
  */
 export function emptyAnswer(word: string, { host, port }: Where, allowed: readonly string[] | null): Answer {
   if (!KEEPER_KNOWS.has(word))
-    return { outcome: 'not-whitelisted', ...because({ code: 'unknownToKeeper', command: word }) };
+    return { outcome: 'not-whitelisted', reason: { code: 'unknownToKeeper', command: word } };
   if (allowed?.some((each) => each === word || each === '*') === true) return { outcome: 'text', text: '' };
   const reason: Reason = { code: 'notInAllowList', command: word, at: `${host}:${port}` };
-  return { outcome: 'not-whitelisted', ...because(reason) };
+  return { outcome: 'not-whitelisted', reason };
 }
 
 export function isRefusal({ outcome }: Answer): boolean {

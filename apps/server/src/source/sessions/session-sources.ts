@@ -2,7 +2,6 @@ import { withoutChroot } from '@vivarium/client';
 import type { BlindSpot, MemberView, SessionSource } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { ReplicaSession } from '@vivarium/observe';
-import { because } from '@vivarium/timeline';
 import { connectionsIn, dumpIn, watchesIn } from '../four-letter/admin-lists.ts';
 import type {
   CommandTiming,
@@ -31,8 +30,8 @@ const WATCHES: ListReader<Map<bigint, string[]>> = { word: 'wchc', text: parseWc
 const OWN_DEADLINE_MS = 2_000;
 /** A `dump` that is this much older than `cons` can list a session that was closed in between, ms. */
 const TOGETHER_MS = 1_000;
-const INCOMPLETE = because({ code: 'watchesIncomplete' });
-const STOPPED = because({ code: 'memberStopped' });
+const INCOMPLETE = { code: 'watchesIncomplete' } as const;
+const STOPPED = { code: 'memberStopped' } as const;
 
 /** Returns all watches on an embedded member. Rejects if the member is not running. */
 export type OwnWatches = (
@@ -263,7 +262,7 @@ export class SessionSources {
     await Promise.all(
       this.fourLetter.members.map(async ({ id }) => {
         const reported = await within(own(id), OWN_DEADLINE_MS);
-        if (reported === null) blind.push({ member: id, word: 'wchc', ...STOPPED, line: null });
+        if (reported === null) blind.push({ member: id, word: 'wchc', reason: STOPPED, line: null });
         for (const { session, watches } of reported ?? []) index.add(BigInt.asUintN(64, session), watches);
       }),
     );
@@ -318,7 +317,10 @@ function indexOfReplies({ replies }: { readonly replies: ReportedWatches }, chro
   if (replies.length === 0) return { index: null, blind: [] };
   const index = new WatchIndex();
   for (const [id, paths] of mergeWatches(replies)) index.addReported(id, paths, chroot);
-  return { index, blind: replies.map(({ member }) => ({ member, word: 'wchc', ...INCOMPLETE, line: null })) };
+  return {
+    index,
+    blind: replies.map(({ member }) => ({ member, word: 'wchc', reason: INCOMPLETE, line: null })),
+  };
 }
 
 /** Awaits `answer`; returns null if it rejects or takes longer than `ms`. */

@@ -1,6 +1,5 @@
 import { isKubeName } from '@vivarium/config';
 import type { KubeChoices, KubeChoicesBody } from '@vivarium/contract';
-import { because } from '@vivarium/timeline';
 import { isTunnelFailure, tunnelFailure } from './faults.ts';
 import { findZooKeepers, listIfAllowed } from './find-zookeepers.ts';
 import { findContext, type KubeContext, readKubeConfig } from './kube-config.ts';
@@ -31,7 +30,7 @@ export async function kubeChoices({
     return { ...choices, ...(await askCluster(context, choices.namespace)) };
   } catch (error) {
     if (!isTunnelFailure(error)) throw error;
-    return { ...choices, failure: because(error.reason) };
+    return { ...choices, failure: error.reason };
   }
 }
 
@@ -50,7 +49,7 @@ async function askCluster(context: KubeContext, namespace: string): Promise<Part
     return {
       names: [...items],
       namespaces: namespaces.items.map(({ metadata }) => metadata.name),
-      failure: denial && because(denial.reason),
+      failure: denial?.reason ?? null,
     };
   } finally {
     clearTimeout(timer);

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { type SafeMode, safeMode } from '@vivarium/contract';
+import type { SafeMode } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
 import Type from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
@@ -18,6 +18,7 @@ export interface GuardChoice {
 /** Fallback for a damaged guard file: block all writes, because the chosen safe mode is unknown. */
 const LOCKED: GuardChoice = { mode: 'locked', prefixes: [] };
 
+const safeMode = Type.Enum(['open', 'review', 'locked']);
 const choiceShape = Type.Unsafe<GuardChoice>(
   Type.Object({
     mode: Type.Union([safeMode, Type.Null()]),

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { JsonObject } from '@vivarium/base';
-import { isReadOnlyJob, type JobItem, type JobView, jobItem, jobView } from '@vivarium/contract';
+import { isReadOnlyJob, type JobItem, type JobView } from '@vivarium/contract';
 import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import Type, { type TSchema } from 'typebox';
 import { asFaultError, faultOf, StoredFileError } from '../../base/faults.ts';
@@ -11,6 +11,7 @@ import { JsonLines } from '../../storage/files/json-lines.ts';
 import { endsEarly } from '../../storage/files/whole-lines.ts';
 import { wholeExport } from './export-file.ts';
 import type { Job } from './job.ts';
+import { storedItem, storedView } from './job-schemas.ts';
 import type { JobSpec } from './job-spec.ts';
 import { recounted } from './recount.ts';
 
@@ -44,7 +45,11 @@ const DEFAULTS: Partial<JobView> = {
 };
 
 /** `spec` is not validated here, because each kind of job validates its own. */
-const schema = Type.Unsafe<StoredJob>(Type.Object({ view: jobView }));
+const schema = Type.Object({
+  view: storedView,
+  spec: Type.Unsafe<JobSpec | null>(Type.Unknown()),
+  isRecounted: Type.Optional(Type.Boolean()),
+});
 
 function jobFile(dir: string): JsonFile<typeof schema> {
   return new JsonFile(join(dir, 'job.json'), {
@@ -52,7 +57,7 @@ function jobFile(dir: string): JsonFile<typeof schema> {
     version: 2,
     schema,
     migrate: ({ view, spec = null, isRecounted }) => ({
-      view: knownPart(jobView, view, DEFAULTS),
+      view: knownPart(storedView, view, DEFAULTS),
       spec: spec && { ...spec, body: (spec as JsonObject).body ?? {} },
       isRecounted,
     }),
@@ -64,10 +69,10 @@ function jobFile(dir: string): JsonFile<typeof schema> {
   });
 }
 
-function itemsFile(dir: string): JsonLines<typeof jobItem> {
+function itemsFile(dir: string): JsonLines<typeof storedItem> {
   return new JsonLines(join(dir, 'items.jsonl'), {
-    schema: jobItem,
-    migrate: (item) => knownPart(jobItem, item, { detail: null, bytes: null, nodes: null }),
+    schema: storedItem,
+    migrate: (item) => knownPart(storedItem, item, { detail: null, bytes: null, nodes: null }),
   });
 }
 

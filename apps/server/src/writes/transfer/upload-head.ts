@@ -1,5 +1,5 @@
 import { isNewer, type JsonObject, parseObject } from '@vivarium/base';
-import { importFinding, importFormat } from '@vivarium/contract';
+import type { ImportFormat } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
 import { matchesSchema } from '../../base/matches-schema.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
@@ -25,13 +25,20 @@ export function originIn(header: JsonObject | null): ExportOrigin | undefined {
 const uploadHead = Type.Object({
   format: Type.Literal('vivarium-upload'),
   version: Type.Literal(VERSION),
-  source: importFormat,
+  source: Type.Unsafe<ImportFormat>(Type.String()),
   root: Type.String(),
   origin: Type.Optional(exportOrigin),
   nodes: Type.Integer(),
   whole: Type.Boolean(),
   unreadable: Type.Integer(),
-  notes: Type.Array(importFinding),
+  notes: Type.Array(
+    Type.Object({
+      code: Type.String(),
+      line: Type.Integer(),
+      about: Type.Union([Type.String(), Type.Null()]),
+      times: Type.Integer(),
+    }),
+  ),
 });
 export type UploadHead = Static<typeof uploadHead>;
 

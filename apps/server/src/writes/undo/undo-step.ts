@@ -1,11 +1,14 @@
 import { type Counted, sequenceCounterOf } from '@vivarium/base';
-import { type AclView, aclView, createKind, quotaLimits } from '@vivarium/contract';
+import type { AclView } from '@vivarium/contract';
 import { hex64, Perms, type Stat } from '@vivarium/jute';
 import Type, { type Static } from 'typebox';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { isSession, type NodeKind } from '../../tree/node-kind.ts';
 
 const hex = Type.String();
+const aclEntry = Type.Object({ scheme: Type.String(), id: Type.String(), perms: Type.Integer() });
+const limit = Type.Union([Type.Integer({ minimum: 0 }), Type.Null()]);
+const quotaLimits = Type.Object({ nodesSoft: limit, nodesHard: limit, bytesSoft: limit, bytesHard: limit });
 /** Size of the data that a job wrote, which its undo stores in turn. */
 const sentBytes = Type.Optional(Type.Integer());
 
@@ -20,9 +23,9 @@ const writeFacts = Type.Partial(
     /** The data that it wrote. */
     data: Type.Union([Type.String(), Type.Null()]),
     /** The ACL that it set. */
-    acl: Type.Array(aclView),
+    acl: Type.Array(aclEntry),
     /** The ACL that protected the data, unless everybody could read it. */
-    readers: Type.Array(aclView),
+    readers: Type.Array(aclEntry),
     /** The state in which it found the znode, where the step does not imply that. */
     czxid: hex,
     version: Type.Integer(),
@@ -38,8 +41,16 @@ const recreation = Type.Object({
   path: Type.String(),
   write,
   data: Type.Union([Type.String(), Type.Null()]),
-  acl: Type.Array(aclView),
-  kind: createKind,
+  acl: Type.Array(aclEntry),
+  kind: Type.Enum([
+    'persistent',
+    'ephemeral',
+    'persistent-sequential',
+    'ephemeral-sequential',
+    'container',
+    'ttl',
+    'ttl-sequential',
+  ]),
   ttlMs: Type.Union([Type.Integer(), Type.Null()]),
   /** The deleted znode's sequence counter, if it was above 0. */
   counter: Type.Optional(Type.Integer()),
@@ -100,14 +111,14 @@ export const undoStep = Type.Union([
     op: Type.Literal('setACL'),
     path: Type.String(),
     write,
-    acl: Type.Array(aclView),
+    acl: Type.Array(aclEntry),
     /** The `aversion` that the node must have. */
     version: Type.Integer(),
     czxid: hex,
     /** Set if `acl` permits something that the ACL which it replaces does not. */
     isWider: Type.Optional(Type.Boolean()),
     /** Set until the write is confirmed: its ACL. Another client may have written this version instead. */
-    sentAcl: Type.Optional(Type.Array(aclView)),
+    sentAcl: Type.Optional(Type.Array(aclEntry)),
   }),
   Type.Object({
     op: Type.Literal('setQuota'),

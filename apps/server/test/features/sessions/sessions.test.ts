@@ -72,9 +72,7 @@ describe('sessions', () => {
     expect(blast.vanishing[0]?.watchedBy).toContain(watching);
     expect(blast.told).toContain(watching);
     // This member's watches come only from `wchc`, so the result must warn that recursive watches may be missing.
-    expect(blast.blind).toMatchObject([
-      { member: 1, word: 'wchc', cause: expect.stringContaining('recursive') },
-    ]);
+    expect(blast.blind).toMatchObject([{ member: 1, word: 'wchc', reason: { code: 'watchesIncomplete' } }]);
     const absent = await asker.get('/api/sessions/blast?alias=s-00000000');
     expect([absent.status, absent.json<Fault>().code]).toEqual([404, 'NO_SUCH_SESSION']);
   });

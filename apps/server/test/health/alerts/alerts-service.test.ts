@@ -52,12 +52,12 @@ it('sends one message when the ensemble stops and one when it is back', async ()
 
 it('sends a test message to a declared destination only, and says why it did not arrive', async () => {
   const before = receiver.received.length;
-  expect((await test(0)).json()).toEqual({ cause: null });
+  expect((await test(0)).json()).toEqual({ reason: null });
   expect(receiver.received[before]).toMatchObject({ path: 'POST /hook', body: { state: 'test' } });
   receiver.status = 404;
-  expect((await test(0)).json()).toEqual({ cause: 'HTTP 404', reason: { code: 'rejected', status: 404 } });
+  expect((await test(0)).json()).toEqual({ reason: { code: 'rejected', status: 404 } });
   expect((await read()).destinations).toMatchObject([
-    { kind: 'webhook', fault: 'HTTP 404', reason: { code: 'rejected', status: 404 } },
+    { kind: 'webhook', reason: { code: 'rejected', status: 404 } },
   ]);
   expect((await test(1)).status).toBe(404);
   const elsewhere = { to: 0, url: receiver.url };

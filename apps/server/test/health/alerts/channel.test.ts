@@ -40,7 +40,7 @@ function post(
   channel: AlertChannel,
   body: unknown,
   subject = 'no-leader',
-): Promise<Pick<AlertDelivery, 'state' | 'cause'>> {
+): Promise<Pick<AlertDelivery, 'state' | 'reason'>> {
   return new Promise((resolve) =>
     channel.post(
       () => body,
@@ -60,7 +60,7 @@ describe('a destination', () => {
     const second = post(channel, 'two');
     await receiver.message(0);
     receiver.status = 204;
-    expect(await first).toEqual({ state: 'sent', cause: null });
+    expect(await first).toEqual({ state: 'sent', reason: null });
     await second;
     expect(receiver.received.map(({ body }) => body)).toEqual(['one', 'one', 'two']);
     expect(receiver.received[0]?.path).toBe('POST /hook?key=1');
@@ -71,7 +71,7 @@ describe('a destination', () => {
     const channel = channelTo(`${receiver.url}/secret`);
     receiver.status = 500;
     const reason = { code: 'rejected', status: 500 };
-    expect(await post(channel, 'one')).toEqual({ state: 'failed', cause: 'HTTP 500', reason });
+    expect(await post(channel, 'one')).toEqual({ state: 'failed', reason });
     expect(receiver.received).toHaveLength(3);
     expect([channel.fault, channel.host]).toEqual([reason, receiver.url.slice('http://'.length)]);
   });
@@ -134,7 +134,7 @@ describe('a destination', () => {
   it('does not follow redirects', async () => {
     receiver.status = 307;
     const channel = channelTo(receiver.url, 'webhook', [0]);
-    expect((await post(channel, 'one')).cause).toBe('HTTP 307: redirects are not followed');
+    expect((await post(channel, 'one')).reason).toEqual({ code: 'redirected', status: 307 });
     expect(receiver.received).toHaveLength(1);
   });
 

@@ -90,7 +90,15 @@ describe('an alert ends', () => {
   });
 
   it('unconfirmed if its rule was switched off during a restart', () => {
-    const stored = { rule: 'a', about: 'zk-1', value: null, sinceMs: 0, endedMs: null };
+    const stored = {
+      rule: 'a',
+      about: 'zk-1',
+      value: null,
+      level: 'now',
+      text: { en: 'A', zh: 'A' },
+      sinceMs: 0,
+      endedMs: null,
+    } as const;
     const alerts = new Notifier([stored, { ...stored, rule: 'gone' }].map((alert) => ({ alert, toldMs: 0 })));
     expect(alertsAt(new Scene({ a: { alertAfterMs: null } }), { 0: { findings } }, alerts)).toEqual([
       '0 a unconfirmed',

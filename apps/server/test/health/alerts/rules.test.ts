@@ -1,16 +1,15 @@
 // @module-tag ci
 import { plain } from '@vivarium/base';
 import type { DeclaredRule } from '@vivarium/config';
-import type { AlertRule, Finding, MemberView } from '@vivarium/contract';
+import type { Finding, MemberView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { alertText } from '../../../src/health/alerts/alert-text.ts';
 import { Notifier, REPEAT_MS } from '../../../src/health/alerts/notifier.ts';
 import type { SentAlert } from '../../../src/health/alerts/stored-alerts.ts';
 import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, Reading } from '../../../src/health/engine/collector.ts';
 import { znodeCount } from '../../../src/health/facts/znode-count.ts';
 import { settingsFor } from '../../../src/health/rule-settings.ts';
-import { answersOf, member, metricsOf, readOnce, statusOf } from '../rule-bench.ts';
+import { answersOf, DOWN, member, metricsOf, readOnce, statusOf } from '../rule-bench.ts';
 
 const S = 1_000;
 const MIN = 60 * S;
@@ -101,10 +100,10 @@ it('reports nothing about a healthy ensemble', () => {
   expect(run(HOUR, () => ({ ...healthy, znodes: 300, znodesDayAgo: 5 }))).toEqual([]);
 });
 
-describe.each<[AlertRule, string, Moment, Moment, number, number]>([
+describe.each<[string, string, Moment, Moment, number, number]>([
   ['no-leader', '', { isLed: false }, {}, 10 * S, 5 * S],
   ['two-leaders', '', { second: { mode: 'leader' } }, {}, 15 * S, 15 * S],
-  ['member-silent', 'zk-2', { second: { state: 'down' } }, {}, MIN, 10 * S],
+  ['member-silent', 'zk-2', { second: DOWN }, {}, MIN, 10 * S],
   ['outstanding', 'zk-2', { second: { outstanding: 11 } }, { second: { outstanding: 10 } }, MIN, MIN],
   ['lag', 'zk-2', { second: { lagTxns: 501 } }, { second: { lagTxns: 500 } }, MIN, MIN],
   ['fsync', 'zk-2', { figures: { fsyncMs: 91 } }, { figures: { fsyncMs: 90 } }, 5 * MIN, 5 * MIN],
@@ -147,7 +146,7 @@ it('sends any finding with its text, and only the end of a muted one', () => {
   const muted = ['large-znode /config data'];
   expect(run(2 * MIN, () => ({ large, muted }), notifier)).toEqual([]);
   expect(run(2 * MIN, () => ({ large }), notifier)).toEqual(['60 large-znode /config data begins']);
-  expect(notifier.firing.map(({ alert }) => alertText(alert))).toEqual(['Znode /config holds 879 KiB']);
+  expect(notifier.firing.map(({ alert }) => alert.text.en)).toEqual(['Znode /config holds 879 KiB']);
   expect(run(2 * MIN, () => ({ large: [] }), notifier)).toEqual(['60 large-znode /config data ends']);
 });
 
@@ -155,7 +154,7 @@ it('sends only the listed rules, with their limits, under either name of a rule'
   for (const when of ['fsync', 'slow-disk']) {
     const rules: DeclaredRule[] = [{ when, forMs: 10 * S, limit: 20, on: [] }];
     const settings = settingsFor({ to: [], rules }, ['prod']);
-    const moment: Moment = { figures: { fsyncMs: 21 }, second: { state: 'down' } };
+    const moment: Moment = { figures: { fsyncMs: 21 }, second: DOWN };
     expect(run(2 * MIN, () => moment, notifierOf(), settings)).toEqual(['10 fsync zk-2 begins']);
   }
 });
@@ -191,9 +190,7 @@ it('neither raises nor resolves alerts while facts are unknown', () => {
   run(2 * MIN, () => ({ second: { outstanding: 50 } }), notifier);
   expect(notifier.firing.map(({ alert }) => alert.rule)).toEqual(['outstanding']);
   expect(run(50 * MIN, () => silent, notifier)).toEqual([]);
-  expect(run(5 * MIN, () => ({ second: { state: 'down' } }), notifier)).toEqual([
-    '60 member-silent zk-2 begins',
-  ]);
+  expect(run(5 * MIN, () => ({ second: DOWN }), notifier)).toEqual(['60 member-silent zk-2 begins']);
 });
 
 it('ends problems of members that have left the ensemble', () => {
@@ -201,6 +198,8 @@ it('ends problems of members that have left the ensemble', () => {
     rule: 'member-silent',
     about: 'zk-9',
     value: null,
+    level: 'now',
+    text: { en: 'A', zh: 'A' },
     sinceMs: START - HOUR,
     endedMs: null,
   } as const;

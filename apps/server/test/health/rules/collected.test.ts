@@ -10,7 +10,7 @@ import { silentSession } from '../../../src/health/rules/clients/silent-session.
 import { lag } from '../../../src/health/rules/members/lag.ts';
 import { memberSilent } from '../../../src/health/rules/members/member-silent.ts';
 import { largeZnode } from '../../../src/health/rules/tree/large-znode.ts';
-import { answersOf, judge, member, RuleBench, recipeDeps, statusOf } from '../rule-bench.ts';
+import { answersOf, DOWN, judge, member, RuleBench, recipeDeps, statusOf } from '../rule-bench.ts';
 
 /** Runs a rule every 10 s for `minutes`. Returns the last result, and whether any run found a problem. */
 async function runFor(check: RuleBench, minutes: number, before: (nowMs: number) => void = () => undefined) {
@@ -76,10 +76,7 @@ describe('a queue', () => {
 
 describe('a silent member', () => {
   const rulesAfter = async (seconds: number, reason: object): Promise<string[]> => {
-    const check = new RuleBench(
-      memberSilent,
-      statusDeps([{ ...member(1, { state: 'down' }), cause: '', reason }]),
-    );
+    const check = new RuleBench(memberSilent, statusDeps([{ ...member(1, DOWN), reason }]));
     await check.run(0);
     return (await check.run(seconds * 1_000)).map(({ rule }) => rule);
   };

@@ -16,7 +16,7 @@ import { notServing } from '../../../src/health/rules/members/not-serving.ts';
 import { lastError } from '../../../src/health/rules/unexplained/last-error.ts';
 import { repeatedWarning } from '../../../src/health/rules/unexplained/repeated-warning.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
-import { judge, member, settingOf, statusOf } from '../rule-bench.ts';
+import { DOWN, judge, member, settingOf, statusOf } from '../rule-bench.ts';
 import { watch } from './client-bench.ts';
 
 const IDS = [1, 2, 3];
@@ -180,7 +180,7 @@ describe('a member that is out', () => {
       check(lastError, [log], 0, state).findings.map(
         ({ text, consequence }) => `${text.en} ${consequence.en}`,
       );
-    expect(said({ state: 'down' })).toEqual([expect.stringMatching(/is not responding.*may still/)]);
+    expect(said(DOWN)).toEqual([expect.stringMatching(/is not responding.*may still/)]);
     expect(said(ELECTING)).toEqual([
       expect.stringMatching(/is not serving requests.*is not serving clients/),
     ]);

@@ -17,11 +17,11 @@ import { oversizedRequest } from '../../../src/health/rules/logs/oversized-reque
 import { oversizedTransaction } from '../../../src/health/rules/logs/oversized-transaction.ts';
 import { peerUnreachable } from '../../../src/health/rules/logs/peer-unreachable.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
-import { judge, member, readOnce, statusOf } from '../rule-bench.ts';
+import { DOWN, judge, member, readOnce, statusOf } from '../rule-bench.ts';
 
 const AT = '2026-03-04T10:00:00.000Z WARN';
 const AT_MS = Date.parse('2026-03-04T10:00:00.000Z');
-const DOWN = member(3, { state: 'down' });
+const STOPPED = member(3, DOWN);
 const ELECTING = member(3, { mode: 'looking' });
 const SERVING = member(3, { zxid: '0x9' });
 const SERVES = `${AT} Peer state changed: following - broadcast`;
@@ -47,13 +47,13 @@ it.each(
   [
     [
       cannotLoad,
-      DOWN,
+      STOPPED,
       'java.io.IOException: CRC check failed',
       'a transaction log: a checksum does not match',
     ],
     [
       epochFiles,
-      DOWN,
+      STOPPED,
       'The current epoch, 0, is older than the last zxid, 4294967331',
       'contains 0, but its data is from epoch 1',
     ],
@@ -64,7 +64,7 @@ it.each(
       'at 10.0.0.9:3888',
     ],
     [oversizedTransaction, ELECTING, 'java.io.IOException: Unreasonable length = 2300048', '2.19 MiB'],
-    [memberFault, DOWN, 'java.io.IOException: No space left on device', 'ran out of disk space'],
+    [memberFault, STOPPED, 'java.io.IOException: No space left on device', 'ran out of disk space'],
   ].map(([rule, state, line, text]) => ({ rule: rule as Rule, state: state as MemberView, line, text })),
 )('$rule.id explains a member that does not serve, until it has recovered', ({ rule, state, line, text }) => {
   const lines = [`${AT} ${line}`];
@@ -94,11 +94,11 @@ it('does not blame the network for a peer that cannot load its data', () => {
   const electing = member(1, { mode: 'looking' });
   const logs = [
     logOf(electing, 'Cannot open channel to 3 at election address /10.0.0.3:3888'),
-    logOf(DOWN, 'java.io.IOException: CRC check failed'),
+    logOf(STOPPED, 'java.io.IOException: CRC check failed'),
   ];
-  expect(judge(peerUnreachable, { status: statusOf([electing, DOWN]), serverLogs: logs }).findings).toEqual(
-    [],
-  );
+  expect(
+    judge(peerUnreachable, { status: statusOf([electing, STOPPED]), serverLogs: logs }).findings,
+  ).toEqual([]);
 });
 
 it('reports a recent fault of a member that serves, unless it has restarted since', () => {
@@ -119,8 +119,8 @@ it('gives advice on a recent warning, without the session id', () => {
 
 it('advises to delete nothing while no member serves', () => {
   const facts = {
-    status: statusOf([DOWN]),
-    serverLogs: [logOf(DOWN, 'java.io.IOException: CRC check failed')],
+    status: statusOf([STOPPED]),
+    serverLogs: [logOf(STOPPED, 'java.io.IOException: CRC check failed')],
   };
   expect(judge(cannotLoad, facts).findings[0]?.fix.en).toContain('Do not delete any files');
 });
@@ -130,7 +130,7 @@ it.each([
   [epochFiles, 'The current epoch, 0, is older than the last zxid, 4294967331'],
   [oversizedTransaction, 'java.io.IOException: Unreasonable length = 2300036'],
 ] as const)('points to vivarium open for a member that cannot start: %#', (rule, line) => {
-  const [finding] = check(rule, DOWN, [line]).findings;
+  const [finding] = check(rule, STOPPED, [line]).findings;
   for (const fix of Object.values(finding?.fix ?? { en: '' }))
     expect(`${fix} ${finding?.copy}`).toContain('vivarium open');
 });
@@ -254,8 +254,8 @@ it.each([
 
 it('says that clients are cut off if the only server cannot start', () => {
   const facts = {
-    status: statusOf([DOWN]),
-    serverLogs: [logOf(DOWN, 'java.io.IOException: CRC check failed')],
+    status: statusOf([STOPPED]),
+    serverLogs: [logOf(STOPPED, 'java.io.IOException: CRC check failed')],
   };
   expect(judge(cannotLoad, facts).findings[0]?.consequence.en).toContain('clients cannot use them');
 });

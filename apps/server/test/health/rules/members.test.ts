@@ -15,7 +15,16 @@ import { noLeader } from '../../../src/health/rules/members/no-leader.ts';
 import { proxyDown } from '../../../src/health/rules/members/proxy-down.ts';
 import { sharedAddress } from '../../../src/health/rules/members/shared-address.ts';
 import { slowRequests } from '../../../src/health/rules/members/slow-requests.ts';
-import { answersOf, judge, member, metricsOf, settingOf, statusOf } from '../rule-bench.ts';
+import {
+  answersOf,
+  DOWN,
+  judge,
+  member,
+  metricsOf,
+  settingOf,
+  statusOf,
+  UNREACHABLE,
+} from '../rule-bench.ts';
 import { staged } from '../scene.ts';
 
 const levels = ({ findings }: ReturnType<typeof judge>) =>
@@ -31,7 +40,7 @@ function pollsOf(waits: readonly number[], figures = (_at: number) => ({ avg: 2,
 }
 
 it('does not advise replacing the data of a member that has merely stopped', () => {
-  const status = statusOf([member(1), member(2), member(3, { state: 'down' })]);
+  const status = statusOf([member(1), member(2), member(3, DOWN)]);
   const { findings } = judge(memberSilent, { status });
   expect(findings.map(({ subject, procedure }) => [subject.name, procedure])).toEqual([
     ['10.0.0.3:2181', undefined],
@@ -196,7 +205,7 @@ describe('a member that falls silent', () => {
   const asking = RULES.filter(({ isOutage, needs }) => !isOutage && !('serverLogs' in needs));
 
   it.each(asking)('keeps its finding even if $id overlooks the silence', (rule) => {
-    for (const silence of [{ state: 'down' }, { thread: 'killed' }, { unreachableSinceMs: 1 }] as const) {
+    for (const silence of [DOWN, { thread: 'killed' }, UNREACHABLE] as const) {
       const check: Rule['check'] = (_, { nowMs }) => ({ findings: nowMs === 0 ? [staged(rule.id, 1)] : [] });
       const readings = [{}, silence, {}].map(
         (own) => new Map([[status, statusOf([member(1, own), member(2, silence)])]]),

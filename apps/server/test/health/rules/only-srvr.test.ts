@@ -6,7 +6,7 @@ import { sessionExpired } from '../../../src/health/rules/clients/session-expire
 import { memberSetUp } from '../../../src/health/rules/members/member-set-up.ts';
 import { noLeader } from '../../../src/health/rules/members/no-leader.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
-import { judge, member, readOnce, statusOf } from '../rule-bench.ts';
+import { judge, member, readOnce, statusOf, UNREACHABLE } from '../rule-bench.ts';
 
 const BLIND = { status: statusOf(), sessionEnds: { ends: null, expired: null } };
 const NOTHING: Follow = () => () => ({});
@@ -93,20 +93,20 @@ it.each([
   ['among many clients', { connections: 40 }, null],
   ['below a chroot', { chroot: '/app' }, null],
   ['beside unreadable znodes', { refused: ['/private'] }, null],
-  ['without a recursive watch', { treeMeans: 'watches on what is open' }, null],
+  ['without a recursive watch', { watchKind: 'watches on what is open' }, null],
 ])('judges 34 transactions a second %s', async (_, unusual, expected) => {
   const usual = {
     changes: 0,
     connections: 4,
     chroot: '',
-    treeMeans: 'recursive watch',
+    watchKind: 'recursive watch',
     isWhole: true,
     refused: [],
   };
-  const { changes, connections, chroot, treeMeans, ...walk } = { ...usual, ...unusual };
+  const { changes, connections, chroot, watchKind, ...walk } = { ...usual, ...unusual };
   const hub = new Changes();
   let second = 0;
-  const view = () => ({ ...statusOf([member(1, { connections, zxid: `${34 * second}` })]), treeMeans });
+  const view = () => ({ ...statusOf([member(1, { connections, zxid: `${34 * second}` })]), watchKind });
   const walked = {
     invalidate() {},
     read: async () => ({ is: 'current', value: { ...walk, nodes: [], budget: 1 } }),
@@ -147,7 +147,7 @@ it.each([
   'guesses the limit of connections only for a server that has never answered (%s)',
   (polledAtMs, isGuessed) => {
     const reason = { code: 'closedUnanswered', at: 'zk' } as const;
-    const closing = member(1, { state: 'unknown', unreachableSinceMs: 0, reason, polledAtMs });
+    const closing = member(1, { ...UNREACHABLE, reason, polledAtMs });
     const status = statusOf([closing], { standing: { verdict: { kind: 'unreachable' } } });
     const [found] = judge(noLeader, { status }).findings;
     expect(/forwarded port.*connection limit/.test(found?.text.en ?? '')).toBe(isGuessed);
@@ -161,7 +161,7 @@ it.each([
   ['wantsTls', false],
 ])('guesses the limit of connections unless the connection check knows better (%s)', (kind, isGuessed) => {
   const reason = { code: 'connectionFailed', at: 'zk', error: 'write EPIPE' } as const;
-  const closing = member(1, { state: 'unknown', unreachableSinceMs: 0, reason, polledAtMs: null });
+  const closing = member(1, { ...UNREACHABLE, reason, polledAtMs: null });
   const more = { standing: { verdict: { kind: 'unreachable' } }, client: { problem: { kind } } };
   const [found] = judge(noLeader, { status: statusOf([closing], more) }).findings;
   expect(found?.text.en.includes('connection limit')).toBe(isGuessed);

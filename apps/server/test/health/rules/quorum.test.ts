@@ -18,7 +18,17 @@ import { nextElection } from '../../../src/health/rules/quorum/next-election.ts'
 import { stalledWrites } from '../../../src/health/rules/quorum/stalled-writes.ts';
 import { lastError } from '../../../src/health/rules/unexplained/last-error.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
-import { answersOf, judge, member, metricsOf, readOnce, settingOf, statusOf } from '../rule-bench.ts';
+import {
+  answersOf,
+  DOWN,
+  judge,
+  member,
+  metricsOf,
+  readOnce,
+  settingOf,
+  statusOf,
+  UNREACHABLE,
+} from '../rule-bench.ts';
 
 const NOW_MS = Date.parse('2026-03-04T10:01:00Z');
 const entry = (second: number, level: string, message: string, ...trace: string[]): string =>
@@ -31,7 +41,7 @@ const logOf = (writer: MemberView | null, ...entries: string[]) => ({
 const textsOf = ({ findings }: ReturnType<typeof judge>): string[] => findings.map(({ text }) => text.en);
 const pairs = (values: Record<string, string | number>) =>
   new Map(Object.entries(values).map(([name, value]) => [name, `${value}`]));
-const DOWN = member(3, { state: 'down', mode: null });
+const STOPPED = member(3, { ...DOWN, mode: null });
 const OUT = member(3, { mode: 'looking' });
 const having = (third: MemberView) => statusOf([member(1), member(2), third]);
 
@@ -46,8 +56,8 @@ describe('last-error', () => {
     judge(lastError, { status: having(third), serverLogs }, NOW_MS);
 
   it('quotes an unknown fatal entry of a member that is down, without its session id', () => {
-    const { findings } = check(DOWN, logOf(DOWN, FATAL));
-    expect(findings).toMatchObject([{ subject: { name: DOWN.address } }]);
+    const { findings } = check(STOPPED, logOf(STOPPED, FATAL));
+    expect(findings).toMatchObject([{ subject: { name: STOPPED.address } }]);
     expect(findings[0]?.evidence.en).toMatch(/NovelException: session$/);
     expect(check(member(3), logOf(member(3), FATAL)).findings).toEqual([]);
   });
@@ -55,12 +65,14 @@ describe('last-error', () => {
   it('quotes the most repeated warning of a member that runs, but not of one that was killed', () => {
     const warnings = [1, 2, 3].map((second) => entry(second, 'WARN', 'Something odd'));
     expect(check(OUT, logOf(OUT, ...warnings)).findings[0]?.evidence.en).toMatch(/3 times.*Something odd/);
-    expect(check(DOWN, logOf(DOWN, ...warnings))).toMatchObject({ findings: [], passed: [] });
+    expect(check(STOPPED, logOf(STOPPED, ...warnings))).toMatchObject({ findings: [], passed: [] });
   });
 
   it('does not pass without the log, and ignores an older file of the member', () => {
-    expect(check(DOWN)).toMatchObject({ passed: [], unchecked: [{ setting: '--server-log FILE' }] });
-    expect(check(DOWN, logOf(DOWN, entry(9, 'INFO', 'Later')), logOf(DOWN, FATAL)).findings).toEqual([]);
+    expect(check(STOPPED)).toMatchObject({ passed: [], unchecked: [{ setting: '--server-log FILE' }] });
+    expect(check(STOPPED, logOf(STOPPED, entry(9, 'INFO', 'Later')), logOf(STOPPED, FATAL)).findings).toEqual(
+      [],
+    );
   });
 
   it('reports members that fail for the same reason once, each as a unit', () => {
@@ -77,16 +89,14 @@ describe('last-error', () => {
 
   it.each([1, 2])('allows that an unreachable member is among %i counted followers', (followersInSync) => {
     const leader = member(1, { mode: 'leader', figures: { followersInSync } });
-    const hidden = member(2, { state: 'unknown', unreachableSinceMs: 0 });
-    const unpolled = member(3, { state: 'unknown', mode: null, isPolled: false });
+    const hidden = member(2, UNREACHABLE);
+    const unpolled = member(3, { mode: null, isPolled: false });
     const facts = { status: statusOf([leader, hidden, unpolled]), serverLogs: [logOf(unpolled, FATAL)] };
     expect(judge(lastError, facts, NOW_MS).findings).toHaveLength(2 - followersInSync);
   });
 
   describe.each([[[3]], [[2, 3]]])('if the members %j are not polled', (ids) => {
-    const unpolled = ids.map((id) =>
-      member(id, { state: 'unknown', mode: null, isPolled: false, address: '' }),
-    );
+    const unpolled = ids.map((id) => member(id, { mode: null, isPolled: false, address: '' }));
     const factsOf = (entries: string[], figures = {}, age = {}) => {
       const polled = [member(1, { mode: 'leader', figures }), member(2)].filter(
         ({ id }) => !ids.includes(id),
@@ -134,7 +144,11 @@ describe('last-error', () => {
     );
 
     it('quotes the fatal entry of a log that may be an old copy, without blaming them', () => {
-      const { findings, unchecked } = withLogs([FATAL], {}, { isStale: true });
+      const { findings, unchecked } = withLogs(
+        [FATAL],
+        {},
+        { condition: { state: 'serving', reason: 'sessionBroke', sinceMs: null } },
+      );
       expect(findings).toEqual([]);
       const reasons = unchecked.flatMap(({ gaps = [] }) => gaps.map(({ reason }) => reason.en));
       for (const { name } of unpolled)
@@ -142,7 +156,7 @@ describe('last-error', () => {
     });
 
     it('believes a log that may be an old copy only if the leader misses them all', () => {
-      const age = { isStale: true };
+      const age = { condition: { state: 'serving', reason: 'sessionBroke', sinceMs: null } };
       expect(withLogs([FATAL], {}, age)).toMatchObject({ findings: [], passed: [] });
       expect(withLogs([FATAL], { followersInSync: 3 - ids.length }, age).findings).toEqual([]);
       expect(withLogs([FATAL], { followersInSync: 2 - ids.length }, age).findings).toHaveLength(ids.length);

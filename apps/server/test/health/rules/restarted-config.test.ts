@@ -112,7 +112,10 @@ const subjectsOf = ({ findings }: Report) => findings.map(({ subject }) => subje
 function viewOf(server: Server): MemberView {
   const { state, reason, sinceMs, mode } = server.changes.at(-1) as StateChangeView;
   const facts = { changes: [...server.changes], condition: { state, reason, sinceMs }, mode: mode ?? null };
-  return member(server.id, { ...facts, cause: isUp(server) ? null : 'nothing listens' });
+  return member(server.id, {
+    ...facts,
+    reason: isUp(server) ? null : { code: 'nothingListens', at: 'zk:2181' },
+  });
 }
 
 function clientOf(server: Server, timeoutMs: number): object {

@@ -125,7 +125,15 @@ describe('the activity of a time range', () => {
     write(1_001, 2n, 'setData', '/a');
     write(20_000, 2n, 'setACL', '/a');
     log.add({ kind: 'notice', facts: { what: 'quorumLost' } }, 25_000);
-    const alert = { rule: 'no-leader', about: null, value: null, sinceMs: 25_000, endedMs: null } as const;
+    const alert = {
+      rule: 'no-leader',
+      about: null,
+      value: null,
+      level: 'now',
+      text: { en: 'A', zh: 'A' },
+      sinceMs: 25_000,
+      endedMs: null,
+    } as const;
     log.add({ kind: 'alert', alert }, 26_000);
     write(30_000, 1n, 'delete', '/a/b');
     write(30_001, 1n, 'delete', '/a');
@@ -167,7 +175,7 @@ describe('the activity of a time range', () => {
   it('has one entry for an outage, and no extra one if a listed action caused it', async () => {
     const { log, write, listed } = await opened();
     const down = (name: string, atMs: number) =>
-      log.add({ kind: 'notice', facts: { what: 'memberDown', name, cause: null, reason: null } }, atMs);
+      log.add({ kind: 'notice', facts: { what: 'memberDown', name, reason: null } }, atMs);
     const back = (name: string, atMs: number, awayMs: number) =>
       log.add({ kind: 'notice', facts: { what: 'memberBack', name, awayMs } }, atMs);
     const action = { kind: 'control', op: 'restart', members: [3], who: 'ada', from: '', ensemble: 'here' };
@@ -307,7 +315,7 @@ describe('the log of events', () => {
     await first.log.close();
     await appendFile(
       join(directory, 'events.jsonl'),
-      `{"v":2,"atMs":${DAY_MS},"kind":"notice"}\n{"v":1,"atMs":`,
+      `{"v":3,"atMs":${DAY_MS},"kind":"notice"}\n{"v":1,"atMs":`,
     );
     const second = await opened();
     second.log.add({ kind: 'notice', facts: { what: 'quorumLost' } }, 2 * DAY_MS);

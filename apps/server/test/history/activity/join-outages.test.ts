@@ -12,8 +12,7 @@ function event(atMs: number, facts: object): TimedEntry {
   const rest = { who: null, failover: null, job: null, writes: null };
   return { atMs, about, told: { kind: 'event', atMs, about, facts: facts as NoticeFacts, ...rest } };
 }
-const down = (atMs: number, name: string) =>
-  event(atMs, { what: 'memberDown', name, cause: '', reason: null });
+const down = (atMs: number, name: string) => event(atMs, { what: 'memberDown', name, reason: null });
 const back = (atMs: number, name: string, awayMs: number) =>
   event(atMs, { what: 'memberBack', name, awayMs });
 const alert = (atMs: number, about: string, endedMs: number | null): TimedEntry => {
@@ -58,7 +57,7 @@ it('gives an entry a time and a length that hold for each member that it names',
 
 it('lists a short fault of our link once, although the members are seen again seconds apart', () => {
   const unseen = (name: string) =>
-    event(1_000, { what: 'memberDown', name, cause: '', reason: null, isUnobserved: true });
+    event(1_000, { what: 'memberDown', name, reason: null, isUnobserved: true });
   const events = [unseen('zk-1'), unseen('zk-2'), back(9_000, 'zk-1', 8_000), back(12_000, 'zk-2', 11_000)];
   expect(joinOutages(events).map(textOf)).toEqual(['1000 memberDown zk-1, zk-2 8000']);
 });

@@ -5,7 +5,7 @@ import { OutageReader } from '../../../src/history/activity/outage-reader.ts';
 
 const notice = (atMs: number, facts: NoticeFacts): LoggedEvent => ({ kind: 'notice', atMs, facts });
 const down = (atMs: number, name: string, more = {}): LoggedEvent =>
-  notice(atMs, { what: 'memberDown', name, cause: null, reason: null, ...more });
+  notice(atMs, { what: 'memberDown', name, reason: null, ...more });
 const back = (atMs: number, name: string, more = {}): LoggedEvent =>
   notice(atMs, { what: 'memberBack', name, awayMs: 5, ...more });
 const leader = (atMs: number, name: string, epoch: number): LoggedEvent => ({

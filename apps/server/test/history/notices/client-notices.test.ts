@@ -10,8 +10,6 @@ const COUNTING: ClientRecovery = {
   before: 100,
   after: 80,
   fluctuation: 2,
-  transient: 0,
-  unconfirmed: 0,
   hasSilentMember: false,
   backMs: null,
   asOfMs: 0,

@@ -42,7 +42,6 @@ function watchMembers() {
       viewModel.update({ ...viewModel.current, members: [{ ...unknownMember(1), name: 'zk-1', condition }] });
       hub.addEvent(what, {
         member: 'zk-1',
-        detail: 'refused',
         ...(isMute(condition.state) && { condition }),
       });
     },
@@ -145,7 +144,7 @@ it('ends a lost quorum once there is a leader, and a fault that an earlier run h
   members.resume([
     {
       atMs: 0,
-      facts: { what: 'memberDown', name: 'zk-1', cause: null, condition: USUAL.memberDown!, reason: null },
+      facts: { what: 'memberDown', name: 'zk-1', condition: USUAL.memberDown!, reason: null },
     },
   ]);
   for (const kind of ['led', 'noQuorum', 'unknown'] as const) await quorum(kind, 5_000);
@@ -281,7 +280,6 @@ it('reports a member as down if it refuses right after a broken connection', asy
   expect(listener.mock.lastCall?.[0]).toEqual({
     what: 'memberDown',
     name: 'zk-1',
-    cause: 'refused',
     condition: expect.objectContaining({ state: 'down', reason: 'refused' }),
     reason: null,
   });
@@ -366,7 +364,7 @@ it.each([
   [[{ what: 'memberBack', name: 'zk-1', awayMs: 1, isNotServing: true } as const], []],
 ])('ends an outage of an earlier release only if that logged no return (%#)', async (returns, ends) => {
   const { members, told, list } = watchMembers();
-  const down = { what: 'memberDown', name: 'zk-1', cause: null, reason: null } as const;
+  const down = { what: 'memberDown', name: 'zk-1', reason: null } as const;
   members.resume([down, ...returns].map((facts, atMs) => ({ facts, atMs })));
   await list({ 1: SERVING });
   expect(told.map(([what]) => what)).toEqual(ends);
@@ -409,7 +407,7 @@ it.each([
   ['a restarted dashboard', [START_MS - 5_000], { awayMs: expect.closeTo(15_000, -2), wasUnreachable: true }],
 ])('reports the return of a member that was down when %s started', async (_name, loggedMs, expected) => {
   const { members, viewModel, after } = watchMembers();
-  const down = { what: 'memberDown', name: 'zk-1', cause: null, reason: null, isUnobserved: true } as const;
+  const down = { what: 'memberDown', name: 'zk-1', reason: null, isUnobserved: true } as const;
   members.resume(loggedMs.map((atMs) => ({ facts: down, atMs })));
   const events: unknown[] = [];
   members.listen((facts) => events.push(facts));

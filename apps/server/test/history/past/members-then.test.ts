@@ -48,7 +48,7 @@ it('assumes no role for a member before it was seen, or while Vivarium did not r
 it('reads the roles from the events of a release that logged no states', () => {
   const upgraded = [
     event(100, { kind: 'leader', name: 'zk-1', epoch: 3 }),
-    event(300, { kind: 'notice', facts: { what: 'memberDown', name: 'zk-2', cause: null, reason: null } }),
+    event(300, { kind: 'notice', facts: { what: 'memberDown', name: 'zk-2', reason: null } }),
     event(500, { kind: 'notice', facts: { what: 'memberBack', name: 'zk-2', awayMs: 200 } }),
     event(500, { kind: 'statesEnd' }),
     ...EVENTS,
@@ -63,7 +63,7 @@ it('reads the roles from the events of a release that logged no states', () => {
 it('keeps an outage that lasted beyond the upgrade, as far as the earlier release watched it', () => {
   const upgraded = [
     event(100, { kind: 'leader', name: 'zk-1', epoch: 3 }),
-    event(300, { kind: 'notice', facts: { what: 'memberDown', name: 'zk-2', cause: null, reason: null } }),
+    event(300, { kind: 'notice', facts: { what: 'memberDown', name: 'zk-2', reason: null } }),
     event(500, { kind: 'stopped' }),
     event(500, { kind: 'statesEnd' }),
     ...EVENTS,

@@ -47,7 +47,7 @@ beforeAll(async () => {
   for (;;) {
     const { replica } = await get<ConnectionView>('/api/connections');
     if (replica?.streaming === true) break;
-    await page.change(({ kind }) => kind === 'means');
+    await page.change(({ kind }) => kind === 'dataSources');
   }
 });
 afterAll(async () => {

@@ -1,5 +1,4 @@
 import {
-  because,
   EMPTY_VIEW,
   type EnsembleView,
   type EventBody,
@@ -151,7 +150,7 @@ describe('Sampler', () => {
     rig.emit(2, {
       type: 'statusUnavailable',
       kind: 'refused',
-      ...because({ code: 'quoted', text: 'connection refused' }),
+      reason: { code: 'quoted', text: 'connection refused' },
     });
     rig.clock.pass(10_000);
     expect(rig.samples.map(({ values }) => Object.keys(values).length > 0)).toEqual([true, false]);

@@ -1,4 +1,4 @@
-import { because, EMPTY_VIEW, type EnsembleView, type FailoverRecord, foldEvent } from '@vivarium/timeline';
+import { EMPTY_VIEW, type EnsembleView, type FailoverRecord, foldEvent } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { ensembleFamilies } from '../../../src/http/metrics/ensemble-families.ts';
 import { prometheusText } from '../../../src/http/metrics/prometheus.ts';
@@ -49,7 +49,7 @@ it('metrics omit the last values of a member that no longer answers', () => {
     ...stamp(2),
     type: 'statusUnavailable',
     kind: 'refused',
-    ...because({ code: 'quoted', text: 'nothing listens at a:1' }),
+    reason: { code: 'quoted', text: 'nothing listens at a:1' },
   });
   const samples = metricsOf(lost)
     .split('\n')

@@ -30,7 +30,7 @@ async function start(settings: Readonly<Record<string, string>> = {}) {
   });
   async function sessions(): Promise<number> {
     const answer = await clients.ask({ host, port }, 'dump');
-    if (answer.outcome !== 'text') throw new Error(answer.cause);
+    if (answer.outcome !== 'text') throw new Error(answer.reason.code);
     return parseDump(answer.text).expiries.size;
   }
   return { port, clients, sessions };

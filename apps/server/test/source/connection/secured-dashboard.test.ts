@@ -110,10 +110,10 @@ it('shows only session paths below the chroot, and explains what a chroot hides'
     sessions.map(({ ephemeralCount }) => ephemeralCount).filter((count) => count !== null && count !== 0),
   ).toEqual([1]);
   expect((await shown.get('/api/quota?path=/inner')).json()).toMatchObject({ code: 'BELOW_CHROOT' });
-  const { means } = (await shown.get('/api/connections')).json<ConnectionView>();
-  expect(means.find(({ name }) => name === 'observer-tap')).toMatchObject({
+  const { dataSources } = (await shown.get('/api/connections')).json<ConnectionView>();
+  expect(dataSources.find(({ name }) => name === 'observer-tap')).toMatchObject({
     state: 'off',
-    cause: expect.stringContaining('chroot'),
+    reason: { code: 'belowChroot' },
   });
   await other.close();
 });

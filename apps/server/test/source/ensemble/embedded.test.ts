@@ -137,7 +137,7 @@ describe('embedded ensemble', () => {
 
   it('shows a killed member as down, and as running after its restart', async () => {
     const dead = page.ensemble?.members.find(({ thread }) => thread === 'killed');
-    expect(dead).toMatchObject({ state: 'down', cause: 'its thread was ended' });
+    expect(dead).toMatchObject({ condition: { state: 'down' }, reason: { code: 'threadEnded' } });
     const member = dead?.id as number;
     expect((await page.control({ action: 'pause', member, forMs: 5_000 })).json<Fault>().code).toBe(
       'MEMBER_NOT_RUNNING',
@@ -148,7 +148,12 @@ describe('embedded ensemble', () => {
     // A member starts serving shortly before it reports that its synchronization is done, so wait for that report.
     await page.until(() => found()?.sync?.done === true);
     const back = found();
-    expect(back).toMatchObject({ state: 'up', mode: 'follower', thread: 'running', sync: { done: true } });
+    expect(back).toMatchObject({
+      condition: { state: 'serving' },
+      mode: 'follower',
+      thread: 'running',
+      sync: { done: true },
+    });
     expect(await modeByStatus(back?.address as string)).toBe('follower');
   });
 

@@ -85,7 +85,7 @@ it('keeps as many as the page shows', async () => {
 });
 
 it('keeps lines of a newer version when it shortens the file', async () => {
-  const newer = '{"v":2,"election":{"id":1}}\n';
+  const newer = '{"v":3,"election":{"id":1}}\n';
   await appendFile(join(directory, 'elections.jsonl'), newer);
   for (let id = 1; id <= 3 * FAILOVERS_KEPT; id += 1) await run(ended(id));
   const text = await readFile(join(directory, 'elections.jsonl'), 'utf8');

@@ -1,6 +1,6 @@
 import { formatEndpoint } from '@vivarium/client';
 import { type Answer, readConfiguration, type Where } from '@vivarium/observe';
-import { because, type TimelineEvent } from '@vivarium/timeline';
+import type { TimelineEvent } from '@vivarium/timeline';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
@@ -56,7 +56,7 @@ function watch({ line, at }: SetUp, connect: readonly string[], running: Set<num
     ...ports,
     ask: async (where): Promise<Answer> =>
       serverAt(where) === undefined
-        ? { outcome: 'refused', ...because({ code: 'nothingListens', at: where.host }) }
+        ? { outcome: 'refused', reason: { code: 'nothingListens', at: where.host } }
         : { outcome: 'text', text: SRVR },
     serverIdsOf: async (some) => some.map((each) => SIDS.find((sid) => sid === serverAt(each)) ?? null),
     savedSid: () => null,

@@ -112,14 +112,14 @@ it('lists sessions of ClickHouse Keeper with their addresses, and reads its tree
 it('names the Keeper setting that allows a refused command, and does not treat an empty list as refused', async () => {
   const view = async (word: string) => (await asker.get(`/api/words?member=1&word=${word}`)).json<WordView>();
   const dump = await view('dump');
-  expect(dump.cause).toMatch(/^dump is not in four_letter_word_allow_list of /);
+  expect(dump.reason).toMatchObject({ code: 'notInAllowList', command: 'dump' });
   expect(dump.line).toMatch(
     /^<four_letter_word_allow_list>conf,cons,.*,dump<\/four_letter_word_allow_list>$/,
   );
   expect(await view('hash')).toMatchObject({
     raw: null,
     line: null,
-    cause: 'ClickHouse Keeper has no command hash',
+    reason: { code: 'unknownToKeeper', command: 'hash' },
   });
   const { blind } = (await asker.get('/api/sessions')).json<SessionList>();
   expect(blind.map(({ word }) => word)).toEqual(['dump', 'dump']);

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
 import { askFourLetterWord } from '@vivarium/observe';
-import { because } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { embeddedWatch } from '../../../src/source/ensemble/settings/watch-settings.ts';
 import { watchEnsemble } from '../../../src/source/ensemble/watch-ensemble.ts';
@@ -26,7 +25,7 @@ it('names the kill as the cause of a failover, even if a poll of the leader fail
       doomed = null;
       void ensemble.kill(member.sid);
       await setImmediate();
-      return { outcome: 'refused', ...because({ code: 'otherProgram', at: `${at.host}:${at.port}` }) };
+      return { outcome: 'refused', reason: { code: 'otherProgram', at: `${at.host}:${at.port}` } };
     },
   );
   try {

@@ -1,6 +1,6 @@
 import type { ZooKeeper } from '@vivarium/client';
 import { EnsembleObserver } from '@vivarium/observe';
-import { because, type EventBody, type Mode } from '@vivarium/timeline';
+import type { EventBody, Mode } from '@vivarium/timeline';
 import { describe, expect, it, vi } from 'vitest';
 import { LostTreeWatch } from '../../../src/source/ensemble/tree/lost-tree-watch.ts';
 import { memberForPage } from '../../../src/source/ensemble/views/member-views.ts';
@@ -18,8 +18,10 @@ function disconnected() {
   const watch = new LostTreeWatch(observer, check, () => {
     session.replacements += 1;
   });
-  const emit = (member: number, body: EventBody & { means?: 'observer-tap'; askedAtMs?: number }): void =>
-    observer.accept({ seq: 0, atMs: performance.now(), wallMs: 0, member, ...body });
+  const emit = (
+    member: number,
+    body: EventBody & { dataSource?: 'observer-tap'; askedAtMs?: number },
+  ): void => observer.accept({ seq: 0, atMs: performance.now(), wallMs: 0, member, ...body });
   const poll = (member: number, mode: Mode, zxid: number, answerMs = 0): void => {
     const status = {
       version: '3.9.6',
@@ -48,7 +50,7 @@ describe('LostTreeWatch', () => {
   it('polls faster while the session is disconnected and a member fails', () => {
     const { observer, emit } = disconnected();
     const hurry = vi.spyOn(observer, 'hurry');
-    emit(1, { type: 'statusUnavailable', kind: 'refused', ...because({ code: 'nothingListens', at: 'zk' }) });
+    emit(1, { type: 'statusUnavailable', kind: 'refused', reason: { code: 'nothingListens', at: 'zk' } });
     expect(hurry).toHaveBeenCalledOnce();
   });
 
@@ -78,7 +80,7 @@ describe('the view of the ensemble', () => {
     const { observer, emit, poll } = disconnected();
     const lags = () => observer.view.members.map((each) => memberForPage(each, observer.view, false).lagTxns);
     const commit = { zxid: SEEN + 94, session: '0x1', cxid: 1, op: 'setData', paths: ['/a'], bytes: 9 };
-    emit(2, { type: 'committed', means: 'observer-tap', ...commit });
+    emit(2, { type: 'committed', dataSource: 'observer-tap', ...commit });
     expect(lags()).toEqual([0, 0]);
     poll(2, 'leader', SEEN + 94);
     expect(lags()).toEqual([94, 0]);

@@ -42,23 +42,22 @@ describe('a failover as the page gets it', () => {
         gapMs: 125,
         gapSinceMs: 1_000_200,
         gapBy: 'canary',
-        gapResolutionMs: 20,
         marks: timeline.last?.marks.length,
       },
     ]);
   });
 
-  it('has an uncertainty that reaches the further bound of a polled outage', () => {
+  it('has the bounds of a polled outage', () => {
     const watched = led().fails(3, 'refused').fails(1, 'not-serving').says(2, 'leader', zxidIn(2));
     expect(modelOf(watched.says(1, 'follower')).view().failovers).toMatchObject([
-      { gapMs: 100, gapBoundsMs: { min: 0, max: 100 }, gapResolutionMs: 100 },
+      { gapMs: 100, gapBoundsMs: { min: 0, max: 100 } },
     ]);
   });
 
   it('says if the election was not observed', () => {
     const watched = led().fails(3, 'timeout').fails(1, 'timeout').fails(2, 'timeout').wait(40_000);
     expect(modelOf(watched.says(2, 'leader', zxidIn(2))).view()).toMatchObject({
-      failovers: [{ isUnobserved: true, gapMs: null, gapResolutionMs: null }],
+      failovers: [{ isUnobserved: true, gapMs: null }],
       standing: { unobserved: [{ hadElection: true }] },
     });
   });
@@ -113,12 +112,12 @@ describe('a member as the page gets it', () => {
   });
 
   it.each([
-    ['refused', 'down', false],
-    ['timeout', 'unknown', true],
-    ['not-serving', 'up', false],
-  ] as const)('is, after the failure %s, %s', (kind, state, isUnreachable) => {
+    ['refused', 'down'],
+    ['timeout', 'unreachable'],
+    ['not-serving', 'notServing'],
+  ] as const)('is, after the failure %s, %s', (kind, state) => {
     const [member] = modelOf(led().fails(1, kind)).view().members;
-    expect([member?.state, member?.unreachableSinceMs !== undefined]).toEqual([state, isUnreachable]);
+    expect(member?.condition.state).toBe(state);
   });
 
   it('is sent again with its lag when only the leader has changed, and has no lag without a leader', () => {

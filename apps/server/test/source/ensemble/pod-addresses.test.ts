@@ -1,6 +1,6 @@
 import type { ZooKeeper } from '@vivarium/client';
 import { type Ask, EnsembleObserver, readConfiguration } from '@vivarium/observe';
-import { because, unknownMember } from '@vivarium/timeline';
+import { unknownMember } from '@vivarium/timeline';
 import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
@@ -25,7 +25,7 @@ const at = (host: string, port: number, id = 1) => ({ id, name: `${host}:${port}
 function watchForward(target: () => number | null): { observer: EnsembleObserver; stop(): void } {
   const ask: Ask = async (_, word) => {
     const sid = target();
-    if (sid === null) return { outcome: 'refused', ...because({ code: 'nothingListens', at: 'localhost' }) };
+    if (sid === null) return { outcome: 'refused', reason: { code: 'nothingListens', at: 'localhost' } };
     const srvr = `Zookeeper version: 3.9.6\nLatency min/avg/max: 0/0/0\nReceived: 1\nSent: 0\nConnections: 1
 Outstanding: 0\nZxid: 0x100000000\nMode: ${modeOf(sid)}\nNode count: 5\n`;
     return { outcome: 'text', text: word === 'conf' ? `serverId=${sid}` : srvr };

@@ -44,8 +44,8 @@ afterAll(async () => {
 });
 
 const isTapOn = (change: Change): boolean =>
-  change.kind === 'means' &&
-  change.means.some(({ name, state }) => name === 'observer-tap' && state === 'on');
+  change.kind === 'dataSources' &&
+  change.dataSources.some(({ name, state }) => name === 'observer-tap' && state === 'on');
 const get = async <T>(path: string): Promise<T> => (await page.get(path)).json<T>();
 /** Waits until the tap has received a write to the path. */
 const recorded = (path: string): Promise<void> =>
@@ -90,7 +90,7 @@ describe('election probe and observer tap', () => {
 
   it('are listed among the data sources', async () => {
     const view = await get<ConnectionView>('/api/connections');
-    expect(view.means.map(({ name, state }) => `${name} ${state}`)).toEqual([
+    expect(view.dataSources.map(({ name, state }) => `${name} ${state}`)).toEqual([
       'member-feed on',
       'status-poll on',
       'election-probe on',
@@ -98,7 +98,7 @@ describe('election probe and observer tap', () => {
     ]);
     expect(view.replica).toMatchObject({ streaming: true });
     expect(view.replica?.copies).toBeLessThanOrEqual(1);
-    expect(view.history).toMatchObject({ fault: null });
+    expect(view.history).toMatchObject({ reason: null });
   });
 
   it('report every transaction with its author, and keep the versions of a node', async () => {
@@ -192,7 +192,7 @@ describe('election probe and observer tap', () => {
     const leader = await page.settled();
     await page.control({ action: 'kill', member: leader });
     await page.change((change) => change.kind === 'failover' && change.failover.state === 'ended');
-    await page.until(() => isTapOn(page.changes.findLast(({ kind }) => kind === 'means') as Change));
+    await page.until(() => isTapOn(page.changes.findLast(({ kind }) => kind === 'dataSources') as Change));
     const { replica } = await get<ConnectionView>('/api/connections');
     expect(replica).toMatchObject({ streaming: true });
     expect(replica?.leader).not.toBe(leader);

@@ -18,10 +18,12 @@ describe('ensemble that runs elsewhere', () => {
   });
 
   it('shows its configuration problems and the source of each', async () => {
-    await page.until(() => page.ensemble?.standing.reasons.some(({ means }) => means === 'srvr') === true);
+    await page.until(
+      () => page.ensemble?.standing.reasons.some(({ dataSource }) => dataSource === 'srvr') === true,
+    );
     const { reasons } = page.ensemble?.standing ?? {};
     expect(reasons).toEqual([
-      { kind: 'evenVoters', voters: 2, seenBy: expect.arrayContaining([1]), means: 'srvr' },
+      { kind: 'evenVoters', voters: 2, seenBy: expect.arrayContaining([1]), dataSource: 'srvr' },
     ]);
   });
 });

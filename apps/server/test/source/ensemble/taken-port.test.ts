@@ -62,5 +62,5 @@ it('writes nothing to another ZooKeeper on the port of a killed member, and show
   await client.close();
   expect((await page.get('/api/tree/node?path=/')).status).toBe(503);
   const killed = page.ensemble?.members.find(({ id }) => id === 1);
-  expect([killed?.thread, killed?.state]).toEqual(['killed', 'down']);
+  expect([killed?.thread, killed?.condition.state]).toEqual(['killed', 'down']);
 });

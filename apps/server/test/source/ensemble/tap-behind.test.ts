@@ -19,9 +19,9 @@ it('a tap that is behind says by how much, and its copy is not used until it has
   const txn = new Entries().create('/late');
   const view = {
     ...EMPTY_VIEW,
-    means: { ...EMPTY_VIEW.means, 'observer-tap': { name: 'on' } },
+    dataSources: { ...EMPTY_VIEW.dataSources, 'observer-tap': { name: 'on' } },
     verdict: { kind: 'led', leader: 1 },
-    members: [{ id: 1, zxid: txn.zxid, failure: null, asOfMs: 0, means: {} }],
+    members: [{ id: 1, zxid: txn.zxid, failure: null, asOfMs: 0, dataSources: {} }],
   } as unknown as EnsembleView;
   const observer = new QuorumObserver(
     { probe: false, tap: true, directory },
@@ -35,7 +35,8 @@ it('a tap that is behind says by how much, and its copy is not used until it has
   });
   let published: DataSourceView | undefined;
   hub.followEach((change) => {
-    if (change.kind === 'means') published = change.means.find(({ name }) => name === 'observer-tap');
+    if (change.kind === 'dataSources')
+      published = change.dataSources.find(({ name }) => name === 'observer-tap');
   });
   const news = new DataSourcePublisher(hub, CONNECTED);
   const { host, port: quorumPort } = leader;

@@ -1,5 +1,4 @@
 import {
-  because,
   EMPTY_VIEW,
   type EnsembleView,
   type EventBody,
@@ -48,7 +47,7 @@ class Subject {
     return this.emit(member, {
       type: 'statusUnavailable',
       kind: 'refused',
-      ...because({ code: 'quoted', text: 'connection refused' }),
+      reason: { code: 'quoted', text: 'connection refused' },
     });
   }
 }
@@ -56,7 +55,7 @@ class Subject {
 describe('ensemble view', () => {
   it('shows a member as unknown before its first answer', () => {
     const [member] = new Subject(1).viewModel.view().members;
-    expect([member?.state, member?.mode, member?.polledAtMs]).toEqual(['unknown', null, null]);
+    expect([member?.condition.state, member?.mode, member?.polledAtMs]).toEqual(['unknown', null, null]);
   });
 
   it('lists a configuration problem once, preferring a member’s own report to a conclusion', () => {
@@ -64,7 +63,7 @@ describe('ensemble view', () => {
     const { viewModel } = subject.answers(1, status(0x10));
     viewModel.changes();
     const even = { kind: 'evenVoters', voters: 2 } as const;
-    const concluded = [{ ...even, seenBy: [1, 2], means: 'conf' as const }];
+    const concluded = [{ ...even, seenBy: [1, 2], dataSource: 'conf' as const }];
     viewModel.derive(concluded);
     const told = viewModel.changes();
     expect(told.map(({ kind }) => kind)).toEqual(['standing']);
@@ -72,13 +71,13 @@ describe('ensemble view', () => {
     viewModel.derive(structuredClone(concluded));
     expect(viewModel.changes()).toEqual([]);
     subject.emit(2, { type: 'faultsChanged', faults: [even] });
-    expect(viewModel.standing().reasons).toEqual([{ ...even, seenBy: [2], means: 'srvr' }]);
+    expect(viewModel.standing().reasons).toEqual([{ ...even, seenBy: [2], dataSource: 'srvr' }]);
   });
 
   it('shows the values of a status answer, and null for sessions that it does not contain', () => {
     const { viewModel } = new Subject(1).answers(1, status(0x10));
     expect(viewModel.view().members[0]).toMatchObject({
-      state: 'up',
+      condition: { state: 'standalone' },
       mode: 'standalone',
       zxid: '0x10',
       sessions: null,
@@ -90,8 +89,8 @@ describe('ensemble view', () => {
   it('keeps the last values of a member that stopped answering, with their time', () => {
     const { viewModel } = new Subject(1).answers(1, status(0x10, 'standalone', 7)).falls(1);
     expect(viewModel.view().members[0]).toMatchObject({
-      state: 'down',
-      cause: 'connection refused',
+      condition: { state: 'down' },
+      reason: { code: 'quoted', text: 'connection refused' },
       connections: 7,
       polledAtMs: 2_000,
     });

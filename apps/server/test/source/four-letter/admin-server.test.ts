@@ -2,7 +2,6 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { BlastRadius, SessionList, WatchList, WordView } from '@vivarium/contract';
 import { parseSrvr } from '@vivarium/observe';
-import { because } from '@vivarium/timeline';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { askOrAdmin } from '../../../src/source/four-letter/admin-ask.ts';
 import { AdminServers } from '../../../src/source/four-letter/admin-server.ts';
@@ -95,7 +94,7 @@ it('gets refused srvr and mntr values from the AdminServer, and asks the member 
   const words: string[] = [];
   const ask = askOrAdmin(async (_where, word) => {
     words.push(word);
-    return { outcome: 'not-whitelisted', ...because({ code: 'quoted', text: `${word} is refused` }) };
+    return { outcome: 'not-whitelisted', reason: { code: 'quoted', text: `${word} is refused` } };
   }, servers);
   const at = { host: '127.0.0.1', port: 1 };
   const answers = [
@@ -118,7 +117,7 @@ it('returns the values of a refused mntr by name, with their source', async () =
   const word = (await asker.get('/api/words?member=1&word=mntr')).json<WordView>();
   expect(word.pairs).toContainEqual(['zk_global_sessions', '2']);
   expect(word).toMatchObject({
-    cause: null,
+    reason: null,
     url: expect.stringMatching(/^http:\/\/127\.0\.0\.1:\d+\/commands\/monitor$/),
   });
   const refused = (await asker.get('/api/words?member=1&word=hash')).json<WordView>();
@@ -190,7 +189,7 @@ it('calls a late AdminServer slow instead of blocked, and gives it more time whe
   const at = { host: '127.0.0.1', port: 1 };
   const hosts = new NamedHosts({ named: [at], ownPorts: () => [], nowMs: () => nowMs });
   const ask = askOrAdmin(
-    async () => ({ outcome: 'not-whitelisted', ...because({ code: 'quoted', text: 'refused' }) }),
+    async () => ({ outcome: 'not-whitelisted', reason: { code: 'quoted', text: 'refused' } }),
     new AdminServers(hosts, await listening(slow)),
   );
   expect(await ask(at, 'mntr')).toMatchObject({ outcome: 'timeout', reason: { code: 'slowAdmin' } });

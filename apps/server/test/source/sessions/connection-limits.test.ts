@@ -1,4 +1,3 @@
-import { because } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import type {
   FourLetterClient,
@@ -17,7 +16,7 @@ it('keeps the connection limit of a member that stops answering, and rarely requ
         answer === null ? [] : [{ member: index + 1, list: text(answer), atMs: 0, source: 'fourLetter' }],
       );
       const silent = answers.flatMap((answer, index) => (answer === null ? [index + 1] : []));
-      const why = because({ code: 'quoted', text: 'refused' });
+      const why = { reason: { code: 'quoted', text: 'refused' } };
       return { replies: told, blind: silent.map((member) => ({ member, word: 'conf', line: null, ...why })) };
     },
   } as unknown as FourLetterClient;

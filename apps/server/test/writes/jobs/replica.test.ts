@@ -37,7 +37,7 @@ beforeAll(async () => {
   for (;;) {
     const { replica } = (await asker.get('/api/connections')).json<ConnectionView>();
     if (replica?.streaming === true) break;
-    await page.change(({ kind }) => kind === 'means');
+    await page.change(({ kind }) => kind === 'dataSources');
   }
   await grow('/kinds');
   await other.create('/wide');

@@ -69,10 +69,10 @@ export function TimelineBar() {
   const shape = useMemo(() => timelineShape(buckets, faults, seenPx), [buckets, faults, seenPx]);
   const zxid = buckets.findLast((bucket) => bucket.zxid !== null)?.zxid ?? null;
   const isCounted = typeof buckets.at(-1)?.txns === 'number';
-  const span = poll ? formatSpan(poll.stratumMs ?? poll.intervalMs) : '';
+  const span = poll ? formatSpan(poll.txnBucketMs ?? poll.intervalMs) : '';
   const seenMs = buckets.slice(-Math.floor(seenPx / BAR_PX)).reduce((sum, { spanMs }) => sum + spanMs, 0);
   const title = poll
-    ? `${t('timeline.peak', { n: shape.peak, ms: span })} · ${poll.stratumMs === undefined ? t('timeline.resolution', { command: pollCommands(poll, t), ms: span }) : t('timeline.reads', { ms: span })}`
+    ? `${t('timeline.peak', { n: shape.peak, ms: span })} · ${poll.txnBucketMs === undefined ? t('timeline.resolution', { command: pollCommands(poll, t), ms: span }) : t('timeline.reads', { ms: span })}`
     : undefined;
   return (
     <TimelineStrip label={t('timeline.label')}>

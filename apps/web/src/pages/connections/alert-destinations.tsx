@@ -46,23 +46,23 @@ interface DestinationProps {
   readonly destination: AlertsView['destinations'][number];
 }
 
-function Test({ to, destination: { fault, reason } }: DestinationProps) {
+function Test({ to, destination: { reason } }: DestinationProps) {
   const t = useAlertTexts();
   const faultText = useFaultText();
   const disabledReason = useRightDisabledReason('operate');
   const test = useSubmit(testAlertMutation);
-  const sent = test.data?.cause === null ? t('testSent') : null;
+  const sent = test.data?.reason === null ? t('testSent') : null;
   const result = test.fault === null ? sent : faultText(test.fault).meaning;
   return (
     <div className="row">
       <Button disabledReason={disabledReason} disabled={test.isPending} onClick={() => void test.submit(to)}>
         {t(test.isPending ? 'testing' : 'test')}
       </Button>
-      {fault === null && result === null ? null : (
-        <StatusIcon level={fault === null && test.fault === null ? 'ok' : 'now'} />
+      {reason === null && result === null ? null : (
+        <StatusIcon level={reason === null && test.fault === null ? 'ok' : 'now'} />
       )}
-      <span role="status" data-failed={fault !== null}>
-        {fault === null ? result : t('fault', { cause: deliveryCauseText(fault, reason, t) })}
+      <span role="status" data-failed={reason !== null}>
+        {reason === null ? result : t('fault', { cause: deliveryCauseText(reason, t) })}
       </span>
     </div>
   );

@@ -13,11 +13,11 @@ const SHOWN = 10;
 export function Messages({ messages, destinations }: Pick<AlertsView, 'messages' | 'destinations'>) {
   const t = useAlertTexts();
   const shown = messages.slice(0, SHOWN);
-  const deliveryText = ({ to, state, cause, reason }: AlertDelivery): string => {
+  const deliveryText = ({ to, state, reason }: AlertDelivery): string => {
     const destination = destinations[to];
     const kind = destination === undefined ? `${to + 1}` : t(`kind.${destination.kind}`);
-    const what = state === 'waiting' && cause !== null ? 'retrying' : state;
-    return t(`delivery.${what}`, { kind, cause: deliveryCauseText(cause ?? '', reason, t) });
+    const what = state === 'waiting' && reason !== null ? 'retrying' : state;
+    return t(`delivery.${what}`, { kind, cause: reason === null ? '' : deliveryCauseText(reason, t) });
   };
   return (
     <Pane title={t('messages')}>

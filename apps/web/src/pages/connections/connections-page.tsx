@@ -191,9 +191,7 @@ function ReplicaPane() {
               {history.fromZxid === null
                 ? tConnection('historyEmpty', { size: formatBytes(history.bytes, t) })
                 : tConnection('historyFrom', { size: formatBytes(history.bytes, t), from: history.fromZxid })}
-              {history.fault === null
-                ? null
-                : ` · ${explain({ cause: history.fault, reason: history.reason })}`}
+              {history.reason === null ? null : ` · ${explain(history.reason)}`}
             </Fact>
           )}
         </Facts>

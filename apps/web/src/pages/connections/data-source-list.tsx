@@ -15,7 +15,7 @@ const levelOf = (state: DataSourceView['state']) =>
 /** Lists all data sources. Each shows its state, the reason if it is not fully available, and its state per member. */
 export function DataSourceList({ view }: { readonly view: ConnectionView }) {
   const t = useConnectionTexts();
-  const treeMeans = useStream(({ ensemble }) => ensemble?.treeMeans);
+  const watchKind = useStream(({ ensemble }) => ensemble?.watchKind);
   const stateOf = (source: DataSourceView) => {
     const { state, resolutionMs: every } = source;
     return (
@@ -33,7 +33,7 @@ export function DataSourceList({ view }: { readonly view: ConnectionView }) {
     <>
       <Table
         label={t('sources')}
-        rows={view.means}
+        rows={view.dataSources}
         rowData={({ name, state }) => ({ 'data-testid': `data-source-${name}`, 'data-state': state })}
         isStacked
         columns={[
@@ -44,7 +44,7 @@ export function DataSourceList({ view }: { readonly view: ConnectionView }) {
       />
       <details className="note">
         <summary>{t('cost.title')}</summary>
-        {treeMeans === undefined ? null : <p>{t(`tree.${treeMeans}`)}</p>}
+        {watchKind === undefined ? null : <p>{t(`tree.${watchKind}`)}</p>}
         {view.embedded ? null : <p>{t('cost')}</p>}
       </details>
     </>
@@ -56,11 +56,11 @@ function Details({ source }: { readonly source: DataSourceView }) {
   const explain = useExplainReason();
   const tConnection = useConnectionTexts();
   const nameOf = useMemberName();
-  const { name, cause, members: seen } = source;
+  const { name, reason, members: seen } = source;
   return (
     <div className="soft">
       <p>{tConnection(`gives.${name}`)}</p>
-      {cause === null || source.reason?.code.endsWith('NotStarted') ? null : (
+      {reason === null || reason.code.endsWith('NotStarted') ? null : (
         <p>{whyNotOn(source, tConnection, explain)}</p>
       )}
       {source.state !== 'off' && (name === 'observer-tap' || name === 'election-probe') ? (
@@ -72,7 +72,7 @@ function Details({ source }: { readonly source: DataSourceView }) {
             <li key={each.id} className="row">
               <StatusIcon level={levelOf(each.state)} />
               <span className="mono">{nameOf(each.id)}</span>
-              {each.cause === null ? null : <span>{explain(each)}</span>}
+              {each.reason === null ? null : <span>{explain(each.reason)}</span>}
             </li>
           ))}
         </ul>

@@ -119,11 +119,11 @@ function useCommandGaps(view: ConnectionView): VisibilityGap[] {
   return [{ kind: 'commands', detail, change }];
 }
 
-function useSourceGaps({ means }: ConnectionView): VisibilityGap[] {
+function useSourceGaps({ dataSources }: ConnectionView): VisibilityGap[] {
   const t = useConnectionTexts();
   const explain = useExplainReason();
   return (['observer-tap', 'election-probe'] as const).flatMap((kind): VisibilityGap[] => {
-    const source = means.find(({ name }) => name === kind);
+    const source = dataSources.find(({ name }) => name === kind);
     if (source === undefined || source.state === 'on') return [];
     const part = kind === 'observer-tap' ? 'tap' : 'probe';
     const isOff = source.reason?.code === `${part}NotStarted`;

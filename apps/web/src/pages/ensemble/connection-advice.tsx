@@ -21,8 +21,8 @@ export function SpareAddresses({ standing: { spareAddresses } }: { readonly stan
   return (
     <div className={`fields soft ${css.connection}`} data-testid="spare-addresses">
       <ul>
-        {spareAddresses.map(({ address, kind, cause = null, reason = null }) => (
-          <li key={address} title={cause === null ? undefined : explain({ cause, reason })}>
+        {spareAddresses.map(({ address, kind, reason }) => (
+          <li key={address} title={reason && explain(reason)}>
             {t(`spare.${kind}`, { address })}
           </li>
         ))}

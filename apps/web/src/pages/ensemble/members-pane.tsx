@@ -72,12 +72,12 @@ export function MembersPane({ ensemble, lastHour, selected, onSelect }: MembersP
   const advice = (member: MemberView) => (
     <>
       {isUnobserved(member) ? <UnknownValue /> : <StopNote ensemble={ensemble} member={member} />}
-      {member.cause === null ||
-      (member.reason !== null && isStoppedOnRequest(member.reason)) ||
+      {member.reason === null ||
+      isStoppedOnRequest(member.reason) ||
       member.thread === 'paused' ||
-      member.reason?.code === 'notServing' ? null : (
+      member.reason.code === 'notServing' ? null : (
         <p className="label" data-testid="cause">
-          {shorten(explain(member))}
+          {shorten(explain(member.reason))}
         </p>
       )}
     </>

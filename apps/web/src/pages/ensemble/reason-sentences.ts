@@ -103,7 +103,7 @@ function ofReason(
     case 'memberRefused':
       return t('reason.memberRefused', {
         at: reason.at,
-        why: explain(reason),
+        why: explain(reason.reason),
         seers: seersOf(reason, ensemble),
       });
   }

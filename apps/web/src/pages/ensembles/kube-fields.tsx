@@ -27,7 +27,7 @@ export function useKubeChoices(fields: ConnectionFields) {
   const listing = useQuery({ ...kubeChoicesQuery({ context, namespace }), enabled });
   // The list of namespaces stays while one is typed.
   const initial = useQuery({ ...kubeChoicesQuery({ context, namespace: '' }), enabled: false });
-  const isCurrent = !listing.isFetching || isLoginPending(listing.data?.failure?.reason);
+  const isCurrent = !listing.isFetching || isLoginPending(listing.data?.failure ?? undefined);
   const workloads = namespace === typed && isCurrent ? listing.data : undefined;
   const [only = '', ...others] = workloads?.names ?? [];
   return {
@@ -100,8 +100,8 @@ function DiscoveryStatus({ form, choices: { found, reload } }: KubeFieldsProps) 
   if (failure !== null && names.length === 0)
     return (
       <>
-        <TunnelProblem {...failure} />
-        {isLoginPending(failure.reason) ? null : <Button onClick={reload}>{t('kube.retry')}</Button>}
+        <TunnelProblem reason={failure} />
+        {isLoginPending(failure) ? null : <Button onClick={reload}>{t('kube.retry')}</Button>}
       </>
     );
   return (

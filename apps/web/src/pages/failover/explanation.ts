@@ -179,10 +179,9 @@ function later(_view: FailoverView, { t, isOutdated }: Context): ElectionStep | 
   return isOutdated ? { about: 'later', text: t('failover.superseded') } : null;
 }
 
-/** Records of earlier releases have only the highest total, which a short job can have raised. */
-function highestClientTotal({ clients }: FailoverSummary, { tFailover }: Context): ElectionStep | null {
-  if (clients?.after == null) return null;
-  const { before, after, isPartial } = clients;
+function highestClientTotal(summary: FailoverSummary, { tFailover }: Context): ElectionStep | null {
+  if (summary.highestClientTotal === undefined) return null;
+  const { before, after, isPartial } = summary.highestClientTotal;
   const text = tFailover(isPartial ? 'step.clients.partial' : 'step.clients.counted', { before, after });
   return { about: 'clients', text };
 }

@@ -1,10 +1,10 @@
 import type { FailoverView } from '@vivarium/contract';
-import { readReason } from '@vivarium/timeline';
+import { readHighestTotal, upgradeObservation, upgradeRecovery } from '@vivarium/timeline';
 
 const FORMAT = 'vivarium-failover';
-const VERSION = 1;
+const VERSION = 2;
 
-/** Serialises a failover recording to a file that any Vivarium installation can open. */
+/** Serialises a failover recording to a file that other Vivarium installations can open. */
 export function recordingText(view: FailoverView): string {
   return `${JSON.stringify({ format: FORMAT, version: VERSION, record: view }, null, 1)}\n`;
 }
@@ -38,7 +38,7 @@ export function readRecording(text: string): FailoverView {
     throw new RecordingError('notJson');
   }
   if (!isObject(read) || read.format !== FORMAT) throw new RecordingError('notRecording');
-  if (read.version !== VERSION) throw new RecordingError('otherVersion');
+  if (read.version !== 1 && read.version !== VERSION) throw new RecordingError('otherVersion');
   const { record } = read;
   if (!isObject(record) || !isObject(record.summary)) throw new RecordingError('notRecording');
   const { summary, lanes, marks } = record;
@@ -48,14 +48,15 @@ export function readRecording(text: string): FailoverView {
     isListOf(lanes, ({ member, bands }) => typeof member === 'number' && Array.isArray(bands)) &&
     isListOf(marks, ({ kind, tMs, n }) => typeof kind === 'string' && isFiniteTime(tMs) && isFiniteTime(n));
   if (!isWhole) throw new RecordingError('notRecording');
-  return { ...record, marks: marks.map(withReason) } as unknown as FailoverView;
+  const upgraded = { ...record, summary: upgradeSummary(summary), marks: marks.map(upgradeObservation) };
+  return upgraded as unknown as FailoverView;
 }
 
-/** Adds `reason` to an event exported by Vivarium's first release, which wrote only `cause` (an English text). */
-function withReason(mark: Record<string, unknown>): Record<string, unknown> {
-  return typeof mark.cause === 'string' && !isObject(mark.reason)
-    ? { ...mark, reason: readReason(mark.cause) }
-    : mark;
+/** Converts a summary of version 1, which has the highest client total in `clients`. */
+function upgradeSummary(summary: Record<string, unknown>): Record<string, unknown> {
+  const { clients, gapResolutionMs: _resolution, membersWithFigures: _members, ...rest } = summary;
+  if (isObject(rest.clientRecovery)) return { ...rest, clientRecovery: upgradeRecovery(rest.clientRecovery) };
+  return isObject(clients) ? { ...rest, highestClientTotal: readHighestTotal(clients) } : rest;
 }
 
 const isObject = (value: unknown): value is Record<string, unknown> =>

@@ -58,7 +58,9 @@ export function ReplayBar({ summary, fileName, isLive, axis, replay, onLive, onZ
             {timeOf(tMs)}
           </b>
           <span className="label unseen-on-phone">
-            {tMs > axis.toTMs && summary?.clients ? null : paceText(axis, tFailover)}
+            {tMs > axis.toTMs && (summary?.clientRecovery || summary?.highestClientTotal)
+              ? null
+              : paceText(axis, tFailover)}
           </span>
         </>
       )}

@@ -18,7 +18,7 @@ export function AlertLinks({ hasSetup }: { readonly hasSetup: boolean }) {
   if (data === undefined) return <ErrorNote error={error} />;
   const { destinations, firing } = data;
   const kinds = [...new Set(destinations.map(({ kind }) => tAlerts(`kind.${kind}`)))];
-  const failing = destinations.filter(({ fault }) => fault !== null).length;
+  const failing = destinations.filter(({ reason }) => reason !== null).length;
   const sentence =
     kinds.length === 0
       ? tHealth('alerts.setUp')

@@ -39,8 +39,8 @@ export async function askMembers(
             },
           ],
     ),
-    blind: answers.flatMap(({ member, cause, reason, line }) =>
-      cause === null || reason === null ? [] : [{ member, word, cause, reason, line }],
+    blind: answers.flatMap(({ member, reason, line }) =>
+      reason === null ? [] : [{ member, word, reason, line }],
     ),
   };
 }

@@ -233,7 +233,7 @@ export function eventLine({ facts, job, writes }: EventEntry, texts: EntryTexts)
       return memberLine(
         t(`members.became.${state}`, { names: '\0', n: name.split(', ').length }),
         name,
-        [explain(facts), ...back].filter(Boolean).join(' · '),
+        [facts.reason && explain(facts.reason), ...back].filter(Boolean).join(' · '),
       );
     }
     case 'memberBack':

@@ -26,7 +26,7 @@ export const LatestList = memo(function LatestList({
   const { data: cached, error, isFromEarlierVisit } = useLatestEvents(query);
   // An empty list from an earlier visit would deny the events since then.
   const data = cached?.entries.length === 0 && isFromEarlierVisit ? undefined : cached;
-  const isWhole = useStream(({ ensemble }) => ensemble?.treeMeans === 'recursive watch');
+  const isWhole = useStream(({ ensemble }) => ensemble?.watchKind === 'recursive watch');
   const none = query.level === 'important' ? 'none.important' : isWhole ? 'none.any' : 'none.open';
   return (
     <Table<SingleEntry>

@@ -34,9 +34,7 @@ export function AlertRules({ checks }: { readonly checks: HealthView }) {
     firing.length === 0 ? (
       <span className="soft">{t(quietStateOf(rule, checks))}</span>
     ) : (
-      <Status level={firing.some(({ level = 'now' }) => level === 'now') ? 'now' : 'soon'}>
-        {t('firing')}
-      </Status>
+      <Status level={firing.some(({ level }) => level === 'now') ? 'now' : 'soon'}>{t('firing')}</Status>
     );
   return (
     <Table

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { formatInteger, plural } from '../i18n/plural.ts';
+import { formatInteger } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -32,24 +32,6 @@ export const en = {
   'rule.audit': 'The audit log cannot be written',
   'rule.overloaded': 'Vivarium itself is overloaded',
   'rule.no-approval': 'An admin writes to a subtree without the required second-person approval',
-
-  'alert.no-leader': 'No leader is reachable',
-  'alert.two-leaders': ({ value }) => `${value} members claim to be leader`,
-  'alert.member-silent': ({ about }) => `${about} is not responding`,
-  'alert.leader-changes': ({ value }) => `${value} elections in 10 min`,
-  'alert.outstanding': ({ about, value }) => `${about} has ${formatInteger(value)} outstanding requests`,
-  'alert.fsync': ({ about, value }) =>
-    `${about} is taking ${formatInteger(value)} ms to write its transaction log to disk`,
-  'alert.open-files': ({ about, value }) => `${about} is using ${value}% of its file descriptors`,
-  'alert.lag': ({ about, value }) => `${about} is ${formatInteger(value)} transactions behind the leader`,
-  'alert.znodes': ({ value }) => `The znode count grew by ${formatInteger(value)}% in a day`,
-  'alert.certificate': ({ about, value }) =>
-    Number(value) < 0
-      ? `The certificate for ${about} has expired`
-      : `The certificate for ${about} expires in ${plural(value, 'day', 'days')}`,
-  'alert.audit': 'The audit log cannot be written, so Vivarium is rejecting all writes',
-  'alert.overloaded': 'Vivarium is overloaded, so checks of all ensembles are delayed. Give it more CPU time',
-  'alert.no-approval': ({ about }) => `Written without a second person’s approval: ${about}`,
 
   destinations: 'Alert destinations',
   noDestinations:

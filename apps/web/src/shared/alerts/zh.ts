@@ -32,21 +32,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'rule.overloaded': 'Vivarium 自身过载',
   'rule.no-approval': '管理员未经另一人批准，写入了须审批的子树',
 
-  'alert.no-leader': '连接不到 leader',
-  'alert.two-leaders': ({ value }) => `${value} 个成员都自称 leader`,
-  'alert.member-silent': ({ about }) => `${about} 无响应`,
-  'alert.leader-changes': ({ value }) => `10 分钟内发生了 ${value} 次选举`,
-  'alert.outstanding': ({ about, value }) => `${about} 有 ${formatInteger(value)} 个请求在排队`,
-  'alert.fsync': ({ about, value }) => `${about} 将事务日志写入磁盘需要 ${formatInteger(value)} 毫秒`,
-  'alert.open-files': ({ about, value }) => `${about} 已使用 ${value}% 的文件描述符`,
-  'alert.lag': ({ about, value }) => `${about} 落后 leader ${formatInteger(value)} 个事务`,
-  'alert.znodes': ({ value }) => `znode 数一天内增长了 ${formatInteger(value)}%`,
-  'alert.certificate': ({ about, value }) =>
-    Number(value) < 0 ? `${about} 的证书已过期` : `${about} 的证书将在 ${value} 天后到期`,
-  'alert.audit': '审计日志无法写入，因此 Vivarium 拒绝所有写入',
-  'alert.overloaded': 'Vivarium 已过载，所有集群的检查都会延迟。请为它分配更多 CPU',
-  'alert.no-approval': ({ about }) => `未经另一人批准的写入：${about}`,
-
   destinations: '告警接收方',
   noDestinations: '尚未配置告警接收方。如需发送到群聊、Alertmanager 或 Webhook，请先保存这样一个文件：',
   'noDestinations.restart':

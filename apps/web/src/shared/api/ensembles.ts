@@ -56,7 +56,7 @@ export const kubeChoicesQuery = (body: KubeChoicesBody, retryLogin = false) =>
   queryOptions({
     queryKey: ['kube-choices', body],
     queryFn: () => post('/api/server/ensembles/kube', { ...body, retryLogin }),
-    refetchInterval: ({ state }) => isLoginPending(state.data?.failure?.reason) && LOGIN_MS,
+    refetchInterval: ({ state }) => isLoginPending(state.data?.failure ?? undefined) && LOGIN_MS,
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
     retry: false,

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { describeProblem, type ReachStep, type SettingsPlace } from '@vivarium/contract';
-import type { Caused } from '@vivarium/timeline';
+import type { Reason } from '@vivarium/timeline';
 import { Unplug } from 'lucide-react';
 import { reachMutation } from '../api/connection.ts';
 import { ensemblesQuery, isLoginPending } from '../api/ensembles.ts';
@@ -60,11 +60,11 @@ interface ProblemTextProps {
 
 function useDiagnosis({ server, problem, place }: ProblemTextProps) {
   const { problems } = useDiagnosisTexts();
-  const textOf = useExplainReason();
+  const explain = useExplainReason();
   return describeProblem(problems, problem, {
     server,
     place,
-    explain: (reason) => textOf({ cause: problem.about, reason }),
+    explain,
   });
 }
 
@@ -79,10 +79,10 @@ export function ProblemText(props: ProblemTextProps) {
 }
 
 /** Says why `ssh` or `kubectl` opens no route, and what to do. */
-export function TunnelProblem({ cause, reason }: Caused) {
+export function TunnelProblem({ reason }: { readonly reason: Reason }) {
   const { fix } = useDiagnosis({
     server: '',
-    problem: { kind: 'tunnel', about: cause, reason },
+    problem: { kind: 'tunnel', about: null, reason },
     place: 'form',
   });
   return <span>{fix}</span>;

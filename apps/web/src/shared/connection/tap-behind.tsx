@@ -6,7 +6,7 @@ import { useConnection } from './use-connection.ts';
 export function TapBehindNote() {
   const t = useConnectionTexts();
   const seconds = useConnection()
-    .data?.means.map(secondsBehind)
+    .data?.dataSources.map(secondsBehind)
     .find((each) => each !== null);
   if (seconds === undefined) return null;
   return (

@@ -6,7 +6,9 @@ import { useFollowedQuery } from '../stores/followed-query.ts';
 export function useConnection() {
   useFollowedQuery(connectionQuery, {
     update: (change, previous) =>
-      change.kind === 'means' ? previous && { ...previous, means: change.means } : undefined,
+      change.kind === 'dataSources'
+        ? previous && { ...previous, dataSources: change.dataSources }
+        : undefined,
   });
   // Other pages cache this query without following the data sources.
   return useQuery({ ...connectionQuery, refetchOnMount: 'always' });

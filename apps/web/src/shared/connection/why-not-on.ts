@@ -21,12 +21,9 @@ const SENTENCES: Partial<Record<ReasonCode, Parameters<ConnectionTranslate>[0]>>
 };
 
 /** Explains why a data source is off, waits or has failed. */
-export function whyNotOn(
-  { cause, reason }: DataSourceView,
-  t: ConnectionTranslate,
-  explain: Explain,
-): string {
-  const sentence = reason === null ? undefined : SENTENCES[reason.code];
-  if (sentence === undefined) return explain({ cause, reason });
-  return t(sentence, reason !== null && 'minutes' in reason ? { minutes: reason.minutes } : {});
+export function whyNotOn({ reason }: DataSourceView, t: ConnectionTranslate, explain: Explain): string {
+  if (reason === null) return '';
+  const sentence = SENTENCES[reason.code];
+  if (sentence === undefined) return explain(reason);
+  return t(sentence, 'minutes' in reason ? { minutes: reason.minutes } : {});
 }

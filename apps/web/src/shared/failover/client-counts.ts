@@ -9,11 +9,9 @@ export function clientCountsText(recovery: ClientRecoveryView, t: Translate): st
     on === undefined
       ? formatInteger(count)
       : t('clients.on', { n: count, names: on.join(t('between.items')) });
-  // Version 0.7 stored new connections apart from `after`, and did not name the counted members.
   const before = countText(recovery.before, recovery.beforeOn);
-  const isUnnamed = recovery.verdict === 'unknown' && !recovery.beforeOn && !recovery.afterOn;
-  if (recovery.after === null || isUnnamed) return t('clients.before', { before });
-  const after = countText(recovery.after + recovery.unconfirmed, recovery.afterOn);
+  if (recovery.after === null) return t('clients.before', { before });
+  const after = countText(recovery.after, recovery.afterOn);
   return recovery.isFinal
     ? t('clients.at', { before, after, time: formatTime(recovery.asOfMs) })
     : t('clients.now', { before, after });

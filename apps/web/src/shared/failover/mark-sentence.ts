@@ -65,7 +65,7 @@ export function markSentence(mark: FailoverMark, name: NameOf, t: Translate, exp
       return t('mark.learnerLost', {
         member,
         learner: name(mark.learner),
-        cause: explain(mark),
+        cause: explain(mark.reason),
       });
     case 'established':
       return t('mark.established', { epoch: mark.epoch });
@@ -74,7 +74,7 @@ export function markSentence(mark: FailoverMark, name: NameOf, t: Translate, exp
     case 'roleEnded':
       return isPolledEnd(mark)
         ? t(mark.reason.code === 'notServing' ? 'mark.notServing' : 'mark.refuses', { member })
-        : t('mark.roleEnded', { member, cause: explain(mark) });
+        : t('mark.roleEnded', { member, cause: explain(mark.reason) });
     case 'thread':
       return t(THREADS.get(mark.state) ?? 'mark.thread', { member, state: mark.state });
     case 'link':

@@ -11,7 +11,10 @@ export function useFailover(id: number | null) {
   const summary = useStream((state) => state.ensemble?.failovers.find((each) => each.id === id));
   const query = useQuery(failoverQuery(id));
   useFollowedQuery(failoverQuery(id), {
-    isOutdatedBy: (change) => change.kind === 'failoverMarks' && change.id === id,
+    // The members' figures and client counts arrive after the end, and do not show in the summary.
+    isOutdatedBy: (change) =>
+      (change.kind === 'failoverMarks' && change.id === id) ||
+      (change.kind === 'failover' && change.failover.id === id && change.failover.state === 'ended'),
   });
   // A member's lane can change without a new event.
   const states = useStream(({ ensemble }) =>

@@ -33,7 +33,8 @@ export function UnansweredCommands({ blind, isBrief = false }: UnansweredCommand
   return (
     <ul className={css.blind} aria-label={t('blind')} data-testid="blind">
       {joined.map((each) => {
-        const { cause, reason } = each;
+        const { reason } = each;
+        const cause = shorten(explain(reason));
         const member = each.ids.map(nameOf).join(', ');
         const word = each.words.join(', ');
         const key = `${word} ${member} ${cause}`;
@@ -46,7 +47,7 @@ export function UnansweredCommands({ blind, isBrief = false }: UnansweredCommand
         const sentence = sentenceOf(reason.code, {
           member,
           word,
-          cause: shorten(explain({ cause, reason })),
+          cause,
         });
         return reason.code === 'watchesIncomplete' ? (
           <li key={key} className="soft">

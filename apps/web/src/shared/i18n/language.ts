@@ -1,5 +1,5 @@
 import type { Fault, FaultText } from '@vivarium/contract';
-import { plainReason, type Reason, type ReasonTexts } from '@vivarium/timeline';
+import { englishReason, type Reason, type ReasonTexts, textOf } from '@vivarium/timeline';
 import { safeLocalStorage } from '../browser-storage.ts';
 import { createStore, useStore } from '../store.ts';
 import { en } from './en.ts';
@@ -14,7 +14,7 @@ interface Locale {
   readonly messages: Record<MessageKey, Message>;
   /** Translated error texts; null for English, because the server sends English texts with each error. */
   readonly faults: ((fault: Fault) => FaultText) | null;
-  /** Translated failure reasons. Null for English, because the English texts come from `plainReason` or the server. */
+  /** Translated failure reasons. Null for English. */
   readonly reasons: ReasonTexts | null;
 }
 
@@ -99,19 +99,10 @@ export function useFaultText(): (fault: Fault) => FaultText {
   };
 }
 
-/** Why something failed, as English text (`cause`) and in translatable form (`reason`); null if nothing failed. */
-export interface FailureDetails {
-  readonly cause: string | null;
-  readonly reason: Reason | null;
-}
-export type Explain = (why: FailureDetails) => string;
+export type Explain = (reason: Reason) => string;
 
-/** Returns a function that translates a failure reason, falling back to the server's English text. */
+/** Returns a function that translates a failure reason. */
 export function useExplainReason(): Explain {
   const texts = useStore(locale, (state) => state.reasons);
-  return ({ cause, reason }) => {
-    if (reason === null) return cause ?? '';
-    if (texts === null || !Object.hasOwn(texts, reason.code)) return plainReason(reason) ?? cause ?? '';
-    return (texts[reason.code] as (facts: Reason) => string)(reason);
-  };
+  return (reason) => (texts === null ? englishReason(reason) : textOf(texts, reason));
 }

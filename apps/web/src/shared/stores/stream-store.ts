@@ -176,7 +176,7 @@ export function foldMessage(
       ...updated,
       ensemble: message.ensemble,
       events: message.events.toReversed(),
-      txnBuckets: message.strata,
+      txnBuckets: message.txnBuckets,
       jobs: message.jobs,
       guard: message.guard,
       health: message.health ?? null,
@@ -198,8 +198,8 @@ function foldChange(state: StreamState, change: Change): StreamState {
       return { ...state, ensemble: state.ensemble && withClient(state.ensemble, change.client) };
     case 'event':
       return { ...state, events: withEvent(state.events, change.event) };
-    case 'stratum':
-      return { ...state, txnBuckets: [...state.txnBuckets, change.stratum].slice(-TXN_BUCKETS_KEPT) };
+    case 'txnBucket':
+      return { ...state, txnBuckets: [...state.txnBuckets, change.txnBucket].slice(-TXN_BUCKETS_KEPT) };
     case 'standing':
       return { ...state, ensemble: state.ensemble && withStanding(state.ensemble, change.standing) };
     case 'job':
@@ -229,8 +229,8 @@ function withStanding(ensemble: EnsembleView, standing: EnsembleView['standing']
 
 function withClient(ensemble: EnsembleView, client: ClientView): EnsembleView {
   if (client.narrowedSinceMs === ensemble.client.narrowedSinceMs) return { ...ensemble, client };
-  const treeMeans = client.narrowedSinceMs === undefined ? 'recursive watch' : 'watches on what is open';
-  return { ...ensemble, client, treeMeans };
+  const watchKind = client.narrowedSinceMs === undefined ? 'recursive watch' : 'watches on what is open';
+  return { ...ensemble, client, watchKind };
 }
 
 /** Adds a failover to the ensemble's list, or replaces the entry with the same id. The list is sorted oldest first. */

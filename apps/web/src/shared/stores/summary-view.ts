@@ -7,7 +7,7 @@ import { streamStore } from './stream-store.ts';
 import { ZnodeView } from './znode-view.ts';
 
 /** The messages after which any summary may be outdated. */
-const CHANGE_MESSAGES = ['event', 'health', 'notices', 'job', 'guard', 'failover', 'means'] as const;
+const CHANGE_MESSAGES = ['event', 'health', 'notices', 'job', 'guard', 'failover', 'dataSources'] as const;
 /** The server may need this long to judge and record what it has announced, ms. */
 const SETTLE_MS = 15_000;
 /** A summary also changes with time alone, and with what no message announces. It is never older than this, ms. */
@@ -25,7 +25,7 @@ export interface SummaryNeed {
 }
 
 /** Whether the stream reports the changes of all znodes, and not only of those in view. */
-const areAllChangesReported = (): boolean => streamStore.get().ensemble?.treeMeans === 'recursive watch';
+const areAllChangesReported = (): boolean => streamStore.get().ensemble?.watchKind === 'recursive watch';
 
 /** The view of a summary whose znodes the page cannot name, such as the list of applications. Its readers share it. */
 export class SummaryView {

@@ -12,7 +12,7 @@ import { isLeaderless, isQuorumLost, streamStore } from '../../../src/shared/sto
 import { titleNotice } from '../../../src/shared/ui/page-title.ts';
 import { english } from '../../english.ts';
 import { button, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
-import { ensemble, lost, member } from './members.ts';
+import { DOWN, ensemble, lost, member, UNREACHABLE } from './members.ts';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
 const texts = (selector: string) => all(selector).map((each) => each.textContent);
@@ -70,9 +70,9 @@ describe('the page Ensemble', () => {
   it('shows neither the old mode nor the old lag of a member that does not answer', async () => {
     await new PageBench().show(<EnsemblePage />, 'ensemble');
     const cases: [string, Partial<MemberView>][] = [
-      ['Down', { state: 'down', thread: null }],
-      ['Down', { state: 'down', thread: 'killed' }],
-      ['Not reachable from here', { state: 'unknown', thread: null, unreachableSinceMs: 1 }],
+      ['Down', { ...DOWN, thread: null }],
+      ['Down', { thread: 'killed' }],
+      ['Not reachable from here', { thread: null, ...UNREACHABLE }],
     ];
     for (const [line, facts] of cases) {
       report({ ensemble: withFirst(facts) });
@@ -96,7 +96,7 @@ describe('the page Ensemble', () => {
   it('names a member that is down in the heading', async () => {
     await new PageBench().show(<EnsemblePage />, 'ensemble');
     expect(texts('h1')[0]).toMatch(/^All 4 members are serving\./);
-    report({ ensemble: withFirst({ state: 'down', thread: null }) });
+    report({ ensemble: withFirst({ ...DOWN, thread: null }) });
     expect(texts('h1')[0]).toMatch(/^zk-1 is down\./);
   });
 
@@ -117,7 +117,7 @@ describe('the page Ensemble', () => {
       'The ensemble can lose 1 voter.',
       ['safe', 'newElection', 'safe', 'safe'],
     ]);
-    const weakened = withFirst({ state: 'down', thread: 'killed' });
+    const weakened = withFirst({ thread: 'killed' });
     const verdict = { ...weakened.standing.verdict, inStep: 2 };
     report({ ensemble: { ...weakened, standing: { ...weakened.standing, verdict } } });
     expect([textOf('margin'), stops()]).toEqual([
@@ -157,9 +157,9 @@ describe('the page Ensemble', () => {
   });
 
   it.each<[RegExp, Partial<MemberView>]>([
-    [/^Already down: /, { state: 'down', thread: 'killed' }],
-    [/^Unknown: /, { state: 'unknown', thread: null, unreachableSinceMs: 1 }],
-    [/^resumes in /, { state: 'down', thread: 'paused', pausedUntilMs: Date.now() + 60_000 }],
+    [/^Already down: /, { thread: 'killed' }],
+    [/^Unknown: /, { thread: null, ...UNREACHABLE }],
+    [/^resumes in /, { thread: 'paused', pausedUntilMs: Date.now() + 60_000 }],
   ])('answers "Safe to stop?" with %s for a member that is not serving', async (answer, facts) => {
     await new PageBench().show(<EnsemblePage />, 'ensemble');
     report({ ensemble: withFirst(facts) });
@@ -174,7 +174,12 @@ describe('the page Ensemble', () => {
 
   it('shows no mode for a replaced leader, and does not call a syncing member in sync', async () => {
     await new PageBench().show(<EnsemblePage />, 'ensemble');
-    report({ ensemble: withFirst({ mode: 'leader', isStale: true }) });
+    report({
+      ensemble: withFirst({
+        mode: 'leader',
+        condition: { state: 'serving', reason: 'sessionBroke', sinceMs: null },
+      }),
+    });
     expect(texts('[data-testid=mode]')[0]).toBe('Status unknown');
     report({ ensemble: withFirst({ phase: 'synchronization' }) });
     expect(texts('[data-figure=lag]')).toHaveLength(3);
@@ -187,7 +192,7 @@ describe('the page Ensemble', () => {
     report({ ensemble: withFirst(figures) });
     expect(textOf('member-details')).toContain('Znodes5');
     expect(texts('[data-testid=member-card-zk-1] td')).toContain('35');
-    report({ ensemble: withFirst({ ...figures, state: 'down', thread: null }) });
+    report({ ensemble: withFirst({ ...figures, ...DOWN, thread: null }) });
     expect(textOf('member-details')).not.toContain('Znodes');
     expect(texts('[data-testid=member-card-zk-1] td')).not.toContain('37');
   });
@@ -213,7 +218,7 @@ describe('the page Ensemble', () => {
   it('names each member’s server id and role, and offers only the actions that fit its state', async () => {
     const bench = new PageBench();
     const members = [
-      member(1, { server: 11, state: 'down', thread: 'killed' }),
+      member(1, { server: 11, thread: 'killed' }),
       member(2, { server: 12, mode: 'leader', version: '3.9.5-vivarium-1.0.0' }),
       member(3, { server: 13, version: '3.9.5-vivarium-1.0.0' }),
       member(4, { server: 14, mode: 'observer', role: 'observer' }),
@@ -249,7 +254,7 @@ describe('the page Ensemble', () => {
       sent.push(query.get('word'));
     };
     await bench.show(<EnsemblePage />, `ensemble?member=1&word=${word}`);
-    for (const next of [withFirst({ state: 'down', thread: null }), ensemble()]) {
+    for (const next of [withFirst({ ...DOWN, thread: null }), ensemble()]) {
       report({ ensemble: next });
       await settle();
     }
@@ -272,7 +277,7 @@ describe('the page Ensemble', () => {
     const bench = new PageBench();
     const recovery = {
       ...{ sinceMs: 0, asOfMs: 0, backMs: null, members: ['zk-1'], verdict: 'missing', isFinal: false },
-      ...{ before: 110, after: 90, fluctuation: 2, transient: 0, unconfirmed: 0, hasSilentMember: false },
+      ...{ before: 110, after: 90, fluctuation: 2, hasSilentMember: false },
     };
     const facts = { what: 'clientsCounted', recovery };
     const entry = { kind: 'event', atMs: 0, facts, who: null, failover: null, job: null, writes: null };
@@ -320,7 +325,7 @@ describe('the page Ensemble', () => {
 it('kills a member that the quorum needs only after a second confirmation', async () => {
   const bench = new PageBench();
   const kill = { action: 'kill', member: 3 } as const;
-  const weakened = withFirst({ state: 'down', thread: 'killed' });
+  const weakened = withFirst({ thread: 'killed' });
   await bench.show(<ControlDialog ensemble={weakened} controls={[kill]} onClose={() => {}} />);
   expect(button('Kill zk-3').disabled).toBe(true);
   fireEvent.click(screen.getByLabelText('Yes, stop all writes to this ensemble'));

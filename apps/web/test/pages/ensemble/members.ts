@@ -1,13 +1,16 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 
+export const DOWN = { condition: { state: 'down', reason: 'refused', sinceMs: null } } as const;
+export const UNREACHABLE = {
+  condition: { state: 'unreachable', reason: 'noWitness', sinceMs: null },
+} as const;
+
 export function member(id: number, facts: Partial<MemberView> = {}): MemberView {
   const fields: Omit<MemberView, 'condition'> = {
     id,
     name: `zk-${id}`,
     address: `127.0.0.1:218${id}`,
     embedded: true,
-    state: 'up',
-    cause: null,
     reason: null,
     mode: 'follower',
     version: '3.9.5',
@@ -36,20 +39,19 @@ export function member(id: number, facts: Partial<MemberView> = {}): MemberView 
   return { condition: { ...conditionOf(fields), sinceMs: null }, ...fields };
 }
 
-/** Returns the condition from which the server would have derived these fields. */
+/** Returns the usual condition of a member with these fields. */
 function conditionOf(fields: Omit<MemberView, 'condition'>): Omit<MemberView['condition'], 'sinceMs'> {
-  const { thread, state, mode, phase } = fields;
+  const { thread, mode, phase } = fields;
   if (thread === 'paused') return { state: 'silent', reason: 'paused' };
-  if (thread === 'killed' || state === 'down') return { state: 'down', reason: 'refused' };
-  if (fields.unreachableSinceMs !== undefined) return { state: 'unreachable', reason: 'noWitness' };
-  if (state === 'unknown') return { state, reason: fields.isPolled === false ? 'notPolled' : 'notAsked' };
+  if (thread === 'killed') return { state: 'down', reason: 'refused' };
+  if (fields.isPolled === false) return { state: 'unknown', reason: 'notPolled' };
   if (mode === null) return { state: 'unknown', reason: 'statusBlocked' };
   if (phase === 'discovery' || phase === 'synchronization') return { state: 'notServing', reason: 'syncing' };
   if (mode === 'looking')
     return { state: 'notServing', reason: phase === 'election' ? 'electing' : 'saysSo' };
   return {
     state: mode === 'standalone' ? mode : 'serving',
-    reason: fields.isStale ? 'sessionBroke' : 'answers',
+    reason: 'answers',
   };
 }
 
@@ -60,7 +62,7 @@ export function ensemble(facts: Partial<EnsembleView> = {}): EnsembleView {
     embedded: true,
     capabilities: ['controls', 'closeSessions', 'sandbox', 'memberEvents', 'freeQueries'],
     poll: { command: 'srvr', intervalMs: 250 },
-    treeMeans: 'recursive watch',
+    watchKind: 'recursive watch',
     members: [
       member(1),
       member(2, { mode: 'leader' }),

@@ -1,13 +1,14 @@
+import { englishReason } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { en } from '../../../src/pages/ensemble/en.ts';
 import { quorumSentence, reasonSentences } from '../../../src/pages/ensemble/reason-sentences.ts';
 import type { Explain } from '../../../src/shared/i18n/language.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
-import { ensemble, lost, member } from './members.ts';
+import { DOWN, ensemble, lost, member } from './members.ts';
 
 const say = translate(en);
 
-const explain: Explain = ({ cause }) => cause ?? '';
+const explain: Explain = englishReason;
 
 describe('explanation of the ensemble’s state', () => {
   it('is empty if everything is well', () => {
@@ -20,7 +21,7 @@ describe('explanation of the ensemble’s state', () => {
       member(2, { mode: 'leader' }),
       member(3, { thread: 'killed' }),
       member(4, { phase: 'synchronization' }),
-      member(5, { state: 'down', cause: 'ECONNREFUSED', thread: null }),
+      member(5, { ...DOWN, thread: null }),
     ];
     expect(reasonSentences(ensemble({ members }), say, explain)).toEqual([
       'zk-4 is still syncing and does not count toward the quorum yet.',

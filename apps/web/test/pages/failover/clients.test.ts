@@ -26,8 +26,6 @@ const RECOVERY: ClientRecoveryView = {
   before: 30,
   after: 20,
   fluctuation: 1,
-  transient: 0,
-  unconfirmed: 0,
   hasSilentMember: false,
   backMs: null,
   asOfMs: summary.startedAtMs + 45_600,
@@ -42,7 +40,6 @@ it.each<[string, Partial<ClientRecoveryView>]>([
   ['Client connections: 30 before, 20 (on zk1, zk2) now.', { afterOn: ['zk1', 'zk2'] }],
   ['Client connections: 30 (on zk1) before, 20 now.', { beforeOn: ['zk1'] }],
   ['Client connections: 30 before.', { after: null }],
-  [`Client connections: 30 before, 23 at ${TIME}.`, { transient: 7, unconfirmed: 3, isFinal: true }],
 ])('ends the story of a failover with "%s"', (sentence, facts) => {
   expect(sentenceOf({ clientRecovery: { ...RECOVERY, ...facts } }).at(-1)).toBe(sentence);
 });
@@ -51,8 +48,8 @@ it.each([
   ['The members had 30 client connections before the outage and up to 31 after.', false],
   ['The members that reported a count had 30 client connections before the outage and up to 31 after.', true],
 ])('ends a record of an earlier release with "%s"', (sentence, isPartial) => {
-  const clients = { before: 30, after: 31, afterTMs: 2_100, untilTMs: 2_100, isPartial };
-  expect(sentenceOf({ clients }).at(-1)).toBe(sentence);
+  const highestClientTotal = { before: 30, after: 31, afterTMs: 2_100, untilTMs: 2_100, isPartial };
+  expect(sentenceOf({ highestClientTotal }).at(-1)).toBe(sentence);
 });
 
 it('does not call a count current if its record is no longer updated', () => {

@@ -2,7 +2,7 @@
 
 import { act, fireEvent, screen } from '@testing-library/react';
 import type { EnsembleView, FailoverSummary, MemberView, VerdictView } from '@vivarium/contract';
-import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { GapNote } from '../../../src/app-shell/status-indicators.tsx';
 import { ElectionCost } from '../../../src/pages/failover/election-cost.tsx';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
@@ -242,7 +242,7 @@ describe('the page Failover', () => {
   });
 
   it.each([
-    [{ state: 'down', thread: 'killed', mode: null }, false],
+    [{ thread: 'killed', mode: null }, false],
     [{ mode: 'looking', phase: 'synchronization' }, false],
     [{ isolated: true }, false],
     [{ state: 'unknown', thread: null, mode: null, isPolled: false }, true],
@@ -301,6 +301,15 @@ describe('the page Failover', () => {
     await settle();
     expect(rowsOf('What happened').at(-1)).toContain('+333 ms');
   });
+});
+
+it('reads an ended record again when it changes without a change of its summary', async () => {
+  const bench = await openPage(ensemble({ failovers: [summary] }), 'failover/3');
+  const read = vi.fn(() => view);
+  bench.answers['/ensemble/failover'] = read;
+  act(() => changeEmitter.emit({ kind: 'failover', failover: summary }));
+  await settle();
+  expect(read).toHaveBeenCalledOnce();
 });
 
 describe('the diagram of the page Failover', () => {

@@ -1,5 +1,4 @@
 import type { FailoverBand, FailoverMark, FailoverSummary, FailoverView } from '@vivarium/contract';
-import { because } from '@vivarium/timeline';
 
 const vote = (leader: number, zxid: string) => ({ leader, zxid, epoch: 6 });
 
@@ -18,13 +17,12 @@ export const summary: FailoverSummary = {
   gapMs: 412,
   gapSinceMs: 10_000,
   gapBy: 'canary',
-  gapResolutionMs: 10,
   marks: 6,
 };
 
 const marks: FailoverMark[] = [
   { n: 0, tMs: 0, member: 1, kind: 'thread', state: 'killed' },
-  { n: 1, tMs: 9, member: 2, kind: 'looking', round: 12, ...because({ code: 'leaderGone', leader: 1 }) },
+  { n: 1, tMs: 9, member: 2, kind: 'looking', round: 12, reason: { code: 'leaderGone', leader: 1 } },
   { n: 2, tMs: 12, member: 2, kind: 'voteSent', to: 3, round: 12, vote: vote(2, '0x6000019e0') },
   {
     n: 3,

@@ -6,7 +6,7 @@ import { ApplicationsPane } from '../../../src/pages/overview/applications-pane.
 import { AttentionPane } from '../../../src/pages/overview/attention/attention-pane.tsx';
 import { KeyFigures } from '../../../src/pages/overview/key-figures.tsx';
 import { PageBench, report, textOf } from '../../page-bench.tsx';
-import { ensemble, member } from '../ensemble/members.ts';
+import { DOWN, ensemble, member } from '../ensemble/members.ts';
 
 it('shows a request rate and a response time only while a member serves clients', async () => {
   const bench = new PageBench();
@@ -16,7 +16,7 @@ it('shows a request rate and a response time only while a member serves clients'
   bench.answers['/series'] = () => ({ fromMs, sinceMs: fromMs, stepMs: 10_000, count: 2, members });
   await bench.show(<KeyFigures />);
   expect(textOf('key-figures')).toMatch(/148.*4\.8/);
-  report({ ensemble: ensemble({ members: [member(1, { state: 'down' })] }) });
+  report({ ensemble: ensemble({ members: [member(1, DOWN)] }) });
   expect(textOf('key-figures')).not.toMatch(/148|4\.8/);
 });
 

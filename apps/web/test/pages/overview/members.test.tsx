@@ -9,7 +9,7 @@ import { ensemble, lost, member } from '../ensemble/members.ts';
 
 const texts = (selector: string) => [...document.querySelectorAll(selector)].map((each) => each.textContent);
 const { members, standing } = ensemble();
-const KILLED: Partial<MemberView> = { state: 'down', thread: 'killed', lagTxns: 7 };
+const KILLED: Partial<MemberView> = { thread: 'killed', lagTxns: 7 };
 /** zk-1 is down, and zk-3 lags behind the leader zk-2. */
 const WEAKENED = ensemble({
   members: members.with(0, member(1, KILLED)).with(2, member(3, { lagTxns: 12 })),

@@ -41,7 +41,6 @@ const change = (path: string, atMs: number): EventView => ({
   what: 'znodeChanged',
   path,
   member: null,
-  detail: null,
   count: 1,
 });
 

@@ -10,8 +10,7 @@ const spots = (
   word: string,
   line: string | null,
   ids = ensemble().members.map(({ id }) => id),
-): BlindSpot[] =>
-  ids.map((member) => ({ member, word, cause: 'no', reason: { code: 'memberStopped' }, line }));
+): BlindSpot[] => ids.map((member) => ({ member, word, reason: { code: 'memberStopped' }, line }));
 const BLOCKED = [...spots('cons', 'line'), ...spots('dump', 'line')];
 
 async function show(facts: Partial<SessionPage>, query = ''): Promise<string> {

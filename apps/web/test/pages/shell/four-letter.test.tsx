@@ -6,7 +6,7 @@ import { PageBench, refusal } from '../../page-bench.tsx';
 
 it('prints the answers to a four-letter command although one member’s address is unknown', async () => {
   new PageBench().answers['/words'] = (query) =>
-    query.get('member') === '2' ? refusal('NO_SUCH_MEMBER') : { raw: 'imok', cause: null, reason: null };
+    query.get('member') === '2' ? refusal('NO_SUCH_MEMBER') : { raw: 'imok', reason: null };
   const answer = { parts: [expect.stringMatching(/imok$/)] };
   expect(await askMembers('ruok')).toMatchObject({ lines: [answer, answer, answer], blind: [] });
 });
@@ -20,7 +20,7 @@ it.each([
   ['mntr | grep nothing', []],
 ])('shows only the matching lines of each member for %s', async (line, shown) => {
   const raw = 'zk_watch_count\t3\nzk_version\t3.9 (a)\nzk_max_watch\t1\n';
-  new PageBench().answers['/words'] = () => ({ raw, cause: null, reason: null });
+  new PageBench().answers['/words'] = () => ({ raw, reason: null });
   expect(wordOf(line)).toBe('mntr');
   const { lines } = await askMembers('mntr', grepFilterOf(pipelineOf(line)) ?? undefined);
   expect(String(lines[0]?.parts[0]).split('\n').slice(1)).toEqual(shown);

@@ -9,7 +9,7 @@ import { freshNodeSessionsQuery } from '../../../src/shared/api/sessions.ts';
 afterEach(cleanup);
 
 const spot = (member: number, code: string, line: string | null = null): BlindSpot =>
-  ({ member, word: 'wchc', cause: code, reason: { code }, line }) as BlindSpot;
+  ({ member, word: 'wchc', reason: { code }, line }) as BlindSpot;
 const LISTED = { watchedBy: [], toldOfData: [], possiblyWatchedBy: [] };
 
 it.each<[string, Partial<ZnodeSessions>, string]>([

@@ -12,8 +12,7 @@ it.each([
     '接收方的 URL 无法读取或无效，请检查 alerts.to[0]',
   ],
   [{ code: 'quoted', text: 'ECONNREFUSED' }, 'ECONNREFUSED'],
-  [undefined, 'stored text'],
 ] as const)('shows the failed alert delivery %j on the Chinese page as "%s"', (reason, expected) => {
-  const text = deliveryCauseText('stored text', reason, translate(zh));
+  const text = deliveryCauseText(reason, translate(zh));
   expect(text).toBe(expected);
 });

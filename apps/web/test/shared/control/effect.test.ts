@@ -24,7 +24,7 @@ describe('predicted effect of an action on the ensemble', () => {
   });
 
   it('is a write outage if the second of three voters is killed, paused, restarted or isolated', () => {
-    const whole = weakened({ thread: 'killed', state: 'down' });
+    const whole = weakened({ thread: 'killed' });
     const controls: ControlBody[] = [
       { action: 'kill', member: 3 },
       { action: 'pause', member: 3, forMs: 5_000 },
@@ -66,7 +66,7 @@ describe('predicted effect of an action on the ensemble', () => {
   });
 
   it('needs a confirmation for stopping, pausing and cutting, but not for restoring', () => {
-    const whole = weakened({ thread: 'killed', state: 'down' });
+    const whole = weakened({ thread: 'killed' });
     const asks = (control: ControlBody) => needsIntent(whole, control);
     expect(asks({ action: 'kill', member: 2 })).toBe(true);
     expect(asks({ action: 'pause', member: 2, forMs: 5_000 })).toBe(true);

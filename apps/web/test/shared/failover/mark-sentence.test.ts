@@ -1,4 +1,5 @@
 import type { FailoverMark } from '@vivarium/contract';
+import { englishReason } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { markSentence, namesOf } from '../../../src/shared/failover/mark-sentence.ts';
 import { english } from '../../english.ts';
@@ -6,9 +7,7 @@ import { view } from '../../pages/failover/failovers.ts';
 
 describe('description of a failover event', () => {
   it('names the comparison that decided between two votes', () => {
-    const told = view.marks.map((mark) =>
-      markSentence(mark, namesOf(view), english, ({ cause }) => cause ?? ''),
-    );
+    const told = view.marks.map((mark) => markSentence(mark, namesOf(view), english, englishReason));
     expect(told.slice(3, 5)).toEqual([
       'zk-3 adopts zk-2’s vote for zk-2, which has a higher zxid (0x6000019e0 > 0x6000019df)',
       'zk-2 rejects zk-3’s vote for zk-3, which has a lower zxid (0x6000019df < 0x6000019e0)',

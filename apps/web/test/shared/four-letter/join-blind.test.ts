@@ -1,11 +1,10 @@
-import { because } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { joinBlind } from '../../../src/shared/four-letter/join-blind.ts';
 
 const refused = (member: number, word: string) => ({
   member,
   word,
-  ...because({ code: 'quoted', text: 'not in the whitelist' }),
+  reason: { code: 'quoted' as const, text: 'not in the whitelist' },
   line: `4lw.commands.whitelist=srvr, ${word}`,
 });
 
@@ -16,14 +15,19 @@ describe('commands that members refused', () => {
       {
         words: ['cons', 'dump'],
         ids: [1, 2],
-        ...because({ code: 'quoted', text: 'not in the whitelist' }),
+        reason: { code: 'quoted' as const, text: 'not in the whitelist' },
         isBlocked: true,
       },
     ]);
   });
 
   it('are separate for members with different commands, and for members that do not answer', () => {
-    const silent = { member: 3, word: 'cons', ...because({ code: 'quoted', text: 'timed out' }), line: null };
+    const silent = {
+      member: 3,
+      word: 'cons',
+      reason: { code: 'quoted' as const, text: 'timed out' },
+      line: null,
+    };
     const joined = joinBlind([refused(1, 'cons'), refused(2, 'dump'), silent]);
     expect(joined.map(({ words, ids }) => [words, ids])).toEqual([
       [['cons'], [1]],
@@ -37,7 +41,7 @@ describe('commands that members refused', () => {
     const silent = (member: number, word: string) => ({
       member,
       word,
-      ...because({ code: 'quoted', text: `${member} is off` }),
+      reason: { code: 'quoted' as const, text: `${member} is off` },
       line: null,
     });
     const joined = joinBlind([silent(1, 'cons'), silent(2, 'cons'), silent(1, 'dump'), silent(2, 'dump')]);

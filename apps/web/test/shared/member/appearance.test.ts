@@ -14,7 +14,7 @@ import { outageSentence } from '../../../src/shared/member/outage-sentence.ts';
 import { verdictSentence } from '../../../src/shared/member/verdict.ts';
 import { hasConnectionProblem, type StreamState } from '../../../src/shared/stores/stream-store.ts';
 import { english } from '../../english.ts';
-import { ensemble, lost, member } from '../../pages/ensemble/members.ts';
+import { DOWN, ensemble, lost, member } from '../../pages/ensemble/members.ts';
 
 const key: Translate = (name) => name;
 const { standing } = ensemble();
@@ -25,10 +25,10 @@ describe('member appearance', () => {
       member(1),
       member(2, { mode: 'leader' }),
       member(4, { mode: 'observer' }),
-      member(1, { thread: 'killed', state: 'down' }),
-      member(1, { thread: 'paused', state: 'down' }),
+      member(1, { thread: 'killed' }),
+      member(1, { thread: 'paused' }),
       member(1, { isolated: true, mode: 'looking' }),
-      member(1, { thread: null, state: 'down' }),
+      member(1, { thread: null, ...DOWN }),
       member(1, { phase: 'synchronization', mode: 'looking' }),
       member(1, { mode: 'looking', phase: 'election' }),
     ].map((each) => glyphOf(each, standing));
@@ -121,7 +121,7 @@ it('says that members are down while their addresses are gone, unless the others
   ]);
   const behindEndedTunnels = withDown(3, { code: 'nothingListens', at: 'localhost:2181' });
   expect(quorumSentence(behindEndedTunnels, translate(en))).toContain('may still be serving');
-  const refusing = member(1, { state: 'down', reason: { code: 'nothingListens', at: 'zk-1:2181' } });
+  const refusing = member(1, { ...DOWN, reason: { code: 'nothingListens', at: 'zk-1:2181' } });
   const mixed = { ...withDown(2), members: withDown(2).members.with(0, refusing) };
   expect(quorumSentence(mixed, translate(en))).toBeNull();
 });

@@ -18,9 +18,17 @@ it('the ring draws the mode, the vote and the leadership of each member', () => 
 
 it.each<[string, Partial<MemberView>, string]>([
   ['a deposed leader', { mode: 'leader' }, 'notServing'],
-  ['a leader whose answer is older than the election', { mode: 'leader', isStale: true }, 'unknown'],
+  [
+    'a leader whose answer is older than the election',
+    { mode: 'leader', condition: { state: 'serving', reason: 'sessionBroke', sinceMs: null } },
+    'unknown',
+  ],
   ['a killed member that was isolated', { thread: 'killed', isolated: true }, 'down'],
-  ['a member that was never polled', { state: 'unknown' }, 'unknown'],
+  [
+    'a member that was never polled',
+    { condition: { state: 'unknown', reason: 'notAsked', sinceMs: null } },
+    'unknown',
+  ],
 ])('does not draw %s in its last mode', (_, facts, glyph) => {
   expect(glyphOf(member(1, facts), standing)).toBe(glyph);
 });

@@ -36,7 +36,16 @@ class MuteChannel {
 
 const receive = (message: ServerMessage) => sockets.at(-1)?.onmessage({ data: JSON.stringify(message) });
 const RESET: ServerMessage = {
-  ...{ type: 'reset', stream: 's', seq: 3, nowMs: 0, ensemble: ensemble(), events: [], strata: [], jobs: [] },
+  ...{
+    type: 'reset',
+    stream: 's',
+    seq: 3,
+    nowMs: 0,
+    ensemble: ensemble(),
+    events: [],
+    txnBuckets: [],
+    jobs: [],
+  },
   guard: { connection: 'local', mode: 'open', unlockedUntilMs: null, prefixes: [] },
 };
 

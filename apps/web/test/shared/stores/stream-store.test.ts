@@ -20,7 +20,6 @@ const event = (id: number, count = 1): EventView => ({
   what: 'znodeChanged',
   path: '/a',
   member: null,
-  detail: null,
   count,
 });
 
@@ -43,7 +42,7 @@ const reset: ServerMessage = {
   nowMs: 10_500,
   ensemble,
   events: [event(1), event(2)],
-  strata: [],
+  txnBuckets: [],
   jobs: [],
   guard: { connection: 'local', mode: 'open', unlockedUntilMs: null, prefixes: ['/zookeeper'] },
 };
@@ -74,7 +73,7 @@ describe('state of the page', () => {
           { kind: 'member', member: { ...member, connections: 9 } },
           { kind: 'event', event: event(3) },
           { kind: 'event', event: event(3, 2) },
-          { kind: 'stratum', stratum: { atMs: 1, spanMs: 250, txns: 4, zxid: '0x4' } },
+          { kind: 'txnBucket', txnBucket: { atMs: 1, spanMs: 250, txns: 4, zxid: '0x4' } },
         ],
       },
       0,

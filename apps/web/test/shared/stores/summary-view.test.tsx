@@ -9,8 +9,8 @@ const read = vi.fn(async () => {});
 let stops: (() => void)[];
 
 const write = (path: string) => changeEmitter.emit({ kind: 'event', event: { path } as EventView });
-const watchWith = (treeMeans: string) =>
-  streamStore.set({ ...streamStore.get(), ensemble: { treeMeans } as EnsembleView });
+const watchWith = (watchKind: string) =>
+  streamStore.set({ ...streamStore.get(), ensemble: { watchKind } as EnsembleView });
 
 async function readsIn(seconds: number, eachSecond = () => {}): Promise<number> {
   read.mockClear();

@@ -1,7 +1,7 @@
 import { ok, deepStrictEqual as same } from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { EnsembleView } from '@vivarium/contract';
-import { stopSafetyOf } from '@vivarium/timeline';
+import { judgeStop } from '@vivarium/timeline';
 import { type Balancing, startBalancer } from '../../../../harness/balancer.ts';
 import { DashboardClient } from '../../../../harness/dashboard-client.ts';
 import type { EnsembleMember } from '../../../../harness/index.ts';
@@ -58,7 +58,7 @@ async function expectShared(dashboard: DashboardClient): Promise<EnsembleView> {
   same([shared.connections, shared.received, shared.latencyMs, shared.uptimeMs], [null, null, null, null]);
   same(await quorumOf(dashboard), '1');
   const seen = { members, cuts: standing.cuts, leader: standing.leader, isLeaderUnseen: true };
-  same(stopSafetyOf(seen, shared.id)?.outcome, 'unknown');
+  same(judgeStop(seen, shared.id)?.outcome, 'unknown');
   same(standing.gapSinceMs, null);
   return view;
 }

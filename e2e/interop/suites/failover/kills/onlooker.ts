@@ -65,11 +65,13 @@ export class Onlooker {
   async untilSeen(): Promise<void> {
     const { view } = this;
     await this.until('probe and tap', () => {
-      const { means, verdict } = this.view;
-      const isOn = means['election-probe'].name === 'on' && means['observer-tap'].name === 'on';
+      const { dataSources, verdict } = this.view;
+      const isOn = dataSources['election-probe'].name === 'on' && dataSources['observer-tap'].name === 'on';
       return isOn && this.watch.transactions.isStreaming && verdict.kind === 'led';
     }).catch((error: unknown) => {
-      throw new Error(`${String(error)}: ${JSON.stringify({ before: view.means, after: this.view.means })}`);
+      throw new Error(
+        `${String(error)}: ${JSON.stringify({ before: view.dataSources, after: this.view.dataSources })}`,
+      );
     });
   }
 

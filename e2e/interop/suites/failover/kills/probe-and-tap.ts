@@ -93,7 +93,7 @@ async function checkRecord(
     note(`leader ${leader.sid} killed: the election was over before it was observed`);
     return;
   }
-  const kinds = new Set(record.marks.map(({ kind, means }) => `${kind} ${means ?? ''}`.trim()));
+  const kinds = new Set(record.marks.map(({ kind, dataSource }) => `${kind} ${dataSource ?? ''}`.trim()));
   const wanted = ['voteSeen election-probe', 'elected election-probe', 'gapClosed'];
   // Require that the election probe saw the state LOOKING only for Apache's members. Our members may finish an election
   // between two polls of the probe.

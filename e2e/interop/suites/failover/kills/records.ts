@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import type { FailoverSummary } from '@vivarium/contract';
+import { isAnswering, isOut } from '@vivarium/timeline';
 import { DashboardClient } from '../../../../harness/dashboard-client.ts';
 import { Vivarium } from '../../../../harness/vivarium-up.ts';
 import { isRelease } from '../../../form.ts';
@@ -51,8 +52,12 @@ async function sameModes(dashboard: DashboardClient, { ensemble, running, leader
     const isSettled = standing.verdict.kind === 'led' && failovers.at(-1)?.state !== 'running';
     const hasSameModes = ensemble.members.every((member) => {
       const shown = members.find(({ address }) => address === member.server.address);
-      if (!running.includes(member)) return shown?.state === 'down';
-      return shown?.state === 'up' && shown.mode === (member === leader ? 'leader' : 'follower');
+      if (!running.includes(member)) return shown !== undefined && isOut(shown);
+      return (
+        shown !== undefined &&
+        isAnswering(shown) &&
+        shown.mode === (member === leader ? 'leader' : 'follower')
+      );
     });
     return isSettled && hasSameModes;
   });
@@ -70,16 +75,15 @@ function judge(
   const number = expect.any(Number);
   const members = { cause: { member: killed.sid }, fromLeader: killed.sid, toLeader: leader?.sid };
   expect(records, JSON.stringify(records)).toMatchObject([
-    { ...members, gapMs: number, gapResolutionMs: number },
+    { ...members, gapMs: number, gapBoundsMs: { min: number, max: number } },
   ]);
-  const { gapMs, gapResolutionMs, gapBy } = records[0]!;
+  const { gapMs, gapBoundsMs, gapBy } = records[0]!;
+  const errorMs = Math.max(gapMs! - gapBoundsMs!.min, gapBoundsMs!.max - gapMs!);
   const own =
     measured === null ? '' : `, measured ${Math.round(measured.gapMs)} ms ± ${Math.round(measured.blurMs)}`;
-  note(
-    `${killed.sid} killed: outage ${Math.round(gapMs!)} ms ± ${Math.round(gapResolutionMs!)} by ${gapBy}${own}`,
-  );
+  note(`${killed.sid} killed: outage ${Math.round(gapMs!)} ms ± ${Math.round(errorMs)} by ${gapBy}${own}`);
   expect(gapMs).toBeGreaterThan(0);
   if (isRelease && measured !== null)
-    expect(Math.abs(gapMs! - measured.gapMs)).toBeLessThanOrEqual(gapResolutionMs! + measured.blurMs);
-  else expect(gapMs).toBeLessThanOrEqual(performance.now() - beforeMs + gapResolutionMs!);
+    expect(Math.abs(gapMs! - measured.gapMs)).toBeLessThanOrEqual(errorMs + measured.blurMs);
+  else expect(gapMs).toBeLessThanOrEqual(performance.now() - beforeMs + errorMs);
 }

@@ -76,7 +76,7 @@ export async function readPresent(told: Case, truth: Truth): Promise<void> {
   await visitor.open('/failover');
 
   // The command has not seen the end of a process whose address has vanished since.
-  const absent = endsProcess(how) ? '(down|does not answer)' : 'does not answer';
+  const absent = endsProcess(how) ? '(down|not responding)' : 'not responding';
   const { stdout } = await link.host.run(vivariumCommand.file, commandOver(link, 'status'));
   visitor.grade(
     'status',

@@ -1,4 +1,4 @@
-import type { StandingFault } from '@vivarium/timeline';
+import { englishReason, type StandingFault } from '@vivarium/timeline';
 
 /** Describes a configuration problem in one sentence for the operator. */
 export function faultSentence(fault: StandingFault): string {
@@ -12,7 +12,7 @@ export function faultSentence(fault: StandingFault): string {
     case 'listsDiffer':
       return `${difference(fault)}: all members need the same server lines`;
     case 'memberRefused':
-      return `no connection with the member at ${fault.at}: ${fault.cause}`;
+      return `no connection with the member at ${fault.at}: ${englishReason(fault.reason)}`;
   }
 }
 

@@ -1,4 +1,4 @@
-import { because, type Reason, type StandingFault } from '@vivarium/timeline';
+import { englishReason, type Reason, type StandingFault } from '@vivarium/timeline';
 import type { Membership } from '../membership.ts';
 import { RepeatedFaults } from './repeated-faults.ts';
 import { firstDifference } from './server-lines.ts';
@@ -89,9 +89,8 @@ export class PersistentFaults {
     if (reason === null) this.refused.forget(at);
     else {
       const known = this.refused.get(at);
-      const caused = because(reason);
-      const isSame = known?.cause === caused.cause;
-      this.refused.report(at, isSame ? known : { kind: 'memberRefused', at, ...caused }, nowMs);
+      const isSame = known !== undefined && englishReason(known.reason) === englishReason(reason);
+      this.refused.report(at, isSame ? known : { kind: 'memberRefused', at, reason }, nowMs);
     }
     this.settle();
   }

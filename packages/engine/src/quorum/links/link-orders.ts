@@ -1,4 +1,4 @@
-import { because, type Reason } from '@vivarium/timeline';
+import type { Reason } from '@vivarium/timeline';
 import type { LinkId, MemberPortName } from '../../ports/input.ts';
 import type { LinkOrder } from '../../ports/outbox.ts';
 
@@ -22,7 +22,7 @@ export class LinkOrders {
   }
 
   close(link: LinkId, reason: Reason): void {
-    this.orders().push({ type: 'close', link, ...because(reason) });
+    this.orders().push({ type: 'close', link, reason });
   }
 
   /** Opens or closes the quorum port. */

@@ -6,7 +6,7 @@ import {
   type SessionId,
   type Zxid,
 } from '@vivarium/jute';
-import { type EnsembleEventBody, englishReason, type Reason, SECOND_MS } from '@vivarium/timeline';
+import { type EnsembleEventBody, type Reason, SECOND_MS } from '@vivarium/timeline';
 import { SnapshotReader } from '../../log/snapshot-reader.ts';
 import type { Instant, Ticket } from '../../ports/input.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
@@ -105,12 +105,6 @@ export class ObserverTap implements ZabReplica, PacketReceiver {
     this.links = new PacketLinks(packetBytesMax, this);
     this.links.open(LINK);
     this.learner = new Learner(LINK, true, this.portsFor(sid), this, this.history, this.turn());
-  }
-
-  /** Why this observer stopped following the leader, as English text; null while it runs. */
-  get over(): string | null {
-    const { endReason } = this;
-    return endReason === null ? null : englishReason(endReason);
   }
 
   /** Why this observer stopped following the leader; null while it runs. */

@@ -7,7 +7,7 @@ import {
   type QuorumPacket,
   type Zxid,
 } from '@vivarium/jute';
-import { because, type Reason } from '@vivarium/timeline';
+import type { Reason } from '@vivarium/timeline';
 import type { LinkId, Ticket } from '../../ports/input.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
 import type { ZabReplica } from '../../ports/replica.ts';
@@ -107,8 +107,7 @@ export class Leader {
     if (handler === undefined) return;
     handler.end();
     this.handlers.delete(link);
-    if (handler.sid !== -1)
-      this.ports.note({ type: 'learnerLost', learner: handler.sid, ...because(reason) });
+    if (handler.sid !== -1) this.ports.note({ type: 'learnerLost', learner: handler.sid, reason });
   }
 
   linkDrained(link: LinkId, nowMs: number): void {
@@ -444,6 +443,6 @@ export class Leader {
   giveUp(reason: Reason): void {
     if (this.over !== null) return;
     this.over = reason;
-    this.ports.note({ type: 'roleEnded', ...because(reason) });
+    this.ports.note({ type: 'roleEnded', reason });
   }
 }

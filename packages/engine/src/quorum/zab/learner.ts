@@ -18,7 +18,7 @@ import {
   ZERO_ZXID,
   type Zxid,
 } from '@vivarium/jute';
-import { because, type Reason } from '@vivarium/timeline';
+import type { Reason } from '@vivarium/timeline';
 import type { LinkId, Ticket } from '../../ports/input.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
 import type { ForwardedRequest, ZabReplica } from '../../ports/replica.ts';
@@ -440,6 +440,6 @@ export class Learner {
   giveUp(reason: Reason): void {
     if (this.over !== null) return;
     this.over = reason;
-    this.ports.note({ type: 'roleEnded', ...because(reason) });
+    this.ports.note({ type: 'roleEnded', reason });
   }
 }

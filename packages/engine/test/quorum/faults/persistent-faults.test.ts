@@ -1,4 +1,4 @@
-import { because, type StandingFault } from '@vivarium/timeline';
+import type { StandingFault } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { faultSentence } from '../../../src/quorum/faults/fault-sentence.ts';
 import { PersistentFaults } from '../../../src/quorum/faults/persistent-faults.ts';
@@ -99,7 +99,7 @@ describe('configuration faults', () => {
   it('include a member whose certificate or login fails again, until it succeeds or is gone', () => {
     const { faults, told } = watched();
     const expired = { code: 'certificateExpired' } as const;
-    const refused = { kind: 'memberRefused', at: '10.0.0.7', ...because(expired) };
+    const refused = { kind: 'memberRefused', at: '10.0.0.7', reason: expired };
     faults.checked('10.0.0.7', expired, 0);
     expect(faults.all).toEqual([]);
     for (const atMs of [1000, 2000]) faults.checked('10.0.0.7', expired, atMs);

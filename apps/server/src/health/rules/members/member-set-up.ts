@@ -109,6 +109,6 @@ function differencesOf(lists: readonly ToldList[]): ReasonView[] {
   return setUpFaults(lists, null).map(({ fault, seenBy }) => ({
     ...fault,
     seenBy: [...seenBy],
-    means: 'config',
+    dataSource: 'config',
   }));
 }

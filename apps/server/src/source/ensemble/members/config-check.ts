@@ -59,10 +59,10 @@ export function watchSetUp({
     if (isOver || own !== checks) return;
     for (const { text } of reported) onConf(text);
     onReasons(
-      setUpFaults(reported, config).map(({ fault, seenBy, means }) => ({
+      setUpFaults(reported, config).map(({ fault, seenBy, dataSource }) => ({
         ...fault,
         seenBy: [...seenBy],
-        means,
+        dataSource,
       })),
     );
     const isReported = reported.length > 0 || config !== null || checks >= FIRST_CHECKS;

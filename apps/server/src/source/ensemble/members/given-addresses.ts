@@ -2,7 +2,7 @@ import type { LookupAddress } from 'node:dns';
 import { formatEndpoint } from '@vivarium/client';
 import type { SpareAddress } from '@vivarium/contract';
 import { type Ask, type PolledMember, parseSrvr, type Where } from '@vivarium/observe';
-import type { Caused, FailureKind, MemberStatus, TimelineEvent } from '@vivarium/timeline';
+import type { FailureKind, MemberStatus, Reason, TimelineEvent } from '@vivarium/timeline';
 import type { ServerIdentity } from '../../connection/same-ensemble.ts';
 import { serverIdByIp, serverIdByName, serverIdByNumbering } from './infer-server-id.ts';
 import type { FoundMembers, GivenAddress } from './member-finder.ts';
@@ -36,7 +36,7 @@ interface Contact {
   hasAnswered: boolean;
   /** Whether it ran standalone when it last served. */
   wasStandalone?: boolean;
-  failure: Caused | null;
+  failure: Reason | null;
   isShared: boolean;
   /** The server id that the server itself has shown. It is kept, because a member that is down cannot be asked. */
   provenSid: number | null;
@@ -102,7 +102,7 @@ export class GivenAddresses {
     if (contact === undefined) return;
     if (event.type === 'addressShared') contact.isShared = event.isShared;
     if (event.type === 'statusPolled') this.#served(contact, event.status);
-    if (event.type === 'statusUnavailable') this.#failed(contact, event.kind, event);
+    if (event.type === 'statusUnavailable') this.#failed(contact, event.kind, event.reason);
   }
 
   /** Call when the port of a forward is closed. */
@@ -142,9 +142,11 @@ export class GivenAddresses {
     const tries = this.#contacts.filter(isDue).map(async (contact) => {
       contact.nextTryMs = nowMs() + RETRY_MS;
       const answer = await ask(contact.member, 'srvr');
-      if (answer.outcome !== 'text') return this.#failed(contact, answer.outcome, answer);
+      if (answer.outcome !== 'text') return this.#failed(contact, answer.outcome, answer.reason);
       const parsed = parseSrvr(answer.text);
-      return parsed.ok ? this.#served(contact, parsed.value) : this.#failed(contact, 'not-zookeeper', parsed);
+      return parsed.ok
+        ? this.#served(contact, parsed.value)
+        : this.#failed(contact, 'not-zookeeper', parsed.reason);
     });
     await Promise.all(tries);
   }
@@ -223,7 +225,7 @@ export class GivenAddresses {
       // A service address or a headless name is replaced by the members behind it.
       if (isAlone || provenSid !== null) return [];
       if (hasAnswered) return [{ address, kind: 'unlisted' }];
-      return failure === null ? [] : [{ address, kind: isComplete ? 'wrong' : 'unknown', ...failure }];
+      return failure === null ? [] : [{ address, kind: isComplete ? 'wrong' : 'unknown', reason: failure }];
     });
   }
 
@@ -315,12 +317,12 @@ export class GivenAddresses {
     if (this.#contacts.some(({ hasAnswered }) => !hasAnswered)) this.#ports.onUpdate();
   }
 
-  #failed(contact: Contact, kind: FailureKind, { cause, reason }: Caused): void {
+  #failed(contact: Contact, kind: FailureKind, reason: Reason): void {
     const state = kind === 'not-whitelisted' ? 'serving' : kind === 'not-serving' ? 'idle' : 'silent';
-    this.#update(contact, state, { cause, reason });
+    this.#update(contact, state, reason);
   }
 
-  #update(contact: Contact, state: Contact['state'], failure: Caused | null): void {
+  #update(contact: Contact, state: Contact['state'], failure: Reason | null): void {
     const hasChanged = state !== contact.state && contact.provenSid === null;
     if (state !== 'silent' && !contact.hasAnswered) contact.nextTryMs = 0;
     contact.hasAnswered ||= state !== 'silent';

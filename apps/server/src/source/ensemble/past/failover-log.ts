@@ -4,6 +4,7 @@ import { type EnsembleView, FAILOVERS_KEPT, type FailoverRecord } from '@vivariu
 import Type from 'typebox';
 import { StoredFileError } from '../../../base/faults.ts';
 import { JsonLines } from '../../../storage/files/json-lines.ts';
+import { upgradeElection } from '../../../storage/upgrade/elections.ts';
 
 /** Time to wait for late events of an election after it has ended, ms. */
 const SETTLE_MS = 2_000;
@@ -41,7 +42,9 @@ export class FailoverLog {
   /** @param directory folder for the election records; null to keep them in memory only */
   static async open(directory: string | null, wallMs: () => number): Promise<FailoverLog> {
     const file =
-      directory === null ? null : new JsonLines(join(directory, 'elections.jsonl'), { version: 1, schema });
+      directory === null
+        ? null
+        : new JsonLines(join(directory, 'elections.jsonl'), { version: 2, schema, migrate: upgradeElection });
     const lines = (await file?.read().catch(nullIf(StoredFileError))) ?? [];
     const stored = newestOfEach(lines).map(({ record }) => record);
     return new FailoverLog(file, stored, wallMs);

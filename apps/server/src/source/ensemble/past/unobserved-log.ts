@@ -1,12 +1,17 @@
 import { join } from 'node:path';
-import { unobservedSpan } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
 import { type EnsembleView, SPANS_KEPT, type UnobservedSpan } from '@vivarium/timeline';
 import Type from 'typebox';
 import { StoredFileError } from '../../../base/faults.ts';
 import { JsonFile } from '../../../storage/files/json-file.ts';
 
-const schema = Type.Object({ spans: Type.Array(unobservedSpan) });
+const storedSpan = Type.Object({
+  sinceMs: Type.Number(),
+  untilMs: Type.Union([Type.Number(), Type.Null()]),
+  hadElection: Type.Union([Type.Boolean(), Type.Null()]),
+  hadWrites: Type.Boolean(),
+});
+const schema = Type.Object({ spans: Type.Array(storedSpan) });
 
 /** Persists the latest times in which the ensemble was not observed. */
 export class UnobservedLog {

@@ -1,12 +1,6 @@
 import { formatEndpoint, type ZooKeeper } from '@vivarium/client';
 import { type Discovery, discoverEnsemble, type PolledMember, reachableMembers } from '@vivarium/observe';
-import {
-  because,
-  type DataSourceState,
-  type EventBody,
-  type MemberView,
-  type Reason,
-} from '@vivarium/timeline';
+import type { DataSourceState, EventBody, MemberView, Reason } from '@vivarium/timeline';
 import type { EnsembleClients } from '../../connection/ensemble-clients.ts';
 import { speaksTls } from '../../connection/speaks-tls.ts';
 import type { MembershipTracker } from '../members/membership.ts';
@@ -15,7 +9,7 @@ import { configOf } from '../members/read-config.ts';
 import type { QuorumObserver } from './quorum-observer.ts';
 import { unsafeDataSources } from './safe-data-sources.ts';
 
-const SECURED = { name: 'failed', ...because({ code: 'sslQuorum' }) } as const;
+const SECURED = { name: 'failed', reason: { code: 'sslQuorum' } } as const;
 const RETRY_MS = 1_000;
 const RETRY_MAX_MS = 10_000;
 const TRIES_FOR_NAMES = 5;
@@ -64,15 +58,15 @@ async function seek(search: PortSearch, signal: AbortSignal): Promise<void> {
     const state = discovery.reason === null ? null : stateWithout(discovery.reason, search);
     if (state !== null && JSON.stringify(state) !== reported) {
       reported = JSON.stringify(state);
-      if (wanted.probe) report({ type: 'meansChanged', means: 'election-probe', state });
+      if (wanted.probe) report({ type: 'dataSourceChanged', dataSource: 'election-probe', state });
       if (wanted.tap && discovery.members.size === 0 && !isTapStarted)
-        report({ type: 'meansChanged', means: 'observer-tap', state });
+        report({ type: 'dataSourceChanged', dataSource: 'observer-tap', state });
     }
     const reachable = await contactable(discovery, members, clients);
     // If clients use TLS, the members might also use it with each other.
     if (clients.login.tls !== undefined && (await isQuorumSecured(reachable, clients))) {
-      if (wanted.probe) report({ type: 'meansChanged', means: 'election-probe', state: SECURED });
-      if (wanted.tap) report({ type: 'meansChanged', means: 'observer-tap', state: SECURED });
+      if (wanted.probe) report({ type: 'dataSourceChanged', dataSource: 'election-probe', state: SECURED });
+      if (wanted.tap) report({ type: 'dataSourceChanged', dataSource: 'observer-tap', state: SECURED });
       return;
     }
     // Wait until a member has reported its version: the election probe and the observer tap are unsafe on some
@@ -81,11 +75,11 @@ async function seek(search: PortSearch, signal: AbortSignal): Promise<void> {
     const isKnown = versions.some((version) => version !== null);
     if (discovery.members.size > 0 && isKnown && (isNamed || (tries >= TRIES_FOR_NAMES && !isTapStarted))) {
       const unsafe = unsafeDataSources(versions);
-      const off = (reason: Reason) => ({ name: 'off', ...because(reason) }) as const;
+      const off = (reason: Reason) => ({ name: 'off', reason }) as const;
       if (wanted.probe && unsafe.probe !== null)
-        report({ type: 'meansChanged', means: 'election-probe', state: off(unsafe.probe) });
+        report({ type: 'dataSourceChanged', dataSource: 'election-probe', state: off(unsafe.probe) });
       if (wanted.tap && unsafe.tap !== null)
-        report({ type: 'meansChanged', means: 'observer-tap', state: off(unsafe.tap) });
+        report({ type: 'dataSourceChanged', dataSource: 'observer-tap', state: off(unsafe.tap) });
       if (isNamed) await membership.useServerIds();
       if (signal.aborted) return;
       await quorumObserver.start(reachable, isNamed, {
@@ -125,8 +119,8 @@ function failingOf({ states }: PortSearch): string[] {
 /** Returns the state of a data source that cannot start for `reason`, which may only be the effect of an outage. */
 function stateWithout(reason: Reason, search: PortSearch): DataSourceState {
   const at = failingOf(search);
-  if (at.length === 0 || reason.code === 'sharedAddress') return { name: 'failed', ...because(reason) };
-  return { name: 'waiting', ...because({ code: 'idsNeedServing', at }) };
+  if (at.length === 0 || reason.code === 'sharedAddress') return { name: 'failed', reason };
+  return { name: 'waiting', reason: { code: 'idsNeedServing', at } };
 }
 
 /**
@@ -156,8 +150,8 @@ async function discover({ members, membership, states, client, clients }: PortSe
   if (at.length === 0) {
     const sids = members.map((member) => membership.sidOf(member));
     const unknown = members.filter((_, index) => sids[index] === null).map(formatEndpoint);
-    if (unknown.length === 0) return { ...discovery, sids, cause: null, reason: null };
-    return { ...discovery, sids, ...because({ code: 'unknownServerIds', at: unknown }) };
+    if (unknown.length === 0) return { ...discovery, sids, reason: null };
+    return { ...discovery, sids, reason: { code: 'unknownServerIds', at: unknown } };
   }
-  return { ...discovery, sids: members.map(() => null), ...because({ code: 'sharedAddress', at }) };
+  return { ...discovery, sids: members.map(() => null), reason: { code: 'sharedAddress', at } };
 }

@@ -16,13 +16,7 @@ import {
   type TxnListener,
 } from '@vivarium/observe';
 import { nullIfSystemError } from '@vivarium/platform';
-import {
-  because,
-  type EnsembleView,
-  isFailingOver,
-  type Reason,
-  type TimelineEvent,
-} from '@vivarium/timeline';
+import { type EnsembleView, isFailingOver, type Reason, type TimelineEvent } from '@vivarium/timeline';
 import { reportProblem } from '../../../storage/files/data-file.ts';
 import type { AgedReplica, Replica } from '../../../tree/replica.ts';
 import { zxidOf } from '../txns/txn-buckets.ts';
@@ -120,7 +114,7 @@ export class QuorumObserver {
     const { wallMs } = this.#deps;
     const hashSeed = randomInt(2 ** 31);
     const { directory } = this.#options;
-    const onFault = (_cause: string, reason: Reason): void => {
+    const onFault = (reason: Reason): void => {
       this.#fault = reason;
     };
     const history = await this.#open({ directory, hashSeed, wallMs, onFault });
@@ -146,7 +140,7 @@ export class QuorumObserver {
       history,
       hashSeed,
       onEvent: (event) => {
-        if (this.#isNamed || event.type === 'meansChanged') accept(event);
+        if (this.#isNamed || event.type === 'dataSourceChanged') accept(event);
       },
       onStreaming: (isStreaming, lagMs) => this.#streaming(isStreaming, lagMs),
     });
@@ -164,10 +158,10 @@ export class QuorumObserver {
       const why = error instanceof Error ? error.message : String(error);
       const state = {
         name: 'failed',
-        ...because({ code: 'historyUnwritable', directory: options.directory, error: why }),
+        reason: { code: 'historyUnwritable', directory: options.directory, error: why },
       } as const;
       const stamp = { seq: 0, atMs: performance.now(), wallMs: this.#deps.wallMs(), member: 0 };
-      this.#deps.accept({ ...stamp, type: 'meansChanged', means: 'observer-tap', state });
+      this.#deps.accept({ ...stamp, type: 'dataSourceChanged', dataSource: 'observer-tap', state });
       return null;
     }
   }

@@ -1,6 +1,6 @@
 import { LINK_COUNTS_MS } from '@vivarium/contract';
 import type { EmbeddedEnsemble } from '@vivarium/host';
-import { englishReason, type TimelineEvent } from '@vivarium/timeline';
+import type { TimelineEvent } from '@vivarium/timeline';
 import type { StreamHub } from '../../../stream/hub.ts';
 import { LinkMeter } from './link-meter.ts';
 
@@ -60,7 +60,6 @@ function startingEvent(member: number, wallMs: number): TimelineEvent {
     untilMs: null,
     cause: 'asked',
     reason,
-    detail: englishReason(reason),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { PolledMember } from '@vivarium/observe';
-import { because, type EventBody, type Mode } from '@vivarium/timeline';
+import type { EventBody, Mode } from '@vivarium/timeline';
 import type { NamedHosts } from '../../four-letter/named-hosts.ts';
 import type { Status } from '../../source.ts';
 import { type KeeperMember, keeperMembers } from './keeper-cluster.ts';
@@ -66,11 +66,11 @@ class KeeperWatch {
   #report(id: number, { endpoint, isObserver, isLeader, isAlive, silentMs }: KeeperMember): void {
     if (isAlive === false) {
       const seconds = silentMs === null ? null : Math.round(silentMs / 1_000);
-      const caused = because({ code: 'unheardByLeader', at: endpoint, seconds });
-      this.#emit(id, { type: 'statusUnavailable', kind: 'unreachable', ...caused });
+      const reason = { code: 'unheardByLeader', at: endpoint, seconds } as const;
+      this.#emit(id, { type: 'statusUnavailable', kind: 'unreachable', reason });
     } else if (isAlive === true || isLeader) {
       const mode: Mode = isLeader ? 'leader' : isObserver ? 'observer' : 'follower';
-      this.#emit(id, { type: 'modeChanged', mode, ...because({ code: 'saidByOthers' }) });
+      this.#emit(id, { type: 'modeChanged', mode, reason: { code: 'saidByOthers' } });
     }
   }
 

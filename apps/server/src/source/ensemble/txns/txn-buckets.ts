@@ -28,7 +28,7 @@ export class TxnBuckets {
       spanMs,
       txns: zxid === null ? null : txnsBetween(this.#zxid, zxid),
       zxid: zxid === null ? null : hex64(zxid),
-      ...(zxid === null ? {} : { means: dataSourcesOf(view, tapped) }),
+      ...(zxid === null ? {} : { dataSource: dataSourceOf(view, tapped) }),
     };
     if (zxid !== null) this.#zxid = zxid;
     this.#layers.push(bucket);
@@ -37,7 +37,10 @@ export class TxnBuckets {
   }
 }
 
-function dataSourcesOf({ members }: EnsembleView, tapped: number | null): NonNullable<TxnBucket['means']> {
+function dataSourceOf(
+  { members }: EnsembleView,
+  tapped: number | null,
+): NonNullable<TxnBucket['dataSource']> {
   if (tapped !== null) return 'observer-tap';
   return members.some(({ thread }) => thread !== null) ? 'member-feed' : 'status-poll';
 }

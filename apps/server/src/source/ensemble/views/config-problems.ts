@@ -8,10 +8,10 @@ import { type EnsembleView, faultKey } from '@vivarium/timeline';
 export function reasonsOf({ members }: EnsembleView, derived: readonly ReasonView[]): ReasonView[] {
   const reasons = new Map<string, ReasonView>();
   for (const { id, faults, thread } of members) {
-    const means = thread === null ? 'srvr' : 'member-feed';
+    const dataSource = thread === null ? 'srvr' : 'member-feed';
     for (const fault of faults) {
       const previous = reasons.get(faultKey(fault));
-      if (previous === undefined) reasons.set(faultKey(fault), { ...fault, seenBy: [id], means });
+      if (previous === undefined) reasons.set(faultKey(fault), { ...fault, seenBy: [id], dataSource });
       else previous.seenBy.push(id);
     }
   }

@@ -1,13 +1,7 @@
 import type { ConnectionView, DataSourceName, DataSourceView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { type Answer, PROBE_BUSY_MS, PROBE_IDLE_MS, type TapLag } from '@vivarium/observe';
-import {
-  because,
-  type DataSourceState,
-  type EnsembleView,
-  type MemberView,
-  type Reason,
-} from '@vivarium/timeline';
+import type { DataSourceState, EnsembleView, MemberView, Reason } from '@vivarium/timeline';
 import type { QuorumObserver } from '../quorum/quorum-observer.ts';
 
 export interface ConnectionFacts {
@@ -36,12 +30,12 @@ export function dataSourcesOf(
   connected: ConnectionFacts,
   lag: TapLag | null,
 ): DataSourceView[] {
-  const states = { ...view.means };
+  const states = { ...view.dataSources };
   if (connected.fed) states['member-feed'] = { name: 'on' };
   if (lag?.isBehind === true)
     states['observer-tap'] = {
       name: 'waiting',
-      ...because({ code: 'tapBehind', seconds: Math.ceil(lag.ms / 1_000) }),
+      reason: { code: 'tapBehind', seconds: Math.ceil(lag.ms / 1_000) },
     };
   return NAMES.map((name): DataSourceView => {
     const state = states[name];
@@ -50,7 +44,7 @@ export function dataSourcesOf(
     return {
       name,
       state: state.name,
-      ...causedBy(reason),
+      reason,
       resolutionMs,
       members: membersOf(name, view.members),
     };
@@ -70,9 +64,9 @@ function membersOf(name: DataSourceName, members: readonly MemberView[]): DataSo
   if (name === 'observer-tap') return [];
   return members.flatMap((member) => {
     const { id } = member;
-    const state = name === 'status-poll' ? pollOf(member) : member.means[name];
+    const state = name === 'status-poll' ? pollOf(member) : member.dataSources[name];
     if (state === undefined) return [];
-    return [{ id, state: state.name, ...causedBy(reasonOf(state)) }];
+    return [{ id, state: state.name, reason: reasonOf(state) }];
   });
 }
 
@@ -80,14 +74,10 @@ function reasonOf(state: DataSourceState): Reason | null {
   return 'reason' in state ? state.reason : null;
 }
 
-function causedBy(reason: Reason | null): { cause: string | null; reason: Reason | null } {
-  return reason === null ? { cause: null, reason } : because(reason);
-}
-
 /** Returns the state of the status poll for a member. A "not serving requests" reply counts as a working poll. */
 function pollOf({ failure, asOfMs }: MemberView): DataSourceState | undefined {
   if (failure === null) return asOfMs === null ? undefined : { name: 'on' };
-  return failure.kind === 'not-serving' ? { name: 'on' } : { name: 'failed', ...because(failure.reason) };
+  return failure.kind === 'not-serving' ? { name: 'on' } : { name: 'failed', reason: failure.reason };
 }
 
 /** Returns everything that is known about the connection to an ensemble. */
@@ -101,21 +91,21 @@ export async function connectionView(
   const refusedWords = view.members.flatMap(({ id }) => {
     const answer = mntr(id);
     if (answer === null || answer.outcome === 'text') return [];
-    return [{ id, word: 'mntr', cause: answer.cause, reason: answer.reason }];
+    return [{ id, word: 'mntr', reason: answer.reason }];
   });
-  const { cause: fault, reason } = causedBy(tapStatus?.historyFault ?? null);
+  const reason = tapStatus?.historyFault ?? null;
   const { label, embedded } = connected;
-  const means = dataSourcesOf(view, connected, quorumObserver?.lag ?? null);
-  if (tapStatus === null) return { label, embedded, means, refusedWords, replica: null, history: null };
+  const dataSources = dataSourcesOf(view, connected, quorumObserver?.lag ?? null);
+  if (tapStatus === null) return { label, embedded, dataSources, refusedWords, replica: null, history: null };
   const { streaming, leader, zxid, nodes, copies, lastCopyAtMs } = tapStatus;
   const lagMs = tapStatus.lagMs === null ? null : Math.round(tapStatus.lagMs);
   const fromZxid = tapStatus.historyFrom === null ? null : hex64(tapStatus.historyFrom);
   return {
     label,
     embedded,
-    means,
+    dataSources,
     refusedWords,
     replica: { streaming, lagMs, leader, zxid: hex64(zxid), nodes, copies, lastCopyAtMs },
-    history: { bytes: tapStatus.historyBytes, fromZxid, fault, reason },
+    history: { bytes: tapStatus.historyBytes, fromZxid, reason },
   };
 }

@@ -32,17 +32,17 @@ export class DataSourcePublisher {
 
   update(view: EnsembleView, lag: TapLag | null): void {
     if (
-      this.#published?.means === view.means &&
+      this.#published?.dataSources === view.dataSources &&
       this.#published.members === view.members &&
       lag?.isBehind !== true
     )
       return;
     // The lag changes without a new view, and so does its end.
     this.#published = lag?.isBehind === true ? null : view;
-    const means = dataSourcesOf(view, this.#connected, lag);
-    const text = JSON.stringify(means);
+    const dataSources = dataSourcesOf(view, this.#connected, lag);
+    const text = JSON.stringify(dataSources);
     if (text === this.#text) return;
     this.#text = text;
-    this.#hub.publish({ kind: 'means', means });
+    this.#hub.publish({ kind: 'dataSources', dataSources });
   }
 }

@@ -9,16 +9,9 @@ import {
 } from '@vivarium/timeline';
 import { changeForPage } from './member-views.ts';
 
-/**
- * Precision of the times that each data source reports, ms. Depending on the source, it is the interval of canary
- * writes during an election, the delay until a commit is reported, or the poll interval.
- */
-const RESOLUTION_MS = { canary: 20, commit: 5, tap: 20, probe: 20, poll: 1_000 } as const;
-
 export function failoverSummaryOf(record: FailoverRecord): FailoverSummary {
   const { gapBy, isUnobserved, startBoundsMs } = record;
   const gapBoundsMs = gapBoundsOf(record);
-  const membersWithFigures = record.lanes.filter(({ figures }) => figures !== undefined).length;
   return {
     id: record.id,
     cause: record.cause,
@@ -35,11 +28,9 @@ export function failoverSummaryOf(record: FailoverRecord): FailoverSummary {
     gapMs: record.gapMs,
     gapSinceMs: record.gapSinceMs,
     gapBy,
-    gapResolutionMs: resolutionOf(record),
     ...(gapBoundsMs === null ? {} : { gapBoundsMs }),
     ...(isUnobserved === undefined ? {} : { isUnobserved }),
     ...(startBoundsMs === undefined ? {} : { startBoundsMs }),
-    ...(membersWithFigures === 0 ? {} : { membersWithFigures }),
     ...(record.suspension === undefined ? {} : { suspendedMs: record.suspension.forMs }),
     ...clientTotalsOf(record),
     marks: record.markCount,
@@ -49,14 +40,12 @@ export function failoverSummaryOf(record: FailoverRecord): FailoverSummary {
 function clientTotalsOf({
   clients,
   isKept,
-}: FailoverRecord): Pick<FailoverSummary, 'clients' | 'clientRecovery'> {
-  if (clients === undefined) return {};
-  const { counts: _counts, laterChanges: _laterChanges, recovery, ...totals } = clients;
+}: FailoverRecord): Pick<FailoverSummary, 'highestClientTotal' | 'clientRecovery'> {
+  const { recovery, highestTotal } = clients ?? {};
+  if (recovery === undefined) return highestTotal === undefined ? {} : { highestClientTotal: highestTotal };
+  if (!isKept || recovery.isFinal) return { clientRecovery: recovery };
   // An earlier run may have ended while it awaited clients.
-  if (isKept) totals.untilTMs ??= totals.afterTMs;
-  if (recovery === undefined) return { clients: totals };
-  if (!isKept || recovery.isFinal) return { clients: totals, clientRecovery: recovery };
-  return { clients: totals, clientRecovery: { ...recovery, isFinal: true, isInterrupted: true } };
+  return { clientRecovery: { ...recovery, isFinal: true, isInterrupted: true } };
 }
 
 /** Returns the last summary of a withdrawn record. To a program that ignores the flag, the same leader went on. */
@@ -67,13 +56,6 @@ export function withdrawalOf(record: FailoverRecord): FailoverSummary {
     ...failoverSummaryOf({ ...rest, ...ended, gapMs: null, gapSinceMs: null, gapBy: null }),
     isWithdrawn: true,
   };
-}
-
-/** Returns the uncertainty of `gapMs` in ± ms, which reaches to the further of its bounds. */
-function resolutionOf({ gapMs, gapBy, gapBoundsMs, gapResolutionMs }: FailoverRecord): number | null {
-  if (gapBy === null || gapMs === null) return null;
-  if (gapBoundsMs === undefined) return gapResolutionMs ?? RESOLUTION_MS[gapBy];
-  return Math.max(gapMs - gapBoundsMs.min, gapBoundsMs.max - gapMs);
 }
 
 export function failoverViewOf(record: FailoverRecord): FailoverView {

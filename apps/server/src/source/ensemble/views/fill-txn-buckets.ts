@@ -26,6 +26,6 @@ export function fillTxnBuckets(
     const tapped = quorumObserver.isCurrent ? (quorumObserver.reader?.zxid ?? null) : null;
     if (tapped === null && sinceMs < txnBucketMs) return;
     sinceMs = 0;
-    hub.publish({ kind: 'stratum', stratum: viewModel.addTxnBucket(wallMs(), tapped) });
+    hub.publish({ kind: 'txnBucket', txnBucket: viewModel.addTxnBucket(wallMs(), tapped) });
   });
 }

@@ -46,7 +46,7 @@ export class MemberEventPublisher {
     this.#lastSnapshots.set(member.id, { name, what, mode, state });
     if (!isUp) {
       const { failure } = member;
-      const why = failure === null ? {} : { detail: failure.cause, reason: failure.reason };
+      const why = failure === null ? {} : { reason: failure.reason };
       const sinceMs = changesOf(view, member.id).at(-1)?.sinceMs;
       const since = sinceMs === undefined ? {} : { sinceMs };
       this.#hub.addEvent(what, { member: name, condition, ...why, ...since });
@@ -55,6 +55,6 @@ export class MemberEventPublisher {
     if (before?.what !== what) this.#hub.addEvent(what, { member: name });
     if (member.isShared === true && mode !== 'looking') return;
     const current = mode === null ? {} : { mode };
-    this.#hub.addEvent('modeChanged', { member: name, detail: `Mode: ${mode ?? 'unknown'}`, ...current });
+    this.#hub.addEvent('modeChanged', { member: name, ...current });
   }
 }

@@ -51,7 +51,7 @@ export class EnsembleViewModel {
   #client: ClientView;
   /** The ensemble's name on pages and in records. Renew the stream after changing it. */
   label: string;
-  #watchKind: EnsembleForPage['treeMeans'] = 'recursive watch';
+  #watchKind: EnsembleForPage['watchKind'] = 'recursive watch';
   readonly #cachedView = memoizedLast((..._inputs: unknown[]) => this.#buildView());
   #elections = { count: 0, lastId: 0 };
 
@@ -114,9 +114,9 @@ export class EnsembleViewModel {
         command: commands.join(' and '),
         commands,
         intervalMs,
-        ...(txnBucketMs === undefined ? {} : { stratumMs: txnBucketMs }),
+        ...(txnBucketMs === undefined ? {} : { txnBucketMs: txnBucketMs }),
       },
-      treeMeans: this.#watchKind,
+      watchKind: this.#watchKind,
       members: members.map((member) => memberForPage(member, this.#view, embedded)),
       standing: this.standing(),
       failovers: failovers.map(failoverSummaryOf),
@@ -165,7 +165,7 @@ export class EnsembleViewModel {
     return this.#txnBuckets.add(this.#view, wallMs, tapped);
   }
 
-  setWatchKind(kind: EnsembleForPage['treeMeans']): void {
+  setWatchKind(kind: EnsembleForPage['watchKind']): void {
     this.#watchKind = kind;
   }
 

@@ -95,9 +95,8 @@ export function WordAnswer({ member, word, format, onGo }: WordAnswerProps) {
 
 function Answer({ view, isRaw, filter }: { view: WordView; isRaw: boolean; filter: string }) {
   const t = useFourLetterTexts();
-  const { raw, pairs, member, word, cause, reason, line, url } = view;
-  if (cause !== null && reason !== null)
-    return <UnansweredCommands blind={[{ member, word, cause, reason, line }]} />;
+  const { raw, pairs, member, word, reason, line, url } = view;
+  if (reason !== null) return <UnansweredCommands blind={[{ member, word, reason, line }]} />;
   const source = url === undefined ? null : <p className="note">{t('byAdminServer', { word, url })}</p>;
   if (isRaw || pairs.length === 0) {
     return (

@@ -57,7 +57,7 @@ export function useHits({ job, search, inView, onAgain }: HitsOptions): Hits {
     [loadedHits, matches],
   );
   const isUnannounced = useStream(
-    ({ ensemble }) => ensemble !== null && ensemble.treeMeans !== 'recursive watch',
+    ({ ensemble }) => ensemble !== null && ensemble.watchKind !== 'recursive watch',
   );
   // `checks` is current between renders too, and one message may bring both the gap and the end of a job.
   const hasGap = (): boolean =>
