@@ -34,6 +34,8 @@ let wholeFormat: Intl.NumberFormat | undefined;
 
 /** Formats a rounded number: "1,503". */
 export function count(n: number): string {
+  // Most counts are small, and creating the first formatter takes as long as a frame.
+  if (Number.isInteger(n) && Math.abs(n) < 1_000) return String(n);
   wholeFormat ??= new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
   return wholeFormat.format(n);
 }
@@ -43,10 +45,13 @@ export function plural(n: number, one: string, other = `${one}s`): string {
   return `${count(n)} ${Math.round(n) === 1 ? one : other}`;
 }
 
+/** Formats a size in powers of 1024: "512 B", "1.5 KiB", "879 KiB", "1.14 MiB". */
 export function bytes(n: number): string {
   const power = Math.min(4, Math.floor(Math.log2(Math.max(1, n)) / 10));
   const unit = ['B', 'KiB', 'MiB', 'GiB', 'TiB'][power];
-  return `${Number((n / 1_024 ** power).toFixed(power < 2 ? 0 : 2))} ${unit}`;
+  const size = n / 1_024 ** power;
+  const decimals = [0, size < 100 ? 1 : 0][power] ?? 2;
+  return `${Number(size.toFixed(decimals))} ${unit}`;
 }
 
 const UNITS = [
