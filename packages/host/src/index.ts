@@ -1,9 +1,6 @@
 export {
   type ClientConfig,
-  loadClientConfig,
   loadClientTls,
-  readClientConfig,
-  readClientTls,
 } from './config/client-config.ts';
 export { loadClientConnection } from './config/client-connection.ts';
 export { folderWarnings } from './config/data-folders.ts';

@@ -75,7 +75,6 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['backups'],
     ['history'],
     ['health'],
-    ['released'],
     ['http'],
     ['main'],
   ],

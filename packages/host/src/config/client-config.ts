@@ -1,5 +1,4 @@
-import { readFileSync } from 'node:fs';
-import { basename, extname, resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
 import {
   type ClientText,
@@ -8,7 +7,6 @@ import {
   decodedText,
   KeyStores,
   parseClientFlags,
-  parseClientText,
   type StoreContents,
 } from '@vivarium/config';
 import { SettingsReader } from './settings.ts';
@@ -32,29 +30,9 @@ export interface ClientConfig {
   readonly kerberosService?: DeclaredKerberos;
 }
 
-/**
- * Reads the supported keys of Apache's ZKClientConfig from `file` and from `-Dzookeeper.x=y` flags in CLIENT_JVMFLAGS
- * and JVMFLAGS. The file has priority over the flags. Ignores unknown keys, like Apache.
- *
- * @throws ConfigError that names the invalid key and its allowed values
- */
-export function readClientConfig(env: Environment, file: string | null = null): ClientConfig {
-  return configOf(settingsOf(env, file), pemStore);
-}
-
-/** Like `readClientConfig`, but also supports PKCS#12 and JKS stores. @throws ConfigError */
-export async function loadClientConfig(env: Environment, file: string | null = null): Promise<ClientConfig> {
-  return loadConfigOf(textsOf(env, file));
-}
-
 /** Reads the TLS settings for a port that is known to use TLS. @throws ConfigError */
-export function readClientTls(env: Environment): ConnectionOptions {
-  return tlsOf(settingsOf(env, null), pemStore);
-}
-
-/** Like `readClientTls`, but also supports PKCS#12 and JKS stores. @throws ConfigError */
 export async function loadClientTls(env: Environment): Promise<ConnectionOptions> {
-  const settings = settingsOf(env, null);
+  const settings = settingsIn(flagTexts(env));
   return tlsOf(settings, await openStores(settings));
 }
 
@@ -85,31 +63,24 @@ export function clientFile(file: string): [text: string, source: string] {
   }
 }
 
-/** Returns the client settings in these texts, of which later ones have priority. @throws ConfigError */
+/**
+ * Reads the supported keys of Apache's ZKClientConfig from these texts, of which later ones have priority. Ignores unknown
+ * keys, like Apache.
+ *
+ * @throws ConfigError that names the invalid key and its allowed values
+ */
 export async function loadConfigOf(texts: readonly ClientText[]): Promise<ClientConfig> {
   const settings = settingsIn(texts);
-  // Without TLS, the stores need not exist.
-  return configOf(settings, settings.boolean('client.secure', false) ? await openStores(settings) : pemStore);
-}
-
-function textsOf(env: Environment, file: string | null): ClientText[] {
-  return [...flagTexts(env), ...(file === null ? [] : [parseClientText(...clientFile(file))])];
+  return {
+    // Without TLS, the stores need not exist.
+    tls: settings.boolean('client.secure', false) ? tlsOf(settings, await openStores(settings)) : null,
+    requestTimeoutMs: settings.optionalInteger('request.timeout', { unit: 'ms' }) || null,
+    ...kerberosServiceOf(settings),
+  };
 }
 
 function settingsIn(texts: readonly ClientText[]): SettingsReader {
   return new SettingsReader(new Map(texts.flatMap(({ settings }) => settings)));
-}
-
-function settingsOf(env: Environment, file: string | null): SettingsReader {
-  return settingsIn(textsOf(env, file));
-}
-
-function configOf(settings: SettingsReader, read: ReadStore): ClientConfig {
-  return {
-    tls: settings.boolean('client.secure', false) ? tlsOf(settings, read) : null,
-    requestTimeoutMs: settings.optionalInteger('request.timeout', { unit: 'ms' }) || null,
-    ...kerberosServiceOf(settings),
-  };
 }
 
 function kerberosServiceOf(settings: SettingsReader): Pick<ClientConfig, 'kerberosService'> {
@@ -121,26 +92,6 @@ function kerberosServiceOf(settings: SettingsReader): Pick<ClientConfig, 'kerber
     krb5Conf: settings.text('java.security.krb5.conf'),
   }).filter(([, value]) => value !== null);
   return given.length === 0 ? {} : { kerberosService: Object.fromEntries(given) };
-}
-
-function pemStore(settings: SettingsReader, store: Store): StoreContents | null {
-  const key = `${store}.location`;
-  const location = settings.text(key);
-  if (location === null) return null;
-  const type = settings.text(`${store}.type`)?.toUpperCase() ?? null;
-  if (type === null ? extname(location) !== '.pem' : type !== 'PEM')
-    throw settings.wrong(key, 'only PEM files are supported; convert the file and give it a .pem extension');
-  const path = resolve(location);
-  let pem: string;
-  try {
-    pem = readFileSync(path, 'utf8');
-  } catch (cause) {
-    throw new ConfigError(`${key}=${path} cannot be read: ${(cause as NodeJS.ErrnoException).code}`, {
-      cause,
-    });
-  }
-  if (!pem.includes('-----BEGIN ')) throw new ConfigError(`${key}=${path} contains no PEM data`);
-  return { certificates: pem, privateKey: pem };
 }
 
 function tlsOf(settings: SettingsReader, read: ReadStore): ConnectionOptions {
