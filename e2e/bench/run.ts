@@ -22,6 +22,7 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
   dashboard      instead: the page in a real Chromium, with three members (cells: start, rest, import, children, search,
                  activity, backup, pixel, value, busy, crowd, deaf, past, outage, team, fleet, sessions, tap, overview, far,
                  failover-cpu, failover-drawn, verdict, visit, latency, opening, status, subtree, delete, latest, names,
+                 demo-start, first-use, first-bytes, upload, following, first-rows,
                  applications or one of applications-solr, -kafka, -clickhouse, -dubbo; only if named: memory, clone)
   reading        instead: reading a whole tree of Apache 3.9.6 and 3.4.14, against a bare reader; 3 repetitions, quick 1
                  (cells: search, backup, link, guest, growth, old)
