@@ -1,0 +1,74 @@
+// Guards what docs/reference/stability.md promises. Remove a line from the snapshot only with an entry in the changelog.
+import { jobView, ROUTES, type Route } from '@vivarium/contract';
+import { expect, it } from 'vitest';
+import { files, sources, text } from '../../packages/tooling/test/sources.ts';
+import type { Schema } from './names.ts';
+
+const routes = Object.values(ROUTES).flatMap((table) => Object.entries<Route>(table));
+const publicRoutes = routes.filter(([, { isPublic }]) => isPublic).sort(([a], [b]) => (a < b ? -1 : 1));
+const publicKeys = publicRoutes.map(([key]) => key);
+const getPath = (key: string): string => key.replace(/^\w+ /, '');
+
+/** Returns the top-level fields of a schema, with `?` after the optional ones. */
+function formatFields({ anyOf, properties = {}, required = [] }: Schema): string {
+  if (anyOf !== undefined) return anyOf.map(formatFields).join(' | ');
+  return Object.keys(properties)
+    .map((name) => (required.includes(name) ? name : `${name}?`))
+    .join(' ');
+}
+
+function formatRoute([key, { query, body, response }]: [string, Route]): string[] {
+  const parts = Object.entries({ query, body, response }).flatMap(([part, schema]) =>
+    schema === undefined ? [] : `  ${part}: ${formatFields(schema as Schema)}`,
+  );
+  return [key, ...parts];
+}
+
+/** Returns the values that an entry of the package `vivarium` exports. A workspace cannot import it by name. */
+async function listExports(entry: string): Promise<string[]> {
+  const { exports } = JSON.parse(text('package.json'));
+  const built = new URL(`../../${exports[entry].default}`, import.meta.url);
+  const names = Object.keys(await import(built.href)).sort();
+  return names.map((name) => `${entry.replace('.', 'vivarium')} ${name}`);
+}
+
+it('keeps the public routes, metrics and exports; after an addition, renew the list with --update', async () => {
+  // A test of the server generates this page from the metrics themselves.
+  const [stableMetrics = ''] = text('docs/reference/metrics.md').split('## Internal metrics');
+  const lines = [
+    ...publicRoutes.flatMap(formatRoute),
+    `job: ${formatFields(jobView as object)}`,
+    ...(stableMetrics.match(/(?<=^\| `)[^`]+/gm) ?? []),
+    ...(await listExports('.')),
+    ...(await listExports('./testing')),
+  ];
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('public-surface.txt');
+});
+
+it('has no internal route that the web app does not call', () => {
+  const webApp = sources
+    .filter((file) => file.startsWith('apps/web/src/'))
+    .map(text)
+    .join('\n');
+  // A path can have both methods, so a call with the other method does not count.
+  const isCalled = (key: string): boolean =>
+    new RegExp(`(?<!\\b${key.startsWith('GET') ? 'post' : 'get'}\\(\\s*)'${getPath(key)}'`).test(webApp);
+  expect(routes.filter(([key, { isPublic }]) => !isPublic && !isCalled(key)).map(([key]) => key)).toEqual([]);
+});
+
+it('names only public routes in the user docs', () => {
+  const known = new Set([...publicKeys, ...publicKeys.map(getPath)]);
+  const unknown = files
+    .filter((file) => /^(README|docs\/(?!development\/).*)\.md$/.test(file))
+    .flatMap((page) =>
+      (text(page).match(/((GET|POST) )?\/api\/(?!c\/)[\w./-]*\w/g) ?? [])
+        .filter((route) => !known.has(route))
+        .map((route) => `${page}: ${route}`),
+    );
+  expect(unknown).toEqual([]);
+});
+
+it('names every public route in the user docs', () => {
+  const reference = text('docs/reference/http-api.md');
+  expect(publicKeys.filter((key) => !new RegExp(`\`${key}[\`?]`).test(reference))).toEqual([]);
+});
