@@ -80,7 +80,7 @@ export { isVoter, neededOf, Quorum } from './model/quorum.ts';
 export { isCut, largestGroup, supportersOf } from './model/reach.ts';
 export { faultKey, type StandingFault } from './model/standing-fault.ts';
 export type { StateChange } from './model/state-change.ts';
-export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS, UNIT_MS } from './model/time-units.ts';
+export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from './model/time-units.ts';
 export { hasQuorum, isPartlySeen, marginOf, type SilentMember, type Verdict } from './model/verdict.ts';
 export { type CastFacts, compareVotes, type VoteDecision } from './model/vote-order.ts';
 export { LATE_MS, PAUSE_MS, WITNESS_MS } from './model/waiting-times.ts';
