@@ -47,7 +47,11 @@ describe('a four-letter command', () => {
       'mntr is not executed because it is not in the whitelist.\n',
       'mntr is not in 4lw.commands.whitelist',
     ],
-    ['not-serving', 'This ZooKeeper instance is not currently serving requests\n', 'running but not serving requests'],
+    [
+      'not-serving',
+      'This ZooKeeper instance is not currently serving requests\n',
+      'running but not serving requests',
+    ],
     ['not-serving', 'This instance is not currently serving requests', 'running but not serving requests'],
     ['unreachable', '', 'closed the connection without responding'],
   ])('reports %s', async (outcome, text, cause) => {
