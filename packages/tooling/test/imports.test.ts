@@ -53,7 +53,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['judgement'],
     ['history'],
     ['readers'],
-    ['released'],
+    ['stored'],
   ],
   'packages/engine/src': [
     ['tree', 'watch'],
