@@ -5,16 +5,15 @@ export {
   Ensemble,
   type EnsembleMember,
   type EnsembleOptions,
-  type Mode,
   prepareEnsemble,
   startEnsemble,
 } from './ensemble.ts';
 export { contradictions, expectConsistent, History } from './ensemble-history.ts';
-export { EnsembleLinks } from './ensemble-links.ts';
+
 export { EnsembleLoad } from './ensemble-load.ts';
 export { fourLetterWord } from './four-letter-word.ts';
 export { freePort } from './free-port.ts';
-export { Keeper, type KeeperOptions } from './keeper.ts';
+export { Keeper } from './keeper.ts';
 export { parseRead, type RawReconfig, type RawReply, RawSession } from './raw-session.ts';
 export { Relay } from './relay.ts';
 export { prepareServer, type RunningServer, type ServerOptions, startServer, writeConfig } from './server.ts';

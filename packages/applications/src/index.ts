@@ -1,4 +1,4 @@
-export { type Application, type ApplicationInstance, idOf, type Names, productOf } from './application.ts';
+export { type Application, type ApplicationInstance, idOf, productOf } from './application.ts';
 export { APPLICATIONS } from './kinds/all.ts';
 export { bookkeeper } from './kinds/bookkeeper/bookkeeper.ts';
 export { clickhouse } from './kinds/clickhouse/clickhouse.ts';
@@ -26,7 +26,7 @@ export type { OwnerLookup, OwningApplication } from './meanings/owners.ts';
 export { isSecret, redactSecret, secretsOf, storesSecrets } from './meanings/secrets.ts';
 export { matchZnode } from './meanings/znode-pattern.ts';
 export type { Backlog, Cells, Leadership, Model, Process, Unit } from './model/model.ts';
-export type { ModelTree, PartReader } from './model/model-tree.ts';
+export type { PartReader } from './model/model-tree.ts';
 export type { RuleInput } from './model/problem.ts';
 export { type NodeShape, type RecipeMatch, recognise } from './model/recipe-shape.ts';
 export { candidateName, inLine, mayLive } from './model/recipes.ts';

@@ -4,7 +4,6 @@ import { allowedPaths } from './guard-paths.ts';
 
 /** One rule of the section `access:`, with its line in the file for messages that cite it. */
 export type DeclaredAccess = ValueOf<typeof accessRule>;
-export type Role = DeclaredAccess['role'];
 
 export interface RuleExtras {
   readonly line: number;

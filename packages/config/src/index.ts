@@ -1,4 +1,4 @@
-export type { DeclaredAccess, Role } from './access.ts';
+export type { DeclaredAccess } from './access.ts';
 export type { DeclaredAlerts, DeclaredDestination, DeclaredRule, DestinationKind } from './alerts.ts';
 export type { DeclaredApplication } from './applications.ts';
 export {
@@ -25,8 +25,8 @@ export { decodedText } from './decoded-text.ts';
 export { destinationAddress, destinationSecret } from './destination-address.ts';
 export { parseDuration } from './duration.ts';
 export { editDistance } from './edit-distance.ts';
-export type { DeclaredEnsemble, DeclaredLogin, DeclaredTls } from './ensemble.ts';
-export { connectionOf, type EnsembleConnection, withKerberos, withOptions } from './ensemble-connection.ts';
+export type { DeclaredEnsemble } from './ensemble.ts';
+export { connectionOf, withKerberos, withOptions } from './ensemble-connection.ts';
 export { widenedPath } from './guard-paths.ts';
 export { type JaasModule, readJaasFile } from './java/jaas-file.ts';
 export { cutProperties, systemProperties, withFlags } from './java/java-flags.ts';
@@ -38,7 +38,7 @@ export { isLoopback } from './loopback.ts';
 export { pemText } from './pem-text.ts';
 export { isProdTag } from './prod-tag.ts';
 export { proxyAddress, proxyOfFlag } from './proxy.ts';
-export { readSecret, type SecretSource } from './read-secret.ts';
+export { readSecret } from './read-secret.ts';
 export { withoutPasswords } from './redact.ts';
 export { ROUTE_FLAGS, type RouteOptions } from './route.ts';
 export type { DeclaredServer } from './server.ts';

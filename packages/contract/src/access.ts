@@ -18,7 +18,6 @@ export const accessQuery = Type.Object(
   },
   noExtraKeys,
 );
-export type AccessQuery = Static<typeof accessQuery>;
 
 /** One condition of an access check. If access is denied, the last condition with `isMet: false` is the reason. */
 export const accessStep = Type.Union([

@@ -430,4 +430,3 @@ export type ActivityWrites = Static<typeof activityWrites>;
 /** Request for a session's alias. `id` is the session id, as clients and servers print it. */
 export const aliasBody = Type.Object({ id: hex64 }, noExtraKeys);
 export const aliasResult = Type.Object({ alias }, noExtraKeys);
-export type AliasResult = Static<typeof aliasResult>;

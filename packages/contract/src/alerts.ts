@@ -147,4 +147,3 @@ export const alertTestBody = Type.Object({ to: Type.Integer({ minimum: 0, maximu
 
 /** Result of a test message; `reason` is null if it arrived. */
 export const alertTestResult = Type.Object({ reason: orNull(deliveryReason) }, noExtraKeys);
-export type AlertTestResult = Static<typeof alertTestResult>;

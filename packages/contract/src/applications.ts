@@ -76,7 +76,6 @@ const applicationFacts = Type.Unsafe<RecognisedFacts>(declaredFacts);
 
 /** Id of a session's role in an application, such as `broker`. */
 export const clientRole = Type.String();
-export type ClientRole = Static<typeof clientRole>;
 
 /** A session and its role in an application, such as broker 3 or region server rs2. `name` may be empty. */
 export const applicationClient = Type.Object(

@@ -4,7 +4,6 @@ import { noExtraKeys, orNull } from './scalars.ts';
 
 /** Request to test the connection to each server in `hosts`, a list of the form `host:port,…`. */
 export const reachBody = Type.Object({ hosts: Type.String({ minLength: 1, maxLength: 2_000 }) }, noExtraKeys);
-export type ReachBody = Static<typeof reachBody>;
 
 export const clientPorts = Type.Object(
   { ports: Type.Array(Type.Integer({ minimum: 1, maximum: 65_535 }), { maxItems: 16 }) },

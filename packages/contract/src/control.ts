@@ -72,7 +72,6 @@ export const consequenceView = Type.Object(
   },
   noExtraKeys,
 );
-export type ConsequenceView = Static<typeof consequenceView>;
 
 export const controlResult = Type.Object(
   {
@@ -114,4 +113,3 @@ export const membersView = Type.Object(
 export type MembersView = Static<typeof membersView>;
 
 export const canaryBody = Type.Object({ enabled: Type.Boolean() }, noExtraKeys);
-export type CanaryBody = Static<typeof canaryBody>;

@@ -23,7 +23,6 @@ export const dataSourceState = Type.Union([
   Type.Literal('waiting'),
   Type.Literal('failed'),
 ]);
-export type DataSourceStateName = Static<typeof dataSourceState>;
 
 /** State of a data source. */
 export const dataSourceView = Type.Object(

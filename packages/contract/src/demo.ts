@@ -45,7 +45,6 @@ export const demoFactKind = Type.Union([
   Type.Literal('claimed'),
   Type.Literal('finished'),
 ]);
-export type DemoFactKind = Static<typeof demoFactKind>;
 
 export const demoFact = Type.Object(
   {
@@ -166,7 +165,6 @@ export type ScenarioId = Static<typeof scenarioId>;
  * run. Only one scenario runs at a time.
  */
 export const scenarioBody = Type.Object({ scenario: scenarioId }, noExtraKeys);
-export type ScenarioBody = Static<typeof scenarioBody>;
 
 /**
  * One run of a demo scenario. GET /api/demo/scenario returns the latest run (or null); the stream change `scenario`

@@ -18,14 +18,12 @@ export const modeView = Type.Union([
   Type.Literal('read-only'),
   Type.Literal('looking'),
 ]);
-export type ModeView = Static<typeof modeView>;
 
 /** A vote in a leader election: the proposed leader, and the fields by which votes are compared. */
 export const voteView = Type.Object(
   { leader: Type.Integer(), zxid: hex64, epoch: Type.Integer(), round: Type.Integer() },
   noExtraKeys,
 );
-export type VoteView = Static<typeof voteView>;
 
 /** The plain numbers among a member's metrics from `mntr`. A field is absent if the member does not report it. */
 const memberFigures = Type.Partial(

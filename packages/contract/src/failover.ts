@@ -162,7 +162,6 @@ export const voteDecision = Type.Union([
   /** Both votes are equal. */
   Type.Literal('equal'),
 ]);
-export type VoteDecision = Static<typeof voteDecision>;
 
 /**
  * For an election event observed from outside the member: `dataSource` is the data source, and `resolutionMs` is the
@@ -283,4 +282,3 @@ export const failoverView = Type.Object(
 export type FailoverView = Static<typeof failoverView>;
 
 export const failoverQuery = Type.Object({ id: Type.String({ pattern: '^[0-9]{1,9}$' }) }, noExtraKeys);
-export type FailoverQuery = Static<typeof failoverQuery>;

@@ -56,88 +56,42 @@ export * from './written-paths.ts';
 // These modules also have schemas that only the route tables use, so their public values are named.
 
 export type * from './access.ts';
-export { accessAnswer, accessPage, accessQuery } from './access.ts';
+
 export type * from './activity.ts';
 export {
   ACTIVITY_PAGE,
   activityPage,
-  activityQuery,
-  activityWrites,
-  aliasBody,
-  aliasResult,
-  foldGroups,
-  foldQuery,
-  writesQuery,
 } from './activity.ts';
 export type * from './alerts.ts';
-export { alertMessage, alertsView, alertTestBody, alertTestResult, alertView } from './alerts.ts';
+
 export type * from './application-page.ts';
 export type * from './applications.ts';
 export { applicationList } from './applications.ts';
 export type * from './backups.ts';
 export { backupId, backupSource, backupTrigger } from './backups.ts';
 export type * from './bulk.ts';
-export { aclTreeBody, copyPlanBody, copyTreeBody, deletePlanBody, deleteTreeBody } from './bulk.ts';
+
 export type * from './children.ts';
 export type * from './compare.ts';
 export { compareBody } from './compare.ts';
 export type * from './data-sources.ts';
-export { connectionView } from './data-sources.ts';
+
 export type * from './demo.ts';
-export {
-  demoPauseBody,
-  demoRemoveBody,
-  demoSwitchBody,
-  demoView,
-  lastScenario,
-  scenarioBody,
-  scenarioView,
-} from './demo.ts';
+
 export type * from './edit.ts';
 export type * from './ensemble.ts';
-export {
-  clientView,
-  cutLink,
-  ensembleView,
-  eventView,
-  memberView,
-  modeView,
-  reasonView,
-  standingView,
-  unobservedSpan,
-  voteView,
-  znodeChange,
-} from './ensemble.ts';
+
 export type * from './ensembles.ts';
-export {
-  addEnsembleBody,
-  addEnsembleResult,
-  connectionOptions,
-  ensembleCard,
-  ensembleHours,
-  ensembleList,
-  removeEnsembleBody,
-} from './ensembles.ts';
+
 export type * from './file-problem.ts';
 export type * from './files.ts';
 export type * from './fix-steps.ts';
 export type * from './health.ts';
-export { findingLevel, muteView } from './health.ts';
+
 export type * from './job.ts';
 export {
-  approveBody,
-  jobBody,
-  jobFileQuery,
-  jobItem,
-  jobItems,
-  jobItemsQuery,
   jobKind,
-  jobList,
-  jobQuery,
-  jobResult,
-  jobState,
   jobView,
-  resumeBody,
 } from './job.ts';
 export * from './job-counts.ts';
 export type * from './latest-events.ts';
@@ -150,42 +104,23 @@ export { noticeView } from './notice.ts';
 export type * from './opened-copy.ts';
 export type * from './outages.ts';
 export type * from './outline.ts';
-export { outlineView } from './outline.ts';
+
 export type * from './past.ts';
-export {
-  DIFFERENCES_MAX,
-  moment,
-  momentQuery,
-  momentView,
-  pastChanges,
-  pastChangesQuery,
-  pastChildrenQuery,
-  pastMembers,
-  pastNodeQuery,
-  pastSteps,
-  presentOrPast,
-  restoreBody,
-} from './past.ts';
+export { DIFFERENCES_MAX } from './past.ts';
 export type * from './plan.ts';
 export type * from './plan-ticks.ts';
 export type * from './recipes.ts';
-export { followedRecipe, foundQuery, foundRecipes, recipeQuery, recipeView } from './recipes.ts';
+
 export type * from './session-page.ts';
 export type * from './stream.ts';
 export {
-  change,
   PAGE_MESSAGE_RIGHTS,
   pageMessage,
-  resetMessage,
   serverMessage,
-  ticketResult,
 } from './stream.ts';
 export type * from './txn.ts';
 export {
-  historyQuery,
-  nodeHistory,
-  txnView,
   VERSION_BYTES_MAX,
   VERSIONS_MAX,
 } from './txn.ts';
-export { type VerdictView, verdictView } from './verdict.ts';
+export type { VerdictView } from './verdict.ts';

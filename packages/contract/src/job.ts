@@ -235,7 +235,6 @@ export const jobItems = Type.Object(
 export type JobItems = Static<typeof jobItems>;
 
 export const jobBody = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, noExtraKeys);
-export type JobBody = Static<typeof jobBody>;
 
 /**
  * Approves a job that waits for a second person's approval. An admin may approve their own job by stating a reason in
@@ -248,10 +247,8 @@ export const approveBody = Type.Object(
   },
   noExtraKeys,
 );
-export type ApproveBody = Static<typeof approveBody>;
 
 export const resumeBody = Type.Object(
   { id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }), guard: Type.Optional(writeGuard) },
   noExtraKeys,
 );
-export type ResumeBody = Static<typeof resumeBody>;

@@ -1,4 +1,4 @@
-import type { DemoActorId, ScenarioId } from './demo.ts';
+import type { DemoActorId } from './demo.ts';
 import type { EnsembleState } from './ensembles.ts';
 import type { RecipeKind } from './recipes.ts';
 import type { Right, Role } from './right.ts';
@@ -35,8 +35,6 @@ export const PAUSES_MS: readonly number[] = [5_000, 15_000, 60_000];
  * large products, such as Kafka.
  */
 export const DEMO_WRITES_PER_SECOND_MAX = 10;
-/** Number of client events kept for each simulated client program (actor) and each scenario of the demo. */
-export const DEMO_FACTS_KEPT = 50;
 /**
  * Demo actors (simulated client programs) that start with the demo. The simulations of large products, such as Kafka,
  * start only on request.
@@ -50,17 +48,8 @@ export const DEMO_ACTORS: readonly DemoActorId[] = [
   'registry',
   'smallSolr',
 ];
-export const SCENARIOS: readonly ScenarioId[] = [
-  'masterElection',
-  'competingLock',
-  'configurationBroadcast',
-  'groupMembership',
-  'workQueue',
-];
 /** Number of recorded elections that are kept. */
 export const FAILOVERS_KEPT = 20;
-/** Maximum number of events (marks) kept per election; later ones are only counted. */
-export const FAILOVER_MARKS_MAX = 2_000;
 /** How long writes stay allowed after a user unlocks a locked ensemble, ms. */
 export const UNLOCKED_MS = 900_000;
 /** Minimum length, in characters, of the reason that a user must give to unlock an ensemble shared by a team. */

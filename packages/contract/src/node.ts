@@ -46,7 +46,6 @@ export type AclView = Static<typeof aclView>;
 
 /** Query for one znode. With `at`, the znode is read as it was at that past time or zxid. */
 export const nodeQuery = Type.Object({ path: znodePath, at: Type.Optional(moment) }, noExtraKeys);
-export type NodeQuery = Static<typeof nodeQuery>;
 
 /** Query to read a znode. `reveal` unmasks a masked value, which needs the right `reveal` and is audited. */
 export const readNodeQuery = Type.Object(

@@ -209,7 +209,6 @@ export const groupMember = Type.Object(
   },
   noExtraKeys,
 );
-export type GroupMemberView = Static<typeof groupMember>;
 
 export const groupFacts = Type.Object(
   {
@@ -288,7 +287,6 @@ export const recipeQuery = Type.Object(
   { path: znodePath, as: Type.Optional(recipeKind), at: Type.Optional(moment) },
   noExtraKeys,
 );
-export type RecipeQuery = Static<typeof recipeQuery>;
 
 /** Summary of a recipe for the list of recipes. */
 export const recipeSummary = Type.Object(
@@ -339,7 +337,6 @@ export const foundQuery = Type.Object(
   { kind: Type.Optional(recipeKind), all: Type.Optional(Type.Literal('true')), at: Type.Optional(moment) },
   noExtraKeys,
 );
-export type FoundQuery = Static<typeof foundQuery>;
 
 export const foundRecipes = Type.Object(
   {

@@ -99,7 +99,6 @@ export type ShellResult = Static<typeof shellResult>;
 
 /** Long poll for the shell's watch events. Returns as soon as there is one, or after SHELL_WAIT_MS. */
 export const shellEventsBody = Type.Object({ session: shellId }, noExtraKeys);
-export type ShellEventsBody = Static<typeof shellEventsBody>;
 
 export const shellEvents = Type.Object({ lines: Type.Array(shellLine) }, noExtraKeys);
 export type ShellEvents = Static<typeof shellEvents>;

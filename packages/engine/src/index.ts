@@ -8,25 +8,24 @@ export {
   type SnapshotPacking,
   snapshotFiles,
   snapshotName,
-  type TailFile,
   tailFiles,
   tailName,
   zxidOfLog,
   zxidOfSnapshot,
 } from './log/file-names.ts';
 export { type HistoryEntry, type HistoryRange, HistoryStretch } from './log/history-stretch.ts';
-export { LogError, type LogErrorCode } from './log/log-error.ts';
+export { LogError } from './log/log-error.ts';
 export { i32At, lastNonZero, RECORD_HEAD_BYTES, UNSYNCED_LIMIT_BYTES } from './log/log-tail.ts';
-export { type PurgePlan, planPurge, SNAPSHOTS_RETAINED_MIN } from './log/purge.ts';
-export { isSuccessor, logsAfter, planRecovery, type RecoveryPlan } from './log/recovery.ts';
+export { planPurge, SNAPSHOTS_RETAINED_MIN } from './log/purge.ts';
+export { isSuccessor, logsAfter, planRecovery } from './log/recovery.ts';
 export { REPLACEMENT_NAME, type Replacement, replacementText, unfinishedCut } from './log/replacement.ts';
 export { Replay, type SyncedPart } from './log/replay.ts';
 export { Cut, isRebuilt, planSettlement, planTruncation, type Rebuilt } from './log/settlement.ts';
 export { SnappyUnpacker } from './log/snappy.ts';
-export { SnapshotError, type SnapshotErrorCode } from './log/snapshot-error.ts';
-export { type SnapshotContent, SnapshotReader, type SnapshotSession } from './log/snapshot-reader.ts';
-export { type SnapshotOptions, SnapshotWriter } from './log/snapshot-writer.ts';
-export { countStranded, type EntryVisitor, type LogFileEnd, TxnLogReader } from './log/txn-log-reader.ts';
+export { SnapshotError } from './log/snapshot-error.ts';
+export { type SnapshotContent, SnapshotReader } from './log/snapshot-reader.ts';
+export { SnapshotWriter } from './log/snapshot-writer.ts';
+export { countStranded, type LogFileEnd, TxnLogReader } from './log/txn-log-reader.ts';
 export { appendRecord, END_OF_RECORD, RECORD_OVERHEAD_BYTES, zxidOfEntry } from './log/txn-record.ts';
 export { EnsembleMember } from './member/ensemble-member.ts';
 export { FOUR_LETTER_COMMANDS } from './member/four-letter-words.ts';
@@ -36,14 +35,12 @@ export { nextZxid } from './pipeline/next-zxid.ts';
 export { entryBytesMax, type MemberConfig, SESSIONLESS_TIMEOUT_MS } from './ports/config.ts';
 export { type Histogram, quantileOf } from './ports/histogram.ts';
 export type {
-  ClientOrigin,
   ConnectionId,
   DiskReport,
   Instant,
   LinkId,
   MemberInput,
   MemberPortName,
-  QuorumInput,
   Ticket,
 } from './ports/input.ts';
 export { LatencyCounter } from './ports/latency-counter.ts';
@@ -58,7 +55,7 @@ export {
 } from './ports/outbox.ts';
 export { Prng } from './ports/prng.ts';
 export type { RecoveredState } from './ports/recovered-state.ts';
-export type { SaslLogin, SaslLogins } from './ports/sasl.ts';
+export type { SaslLogins } from './ports/sasl.ts';
 export type {
   ConnectionView,
   LatencySummary,
@@ -67,16 +64,16 @@ export type {
   SessionView,
   WatchView,
 } from './ports/view.ts';
-export type { Notification, PeerState } from './quorum/election/notification.ts';
+export type { Notification } from './quorum/election/notification.ts';
 export { ProbeDialogue } from './quorum/election/probe-dialogue.ts';
 export { faultSentence } from './quorum/faults/fault-sentence.ts';
 export { firstDifference } from './quorum/faults/server-lines.ts';
 export { type MemberAddress, type Membership, membershipText } from './quorum/membership.ts';
 export type { PeerConfig } from './quorum/peer-owner.ts';
-export type { LeadingView, ObserverView, QuorumCounts, QuorumView } from './quorum/quorum-view.ts';
+export type { ObserverView, QuorumView } from './quorum/quorum-view.ts';
 export { readMembership } from './quorum/read-membership.ts';
 export { EPOCH_FILES, EPOCH_TEMPORARY, EpochError, settledEpochs } from './quorum/settled-epochs.ts';
-export { ObserverTap, type TapPhase, type TapPorts } from './quorum/tap/observer-tap.ts';
+export { ObserverTap, type TapPorts } from './quorum/tap/observer-tap.ts';
 export type { LearnerTraffic } from './quorum/zab/learner-handler.ts';
 export type { Epochs, QuorumTimes } from './quorum/zab/role-ports.ts';
 export { type AuthId, allows, fixAcl } from './tree/acl.ts';
@@ -85,5 +82,5 @@ export { BytePattern } from './tree/byte-pattern.ts';
 export { DataTree, NO_NODE, type NodeId } from './tree/data-tree.ts';
 export { treeDigest } from './tree/digest.ts';
 export { ownerKind, ttlMsOf } from './tree/owner-index.ts';
-export { NO_LISTENER, type TreeListener } from './tree/tree-listener.ts';
+export { NO_LISTENER } from './tree/tree-listener.ts';
 export { readEntry, type SubBody, type TxnBody, type TxnEntry, writeTxn } from './tree/txn.ts';

@@ -1,26 +1,15 @@
-export {
-  type ClientConfig,
-  loadClientTls,
-} from './config/client-config.ts';
+export { loadClientTls } from './config/client-config.ts';
 export { loadClientConnection } from './config/client-connection.ts';
 export { folderWarnings } from './config/data-folders.ts';
 export { readZooConfig, zooConfigFrom } from './config/read-zoo-config.ts';
 export { trailingComments } from './config/trailing-comments.ts';
-export type {
-  ListenAddress,
-  MetricsConfig,
-  StorageConfig,
-  TlsConfig,
-  ZooConfig,
-} from './config/zoo-config.ts';
+
 export { checkChosenSettings } from './embedded/chosen-settings.ts';
 export {
   ControlError,
   EmbeddedEnsemble,
-  type EmbeddedEnsembleOptions,
-  type EnsembleTrafficListener,
 } from './embedded/embedded-ensemble.ts';
-export { type EnsembleSize, FIRST_CLIENT_PORT, type LaidOutMember } from './embedded/layout.ts';
+export type { EnsembleSize } from './embedded/layout.ts';
 export { type ApacheStart, apacheStart } from './inspect/apache-start.ts';
 export { type Chain, chainsOf, passesThrough } from './inspect/chain.ts';
 export { type HeavySession, type TreeFacts, treeOf } from './inspect/chain-tree.ts';
@@ -33,19 +22,18 @@ export type { FolderScan, Run, ScannedFile, ScanOptions, TailScan, TxnMark } fro
 export { type ServerRefusal, serverRefusal } from './inspect/server-refusal.ts';
 export { type StoredZnode, storedZnodes, znodesOf } from './inspect/stored-znodes.ts';
 export { usableChains } from './inspect/usable-chains.ts';
-export type { EventListener, MemberEvent } from './server/event-feed.ts';
-export { type Logger, lineLogger, printable, stderrLogger } from './server/logger.ts';
+
+export { lineLogger, printable, stderrLogger } from './server/logger.ts';
 export type { RunningServer } from './server/running-server.ts';
 export { operatorMessage, StartError } from './server/start-error.ts';
-export { type ServerOptions, startServer } from './server/start-server.ts';
+export { startServer } from './server/start-server.ts';
 export { storageFolders } from './storage/data-directory.ts';
 export { type FreshTree, makeFresh, writeFreshFolder } from './storage/fresh-folder.ts';
 export { inspectSnapshot, type SnapshotFacts } from './storage/inspect-snapshot.ts';
 export { printLog, printSnapshot } from './storage/print-files.ts';
 export { readUnpacked } from './storage/read-file.ts';
-export { type Recovered, recoverDirectory } from './storage/recover-directory.ts';
+export { recoverDirectory } from './storage/recover-directory.ts';
 export { TreeBuilder } from './storage/tree-builder.ts';
 export { snapshotChunks } from './storage/write-tree.ts';
-export { MemberThread, type TrafficListener } from './thread/member-thread.ts';
-export { startMemberThread } from './thread/start-member-thread.ts';
+
 export { FULL_VERSION, VIVARIUM_VERSION } from './version.ts';

@@ -1,18 +1,15 @@
 export { fixAcl } from '@vivarium/engine';
-export { CANARY_PATH, Canary, type CanaryOptions } from './canary.ts';
+export { CANARY_PATH, Canary } from './canary.ts';
 export type { OwnConnection } from './client-census.ts';
 export { type Clock, repeat, systemClock } from './clock.ts';
 export { configuredMembers, EVERYWHERE, readConfiguration } from './configured-members.ts';
 export { type Discovery, discoverEnsemble, reachableMembers } from './discover-ensemble.ts';
 export {
-  type EnsembleListener,
   EnsembleObserver,
   type EnsembleObserverOptions,
-  type Updates,
 } from './ensemble-observer.ts';
 export {
   type Answer,
-  type AnswerLimits,
   type Ask,
   askFourLetterWord,
   fourLetterWord,
@@ -37,23 +34,21 @@ export {
   hideIn,
   type PastTree,
   PastTrees,
-  type PastTreesPorts,
   pastTreeOf,
 } from './history/past-trees.ts';
-export { type SubtreeSteps, subtreeSteps } from './history/subtree-steps.ts';
+export { subtreeSteps } from './history/subtree-steps.ts';
 export { TreeHistory, type TreeHistoryOptions } from './history/tree-history.ts';
 export { factsOf, type TxnFacts } from './history/txn-facts.ts';
 export { type NodeChange, nodeChanges } from './history/txn-queries.ts';
 export { type LinkedMember, MemberLinks, type MemberLinksOptions } from './member-links.ts';
 export { parseFaults } from './parse-faults.ts';
 export { parseConf, parseMntr, readNumber, wholeNumber } from './parse-key-values.ts';
-export { type Parsed, parseSrvr } from './parse-srvr.ts';
+export { parseSrvr } from './parse-srvr.ts';
 export {
   ElectionProbe,
   type ElectionProbeOptions,
   PROBE_BUSY_MS,
   PROBE_IDLE_MS,
-  type ProbedMember,
 } from './probe/election-probe.ts';
 export { watchStalls } from './process-stalls.ts';
 export type { ChildrenAsked } from './replica/child-lists.ts';
@@ -65,26 +60,20 @@ export {
   type ComparedNode,
   childNames,
   comparedNode,
-  type Difference,
-  type DifferenceCounts,
-  type NodeChangeKind,
   TreeDifference,
 } from './replica/tree-difference.ts';
 export { TreeReplica, type TxnListener } from './replica/tree-replica.ts';
-export { type SetUpFault, setUpFaults, type ToldList } from './set-up.ts';
-export { type PolledMember, StatusPoller, type StatusPollerOptions } from './status-poller.ts';
+export { setUpFaults, type ToldList } from './set-up.ts';
+export { type PolledMember, StatusPoller } from './status-poller.ts';
 export { SUSPENDED_MS } from './suspension-watch.ts';
-export { COPY_INTERVAL_MS, QuorumTap, type TapTarget } from './tap/quorum-tap.ts';
+export { QuorumTap } from './tap/quorum-tap.ts';
 export type { TapLag } from './tap/tap-lag.ts';
 export {
-  type ListedChild,
-  type Listing,
   type TreeChange,
   TreeObserver,
-  type TreeObserverOptions,
 } from './tree-observer.ts';
 export { DeletedSubtrees } from './txn-index/deleted-subtrees.ts';
-export { IndexFeed, type IndexFeedPorts } from './txn-index/index-feed.ts';
+export { IndexFeed } from './txn-index/index-feed.ts';
 export { INDEXED_OPS, type IndexedOpName, RowFlag } from './txn-index/indexed-op.ts';
-export { TxnIndex, type TxnIndexOptions } from './txn-index/txn-index.ts';
-export { NO_PATH, SEGMENT_ROWS, type TxnSegment } from './txn-index/txn-segment.ts';
+export { TxnIndex } from './txn-index/txn-index.ts';
+export { NO_PATH, type TxnSegment } from './txn-index/txn-segment.ts';

@@ -15,7 +15,7 @@ export { lockDirectory, type Unlock } from './lock.ts';
 export { isWithinNetworks } from './networks.ts';
 export { writeNewFolder } from './new-folder.ts';
 export { omitUnset } from './omit-unset.ts';
-export { outgoingFetch, PROXY_FAILED, proxyFor } from './outgoing-fetch.ts';
+export { outgoingFetch, PROXY_FAILED } from './outgoing-fetch.ts';
 export { reservePrivateSocket } from './private-socket.ts';
 export {
   commandLineOf,

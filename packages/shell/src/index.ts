@@ -1,13 +1,13 @@
-export { type Matcher, matcherOf, quoteWord, splitWords } from '@vivarium/jute';
-export { parseAcl, permissionsText } from './acl-text.ts';
+export { quoteWord, splitWords } from '@vivarium/jute';
+export { permissionsText } from './acl-text.ts';
 export { checkPath } from './check-path.ts';
-export type { CommandRight, Json } from './command.ts';
-export { COMMAND_LIST, type CommandUsage, USAGE_LINES } from './command-table.ts';
-export { COMPLETIONS_MAX, type Completions, commonStart, complete } from './complete.ts';
+
+export { COMMAND_LIST } from './command-table.ts';
+export { type Completions, commonStart, complete } from './complete.ts';
 export { javaDate } from './java-date.ts';
-export { type Line, lineText, type Part } from './line.ts';
-export { type OptionSet, type OptionSpec, type ParsedOptions, parseOptions } from './options.ts';
-export { type Outcome, type Plan, Shell, type ShellOptions } from './shell.ts';
+export { type Line, lineText } from './line.ts';
+export { type OptionSet, parseOptions } from './options.ts';
+export { type Outcome, type Plan, Shell } from './shell.ts';
 export { ShellError } from './shell-error.ts';
-export { BATCHES_AT_ONCE, type Expecting, type TreeWriter } from './tree-writer.ts';
+export { BATCHES_AT_ONCE, type TreeWriter } from './tree-writer.ts';
 export type { ShellEvent } from './watch-lines.ts';

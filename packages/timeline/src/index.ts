@@ -16,30 +16,22 @@ export {
   isInDoubt,
   isInferred,
   isInSync,
-  isMissing,
   isMute,
   isOut,
   isSilent,
   isStale,
   isUnreachable,
   type Judged,
-  type MemberState,
   type StateName,
-  type StateReason,
   servesClients,
   stateName,
 } from './model/condition.ts';
 export type { RemovedMember } from './model/ensemble-view.ts';
 export {
-  type CanaryView,
   EMPTY_VIEW,
   type EnsembleView,
-  type Gap,
   isFailingOver,
-  type MemberFailure,
   type MemberView,
-  type Phase,
-  type SyncView,
   type UnobservedSpan,
   unknownMember,
 } from './model/ensemble-view.ts';
@@ -64,32 +56,27 @@ export {
   electionMsOf,
   FAILOVER_MARKS_MAX,
   FAILOVERS_KEPT,
-  type FailoverCause,
   type FailoverMark,
   type FailoverRecord,
   gapBoundsOf,
   isElection,
   isVague,
-  type Lane,
-  type LaneBand,
-  type LanePhase,
   type Suspension,
 } from './model/failover.ts';
 export type { LaneFigures, MonitorFigures, TimedCount } from './model/figures.ts';
 export { isVoter, neededOf, Quorum } from './model/quorum.ts';
-export { isCut, largestGroup, supportersOf } from './model/reach.ts';
+export { isCut } from './model/reach.ts';
 export { faultKey, type StandingFault } from './model/standing-fault.ts';
 export type { StateChange } from './model/state-change.ts';
 export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from './model/time-units.ts';
-export { hasQuorum, isPartlySeen, marginOf, type SilentMember, type Verdict } from './model/verdict.ts';
-export { type CastFacts, compareVotes, type VoteDecision } from './model/vote-order.ts';
+export { hasQuorum, isPartlySeen, marginOf, type Verdict } from './model/verdict.ts';
+export { type CastFacts, compareVotes } from './model/vote-order.ts';
 export { LATE_MS, PAUSE_MS, WITNESS_MS } from './model/waiting-times.ts';
 export { zhStates } from './readers/chinese-states.ts';
 export {
   type Consequence,
   type Control,
   type ControlledEnsemble,
-  type ControlledMember,
   consequenceOf,
   cutsAfter,
 } from './readers/consequence.ts';
@@ -100,7 +87,7 @@ export {
   type WriteState,
   withoutRepeats,
 } from './readers/drawn-lanes.ts';
-export { countedState, type DrawnState, drawnState, type StateFacts } from './readers/drawn-state.ts';
+export { countedState, type DrawnState, drawnState } from './readers/drawn-state.ts';
 export { enStates } from './readers/english-states.ts';
 export { liveLanes } from './readers/live-lanes.ts';
 export { estimateOutage, type OutageEstimate } from './readers/outage-estimate.ts';
@@ -126,13 +113,4 @@ export {
   type StorageAction,
 } from './reason/reason.ts';
 export { readHighestTotal, upgradeObservation, upgradeReason, upgradeRecovery } from './stored/upgrade.ts';
-export {
-  modesChange,
-  seqRisesByOne,
-  sessionsLiveOnce,
-  snapshotsPair,
-  timeDoesNotGoBack,
-  type Violation,
-  violations,
-  zxidsRise,
-} from './trace.ts';
+export { violations } from './trace.ts';

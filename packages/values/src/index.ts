@@ -1,4 +1,4 @@
-export { contentOf, type Decoded, decode, isEncoded, STEPS_MAX, UNPACKED_MAX } from './chain.ts';
+export { contentOf, decode, isEncoded, STEPS_MAX, UNPACKED_MAX } from './chain.ts';
 export { gbk, latin1, utf8 } from './charsets.ts';
 export { compareValues } from './compare.ts';
 export { isGzip, isZlib, openGzip, openZlib } from './deflate.ts';
@@ -16,7 +16,7 @@ export { type FieldRow, fieldRows, ROWS_MAX } from './protobuf/protobuf-rows.ts'
 export { messageTypeAt } from './protobuf/schemas.ts';
 export { type ReplacedText, replaceText } from './replace.ts';
 export { hbaseHeaderBytes, STEPS, type Step } from './steps.ts';
-export { brokenBy, type Check, checkOf } from './text/check.ts';
+export { brokenBy, checkOf } from './text/check.ts';
 export { type DiffRow, type DiffSection, diffSections } from './text/diff-rows.ts';
 export type { TextReplacement } from './text/find-matches.ts';
 export { lineBreakOf } from './text/line-breaks.ts';
