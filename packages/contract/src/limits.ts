@@ -217,7 +217,7 @@ export const IMPORT_NOTES = [
   'OVERRIDDEN',
   /** A line of a properties file has neither `=` nor `:`, so it may be a title; Java reads its first word as a key. */
   'NO_SEPARATOR',
-  /** The value after a `=` is in quotes or ends in a blank; both become part of the data. */
+  /** The value after a `=` is in quotes, or it or a table's cell ends in a blank; they become part of the znode. */
   'AS_WRITTEN',
   /** The value after a `=` ends in what looks like a `# remark`, which becomes part of the data. */
   'REMARK',

@@ -33,6 +33,7 @@ function addRows(rows: readonly TableRow[], into: Findings): void {
     const path = childPath('/', name);
     if (path === '/' || !isPath(path)) into.found('NAME', line, name);
     else into.node(plainNode(path, value), line);
+    if ([name, value].some((cell) => /[ \u00a0]$/.test(cell))) into.found('AS_WRITTEN', line, path);
   }
 }
 

@@ -51,6 +51,13 @@ it('reads back the cells of any pasted two-column table', async () => {
   await fc.assert(property, { seed: 1, numRuns: runs(300) });
 });
 
+it('points out a name or a value that ends with a space', async () => {
+  expect(await read('a\t1\nb \t2\nc\t3 \n', FILE)).toMatchObject({
+    lines: ['/a = 1', '/b  = 2', '/c = 3 '],
+    notes: [{ code: 'AS_WRITTEN', line: 2, times: 2 }],
+  });
+});
+
 it.each([
   ['10.0.0.1:8080\tweight=5', '/10.0.0.1:8080 = weight=5'],
   ['[::1]:2181\t::1', '/[::1]:2181 = ::1'],

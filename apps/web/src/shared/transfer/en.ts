@@ -73,7 +73,7 @@ export const en = {
   'finding.REMARK': ({ line, times }) =>
     `Line ${line}: the “#” and the text after it will become part of the data${Number(times) > 1 ? ` (${times} such values)` : ''}. Put comments on their own line.`,
   'finding.AS_WRITTEN': ({ line, times }) =>
-    `Line ${line}: the value is quoted or ends with whitespace${Number(times) > 1 ? ` (${times} such values)` : ''}. These characters will become part of the data.`,
+    `Line ${line}: the value is quoted, or the name or value ends with whitespace${Number(times) > 1 ? ` (${times} such lines)` : ''}. These characters will become part of the znode.`,
   'finding.HIDDEN_FILES': ({ about, times }) =>
     `Names that start with a dot will be skipped: ${about}${Number(times) > 1 ? ` and ${Number(times) - 1} more` : ''}.`,
   'finding.SOLR_CONF':

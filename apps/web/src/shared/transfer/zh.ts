@@ -83,7 +83,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'finding.REMARK': ({ line, times }) =>
     `第 ${line} 行：“#”及其后的文字会一并写入节点${Number(times) > 1 ? `（共 ${times} 个）` : ''}。注释请单独写一行。`,
   'finding.AS_WRITTEN': ({ line, times }) =>
-    `第 ${line} 行：值带有引号或以空格结尾${Number(times) > 1 ? `（共 ${times} 个）` : ''}，这些字符会一并写入节点。`,
+    `第 ${line} 行：值带有引号，或名称、值以空格结尾${Number(times) > 1 ? `（共 ${times} 个）` : ''}，这些字符会一并写入节点。`,
   'finding.HIDDEN_FILES': ({ about, times }) =>
     `名称以点开头的文件和目录不会导入：${about}${Number(times) > 1 ? ` 等 ${times} 个` : ''}。`,
   'finding.SOLR_CONF': '这是 Solr 的 configset。与 zk upconfig 一样，只导入其中 conf 目录的内容。',
