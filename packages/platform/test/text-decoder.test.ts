@@ -6,7 +6,7 @@ const utf16 = (text: string): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le');
 
 function decodeByByte(bytes: Buffer): string {
   const decoder = new TextFileDecoder();
-  return [...bytes].map((byte) => decoder.write(Buffer.of(byte))).join('') + decoder.end();
+  return [...[...bytes].map((byte) => decoder.write(Buffer.of(byte))), decoder.end()].join('');
 }
 
 it.each([

@@ -54,8 +54,8 @@ async function* utf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     if (problem === 'utf-16') throw apiError('BAD_UPLOAD', { about: `NOT_UTF16 ${line}` });
     throw apiError('BAD_UPLOAD', { about: isTar(chunk) ? 'TAR' : 'BINARY' });
   });
-  for await (chunk of chunks) yield Buffer.from(decoder.write(chunk));
-  yield Buffer.from(decoder.end());
+  for await (chunk of chunks) yield decoder.write(chunk);
+  yield decoder.end();
 }
 
 /** The first header of a tar archive pads its name with zero bytes, and has `ustar` at offset 257. */
