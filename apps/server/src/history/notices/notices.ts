@@ -22,12 +22,35 @@ import { SubtreeNotices } from './subtree-notices.ts';
 /** Interval at which recipes and deletions are checked for changes to report, ms. */
 const CHECK_MS = 5_000;
 
+/** No release writes `events.json` any more, so any other kind is damage. */
+const storedKind = Type.Enum([
+  'elected',
+  'quorumLost',
+  'quorumBack',
+  'treeLost',
+  'unobserved',
+  'suspended',
+  'memberDown',
+  'memberBack',
+  'memberBehind',
+  'memberCaughtUp',
+  'memberRemoved',
+  'clientsCounted',
+  'roleTaken',
+  'lockTaken',
+  'joined',
+  'left',
+  'configured',
+  'subtreeDeleted',
+  'written',
+  'controlled',
+]);
 const storedNotice = Type.Object({
   id: Type.Integer(),
   atMs: Type.Number(),
   firstAtMs: Type.Number(),
   count: Type.Integer(),
-  facts: Type.Unsafe<NoticeFacts>(Type.Object({ what: Type.String() })),
+  facts: Type.Unsafe<NoticeFacts>(Type.Object({ what: storedKind })),
 });
 const schema = Type.Object({ events: Type.Array(storedNotice) });
 

@@ -73,5 +73,5 @@ it('stores its messages in the ensemble’s folder', async () => {
   const path = join(dashboard.dataDir, 'ensembles', 'test', 'alerts.json');
   await expect
     .poll(() => JSON.parse(readFileSync(path, 'utf8')))
-    .toMatchObject({ version: 1, messages: [{}, {}] });
+    .toMatchObject({ version: 2, messages: [{}, {}] });
 });

@@ -144,11 +144,7 @@ describe('last-error', () => {
     );
 
     it('quotes the fatal entry of a log that may be an old copy, without blaming them', () => {
-      const { findings, unchecked } = withLogs(
-        [FATAL],
-        {},
-        { condition: { state: 'serving', reason: 'sessionBroke', sinceMs: null } },
-      );
+      const { findings, unchecked } = withLogs([FATAL], {}, { isStale: true });
       expect(findings).toEqual([]);
       const reasons = unchecked.flatMap(({ gaps = [] }) => gaps.map(({ reason }) => reason.en));
       for (const { name } of unpolled)
@@ -156,7 +152,7 @@ describe('last-error', () => {
     });
 
     it('believes a log that may be an old copy only if the leader misses them all', () => {
-      const age = { condition: { state: 'serving', reason: 'sessionBroke', sinceMs: null } };
+      const age = { isStale: true };
       expect(withLogs([FATAL], {}, age)).toMatchObject({ findings: [], passed: [] });
       expect(withLogs([FATAL], { followersInSync: 3 - ids.length }, age).findings).toEqual([]);
       expect(withLogs([FATAL], { followersInSync: 2 - ids.length }, age).findings).toHaveLength(ids.length);
