@@ -41,7 +41,7 @@ class Net {
         ask(new SharedClient(this.net, this.net.leader()!, this.sessions));
         return;
       } catch (error) {
-        expect(String(error)).toMatch(/zxid counter is exhausted|no session/);
+        expect(String(error)).toMatch(/epochUsedUp|no session/);
       }
     }
   }
