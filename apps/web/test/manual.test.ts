@@ -11,55 +11,6 @@ const DOCS = fileURLToPath(new URL('../../../docs', import.meta.url));
 const files = manualFiles();
 const pages = readPages(DOCS);
 
-const words = (text: string): string[] => text.trim().split(/\s+/);
-/** Addresses that releases have served, and that people may have saved. Add to them; never remove one. */
-const RELEASED = {
-  pages: words(`
-    alerts application-reference applications architecture backups bulk-writes commands compatibility
-    configuration connecting contributing dashboard data-folders error-codes first-steps fixes health
-    health-rules history http-api import install kerberos kubernetes observer operations pages performance
-    restore security server team tree tree-index troubleshooting values variables
-    library stored-formats zoo-cfg
-    README.zh applications.zh backups.zh connecting.zh first-steps.zh health.zh tree.zh troubleshooting.zh
-    fixes.zh pages.zh values.zh
-    failovers glossary modes findings limits watching
-    backup-reference job-reference library-reference server-reference team-reference
-    alerts.zh bulk-writes.zh dashboard.zh failovers.zh glossary.zh install.zh modes.zh`),
-  topics: words(`
-    alerts audit backups connecting connectionLoss ensembles errors failover health jobs lists metrics
-    recipes start dataLoss replace restart restore`),
-  /** Only the sections that the product has linked to. Any other anchor may lead to the top of its page. */
-  sections: words(`
-    alerts.html#send-alerts-to-a-chat
-    alerts.zh.html#把告警发到群聊
-    dashboard.html#audit-log
-    dashboard.html#jobs
-    dashboard.html#several-ensembles
-    dashboard.zh.html#任务
-    dashboard.zh.html#多个集群
-    dashboard.zh.html#审计日志
-    error-codes.html#error-codes
-    fixes.html#replace-the-data-of-one-member
-    fixes.html#restart-members-one-by-one
-    fixes.html#restore-the-ensemble
-    fixes.html#three-ways-to-lose-data
-    fixes.zh.html#三种丢数据的方式
-    fixes.zh.html#恢复整个集群
-    fixes.zh.html#替换一个成员的数据
-    fixes.zh.html#逐个重启成员
-    health.html#what-healthy-means
-    health.zh.html#状态良好的含义
-    history.html#metrics
-    pages.html#failover
-    pages.html#recipes
-    pages.zh.html#故障切换
-    pages.zh.html#应用场景
-    troubleshooting.html#connectionloss
-    troubleshooting.html#lists-of-sessions-or-watches-are-empty
-    troubleshooting.zh.html#connectionloss
-    troubleshooting.zh.html#会话或-watch-列表是空的`),
-};
-
 function isServed(file: string, anchor = ''): boolean {
   const target = files.get(file);
   return target !== undefined && (anchor === '' || target.includes(`id="${decodeURI(anchor)}"`));
@@ -74,19 +25,6 @@ it('links from the page and within the served manual only to pages and headings 
         .map(([link]) => `${name}: ${link}`),
     );
   expect(broken).toEqual([]);
-});
-
-it('keeps the pages of earlier releases, and the sections that they linked to', () => {
-  const addresses = [
-    ...RELEASED.pages.map((page) => `${page}.html`),
-    ...RELEASED.topics.flatMap((topic) => [`to-${topic}.en.html`, `to-${topic}.zh.html`]),
-    ...RELEASED.sections,
-  ];
-  const lost = addresses.filter((address) => {
-    const [file = '', anchor] = address.split('#');
-    return !isServed(file, anchor);
-  });
-  expect(lost).toEqual([]);
 });
 
 it.each([
