@@ -59,11 +59,17 @@ export function parseTimeOfDay(written: string): TimeOfDay {
   const [, hour, minute, zone] = /^([01]?\d|2[0-3]):([0-5]\d)(?:\s+(\S+))?$/.exec(written.trim()) ?? [];
   if (hour === undefined) throw new ConfigError('must be a time such as 02:00, or "02:00 Europe/Berlin"');
   try {
-    const { timeZone = 'UTC' } = new Intl.DateTimeFormat('en', { timeZone: zone }).resolvedOptions();
+    const { timeZone = localOffset() } = new Intl.DateTimeFormat('en', { timeZone: zone }).resolvedOptions();
     return { hour: Number(hour), minute: Number(minute), timeZone };
   } catch {
     throw new ConfigError(`${zone} is not a time zone: use a name such as UTC or Europe/Berlin`);
   }
+}
+
+/** Returns an offset such as `+08:00`. It stands for a time zone without a name, such as that of `TZ=CST-8`. */
+function localOffset(): string {
+  const offset = /GMT([+-]\d\d)(\d\d)/.exec(new Date().toString());
+  return offset === null || new Date().getTimezoneOffset() === 0 ? 'UTC' : `${offset[1]}:${offset[2]}`;
 }
 
 /** Parses `2d,7d,4w`. Periods that are left out keep nothing. */

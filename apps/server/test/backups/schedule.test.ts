@@ -1,6 +1,6 @@
 import { parseTimeOfDay } from '@vivarium/config';
 import { HOUR_MS } from '@vivarium/timeline';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { scheduleOf } from '../../src/backups/schedule.ts';
 import { backup as rule } from '../../src/health/rules/storage/backup.ts';
 import { judge } from '../health/rule-bench.ts';
@@ -72,4 +72,11 @@ describe('the health rule about backups', () => {
       'soon: Copying transactions to backup storage has fallen behind',
     ]);
   });
+});
+
+it('is due at the local time in a time zone without a name', () => {
+  vi.stubEnv('TZ', 'CST-8');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const schedule = scheduleOf({ everyMs: null, at: parseTimeOfDay('02:00') });
+  expect(schedule?.around(Date.UTC(2027, 0, 5)).nextMs).toBe(Date.UTC(2027, 0, 5, 18));
 });
