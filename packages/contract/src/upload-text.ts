@@ -96,6 +96,8 @@ export const UPLOAD_TEXTS = {
   'cause.NO_KEY': ({ line }) => `Line ${line} is neither “key: value” nor “key=value”.`,
   'cause.ONE_COLUMN': ({ line }) =>
     `Line ${line} has only one column. Put a tab between the name and the value.`,
+  'cause.TITLE': ({ line }) =>
+    `Line ${line} looks like a title, because all other lines begin with a path. Delete it, or write its name as a path.`,
   'cause.THIRD_COLUMN': ({ line }) =>
     `Line ${line} has a third column. Keep only the name and value columns.`,
 } satisfies Record<string, Message>;

@@ -25,7 +25,12 @@ export function tableFile(into: Findings, { header, pasted }: UploadChoice): For
 }
 
 function addRows(rows: readonly TableRow[], into: Findings): void {
-  if (rows.some(({ cells: [name = ''] }) => !name.startsWith('/'))) into.root = '/';
+  const named = rows.filter(({ cells: [name = ''] }) => !name.startsWith('/'));
+  // A spreadsheet pads a title to the width of the table, so it looks like a name without a value.
+  const [first] = rows;
+  if (rows.length > 1 && named.length === 1 && named[0] === first && first?.cells[1] === '')
+    throw syntaxFault(first.line, 'TITLE');
+  if (named.length > 0) into.root = '/';
   for (const { cells, line } of rows) {
     const [name = '', value, ...others] = cells;
     if (value === undefined) throw syntaxFault(line, FENCE.test(name) ? 'FENCE' : 'ONE_COLUMN');

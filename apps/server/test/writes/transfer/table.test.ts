@@ -110,6 +110,7 @@ it('reads the Unicode text that Excel saves, which quotes cells with commas', as
 it.each([
   ['a\t"1\n2"\n\nb\t2\tcomment', 'SYNTAX 4 THIRD_COLUMN'],
   ['a\t1\nb 2', 'SYNTAX 2 ONE_COLUMN'],
+  ['Settings\t\n\t\n/app/a\t1\n/app/b\t2', 'SYNTAX 1 TITLE'],
   ['```\na\t1\n```', 'SYNTAX 1 FENCE'],
 ])('rejects the table %j with its line number', async (text, about) => {
   for (const choice of [PASTED, FILE]) expect(await refusal(text, choice)).toMatchObject({ about });

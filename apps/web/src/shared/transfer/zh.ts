@@ -149,6 +149,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'cause.NESTED': ({ line }) => `第 ${line} 行的值中又出现了键。含冒号的值请加引号，并检查下一行的缩进。`,
   'cause.NO_KEY': ({ line }) => `第 ${line} 行既不是“键: 值”，也不是“键=值”。`,
   'cause.ONE_COLUMN': ({ line }) => `第 ${line} 行只有一列，请用制表符分隔名称和值。`,
+  'cause.TITLE': ({ line }) =>
+    `其他行都以路径开头，第 ${line} 行看起来是标题。请删除此行，或把名称写成路径。`,
   'cause.THIRD_COLUMN': ({ line }) => `第 ${line} 行有第三列，请只保留名称和值两列。`,
   'import.overwrite': '覆盖与文件内容不同的已有节点',
   'import.acls': '使用文件中的 ACL，即使这会开放节点或替换其现有 ACL',
