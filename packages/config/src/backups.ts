@@ -74,6 +74,9 @@ function localOffset(): string {
 
 /** Parses `2d,7d,4w`. Periods that are left out keep nothing. */
 export function parseBackupKeep(written: string): BackupKeep {
+  // Taking months for minutes would delete nearly all backups.
+  if (/\d\s*M\b/.test(written))
+    throw new ConfigError('M could mean minutes or months: write m for minutes, or use d or w, such as 26w');
   const periods = written.split(',').map(periodOf);
   const [allMs = 0, dailyMs = 0, weeklyMs = 0] = periods;
   if (periods.length > 3 || periods.some(Number.isNaN))

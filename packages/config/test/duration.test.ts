@@ -11,7 +11,10 @@ it.each(Object.entries(UNIT_MS))(
       for (const blank of ['', ' ', '  ', '\t', '\u00a0'])
         for (const text of [`${digits}${blank}${unit}`, ` ${digits}${blank}${unit.toUpperCase()} `]) {
           const ms = Number(digits) * unitMs;
-          expect([parseDuration(text), parseBackupKeep(text).allMs], text).toEqual([ms, ms]);
+          expect(parseDuration(text), text).toBe(ms);
+          if (text.endsWith('M '))
+            expect(() => parseBackupKeep(`2d,${text}`), text).toThrow('minutes or months');
+          else expect(parseBackupKeep(text).allMs, text).toBe(ms);
           if (ms >= 1_000) expect(parseBackupInterval(text), text).toBe(ms);
         }
   },

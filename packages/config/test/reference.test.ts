@@ -29,7 +29,7 @@ A file for \`--connect-config\` takes the keys of one entry of \`ensembles\`, an
 
 | Type | How to write it |
 |---|---|
-| duration | A whole number with \`ms\`, \`s\`, \`m\`, \`h\` or \`d\`, such as \`30s\`. |
+| duration | A number with \`ms\`, \`s\`, \`m\`, \`h\`, \`d\` or \`w\`, such as \`30s\`. |
 | secret | \`{ file: PATH }\` or \`{ env: NAME }\`. The secret itself is refused in this file. |
 | list | \`[a, b]\`, or one item without brackets. \`[]\` in a key below stands for each item. |
 | mapping | The keys that follow it in the table. A required key is needed only if its mapping is present. |
