@@ -22,7 +22,7 @@ it("runs the manual's curl and jq script against a locked PROD ensemble", async 
   onTestFinished(() => client.close());
   await client.connect();
   await client.create('/app', '');
-  await client.create('/app/config', '{"debug":false,"name":"café"}');
+  await client.create('/app/config', '{"debug":false,"name":"café","id":9007199254740993}');
   const read = async (path: string): Promise<string> =>
     String(Buffer.from((await client.getData(path)).data ?? []));
 
@@ -53,7 +53,7 @@ it("runs the manual's curl and jq script against a locked PROD ensemble", async 
   const script = written.replace(ORIGIN, `http://${listen}`);
   const runScript = () => run('bash', ['-c', `cd "$FOLDER"\n${script}`], { FOLDER: folder, TOKEN: token });
   const isLocked = { mode: 'locked', unlockedUntilMs: null };
-  const changed = '{"debug":true,"name":"café"}';
+  const changed = '{"debug":true,"name":"café","id":9007199254740993}';
 
   expect(await runScript()).toMatchObject({ code: 0, stderr: '' });
   expect([await read('/app/config'), await read('/app-copy/config')]).toEqual([changed, changed]);
