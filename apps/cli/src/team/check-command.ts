@@ -28,7 +28,7 @@ export async function checkCommand(args: readonly string[]): Promise<number> {
     ...guards,
     ...warnings,
     `${file ?? 'This configuration'} ${verdict}. Ensembles: ${names}. Access rules: ${team.access.length}.`,
-    ...missing.map((reason) => `Missing on this machine: ${reason}`),
+    ...missing.map((reason) => `Not usable on this machine: ${reason}`),
   ];
   process.stdout.write(`${lines.join('\n')}\n`);
   return 0;
