@@ -97,6 +97,7 @@ const STATUS = new Map<string, number>([
   ['UNMASKS', 428],
   ['HARMS_APPLICATION', 428],
   ['IRREVERSIBLE', 428],
+  ['OVERWRITES_MASKED', 428],
   ['WRONG_NAME', 428],
   ['EPHEMERALS_INSIDE', 428],
   ['MOVE_LOSES', 428],

@@ -34,4 +34,8 @@ export const GUARD_FAULT_TEXTS = {
     meaning: 'The command was not run because its write to {about} could not be undone.',
     next: 'To run it anyway, send guard.irreversible.',
   },
+  OVERWRITES_MASKED: {
+    meaning: 'The masked value of {about} was not replaced.',
+    next: 'A masked value is read as empty unless it is revealed. To replace it anyway, send guard.overwriteMasked.',
+  },
 } as const;

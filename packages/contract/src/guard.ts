@@ -48,6 +48,11 @@ export const writeGuard = Type.Object(
     harmful: Type.Optional(Type.Boolean()),
     /** Confirms a shell command that cannot be undone. Without it, the command fails with IRREVERSIBLE. */
     irreversible: Type.Optional(Type.Boolean()),
+    /**
+     * Confirms saving over a masked value. Without it, the save fails with OVERWRITES_MASKED, because a script that
+     * reads such a value gets empty data, and would write back what it made of that.
+     */
+    overwriteMasked: Type.Optional(Type.Boolean()),
   },
   noExtraKeys,
 );

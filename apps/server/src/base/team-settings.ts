@@ -2,13 +2,15 @@ import type { DeclaredTeam } from '@vivarium/config';
 
 /** The safeguards that an entry gets from the other entries for the same ensemble. Paths are relative to its chroot. */
 export interface TwinGuards {
+  /** The names of those entries. */
+  readonly names: readonly string[];
   readonly mask: readonly string[];
   readonly protect: readonly string[];
   /** The setting that locks it unless it has `writes.mode`, such as `tag: PROD on payments`; null if there is none. */
   readonly lock: string | null;
 }
 
-export const NO_TWINS: TwinGuards = { mask: [], protect: [], lock: null };
+export const NO_TWINS: TwinGuards = { names: [], mask: [], protect: [], lock: null };
 
 /** The team's configuration file, which is reloaded while the server runs. */
 export interface TeamSettings {

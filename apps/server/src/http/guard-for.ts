@@ -37,7 +37,9 @@ function warningsFor(
   const configWarnings = isAdmin ? [...(team?.warnings ?? deps.configWarnings)] : [];
   const unmatched = may(principal, 'unlock') ? [...deps.unmatched.current] : [];
   const declared = team?.current().ensembles.find(({ name }) => name === deps.name);
-  const masks = may(principal, 'unlock') ? [...(declared?.mask ?? [])] : [];
+  const masks = may(principal, 'unlock')
+    ? [...new Set([...(declared?.mask ?? []), ...(team?.twinGuardsOf?.(deps.name)?.mask ?? [])])]
+    : [];
   const configFault = isAdmin ? team?.fault : null;
   return {
     ...(configFault && { configFault }),

@@ -3,7 +3,7 @@ import type { CloseStack } from '@vivarium/base';
 import type { DeclaredApplication } from '@vivarium/config';
 import { TXN_BUCKETS_KEPT } from '@vivarium/contract';
 import { Masks } from '../auth/access/masks.ts';
-import { rulesNow } from '../auth/access/rules.ts';
+import { type EnsembleRules, rulesNow } from '../auth/access/rules.ts';
 import { addressOf } from '../auth/public-address.ts';
 import type { EnsembleAuthorizer } from '../base/principal.ts';
 import { DemoRunner } from '../features/demo/demo-runner.ts';
@@ -61,11 +61,8 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
   // A team's rights refer to the name in its file, also after other servers got separate state under a generated name.
   const audit = await ensembleAudit(shared, shared.team === null ? state.name : name, watched.label, tag);
   const may: EnsembleAuthorizer = (principal, right, path) => shared.may(principal, right, name, path);
-  const moves = new MoveHistory(state.recordsDir, () => masks.moved());
-  const rules = () => ({ ...rulesNow(shared.team, name, tag, isSecret), laterPaths: moves.laterPaths });
   const hub = stack.use(new StreamHub(wallMs));
-  const declared = () => shared.team?.current().ensembles.find((each) => each.name === name);
-  const masks: Masks = new Masks(rules, declared);
+  const { moves, rules, masks } = openMasks(shared, name, tag, state.recordsDir);
   // A page that resumes the stream must not get changes that were read under the earlier masks.
   masks.onChange(() => hub.renew());
   const unmasked = stack.use(await openLiveSource(watched, { hub, wallMs, port, isMasked: masks.isMasked }));
@@ -84,6 +81,7 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
   const guard = await openGuard(writing, options, shared.locks, readers);
   const { writes, undo } = guard;
   await moves.load({ audit, isUndone: (id) => undo.isUndone(id), wallMs }, shared.team !== null);
+  stack.defer(shared.twinMoves.add(name, { root: state.root, rules, onTwinMoved: () => masks.moved() }));
   const sessions = openSessions(context, writes, readers);
   const connectString = source.sandbox?.connectString ?? null;
   const demo = stack.use(new DemoRunner({ connectString, hub, audit, aliases, connection, wallMs }));
@@ -176,4 +174,25 @@ function followFileProblems({ stack, hub, state }: EnsembleContext, { fileNotice
   const list = () => fileNotices.shownAt(state.dir);
   stack.defer(fileNotices.follow(() => hub.publish({ kind: 'fileProblems', fileProblems: list() })));
   return list;
+}
+
+/** Creates an ensemble's rules and masks, which follow its own moves and those of its twins. */
+function openMasks(
+  { team, twinMoves }: SharedServices,
+  name: string,
+  tag: string | null,
+  recordsDir: string,
+): { moves: MoveHistory; rules: () => EnsembleRules; masks: Masks } {
+  const moves = new MoveHistory(recordsDir, () => {
+    masks.moved();
+    twinMoves.announce(name);
+  });
+  const isMovedByTwins = twinMoves.isMovedUnder.bind(twinMoves, name);
+  const rules = () => ({
+    ...rulesNow(team, name, tag, isSecret),
+    laterPaths: moves.laterPaths,
+    isMovedByTwins,
+  });
+  const masks: Masks = new Masks(rules, () => team?.current().ensembles.find((each) => each.name === name));
+  return { moves, rules, masks };
 }

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import type { CloseStack } from '@vivarium/base';
 import { authorizerForLines } from '../auth/access/access-rules.ts';
 import { PeopleStore } from '../auth/access/people.ts';
+import { TwinMoves } from '../auth/access/twin-moves.ts';
 import { newUrlPrinter } from '../auth/entry-url.ts';
 import { openTeamLogin, type TeamLogin } from '../auth/login/team-login.ts';
 import { type AddressSettings, addressOf } from '../auth/public-address.ts';
@@ -33,6 +34,7 @@ export interface SharedServices extends AddressSettings {
   readonly fileNotices: FileNotices;
   /** The served ensembles by name, for comparisons between them. */
   readonly comparable: Map<string, EnsembleHandle>;
+  readonly twinMoves: TwinMoves;
   readonly locks: SharedLocks;
   /** Whether ensembles are waiting to start. The running ones postpone their first scans meanwhile. */
   readonly isServerStarting: () => boolean;
@@ -93,6 +95,7 @@ export async function openShared(
     people,
     fileNotices,
     comparable: new Map(),
+    twinMoves: new TwinMoves(),
     locks: new SharedLocks(),
     isServerStarting,
     eventLoopDelay: stack.use(new EventLoopDelay((sinceMs) => onLoadMeasured?.(sinceMs))),

@@ -86,7 +86,9 @@ export class Masks {
 
   /** Call it after a move has begun or was undone. */
   moved(): void {
-    if (this.#cached.rules.masksBelow('/')) for (const listener of this.#pastListeners) listener();
+    const { masksBelow, twins } = this.#rules();
+    if (this.#cached.rules.masksBelow('/') || masksBelow('/') || twins.names.length > 0)
+      for (const listener of this.#pastListeners) listener();
   }
 
   /**

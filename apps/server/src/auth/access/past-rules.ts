@@ -10,7 +10,7 @@ export interface MoveFilter {
 /** Returns the other paths to which moves may have taken a znode, or parts of a subtree; null if there are too many. */
 export type LaterPaths = (path: string, isSubtree: boolean, since: MoveFilter) => readonly string[] | null;
 
-type Mask = 'isMasked' | 'masksBelow' | 'masksNamesBelow';
+export type Mask = 'isMasked' | 'masksBelow' | 'masksNamesBelow';
 
 /** Whether a move has taken values from `path` to a place for which `mask` holds. */
 export function isMovedUnder(
@@ -19,6 +19,7 @@ export function isMovedUnder(
   path: string,
   since: MoveFilter = {},
 ): boolean {
+  if (rules.isMovedByTwins?.(mask, path, since)) return true;
   return (
     rules.masksBelow('/') && (rules.laterPaths(path, mask !== 'isMasked', since)?.some(rules[mask]) ?? true)
   );

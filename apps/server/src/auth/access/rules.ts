@@ -2,7 +2,7 @@ import { type DeclaredEnsemble, isProdTag } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { NO_TWINS, type TeamSettings, type TwinGuards } from '../../base/team-settings.ts';
-import type { LaterPaths } from './past-rules.ts';
+import type { LaterPaths, Mask, MoveFilter } from './past-rules.ts';
 
 /** Restrictions that the configuration file puts on writing to an ensemble and on reading its values. */
 export interface EnsembleRules {
@@ -27,6 +27,8 @@ export interface EnsembleRules {
   readonly masksNamesBelow: (path: string) => boolean;
   /** The three tests above are for the current tree. `pastRules` extends them to earlier values with this function. */
   readonly laterPaths: LaterPaths;
+  /** Also follows the moves of the other entries for the same ensemble. */
+  readonly isMovedByTwins?: (mask: Mask, path: string, since: MoveFilter) => boolean;
 }
 
 /** Says whether an application keeps keys or passwords at this path. */

@@ -29,7 +29,7 @@ export const ZNODE_DOCS = {
   },
   'POST /api/tree/set': {
     description:
-      'Changes a value. Send the `version` and `czxid` that you read. If the znode has changed since, the error is `BADVERSION`.',
+      'Changes a value. Send the `version` and `czxid` that you read. If the znode has changed since, the error is `BADVERSION`. A masked value needs `guard.overwriteMasked`.',
     body: { path: PATH, data: DATA, version: 2, czxid: CZXID, guard: GUARD },
     response: { stat: STAT, undo: UNDO },
   },

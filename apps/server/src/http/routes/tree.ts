@@ -99,6 +99,10 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
     'POST /api/tree/set': async (request) => {
       const { body } = request;
       const author = authorOf(request, body.guard);
+      if (deps.rules().isMasked(body.path) && body.guard?.overwriteMasked !== true) {
+        deps.writes.permit(body.path, author);
+        throw apiError('OVERWRITES_MASKED', { about: body.path });
+      }
       await deps.permitHarm([body.path], 'save', author);
       const { value: stat, ...offer } = await deps.writer.set(body, author);
       return { stat: statViewOf(stat), ...offer };

@@ -3,7 +3,7 @@
 import { formatEndpoint, parseConnectString } from '@vivarium/client';
 import { type DeclaredEnsemble, type DeclaredTeam, isProdTag } from '@vivarium/config';
 import { movedPath } from '@vivarium/jute';
-import { seenFrom } from '../../base/chroot.ts';
+import { protectedBelow, seenFrom } from '../../base/chroot.ts';
 import type { TwinGuards } from '../../base/team-settings.ts';
 import { hostsIn } from '../../storage/state/known-ensembles.ts';
 
@@ -36,16 +36,16 @@ function guardsFrom(twins: readonly DeclaredEnsemble[], root: string): TwinGuard
   };
   const prod = twins.find(({ tag, writes }) => isProdTag(tag) && (writes.mode ?? 'locked') === 'locked');
   return {
+    names: twins.map(({ name }) => name),
     mask: visible(({ mask }) => mask),
     protect: visible(({ writes }) => writes.protect),
     lock: prod === undefined ? null : `tag: ${prod.tag} on ${prod.name}`,
   };
 }
 
-/** A declared path counts both with and without its entry's chroot. `/` stands for everything in that chroot. */
+/** A declared path counts both with and without its entry's chroot, but never outside that chroot. */
 function wholePaths({ chroot = '/' }: DeclaredEnsemble, path: string): string[] {
-  const inChroot = movedPath(path, '/', chroot);
-  return path === '/' ? [inChroot] : [path, inChroot];
+  return protectedBelow(chroot, [path]).map((each) => movedPath(each, '/', chroot));
 }
 
 /** Includes the route, because the same host names can exist behind two jump hosts or in two Kubernetes clusters. */

@@ -28,8 +28,8 @@ export class TwinSearch {
   /** Resolves after the first comparison. @throws the errors of the file system */
   async start(): Promise<void> {
     const { opened, settings } = this.#options;
-    // An entry that is added later makes the comparison.
-    if (settings.current().ensembles.length === 1) return;
+    // An entry that is added later makes the comparison, but needs this entry's tree for it.
+    if (settings.current().ensembles.length === 1 && opened.check?.known !== null) return;
     await this.#compare();
     if (this.#isDone) return;
     this.#retrying = setInterval(() => this.#retry(), RETRY_MS).unref();

@@ -288,7 +288,12 @@ it('masked values are hidden, and each reveal is recorded', async () => {
   expect(codeOf(await olga.get(`${at}&reveal=true`))).toBe('NO_RIGHT');
   const shown = (await ada.get(`${at}&reveal=true`)).json<NodeView>();
   expect(Buffer.from(shown.data, 'base64').toString()).toBe('a secret');
-  const conflict = { path: '/secrets/key', data: '', version: 7, guard: { reviewed: true } };
+  const conflict = {
+    path: '/secrets/key',
+    data: '',
+    version: 7,
+    guard: { reviewed: true, overwriteMasked: true },
+  };
   expect((await olga.post('/api/c/hidden/tree/set', conflict)).text).not.toContain(shown.data);
 
   const get = { session: null, line: 'get /secrets/key' };

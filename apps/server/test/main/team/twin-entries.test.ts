@@ -98,6 +98,56 @@ it('shares nothing with an entry for another ensemble, and unlocks once the tag 
   expect(await create(served.as('root'), 'alias', '/new')).toBe('ok');
 });
 
+it('replaces a masked value, which a script reads as empty, only with a confirmation', async () => {
+  await served.reload(yamlOf('mask: [/token]'));
+  const root = served.as('root');
+  const { version, czxid } = (await root.get('/api/c/app/tree/node?path=/token')).json<NodeView>().stat;
+  const save = (more: object) =>
+    root.post('/api/c/app/tree/set', {
+      path: '/token',
+      data: btoa(',x'),
+      version,
+      czxid,
+      guard: { reviewed: true, ...more },
+    });
+  const refused = await save({});
+  expect([refused.status, refused.json()]).toMatchObject([428, { code: 'OVERWRITES_MASKED' }]);
+  expect((await save({ overwriteMasked: true })).status).toBe(200);
+});
+
+it('does not extend a path within a chroot to the same path outside it', async () => {
+  await served.reload(yamlOf('mask: [/token], writes: { protect: [/config] }'));
+  expect(await guardOf('whole')).toMatchObject({
+    masks: ['/app/token'],
+    prefixes: ['/zookeeper', '/app/config'],
+  });
+});
+
+it('masks the earlier values of a znode that another entry has moved below a mask', async () => {
+  await served.reload(yamlOf('mask: [/vault]'));
+  const root = served.as('root');
+  const guard = { reviewed: true };
+  expect(await create(root, 'alias', '/old')).toBe('ok');
+  const { czxid } = (await root.get('/api/c/alias/tree/node?path=/old')).json<NodeView>().stat;
+  const set = await root.post('/api/c/alias/tree/set', { path: '/old', data: '', version: 0, czxid, guard });
+  const earlier = async () =>
+    (await root.get(`/api/c/alias/undo/values?path=/old&id=${set.json<{ undo: { id: string } }>().undo.id}`))
+      .text;
+  const value = new RegExp(`secret|${btoa('secret')}`);
+  expect(await earlier()).toMatch(value);
+  const move = await root.post('/api/c/app/bulk/copy', {
+    kind: 'move',
+    path: '/db/old',
+    target: '/vault',
+    guard,
+  });
+  expect(move.status, move.text).toBe(200);
+  await vi.waitUntil(async () => (await root.get('/api/c/app/tree/node?path=/db/old')).status === 404, {
+    timeout: 60_000,
+  });
+  expect(await earlier()).not.toMatch(value);
+});
+
 it('recognizes an entry with another address that starts while the ensemble is down', async () => {
   await served.member.stop();
   const late = `  - { name: late, connect: "${alias()}/app/db/key", ${WATCH} }\n`;

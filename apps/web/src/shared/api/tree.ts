@@ -135,7 +135,9 @@ export const createNodeMutation = postMutation('/api/tree/create');
 /** Invalidates nothing: the WebSocket reports the deletion. */
 export const deleteNodeMutation = postMutation('/api/tree/delete');
 
-export const sendData = (body: SetBody) => post('/api/tree/set', body);
+/** The page lets a user edit a masked value only after revealing it. */
+export const sendData = (body: SetBody) =>
+  post('/api/tree/set', { ...body, guard: { ...body.guard, overwriteMasked: true } });
 
 /** Stays pending until the znode has been read again, so that the old ACL is never shown after the editor closes. */
 export const setAclMutation = mutationOptions({

@@ -231,6 +231,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '命令未执行：它对 {about} 的写入无法撤销。',
     next: '如果仍要执行，请发送 guard.irreversible。',
   },
+  OVERWRITES_MASKED: {
+    meaning: '{about} 的值已隐藏，未被替换。',
+    next: '隐藏的值在显示之前读取为空。如果仍要替换，请发送 guard.overwriteMasked。',
+  },
   JAVA_READ_LIMIT: {
     meaning: 'zkCli 等 Java 客户端默认无法读取超过 1,048,487 字节的值。',
     next: '请调大这些客户端的 jute.maxbuffer，至少比该值大 88 字节。',

@@ -264,7 +264,7 @@ describe('a marker in masked znodes', () => {
       data: btoa(MARKER),
       czxid,
       version,
-      guard,
+      guard: { ...guard, overwriteMasked: true },
     });
     expect(saved.status, saved.text).toBe(200);
     const sweep = new Sweep(team, tree, 'admin', moments);

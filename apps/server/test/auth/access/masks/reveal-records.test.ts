@@ -29,7 +29,13 @@ beforeAll(async () => {
     const read = await ada.get(`${API}/tree/node?path=/app/keys/a`);
     return read.status === 200 && read.json<NodeView>().stat;
   });
-  const write = { path: '/app/keys/a', data: btoa(VALUES['/app/keys/a']), czxid, version, guard };
+  const write = {
+    path: '/app/keys/a',
+    data: btoa(VALUES['/app/keys/a']),
+    czxid,
+    version,
+    guard: { ...guard, overwriteMasked: true },
+  };
   const saved = await ada.post(`${API}/tree/set`, write);
   expect(saved.status, saved.text).toBe(200);
   undoId = String(saved.json<SetResult>().undo?.id);

@@ -192,7 +192,14 @@ describe('the editor of a znode', () => {
     expect(textOf('review')).toMatch(/version 3 · 5 .*Your change · 13 [^\\]*old[^\\]*配置[^\\]*$/s);
     expect(bench.posts).toEqual([]);
     await press('Save');
-    const body = { path: '/a', data: base64(text), isNull: false, version: 3, czxid: '0x5', guard };
+    const body = {
+      path: '/a',
+      data: base64(text),
+      isNull: false,
+      version: 3,
+      czxid: '0x5',
+      guard: { reviewed: true, overwriteMasked: true },
+    };
     expect([bench.posts, shown()]).toEqual([[['/tree/set', body]], text]);
     await expectUndo();
   });
