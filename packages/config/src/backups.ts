@@ -43,7 +43,13 @@ const PERIOD_MAX_MS = 7_000_000 * DAY_MS;
 
 // The flags and the keys of vivarium.yaml have the same values. Each parser throws a ConfigError that says the rule.
 
+/** Abbreviations such as BST and CST, which Intl takes for Bangladesh and Chicago. */
+const AMBIGUOUS_ZONE = /^(?!GMT|UCT|[CEMW]ET)[A-Z]{2}T$/i;
+
 function periodOf(written: string): number {
+  // Taking months for minutes would delete nearly all backups, or make one every minute.
+  if (/\d\s*M\b/.test(written))
+    throw new ConfigError('M could mean minutes or months: write m for minutes, or use d or w, such as 26w');
   const ms = written.trim() === '0' ? 0 : parseDuration(written);
   return ms === null || ms > PERIOD_MAX_MS ? Number.NaN : ms;
 }
@@ -58,6 +64,8 @@ export function parseBackupInterval(written: string): number {
 export function parseTimeOfDay(written: string): TimeOfDay {
   const [, hour, minute, zone] = /^([01]?\d|2[0-3]):([0-5]\d)(?:\s+(\S+))?$/.exec(written.trim()) ?? [];
   if (hour === undefined) throw new ConfigError('must be a time such as 02:00, or "02:00 Europe/Berlin"');
+  if (zone !== undefined && AMBIGUOUS_ZONE.test(zone))
+    throw new ConfigError(`${zone} can mean several time zones: use a name such as UTC or Asia/Shanghai`);
   try {
     const { timeZone = localOffset() } = new Intl.DateTimeFormat('en', { timeZone: zone }).resolvedOptions();
     return { hour: Number(hour), minute: Number(minute), timeZone };
@@ -74,15 +82,14 @@ function localOffset(): string {
 
 /** Parses `2d,7d,4w`. Periods that are left out keep nothing. */
 export function parseBackupKeep(written: string): BackupKeep {
-  // Taking months for minutes would delete nearly all backups.
-  if (/\d\s*M\b/.test(written))
-    throw new ConfigError('M could mean minutes or months: write m for minutes, or use d or w, such as 26w');
   const periods = written.split(',').map(periodOf);
   const [allMs = 0, dailyMs = 0, weeklyMs = 0] = periods;
   if (periods.length > 3 || periods.some(Number.isNaN))
     throw new ConfigError(
       'must list the retention periods for all, daily and weekly backups, such as 2d,7d,4w or just 14d',
     );
+  if ([dailyMs, weeklyMs].some((ms) => ms > 0 && ms < DAY_MS))
+    throw new ConfigError('must keep daily and weekly backups for 0 or at least 1d; m means minutes');
   return { allMs, dailyMs, weeklyMs };
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseBackupInterval, parseBackupKeep } from '../src/backups.ts';
+import { parseBackupInterval, parseBackupKeep, parseTimeOfDay } from '../src/backups.ts';
 import { parseDuration } from '../src/duration.ts';
 
 const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
@@ -15,7 +15,7 @@ it.each(Object.entries(UNIT_MS))(
           if (text.endsWith('M '))
             expect(() => parseBackupKeep(`2d,${text}`), text).toThrow('minutes or months');
           else expect(parseBackupKeep(text).allMs, text).toBe(ms);
-          if (ms >= 1_000) expect(parseBackupInterval(text), text).toBe(ms);
+          if (ms >= 1_000 && !text.endsWith('M ')) expect(parseBackupInterval(text), text).toBe(ms);
         }
   },
 );
@@ -37,4 +37,17 @@ it.each(['', '5', '0', '1.5', '-5s', 's', '1,5h', '1 000s', '1h30m', '1 month', 
 
 it.each(['0', '0s', '500ms', '6', '999999y'])('refuses the backup interval %s', (text) => {
   expect(() => parseBackupInterval(text)).toThrow('must be a number followed by');
+});
+
+it.each([
+  [parseBackupInterval, '1M', 'minutes or months'],
+  [parseBackupKeep, '2d,7d,6m', 'at least 1d'],
+  [parseTimeOfDay, '02:00 CST', 'several time zones'],
+  [parseTimeOfDay, '02:00 bst', 'several time zones'],
+])('refuses the easily misread backup setting %#', (parse, text, message) => {
+  expect(() => parse(text)).toThrow(message);
+});
+
+it.each(['UTC', 'GMT', 'CET', 'Asia/Shanghai'])('accepts the time zone %s', (zone) => {
+  expect(parseTimeOfDay(`02:00 ${zone}`)).toMatchObject({ hour: 2, minute: 0 });
 });
