@@ -80,7 +80,7 @@ it('serves the page during a kubectl login, and repeats a failed login only when
   const listServices = () =>
     dashboard.post('/api/server/ensembles/kube', { context: 'test', namespace: '', retryLogin: false });
   await expect.poll(problem).toMatchObject({ reason: { tunnel: 'kubeLoginWaiting' } });
-  expect(await listServices()).toMatchObject({ failure: { reason: { tunnel: 'kubeLoginWaiting' } } });
+  expect(await listServices()).toMatchObject({ failure: { tunnel: 'kubeLoginWaiting' } });
   expect(await dashboard.get('/api/server/ensembles/kube/login')).toEqual({
     login: { context: 'test', prompt: LOGIN_PROMPT },
   });
@@ -88,7 +88,7 @@ it('serves the page during a kubectl login, and repeats a failed login only when
 
   plugin.abandon('polling for the token: i/o timeout');
   await expect.poll(problem).toMatchObject({ reason: { tunnel: 'kubeLogin' } });
-  expect(await listServices()).toMatchObject({ failure: { reason: { tunnel: 'kubeLogin' } } });
+  expect(await listServices()).toMatchObject({ failure: { tunnel: 'kubeLogin' } });
   expect(plugin.logins).toBe(1);
 
   plugin.expire();

@@ -152,6 +152,6 @@ it.each([
   expect(record).toMatchObject({ path: expect.stringContaining(`${top}/`), outcome: code, undo: null });
 });
 
-it('/api/identity ignores unknown query parameters', async () => {
-  expect((await asker.get('/api/identity?_=1')).status).toBe(200);
+it('/api/identity rejects unknown query parameters', async () => {
+  expect((await asker.get('/api/identity?_=1')).status).toBe(400);
 });

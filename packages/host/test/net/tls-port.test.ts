@@ -219,7 +219,7 @@ describe('the TLS client port', () => {
     const empty = join(folder, 'empty.pem');
     writeFileSync(empty, '');
     await expect(fixture({ keyStorePath: empty })).rejects.toThrow(
-      `ssl.keyStore.location: ${empty} is not a PEM, PKCS#12 or JKS file`,
+      `ssl.keyStore.location: ${empty} is empty`,
     );
     await expect(fixture({ keyStorePath: ours.trustStore })).rejects.toThrow(
       /contains no private key; it must have both/,

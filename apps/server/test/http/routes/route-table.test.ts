@@ -29,7 +29,7 @@ describe("the contract's route tables", () => {
     expect([...registered].sort()).toEqual(declared.map(([key]) => key).sort());
   });
 
-  it('keep the trailing slash of released routes working', async () => {
+  it('accept no path with a trailing slash', async () => {
     const headers = { cookie: await enter(page), origin: page.base };
     const found: string[] = [];
     for (const [key] of declared) {
@@ -38,14 +38,6 @@ describe("the contract's route tables", () => {
       const { status } = await send(`${page.base}${url}/`, { method, headers, body });
       if (status !== 404) found.push(key);
     }
-    expect(found.sort()).toEqual([
-      'GET /api/activity',
-      'GET /api/alerts',
-      'GET /api/audit',
-      'GET /api/jobs',
-      'GET /api/series',
-      'GET /api/server/ensembles',
-      'POST /api/shell',
-    ]);
+    expect(found).toEqual([]);
   });
 });

@@ -8,6 +8,7 @@ import type {
   Change,
   ConnectionView,
   NodeView,
+  OutlineNode,
   SessionList,
   UndoResult,
   UploadResult,
@@ -25,6 +26,7 @@ let dashboard: Dashboard;
 let page: PageClient;
 let asker: Asker;
 let other: ZooKeeper;
+let drawn: readonly OutlineNode[];
 
 beforeAll(async () => {
   dataDir = await mkdtemp(join(tmpdir(), 'vivarium-replica-'));
@@ -40,6 +42,13 @@ beforeAll(async () => {
     await page.change(({ kind }) => kind === 'dataSources');
   }
   await grow('/kinds');
+  // The overview draws single znodes only while the tree is small.
+  const look = (outline: boolean) =>
+    page.socket.send(JSON.stringify({ type: 'look', open: [], focus: null, outline }));
+  const nodesOf = (change: Change) => (change.kind === 'outline' && change.outline.nodes) || [];
+  look(true);
+  drawn = nodesOf(await page.change((each) => nodesOf(each).some(({ path }) => path === '/kinds/brief')));
+  look(false);
   await other.create('/wide');
   for (const name of ['a', 'b']) await other.create(`/wide/${name}`, name.repeat(100));
   await Promise.all(
@@ -94,11 +103,8 @@ describe('containers and TTL nodes, which clients cannot distinguish', () => {
     expect(await node('/kinds/box')).toMatchObject({ kindKnown: true });
   });
 
-  it('are shown in the background of the overview', async () => {
-    page.socket.send(JSON.stringify({ type: 'look', open: ['/'], focus: '/', outline: true }));
-    const nodesOf = (change: Change) => (change.kind === 'outline' && change.outline.nodes) || [];
-    const change = await page.change((each) => nodesOf(each).some(({ path }) => path === '/kinds/brief'));
-    const kinds = new Map(nodesOf(change).map(({ path, kind }) => [path, kind]));
+  it('are shown in the background of the overview', () => {
+    const kinds = new Map(drawn.map(({ path, kind }) => [path, kind]));
     expect(['plain', 'box', 'brief'].map((name) => kinds.get(`/kinds/${name}`))).toEqual([
       'persistent',
       'container',

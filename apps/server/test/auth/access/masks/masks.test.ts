@@ -380,7 +380,9 @@ describe('a guess of a masked value', () => {
       at,
       below: true,
     });
-    expect((await editor.rows(id, 'change')).map(({ path }) => path)).toEqual(['/vault/past/guessed']);
+    expect((await editor.rows(id)).flatMap(({ op, path }) => (op === 'change' ? path : []))).toEqual([
+      '/vault/past/guessed',
+    ]);
     const { counts } = await editor.run('/api/past/restore', {
       path: '/vault/past',
       at,

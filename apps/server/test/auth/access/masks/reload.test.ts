@@ -29,7 +29,10 @@ it("drops the name of a lock's holder from the problems when the masks change", 
     heldLock,
     recipeDeps(() => [lock]),
   );
-  expect(await bench.run(3_600_000)).toMatchObject([{ holder: 'a secret' }]);
+  expect(await bench.run(3_600_000)).toHaveLength(1);
+  expect(
+    JSON.stringify(Object.values(heldLock.needs).map((each) => bench.facts.latest(each).value)),
+  ).toContain('a secret');
   // Findings go to alert channels and reports, so they never have it.
   expect(JSON.stringify(bench.findings)).not.toContain('a secret');
   bench.facts.forgetValues();
