@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { englishReason } from '@vivarium/timeline';
 import type { DashboardClient } from '../../../harness/dashboard-client.ts';
 import {
   type Ensemble,
@@ -29,6 +30,10 @@ const SENTENCES = {
   'bob@jump': /does not allow forwarding/,
   'ada@jump:23': /ssh cannot reach ada@jump:23/,
 };
+
+/** Returns a response as JSON, with each reason in English. */
+const withSentences = (response: unknown): string =>
+  JSON.stringify(response, (key, value) => (key === 'reason' && value?.code ? englishReason(value) : value));
 
 /** `--ssh` through OpenSSH's client and server, to three of Apache's servers. */
 export const sshSuite: Suite = {
@@ -144,11 +149,11 @@ async function watching(report: SuiteReport, jump: JumpHost, ensemble: Ensemble)
         options: { ssh },
       });
     for (const [ssh, sentence] of Object.entries(SENTENCES))
-      assert.match(JSON.stringify(await add(ssh)), sentence);
+      assert.match(withSentences(await add(ssh)), sentence);
     if (isRelease) {
       const partial = await add('eve@jump');
       await dashboard.post('/api/server/ensembles/remove', { name: partial.name });
-      assert.match(JSON.stringify(partial.hosts[2]), /does not allow forwarding to it/);
+      assert.match(withSentences(partial.hosts[2]), /does not allow forwarding to it/);
     }
     const { name } = await add('ada@jump');
     await dashboard.at(name ?? '').until('all modes', isLive);
