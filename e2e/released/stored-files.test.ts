@@ -5,7 +5,7 @@ import { PeopleStore } from '../../apps/server/src/auth/access/people.ts';
 import { Accounts } from '../../apps/server/src/auth/login/accounts.ts';
 import { ApiTokens } from '../../apps/server/src/auth/login/api-tokens.ts';
 import { AlertsFile } from '../../apps/server/src/health/alerts/stored-alerts.ts';
-import { EventLog } from '../../apps/server/src/history/activity/event-log.ts';
+import { EventLog } from '../../apps/server/src/history/activity/store/event-log.ts';
 import { FailoverLog } from '../../apps/server/src/source/ensemble/past/failover-log.ts';
 import { onFileProblem } from '../../apps/server/src/storage/files/data-file.ts';
 import { GuardFile } from '../../apps/server/src/storage/state/guard-file.ts';

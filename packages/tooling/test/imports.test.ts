@@ -95,6 +95,13 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['status', 'views'],
     ['past', 'tree'],
   ],
+  'apps/server/src/history/activity': [
+    ['store'],
+    ['record'],
+    ['format/events'],
+    ['format/transactions'],
+    ['format/feed'],
+  ],
   'apps/web/src': [
     ['shared'],
     ['shared/i18n', 'shared/url', 'shared/http'],

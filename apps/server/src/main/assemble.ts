@@ -10,7 +10,7 @@ import { DemoRunner } from '../features/demo/demo-runner.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
 import { EnsembleSummary } from '../health/ensemble-summary.ts';
 import { type HealthOptions, openHealth } from '../health/open-health.ts';
-import { EventLog } from '../history/activity/event-log.ts';
+import { EventLog } from '../history/activity/store/event-log.ts';
 import { MemberNotices } from '../history/notices/member-notices.ts';
 import { RequestMeter } from '../http/metrics/request-meter.ts';
 import type { WatchedEnsemble } from '../source/ensemble/settings/watched-ensemble.ts';

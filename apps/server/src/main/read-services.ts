@@ -11,7 +11,7 @@ import { SessionPages } from '../features/sessions/session-pages.ts';
 import { SessionRegistry } from '../features/sessions/session-registry.ts';
 import { TreeOwners } from '../features/sessions/tree-owners.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
-import type { EventLog } from '../history/activity/event-log.ts';
+import type { EventLog } from '../history/activity/store/event-log.ts';
 import { actionNotice } from '../history/notices/action-notice.ts';
 import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { NoticeRecorder } from '../history/notices/notices.ts';

@@ -14,8 +14,8 @@ import { THREE, Watched, zxidIn } from '../../../../packages/timeline/test/watch
 import { modeCell, statusReportOf } from '../../src/health/report/status-report.ts';
 import { leaderChanges } from '../../src/health/rules/members/leader-changes.ts';
 import { memberSilent } from '../../src/health/rules/members/member-silent.ts';
-import type { LoggedEvent } from '../../src/history/activity/event-log.ts';
-import { StateLog } from '../../src/history/activity/state-log.ts';
+import { StateLog } from '../../src/history/activity/record/state-log.ts';
+import type { LoggedEvent } from '../../src/history/activity/store/event-log.ts';
 import { membersThen } from '../../src/history/past/members-then.ts';
 import { MemberEventPublisher } from '../../src/source/ensemble/views/member-event-publisher.ts';
 import { memberForPage } from '../../src/source/ensemble/views/member-views.ts';

@@ -5,10 +5,10 @@ import { JuteError } from '@vivarium/jute';
 import { type HistoryReader, IndexFeed, TxnIndex } from '@vivarium/observe';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
-import { ActivityReader } from './activity-reader.ts';
-import { ClientRegistry } from './client-registry.ts';
-import { EventLog } from './event-log.ts';
-import { PersonActions } from './person-actions.ts';
+import { ActivityReader } from './format/feed/activity-reader.ts';
+import { ClientRegistry } from './store/client-registry.ts';
+import { EventLog } from './store/event-log.ts';
+import { PersonActions } from './store/person-actions.ts';
 
 export interface FilesActivityDeps {
   /** Temporary folder for the index. */

@@ -63,17 +63,17 @@ import { reportProblem } from '../../storage/files/data-file.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import { readEarlierList } from '../notices/notices.ts';
-import type { FeedQuery } from './activity-feed.ts';
-import { ActivityReader } from './activity-reader.ts';
-import { followAuditLogs } from './audit-addresses.ts';
-import { ClientRegistry } from './client-registry.ts';
-import { EphemeralOwnerLookup } from './ephemeral-owners.ts';
-import type { EventLog, LoggedEvent } from './event-log.ts';
-import { feedIndex } from './feed-index.ts';
-import { PersonActions } from './person-actions.ts';
-import { ChangeRecorder } from './record-changes.ts';
-import { watchChanges } from './watch-changes.ts';
-import { type EventSources, watchEvents } from './watch-events.ts';
+import type { FeedQuery } from './format/feed/activity-feed.ts';
+import { ActivityReader } from './format/feed/activity-reader.ts';
+import { followAuditLogs } from './record/audit-addresses.ts';
+import { EphemeralOwnerLookup } from './record/ephemeral-owners.ts';
+import { feedIndex } from './record/feed-index.ts';
+import { ChangeRecorder } from './record/record-changes.ts';
+import { watchChanges } from './record/watch-changes.ts';
+import { type EventSources, watchEvents } from './record/watch-events.ts';
+import { ClientRegistry } from './store/client-registry.ts';
+import type { EventLog, LoggedEvent } from './store/event-log.ts';
+import { PersonActions } from './store/person-actions.ts';
 
 /** The record of what happened in an ensemble, and who did it. */
 export interface Activity {

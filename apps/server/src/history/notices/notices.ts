@@ -12,7 +12,7 @@ import type { DepartureOf } from '../../features/recipes/reign-end.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import { upgradeEventList } from '../../storage/upgrade/events.ts';
 import type { StreamHub } from '../../stream/hub.ts';
-import type { EventLog } from '../activity/event-log.ts';
+import type { EventLog } from '../activity/store/event-log.ts';
 import { LockNotices } from './lock-notices.ts';
 import type { MemberNotices } from './member-notices.ts';
 import { isNamedByData, NoticeList } from './notice-list.ts';

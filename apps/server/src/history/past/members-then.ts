@@ -1,7 +1,7 @@
 import type { PastMembers } from '@vivarium/contract';
 import { isOut, type MemberView } from '@vivarium/timeline';
 import { storedName } from '../../source/ensemble/members/pod-names.ts';
-import type { LoggedEvent } from '../activity/event-log.ts';
+import type { LoggedEvent } from '../activity/store/event-log.ts';
 import { releasedLinesAt, releasedRole } from './released-roles.ts';
 
 const EPOCH = 2 ** 32;

@@ -1,6 +1,6 @@
 import type { PastMembers } from '@vivarium/contract';
 import { isSilent, type MemberView } from '@vivarium/timeline';
-import type { LoggedEvent } from '../activity/event-log.ts';
+import type { LoggedEvent } from '../activity/store/event-log.ts';
 
 /** Returns the lines of the releases that logged no states, if `atMs` is in their time; otherwise null. */
 export function releasedLinesAt(atMs: number, events: readonly LoggedEvent[]): LoggedEvent[] | null {

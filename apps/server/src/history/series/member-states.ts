@@ -1,6 +1,6 @@
 import type { MemberSeries, SeriesPage, StateSpan } from '@vivarium/contract';
 import { isMute } from '@vivarium/timeline';
-import type { LoggedEvent } from '../activity/event-log.ts';
+import type { LoggedEvent } from '../activity/store/event-log.ts';
 
 type TimeAxis = Pick<SeriesPage, 'fromMs' | 'stepMs' | 'count'>;
 

@@ -2,7 +2,7 @@ import type { GrowthView, SeriesPage } from '@vivarium/contract';
 import { systemClock } from '@vivarium/observe';
 import { servesClients } from '@vivarium/timeline';
 import { givenName, storedName } from '../../source/ensemble/members/pod-names.ts';
-import type { EventLog } from '../activity/event-log.ts';
+import type { EventLog } from '../activity/store/event-log.ts';
 import type { MemberSample } from './member-sample.ts';
 import { stateSpansOf, withStates } from './member-states.ts';
 import { dropUnused, type QueryRange, Recorder } from './recorder.ts';

@@ -5,7 +5,7 @@ import type { NoticeView, RecipeView } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { explainLosses } from '../../../src/features/recipes/reign-end.ts';
-import { EventLog } from '../../../src/history/activity/event-log.ts';
+import { EventLog } from '../../../src/history/activity/store/event-log.ts';
 import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { NoticeList } from '../../../src/history/notices/notice-list.ts';
 import { NoticeRecorder } from '../../../src/history/notices/notices.ts';

@@ -1,6 +1,6 @@
 import { unknownMember } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
-import type { LoggedEvent, LoggedFacts } from '../../../src/history/activity/event-log.ts';
+import type { LoggedEvent, LoggedFacts } from '../../../src/history/activity/store/event-log.ts';
 import { membersThen } from '../../../src/history/past/members-then.ts';
 
 const event = (atMs: number, facts: LoggedFacts): LoggedEvent => ({ atMs, ...facts });

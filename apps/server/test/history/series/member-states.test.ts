@@ -1,6 +1,6 @@
 import type { MemberSeries } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import type { LoggedEvent } from '../../../src/history/activity/event-log.ts';
+import type { LoggedEvent } from '../../../src/history/activity/store/event-log.ts';
 import { stateSpansOf, withStates } from '../../../src/history/series/member-states.ts';
 import { seeded } from '../../seeded.ts';
 

@@ -1,6 +1,6 @@
 import { grouped } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
-import { chainsOf } from '../../../history/activity/chains.ts';
+import { chainsOf } from '../../../history/activity/format/events/chains.ts';
 import type { FindingDraft } from '../../engine/rule.ts';
 import type { ProcessOf } from '../../facts/process-names.ts';
 import type { SessionEnd } from '../../facts/session-ends.ts';

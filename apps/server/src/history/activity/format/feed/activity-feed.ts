@@ -1,0 +1,140 @@
+import {
+  ACTIVITY_PAGE,
+  type ActivityEntry,
+  type ActivityKind,
+  type ActivityPage,
+  type ActivityQuery,
+} from '@vivarium/contract';
+import type { UnwatchedPeriod } from '../../record/watch-changes.ts';
+import type { ActivitySources } from '../events/activity-sources.ts';
+import { type ChangeLine, groupChanges } from '../events/group-changes.ts';
+import { groupEntry } from '../events/group-entry.ts';
+import { joinRepeats } from '../events/join-entries.ts';
+import type { ListItem, TimedEntry } from '../events/list-parts.ts';
+import { filtersOf } from '../events/row-filter.ts';
+import { SAME_MS } from '../events/seen-entries.ts';
+import { type Removal, sessionEndEntry } from '../events/session-end-entries.ts';
+import { withFirstDeletes } from '../transactions/first-deletes.ts';
+import { entryView } from './entry-view.ts';
+import type { FeedRequest } from './feed-changes.ts';
+import { type FeedContent, kindOf, readFeedContent } from './feed-content.ts';
+import { FeedSearch, searchableOf } from './feed-search.ts';
+import { feedTotals } from './feed-totals.ts';
+
+/** With `othersThan`, a query leaves out the actions of that person. */
+export type FeedQuery = ActivityQuery & { readonly othersThan?: string };
+
+/** A row of the feed. Its entry is built only if the row is among the newest. */
+interface Row {
+  readonly atMs: number;
+  readonly kinds: readonly ActivityKind[];
+  readonly build: () => ListItem | Extract<ActivityEntry, { kind: 'sessionEnd' }>;
+}
+
+/** Answers a query with `grouped`. It counts first, then groups, and truncates last. */
+export async function readFeed(sources: ActivitySources, query: FeedQuery): Promise<ActivityPage> {
+  const [fromMs, toMs] = [Number(query.from), Number(query.to)];
+  const actions = await sources.actions.between(fromMs, toMs);
+  const search = new FeedSearch(query, sources);
+  const request = { fromMs, toMs, query, filters: filtersOf(query), search, actions };
+  const content = await readFeedContent(sources, request);
+  const { tapped, isWatched, keptFromMs } = content;
+  const droppedUntilMs = tapped?.droppedUntilMs ?? null;
+  const wanted: readonly (ActivityKind | undefined)[] =
+    query.kind === 'members' ? ['members', 'elections'] : [query.kind];
+  const rows = rowsOf(sources, request, content)
+    .filter(({ kinds }) => query.kind === undefined || kinds.some((kind) => wanted.includes(kind)))
+    .filter(({ atMs }) => atMs > (droppedUntilMs ?? Number.NEGATIVE_INFINITY))
+    .sort((a, b) => a.atMs - b.atMs);
+  const entries: ActivityEntry[] = [];
+  for (const item of rows.slice(-ACTIVITY_PAGE).map((row) => row.build())) {
+    if (item.kind === 'sessionEnd') entries.push(item);
+    else
+      for (const each of await withFirstDeletes(sources.index, [item]))
+        entries.push(entryView(each, sources.clients));
+  }
+  return {
+    fromMs,
+    toMs,
+    keptFromMs,
+    writesBy: tapped !== null ? 'tap' : isWatched ? 'watch' : 'count',
+    ...feedTotals(sources, request, content),
+    entries,
+    more: droppedUntilMs !== null || rows.length > ACTIVITY_PAGE,
+  };
+}
+
+function rowsOf(
+  sources: ActivitySources,
+  { fromMs, toMs, query, search }: FeedRequest & { readonly query: FeedQuery },
+  { timed, ends, watched, tapped, estimates, isPlain, keptFromMs }: FeedContent,
+): Row[] {
+  const isUnfiltered = isPlain && query.kind === undefined;
+  const isShown = (item: ListItem): boolean => {
+    if (item.kind === 'gap' || item.kind === 'unseen') return true;
+    const who = item.kind === 'event' || item.kind === 'write' ? item.who : null;
+    const isInAudit = who !== null && (query.others === 'true' || who === query.othersThan);
+    // Sessions that were closed normally are routine, unless the query asks for them.
+    const isRoutine = isUnfiltered && item.kind === 'write' && item.reason === 'filter';
+    if (isInAudit || isRoutine || ends.replaces(item)) return false;
+    return search.hasText(searchableOf(item));
+  };
+  const lines = [...watched.lines, ...(tapped?.lines ?? [])].filter(
+    (line) => !ends.parts.has(line) && search.hasText(searchableOf(line.write ?? line)),
+  );
+  const isRepeated = query.kind === undefined ? repeatsLineIn(lines) : () => false;
+  const items = (tapped?.items ?? []).filter(isShown);
+  const nowMs = sources.wallMs?.() ?? null;
+  const context = {
+    fromMs: Math.max(fromMs, keptFromMs ?? 0, tapped?.droppedUntilMs ?? 0),
+    nowMs: nowMs !== null && nowMs <= toMs ? nowMs : null,
+    gaps: [...[...timed.map(({ told }) => told), ...items].flatMap(gapOf), ...watched.cut],
+    folded: [...watched.folded, ...(tapped?.folded ?? [])],
+    removals: ends.rows.flatMap(({ removals }) => removals),
+  };
+  const roleOf = (session: bigint) => sources.clients.view(session).role?.role ?? null;
+  return [
+    ...timed.flatMap((each) =>
+      ends.parts.has(each) || isRepeated(each) || !isShown(each.told) ? [] : rowOf(each.told, kindOf(each)),
+    ),
+    ...[...(isUnfiltered ? joinRepeats(items, roleOf) : items), ...estimates].map((item) =>
+      rowOf(item, item.kind === 'write' && item.op.endsWith('Session') ? 'sessions' : 'writes'),
+    ),
+    ...groupChanges(lines).map(
+      (group): Row => ({ atMs: group.atMs, kinds: ['writes'], build: () => groupEntry(group, context) }),
+    ),
+    ...ends.rows.map(
+      ({ removals, effects }): Row => ({
+        atMs: (removals.at(-1) as Removal).atMs,
+        kinds: effects.length > 0 ? ['sessions', 'writes', 'applications'] : ['sessions', 'writes'],
+        build: () => sessionEndEntry(removals, effects, sources),
+      }),
+    ),
+  ];
+}
+
+function rowOf(item: ListItem, kind: ActivityKind | null): Row {
+  return {
+    atMs: 'atMs' in item ? item.atMs : item.toMs,
+    kinds: kind === null ? [] : [kind],
+    build: () => item,
+  };
+}
+
+function gapOf(item: ListItem): UnwatchedPeriod[] {
+  if (item.kind === 'unseen') return [{ fromMs: item.fromMs, atMs: item.toMs }];
+  return item.kind === 'gap' ? [item] : [];
+}
+
+/** Returns a test for a recipe's notice of a join or leave that one of `lines` reports too, with a more exact time. */
+function repeatsLineIn(lines: readonly ChangeLine[]): (entry: TimedEntry) => boolean {
+  const times = new Map<string, number[]>();
+  for (const { op, path, atMs } of lines)
+    times.set(`${op} ${path}`, [atMs, ...(times.get(`${op} ${path}`) ?? [])].slice(0, 20));
+  return ({ told, atMs }) => {
+    if (told.kind !== 'event' || (told.facts.what !== 'joined' && told.facts.what !== 'left')) return false;
+    const { what, path, name } = told.facts;
+    const key = `${what === 'joined' ? 'create' : 'delete'} ${path}/${name}`;
+    return times.get(key)?.some((each) => Math.abs(each - atMs) <= SAME_MS) === true;
+  };
+}

@@ -1,0 +1,149 @@
+import type { EventLevel, ZnodeEntry } from '@vivarium/contract';
+import { parentOrNull } from '@vivarium/jute';
+import { isConfigPath, levelOfChange, sequenceParentOf, topOf } from '../store/change-levels.ts';
+import type { EventLog, LoggedZnode } from '../store/event-log.ts';
+
+/** Repeats within one window share a line, ms. */
+export const WINDOW_MS = 60_000;
+/**
+ * Maximum number of single-znode lines per window. Configuration znodes and ephemeral znodes with a known owner each
+ * have a separate allowance of the same size.
+ */
+const ZNODES_MAX = 200;
+/**
+ * The last of those lines are reserved, so that a flood cannot hide a rare change: first for parents with fewer than
+ * `QUIET_LINES` lines, then for such top-level znodes.
+ */
+const QUIET_PARENTS_FROM = 140;
+const QUIET_TOPS_FROM = 170;
+const QUIET_LINES = 10;
+/** Further changes are counted below their parent, then their grandparent, then their top-level znode, up to these totals. */
+const PARENTS_MAX = 70;
+const GRANDPARENTS_MAX = 90;
+const FOLDERS_MAX = 100;
+/** A znode changes constantly if it changes this often in one window, or in this many of the windows that are kept. */
+const [BUSY_CHANGES, BUSY_WINDOWS, WINDOWS_KEPT] = [10, 4, 10];
+
+type Op = NonNullable<ZnodeEntry['op']>;
+type Line = { -readonly [Key in keyof LoggedZnode as Exclude<Key, 'level'>]: LoggedZnode[Key] };
+
+/** Writes the changes that the watch has seen to the event log, in a bounded number of lines for each window. */
+export class SeenChanges {
+  /** Number of changes that were ever added. */
+  revision = 0;
+  readonly #log: EventLog;
+  readonly #isOfApplication: (path: string) => boolean;
+  readonly #lines = new Map<string, Line>();
+  /** Number of lines in this window, by the limit that they count against. */
+  readonly #used = new Map<string, number>();
+  /** The sessions that have a line in this window. */
+  readonly #owners = new Set<string>();
+  /** The keys of the lines of the latest windows. */
+  #earlier: ReadonlySet<string>[] = [];
+
+  constructor(log: EventLog, isOfApplication: (path: string) => boolean) {
+    this.#log = log;
+    this.#isOfApplication = isOfApplication;
+  }
+
+  /** The lines of the current window, which the log does not have yet. */
+  get open(): LoggedZnode[] {
+    return [...this.#lines].map(([key, line]) => ({ ...line, level: this.#levelOf(key, line) }));
+  }
+
+  /** @param owner the session that owned a deleted ephemeral znode */
+  add(op: Op, path: string, atMs: number, owner?: string): void {
+    const line = this.#lineOf(op, path, atMs, owner);
+    this.revision += 1;
+    line.count += 1;
+    line.atMs = atMs;
+    if (line.op !== op) line.op = null;
+    if (!line.isBelow) return;
+    line.created = (line.created ?? 0) + Number(op === 'create');
+    line.deleted = (line.deleted ?? 0) + Number(op === 'delete');
+    line.isSequential =
+      line.isSequential !== false && line.path !== null && line.path === sequenceParentOf(path);
+  }
+
+  /** Ends the current window. */
+  flush(): void {
+    for (const line of this.open.sort((a, b) => a.atMs - b.atMs)) this.#log.add(line, line.atMs);
+    this.#earlier = [...this.#earlier, new Set(this.#lines.keys())].slice(-WINDOWS_KEPT);
+    this.#lines.clear();
+    this.#used.clear();
+    this.#owners.clear();
+  }
+
+  #lineOf(op: Op, path: string, atMs: number, owner: string | undefined): Line {
+    const open = (key: string, at: string | null, isBelow: boolean): Line => {
+      const line = this.#lines.get(key) ?? {
+        kind: 'znode',
+        op,
+        path: at,
+        isBelow,
+        atMs,
+        firstAtMs: atMs,
+        count: 0,
+      };
+      this.#lines.set(key, line);
+      return line;
+    };
+    if (owner !== undefined && this.#take('owned', ZNODES_MAX)) {
+      this.#owners.add(owner);
+      return Object.assign(open(`${op} ${path} ${owner}`, path, false), { owner });
+    }
+    // The further znodes of a session are counted without their names.
+    if (owner !== undefined && this.#owners.has(owner)) {
+      const top = topOf(parentOrNull(path) ?? '/');
+      for (const [folder, limit] of [
+        [parentOrNull(path) ?? '/', PARENTS_MAX],
+        [top, FOLDERS_MAX],
+      ] as const) {
+        const ownerKey = `below ${folder} ${owner}`;
+        if (this.#lines.has(ownerKey) || this.#take('owned folders', limit))
+          return Object.assign(open(ownerKey, folder, true), { owner });
+      }
+    }
+    const queue = sequenceParentOf(path);
+    const key = `${op} ${path}`;
+    if (queue === null && (this.#lines.has(key) || this.#takeZnodeLine(path))) return open(key, path, false);
+    const parent = queue ?? parentOrNull(path) ?? '/';
+    const top = topOf(parent);
+    const folders = [
+      [parent, PARENTS_MAX],
+      [parent === top ? top : (parentOrNull(parent) ?? top), GRANDPARENTS_MAX],
+      [top, FOLDERS_MAX],
+    ] as const;
+    for (const [folder, limit] of folders)
+      if (this.#lines.has(`below ${folder}`) || this.#take('folders', limit))
+        return open(`below ${folder}`, folder, true);
+    return open('rest', null, true);
+  }
+
+  /** Reserves a line for a single znode. Returns false if the limit has been reached. */
+  #takeZnodeLine(path: string): boolean {
+    const kind = isConfigPath(path) ? 'config' : 'plain';
+    const scopes = [`${kind} in ${parentOrNull(path)}`, `${kind} below ${topOf(path)}`];
+    const [isQuietParent, isQuietTop] = scopes.map((scope) => (this.#used.get(scope) ?? 0) < QUIET_LINES);
+    let limit = QUIET_PARENTS_FROM;
+    if (isQuietParent) limit = isQuietTop ? ZNODES_MAX : QUIET_TOPS_FROM;
+    if (!this.#take(kind, limit)) return false;
+    for (const scope of scopes) this.#take(scope, ZNODES_MAX);
+    return true;
+  }
+
+  #take(name: string, limit: number): boolean {
+    const used = this.#used.get(name) ?? 0;
+    if (used < limit) this.#used.set(name, used + 1);
+    return used < limit;
+  }
+
+  #levelOf(key: string, { op, path, isBelow, count }: Line): EventLevel {
+    if (isBelow || op === null || path === null) return 'routine';
+    const isBusy =
+      count >= BUSY_CHANGES || this.#earlier.filter((keys) => keys.has(key)).length >= BUSY_WINDOWS;
+    const isFleeting =
+      this.#lines.has(`create ${path}`) && this.#lines.has(`delete ${path}`) && !isConfigPath(path);
+    return isBusy || isFleeting ? 'routine' : levelOfChange(op, path, this.#isOfApplication(path));
+  }
+}

@@ -1,0 +1,245 @@
+import { join } from 'node:path';
+import type {
+  AlertView,
+  ApplicationEntry,
+  EventLevel,
+  LocalText,
+  NoticeFacts,
+  ZnodeEntry,
+} from '@vivarium/contract';
+import { nullIf } from '@vivarium/platform';
+import { DAY_MS, type StateChange } from '@vivarium/timeline';
+import Type from 'typebox';
+import { StoredFileError } from '../../../base/faults.ts';
+import type { KnownClient } from '../../../features/applications/tracker/known-clients.ts';
+import type { EnsembleAt } from '../../../source/ensemble/past/ensemble-at.ts';
+import { JsonLines } from '../../../storage/files/json-lines.ts';
+import { upgradeEvent } from '../../../storage/upgrade/events.ts';
+import { type CountedNotice, NoticeList } from '../../notices/notice-list.ts';
+import { CompressedList } from './compressed-list.ts';
+
+const AGE_MAX_MS = 30 * DAY_MS;
+const MIB = 1024 * 1024;
+const BYTES_MAX = 12 * MIB;
+/** Time for which new lines are buffered before they are written to the file, ms. */
+const WRITE_MS = 500;
+
+/** A change of an application. Earlier releases skip such a line, as they do any unknown `kind`. */
+export interface LoggedChange
+  extends Pick<ApplicationEntry, 'kind' | 'application' | 'name' | 'what' | 'how' | 'more'> {
+  readonly root: string;
+  readonly text: LocalText;
+  /** Set if a name in `text` was read from the value at `path`, or with `isBelow` from one in its subtree. */
+  readonly masked?: { readonly text: LocalText; readonly path: string; readonly isBelow: boolean };
+  readonly session: string | null;
+  /** Set for a leader that filled a vacancy. Earlier releases did not store that. */
+  readonly wasVacant?: true | undefined;
+  readonly zookeeper: EnsembleAt;
+}
+
+/** Changes of one znode, or below one, within a window of `SeenChanges`. */
+export interface LoggedZnode extends Omit<ZnodeEntry, 'group'> {
+  readonly level: EventLevel;
+  /** With `isBelow`: how many of the changes were creates and deletes. Earlier releases did not store that. */
+  readonly created?: number;
+  readonly deleted?: number;
+  /** With `isBelow`: whether all changes were at or below sequential children of `path`. */
+  readonly isSequential?: boolean;
+  /** The session that owned a deleted ephemeral znode. */
+  readonly owner?: string;
+}
+
+interface LoggedEnd {
+  readonly session: string;
+  readonly how: 'expired' | 'closed';
+  /** The last time that `cons` or `dump` listed the session. */
+  readonly seenAtMs?: number | undefined;
+  readonly timeoutMs?: number | undefined;
+}
+
+export type LoggedFacts =
+  | LoggedChange
+  | LoggedZnode
+  /** The watch on the tree began. There was none since `pausedMs`, which is null in the first run. */
+  | { readonly kind: 'watching'; readonly pausedMs: number | null }
+  /** The watch ended, and the log has all that it saw. */
+  | { readonly kind: 'stopped' }
+  /** Watched changes up to this time have been dropped from the log. */
+  | { readonly kind: 'dropped' }
+  /** The number of applications that were observed from before an election until their sessions could have expired. */
+  | { readonly kind: 'electionWatched'; readonly failover: number; readonly applications: number }
+  /** An event about an ensemble member. `failover` is the id of the related election record. */
+  | { readonly kind: 'notice'; readonly facts: NoticeFacts; readonly failover?: number }
+  /** A change of a recipe, a deleted subtree, or an action of a user, for which lists use the audit record. */
+  | ({ readonly kind: 'highlight' } & Omit<CountedNotice, 'atMs'>)
+  /** The first leader seen in an epoch. Logged even if the election itself was not observed. */
+  | { readonly kind: 'leader'; readonly name: string; readonly epoch: number }
+  /** A change from the observer's list, at its own time. A later line with that time corrects it. */
+  | ({ readonly kind: 'state'; readonly name: string } & Pick<StateChange, 'state' | 'reason' | 'mode'>)
+  /** Vivarium stopped, so the member states that were logged earlier are unknown after this time. */
+  | { readonly kind: 'statesEnd' }
+  | { readonly kind: 'alert'; readonly alert: AlertView }
+  /**
+   * A fact about a session: its client's address, its client's role (such as "broker 3" in Kafka), or that the session
+   * belongs to the dashboard itself (`own`).
+   */
+  | {
+      readonly kind: 'client';
+      readonly session: string;
+      readonly address?: string;
+      readonly role?: KnownClient;
+      readonly own?: true;
+    }
+  /** The end of a session. Recorded only while the transaction feed (observer tap) is off. */
+  | ({ readonly kind: 'sessionEnded' } & LoggedEnd)
+  /** The proven cause of a session's end. `sessionEnded` also says `closed` if the cause is unknown. */
+  | ({ readonly kind: 'sessionCause' } & LoggedEnd)
+  /** A periodic sample of the newest zxid. Recorded only while the transaction feed (observer tap) is off. */
+  | { readonly kind: 'zxid'; readonly zxid: number };
+
+export type LoggedEvent = LoggedFacts & { readonly atMs: number };
+const schema = Type.Unsafe<LoggedEvent>(Type.Object({ atMs: Type.Number(), kind: Type.String() }));
+
+/** Stores the events of one ensemble as JSON lines. When the file reaches its size limit, old lines are dropped. */
+export class EventLog {
+  /** Time of the last event of earlier runs; null if there is none. */
+  readonly lastStoredMs: number | null;
+  /** Rises whenever events are dropped, which shifts the positions in `events`. */
+  compactions = 0;
+  readonly #file: JsonLines<typeof schema>;
+  readonly #wallMs: () => number;
+  /** A busy tree adds 300 events a minute for hours, and only pages read them. */
+  #events: CompressedList<LoggedEvent>;
+  /** Size of `#events` as lines. It has its own count, because the file does not grow while writes fail. */
+  #bytes: number;
+  #pending: LoggedEvent[] = [];
+  /** The line that tells a later run which changes could not be written. */
+  #unwritten: LoggedEvent[] = [];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #writing: Promise<void> = Promise.resolve();
+
+  private constructor(file: JsonLines<typeof schema>, stored: readonly LoggedEvent[], wallMs: () => number) {
+    this.#file = file;
+    this.#wallMs = wallMs;
+    this.#events = new CompressedList(this.#recent(stored), wallMs);
+    this.#bytes = file.bytes;
+    this.lastStoredMs =
+      stored.length === 0 ? null : stored.reduce((last, { atMs }) => Math.max(last, atMs), 0);
+  }
+
+  static async open(directory: string, wallMs: () => number): Promise<EventLog> {
+    const file = new JsonLines(join(directory, 'events.jsonl'), {
+      version: 2,
+      schema,
+      migrate: upgradeEvent,
+    });
+    // The file itself reports to the pages that it cannot be read.
+    return new EventLog(file, (await file.read().catch(nullIf(StoredFileError))) ?? [], wallMs);
+  }
+
+  /** All events that are kept, oldest first. */
+  get events(): readonly LoggedEvent[] {
+    return this.#events.all;
+  }
+
+  add(facts: LoggedFacts, atMs = this.#wallMs()): void {
+    const event = { atMs, ...facts };
+    this.#events.push(event);
+    this.#pending.push(event);
+    this.#timer ??= setTimeout(() => this.#write(), WRITE_MS);
+  }
+
+  async close(): Promise<void> {
+    this.#write();
+    await this.#writing;
+  }
+
+  #write(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    const events = this.#pending.splice(0);
+    if (events.length === 0) return;
+    this.#bytes += bytesOf(events);
+    if (this.#bytes > BYTES_MAX) {
+      const { all } = this.#events;
+      const retained = this.#recent(withinLimits(all));
+      const lines = [...retained, ...markOfDropped(all, retained)];
+      this.#events = new CompressedList(lines, this.#wallMs);
+      this.#bytes = bytesOf(lines);
+      this.compactions += 1;
+    }
+    // If a write fails, the file reports that, and the events are only in memory.
+    this.#writing = this.#writing.then(() => this.#append(events)).catch(() => undefined);
+  }
+
+  async #append(events: readonly LoggedEvent[]): Promise<void> {
+    const lines = [...events, ...this.#unwritten];
+    this.#unwritten = markOfDropped(lines, []);
+    await this.#file.append(lines);
+    this.#unwritten = [];
+    if (this.#file.bytes <= BYTES_MAX) return;
+    await this.#file.compact((stored) => {
+      const retained = withinLimits(stored);
+      return [...retained, ...markOfDropped(stored, retained)];
+    });
+  }
+
+  #recent(events: readonly LoggedEvent[]): LoggedEvent[] {
+    const fromMs = this.#wallMs() - AGE_MAX_MS;
+    return events.filter(({ atMs }) => atMs >= fromMs);
+  }
+}
+
+function bytesOf(events: readonly LoggedEvent[]): number {
+  return events.reduce((sum, event) => sum + Buffer.byteLength(JSON.stringify(event)) + 1, 0);
+}
+
+/** Returns a `dropped` line for the newest line of the watch that is not kept, if there is one. */
+function markOfDropped(events: readonly LoggedEvent[], retained: readonly LoggedEvent[]): LoggedEvent[] {
+  const staying = new Set(retained);
+  const lost = events.filter(
+    (each) => ['znode', 'watching', 'dropped'].includes(each.kind) && !staying.has(each),
+  );
+  if (lost.length === 0) return [];
+  return [{ atMs: lost.reduce((last, { atMs }) => Math.max(last, atMs), 0), kind: 'dropped' }];
+}
+
+/**
+ * Drops the oldest events. Client addresses, client roles (such as "broker 3"), changes of applications, events of
+ * members, each level of changed znodes and all other events have separate size limits, so that a flood of one kind cannot push out the others.
+ * Repeated highlights are folded into one line.
+ */
+function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
+  const left = {
+    addresses: 2 * MIB,
+    roles: MIB,
+    changes: 2 * MIB,
+    members: MIB / 2,
+    states: MIB / 2,
+    others: 1.5 * MIB,
+    important: MIB,
+    notable: MIB,
+    routine: MIB,
+  };
+  const newest = events.toReversed().filter((event) => {
+    if (event.kind === 'highlight' || event.kind === 'dropped') return false;
+    const share = shareOf(event);
+    left[share] -= bytesOf([event]);
+    return left[share] >= 0;
+  });
+  const lines = new NoticeList(events.filter((event) => event.kind === 'highlight')).all;
+  const highlights = lines.map(({ id: _id, ...line }): LoggedEvent => ({ kind: 'highlight', ...line }));
+  return [...highlights, ...newest].reverse();
+}
+
+function shareOf(
+  event: LoggedEvent,
+): 'addresses' | 'roles' | 'changes' | 'members' | 'states' | 'others' | EventLevel {
+  if (event.kind === 'znode')
+    return event.level === 'important' || event.level === 'notable' ? event.level : 'routine';
+  if (['notice', 'leader', 'watching', 'stopped'].includes(event.kind)) return 'members';
+  if (event.kind === 'state' || event.kind === 'statesEnd') return 'states';
+  if (event.kind === 'client') return event.role === undefined ? 'addresses' : 'roles';
+  // Put both in one category, so that `electionWatched` is not kept longer than the changes that it vouches for.
+  return event.kind === 'application' || event.kind === 'electionWatched' ? 'changes' : 'others';
+}
