@@ -42,8 +42,6 @@ export const activityQuery = Type.Object(
     kind: Type.Optional(activityKind),
     /** Only the changes of the application with this id. */
     application: Type.Optional(Type.String({ minLength: 1, maxLength: 4_096 })),
-    /** Only what applications lost within a session timeout of the election with this id, each change by itself. */
-    failover: Type.Optional(Type.String({ pattern: '^[0-9]{1,9}$' })),
     /** Also list the changes that the watch has seen, and the times without a watch. */
     seen: Type.Optional(Type.Literal('true')),
     /** Return the newest entries of the time range instead of the oldest. */
@@ -51,7 +49,7 @@ export const activityQuery = Type.Object(
     /**
      * Return the feed of the Activity page, which implies `seen` and `newest`. Frequent changes become `znode` entries
      * with a `group`, and the end of a session becomes one `sessionEnd` entry with its effects. The kind `members`
-     * includes elections. Ignored with `application` or `failover`.
+     * includes elections. Ignored with `application`.
      */
     grouped: Type.Optional(Type.Literal('true')),
     /** With `grouped`: only entries whose path, host, person or text contains this, ignoring case. `counts` ignores it. */
@@ -366,19 +364,6 @@ export const activityPage = Type.Object(
     unnamed: Type.Optional(Type.Integer()),
     /** Earliest first. */
     entries: Type.Array(activityEntry),
-    /**
-     * Answers a query with `failover`. `complete`: these applications were read before the election and until their
-     * sessions could have expired, so no entries means no loss. `watching`: that time has not passed yet.
-     */
-    election: Type.Optional(
-      Type.Object(
-        {
-          state: Type.Union([Type.Literal('complete'), Type.Literal('watching'), Type.Literal('unknown')]),
-          applications: Type.Integer(),
-        },
-        noExtraKeys,
-      ),
-    ),
     /** Whether more entries match: older ones if the query has `newest`, otherwise newer ones. */
     more: Type.Boolean(),
   },

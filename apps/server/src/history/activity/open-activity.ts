@@ -31,7 +31,7 @@
 //   (the watch), ephemeral-owners, feed-index (the tap).
 // - Identifying authors: client-registry, audit-addresses, person-actions, find-action, first-writes.
 // - Answering queries: activity-reader, activity-sources, files-activity (for opened log files).
-// - Building entries: list-parts (their types), listed-events, join-outages, application-entries, election-cost,
+// - Building entries: list-parts (their types), listed-events, join-outages, application-entries,
 //   seen-entries, gaps, first-deletes, entry-view (their form in the API).
 // - Scanning the index: activity-list, row-filter, write-tally (into lines), fold-maker (into folds).
 // - The grouped feed of the Activity page: activity-feed, feed-content, feed-changes, feed-search, feed-totals,
@@ -113,7 +113,7 @@ export async function openActivity(deps: ActivityDeps, log: EventLog, stack: Clo
   stack.defer(feedIndex(transactions, index, onFault));
   stack.defer(followAuditLogs(deps.auditLogs, clients, print));
   stack.defer(watchEvents(deps, log, clients));
-  const changes = recordChanges(deps, log, stack);
+  recordChanges(deps, log, stack);
   const owners = new EphemeralOwnerLookup(deps.treeIndex);
   stack.defer(deps.sessions.onDump((dumps) => owners.noteDumps(dumps)));
   const { seen, openGap } = stack.use(watchChanges({ ...deps, owners }, log));
@@ -140,7 +140,6 @@ export async function openActivity(deps: ActivityDeps, log: EventLog, stack: Clo
     wallMs,
     past: () => pastOf(status.viewModel.current),
     watchesAll: () => status.viewModel.view().watchKind === 'recursive watch',
-    watchedAfter: (failover) => changes.watchedAfter(failover),
   });
   deps.masks.onChange(() => reader.forgetResults());
   stack.defer(
@@ -163,7 +162,7 @@ export async function openActivity(deps: ActivityDeps, log: EventLog, stack: Clo
   };
 }
 
-function recordChanges(deps: ActivityDeps, log: EventLog, stack: CloseStack): ChangeRecorder {
+function recordChanges(deps: ActivityDeps, log: EventLog, stack: CloseStack): void {
   const { status, applications, wallMs } = deps;
 
   const recorder = new ChangeRecorder({
@@ -179,5 +178,4 @@ function recordChanges(deps: ActivityDeps, log: EventLog, stack: CloseStack): Ch
     recorder.flush();
   });
   stack.defer(applications.onChange((changes) => recorder.add(changes)));
-  return recorder;
 }

@@ -49,8 +49,6 @@ export class ApplicationBench {
   readonly everFound = new Set<string>();
   /** The English text of each change so far. */
   readonly changes: string[] = [];
-  /** The texts of the changes that filled a vacancy. */
-  readonly filledVacancies: string[] = [];
   /** Null while disconnected. Assign a new object to connect again. */
   connection: object | null = {};
   /** Reads of the paths that match wait for `until`. */
@@ -95,10 +93,7 @@ export class ApplicationBench {
       wallMs,
     });
     applications.onChange((changes) => {
-      for (const { text, wasVacant } of changes) {
-        this.changes.push(text.en);
-        if (wasVacant) this.filledVacancies.push(text.en);
-      }
+      for (const { text } of changes) this.changes.push(text.en);
     });
     this.index = index;
     this.registry = applications;

@@ -84,7 +84,7 @@ describe('with no page open', () => {
     ]);
   });
 
-  it('tells a leader that fills a vacancy from one that replaces another', async () => {
+  it('reports a leader that fills a vacancy, and one that replaces another', async () => {
     const kafka = new Kafka();
     const bench = new ApplicationBench(kafka.tree);
     await bench.run(5);
@@ -98,7 +98,7 @@ describe('with no page open', () => {
       await bench.run(5);
     }
     expect(bench.changes).toContain('broker 2 became the controller');
-    expect(bench.filledVacancies).toEqual(['broker 1 became the controller']);
+    expect(bench.changes).toContain('broker 1 became the controller');
   });
 
   it('a leader that alternates between two processes is reported', async () => {

@@ -26,15 +26,7 @@ export const en = {
   notRecording:
     'This file does not contain an election record. Choose a file that was exported from this page.',
   otherVersion: 'This file was exported by a different version of Vivarium and cannot be opened.',
-  cost: 'Impact on applications',
-  'cost.none': ({ n }) =>
-    `None: no processes or leaders were lost in ${plural(n, 'application', 'applications')}.`,
-  'cost.complete': 'The election may have caused these changes.',
-  'cost.watching': 'These changes have occurred so far. More sessions may still expire.',
-  'cost.unknown':
-    'Vivarium observed these changes. There may be more, because the applications were not monitored continuously.',
-  'cost.more': 'Only the first changes are shown. See the Activity page for the full list.',
-  'cost.change': ({ text }) => `: ${text}`,
+  activity: 'Show activity for this period',
   'column.time': 'Time',
   'column.cause': 'What happened',
   'column.downtime': 'Write downtime',

@@ -73,11 +73,14 @@ function returnedAt({ bands }: RecordedLane): number {
   return electing?.fromTMs ?? Number.POSITIVE_INFINITY;
 }
 
-function noticed(view: FailoverView, { t, tFailover }: Context): ElectionStep | null {
+const isPlanned = ({ cause }: FailoverSummary): boolean =>
+  cause.kind === 'started' || cause.kind === 'handedOver';
+
+/** Returns the members that were seen starting the election, and when. */
+function votersOf(view: FailoverView): { readonly id: number; readonly tMs: number }[] {
   const { kind, member, members: gone = [member], absent = [] } = view.summary.cause;
-  if (kind === 'beforeStart' || kind === 'silent') return null;
-  const isPlanned = kind === 'started' || kind === 'handedOver';
-  const voters = countedLanes(view).flatMap(({ id, changes }) => {
+  if (kind === 'beforeStart' || kind === 'silent') return [];
+  return countedLanes(view).flatMap(({ id, changes }) => {
     const index = changes.findIndex(
       ({ state, tMs }) => ['looking', 'notServing', 'discovery', 'syncing'].includes(state) && tMs >= 0,
     );
@@ -85,17 +88,27 @@ function noticed(view: FailoverView, { t, tFailover }: Context): ElectionStep | 
     const role = changes[index - 1]?.state;
     const hasServed = role === 'leader' || role === 'follower';
     const isOut = gone.includes(id) || absent.some((each) => each.member === id);
-    const isReported = isPlanned ? changes.every(({ state }) => state !== 'observer') : hasServed && !isOut;
+    const isReported = isPlanned(view.summary)
+      ? changes.every(({ state }) => state !== 'observer')
+      : hasServed && !isOut;
     const tMs = changes[index]?.tMs;
     return tMs !== undefined && isReported ? [{ id, tMs }] : [];
   });
+}
+
+function noticed(view: FailoverView, { t, tFailover }: Context): ElectionStep | null {
+  const voters = votersOf(view);
   if (voters.length === 0) return null;
   const names = listNames(
     voters.map(({ id }) => id),
     namesOf(view),
     t,
   );
-  const key = isPlanned ? 'step.voted' : hasLostQuorum(view.summary) ? 'step.tooFew' : 'step.noticed';
+  const key = isPlanned(view.summary)
+    ? 'step.voted'
+    : hasLostQuorum(view.summary)
+      ? 'step.tooFew'
+      : 'step.noticed';
   return {
     about: 'noticed',
     tMs: Math.min(...voters.map(({ tMs }) => tMs)),
@@ -124,7 +137,7 @@ function winner(view: FailoverView, { t, tFailover, isStuck }: Context): Electio
   const back = lanes
     .filter((lane) => hasReturned(lane) && lane.bands.at(-1)?.phase === 'broadcast')
     .map(({ member }) => member);
-  const field = winningField(view);
+  const field = winningField(view, [...votersOf(view).map(({ id }) => id), ...back]);
 
   const sentences = [
     back.length === 0 ? [] : tFailover('step.back', { names: listNames(back, nameOf, t) }),

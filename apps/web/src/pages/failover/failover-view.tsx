@@ -13,9 +13,9 @@ import { Button } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
+import { ActivityLink } from './activity-link.tsx';
 import { liveChart, recordedChart } from './chart.ts';
 import { DiagramPane } from './diagram-pane.tsx';
-import { ElectionCost } from './election-cost.tsx';
 import { useFailoverTexts } from './en.ts';
 import { EventsPane } from './events-pane.tsx';
 import { explain } from './explanation.ts';
@@ -148,7 +148,7 @@ export function FailoverView(props: FailoverViewProps) {
           <ExplanationPane summary={view.summary} laterOutageMs={laterMs} {...{ steps, tMs, toolbar }}>
             <ErrorNote error={error} />
             {fileName === undefined && view.summary.cause.kind !== 'started' ? (
-              <ElectionCost view={view} />
+              <ActivityLink summary={view.summary} />
             ) : null}
           </ExplanationPane>
         )}

@@ -5,7 +5,6 @@ import { causeSentence } from '../../shared/failover/cause-sentence.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { boundTimes } from '../../shared/failover/start-text.ts';
-import { useClientWarning } from '../../shared/failover/use-client-warning.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { isUnobserved } from '../../shared/member/appearance.ts';
@@ -54,10 +53,7 @@ export function FailoverHeading({ view, isLive, isOutdated, soFar, children }: H
   const isWell = useStream(
     ({ ensemble, link }) => link.state === 'live' && ensemble !== null && doAllServe(ensemble),
   );
-  const clients = useClientWarning();
-  const warning = isLive && outage === null ? clients : null;
-  const isNews =
-    !isOld && isWell && !isOutdated && warning === null && view?.summary.cause.kind !== 'started';
+  const isNews = !isOld && isWell && !isOutdated && view?.summary.cause.kind !== 'started';
   const reported = outage !== null || (isLive && !isNews) ? undefined : view;
   const what = reported
     ? t('failover.heading', { what: causeSentence(reported.summary, namesOf(reported), t) })
@@ -68,7 +64,6 @@ export function FailoverHeading({ view, isLive, isOutdated, soFar, children }: H
       {reported && isLive ? whenText(reported, tFailover) : null}
       {what}
       {took === null ? null : tFailover('heading.outage', { took })}
-      {warning === null ? null : t('between.sentences') + warning}
     </Heading>
   );
 }

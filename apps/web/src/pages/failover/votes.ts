@@ -8,8 +8,11 @@ export type ReceivedVote = Extract<FailoverMark, { kind: 'voteReceived' }>;
 /** Least distance between two arrows that connect the same members, as a share of the lane. */
 const ARROW_GAP = 0.006;
 
-/** Returns the field by which the winner beat its closest rival; null if the recorded votes do not show it. */
-export function winningField(view: FailoverView): 'epoch' | 'zxid' | 'sid' | null {
+/**
+ * Returns the field by which the winner beat its closest rival; null if the recorded votes do not show it.
+ * @param rivals the members that the page names as taking part. One whose vote came too late may have had the better claim.
+ */
+export function winningField(view: FailoverView, rivals: readonly number[]): 'epoch' | 'zxid' | 'sid' | null {
   const { toLeader, cause } = view.summary;
   if (toLeader === null || cause.kind === 'handedOver') return null;
   const marks = listedMarks(view);
@@ -21,7 +24,7 @@ export function winningField(view: FailoverView): 'epoch' | 'zxid' | 'sid' | nul
     candidates.set(leader, { leader, zxid: Number(zxid), peerEpoch: epoch, round: 0 });
   }
   const winner = candidates.get(toLeader);
-  if (winner === undefined) return null;
+  if (winner === undefined || rivals.some((rival) => !candidates.has(rival))) return null;
   const duels = [...candidates.values()].flatMap((rival) =>
     rival === winner ? [] : compareVotes(winner, rival),
   );

@@ -1,13 +1,5 @@
 import { infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
-import type {
-  ActivityQuery,
-  ActivityWrite,
-  FailoverSummary,
-  FoldQuery,
-  LatestQuery,
-  WritesQuery,
-} from '@vivarium/contract';
-import { DAY_MS } from '@vivarium/timeline';
+import type { ActivityQuery, ActivityWrite, FoldQuery, LatestQuery, WritesQuery } from '@vivarium/contract';
 import { get, post } from '../http/call.ts';
 
 /** How many rows before a write are searched for other writes of its session. */
@@ -54,21 +46,6 @@ export const outagesQuery = queryOptions({
   queryFn: ({ signal }) => get('/api/activity/outages', undefined, signal),
   staleTime: 0,
 });
-
-/** The losses of applications around an election. It is read again until that list is complete. */
-export const electionCostQuery = ({ id, startedAtMs, gapSinceMs, endedAtMs }: FailoverSummary) =>
-  queryOptions({
-    queryKey: ['activity election', id, startedAtMs, endedAtMs],
-    queryFn: ({ signal }) => {
-      const from = Math.floor(Math.min(startedAtMs, gapSinceMs ?? startedAtMs));
-      const to = Math.ceil((endedAtMs ?? startedAtMs) + DAY_MS);
-      return get('/api/activity', { from: String(from), to: String(to), failover: String(id) }, signal);
-    },
-    refetchInterval: ({ state }) =>
-      (endedAtMs === null || state.data?.election?.state === 'watching') && 2_000,
-    placeholderData: (before, query) => (query?.queryKey[1] === id ? before : undefined),
-    staleTime: 0,
-  });
 
 /** The routine writes of a collapsed row, grouped by path and operation. */
 export const foldQuery = (rows: FoldQuery) =>

@@ -251,8 +251,6 @@ export const en = {
   'clients.now': ({ before, after }) => `Client connections: ${before} before, ${after} now`,
   'clients.at': ({ before, after, time }) => `Client connections: ${before} before, ${after} at ${time}`,
   'clients.on': ({ n, names }) => `${formatInteger(n)} (on ${names})`,
-  'clients.fewer': ({ n }) =>
-    `${plural(n, 'fewer client connection', 'fewer client connections')} than before the outage.`,
   'clients.outage': ({ time }) => `outage at ${time}`,
   'clients.outageOf': ({ names, time }) => `outage of ${names} at ${time}`,
   'failover.marks': 'What happened',

@@ -238,7 +238,6 @@ export const zh = {
   'clients.now': ({ before, after }) => `客户端连接数：故障前 ${before}，当前 ${after}`,
   'clients.at': ({ before, after, time }) => `客户端连接数：故障前 ${before}，${time} 时 ${after}`,
   'clients.on': ({ n, names }) => `${formatInteger(n)}（仅统计 ${names}）`,
-  'clients.fewer': ({ n }) => `客户端连接比故障前少 ${formatInteger(n)} 个。`,
   'clients.outage': ({ time }) => `故障发生于 ${time}`,
   'clients.outageOf': ({ names, time }) => `${names} 于 ${time} 发生故障`,
   'failover.marks': '发生了什么',

@@ -244,7 +244,9 @@ describe('the sentences about an election', () => {
     [null, { leader: 3, zxid: '0x6000019e0', epoch: 6 }],
     [null, null],
   ])('give the reason %s against the rival %j', (field, against) => {
-    expect(winningField({ ...view, marks: [{ ...(view.marks[3] as ReceivedVote), against }] })).toBe(field);
+    expect(winningField({ ...view, marks: [{ ...(view.marks[3] as ReceivedVote), against }] }, [])).toBe(
+      field,
+    );
   });
 });
 

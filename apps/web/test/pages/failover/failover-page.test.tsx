@@ -4,7 +4,6 @@ import { act, fireEvent, screen } from '@testing-library/react';
 import type { EnsembleView, FailoverSummary, MemberView, VerdictView } from '@vivarium/contract';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { GapNote } from '../../../src/app-shell/status-indicators.tsx';
-import { ElectionCost } from '../../../src/pages/failover/election-cost.tsx';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
 import { askedControls } from '../../../src/shared/control/ask-control.ts';
 import { formatTime } from '../../../src/shared/i18n/format.ts';
@@ -412,19 +411,3 @@ it('does not head the page Failover with an election of an hour ago', async () =
   await openPage(ensemble({ failovers: [{ ...summary, endedAtMs: Date.now() - 3_600_000 }] }));
   expect(document.querySelector('h1')?.textContent).toBe('4 members are serving; zk-2 is the leader.');
 });
-
-it.each([
-  ['complete', [], true],
-  ['watching', [], false],
-  ['complete', [{ n: 9, tMs: 5, member: 2, kind: 'sessionExpired', session: '0x1' }], false],
-] as const)(
-  'with a %s check and the events %j, calls an election free of cost: %s',
-  async (state, marks, isFree) => {
-    const bench = new PageBench();
-    bench.answers['/activity'] = () => ({ entries: [], more: false, election: { state, applications: 2 } });
-    await bench.show(<ElectionCost view={{ ...view, marks: [...marks] }} />);
-    expect(
-      document.body.textContent.includes('None: no processes or leaders were lost in 2 applications'),
-    ).toBe(isFree);
-  },
-);

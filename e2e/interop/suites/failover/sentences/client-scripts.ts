@@ -10,8 +10,6 @@ import { says } from './visitor.ts';
 const COUNTED_MS = 4_000;
 /** A record stays open for at most this long after service resumes. */
 const OBSERVED_MS = 120_000;
-const WARNING = 'fewer client connection';
-const NO_WARNING = says(`^(?!.*${WARNING})`);
 const TIME = '\\d\\d:\\d\\d:\\d\\d';
 
 export const CLIENT_SCRIPTS = {
@@ -26,7 +24,7 @@ function knowingAll({ members }: Stage, length: number): (readonly Pod[])[] {
 
 async function watchClients({ visitor, startDashboard }: Stage): Promise<void> {
   await startDashboard(WHOLE);
-  visitor.never.push('missing', 'returned', 'as many clients');
+  visitor.never.push('missing', 'returned', 'as many clients', 'fewer client connection');
   await visitor.read('Clients', visitor.page.getByTestId('client-total'), says(' 5[01]$'));
   await delay(COUNTED_MS);
 }
@@ -38,20 +36,9 @@ async function reconnectAfterLostQuorum(stage: Stage): Promise<void> {
   await watchClients(stage);
   await Promise.all(members.followers.map((pod) => members.crash(pod)));
   await delay(30_000);
-  let hasReconnected = false;
-  const reconnected = untilConnected(clients).finally(() => {
-    hasReconnected = true;
-  });
   const mended = mend(stage);
-  // The log of the cell shows whether the backoff was long enough to cause a warning.
-  while (!hasReconnected) {
-    visitor.grade('Failover', await visitor.heading.innerText(), says());
-    await Promise.race([reconnected, delay(1_000)]);
-  }
+  await untilConnected(clients);
   visitor.note('TRUTH all clients have reconnected');
-  await delay(5_000);
-  visitor.grade('Failover', await visitor.heading.innerText(), NO_WARNING);
-  visitor.never.push(WARNING);
   const summary = visitor.page.getByTestId('failover-numbers');
   await visitor.read(
     'What happened',
@@ -69,7 +56,6 @@ async function scaleDownAfterRecovery(stage: Stage): Promise<void> {
   const staying = await connectClients(members.set, knowingAll(stage, 40), { hasCronJob: true });
   const leaving = await connectClients(members.set, knowingAll(stage, 10));
   await watchClients(stage);
-  visitor.never.push(WARNING);
   await members.stop(members.leader);
   await visitor.read('Failover', visitor.heading, says('is down'));
   const summary = visitor.page.getByTestId('failover-numbers');
@@ -81,7 +67,6 @@ async function scaleDownAfterRecovery(stage: Stage): Promise<void> {
   for (let second = 0; second < 30; second++) {
     const text = await summary.innerText();
     visitor.grade('What happened', text, () => (text === recorded ? [] : ['has changed']));
-    visitor.grade('Failover', await visitor.heading.innerText(), NO_WARNING);
     await delay(1_000);
   }
   await kill(staying);
@@ -96,16 +81,13 @@ async function killFollowerWithPinnedClients(stage: Stage): Promise<void> {
   const clients = await connectClients(members.set, known, { hasCronJob: true });
   await watchClients(stage);
   await members.crash(victim);
-  const warning = says(`(19|20|21) ${WARNING}s than before the outage\\.`);
-  await visitor.read('Failover', visitor.heading, warning);
+  await visitor.read('Clients', page.getByTestId('client-total'), says('^Clients 3[01]$'));
   const rows = page.getByRole('row', { name: /went down/ });
   await visitor.read('History', rows, says(`^${TIME} zk${victim.sid}\\S* went down\\s*$`));
   await visitor.open('');
-  await visitor.read('Overview', visitor.heading, warning);
-  await delay(OBSERVED_MS - 30_000);
+  await delay(OBSERVED_MS);
   const event = page.getByRole('main').getByText(/Client connections:/);
   await visitor.read('Overview', event, says(`5[01] before, 3[01] at ${TIME}`));
-  await visitor.read('Overview', visitor.heading, NO_WARNING);
   await kill(clients);
   await mend(stage);
 }

@@ -25,8 +25,6 @@ export interface ApplicationChange {
   readonly path: string;
   /** The session of a process that left or joined, or of a leader that is gone or was replaced. */
   readonly session: bigint | null;
-  /** Set for a leader that filled a vacancy instead of replacing another. */
-  readonly wasVacant?: true | undefined;
   /** In the application's words, without its name or a full stop: "node solr-3:8983 left". */
   readonly text: LocalText;
   /** The same without the names, for when a mask hides the values that they were read from. */
@@ -40,7 +38,7 @@ export interface ProcessChanges {
 }
 
 type ChangeTextBuilder = (t: typeof en, language: TextLanguage, isMasked: boolean) => string;
-type ChangeDraft = Pick<ApplicationChange, 'kind' | 'path' | 'session' | 'wasVacant'> & {
+type ChangeDraft = Pick<ApplicationChange, 'kind' | 'path' | 'session'> & {
   readonly texts: ChangeTextBuilder;
 };
 
@@ -107,9 +105,7 @@ function leaderChange(
     const who = /^\d+$/.test(by) ? `${application.texts[language].roles[ownRole]?.noun ?? t.node} ${by}` : by;
     return t.change.leader(isMasked ? null : who, noun);
   };
-  return [
-    { kind: by === null ? 'noLeader' : 'leader', path, session, wasVacant: old === null || undefined, texts },
-  ];
+  return [{ kind: by === null ? 'noLeader' : 'leader', path, session, texts }];
 }
 
 const leaderOf = ({ copies }: Unit): string | undefined =>

@@ -32,8 +32,6 @@ export interface LoggedChange
   /** Set if a name in `text` was read from the value at `path`, or with `isBelow` from one in its subtree. */
   readonly masked?: { readonly text: LocalText; readonly path: string; readonly isBelow: boolean };
   readonly session: string | null;
-  /** Set for a leader that filled a vacancy. Earlier releases did not store that. */
-  readonly wasVacant?: true | undefined;
   readonly zookeeper: EnsembleAt;
 }
 
@@ -66,8 +64,6 @@ export type LoggedFacts =
   | { readonly kind: 'stopped' }
   /** Watched changes up to this time have been dropped from the log. */
   | { readonly kind: 'dropped' }
-  /** The number of applications that were observed from before an election until their sessions could have expired. */
-  | { readonly kind: 'electionWatched'; readonly failover: number; readonly applications: number }
   /** An event about an ensemble member. `failover` is the id of the related election record. */
   | { readonly kind: 'notice'; readonly facts: NoticeFacts; readonly failover?: number }
   /** A change of a recipe, a deleted subtree, or an action of a user, for which lists use the audit record. */
@@ -240,6 +236,5 @@ function shareOf(
   if (['notice', 'leader', 'watching', 'stopped'].includes(event.kind)) return 'members';
   if (event.kind === 'state' || event.kind === 'statesEnd') return 'states';
   if (event.kind === 'client') return event.role === undefined ? 'addresses' : 'roles';
-  // Put both in one category, so that `electionWatched` is not kept longer than the changes that it vouches for.
-  return event.kind === 'application' || event.kind === 'electionWatched' ? 'changes' : 'others';
+  return event.kind === 'application' ? 'changes' : 'others';
 }

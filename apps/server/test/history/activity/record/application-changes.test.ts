@@ -27,10 +27,6 @@ async function recording() {
   const elections: FailoverSummary[] = [];
   const state = {
     id: SOLR,
-    readAtMs: 0,
-    isOutdated: false,
-    age: null as object | null,
-    coverage: { unreadParts: 0 },
     application: {},
     model: { processes: [{ role: 'node', path: '/solr/live_nodes/a', sessions: [9n] }] },
   };
@@ -54,15 +50,9 @@ async function recording() {
     }).flatMap(({ told }) => (told.kind === 'application' ? told : []));
   return {
     recorder,
-    state,
     list,
     lines: (asked?: Partial<ChangesRequest>) => list(asked).map(({ text }) => text.en),
-    watched: () => log.events.filter(({ kind }) => kind === 'electionWatched'),
-    /** Lets time pass until `second`, at which the application is read or not. */
-    until(second: number, isRead = true) {
-      if (isRead) state.readAtMs = 1_000 * second;
-      recorder.step(1_000 * second);
-    },
+    until: (second: number) => recorder.step(1_000 * second),
     elect(second: number, forMs = 500) {
       const times = { startedAtMs: 1_000 * second, endedAtMs: 1_000 * second + forMs, gapSinceMs: null };
       elections.push({
@@ -139,72 +129,5 @@ describe('the changes of an application', () => {
     expect(lines({ application: SOLR })).toEqual(['node 2 left']);
     expect(lines({ filters: { session: 's-3' } })).toEqual(['node 3 left']);
     expect(lines({ filters: { path: '/b' } })).toEqual(['node 3 left']);
-  });
-});
-
-describe('the cost of an election', () => {
-  it('has the losses within a session timeout, and is complete once the application was read after that', async () => {
-    const { recorder, until, elect, lines, watched } = await recording();
-    until(50);
-    elect(100);
-    recorder.add([change(90, 'left', 2), change(111, 'left', 1), change(112, 'joined', 3)]);
-    until(115);
-    until(120, false);
-    expect([recorder.watchedAfter(1), watched()]).toEqual([1, []]);
-    recorder.add([change(121, 'left', 4)]);
-    until(125);
-    expect(recorder.watchedAfter(1)).toBeUndefined();
-    expect(watched()).toMatchObject([{ failover: 1, applications: 1 }]);
-    expect(lines({ failover: '1' })).toEqual(['node 1 left; its session expired']);
-  });
-
-  it.each([
-    ['a process that closed its session, with its units', 500, 7, []],
-    ['a session that was given up in a long outage', 9_000, 7, ['left', 'leader', 'unitsMoved']],
-    ['an expired session, with its units', 500, 1, ['left', 'leader', 'unitsMoved']],
-  ])('has only what the election can have caused: %s', async (_, forMs, session, kinds) => {
-    const { recorder, elect, list } = await recording();
-    elect(100, forMs);
-    recorder.add([change(110, 'left', session), change(110, 'leader', session)]);
-    recorder.add([change(111, 'unitsMoved', 0, { session: null })]);
-    recorder.add([change(115, 'unitsDown', 0, { session: null, application: 'solr:/other' })]);
-    recorder.flush();
-    expect(list({ failover: '1' }).map(({ what }) => what)).toEqual(kinds);
-  });
-
-  it('has no first leader or joining process, nor the units that they move, also after a restart', async () => {
-    const { recorder, elect, list, restart } = await recording();
-    elect(100);
-    recorder.add([change(101, 'leader', 0, { session: null, wasVacant: true })]);
-    recorder.add([change(102, 'unitsMoved', 0, { session: null })]);
-    recorder.add([change(102, 'joined', 3, { application: 'solr:/other' })]);
-    recorder.add([change(103, 'unitsMoved', 0, { session: null, application: 'solr:/other' })]);
-    // A leader that replaces another is a loss, also if its predecessor's session is unknown.
-    recorder.add([change(104, 'leader', 0, { session: null, application: 'solr:/third' })]);
-    recorder.flush();
-    await restart();
-    expect(list({ failover: '1' }).map(({ application }) => application)).toEqual(['solr:/third']);
-  });
-
-  it.each([
-    [110, 1],
-    [170, 0],
-  ])('is known only if the index catches up in time (behind until second %i)', async (second, records) => {
-    const { state, until, elect, watched } = await recording();
-    until(50);
-    elect(100);
-    state.age = { sinceMs: 100_000, overdueSinceMs: 100_000 };
-    until(second);
-    state.age = null;
-    until(175);
-    expect(watched()).toHaveLength(records);
-  });
-
-  it('stays unknown if the application was first read after it', async () => {
-    const { recorder, until, elect, watched } = await recording();
-    elect(100);
-    until(105);
-    until(200);
-    expect([recorder.watchedAfter(1), watched()]).toEqual([undefined, []]);
   });
 });

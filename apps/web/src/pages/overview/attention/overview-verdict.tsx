@@ -1,6 +1,5 @@
 import type { Finding } from '@vivarium/contract';
 import type { ReactNode } from 'react';
-import { useClientWarning } from '../../../shared/failover/use-client-warning.ts';
 import { useShortText } from '../../../shared/health/finding-parts.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import {
@@ -36,15 +35,13 @@ export function OverviewVerdict({
   const outage = useOutageSentence();
   const absence = useAbsenceSentence();
   useHeadingShowsQuorum(outage !== null);
-  const clients = useClientWarning();
   const n = new Set(current.flatMap(({ subject }) => subject.application ?? [])).size;
   // Such a finding names only one of the members.
   const isOfMembers = urgent === undefined || (absence !== null && MEMBER_RULES.includes(urgent.rule));
   const present = isOfMembers
     ? [absence, serving, n > 0 && tAttention('applications', { n })]
     : [local(urgent.text)];
-  // The heading is cut after one line, so the clients come first.
-  const text = outage ?? [clients, ...present].filter(Boolean).join(t('between.sentences'));
+  const text = outage ?? present.filter(Boolean).join(t('between.sentences'));
   return (
     <div className={`heading ${css.heading}`}>
       <h1 title={text}>{text}</h1>

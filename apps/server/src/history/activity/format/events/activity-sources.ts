@@ -39,8 +39,6 @@ export interface ActivitySources {
   readonly openGap?: () => UnwatchedPeriod | null;
   /** Whether one watch covers the whole tree. */
   readonly watchesAll?: () => boolean;
-  /** Returns the number of applications that are still being watched after an election. */
-  readonly watchedAfter?: (failover: number) => number | undefined;
 }
 
 export interface TimeRange {

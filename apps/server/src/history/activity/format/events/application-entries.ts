@@ -5,7 +5,6 @@ import type { Masks } from '../../../../auth/access/masks.ts';
 import { describeEnsembleAt } from '../../../../source/ensemble/past/ensemble-at.ts';
 import { isAt } from '../../store/client-registry.ts';
 import type { LoggedChange, LoggedEvent } from '../../store/event-log.ts';
-import { costOf } from './election-cost.ts';
 import type { TimedEntry } from './list-parts.ts';
 import type { Filters } from './row-filter.ts';
 
@@ -16,7 +15,7 @@ const BURST_MIN = 4;
 
 type Change = LoggedChange & { readonly atMs: number };
 
-export interface ChangesRequest extends Pick<ActivityQuery, 'application' | 'failover'> {
+export interface ChangesRequest extends Pick<ActivityQuery, 'application'> {
   readonly filters: Filters;
   readonly masks: Pick<Masks, 'isMasked' | 'masksBelow'>;
   readonly aliasOf: (session: bigint) => string;
@@ -41,13 +40,11 @@ const localize = createLocalizer({
 
 /** Returns the activity entries for the changes of applications among `events`, oldest first. */
 export function applicationEntries(events: readonly LoggedEvent[], request: ChangesRequest): TimedEntry[] {
-  const all = events.flatMap((event) => (event.kind === 'application' ? [event] : []));
-  const changes = (request.failover === undefined ? all : costOf(Number(request.failover), all))
+  const changes = events
+    .filter((event) => event.kind === 'application')
     .filter((change) => isWanted(change, request))
     .sort((a, b) => a.atMs - b.atMs);
-  return (request.failover === undefined ? foldBursts(changes) : changes).map((change) =>
-    timedEntryOf(change, request),
-  );
+  return foldBursts(changes).map((change) => timedEntryOf(change, request));
 }
 
 /** Returns an entry for every change of an application among `events`, with its event. Bursts are not folded. */

@@ -12,7 +12,6 @@ import {
   type WritesQuery,
 } from '@vivarium/contract';
 import { INDEXED_OPS, type TxnSegment } from '@vivarium/observe';
-import type { LoggedEvent } from '../../store/event-log.ts';
 import {
   type ActivitySources,
   eventsBesideTap,
@@ -53,12 +52,11 @@ export class ActivityReader {
   }
 
   async page(query: FeedQuery): Promise<ActivityPage> {
-    if (query.grouped === 'true' && (query.application ?? query.failover) === undefined)
-      return readFeed(this.#deps, query);
+    if (query.grouped === 'true' && query.application === undefined) return readFeed(this.#deps, query);
     const { index, log, clients, replica } = this.#deps;
     const [fromMs, toMs] = [Number(query.from), Number(query.to)];
-    const { newest, application, failover } = query;
-    const kind = application === undefined && failover === undefined ? query.kind : 'applications';
+    const { newest, application } = query;
+    const kind = application === undefined ? query.kind : 'applications';
     const isNewest = newest === 'true';
     const isTapped = replica() !== null;
     const filters = filtersOf(query);
@@ -75,7 +73,7 @@ export class ActivityReader {
       addressOf,
     });
     // An application has no other kinds of entries.
-    const isOnlyChanges = application !== undefined || failover !== undefined;
+    const isOnlyChanges = application !== undefined;
     const wantsSeen = query.seen === 'true' && !isOnlyChanges;
     // The tap has the same changes, with their authors.
     const untappedMs = isTapped ? Math.min(toMs, (index.fromMs ?? 0) - 1) : toMs;
@@ -132,7 +130,6 @@ export class ActivityReader {
         alerts: countOf('alerts'),
         applications: countOf('applications'),
       },
-      ...(failover === undefined ? {} : { election: this.#election(Number(failover), inRange) }),
       entries: shown.map((each) => entryView(each, clients)),
       more: list.isCut || reported.length > shown.length,
     };
@@ -187,14 +184,6 @@ export class ActivityReader {
       }
     });
     return { writes: writes.map((each) => writeView(each, this.#deps.clients)), more };
-  }
-
-  #election(id: number, events: readonly LoggedEvent[]): NonNullable<ActivityPage['election']> {
-    for (const event of events)
-      if (event.kind === 'electionWatched' && event.failover === id)
-        return { state: 'complete', applications: event.applications };
-    const applications = this.#deps.watchedAfter?.(id);
-    return { state: applications === undefined ? 'unknown' : 'watching', applications: applications ?? 0 };
   }
 
   async #scan(from: string, to: string, visit: (rows: TxnSegment, base: number) => void): Promise<void> {
