@@ -87,6 +87,7 @@ const STATUS = new Map<string, number>([
   ['ROOT_UNDELETABLE', 400],
   ['SHELL_ENDED', 409],
   ['IDENTITY_SHARED', 403],
+  ['AUTHOR_LOCKED', 409],
   ['OWN_PLAN', 403],
   ['PERSON_NEEDED', 403],
   ['PROTECTED', 428],

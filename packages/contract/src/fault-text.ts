@@ -222,6 +222,10 @@ export const FAULT_TEXTS = {
     meaning: 'This was not approved within 30 minutes. Nothing was written.',
     next: 'Start it again when an approver is available.',
   },
+  AUTHOR_LOCKED: {
+    meaning: 'This job cannot run now, because writes are locked for the person who started it.',
+    next: 'Ask them to unlock writes, then approve the job again. It is still waiting.',
+  },
   OWN_PLAN: {
     meaning: 'You cannot approve a job that you started.',
     next: 'Ask someone else with write access. In an emergency, an admin can use "Skip approval…".',

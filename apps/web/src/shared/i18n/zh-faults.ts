@@ -145,6 +145,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '30 分钟内无人批准，没有写入任何内容。',
     next: '请在有人可以批准时重新发起。',
   },
+  AUTHOR_LOCKED: {
+    meaning: '任务发起人的写入权限已锁定，此任务暂时无法执行。',
+    next: '请让发起人先解锁，再重新批准。任务仍在等待。',
+  },
   OWN_PLAN: {
     meaning: '你不能批准自己发起的任务。',
     next: '请找有写入权限的人。紧急情况下，管理员可以使用“跳过审批…”。',
