@@ -31,6 +31,13 @@ export { widenedPath } from './guard-paths.ts';
 export { type JaasModule, readJaasFile } from './java/jaas-file.ts';
 export { cutProperties, systemProperties, withFlags } from './java/java-flags.ts';
 export { MalformedEscape, parseProperties, replaceProperties } from './java/properties.ts';
+export {
+  ACTIVE_PROFILE_KEY,
+  DEFAULT_PROFILE,
+  documentsOfProperties,
+  PROFILE_CONDITION_KEY,
+  SpringProfiles,
+} from './java/spring-profiles.ts';
 export { checkKerberosFiles, type DeclaredKerberos, KERBEROS_FLAGS, TYPED_CACHE } from './kerberos.ts';
 export { KeyStores, stateOf } from './key-store.ts';
 export { loadAlerts, loadEnsemble, loadS3, loadTeam } from './load.ts';

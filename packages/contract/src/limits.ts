@@ -215,6 +215,10 @@ export const IMPORT_NOTES = [
   'NOT_EXPORTED',
   /** A key of a properties file is repeated; as in Java, its last value counts. */
   'OVERRIDDEN',
+  /** A later document of the file overrides a value. */
+  'LATER_DOCUMENT',
+  /** The file has Spring profiles; `about` is the one that is imported. */
+  'PROFILE',
   /** A line of a properties file has neither `=` nor `:`, so it may be a title; Java reads its first word as a key. */
   'NO_SEPARATOR',
   /** The value after a `=` is in quotes, or it or a table's cell ends in a blank; they become part of the znode. */

@@ -112,12 +112,16 @@ const chosenFormat = Type.Union([
   Type.Literal('paths'),
   Type.Literal('zkui'),
   Type.Literal('tsv'),
+  /** A table whose quotes are text, except around a value with a tab or a line break. */
+  Type.Literal('tsv-literal'),
 ]);
 
 /** Query of POST /api/transfer/upload. */
 export const uploadQuery = Type.Object({
   /** Default: the format is recognised by the file's first lines. */
   format: Type.Optional(chosenFormat),
+  /** The Spring profile to import, or several with commas between them. Default: the one that the file activates. */
+  profile: Type.Optional(Type.String({ maxLength: 1_024 })),
   /** Name of the file. If it ends in `.properties`, lines such as `key: value` are not read as YAML. */
   name: Type.Optional(Type.String({ maxLength: 1_024 })),
   /** Says that the text is from the clipboard. Tables are detected only in such text and in files named `.tsv`. */
@@ -175,6 +179,10 @@ export const uploadResult = Type.Object(
     format: Type.Optional(importFormat),
     /** Another format that fits the file too, and gives other znodes. Upload the file again to choose it. */
     otherFormat: Type.Optional(chosenFormat),
+    /** For a file with Spring profiles: the one that was read, and all that can be chosen. */
+    profile: Type.Optional(
+      Type.Object({ chosen: Type.String(), offered: Type.Array(Type.String()) }, noExtraKeys),
+    ),
     encoding: Type.Optional(uploadEncoding),
     /** True if the file has names instead of paths, so that it belongs below a znode of the user's choice. */
     isRelative: Type.Optional(Type.Boolean()),

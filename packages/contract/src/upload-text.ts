@@ -1,10 +1,15 @@
 import type { Fault } from './fault.ts';
+import type { ImportFinding } from './transfer.ts';
 
 type Values = Readonly<Record<string, string | number>>;
 type Message = string | ((values: Values) => string);
 
+const countOf = (count: string | number | undefined, noun: string): string =>
+  `${Number(count).toLocaleString('en-US')} ${noun}${Number(count) === 1 ? '' : 's'}`;
+const listOf = (names: string | number | undefined): string => String(names).replaceAll(',', ', ');
+
 /**
- * Why an import rejects a line (`finding`), a file in an archive (`entry`) or a whole file (`file`, and `cause` for
+ * Why an import rejects or converts a line (`finding`), a file in an archive (`entry`) or a whole file (`file`, and `cause` for
  * syntax errors). The API and the page share these texts.
  */
 export const UPLOAD_TEXTS = {
@@ -22,7 +27,7 @@ export const UPLOAD_TEXTS = {
   'finding.QUOTES': ({ line }) =>
     `Line ${line}: quote the value, because its first character has a special meaning in YAML`,
   'finding.KEY': ({ line }) =>
-    `Line ${line}: a map or list cannot be used as a znode name; put {{ … }} in quotes`,
+    `Line ${line}: a map or list cannot be used as a znode name; if {{ … }} is part of a template, fill it in or put it in quotes`,
   'finding.MERGE': ({ line }) => `Line ${line}: << must be followed by a map or an alias of an earlier map`,
   'finding.DATA_BYTES': ({ line }) => `Line ${line}: the value exceeds jute.maxbuffer or 32 MiB`,
   'finding.PATH_BYTES': ({ line }) => `Line ${line}: the path is longer than 8,192 bytes`,
@@ -30,6 +35,41 @@ export const UPLOAD_TEXTS = {
     `Line ${line}: the key${about === '/' ? '' : ` “${about}”`} is not a valid znode name; names cannot be empty, “.” or “..”, or contain control characters or emoji`,
   'finding.SPACE': ({ line }) =>
     `Line ${line}: the key starts or ends with a special space character, possibly copied from a web page; use a normal space`,
+  'finding.NOT_JSON':
+    'This is not valid JSON, so it was read as YAML. Words such as None and True are treated as text. JSON requires double quotes around keys and strings and does not allow comments.',
+  'finding.MERGED_KEYS': ({ line, about, times }) =>
+    `Line ${line}: “${about}” is not parsed as a separate key${Number(times) > 1 ? ` (${times} occurrences)` : ''}. A key must be followed by an ASCII colon and a space, as in “${about}: value”.`,
+  'finding.OVERRIDDEN': ({ line, about, times }) =>
+    `Line ${line} repeats the key “${about}”${Number(times) > 1 ? ` (${times} duplicates in total)` : ''}. As in Java, the last value is used.`,
+  'finding.NO_SEPARATOR': ({ line, about, times }) =>
+    `Line ${line} has no “=” or “:”${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, its first word, “${about}”, becomes a key. If the line is a heading, start it with #.`,
+  'finding.BLANK_IN_KEY': ({ line, about, times }) =>
+    `Line ${line} has several words before “=”${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, only “${about}” becomes the key.`,
+  'finding.BACKSLASH': ({ line, times }) =>
+    `Line ${line} contains a single backslash${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, it starts an escape sequence and is not stored. To keep it, use \\\\.`,
+  'finding.GUANO':
+    'Files named _znode will be imported as children. If they contain their directory’s value, as in a guano dump, rename them to zknode.data.',
+  'finding.REMARK': ({ line, times }) =>
+    `Line ${line}: the “#” and the text after it will become part of the data${Number(times) > 1 ? ` (${times} such values)` : ''}. Put comments on their own line.`,
+  'finding.AS_WRITTEN': ({ line, times }) =>
+    `Line ${line}: the value is quoted, or the name or value ends with whitespace${Number(times) > 1 ? ` (${times} such lines)` : ''}. These characters will become part of the znode.`,
+  'finding.HIDDEN_FILES': ({ about, times }) =>
+    `Names that start with a dot will be skipped: ${about}${Number(times) > 1 ? ` and ${Number(times) - 1} more` : ''}.`,
+  'finding.SOLR_CONF':
+    'This is a Solr configset. As with zk upconfig, only the contents of its conf directory will be imported.',
+  'finding.UNKNOWN_FIELD': ({ line, about }) =>
+    `Unknown field “${about}” will be ignored (first seen on line ${line}).`,
+  'finding.LIST': ({ line, about, times }) =>
+    `Line ${line}: the list at ${about} will be imported as JSON text${Number(times) > 1 ? ` (${times} lists in total)` : ''}.`,
+  'finding.DELETES': ({ line }) => `Lines that delete znodes will be ignored (first seen on line ${line}).`,
+  'finding.SYSTEM_NODES': ({ times }) =>
+    `${countOf(times, 'system znode')} under /zookeeper will not be imported.`,
+  'finding.NOT_EXPORTED': ({ times }) =>
+    `The file is missing ${countOf(times, 'znode')} that could not be read during the export.`,
+  'finding.PROFILE': ({ about }) =>
+    `The file has Spring profiles. Only the settings that apply to “${about}” will be imported.`,
+  'finding.LATER_DOCUMENT': ({ line, about, times }) =>
+    `Line ${line} overrides “${about}” from an earlier document${Number(times) > 1 ? ` (${times} overrides in total)` : ''}. The last value is used.`,
   'entry.PATH': 'Invalid znode name; names cannot contain control characters or emoji',
   'entry.REPEATED': 'The archive contains this znode twice; the first file is used',
   'entry.PARENT': 'Skipped because an ancestor was skipped',
@@ -38,7 +78,11 @@ export const UPLOAD_TEXTS = {
   'file.SYNTAX': ({ line }) => `The file format is unknown, or the file is corrupt at line ${line}.`,
   'file.FIELD': ({ line }) => `A field is missing or invalid at line ${line}.`,
   'file.LIST': ({ line }) =>
-    `Line ${line}: the items of a JSON or YAML list have no names, so they cannot become znodes.`,
+    `Line ${line}: the file is a list of records or values, and a top-level list cannot be imported. Use an object of names and values, such as {"db/host": "db1"}.`,
+  'file.PROFILE': ({ name }) =>
+    `The file has Spring profiles, but does not determine which one to import. Choose one: ${listOf(name)}.`,
+  'file.UNKNOWN_PROFILE': ({ name }) => `The file has no such Spring profile. Choose one: ${listOf(name)}.`,
+  'file.NO_PROFILES': 'A profile was chosen, but the file has no Spring profiles.',
   'file.NOT_GBK': ({ line }) => `Line ${line} is not valid GBK. Choose Latin-1, or save the file as UTF-8.`,
   'file.NOT_UTF16': ({ line }) => `Line ${line} is not valid UTF-16. Save the file as UTF-8.`,
   'file.TAR': 'The file is a tar archive. Extract it and choose the directory, or repackage it as ZIP.',
@@ -70,6 +114,14 @@ export const UPLOAD_TEXTS = {
     'This export has been pretty-printed, for example by jq. Each znode must be on one line. Run the file through jq -c, or use the original.',
   'cause.COMMANDS': ({ line }) =>
     `Line ${line} is a zkCli command. Run commands on the Shell page, or pipe the file into vivarium cli.`,
+  'cause.ZKCLI_SCRIPT': ({ line }) =>
+    `This is a shell script that runs zkCli commands (line ${line}). Run it in a terminal, or paste only its commands, such as create /app, on the Shell page.`,
+  'cause.SCRIPT': ({ line }) =>
+    `This is a shell script (line ${line}). To import its variables, keep only the name=value lines.`,
+  'cause.TEMPLATE': ({ line }) =>
+    `This is an unfilled template (line ${line}). Import the file that your deployment tool generates from it.`,
+  'cause.CSV':
+    'This is comma-separated text, but a table needs a tab between the name and the value. Copy the two columns from a spreadsheet, or save them as a .tsv file.',
   'cause.FENCE': ({ line }) =>
     `Line ${line} is a Markdown code fence, possibly copied from a web page or chat. Delete the fences.`,
   'cause.COMMENT': ({ line }) => `Line ${line} has a comment, which JSON does not allow. Delete it.`,
@@ -130,4 +182,13 @@ export function uploadMeaning(fault: UploadFault): string | null {
   if (cause === null) return null;
   const message: Message = UPLOAD_TEXTS[cause.key];
   return typeof message === 'string' ? message : message(cause.values);
+}
+
+/** Says in English what an import skips, ignores or converts. */
+export function findingMeaning({ code, line, about, times }: ImportFinding): string {
+  const key = [...(line === 0 ? [`entry.${code}`] : []), `finding.${code}`].find(
+    (each): each is UploadTextKey => Object.hasOwn(UPLOAD_TEXTS, each),
+  );
+  const message: Message = key === undefined ? code : UPLOAD_TEXTS[key];
+  return typeof message === 'string' ? message : message({ line, times, about: about ?? '' });
 }

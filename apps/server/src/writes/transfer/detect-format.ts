@@ -1,12 +1,13 @@
 import { FaultError } from '../../base/faults.ts';
+import { areCsvRows, COMMAND, refuseScript, refuseTemplate } from './foreign-text.ts';
 import { jsonTrees } from './json-trees.ts';
 import type { Findings, FormatReader, UploadChoice } from './parsed-node.ts';
 import { pathLines } from './path-lines.ts';
 import { propertiesFile } from './properties-file.ts';
 import { FENCE, syntaxFault } from './syntax-fault.ts';
-import { isPastedTable, tableFile } from './table-file.ts';
+import { isPastedTable, tableFile, twoColumnsOf } from './table-file.ts';
 import { isComment, isVivariumLine, vivariumLines } from './vivarium-lines.ts';
-import { yamlTree } from './yaml-tree.ts';
+import { isYamlMap, yamlTree } from './yaml-tree.ts';
 import { isOnlyZkui, isZkuiProperty, zkuiLines } from './zkui-lines.ts';
 
 /** Number of bytes at the start of a file that are used to recognize its format. */
@@ -19,9 +20,10 @@ const INI_SECTION = /^\s*\[{1,2}[\p{L}_][^[\]{},]*\]{1,2}\s*(?:[;#].*)?$/u;
 const XML_START = /^\s*<(?:\?xml|!--|!DOCTYPE|[a-z][\w:.-]*(?:>|\s+[\w:.-]+=["']))/i;
 /** A colon that would make the line an entry of a YAML map. */
 const YAML_COLON = /:(?:\s|$)/;
-/** A command of zkCli with its options and the start of its path, also after zkCli's prompt or its name. */
-const COMMAND =
-  /^\s*(?:\[zk: [^\]]*\]\s*|[^\s=:]*zkCli(?:\.\w+)?\s+(?:-server\s+\S+\s+)?)?(?:create|set|setAcl|delete|deleteall|rmr|get|ls)(?:\s+(?:-\w|\d+))*\s+["']?\//i;
+/** The start of `name=value`, with a name that nobody would write in front of `=` in a YAML key. */
+const PLAIN_ASSIGNMENT = /^\s*(?:export\s+)?[\p{L}\p{N}_./$[\]-]+\s*=/u;
+/** An item of a YAML list, or an entry whose key is in quotes. */
+const ONLY_YAML = /^\s*(?:- |(?:"[^"]*"|'[^']*')\s*:(?:\s|$))/;
 
 const READERS = {
   vivarium: vivariumLines,
@@ -31,6 +33,7 @@ const READERS = {
   paths: pathLines,
   zkui: zkuiLines,
   tsv: tableFile,
+  'tsv-literal': tableFile,
 } as const;
 
 export interface DetectedFormat {
@@ -46,13 +49,14 @@ export function readerFor(
   into: Findings,
   choice: UploadChoice,
 ): FormatReader {
-  into.format = format;
-  return jsonLine === undefined ? READERS[format](into, choice) : yamlMeantAsJson(into, jsonLine);
+  into.format = format === 'tsv-literal' ? 'tsv' : format;
+  if (jsonLine !== undefined) return yamlMeantAsJson(into, jsonLine, choice);
+  return READERS[format](into, format === 'tsv-literal' ? { ...choice, format } : choice);
 }
 
 /** Reads YAML with a warning. If the text is not YAML either, the refusal names its mistake as JSON. */
-function yamlMeantAsJson(into: Findings, line: number): FormatReader {
-  const yaml = yamlTree(into);
+function yamlMeantAsJson(into: Findings, line: number, choice: UploadChoice): FormatReader {
+  const yaml = yamlTree(into, choice);
   const pieces: Buffer[] = [];
   into.found('NOT_JSON', line);
   return {
@@ -74,12 +78,41 @@ function yamlMeantAsJson(into: Findings, line: number): FormatReader {
 
 /**
  * Returns the format that the user chose, or else the one that the first lines of a file show.
- * @throws BAD_UPLOAD if the file is in a Markdown fence, is JSON after a comment, is a script for zkCli, or has
- *   a format that cannot be imported
+ * @throws BAD_UPLOAD if the file is in a Markdown fence, is JSON after a comment, is a script or a template, or
+ *   has a format that cannot be imported
  */
-export function detectFormat(start: string, { format, name = '', pasted }: UploadChoice): DetectedFormat {
+export function detectFormat(text: string, { format, name = '', pasted }: UploadChoice): DetectedFormat {
   if (format !== undefined) return { format };
-  if (/\.tsv(?:\.gz)?$/i.test(name) || (pasted === 'true' && isPastedTable(start))) return { format: 'tsv' };
+  if (/\.tsv(?:\.gz)?$/i.test(name)) return { format: 'tsv' };
+  // The last line of a large file's start may be cut short.
+  const rows = Buffer.byteLength(text) < START_BYTES ? text : text.slice(0, text.lastIndexOf('\n') + 1);
+  const isPasted = pasted === 'true';
+  if (!isPasted && /\.(?:properties|ya?ml|json)(?:\.gz)?$/i.test(name)) return detectSyntax(text, name);
+  const [quoted, literal] = [twoColumnsOf(rows, 'clipboard'), twoColumnsOf(rows, 'literal')];
+  const table = quoted === null && literal !== null ? 'tsv-literal' : 'tsv';
+  if (isPasted && isPastedTable(text)) {
+    const hasTwoReadings = quoted !== null && literal !== null && quoted !== literal;
+    return hasTwoReadings ? { format: 'tsv', otherFormat: 'tsv-literal' } : { format: table };
+  }
+  if ((quoted ?? literal) === null || /^\s*[[{]\s*["[{]/.test(text)) return detectSyntax(text, name);
+  const syntax = syntaxOfTable(text, name);
+  return syntax === null
+    ? { format: table, otherFormat: 'properties' }
+    : { format: syntax, otherFormat: table };
+}
+
+/** Returns the format in which text with two columns is also valid; null if there is none. */
+function syntaxOfTable(text: string, name: string): DetectedFormat['format'] | null {
+  try {
+    const { format } = detectSyntax(text, name);
+    return format === 'json' || (format === 'yaml' && !isYamlMap(text)) ? null : format;
+  } catch (error) {
+    if (error instanceof FaultError) return null;
+    throw error;
+  }
+}
+
+function detectSyntax(start: string, name: string): DetectedFormat {
   const all = start.split('\n');
   const lines = all.filter((line) => line.trim() !== '');
   const entries = lines.filter((line) => !line.trimStart().startsWith('#'));
@@ -87,6 +120,7 @@ export function detectFormat(start: string, { format, name = '', pasted }: Uploa
   if (isVivariumLine(lines.slice(0, COMMENTS_MAX).find((line) => !isComment(line)) ?? ''))
     return { format: 'vivarium' };
   const isNamed = /\.properties(?:\.gz)?$/i.test(name);
+  refuseTemplate(all);
   if (isIndentedExport(start)) throw syntaxFault(all.indexOf(first) + 1, 'INDENTED_EXPORT');
   const [section = '', next] = entries.filter((line) => !line.trimStart().startsWith(';'));
   // Java reads a section after a comment as a key, and the import warns about that.
@@ -102,13 +136,13 @@ export function detectFormat(start: string, { format, name = '', pasted }: Uploa
   if (isZkuiProperty(first)) return { format: 'zkui', otherFormat: ofPaths };
   if (isNamed) return { format: 'properties' };
   if (/\.ya?ml(?:\.gz)?$/i.test(name)) return { format: 'yaml' };
-  // Lines that are indented further may be a script inside a value.
-  const indent = first.search(/\S/);
-  const command = all.findIndex(
-    (line, index) => line.search(/\S/) <= indent && COMMAND.test(line) && !all[index - 1]?.endsWith('\\'),
-  );
-  if (command >= 0) throw syntaxFault(command + 1, 'COMMANDS');
-  if (!areAssignments(entries)) {
+  refuseScript(all);
+  const isCsv = /\.csv(?:\.gz)?$/i.test(name) || entries.some((line) => !/^[^\s:?]+\s*=/.test(line));
+  if (isCsv && areCsvRows(entries) && !/^\s*[{-]/.test(first) && !isYamlMap(start))
+    throw syntaxFault(all.indexOf(first) + 1, 'CSV');
+  const reading = readingOf(entries, start);
+  if (reading === 'both') return { format: 'yaml', otherFormat: 'properties' };
+  if (reading === 'yaml') {
     const isLikeJson = /^\s*\{/.test(first) || (/\.json(?:\.gz)?$/i.test(name) && first !== '');
     return { format: 'yaml', ...(isLikeJson && { jsonLine: all.indexOf(first) + 1 }) };
   }
@@ -123,15 +157,18 @@ function isIndentedExport(start: string): boolean {
   return /^\{[^{}]*\}\s*\{/.exec(start.trimStart())?.[0].includes('"vivarium-znodes"') === true;
 }
 
-/**
- * Whether lines are `key=value` rather than YAML. Of those at the first line's level, at least half must have `=`
- * before any colon, and one of these must be impossible in a YAML map.
- */
-function areAssignments(lines: readonly string[]): boolean {
+/** Tells `key=value` lines from YAML, by the lines at the first line's level that have `=` before any colon. */
+function readingOf(lines: readonly string[], text: string): 'assignments' | 'yaml' | 'both' {
   const [first = ''] = lines;
-  if (/^\s*(?:\{|---)/.test(first)) return false;
+  if (/^\s*(?:\{|---)/.test(first)) return 'yaml';
   const indent = first.search(/\S/);
-  const top = lines.filter((line) => line.search(/\S/) <= indent && !line.trimStart().startsWith('!'));
-  const assignments = top.filter((line) => line.split(YAML_COLON, 1)[0]?.includes('='));
-  return 2 * assignments.length >= top.length && assignments.some((line) => !YAML_COLON.test(line));
+  const entries = lines.filter((line, at) => !/^\s*!/.test(line) && !lines[at - 1]?.endsWith('\\'));
+  const top = entries.filter((line) => line.search(/\S/) <= indent);
+  const assignments = top.filter(
+    (line) => !ONLY_YAML.test(line) && line.split(YAML_COLON, 1)[0]?.includes('='),
+  );
+  if (assignments.length === 0) return 'yaml';
+  if (entries.every((line) => PLAIN_ASSIGNMENT.test(line))) return 'assignments';
+  if (assignments.every((line) => YAML_COLON.test(line)) && isYamlMap(text)) return 'both';
+  return 2 * assignments.length >= top.length ? 'assignments' : 'yaml';
 }

@@ -59,6 +59,7 @@ export class ImportSink implements Findings {
   format: ImportFormat = 'vivarium';
   root: string | null = null;
   origin: Findings['origin'];
+  profile: Findings['profile'];
   isWhole = true;
   /** Nodes by path, in the order of the file. */
   readonly slices = new Map<string, Slice>();

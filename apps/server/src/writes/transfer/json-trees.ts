@@ -8,7 +8,7 @@ import { aclEntry, bytesOf } from './node-line.ts';
 import { type Findings, type FormatReader, plainNode } from './parsed-node.ts';
 import { addValueTree, childPath, plainValue, type Value } from './plain-tree.ts';
 import { syntaxFault } from './syntax-fault.ts';
-import { vivariumFields } from './vivarium-lines.ts';
+import { isVivariumLine, vivariumFields } from './vivarium-lines.ts';
 
 type Fields = ReadonlyMap<string, Value>;
 
@@ -72,7 +72,11 @@ function* listItem(start: Token, into: Findings): Grammar {
       encodedNode(textOf(node.get('path')), node.get('data'), acl, parsed.line, into);
     }
   });
-  if (fields.length > 0) vivariumFields(Object.fromEntries(fields), start.line, into);
+  if (fields.length === 0) return;
+  const record = Object.fromEntries(fields);
+  if (into.format !== 'vivarium' && !isVivariumLine(JSON.stringify(record)))
+    throw apiError('BAD_UPLOAD', { about: `LIST ${start.line}` });
+  vivariumFields(record, start.line, into);
 }
 
 function pathEntry(path: string, parsed: Value, into: Findings): void {

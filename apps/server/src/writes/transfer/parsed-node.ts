@@ -1,4 +1,11 @@
-import type { AclView, IMPORT_FAILURES, IMPORT_NOTES, ImportFormat, RouteQuery } from '@vivarium/contract';
+import type {
+  AclView,
+  IMPORT_FAILURES,
+  IMPORT_NOTES,
+  ImportFormat,
+  RouteQuery,
+  UploadResult,
+} from '@vivarium/contract';
 import type { NodeKind } from '../../tree/node-kind.ts';
 import type { ExportOrigin } from './upload-head.ts';
 
@@ -36,6 +43,8 @@ export interface Findings {
   /** Root path of the imported subtree, as stated in the file. If null, it is derived from the znodes' paths. */
   root: string | null;
   origin: ExportOrigin | undefined;
+  /** Set if the file has Spring profiles. */
+  profile: UploadResult['profile'];
   /** False if the file shows that it is incomplete. */
   isWhole: boolean;
   /** Adds a znode. Returns false if it is left out. */

@@ -1,6 +1,7 @@
-import { MalformedEscape, parseProperties } from '@vivarium/config';
+import { documentsOfProperties, MalformedEscape, parseProperties } from '@vivarium/config';
+import { effectiveSettings, type Setting } from './documents.ts';
 import { isPath } from './import-sink.ts';
-import type { Findings, FormatReader } from './parsed-node.ts';
+import type { Findings, FormatReader, UploadChoice } from './parsed-node.ts';
 import { addValueTree, childPath } from './plain-tree.ts';
 import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
 
@@ -14,44 +15,50 @@ const BLANK_IN_KEY = /^\s*[^\s=:\\]+[ \t]+[^\s=:][^=:]*=/;
 const UNMEANT_ESCAPE = /\\[^\s:=#!tnrfu]|\b[A-Za-z]\\?:\\[tnrf]|[\w.}]\\[trf][a-z]{2}/;
 
 /** Reads a file by the rules of java.util.Properties. Each key is the name of a znode, or a path if it has slashes. */
-export function propertiesFile(into: Findings): FormatReader {
+export function propertiesFile(into: Findings, { profile }: UploadChoice): FormatReader {
   let text = '';
   return {
     write(piece) {
       text += piece.toString('utf8');
     },
-    end: () => readProperties(text, into),
+    end: () => readProperties(text, into, profile),
   };
 }
 
-function readProperties(text: string, into: Findings): void {
+function readProperties(text: string, into: Findings, profile: string | undefined): void {
   const lines = text.split('\n');
-  const byKey = new Map<string, Property>();
-  for (const property of parsed(text)) {
-    const { line } = property;
+  const settings = parsed(text).flatMap((property) => settingOf(property, lines[property.line - 1] ?? ''));
+  const documents = effectiveSettings(documentsOfProperties(text, settings), profile, into);
+  const byKey = new Map<string, Setting>();
+  for (const setting of documents.flatMap((each) => each ?? [])) {
+    const { key, line } = setting;
     const written = lines[line - 1] ?? '';
-    const exported = EXPORTED.exec(written)?.[1];
-    const key = exported ?? property.key;
-    const value =
-      exported === undefined
-        ? property.value
-        : property.value.slice(exported.length + 1).replace(BEFORE_COMMENT, '$1');
-    if (FENCE.test(written)) throw syntaxFault(line, 'FENCE');
-    // Java does not count a no-break space as a blank, so a line that looks empty has a key.
-    if (written.trim() === '' && value.trim() === '') continue;
     if (byKey.has(key)) into.found('OVERRIDDEN', line, key);
     if (!/[=:]|\\$/.test(written)) into.found('NO_SEPARATOR', line, key);
-    else if (exported === undefined && BLANK_IN_KEY.test(written)) into.found('BLANK_IN_KEY', line, key);
+    else if (!EXPORTED.test(written) && BLANK_IN_KEY.test(written)) into.found('BLANK_IN_KEY', line, key);
     if (hasUnmeantEscape(lines, line)) into.found('BACKSLASH', line, key);
-    byKey.set(key, { key, value, line });
+    byKey.set(key, setting);
   }
   if ([...byKey.keys()].some((key) => !key.startsWith('/'))) into.root = '/';
-  for (const { key, value, line } of byKey.values()) {
-    const path = childPath('/', key);
+  for (const { key, path, value, line } of byKey.values()) {
     if (SPECIAL_SPACE_AT_EDGE.test(key)) into.found('SPACE', line, key);
     else if (path === '/' || !isPath(path)) into.found('NAME', line, key);
     else addValue(path, value, line, into);
   }
+}
+
+function settingOf(property: Property, written: string): Setting[] {
+  const { line } = property;
+  const exported = EXPORTED.exec(written)?.[1];
+  const key = exported ?? property.key;
+  const value =
+    exported === undefined
+      ? property.value
+      : property.value.slice(exported.length + 1).replace(BEFORE_COMMENT, '$1');
+  if (FENCE.test(written)) throw syntaxFault(line, 'FENCE');
+  // Java does not count a no-break space as a blank, so a line that looks empty has a key.
+  if (written.trim() === '' && value.trim() === '') return [];
+  return [{ key, path: childPath('/', key), value, line }];
 }
 
 /** Looks at a line, and at those that continue it. */

@@ -14,22 +14,27 @@ interface Cell {
 }
 
 /**
- * Splits tab-separated text into rows, and skips the blank ones.
- *
- * A file may quote any cell, but the clipboard has only the quotes that a cell needs. So a pasted `"on"` keeps its
- * quotes, unless the first cell of its row is also quoted needlessly. CSV libraries cannot make this distinction.
+ * Which quotes around a cell are syntax. Programs differ, and CSV libraries cannot make these distinctions.
+ * - `file`: all of them.
+ * - `clipboard`: those around a quote, a tab or a line break. So `"on"` keeps its quotes, unless the first cell of its
+ *   row is also quoted needlessly.
+ * - `literal`: only those around a value with a tab or a line break, as Excel and Google Sheets copy it. They copy other
+ *   cells unchanged, so quotes that would enclose the start of another row are text too.
  */
-export function* tableRows(text: string, isPasted: boolean): Generator<TableRow> {
+export type Quoting = 'file' | 'clipboard' | 'literal';
+
+/** Splits tab-separated text into rows, and skips the blank ones. */
+export function* tableRows(text: string, quoting: Quoting): Generator<TableRow> {
   let line = 1;
   let start = 0;
   while (start < text.length) {
-    let cell = readCell(text, start);
+    let cell = quoting === 'literal' ? readPlainCell(text, start) : readCell(text, start, quoting);
     const row = [cell];
     while (text[cell.end] === '\t') {
-      cell = readCell(text, cell.end + 1);
+      cell = readCell(text, cell.end + 1, quoting);
       row.push(cell);
     }
-    const keepsQuotes = isPasted && row[0]?.withQuotes === undefined;
+    const keepsQuotes = quoting === 'clipboard' && row[0]?.withQuotes === undefined;
     const cells = row.map((each) => (keepsQuotes ? (each.withQuotes ?? each.text) : each.text));
     if (cells.some((each) => each.trim() !== '')) yield { cells, line };
     line += text.slice(start, cell.end).split('\n').length;
@@ -37,9 +42,15 @@ export function* tableRows(text: string, isPasted: boolean): Generator<TableRow>
   }
 }
 
-function readCell(text: string, start: number): Cell {
+function readCell(text: string, start: number, quoting: Quoting): Cell {
   const quoted = text[start] === '"' ? readQuotedCell(text, start) : null;
-  if (quoted !== null) return quoted;
+  if (quoted === null) return readPlainCell(text, start);
+  const endsInOtherRow = text[quoted.end] === '\t' || /\n[^\t\n]+\t[^\t\n]*$/.test(quoted.text);
+  const needsQuotes = /[\t\n]/.test(quoted.text) && !endsInOtherRow;
+  return quoting !== 'literal' || needsQuotes ? quoted : readPlainCell(text, start);
+}
+
+function readPlainCell(text: string, start: number): Cell {
   let end = start;
   while (!isCellEnd(text, end)) end += 1;
   return { text: text.slice(start, end), end };

@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { parseObject } from '@vivarium/base';
+import { DEFAULT_PROFILE } from '@vivarium/config';
 import {
   type AclView,
   type ImportFinding,
@@ -9,6 +10,7 @@ import {
   type TextExportedNode,
   type UploadResult,
 } from '@vivarium/contract';
+import { parentOf } from '@vivarium/jute';
 import { apiError, tooLarge } from '../../base/faults.ts';
 import { cleanText } from './clean-text.ts';
 import { detectFormat, readerFor, START_BYTES } from './detect-format.ts';
@@ -27,7 +29,7 @@ const PIECE_BYTES = 262_144;
 const ABOUT_VALUES: readonly string[] = ['QUOTES', 'KEY', 'MERGE', 'DATA_BYTES', 'NAME', 'SPACE'];
 
 /** How a file was read. Only the answer to the upload has these facts; they are not stored. */
-type Reading = Pick<UploadResult, 'otherFormat' | 'encoding' | 'isRelative'>;
+type Reading = Pick<UploadResult, 'otherFormat' | 'encoding' | 'isRelative' | 'profile'>;
 export type Conversion = UploadHead & Reading;
 
 /** A node to import. Parents precede their children. */
@@ -78,13 +80,16 @@ async function convert(
   const scratch = await open(scratchPath, 'w+', 0o600);
   try {
     const intake = new ImportSink(scratch, choice.requestBytesMax);
-    const reading = (await isZip(from))
+    const reading: Reading = (await isZip(from))
       ? await readArchive(from, intake, choice)
       : await readAll(from, intake, choice, encoding);
+    if (intake.profile === undefined && (choice.profile ?? DEFAULT_PROFILE) !== DEFAULT_PROFILE)
+      throw apiError('BAD_UPLOAD', { about: 'NO_PROFILES' });
     intake.settle();
     const isEmpty = intake.slices.size + intake.folders.size === 0;
     const [first] = intake.failures;
     const isUnderstood =
+      reading.otherFormat !== undefined ||
       (isFolderFormat(intake.format) && first !== undefined) ||
       (intake.format === 'vivarium' && intake.root !== null) ||
       ABOUT_VALUES.includes(first?.code ?? '');
@@ -140,9 +145,17 @@ async function readAll(
   intake.flush();
   return {
     isRelative: intake.isRelative,
+    ...(intake.profile && { profile: intake.profile }),
     ...(otherFormat && { otherFormat }),
     ...(encoding && { encoding: { name: encoding, sample: sample ?? '' } }),
   };
+}
+
+/** The maps of a tree and the levels of a name such as `db/host` become znodes too. */
+function countWithParents({ slices, folders }: ImportSink): number {
+  const paths = new Set([...slices.keys(), ...folders]);
+  for (const path of paths) if (parentOf(path) !== '/') paths.add(parentOf(path));
+  return paths.size;
 }
 
 async function writeAll(intake: ImportSink, scratch: FileHandle, to: string): Promise<UploadHead> {
@@ -154,7 +167,7 @@ async function writeAll(intake: ImportSink, scratch: FileHandle, to: string): Pr
     source,
     root,
     ...(intake.origin && { origin: intake.origin }),
-    nodes: slices.size,
+    nodes: intake.isRelative ? countWithParents(intake) : slices.size,
     whole,
     unreadable,
     notes,

@@ -1,10 +1,11 @@
 import { yamlMistakeOf } from '@vivarium/config';
 import { YAML_BYTES_MAX, YAML_VALUES_MAX } from '@vivarium/contract';
-import { Lexer, LineCounter, parseAllDocuments, type YAMLError } from 'yaml';
+import { isMap, Lexer, LineCounter, parseAllDocuments, type YAMLError } from 'yaml';
 import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
-import type { Findings, FormatReader } from './parsed-node.ts';
-import { addValueTree } from './plain-tree.ts';
-import { syntaxFault } from './syntax-fault.ts';
+import type { Findings, FormatReader, UploadChoice } from './parsed-node.ts';
+import { addValueTree, type Value } from './plain-tree.ts';
+import { syntaxFault, TEMPLATE_STATEMENT } from './syntax-fault.ts';
+import { effectiveTrees } from './yaml-documents.ts';
 import { MISTYPED_ENTRY, YamlValues } from './yaml-values.ts';
 
 /**
@@ -25,7 +26,7 @@ const WRONG_COLONS: Readonly<Record<string, string>> = { ':': 'COLON', '：': 'W
 const SIGNS: readonly string[] = [':', '-', '?', ',', '[', '{', '---'];
 
 /** Reads nested YAML maps as a znode tree. Numbers, dates and words such as `yes` are imported exactly as written. */
-export function yamlTree(into: Findings): FormatReader {
+export function yamlTree(into: Findings, { profile }: UploadChoice): FormatReader {
   const pieces: Buffer[] = [];
   let bytes = 0;
   return {
@@ -34,15 +35,16 @@ export function yamlTree(into: Findings): FormatReader {
       if (bytes > YAML_BYTES_MAX) throw tooLarge('YAML_BYTES');
       pieces.push(piece);
     },
-    end: () => readYaml(Buffer.concat(pieces).toString('utf8'), into),
+    end: () => readYaml(Buffer.concat(pieces).toString('utf8'), into, profile),
   };
 }
 
-function readYaml(text: string, into: Findings): void {
+function readYaml(text: string, into: Findings, profile: string | undefined): void {
   if (hasTooManySigns(text)) throw tooLarge('YAML_VALUES');
   const lineCounter = new LineCounter();
   const lineAt = (offset: number): number => lineCounter.linePos(offset).line;
   const values = new YamlValues(text, lineAt, (line, key) => into.found('MERGED_KEYS', line, key));
+  const trees: Value[] = [];
   for (const { errors, contents } of parseAllDocuments(text, { ...AS_WRITTEN, lineCounter })) {
     const [error] = errors;
     if (error !== undefined) throw faultOf(error, text, lineAt);
@@ -58,8 +60,15 @@ function readYaml(text: string, into: Findings): void {
     // If any top-level key does not start with `/`, treat the file's paths as relative. Setting `root` makes the
     // import create the nodes below the target path.
     if (tree.entries.some(({ key }) => !key.startsWith('/'))) into.root = '/';
-    addValueTree('/', tree, into);
+    trees.push(tree);
   }
+  for (const tree of effectiveTrees(trees, profile, into)) addValueTree('/', tree, into);
+}
+
+/** Whether text is a valid YAML map. */
+export function isYamlMap(text: string): boolean {
+  const [document] = parseAllDocuments(text, AS_WRITTEN);
+  return document?.errors.length === 0 && isMap(document.contents);
 }
 
 /** Detects most files with too many values without parsing them, which takes about a kilobyte for each value. */
@@ -76,6 +85,8 @@ function hasTooManySigns(text: string): boolean {
 
 function faultOf(error: YAMLError, text: string, lineAt: (offset: number) => number): FaultError {
   if (error.code === 'RESOURCE_EXHAUSTION') return tooLarge('PATH_DEPTH');
+  const statement = text.split('\n').findIndex((line) => TEMPLATE_STATEMENT.test(line));
+  if (statement >= 0 && statement < lineAt(error.pos[0]) + 1) return syntaxFault(statement + 1, 'TEMPLATE');
   const { cause, offset } = yamlMistakeOf(error, text);
   if (cause !== 'FENCE' && UNQUOTED.includes(error.code))
     return apiError('BAD_UPLOAD', { about: `QUOTES ${lineAt(error.pos[0])}` });

@@ -243,7 +243,7 @@ describe('files of other tools', () => {
     ['\n```json\n{"a": 1}\n```\n', 'SYNTAX 2 FENCE'],
     ['Here it is:\n```yaml\na: 1\n```\n', 'SYNTAX 2 FENCE'],
     ['create /app/db host=db1\ncreate /app/url a=1\n', 'SYNTAX 1 COMMANDS'],
-    ['bin/zkCli.sh -server zk1:2181 create /app/db host=db1\n', 'SYNTAX 1 COMMANDS'],
+    ['bin/zkCli.sh -server zk1:2181 create /app/db host=db1\n', 'SYNTAX 1 ZKCLI_SCRIPT'],
     ['Our setup\r\n\r\nCREATE -e -t 500 "/app/db" a\r\n', 'SYNTAX 3 COMMANDS'],
     ['# setup\n[zk: zk1:2181(CONNECTED) 0] set /app a=1\n', 'SYNTAX 2 COMMANDS'],
     ['a: 1\n\tb: 2\n', 'SYNTAX 2 TAB'],

@@ -89,6 +89,7 @@ it.each([
   '{"a"\t:1}',
 ])('reads the pasted text %j like a file, although it has tabs', async (text) => {
   expect(await read(text, PASTED)).toEqual(await read(text, { name: 'pasted.txt' }));
+  expect((await read(text, PASTED)).source).not.toBe('tsv');
 });
 
 it('detects a table only in pasted text and .tsv files', async () => {

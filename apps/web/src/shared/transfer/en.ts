@@ -44,6 +44,13 @@ export const en = {
     `${format} file with ${plural(n, 'znode', 'znodes')} to import under ${root}.`,
   'read.format': 'Read as',
   'read.tsv': 'Table (TSV)',
+  'read.tsv-literal': 'Table, keeping quotes',
+  'read.profile': 'Spring profile',
+  'read.chooseProfile': 'Choose a profile…',
+  'read.twoReadings': ({ one, other }) =>
+    `This text is valid in two formats, which can give different znodes. Choose the one that it was written in: ${one} or ${other}.`,
+  'read.twoQuotings':
+    'Some cells begin with a quote. Choose “Table, keeping quotes” if the quotes are part of the cells, as in text from Excel or Google Sheets. Choose “Table (TSV)” if they only enclose the cells.',
   'read.header': 'Skip the header row',
   'read.choose': 'Choose a format…',
   'read.twoForms':
@@ -56,43 +63,12 @@ export const en = {
   'read.sample': ({ encoding }) =>
     `The file is not UTF-8 and was read as ${encoding}. If this sample looks wrong, choose the other encoding:`,
   ...UPLOAD_TEXTS,
-  'finding.NOT_JSON':
-    'This is not valid JSON, so it was read as YAML. Words such as None and True are treated as text. JSON requires double quotes around keys and strings and does not allow comments.',
-  'finding.MERGED_KEYS': ({ line, about, times }) =>
-    `Line ${line}: “${about}” is not parsed as a separate key${Number(times) > 1 ? ` (${times} occurrences)` : ''}. A key must be followed by an ASCII colon and a space, as in “${about}: value”.`,
-  'finding.OVERRIDDEN': ({ line, about, times }) =>
-    `Line ${line} repeats the key “${about}”${Number(times) > 1 ? ` (${times} duplicates in total)` : ''}. As in Java, the last value is used.`,
-  'finding.NO_SEPARATOR': ({ line, about, times }) =>
-    `Line ${line} has no “=” or “:”${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, its first word, “${about}”, becomes a key. If the line is a heading, start it with #.`,
-  'finding.BLANK_IN_KEY': ({ line, about, times }) =>
-    `Line ${line} has several words before “=”${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, only “${about}” becomes the key.`,
-  'finding.BACKSLASH': ({ line, times }) =>
-    `Line ${line} contains a single backslash${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, it starts an escape sequence and is not stored. To keep it, use \\\\.`,
-  'finding.GUANO':
-    'Files named _znode will be imported as children. If they contain their directory’s value, as in a guano dump, rename them to zknode.data.',
-  'finding.REMARK': ({ line, times }) =>
-    `Line ${line}: the “#” and the text after it will become part of the data${Number(times) > 1 ? ` (${times} such values)` : ''}. Put comments on their own line.`,
-  'finding.AS_WRITTEN': ({ line, times }) =>
-    `Line ${line}: the value is quoted, or the name or value ends with whitespace${Number(times) > 1 ? ` (${times} such lines)` : ''}. These characters will become part of the znode.`,
-  'finding.HIDDEN_FILES': ({ about, times }) =>
-    `Names that start with a dot will be skipped: ${about}${Number(times) > 1 ? ` and ${Number(times) - 1} more` : ''}.`,
-  'finding.SOLR_CONF':
-    'This is a Solr configset. As with zk upconfig, only the contents of its conf directory will be imported.',
   'item.DATA_BYTES': 'The value exceeds jute.maxbuffer or 32 MiB',
   'item.PATH_BYTES': 'The new path would be longer than 8,192 bytes',
   'item.PATH_DEPTH': 'The new path would be more than 512 levels deep',
-  'finding.UNKNOWN_FIELD': ({ line, about }) =>
-    `Unknown field “${about}” will be ignored (first seen on line ${line}).`,
-  'finding.LIST': ({ line, about, times }) =>
-    `Line ${line}: the list at ${about} will be imported as JSON text${Number(times) > 1 ? ` (${times} lists in total)` : ''}.`,
-  'finding.DELETES': ({ line }) => `Lines that delete znodes will be ignored (first seen on line ${line}).`,
   'item.KEEPER_DROPS_ACL':
     'ClickHouse Keeper would drop some of its ACL entries. Use digest entries in the file.',
   'item.KEEPER_SYSTEM_TREE': 'ClickHouse Keeper system znode',
-  'finding.SYSTEM_NODES': ({ times }) =>
-    `${plural(times, 'system znode', 'system znodes')} under /zookeeper will not be imported.`,
-  'finding.NOT_EXPORTED': ({ times }) =>
-    `The file is missing ${plural(times, 'znode', 'znodes')} that could not be read during the export.`,
   'import.overwrite': 'Overwrite existing znodes that differ from the file',
   'import.acls': 'Use the file’s ACLs, even if they open a znode or replace its ACL',
   'import.aclNeeded': 'Choose an ACL for the new znodes that cannot get their parent’s.',

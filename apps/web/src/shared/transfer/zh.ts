@@ -38,6 +38,13 @@ export const zh: Record<keyof typeof en, Message> = {
   'import.holdsNames': ({ n, root, format }) => `${format} 文件，共 ${n} 个节点，将导入到 ${root} 之下。`,
   'read.format': '文件格式',
   'read.tsv': '表格（TSV）',
+  'read.tsv-literal': '表格（保留引号）',
+  'read.profile': 'Spring profile',
+  'read.chooseProfile': '请选择 profile…',
+  'read.twoReadings': ({ one, other }) =>
+    `这段内容同时符合两种格式，导入结果可能不同。请选择它实际使用的一种：${one} 或 ${other}。`,
+  'read.twoQuotings':
+    '部分单元格以引号开头。如果引号是单元格内容的一部分（如从 Excel 或 Google 表格复制的文本），请选择“表格（保留引号）”；如果引号只用于包围单元格，请选择“表格（TSV）”。',
   'read.header': '跳过标题行',
   'read.choose': '请选择格式…',
   'read.twoForms': '文件内容同时符合两种格式，请选择它实际使用的一种。以 /app/dn=cn=admin 为例：',
@@ -58,7 +65,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'finding.HIDDEN_VALUE': ({ line }) => `第 ${line} 行：zkui 导出时隐藏了该值，请以 zkui 管理员身份重新导出`,
   'finding.PARENT': ({ line }) => `第 ${line} 行：上级节点被跳过，因此一并跳过`,
   'finding.QUOTES': ({ line }) => `第 ${line} 行：请给值加上引号，它的首字符在 YAML 中有特殊含义`,
-  'finding.KEY': ({ line }) => `第 ${line} 行：映射或列表不能用作名称，请给 {{ … }} 加上引号`,
+  'finding.KEY': ({ line }) =>
+    `第 ${line} 行：映射或列表不能用作名称；如果 {{ … }} 是模板变量，请填入实际的值或加上引号`,
   'finding.MERGE': ({ line }) => `第 ${line} 行：<< 的值必须是映射，或前文某个映射的别名`,
   'finding.DATA_BYTES': ({ line }) => `第 ${line} 行：值过大，超过了 jute.maxbuffer 或 32 MiB`,
   'finding.PATH_BYTES': ({ line }) => `第 ${line} 行：路径超过 8,192 字节`,
@@ -72,6 +80,9 @@ export const zh: Record<keyof typeof en, Message> = {
     `第 ${line} 行的“${about}”不会成为单独的键${Number(times) > 1 ? `（共 ${times} 处）` : ''}。键后面要写半角冒号和一个空格，例如“${about}: 值”。`,
   'finding.OVERRIDDEN': ({ line, about, times }) =>
     `第 ${line} 行的键“${about}”重复${Number(times) > 1 ? `（共 ${times} 处重复）` : ''}。与 Java 一致，以最后一个值为准。`,
+  'finding.PROFILE': ({ about }) => `文件含有多个 Spring profile，只导入对“${about}”生效的配置。`,
+  'finding.LATER_DOCUMENT': ({ line, about, times }) =>
+    `第 ${line} 行覆盖了前面文档中的“${about}”${Number(times) > 1 ? `（共 ${times} 处）` : ''}，以最后一个值为准。`,
   'finding.NO_SEPARATOR': ({ line, about, times }) =>
     `第 ${line} 行没有 = 或 :${Number(times) > 1 ? `（共 ${times} 行）` : ''}。与 Java 一致，第一个词“${about}”会成为键。如果这一行是标题，请在行首加 #。`,
   'finding.BLANK_IN_KEY': ({ line, about, times }) =>
@@ -105,7 +116,11 @@ export const zh: Record<keyof typeof en, Message> = {
   'finding.NOT_EXPORTED': ({ times }) => `文件中缺少 ${times} 个导出时无法读取的节点。`,
   'file.SYNTAX': ({ line }) => `格式无法识别，或文件在第 ${line} 行损坏。`,
   'file.FIELD': ({ line }) => `第 ${line} 行有字段缺失或有误。`,
-  'file.LIST': ({ line }) => `第 ${line} 行：JSON 或 YAML 列表的元素没有名称，无法转换为 znode。`,
+  'file.LIST': ({ line }) =>
+    `第 ${line} 行：文件是由记录或值组成的列表，顶层列表无法导入。请改用由名称和值组成的对象，例如 {"db/host": "db1"}。`,
+  'file.PROFILE': ({ name }) => `文件含有多个 Spring profile，但无法确定要导入哪一个。请选择：${name}。`,
+  'file.UNKNOWN_PROFILE': ({ name }) => `文件中没有这个 Spring profile。请选择：${name}。`,
+  'file.NO_PROFILES': '已选择 profile，但文件中没有 Spring profile。',
   'file.NOT_GBK': ({ line }) => `第 ${line} 行不是 GBK。请改选 Latin-1，或将文件另存为 UTF-8。`,
   'file.NOT_UTF16': ({ line }) => `第 ${line} 行不是有效的 UTF-16。请将文件另存为 UTF-8。`,
   'file.TAR': '这是 tar 归档文件。请解包后选择目录，或改用 ZIP 打包。',
@@ -131,6 +146,13 @@ export const zh: Record<keyof typeof en, Message> = {
     '这个导出文件被 jq 等工具缩进过。每个 znode 必须占一行：请用 jq -c 转换，或使用原始文件。',
   'cause.COMMANDS': ({ line }) =>
     `第 ${line} 行是 zkCli 命令。请在“命令行”页面执行，或通过管道把文件传给 vivarium cli。`,
+  'cause.ZKCLI_SCRIPT': ({ line }) =>
+    `这是调用 zkCli 的 shell 脚本（第 ${line} 行）。请在终端中运行，或只把其中的命令（如 create /app）粘贴到“命令行”页面。`,
+  'cause.SCRIPT': ({ line }) =>
+    `这是 shell 脚本（第 ${line} 行）。要导入其中的变量，请只保留“名称=值”形式的行。`,
+  'cause.TEMPLATE': ({ line }) => `这是尚未渲染的模板（第 ${line} 行）。请导入部署工具根据它生成的文件。`,
+  'cause.CSV':
+    '这是逗号分隔的文本，而表格的名称和值须用制表符分隔。请从电子表格中复制这两列，或另存为 .tsv 文件。',
   'cause.FENCE': ({ line }) =>
     `第 ${line} 行是 Markdown 代码块标记（常见于从网页或聊天中复制的内容），请删除首尾的标记。`,
   'cause.COMMENT': ({ line }) => `第 ${line} 行有注释，JSON 不支持注释，请删除。`,

@@ -23,7 +23,7 @@ import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Checkbox, Field } from '../../../shared/ui/field.tsx';
 import { AclRows } from '../node/acl-rows.tsx';
 import { resolvedPath, withSlash } from '../node/typed-paths.ts';
-import { fileOfText, PasteField } from './paste-field.tsx';
+import { fileOfText, PASTED, PasteField } from './paste-field.tsx';
 import type { PickedSource } from './picked-folder.ts';
 import { ReadAs } from './read-as.tsx';
 import { SourcePicker } from './source-picker.tsx';
@@ -32,7 +32,6 @@ import css from './transfer.module.css';
 import { useUpload } from './use-upload.ts';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
-const PASTED: UploadFormat = { pasted: 'true' };
 const ACL_FORMATS: readonly ImportFormat[] = ['vivarium', 'zoonavigator', 'zk-shell', 'zoocreeper'];
 
 export interface ImportDialogProps {
@@ -53,11 +52,11 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const isText = text !== null;
   /** How the user wants the text to be read. It outlasts corrections of the text, but not its replacement. */
   const textChoice = useRef<UploadFormat>(PASTED);
-  const onText = (next: string, isPasted: boolean): void => {
+  const onText = (next: string, pasted: UploadFormat | null): void => {
     setText(next);
-    if (isPasted || next === '') textChoice.current = PASTED;
+    if (pasted !== null || next === '') textChoice.current = pasted ?? PASTED;
     // Typed text waits for Preview: the server keeps only its latest uploads, which other imports may still need.
-    if (isPasted && next.trim() !== '') void send(fileOfText(next), PASTED);
+    if (pasted !== null && next.trim() !== '') void send(fileOfText(next), pasted);
     else clear();
   };
   const onPick = (next: PickedSource): void => {

@@ -1,10 +1,17 @@
-import { type ChangeEvent, type RefObject, useEffect } from 'react';
+import { type ChangeEvent, type ClipboardEvent, type RefObject, useEffect } from 'react';
+import type { UploadFormat } from '../../../shared/api/transfer.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
+import { tableOfClipboard } from './clipboard-table.ts';
+
+export const PASTED: UploadFormat = { pasted: 'true' };
+/** The text of `tableOfClipboard` is quoted like a file, so it has only one reading. */
+const TABLE: UploadFormat = { format: 'tsv' };
 
 interface PasteFieldProps {
   readonly field: RefObject<HTMLTextAreaElement | null>;
   readonly text: string;
-  readonly onText: (text: string, isPasted: boolean) => void;
+  /** `pasted` says how to read the text after a paste, and is null after typing. */
+  readonly onText: (text: string, pasted: UploadFormat | null) => void;
 }
 
 /** The text to import instead of a file. It also receives what is pasted outside the dialog's other fields. */
@@ -19,7 +26,18 @@ export function PasteField({ field, text, onText }: PasteFieldProps) {
     return () => removeEventListener('keydown', onKey);
   }, [field]);
   const onChange = ({ target, nativeEvent }: ChangeEvent<HTMLTextAreaElement>): void =>
-    onText(target.value, nativeEvent instanceof InputEvent && nativeEvent.inputType === 'insertFromPaste');
+    onText(
+      target.value,
+      nativeEvent instanceof InputEvent && nativeEvent.inputType === 'insertFromPaste' ? PASTED : null,
+    );
+  const onPaste = (event: ClipboardEvent<HTMLTextAreaElement>): void => {
+    const { clipboardData, currentTarget: area } = event;
+    const table = tableOfClipboard(clipboardData.getData('text/html'), clipboardData.getData('text/plain'));
+    if (table === null) return;
+    event.preventDefault();
+    area.setRangeText(table, area.selectionStart, area.selectionEnd, 'end');
+    onText(area.value, area.value.trim() === table.trim() ? TABLE : PASTED);
+  };
   return (
     <label className="field">
       <span className="label">{t('import.text')}</span>
@@ -33,6 +51,7 @@ export function PasteField({ field, text, onText }: PasteFieldProps) {
         spellCheck={false}
         autoCapitalize="off"
         onChange={onChange}
+        onPaste={onPaste}
       />
     </label>
   );

@@ -1,7 +1,7 @@
 import type { Fault, UploadResult } from '@vivarium/contract';
 import type { UploadFormat } from '../../../shared/api/transfer.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
-import { useTransferTexts } from '../../../shared/transfer/en.ts';
+import { type TranslateTransfer, useTransferTexts } from '../../../shared/transfer/en.ts';
 import { ENCODING_NAMES, formatName, ZIP_ENCODING_NAMES } from '../../../shared/transfer/finding-text.ts';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
 import { Checkbox, Select } from '../../../shared/ui/field.tsx';
@@ -10,9 +10,11 @@ import own from './transfer.module.css';
 type Format = NonNullable<UploadFormat['format']>;
 type Encoding = keyof typeof ENCODING_NAMES;
 
-const FORMATS: readonly Format[] = ['properties', 'paths', 'zkui', 'yaml', 'tsv'];
+const FORMATS: readonly Format[] = ['properties', 'paths', 'zkui', 'yaml', 'tsv', 'tsv-literal'];
 /** Refusals that a wrongly recognised format can explain. */
-const MAYBE_OTHER_FORMAT = /^SYNTAX \d+(?: NO_KEY| COLON| NESTED| INI)?$/;
+const MAYBE_OTHER_FORMAT =
+  /^(?:QUOTES \d+|SYNTAX \d+(?: NO_KEY| COLON| NESTED| INI| CSV| SCRIPT| TEMPLATE)?)$/;
+const PROFILE_REFUSAL = /^(?:(?:UNKNOWN_)?PROFILE (.*)|NO_PROFILES)$/;
 const TABLE_REFUSAL = /^SYNTAX \d+ (?:ONE|THIRD)_COLUMN$/;
 
 interface ReadAsProps {
@@ -23,7 +25,7 @@ interface ReadAsProps {
   readonly onChoose: (choice: UploadFormat) => void;
 }
 
-/** Shows the format and the encoding in which a file was read, where there is a choice, and lets the user change them. */
+/** Shows the format, profile and encoding in which a file was read, where there is a choice, and lets the user change them. */
 export function ReadAs({ upload, fault, choice, onChoose }: ReadAsProps) {
   const t = useTransferTexts();
   const refusal = fault?.code === 'BAD_UPLOAD' ? (fault.about ?? '') : '';
@@ -36,18 +38,11 @@ export function ReadAs({ upload, fault, choice, onChoose }: ReadAsProps) {
   const encoding = upload?.encoding?.name ?? chosenEncoding ?? (refusal.startsWith('NOT_GBK') ? 'gbk' : null);
   const isZip = upload?.format === 'zip';
   const names = isZip ? ZIP_ENCODING_NAMES : ENCODING_NAMES;
-  if (!hasFormat && encoding === null) return null;
+  const profiles = upload?.profile?.offered ?? profilesOfRefusal(refusal);
+  if (!hasFormat && encoding === null && profiles.length === 0) return null;
   return (
     <>
-      {other === undefined ? null : (
-        <div>
-          <p>{t('read.twoForms')}</p>
-          <ul className={`${css.note} ${own.notes}`}>
-            <li>{t('read.zkui')}</li>
-            <li>{t('read.other', { format: formatName(other === 'zkui' ? upload?.format : other) })}</li>
-          </ul>
-        </div>
-      )}
+      {other === undefined ? null : <TwoReadings one={upload?.format} other={other} />}
       <div className={css.pair}>
         {hasFormat ? (
           <Select
@@ -62,11 +57,27 @@ export function ReadAs({ upload, fault, choice, onChoose }: ReadAsProps) {
             ) : null}
             {FORMATS.map((each) => (
               <option key={each} value={each}>
-                {each === 'tsv' ? t('read.tsv') : formatName(each)}
+                {nameOf(each, t)}
               </option>
             ))}
           </Select>
         ) : null}
+        {profiles.length === 0 ? null : (
+          <Select
+            label={t('read.profile')}
+            value={upload?.profile?.chosen ?? ''}
+            onChoose={(profile) => onChoose({ ...choice, profile })}
+          >
+            {upload === null ? (
+              <option value="" disabled>
+                {t('read.chooseProfile')}
+              </option>
+            ) : null}
+            {profiles.map((each) => (
+              <option key={each}>{each}</option>
+            ))}
+          </Select>
+        )}
         {encoding === null ? null : (
           <Select
             label={t('read.encoding')}
@@ -81,7 +92,7 @@ export function ReadAs({ upload, fault, choice, onChoose }: ReadAsProps) {
           </Select>
         )}
       </div>
-      {format === 'tsv' ? (
+      {format === 'tsv' || format === 'tsv-literal' ? (
         <Checkbox
           className="check"
           checked={header !== undefined}
@@ -101,5 +112,30 @@ export function ReadAs({ upload, fault, choice, onChoose }: ReadAsProps) {
         </>
       )}
     </>
+  );
+}
+
+function profilesOfRefusal(refusal: string): string[] {
+  const match = PROFILE_REFUSAL.exec(refusal);
+  return match === null ? [] : (match[1]?.split(',') ?? ['default']);
+}
+
+function nameOf(format: string | undefined, t: TranslateTransfer): string {
+  return format === 'tsv' || format === 'tsv-literal' ? t(`read.${format}`) : formatName(format);
+}
+
+function TwoReadings({ one, other }: { readonly one: UploadResult['format']; readonly other: Format }) {
+  const t = useTransferTexts();
+  if (one === 'tsv' && other === 'tsv-literal') return <p>{t('read.twoQuotings')}</p>;
+  if ((one !== 'zkui' && other !== 'zkui') || other.startsWith('tsv'))
+    return <p>{t('read.twoReadings', { one: nameOf(one, t), other: nameOf(other, t) })}</p>;
+  return (
+    <div>
+      <p>{t('read.twoForms')}</p>
+      <ul className={`${css.note} ${own.notes}`}>
+        <li>{t('read.zkui')}</li>
+        <li>{t('read.other', { format: formatName(other === 'zkui' ? one : other) })}</li>
+      </ul>
+    </div>
   );
 }
