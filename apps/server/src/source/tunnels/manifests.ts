@@ -16,15 +16,22 @@ interface PodSpec {
   }[];
 }
 
+interface ContainerStatus {
+  readonly state?: {
+    readonly waiting?: { readonly reason?: string };
+    readonly terminated?: { readonly reason?: string; readonly exitCode?: number; readonly signal?: number };
+  };
+}
+
 export interface Pod {
   readonly metadata: Metadata;
   readonly spec: PodSpec;
   readonly status?: {
     readonly phase?: string;
     readonly podIP?: string;
-    readonly containerStatuses?: readonly {
-      readonly state?: { readonly waiting?: { readonly reason?: string } };
-    }[];
+    readonly reason?: string;
+    readonly initContainerStatuses?: readonly ContainerStatus[];
+    readonly containerStatuses?: readonly ContainerStatus[];
     readonly conditions?: readonly { readonly type: string; readonly status: string }[];
   };
 }
@@ -33,6 +40,7 @@ export interface KubeService {
   readonly metadata: Metadata;
   readonly spec: {
     readonly selector?: Labels;
+    readonly clusterIP?: string;
     readonly ports?: readonly {
       readonly name?: string;
       readonly port: number;
@@ -99,8 +107,26 @@ export function plannedPods({ metadata, spec }: StatefulSet): Pod[] {
 /** Returns a pod's phase, or the more specific status that `kubectl get pods` shows. */
 export function podStatusOf({ metadata, status }: Pod): string | undefined {
   if (metadata.deletionTimestamp) return 'Terminating';
-  const [waiting] = (status?.containerStatuses ?? []).flatMap(({ state }) => state?.waiting?.reason ?? []);
-  return waiting ?? status?.phase;
+  const { initContainerStatuses: inits = [], containerStatuses = [], conditions = [] } = status ?? {};
+  const isInitialized = conditions.some((each) => each.type === 'Initialized' && each.status === 'True');
+  const index = inits.findIndex(({ state }) => state?.terminated?.exitCode !== 0);
+  // A sidecar is an init container that keeps running, so a later one that is in trouble is the cause.
+  const trouble = inits
+    .filter(({ state }) => state?.terminated?.exitCode !== 0)
+    .map(stoppedReason)
+    .find((reason) => reason !== undefined && reason !== 'PodInitializing');
+  const initStatus = trouble === undefined ? undefined : `Init:${trouble}`;
+  if (index >= 0 && !isInitialized) return initStatus ?? `Init:${index}/${inits.length}`;
+  const reasons = containerStatuses.flatMap((each) => stoppedReason(each) ?? []);
+  // A finished helper container says nothing about the pod.
+  const stopped = reasons.find((reason) => reason !== 'Completed' || status?.phase === 'Succeeded');
+  return stopped ?? initStatus ?? status?.reason ?? status?.phase;
+}
+
+function stoppedReason({ state: { waiting, terminated } = {} }: ContainerStatus): string | undefined {
+  if (terminated === undefined) return waiting?.reason || undefined;
+  const { reason, signal, exitCode } = terminated;
+  return reason || (signal ? `Signal:${signal}` : `ExitCode:${exitCode}`);
 }
 
 /** Returns the ports of a Service and then those of its pod, each with the pod's port to which it leads. */
@@ -108,6 +134,8 @@ function portsOf(service: KubeService | null, { containers }: PodSpec) {
   const ofPod = containers.flatMap(({ ports = [] }) => ports);
   return [
     ...(service?.spec.ports ?? []).flatMap(({ name = '', port, targetPort = port }) => {
+      // Clients of a headless Service connect to the pods themselves, so nothing translates the port.
+      if (service?.spec.clusterIP === 'None') return [{ name, port, target: port }];
       const target =
         typeof targetPort === 'number'
           ? targetPort

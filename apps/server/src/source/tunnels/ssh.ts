@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { writeFile } from 'node:fs/promises';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { isatty } from 'node:tty';
 import {
@@ -31,6 +32,9 @@ const OPTIONS = [
   'ServerAliveInterval=3',
   'ServerAliveCountMax=3',
 ];
+
+/** `ssh` passes `-F` to the earlier hops of a ProxyJump, but not `-o`. The first value of an option counts. */
+const BATCH_CONFIG = 'BatchMode yes\nInclude ~/.ssh/config\nInclude /etc/ssh/ssh_config\n';
 
 const FAULTS: FaultPatterns = [
   ['sshChangedKey', /REMOTE HOST IDENTIFICATION HAS CHANGED|REVOKED HOST KEY/],
@@ -75,6 +79,8 @@ export class SshTransport implements Transport {
     const canUseSocket = !this.#needsPort && /^streamlocalbind/m.test(settings);
     const socket = canUseSocket ? await reservePrivateSocket() : null;
     const proxy = { host: LOOPBACK, port: socket === null ? await freePort() : 0, socketPath: socket?.path };
+    if (socket !== null && options.includes('BatchMode=yes') && /^proxyjump /m.test(settings))
+      options.push(...(await this.#batchConfig(`${socket.path}.config`, settings, signal)));
     const args = ['-N', '-D', socket?.path ?? formatEndpoint(proxy), ...options, ...this.#destination];
     let isListening = false;
     const ssh: TunnelProcess = new TunnelProcess('ssh', args, {
@@ -135,10 +141,25 @@ export class SshTransport implements Transport {
     };
   }
 
+  /**
+   * Returns the flags that keep earlier hops from trying empty passwords. There are none if the file would change
+   * another setting, as with an `ssh` that has its configuration elsewhere.
+   */
+  async #batchConfig(file: string, settings: string, signal: AbortSignal): Promise<string[]> {
+    const flags = ['-F', file];
+    const changed = await writeFile(file, BATCH_CONFIG)
+      .then(() => this.#readSettings(signal, flags))
+      // Without the file, the start reports any fault that is not the file's.
+      .catch(() => '');
+    // Debian's ssh derives ServerAliveInterval from BatchMode.
+    const others = (text: string): string => text.replace(/^(?:batchmode|serveraliveinterval) .*$/gm, '');
+    return others(changed) === others(settings) ? flags : [];
+  }
+
   /** Returns the user's settings for this host. `ssh -G` does not connect. */
-  async #readSettings(signal: AbortSignal): Promise<string> {
+  async #readSettings(signal: AbortSignal, flags: readonly string[] = []): Promise<string> {
     const output: string[] = [];
-    const ssh = new TunnelProcess('ssh', ['-G', ...this.#destination], {
+    const ssh = new TunnelProcess('ssh', ['-G', ...flags, ...this.#destination], {
       signal,
       onOutput: (text) => output.push(text),
     });

@@ -17,6 +17,8 @@ import {
 } from './manifests.ts';
 
 const DOMAIN = 'svc.cluster.local';
+/** Kubernetes keeps these pods out of a Service. */
+const ENDED_PHASES = ['Failed', 'Succeeded'];
 
 /** The pods of a Service or a StatefulSet, and the host names by which Vivarium dials them. */
 export class Workload {
@@ -83,7 +85,7 @@ export class Workload {
       .then((pods) => {
         this.#listed = { pods, atMs };
         this.#pods = pods.filter(
-          (pod) => ownerOf(pod, 'Job') === undefined && pod.status?.phase !== 'Failed',
+          (pod) => ownerOf(pod, 'Job') === undefined && !ENDED_PHASES.includes(pod.status?.phase ?? ''),
         );
       })
       .catch((error: unknown) => {

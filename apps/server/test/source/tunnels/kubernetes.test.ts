@@ -29,11 +29,12 @@ const service = (name: string, port: number, selector = labels) => ({
   spec: { selector, ports: [{ port }] },
 });
 
-/** A cluster in which only the second pod of the StatefulSet exists. */
+/** A cluster in which only the second pod of the StatefulSet exists, beside a chart's finished test pod. */
 class OnePod extends Kubectl {
   override async get<T>(path: string): Promise<T | null> {
     const pod = { ...plannedPods(SET)[1], status: { podIP: '192.0.2.7' } };
-    if (path.includes('/pods?')) return { items: [pod] } as T;
+    const test = { metadata: { name: 'zk-test' }, spec: { containers: [] }, status: { phase: 'Succeeded' } };
+    if (path.includes('/pods?')) return { items: [pod, test] } as T;
     return (path.endsWith('/statefulsets/zk') ? SET : service('client', 12_181)) as T;
   }
 }
@@ -104,6 +105,39 @@ it("prefers a deletion and a waiting container to the pod's phase", () => {
     { ...pod, metadata: { name: 'zk-0', deletionTimestamp: '2027-01-01T00:00:00Z' } },
   ];
   expect(pods.map(podStatusOf)).toEqual(['Running', 'CrashLoopBackOff', 'Terminating']);
+});
+
+const waiting = (reason: string) => ({ state: { waiting: { reason } } });
+const ended = (exitCode: number, reason = '') => ({ state: { terminated: { exitCode, reason } } });
+const starting = { phase: 'Pending', containerStatuses: [waiting('PodInitializing')] };
+
+it.each([
+  ['Init:CrashLoopBackOff', { ...starting, initContainerStatuses: [ended(0), waiting('CrashLoopBackOff')] }],
+  ['Init:ExitCode:3', { ...starting, initContainerStatuses: [ended(3)] }],
+  ['Init:1/2', { ...starting, initContainerStatuses: [ended(0), { state: {} }] }],
+  ['PodInitializing', { ...starting, initContainerStatuses: [ended(0, 'Completed')] }],
+  ['OOMKilled', { phase: 'Running', containerStatuses: [ended(137, 'OOMKilled')] }],
+  ['Evicted', { phase: 'Failed', reason: 'Evicted' }],
+  [
+    'Running',
+    {
+      phase: 'Running',
+      conditions: [{ type: 'Initialized', status: 'True' }],
+      initContainerStatuses: [{ state: {} }],
+      containerStatuses: [ended(0, 'Completed'), { state: {} }],
+    },
+  ],
+])('shows the pod status %s, as kubectl does', (expected, status) => {
+  expect(podStatusOf({ ...plannedPods(SET)[0]!, status })).toBe(expected);
+});
+
+it('does not translate the port of a headless Service', () => {
+  const headless = {
+    metadata: { name: 'zk' },
+    spec: { clusterIP: 'None', ports: [{ port: 2181, targetPort: 12_181 }] },
+  };
+  const pod = { containers: [] };
+  expect([podPort(headless, pod, 2181), clientPort(headless, pod, false)]).toEqual([2181, 2181]);
 });
 
 it("gives a pod's status only from a listing after the member's last response", async () => {

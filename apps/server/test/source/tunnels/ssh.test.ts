@@ -1,5 +1,5 @@
 // @module-tag needs-posix
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { SshTransport } from '../../../src/source/tunnels/ssh.ts';
@@ -23,4 +23,24 @@ it.each([
   const attempt = { signal: new AbortController().signal, isRetry: false, fail() {}, onLoginWait() {} };
   const started = new SshTransport({ kind: 'ssh', destination: 'inner.invalid', port: null }).start(attempt);
   await expect(started).rejects.toMatchObject({ reason: { tunnel, said } });
+});
+
+it.each([
+  ['keeps the other settings', '', true],
+  ['would change another setting', 'echo port 2222', false],
+])('passes BatchMode to the hops of ProxyJump only in a file that %s', async (_, withFile, isPassed) => {
+  const folder = await temporaryFolder();
+  const script = `#!/bin/sh
+if [ "$1" = -G ]; then echo proxyjump hop; [ "$2" = -F ] && { ${withFile || ':'}; }; exit 0; fi
+while [ $# -gt 0 ]; do [ "$1" = -F ] && cat "$2"; shift; done > '${folder}/config'
+exit 255
+`;
+  writeFileSync(join(folder, 'ssh'), script, { mode: 0o755 });
+  vi.stubEnv('PATH', folder + delimiter + process.env.PATH);
+  vi.stubEnv('SSH_ASKPASS', undefined);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const attempt = { signal: new AbortController().signal, isRetry: false, fail() {}, onLoginWait() {} };
+  const started = new SshTransport({ kind: 'ssh', destination: 'inner.invalid', port: null }).start(attempt);
+  await expect(started).rejects.toMatchObject({ reason: { tunnel: 'sshOther' } });
+  expect(readFileSync(join(folder, 'config'), 'utf8').startsWith('BatchMode yes\n')).toBe(isPassed);
 });
