@@ -144,6 +144,18 @@ it('applies the rules that disable a provider', async () => {
   ]);
 });
 
+it.each([
+  [true, 'enabled: false', true],
+  [true, 'type: general, enabled: false', true],
+  [false, 'enabled: true', false],
+  [true, 'type: weight, enabled: false', false],
+  [false, 'type: weight, enabled: true', true],
+])('follows Dubbo for a rule with enabled: %s and an item with %s', async (isEnabled, keys, isApplied) => {
+  const text = `enabled: ${isEnabled}\nconfigs:\n- { ${keys}, side: provider, parameters: { disabled: true } }`;
+  const tree = registry([''], ['']).add('/dubbo/config/dubbo/S::.configurators', { text });
+  expect(await findings(tree)).toHaveLength(isApplied ? 1 : 0);
+});
+
 it('recognises Dubbo with 2,000 interfaces, of which the first are retired', async () => {
   const tree = new RecordedTree({ '/dubbo/a1': {}, '/dubbo/a2': {}, '/dubbo/a3': {} });
   const url = encodeURIComponent('dubbo://10.0.0.1:20880/S');

@@ -14,12 +14,13 @@ function addressesIn(value: unknown): string[] {
 }
 
 /** Returns the providers that an item disables for every consumer (ConfigParser.java). */
-function disabledBy(value: unknown): string[] {
+function disabledBy(value: unknown, isRuleEnabled: boolean): string[] {
   const item = objectOf(value);
+  // Dubbo Admin writes `enabled: false` into the general items of active rules, where Dubbo ignores it.
+  const isEnabled = (item.type ?? 'general') === 'general' ? isRuleEnabled : item.enabled !== false;
   const isConditional =
     item.match != null || listOf(item.applications).length + listOf(item.services).length > 0;
-  if (isConditional || item.enabled === false || String(objectOf(item.parameters).disabled) !== 'true')
-    return [];
+  if (isConditional || !isEnabled || String(objectOf(item.parameters).disabled) !== 'true') return [];
   const addresses = addressesIn(item.addresses);
   if (item.side === 'provider') return addresses;
   return addresses.includes(EVERY_ADDRESS) ? addressesIn(item.providerAddresses) : [];
@@ -34,7 +35,7 @@ const RULE: PartReader<string[]> = {
       const items = listOf(rule.configs).filter(
         (item) => rule.scope !== 'application' || textOf(objectOf(item).side) === 'provider',
       );
-      return rule.enabled === false ? [] : items.flatMap(disabledBy);
+      return items.flatMap((item) => disabledBy(item, rule.enabled !== false));
     } catch {
       return [];
     }
