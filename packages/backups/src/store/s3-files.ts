@@ -6,9 +6,10 @@ import { elements, rootOf, textIn } from './s3-xml.ts';
 /** Files travel in parts of this size, so memory stays bounded. S3 joins up to 10,000 parts: 156 GiB. */
 const PART_BYTES = 16 * 1_048_576;
 
-/** Uploads a file. After a failure, `abortUploads` removes its parts. */
+/** Uploads a file, and removes its parts after a failure. After a crash, `abortUploads` does that. */
 export async function upload(s3: S3Client, key: string, file: string, signal: AbortSignal): Promise<void> {
   const handle = await open(file);
+  let uploadId: string | null = null;
   try {
     const { size } = await handle.stat();
     const buffer = Buffer.alloc(Math.min(size, PART_BYTES));
@@ -18,7 +19,7 @@ export async function upload(s3: S3Client, key: string, file: string, signal: Ab
     };
     if (size <= PART_BYTES) return void (await put(0, {}));
     const started = await s3.send({ method: 'POST', key, query: { uploads: '' }, signal });
-    const uploadId = textIn(rootOf(started.body), 'UploadId');
+    uploadId = textIn(rootOf(started.body), 'UploadId');
     if (uploadId === null) throw new S3Error(`the bucket did not return an upload ID for ${key}`, 200);
     let parts = '';
     for (let part = 1; (part - 1) * PART_BYTES < size; part += 1) {
@@ -27,6 +28,11 @@ export async function upload(s3: S3Client, key: string, file: string, signal: Ab
     }
     const body = `<CompleteMultipartUpload>${parts}</CompleteMultipartUpload>`;
     await s3.send({ method: 'POST', key, query: { uploadId }, body, isLarge: true, signal });
+  } catch (error) {
+    // MinIO does not list uploads by folder, so `abortUploads` would miss this one. The upload's own error is reported.
+    if (uploadId !== null)
+      await s3.send({ method: 'DELETE', key, query: { uploadId } }).catch(() => undefined);
+    throw error;
   } finally {
     await handle.close();
   }
