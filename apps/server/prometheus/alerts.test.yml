@@ -130,6 +130,22 @@ tests:
             exp_annotations:
               summary: Vivarium has not reported the health of any ensemble for 10 minutes.
 
+  - name: the target disappears because its pod was deleted
+    interval: 1m
+    input_series:
+      - series: 'up{job="vivarium", instance="vivarium:9180"}'
+        values: 1 stale
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: VivariumDown
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: VivariumDown
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: Prometheus has no target in a job whose name contains "vivarium".
+
   - name: monitoring fails to start
     interval: 1m
     input_series:

@@ -57,10 +57,11 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} is using its previous settings because its file is invalid. Run vivarium check.'
 
+      # Service discovery removes the up series of a deleted pod. With several servers, add an absent() rule for each.
       - alert: VivariumDown
-        expr: up{job=~".*vivarium.*"} == 0
+        expr: up{job=~".*vivarium.*"} == 0 or absent(up{job=~".*vivarium.*"})
         for: 5m
         labels:
           severity: critical
         annotations:
-          summary: 'Prometheus cannot scrape Vivarium at {{ $labels.instance }}.'
+          summary: '{{ with $labels.instance }}Prometheus cannot scrape Vivarium at {{ . }}.{{ else }}Prometheus has no target in a job whose name contains "vivarium".{{ end }}'
