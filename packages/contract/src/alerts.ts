@@ -26,6 +26,10 @@ export const alertView = Type.Object(
     ),
     /** How many messages have reported further units, or a new failure after `agedFrom`, since the alert fired. */
     spreads: Type.Optional(Type.Integer()),
+    /** The levels and spreads that it had before. Alertmanager takes each for an alert of its own. */
+    earlier: Type.Optional(
+      Type.Array(Type.Object({ level: findingLevel, spreads: Type.Optional(Type.Integer()) }, noExtraKeys)),
+    ),
     sinceMs: wallMs,
     /** When the alert was resolved; null while it is firing. */
     endedMs: orNull(wallMs),
@@ -65,7 +69,7 @@ const deliveryReason = Type.Union([
   Type.Object({ code: Type.Literal('throttled'), seconds: Type.Number() }, noExtraKeys),
   /** The destination's URL is unreadable or invalid. `place` is its location in the configuration file. */
   Type.Object({ code: Type.Literal('badAddress'), place: Type.String(), error: Type.String() }, noExtraKeys),
-  /** An error of the operating system or of Node.js, such as ECONNREFUSED. */
+  /** An error of the operating system or of Node.js, such as ECONNREFUSED, or a chat's answer with an unknown code. */
   Type.Object({ code: Type.Literal('quoted'), text: Type.String() }, noExtraKeys),
 ]);
 export type DeliveryReason = Static<typeof deliveryReason>;

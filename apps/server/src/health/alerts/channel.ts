@@ -18,10 +18,13 @@ const ATTEMPTS_AFTER_MS = [0, 10_000, 60_000, 300_000, 1_800_000];
 const PAUSE_MAX_MS = 1_800_000;
 /** Maximum queue length. When the queue is full, the oldest waiting message is dropped. */
 const WAITING_MAX = 50;
+/** Slack does not guarantee delivery above one message per second. */
+const SLACK_RATES = [{ most: 1, perMs: 1_100 }];
 
 /** Every ensemble has its own channel to a destination, but the service counts their requests together. */
 const sendRateOf = memoized(
-  ({ kind }: DeclaredDestination) => new SendRate(CHAT_SERVICES[kind]?.rates ?? []),
+  ({ kind }: DeclaredDestination) =>
+    new SendRate(kind === 'slack' ? SLACK_RATES : (CHAT_SERVICES[kind]?.rates ?? [])),
 );
 
 /** A message in the delivery queue. */
@@ -49,7 +52,6 @@ export class AlertChannel {
   /** Is called with the subjects of the messages that a full queue has dropped, once it is empty again. */
   onDropped: (subjects: readonly string[]) => void = () => undefined;
   #wake = new AbortController();
-  #pausedUntilMs = 0;
   #sending: Promise<void> | null = null;
   #fault: DeliveryReason | null = null;
 
@@ -110,7 +112,7 @@ export class AlertChannel {
       const request = (secret === null ? null : chat?.sign?.(bare, secret, Date.now())) ?? bare;
       const { fault, pauseMs = 0 } = await postOnce(request, { chat, secret, stopped: this.#stop.signal });
       this.#fault = fault;
-      this.#pausedUntilMs = performance.now() + Math.min(pauseMs, PAUSE_MAX_MS);
+      this.#rate.pausedUntilMs = performance.now() + Math.min(pauseMs, PAUSE_MAX_MS);
       if (fault === null) this.#sendNow(() => true);
     } catch (error) {
       this.#fault = { code: 'badAddress', place: this.destination.place, error: (error as Error).message };
@@ -142,7 +144,7 @@ export class AlertChannel {
   async #sendAll(): Promise<void> {
     while (this.#queue.length > 0 && !this.#stop.signal.aborted) {
       const timeOf = ({ isEarly, dueMs }: Message): number =>
-        Math.max(this.#pausedUntilMs, this.#rate.nextMs, isEarly ? 0 : dueMs);
+        Math.max(this.#rate.pausedUntilMs, this.#rate.nextMs, isEarly ? 0 : dueMs);
       const next = this.#queue
         .filter((message) => this.#queue.find(({ subject }) => subject === message.subject) === message)
         .reduce((first, each) => (timeOf(each) < timeOf(first) ? each : first));

@@ -52,7 +52,7 @@ const dingtalk: ChatService = {
     return { address: signed, body };
   },
   rates: [{ most: 20, perMs: MINUTE_WINDOW_MS }],
-  final: [40035, 43004, 310000, 400101, 400105, 460101],
+  final: [40035, 43004, 300001, 300005, 310000, 400101, 400105, 460101],
   busy: { 130101: 600_000, 410100: 600_000, 660026: MINUTE_WINDOW_MS },
 };
 

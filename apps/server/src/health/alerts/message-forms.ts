@@ -6,6 +6,7 @@ import { escapeInvisible } from '../report/print-report.ts';
 import { reportedFindings } from '../report/report.ts';
 import { alertDetails, alertHeading, alertLocation, type Details } from './alert-text.ts';
 import { CHAT_SERVICES, type ChatService, type ChatText } from './chat-services.ts';
+import { labelSetsOf } from './label-sets.ts';
 import { localize } from './localize.ts';
 
 type Target = Pick<DeclaredDestination, 'kind' | 'language'>;
@@ -52,22 +53,20 @@ export function messageFor(
 ): unknown {
   const text = alert.text[language];
   const url = `${pageOf(sender)}/metrics?${momentOf(alert.sinceMs)}`;
-  const { rule, about, value, level, sinceMs, endedMs, newUnits, spreads, isUnconfirmed = false } = alert;
+  const { rule, about, value, level, sinceMs, endedMs, newUnits, isUnconfirmed = false } = alert;
   const details = alertDetails(alert, findings, language);
   const chat = CHAT_SERVICES[kind];
   if (chat !== undefined) return chatMessage(chat, alert, details, sender, language);
   if (kind === 'slack') return { text: slackText(alert, details, sender.title, url, language) };
   if (kind === 'alertmanager') {
     const description = [...details.facts, ...details.fix].map((line) => line.text).join('\n');
-    // Alertmanager notifies only about new labels, so further units are a second alert beside the first.
-    return [{}, ...(spreads === undefined ? [] : [{ spread: String(spreads) }])].map((labels) => ({
+    return labelSetsOf(alert).map((labels) => ({
       labels: {
-        ...labels,
+        ...(labels.spreads === undefined ? {} : { spread: String(labels.spreads) }),
         alertname: `vivarium-${rule}`,
         ensemble: sender.ensemble,
         ...(about === null ? {} : { member: about }),
-        // An alert keeps its labels if it has only aged, or was stored without a level. Otherwise they would resolve.
-        ...(level === undefined ? {} : { severity: SEVERITIES[alert.agedFrom ?? level] }),
+        severity: SEVERITIES[labels.level],
       },
       annotations: {
         summary: text,

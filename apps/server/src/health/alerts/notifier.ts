@@ -10,9 +10,10 @@ import { HOUR_MS } from '@vivarium/timeline';
 import { LifeCycle } from '../../base/life-cycle.ts';
 import { memoizedLast } from '../../base/memoized.ts';
 import { type HealthCheck, type RuleResult, sendsAlerts } from '../engine/checks.ts';
-import { isUnobservable } from '../engine/is-unobservable.ts';
+import { type GapIdentity, isUnobservable } from '../engine/is-unobservable.ts';
 import { isWorse, worstFirst } from '../engine/levels.ts';
 import { alertOf } from '../rule-settings.ts';
+import { withEarlierLabels } from './label-sets.ts';
 import { localize } from './localize.ts';
 import type { SentAlert } from './stored-alerts.ts';
 
@@ -65,6 +66,8 @@ interface AlertDraft extends Required<Pick<AlertView, 'value' | 'text'>> {
   /** Whether units may be missing, as after a restart. */
   readonly isPartial: boolean;
   readonly isDue: boolean;
+  /** Whether its check has not lasted yet, as after a restart. It has no finding then, and so no known mute. */
+  readonly isPending: boolean;
   readonly isUnobserved: boolean;
 }
 
@@ -91,7 +94,10 @@ export class Notifier {
   }
 
   get firing(): SentAlert[] {
-    return [...this.#cycle.courses.values()].flatMap(({ value }) => value.sent ?? []);
+    return [...this.#cycle.courses.values()].flatMap(({ value: { sent, result } }) => {
+      if (sent === undefined || result === undefined) return sent ?? [];
+      return { ...sent, gaps: result.gaps.map(storedGap) };
+    });
   }
 
   /** Returns the present finding of an alert, followed by its symptoms; empty if there is none. */
@@ -153,7 +159,7 @@ export class Notifier {
     const told = { text: { en: en.text, zh: zh.text }, isUnobserved: found.isUnobserved === true };
     const isPartial = !isDue || check.hasPending || result.gaps.some(({ isPending }) => isPending);
     const facts = { level, value: found.value ?? null, ...told, crowd: new Set(found.isCrowd ? units : []) };
-    return [{ alert, ...facts, units: isDue ? units : [], isPartial, isDue }];
+    return [{ alert, ...facts, units: isDue ? units : [], isPartial, isDue, isPending: phase !== 'firing' }];
   }
 
   /** Replaces the alerts of a rule that exceed `FIRING_MAX` by one that has them as its units. */
@@ -178,6 +184,7 @@ export class Notifier {
   #update(draft: AlertDraft, nowMs: number): AlertChange[] {
     const { alert, value, text, units, crowd, isPartial, isUnobserved } = draft;
     const { rule, about, sent } = alert;
+    if (sent !== undefined && draft.isPending) return [];
     const notified = new Set(sent?.units);
     const added = units.filter((unit) => !notified.has(unit));
     const retained = isPartial ? [...notified] : units.filter((unit) => notified.has(unit));
@@ -192,24 +199,25 @@ export class Notifier {
     alert.hasReportedFailure ||= !isUnobserved;
     const isQuiet = level === sent?.alert.level && alert.result && !sendsAlerts(alert.result, level);
     if (sent !== undefined && (isQuiet || (!isConfirmed && !isRepeatDue(sent, level, added, crowd, nowMs)))) {
-      alert.sent = { ...sent, alert: view, units: retained, isUnobserved };
+      alert.sent = { ...sent, alert: withEarlierLabels(view, sent.alert), units: retained, isUnobserved };
       return [];
     }
     const isRepeat = sent !== undefined;
     const isRevived = sent?.alert.agedFrom !== undefined && view.agedFrom === undefined;
     if (isRepeat && (added.length > 0 || isRevived)) view.spreads = (view.spreads ?? 0) + 1;
-    alert.sent = { alert: view, toldMs: nowMs, units: [...retained, ...added], isUnobserved };
+    const told = withEarlierLabels(view, sent?.alert);
+    alert.sent = { alert: told, toldMs: nowMs, units: [...retained, ...added], isUnobserved };
     const newUnits = { count: added.length, names: added.slice(0, UNITS_NAMED_MAX) };
-    return [{ alert: added.length > 0 ? { ...view, newUnits } : view, isRepeat }];
+    return [{ alert: added.length > 0 ? { ...told, newUnits } : told, isRepeat }];
   }
 
   #ends(nowMs: number): AlertChange[] {
     const isOff = ({ rule }: Alert): boolean => this.#results.get(rule)?.alertAfterMs == null;
-    const isUnknown = ({ rule, about, result: then }: Alert): boolean => {
-      const { checks = [], gaps = [] } = this.#results.get(rule) ?? {};
-      return (
-        checks.find((each) => each.about === about)?.isUnconfirmed ?? isUnobservable(about, gaps, then?.gaps)
-      );
+    const isUnknown = ({ rule, about, result: then, sent }: Alert): boolean => {
+      const { checks = [], gaps = [], checked = [] } = this.#results.get(rule) ?? {};
+      const check = checks.find((each) => each.about === about);
+      if (check !== undefined) return check.isUnconfirmed;
+      return !checked.some((each) => each === about) && isUnobservable(about, gaps, (then ?? sent)?.gaps);
     };
     const isUnproven = ({ rule, result: then, lapsesAtMs = Infinity }: Alert, endedMs: number): boolean => {
       const now = this.#results.get(rule);
@@ -272,6 +280,10 @@ function withSymptoms(open: readonly AlertDraft[], nowMs: number): AlertDraft[] 
         isDue: isFree && (cause.isDue || due.length > 0),
       };
     });
+}
+
+function storedGap({ code, about, members }: GapIdentity): NonNullable<SentAlert['gaps']>[number] {
+  return { code, ...(about !== undefined && { about }), ...(members && { members: [...members] }) };
 }
 
 function among(units: readonly string[], others: readonly string[]): string[] {

@@ -49,9 +49,11 @@ export async function postOnce(
     const verdict = chat === undefined ? null : bodyVerdict(text);
     // Feishu also puts its code into an answer with the status 400.
     if (verdict?.isRefusal === true && (ok || status === 400)) {
-      const code = chat?.final.includes(Number(verdict.code)) ? 'refused' : 'busy';
       const answer = refusalText(verdict, address, secret);
-      return { fault: { code, answer }, pauseMs: chat?.busy[verdict.code] ?? 0 };
+      if (chat?.final.includes(Number(verdict.code))) return { fault: { code: 'refused', answer } };
+      const pauseMs = chat?.busy[verdict.code];
+      if (pauseMs === undefined) return { fault: { code: 'quoted', text: answer } };
+      return { fault: { code: 'busy', answer }, pauseMs };
     }
     if (ok) return { fault: chat !== undefined && verdict === null ? { code: 'strangeAnswer' } : null };
     const fault = { code: status >= 300 && status < 400 ? 'redirected' : 'rejected', status } as const;

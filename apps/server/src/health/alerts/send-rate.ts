@@ -6,6 +6,8 @@ export interface SendLimit {
 
 /** Keeps the requests to one destination within its limits. Times are those of one monotonic clock, ms. */
 export class SendRate {
+  /** The end of the pause that the destination has asked for. Queued messages wait for it. */
+  pausedUntilMs = 0;
   readonly #rates: readonly SendLimit[];
   readonly #capacity: number;
   /** Newest first. */

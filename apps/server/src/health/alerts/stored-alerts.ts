@@ -14,6 +14,7 @@ const storedAlert = Type.Object({
   text: Type.Object({ en: Type.String(), zh: Type.String() }),
   newUnits: Type.Optional(Type.Object({ count: Type.Integer(), names: Type.Array(Type.String()) })),
   spreads: Type.Optional(Type.Integer()),
+  earlier: Type.Optional(Type.Array(Type.Object({ level, spreads: Type.Optional(Type.Integer()) }))),
   sinceMs: Type.Number(),
   endedMs: Type.Union([Type.Number(), Type.Null()]),
   isUnconfirmed: Type.Optional(Type.Boolean()),
@@ -32,6 +33,12 @@ const storedMessage = Type.Object({
   deliveries: Type.Array(storedDelivery),
 });
 
+const storedGap = Type.Object({
+  code: Type.String(),
+  about: Type.Optional(Type.String()),
+  members: Type.Optional(Type.Array(Type.String())),
+});
+
 /** A firing alert, the time of its last message, and the broken units that its messages have reported. */
 const sentAlert = Type.Object({
   alert: storedAlert,
@@ -39,6 +46,8 @@ const sentAlert = Type.Object({
   /** Whether the alert only says that its subject is not observed. */
   isUnobserved: Type.Optional(Type.Boolean()),
   units: Type.Optional(Type.Array(Type.String())),
+  /** The gaps that its rule had when it last found the problem. They do not keep the alert from ending. */
+  gaps: Type.Optional(Type.Array(storedGap)),
 });
 export type SentAlert = Static<typeof sentAlert>;
 

@@ -82,7 +82,9 @@ export interface HealthCheck
   readonly times: number;
 }
 
-export interface RuleResult extends RuleSetting, Pick<RuleOutcome, 'summary' | 'summaryLimit' | 'isUnused'> {
+export interface RuleResult
+  extends RuleSetting,
+    Pick<RuleOutcome, 'summary' | 'summaryLimit' | 'isUnused' | 'checked'> {
   readonly checks: readonly HealthCheck[];
   /** The findings that have ended. They are kept only in a check-up. */
   readonly ended: readonly HealthCheck[];
@@ -397,7 +399,7 @@ function resultOf(
   ended: RuleResult['ended'],
   gaps: RuleResult['gaps'],
 ): RuleResult {
-  const { summary, summaryLimit, isUnused } = outcome;
+  const { summary, summaryLimit, isUnused, checked } = outcome;
   const hasRun = outcome !== WITHOUT_FACTS;
   return {
     rule,
@@ -407,6 +409,7 @@ function resultOf(
     summary,
     summaryLimit,
     isUnused,
+    checked,
     checks,
     ended,
     gaps,

@@ -159,15 +159,35 @@ describe('the rate limit of a bot', () => {
   });
 
   it.each([
-    ['dingtalk', 660026],
-    ['feishu', 9499],
-    ['wecom', 45033],
-  ] as const)('of %s keeps the message after the code %i', async (kind, code) => {
+    ['dingtalk', 660026, { code: 'busy', answer: '660026' }],
+    ['feishu', 9499, { code: 'quoted', text: '9499' }],
+    ['wecom', 45033, { code: 'quoted', text: '45033' }],
+  ] as const)('of %s keeps the message after the code %i', async (kind, code, reason) => {
     const { channel, destination } = open(kind);
     receiver.answer = () => JSON.stringify({ code });
     const first = new Promise((resolve) => channel.post(() => message(destination), resolve, 'a'));
-    expect(await first).toMatchObject({ state: 'waiting', reason: { code: 'busy' } });
+    expect(await first).toMatchObject({ state: 'waiting', reason });
   });
+
+  it('of Slack holds for all ensembles together, and so does its Retry-After', async () => {
+    const slack = { kind: 'slack', url: { text: receiver.url }, place: 'a' } as const;
+    const startedMs = performance.now();
+    await Promise.all([post(channelTo(slack), {}), post(channelTo(slack), {})]);
+    expect(receiver.received[1]!.atMs - startedMs).toBeGreaterThanOrEqual(1_000);
+    const webhook = { ...slack, kind: 'webhook' } as const;
+    Object.assign(receiver, { status: 429, headers: { 'retry-after': '1' } });
+    await channelTo(webhook).try({});
+    receiver.status = 200;
+    await post(channelTo(webhook), {});
+    expect(receiver.received[3]!.atMs - receiver.received[2]!.atMs).toBeGreaterThanOrEqual(1_000);
+  });
+});
+
+it.each([300001, 300005])('gives up at once if DingTalk does not know the token (%i)', async (errcode) => {
+  const { channel, destination } = open('dingtalk');
+  receiver.answer = () => JSON.stringify({ errcode, errmsg: 'token is not exist' });
+  expect(await post(channel, message(destination))).toMatchObject({ reason: { code: 'refused' } });
+  expect(receiver.received).toHaveLength(1);
 });
 
 it('names the subjects that a full queue has dropped, once it is empty', async () => {

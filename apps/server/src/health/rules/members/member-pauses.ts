@@ -100,7 +100,11 @@ export const memberPauses = defineRule({
     // The gaps hide nothing: answers to the polls refute a finding, also without the pause monitor.
     const isUnknown: RuleOutcome['isUnknown'] = ({ value: { about } }) =>
       polls.some(({ member, polls: recent }) => member.name === about && !recent.at(-1)?.status);
-    return { findings, gaps, isUnknown, ...measured(most, limit, '%') };
+    const measuring = gaps.flatMap(({ code, members = [] }) => (code === 'measuring' ? members : []));
+    const checked = polls.flatMap(({ member: { name }, polls: recent }) =>
+      recent.at(-1)?.status && !measuring.includes(name) ? name : [],
+    );
+    return { findings, gaps, isUnknown, checked, ...measured(most, limit, '%') };
   },
 });
 
