@@ -82,7 +82,7 @@ export interface RuleOutcome {
   /** Whether an earlier failure that is not found again is out of sight. Without an answer, it is if a new gap may concern it. */
   isUnknown?(course: ProblemState<UnitCheck>): boolean | undefined;
   /** Subjects that the rule has checked by other means than those that its gaps name. Their alerts can end. */
-  readonly checked?: readonly string[];
+  readonly checked?: readonly string[] | undefined;
   /** Parts that the rule could not check although it had its facts, for example a metric that a version lacks. */
   readonly gaps?: readonly MissingData[];
   /** The figure to show beside a passed rule, such as "2.8 ms". */

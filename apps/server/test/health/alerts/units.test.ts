@@ -29,8 +29,8 @@ it('gives Alertmanager a new label for each spread of an outage, and keeps the f
   expect(messages).toEqual([
     ['first fires'],
     ['first fires', '1 fires'],
-    ['first fires', '2 fires'],
-    ['first ends', '2 ends'],
+    ['first fires', '2 fires', '1 fires'],
+    ['first ends', '2 ends', '1 ends'],
   ]);
 });
 

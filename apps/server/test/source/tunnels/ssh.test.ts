@@ -31,7 +31,7 @@ it.each([
 ])('passes BatchMode to the hops of ProxyJump only in a file that %s', async (_, withFile, isPassed) => {
   const folder = await temporaryFolder();
   const script = `#!/bin/sh
-if [ "$1" = -G ]; then echo proxyjump hop; [ "$2" = -F ] && { ${withFile || ':'}; }; exit 0; fi
+if [ "$1" = -G ]; then echo proxyjump hop; echo streamlocalbindmask 0177; [ "$2" = -F ] && { ${withFile || ':'}; }; exit 0; fi
 while [ $# -gt 0 ]; do [ "$1" = -F ] && cat "$2"; shift; done > '${folder}/config'
 exit 255
 `;
