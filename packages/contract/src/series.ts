@@ -91,6 +91,8 @@ export const seriesPage = Type.Object(
     count: Type.Integer(),
     /** Start of the recording; null if nothing is recorded yet. */
     sinceMs: orNull(wallMs),
+    /** The time between the latest polls, ms. If it exceeds a step, several steps share one poll's values. */
+    polledEveryMs: Type.Optional(Type.Integer()),
     members: Type.Array(memberSeries),
   },
   noExtraKeys,

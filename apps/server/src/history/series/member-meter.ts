@@ -12,8 +12,8 @@ interface Packets {
 }
 
 /**
- * Turns one member's counters into metrics for each sampling interval. The member is polled less often than that, so
- * samples between two polls repeat the previous values.
+ * Turns one member's counters into metrics. They have three sources, each with its own pace: its zxid, which is known
+ * every second, `srvr` and `mntr`.
  *
  * Times come from the differences of sums and counts in `mntr`, because its own averages hardly move after weeks.
  */
@@ -24,6 +24,12 @@ export class MemberMeter {
   #rates: MetricValues = {};
   #zxid: { readonly zxid: number; readonly atMs: number } | null = null;
   #lag: number | null = null;
+  readonly #spansMs = { status: 0, figures: 0 };
+
+  /** The longer of the times that the latest rates and the latest durations are averages of, ms. */
+  get spanMs(): number {
+    return Math.max(this.#spansMs.status, this.#spansMs.figures);
+  }
 
   /**
    * Measures the member's lag behind the leader. Call it about once a second, with the zxid that the leader had at the
@@ -43,37 +49,49 @@ export class MemberMeter {
     return this.#rates.packetsReceivedPerSecond !== undefined;
   }
 
-  /** Returns the metrics for the interval since the last call; empty if the member is not serving requests. */
-  sample(member: MemberView, nowMs: number): SampleValues {
+  /** Returns the metrics that need no poll, for the interval since the last call; null if the member is not serving. */
+  sample(member: MemberView, nowMs: number): SampleValues | null {
     const lag = this.#lag;
     this.#lag = null;
     if (!servesClients(member) || member.failure !== null) {
       this.#forget();
-      return {};
+      return null;
     }
-    const { figures, mode } = member;
-    this.#readTimes(figures);
+    const { mode } = member;
+    return known({
+      lag: mode === 'leader' ? 0 : lag,
+      // ClickHouse Keeper also gives pings a zxid, so its zxids do not count writes.
+      writesPerSecond: keeperReleaseOf([member]) === null ? this.#writes(member.zxid, nowMs) : null,
+      leads: member.isShared === true ? null : Number(mode === 'leader'),
+    });
+  }
+
+  /** Returns the metrics of the last `srvr`. Rates reach back to the one that the previous call used. */
+  ofStatus(member: MemberView): SampleValues {
     this.#readPackets(member);
     return known({
       // If the member reports no latency sums, fall back to its average since the last statistics reset.
-      latencyMs: figures?.requests === undefined ? member.latencyMs?.avg : null,
+      latencyMs: member.figures?.requests === undefined ? member.latencyMs?.avg : null,
       answerMs: member.answerMs,
       outstanding: member.outstanding,
       connections: member.connections,
+      znodes: member.nodeCount,
+      ...this.#rates,
+    });
+  }
+
+  /** Like `ofStatus`, for `mntr`. */
+  ofFigures({ figures, mode, sessions, uptimeMs }: MemberView): SampleValues {
+    this.#readTimes(figures);
+    return known({
       openFiles: figures?.openFiles,
       openFilesMax: figures?.openFilesMax,
-      lag: mode === 'leader' ? 0 : lag,
-      znodes: member.nodeCount,
       dataBytes: figures?.dataBytes,
       watches: figures?.watches,
       ephemerals: figures?.ephemerals,
-      sessions: member.sessions,
-      // ClickHouse Keeper also gives pings a zxid, so its zxids do not count writes.
-      writesPerSecond: keeperReleaseOf([member]) === null ? this.#writes(member.zxid, nowMs) : null,
       followersInSync: mode === 'leader' ? figures?.followersInSync : null,
-      leads: member.isShared === true ? null : Number(mode === 'leader'),
-      uptimeMs: member.uptimeMs,
-      ...this.#rates,
+      sessions,
+      uptimeMs,
       ...this.#times,
     });
   }
@@ -95,6 +113,7 @@ export class MemberMeter {
     const { requests, fsyncs, snapshots, pauses } = figures;
     const pausedMs = since(before.pauses, pauses)?.sumMs;
     const spanMs = figures.atMs - before.atMs;
+    this.#spansMs.figures = spanMs;
     this.#times = {
       ...(requests === undefined ? {} : { latencyMs: averageOf(since(before.requests, requests)) }),
       fsyncMs: averageOf(since(before.fsyncs, fsyncs)),
@@ -109,6 +128,7 @@ export class MemberMeter {
     this.#packets = { asOfMs, received, sent };
     this.#rates = {};
     if (before === null || received < before.received || sent < before.sent || asOfMs < before.asOfMs) return;
+    this.#spansMs.status = asOfMs - before.asOfMs;
     const seconds = (asOfMs - before.asOfMs) / 1_000;
     this.#rates = {
       packetsReceivedPerSecond: (received - before.received) / seconds,

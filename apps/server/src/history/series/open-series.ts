@@ -98,7 +98,7 @@ export async function openSeries(
           complete.hasCurrentLatency = member.figures?.requests !== undefined;
         return complete;
       });
-      return { ...page, members };
+      return { ...page, members, polledEveryMs: Math.round(sampler.spanMs) };
     },
     async close() {
       sampler.close();

@@ -28,6 +28,7 @@ const status = (zxid: number, facts: Partial<MemberStatus> = {}): MemberStatus =
 class Rig {
   readonly clock = new SteppedClock();
   samples: readonly MemberSample[] = [];
+  readonly all: MemberSample[] = [];
   #view: EnsembleView = EMPTY_VIEW;
   readonly #sampler = new Sampler({
     clock: this.clock,
@@ -35,6 +36,7 @@ class Rig {
     beside: (_, leads) => (leads ? { largestZnodeBytes: 9, dataBytes: 1 } : {}),
     onSamples: (samples) => {
       this.samples = samples;
+      this.all.push(...samples);
     },
   });
 
@@ -45,6 +47,13 @@ class Rig {
 
   answers(member: number, given: MemberStatus): void {
     this.emit(member, { type: 'statusPolled', status: given });
+  }
+
+  /** Lets ten seconds pass, at the end of which the member answers. */
+  polls(member: number, given: () => MemberStatus): void {
+    this.clock.pass(9_999);
+    this.answers(member, given());
+    this.clock.pass(1);
   }
 
   figures(figures: Omit<MonitorFigures, 'atMs'>): Pick<MemberStatus, 'figures'> {
@@ -65,13 +74,12 @@ describe('Sampler', () => {
     const rig = new Rig();
     rig.answers(1, status(5, { mode: 'leader' }));
     rig.answers(2, status(5));
-    const taken: number[] = [];
     for (let second = 0; second < 60; second += 1) {
-      rig.samples = [];
+      for (const id of [1, 2]) rig.answers(id, status(5, { mode: id === 1 ? 'leader' : 'follower' }));
       rig.clock.pass(1_000);
-      if (rig.samples.length > 0) taken.push(rig.samples.length, (rig.samples[0]?.atMs ?? 0) % 10_000);
     }
-    expect(taken).toEqual([2, 0, 2, 0, 2, 0, 2, 0, 2, 0, 2, 0]);
+    const taken = rig.all.slice(2).map(({ member, atMs }) => [member, atMs % 100_000]);
+    expect(taken).toEqual([5, 15, 25, 35, 45, 55].flatMap((at) => [1, 2].map((id) => [id, at * 1_000])));
     rig.close();
     rig.samples = [];
     rig.clock.pass(20_000);
@@ -97,11 +105,9 @@ describe('Sampler', () => {
         fsyncs: { count: count / 10, sumMs: 10 * sumMs },
         pauses: { count, sumMs: 100 * sumMs },
       });
-    rig.answers(1, status(100, { mode: 'leader', ...told(1_000, 5_000) }));
-    rig.clock.pass(10_000);
+    rig.polls(1, () => status(100, { mode: 'leader', ...told(1_000, 5_000) }));
     expect(rig.valuesOf(1)).not.toHaveProperty('latencyMs');
-    rig.answers(1, status(300, { mode: 'leader', received: 600, sent: 190, ...told(1_100, 5_020) }));
-    rig.clock.pass(10_000);
+    rig.polls(1, () => status(300, { mode: 'leader', received: 600, sent: 190, ...told(1_100, 5_020) }));
     expect(rig.valuesOf(1)).toMatchObject({
       latencyMs: 0.2,
       fsyncMs: 20,
@@ -114,18 +120,15 @@ describe('Sampler', () => {
       znodes: 50,
     });
     // An interval without requests has no average latency.
-    rig.answers(1, status(300, { mode: 'leader', received: 600, sent: 190, ...told(1_100, 5_020) }));
-    rig.clock.pass(10_000);
+    rig.polls(1, () => status(300, { mode: 'leader', received: 600, sent: 190, ...told(1_100, 5_020) }));
     expect(rig.valuesOf(1)).toMatchObject({ writesPerSecond: 0 });
     expect(rig.valuesOf(1)).not.toHaveProperty('latencyMs');
   });
 
   it('counts from zero after a member has restarted', () => {
     const rig = new Rig();
-    rig.answers(1, status(1, rig.figures({ requests: { count: 900, sumMs: 9_000 } })));
-    rig.clock.pass(10_000);
-    rig.answers(1, status(1, rig.figures({ requests: { count: 10, sumMs: 30 } })));
-    rig.clock.pass(10_000);
+    rig.polls(1, () => status(1, rig.figures({ requests: { count: 900, sumMs: 9_000 } })));
+    rig.polls(1, () => status(1, rig.figures({ requests: { count: 10, sumMs: 30 } })));
     expect(rig.valuesOf(1)?.latencyMs).toBe(3);
   });
 
@@ -152,8 +155,43 @@ describe('Sampler', () => {
       kind: 'refused',
       reason: { code: 'quoted', text: 'connection refused' },
     });
-    rig.clock.pass(10_000);
+    rig.polls(1, () => status(1, { mode: 'leader' }));
     expect(rig.samples.map(({ values }) => Object.keys(values).length > 0)).toEqual([true, false]);
+  });
+
+  it.each([1, 6, 12, 24])(
+    'dates a burst between the polls that enclose it, with one every %i s',
+    (everyS) => {
+      const rig = new Rig();
+      for (let second = 0; second < 200; second += 1) {
+        const [received, sumMs] = second > 100 ? [3_000 + second, 900_000] : [second, 0];
+        const figures = rig.figures({ requests: { count: received, sumMs } });
+        if (second % everyS === 0) rig.answers(1, status(1, { mode: 'leader', received, ...figures }));
+        rig.clock.pass(1_000);
+      }
+      const readS = everyS * Math.floor(100 / everyS + 1);
+      for (const name of ['packetsReceivedPerSecond', 'latencyMs'] as const) {
+        const busy = rig.all
+          .filter(({ values }) => (values[name] ?? 0) > 2)
+          .map(({ atMs }) => (atMs / 1_000) % 1_000);
+        expect(busy.length).toBeGreaterThan(0);
+        expect(Math.min(...busy)).toBeGreaterThanOrEqual(readS - Math.max(everyS, 10));
+        expect(Math.max(...busy)).toBeLessThanOrEqual(Math.max(readS, 105));
+      }
+    },
+  );
+
+  it('does not repeat the last poll of a member that has failed since', () => {
+    const rig = new Rig();
+    rig.polls(1, () => status(1, { mode: 'leader' }));
+    rig.clock.pass(15_000);
+    rig.emit(1, { type: 'statusUnavailable', kind: 'refused', reason: { code: 'quoted', text: 'refused' } });
+    rig.clock.pass(5_000);
+    expect(rig.all.map(({ values }) => [values.connections, values.leads])).toEqual([
+      [2, 1],
+      [undefined, 1],
+      [undefined, undefined],
+    ]);
   });
 
   it('does not mistake the time between two polls for lag', () => {

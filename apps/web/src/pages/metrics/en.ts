@@ -6,6 +6,7 @@ import { createTexts } from '../../shared/i18n/texts.ts';
 export const en = {
   ...SPAN_EN,
   title: 'Metrics',
+  'range.15m': '15 min',
   'range.1h': '1 h',
   'range.6h': '6 h',
   'range.24h': '24 h',
@@ -23,6 +24,8 @@ export const en = {
   since: ({ time }) => `Recording since ${time}.`,
   step: ({ span }) =>
     `Each point covers ${span} and shows the average for rates, durations, sizes, and totals, or the maximum for one member’s outstanding requests and connections.`,
+  polled: ({ span }) =>
+    `The latest polls were up to ${span} apart, so several points can show the same average. Only writes and lag are measured for each point.`,
   keys: 'Press ← or → to move the cursor. To zoom in, drag or press +. To zoom out, double-click or press −.',
 
   'growth.subtree': ({ n }) => `growing by ${plural(n, 'znode', 'znodes')} per day`,

@@ -102,7 +102,7 @@ function Charts({ page: recorded, search, go, error }: ChartsProps) {
   );
   // Paint the charts at the top before the rest of the page is rendered.
   const rendersAllCharts = useDeferredValue(true, false);
-  const { fromMs, stepMs, count, sinceMs } = page;
+  const { fromMs, stepMs, count, sinceMs, polledEveryMs = 0 } = page;
   const marks = useMemo(() => marksOf(page, failovers ?? []), [page, failovers]);
   const newest = useMemo(() => newestStep(page), [page]);
   const timeCursor = useTimeCursor(page, newest, search.cursor, go);
@@ -136,6 +136,10 @@ function Charts({ page: recorded, search, go, error }: ChartsProps) {
         <p className="label">
           {tMetrics('step', { span: spanText(stepMs, tMetrics) })}
           {t('between.sentences')}
+          {polledEveryMs > 1.5 * stepMs
+            ? tMetrics('polled', { span: spanText(1_000 * Math.round(polledEveryMs / 1_000), tMetrics) }) +
+              t('between.sentences')
+            : null}
           <span className="unseen-on-phone">{tMetrics('keys')}</span>
         </p>
       </section>
@@ -143,11 +147,12 @@ function Charts({ page: recorded, search, go, error }: ChartsProps) {
   );
 }
 
-/** Returns the index of the latest time step in which any member reported a value. */
+/** Returns the index of the latest time step in which any member reported a value, or all were out. */
 function newestStep({ members, count }: SeriesPage): number {
   const steps = members.flatMap(({ averages }) =>
     Object.values(averages).map((values) => values.findLastIndex((value) => value !== null)),
   );
-  const newest = Math.max(-1, ...steps);
+  const outage = members[0]?.silent.findLast((step) => members.every(({ silent }) => silent.includes(step)));
+  const newest = Math.max(outage ?? -1, ...steps);
   return newest < 0 ? count - 1 : newest;
 }

@@ -6,6 +6,7 @@ import type { en } from './en.ts';
 export const zh: Record<keyof typeof en, Message> = {
   ...SPAN_ZH,
   title: '指标',
+  'range.15m': '15 分钟',
   'range.1h': '1 小时',
   'range.6h': '6 小时',
   'range.24h': '24 小时',
@@ -23,6 +24,8 @@ export const zh: Record<keyof typeof en, Message> = {
   since: ({ time }) => `自 ${time} 起采集。`,
   step: ({ span }) =>
     `数据粒度为 ${span}：速率、耗时、大小和集群合计取平均值，单个成员的积压请求数和连接数取最大值。`,
+  polled: ({ span }) =>
+    `最近的轮询间隔最长为 ${span}，因此相邻几个点可能是同一个平均值；只有写入速率和延后量是逐点测量的。`,
   keys: '左右方向键移动光标。拖动或按 + 放大，双击或按 − 还原。',
 
   'growth.subtree': ({ n }) => `每天新增 ${formatInteger(n)} 个 znode`,

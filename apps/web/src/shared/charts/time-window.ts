@@ -3,6 +3,7 @@ import { HOUR_MS } from '@vivarium/timeline';
 import { METRIC_RANGES, type MetricRange, type MetricsSearch } from '../url/metrics-search.ts';
 
 const RANGE_MS: Readonly<Record<MetricRange, number>> = {
+  '15m': HOUR_MS / 4,
   '1h': HOUR_MS,
   '6h': 6 * HOUR_MS,
   '24h': 24 * HOUR_MS,
@@ -25,8 +26,9 @@ export interface TimeWindow {
 /** Returns the candidates for the default range. A range is omitted if the next shorter one already covers all recorded data. */
 export function rangesWithData(sinceMs: number | null, nowMs: number): readonly MetricRange[] {
   const ageMs = sinceMs === null ? 0 : nowMs - sinceMs;
-  return METRIC_RANGES.filter((_, index) => {
-    const shorter = METRIC_RANGES[index - 1];
+  const candidates = METRIC_RANGES.filter((range) => RANGE_MS[range] >= HOUR_MS);
+  return candidates.filter((_, index) => {
+    const shorter = candidates[index - 1];
     return shorter === undefined || ageMs > RANGE_MS[shorter];
   });
 }

@@ -1,7 +1,7 @@
 import { epochMs, oneOf, rangeEnd, searchValidator } from './search-validator.ts';
 
 /** Time ranges that end now. */
-export const METRIC_RANGES = ['1h', '6h', '24h', '7d', '90d'] as const;
+export const METRIC_RANGES = ['15m', '1h', '6h', '24h', '7d', '90d'] as const;
 export type MetricRange = (typeof METRIC_RANGES)[number];
 
 /** State of the Metrics page. Times are ms since 1970. */
