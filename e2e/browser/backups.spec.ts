@@ -17,8 +17,7 @@ test('a backup is made, pinned and downloaded, restores a deleted subtree, and i
     await page.getByRole('menuitem', { name, exact: true }).click();
   };
   await expect(page.getByRole('main')).toContainText('No backups yet');
-  await page.getByText('How to set a schedule').click();
-  await expect(page.getByText('--backup-every 6h --backup-keep 2d,7d,4w')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Set a schedule…' })).toBeVisible();
 
   await press('Back up now');
   await expect(headline).toContainText(/The last backup is .* old and verified/);

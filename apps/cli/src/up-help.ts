@@ -13,6 +13,7 @@ Dashboard
                                (default for existing servers: review)
   --protect /a,/b              paths where writes require confirmation, in addition to /zookeeper
   --alerts FILE                send alerts as configured in the "alerts:" section of a YAML file
+                               (default for existing servers: alerts.yaml in the data directory)
 
 Backups (docs/guide/backups.md)
   --backup-every 6h            back up at this interval

@@ -53,15 +53,27 @@ export async function loadEnsemble(
   return found;
 }
 
-/** Reads the section `alerts:` of a file. Also reads each secret URL once, so that mistakes show at startup. */
-export async function loadAlerts(path: string, rules: Parsers['rules']): Promise<DeclaredAlerts> {
+/**
+ * Reads the section `alerts:` of a file. Also reads each secret URL once, so that mistakes show at startup.
+ * @param warn receives the mistakes in secrets, which are otherwise thrown
+ */
+export async function loadAlerts(
+  path: string,
+  rules: Parsers['rules'],
+  warn?: Parsers['warn'],
+): Promise<DeclaredAlerts> {
   const root = await rootOf(path, { parseConnect: () => ({ chroot: '' }), rules });
   const section = withOnly([...new Set(['alerts', ...SKIPPED_SECTIONS])], root).key('alerts');
   if (section.isMissing) throw root.wrong('the "alerts:" section is missing');
   const found = alerts.read(section);
   for (const destination of found.to) {
-    destinationAddress(destination);
-    destinationSecret(destination);
+    try {
+      destinationAddress(destination);
+      destinationSecret(destination);
+    } catch (error) {
+      if (warn === undefined || !(error instanceof ConfigError)) throw error;
+      warn(`${path}: ${error.message}, so this destination is disabled`);
+    }
   }
   return found;
 }

@@ -127,6 +127,8 @@ export const alertsView = Type.Object(
         noExtraKeys,
       ),
     ),
+    /** The file that `vivarium up` reads the destinations from when it starts. It may not exist. */
+    file: Type.Optional(Type.String()),
     firing: Type.Array(alertView),
     /** Newest first. */
     messages: Type.Array(alertMessage),

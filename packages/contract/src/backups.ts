@@ -105,7 +105,6 @@ const backupView = Type.Object(
 );
 export type BackupView = Static<typeof backupView>;
 
-/** It comes from the flags of `up` or from vivarium.yaml; the page cannot change it. */
 const backupSchedule = Type.Object(
   {
     /** Interval; 24 hours if `at` is set. */
@@ -127,6 +126,37 @@ const backupRetention = Type.Object(
 );
 export type BackupRetention = Static<typeof backupRetention>;
 
+/** A schedule that is set on the page of `vivarium up`. */
+const savedSchedule = Type.Object(
+  {
+    /** An interval from a minute to a year, ms, or a daily time such as `02:00 Asia/Shanghai`. */
+    when: Type.Union([
+      Type.Integer({ minimum: 60_000, maximum: 31_536_000_000 }),
+      Type.String({ maxLength: 100 }),
+    ]),
+    keep: backupRetention,
+  },
+  noExtraKeys,
+);
+export type SavedSchedule = Static<typeof savedSchedule>;
+
+/** A null `schedule` turns it off. `confirmed` lists the backups that its retention may delete. */
+export const saveScheduleBody = Type.Object(
+  { schedule: orNull(savedSchedule), confirmed: Type.Array(backupId) },
+  noExtraKeys,
+);
+export type SaveScheduleBody = Static<typeof saveScheduleBody>;
+
+/** `expiring` lists what the retention will have deleted after the next backup. All must be confirmed to save it. */
+export const saveScheduleResult = Type.Object(
+  {
+    isSaved: Type.Boolean(),
+    expiring: Type.Array(Type.Object({ id: backupId, atMs: wallMs }, noExtraKeys)),
+  },
+  noExtraKeys,
+);
+export type SaveScheduleResult = Static<typeof saveScheduleResult>;
+
 export const backupsView = Type.Object(
   {
     /** Newest first. */
@@ -139,8 +169,8 @@ export const backupsView = Type.Object(
     leftOut: Type.Optional(
       Type.Array(Type.Object({ ids: Type.Array(backupId), problem: backupProblem }, noExtraKeys)),
     ),
-    /** `flags` under `vivarium up`, `file` under `vivarium serve`. */
-    configuredBy: Type.Union([Type.Literal('flags'), Type.Literal('file')]),
+    /** `file` under `vivarium serve`. Under `vivarium up`, `page` unless flags set the schedule, the storage or a key. */
+    configuredBy: Type.Union([Type.Literal('page'), Type.Literal('flags'), Type.Literal('file')]),
     schedule: orNull(backupSchedule),
     /** Null if nothing is deleted automatically. */
     retention: orNull(backupRetention),

@@ -34,6 +34,10 @@ export const STORE_TEXTS = {
     fix: RESTORE,
   },
   alerts: { lost: 'Earlier alerts are missing, and open problems will be reported again.', fix: RESTORE },
+  backupSchedule: {
+    lost: 'No scheduled backups are being made.',
+    fix: 'Set the schedule again on the Backups page.',
+  },
   mutes: { lost: 'Muted findings will be shown and sent again.', fix: RESTORE },
   events: { lost: 'Some or all earlier events are missing.', fix: RESTORE },
   metrics: { lost: 'The earlier metrics in this file are missing.', fix: RESTORE },

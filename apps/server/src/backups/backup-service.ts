@@ -60,6 +60,8 @@ type Failure = NonNullable<BackupsView['lastFailure']>;
 export interface BackupServiceDeps extends Omit<BackupDeps, 'storage'> {
   readonly store: ManagedStore;
   readonly declared: DeclaredBackups;
+  /** Whether the schedule deletes nothing unless `declared` has a retention. */
+  readonly keepsAll?: boolean;
   /** Best first. */
   readonly sources: readonly CaptureSource[];
   /** Null if no transactions are copied. */
@@ -116,7 +118,7 @@ export class BackupService {
     this.store = deps.store;
     this.#spanCache = new SpanCache(deps.store);
     this.#schedule = scheduleOf(deps.declared);
-    this.#keep = deps.declared.keep ?? (this.#schedule === null ? null : DEFAULT_KEEP);
+    this.#keep = deps.declared.keep ?? (this.#schedule === null || deps.keepsAll ? null : DEFAULT_KEEP);
     this.#startedAtMs = deps.wallMs();
     const { to, s3 } = deps.declared;
     if (this.#schedule === null && s3 === null) void this.store.storage.sweep();
@@ -177,26 +179,26 @@ export class BackupService {
 
   /** Starts a backup, unless one is being made. */
   start(source: BackupSource | undefined, author: BackupAuthor): Promise<void> {
-    return this.#audited('backup start', '', author, async () => void this.#run('manual', source));
+    return this.audited('backup start', '', author, async () => void this.#run('manual', source));
   }
 
   pin(id: string, isPinned: boolean, author: BackupAuthor): Promise<void> {
-    return this.#audited(isPinned ? 'backup pin' : 'backup unpin', id, author, () =>
+    return this.audited(isPinned ? 'backup pin' : 'backup unpin', id, author, () =>
       this.store.pin(id, isPinned),
     );
   }
 
   accept(id: string, author: BackupAuthor): Promise<void> {
-    return this.#audited('backup accept', id, author, () => this.store.accept(id));
+    return this.audited('backup accept', id, author, () => this.store.accept(id));
   }
 
   remove(id: string, author: BackupAuthor): Promise<void> {
-    return this.#audited('backup delete', id, author, () => this.store.remove(id));
+    return this.audited('backup delete', id, author, () => this.store.remove(id));
   }
 
   /** Returns a .tar.gz with every value of the tree, encrypted if the backup is. The caller checks the masks. */
   download(id: string, author: BackupAuthor): Promise<Readable> {
-    return this.#audited('backup download', id, author, async () =>
+    return this.audited('backup download', id, author, async () =>
       archiveOf(await this.store.fetchStored(id)),
     );
   }
@@ -398,7 +400,7 @@ export class BackupService {
   }
 
   /** Acts only after the audit record is on disk. */
-  async #audited<T>(
+  async audited<T>(
     op: ControlOp,
     about: string,
     { who, from }: BackupAuthor,

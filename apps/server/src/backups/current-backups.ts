@@ -1,24 +1,51 @@
 import type { BackupStore } from '@vivarium/backups';
-import type { DeclaredBackups } from '@vivarium/config';
+import { ConfigError, type DeclaredBackups } from '@vivarium/config';
+import type { SaveScheduleBody, SaveScheduleResult } from '@vivarium/contract';
+import type { Author } from '../base/author.ts';
+import { apiError } from '../base/faults.ts';
+import { SerialQueue } from '../base/serial-queue.ts';
 import type { BackupHealth, BackupService } from './backup-service.ts';
+import {
+  expiringUnder,
+  keysOf,
+  type ScheduleFile,
+  type ScheduleSettings,
+  settingsOf,
+} from './saved-schedule.ts';
 
 type OpenService = (declared: DeclaredBackups | undefined) => Promise<BackupService>;
 
+interface CurrentBackupsDeps {
+  readonly open: OpenService;
+  /** Null if the page may not set the schedule. */
+  readonly scheduleFile: ScheduleFile | null;
+  readonly wallMs: () => number;
+}
+
 /** Holds the backup service of an ensemble, and replaces it when its settings change. */
 export class CurrentBackups implements Pick<BackupStore, 'fetch' | 'onRemove'> {
-  readonly #open: OpenService;
+  readonly #deps: CurrentBackupsDeps;
   readonly #removeListeners: ((id: string) => void)[] = [];
+  readonly #queue = new SerialQueue();
   #service: BackupService;
-  #settings: string | undefined;
+  #declared: DeclaredBackups | undefined;
+  #isClosed = false;
 
-  private constructor(open: OpenService, service: BackupService, declared: DeclaredBackups | undefined) {
-    this.#open = open;
+  private constructor(
+    deps: CurrentBackupsDeps,
+    service: BackupService,
+    declared: DeclaredBackups | undefined,
+  ) {
+    this.#deps = deps;
     this.#service = service;
-    this.#settings = JSON.stringify(declared);
+    this.#declared = declared;
   }
 
-  static async open(open: OpenService, declared: DeclaredBackups | undefined): Promise<CurrentBackups> {
-    return new CurrentBackups(open, await open(declared), declared);
+  static async open(
+    deps: CurrentBackupsDeps,
+    declared: DeclaredBackups | undefined,
+  ): Promise<CurrentBackups> {
+    return new CurrentBackups(deps, await deps.open(declared), declared);
   }
 
   get service(): BackupService {
@@ -40,16 +67,48 @@ export class CurrentBackups implements Pick<BackupStore, 'fetch' | 'onRemove'> {
     this.#service.store.onRemove(listener);
   }
 
-  /** Applies changed settings. A backup that is being made is canceled, because two services must not share a store. */
-  async reconfigure(declared: DeclaredBackups | undefined): Promise<void> {
-    if (JSON.stringify(declared) === this.#settings) return;
-    await this.#service.close();
-    this.#service = await this.#open(declared);
-    this.#settings = JSON.stringify(declared);
-    for (const listener of this.#removeListeners) this.#service.store.onRemove(listener);
+  /** Applies changed settings. */
+  reconfigure(declared: DeclaredBackups | undefined): Promise<void> {
+    return this.#queue.run(async () => {
+      if (JSON.stringify(declared) !== JSON.stringify(this.#declared)) await this.#reopen(declared);
+    });
+  }
+
+  /** Stores and applies a schedule, unless its retention would delete an unconfirmed backup. @throws BAD_REQUEST */
+  saveSchedule({ schedule, confirmed }: SaveScheduleBody, author: Author): Promise<SaveScheduleResult> {
+    return this.#queue.run(async () => {
+      const { scheduleFile, wallMs } = this.#deps;
+      if (scheduleFile === null || this.#isClosed) throw apiError('BAD_REQUEST');
+      const settings = checkedSettings(schedule);
+      const expiring = expiringUnder(settings, await this.#service.store.list(), wallMs());
+      const ids = new Set(confirmed);
+      if (expiring.some(({ id }) => !ids.has(id))) return { isSaved: false, expiring };
+      const keys = Object.entries(keysOf(settings) ?? { every: 'never' });
+      const about = keys.map((each) => each.join(': ')).join(', ');
+      await this.#service.audited('backup schedule', about, author, () => scheduleFile.write(settings));
+      await this.#reopen(this.#declared);
+      return { isSaved: true, expiring };
+    });
   }
 
   close(): Promise<void> {
-    return this.#service.close();
+    this.#isClosed = true;
+    return this.#queue.run(() => this.#service.close());
+  }
+
+  /** Cancels a backup that is being made, because two services must not share a store. */
+  async #reopen(declared: DeclaredBackups | undefined): Promise<void> {
+    await this.#service.close();
+    this.#service = await this.#deps.open(declared);
+    this.#declared = declared;
+    for (const listener of this.#removeListeners) this.#service.store.onRemove(listener);
+  }
+}
+
+function checkedSettings(schedule: SaveScheduleBody['schedule']): ScheduleSettings {
+  try {
+    return settingsOf(schedule);
+  } catch (error) {
+    throw error instanceof ConfigError ? apiError('BAD_REQUEST', { about: error.message }) : error;
   }
 }

@@ -15,6 +15,8 @@ export interface HealthOptions {
   readonly name?: string;
   /** Alert settings from a configuration file. If missing, the default limits apply and no notifications are sent. */
   readonly alerts?: DeclaredAlerts | undefined;
+  /** Where `vivarium up` reads this ensemble's alerts from. */
+  readonly alertsFile?: string | undefined;
   /** Label such as PROD or STAGING, from the ensemble's configuration file. */
   readonly tag?: string | undefined;
   /** Set by `vivarium doctor`: how long it watches, ms. */
@@ -41,7 +43,7 @@ interface HealthServices {
 /** Starts the engine of one ensemble, and the alerts that its findings feed. */
 export async function openHealth(
   deps: HealthDeps,
-  { name, alerts: declared, tag, checkUpMs }: HealthOptions,
+  { name, alerts: declared, alertsFile, tag, checkUpMs }: HealthOptions,
 ): Promise<HealthServices> {
   const { stack, hub, state, audit, connection, wallMs, pageUrl } = deps;
   const file = new AlertsFile(state.dir);
@@ -59,7 +61,17 @@ export async function openHealth(
   );
   const alerts = stack.use(
     new AlertService(
-      { health, settings, declared: declared ?? null, names, znodeCounts, connection, wallMs, pageUrl },
+      {
+        health,
+        settings,
+        declared: declared ?? null,
+        alertsFile,
+        names,
+        znodeCounts,
+        connection,
+        wallMs,
+        pageUrl,
+      },
       file,
       stored,
     ),

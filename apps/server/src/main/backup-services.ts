@@ -17,6 +17,7 @@ import type { CaptureSource } from '../backups/make/capture.ts';
 import { tapSource } from '../backups/make/tap-source.ts';
 import { TransactionCopier } from '../backups/make/transaction-copier.ts';
 import { walkSource } from '../backups/make/walk-source.ts';
+import { hasOwnSettings, ScheduleFile, type ScheduleSettings, withSaved } from '../backups/saved-schedule.ts';
 import type { EnsembleClients } from '../source/connection/ensemble-clients.ts';
 import type { WatchedEnsemble } from '../source/ensemble/settings/watched-ensemble.ts';
 import type { LiveSource } from '../source/source.ts';
@@ -40,6 +41,8 @@ export interface BackupOptions {
   readonly backups?: DeclaredBackups | undefined;
   /** The ensemble's name in its backups, as `vivarium backup --name` writes it. Default: its servers identify it. */
   readonly backupName?: string | undefined;
+  /** Whether the schedule that was set on the page applies. Only `vivarium up` follows it. */
+  readonly hasSavedSchedule?: boolean;
 }
 
 /** Returns the settings of a file with the flags in their place. @throws ConfigError if a file of S3 or a key is unusable */
@@ -92,16 +95,21 @@ export async function openBackups(
   options: BackupOptions,
   shared: SharedServices,
 ): Promise<CurrentBackups> {
-  const open = (backups: DeclaredBackups | undefined) =>
-    openService(context, { ...options, backups }, shared);
-  return context.stack.use(await CurrentBackups.open(open, options.backups));
+  const file = options.hasSavedSchedule ? new ScheduleFile(context.state.recordsDir) : null;
+  const open = async (backups: DeclaredBackups | undefined) =>
+    openService(context, { ...options, backups }, shared, (await file?.read()) ?? null);
+  const scheduleFile = hasOwnSettings(options.backups ?? NO_BACKUPS) ? null : file;
+  const deps = { open, scheduleFile, wallMs: context.wallMs };
+  return context.stack.use(await CurrentBackups.open(deps, options.backups));
 }
 
 async function openService(
   { source, state, audit, connection, wallMs, log }: EnsembleContext,
-  { watched, backups: declared = NO_BACKUPS, backupName }: BackupOptions,
+  { watched, backups: given = NO_BACKUPS, backupName }: BackupOptions,
   { team, port }: SharedServices,
+  saved: ScheduleSettings | null,
 ): Promise<BackupService> {
+  const declared = withSaved(given, saved);
   const { clients } = source.writer;
   const { to, s3, encryptTo = [], isKeyMissing } = declared;
   const own = join(state.recordsDir, 'backups');
@@ -118,10 +126,12 @@ async function openService(
   const copier =
     history === null ? null : new TransactionCopier({ store, live: source, history, encryptTo, wallMs, log });
   const sources = sourcesOf(watched, clients, source, () => [port()], history);
-  const configuredBy = team === null ? 'flags' : 'file';
+  const origin = hasOwnSettings(given) ? 'flags' : 'page';
+  const configuredBy = team === null ? origin : 'file';
   return new BackupService({
     store,
     declared,
+    keepsAll: (given.everyMs ?? given.at) === null,
     ensemble,
     clients,
     sources,

@@ -50,11 +50,11 @@ export interface DashboardOptions extends ConnectionFlags {
   /** Demo to run on the embedded members; `true` means `small`. Default: no demo. */
   readonly demo?: boolean | DemoSize;
   /**
-   * YAML file whose `alerts:` section says which problems trigger an alert and where alerts are sent. By default,
-   * problems are only shown on the page.
+   * YAML file whose `alerts:` section says which problems trigger an alert and where alerts are sent. Default:
+   * `alerts.yaml` in the data folder, if it exists, for all ensembles but the embedded one.
    */
   readonly alertsFile?: string;
-  /** Default: no schedule, and backups from the page go into the data folder. */
+  /** Default: the schedule that was set on the page, and backups from the page go into the data folder. */
   readonly backups?: BackupFlags;
   /** Prints lines for the user. Default: standard output. */
   readonly print?: (line: string) => void;

@@ -16,6 +16,7 @@ import type { DashboardServer, EnsembleOptions, ServedEnsemble } from './server.
 export interface PageOptions {
   readonly dataDir: string;
   readonly alerts?: DeclaredAlerts | undefined;
+  readonly alertsFile?: string | undefined;
   /** Default: as the ensemble declares them. */
   readonly declaredBackups?: DeclaredBackups;
   /** See `WriteOptions.defaultMode`. */
@@ -44,6 +45,7 @@ export async function openConnected(
   {
     dataDir,
     alerts,
+    alertsFile,
     declaredBackups: backups = external.backups,
     defaultMode,
     checkUpMs,
@@ -98,6 +100,7 @@ export async function openConnected(
     // A generated name would not remind anybody which ensemble they unlock.
     unlockName: saved?.isKnownByTitle || isRandomName(name) ? title : undefined,
     alerts,
+    alertsFile,
     checkUpMs,
     applications: external.applications ?? [],
     backupName: external.name && (state === opened.state ? external.name : state.name),

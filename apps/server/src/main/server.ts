@@ -45,6 +45,8 @@ export interface DashboardServerOptions
   readonly canAdd?: boolean;
   /** Alerts of the ensembles that users add. */
   readonly alerts?: DeclaredAlerts | undefined;
+  /** The file from which `alerts` are read, whether it exists or not. */
+  readonly alertsFile?: string;
   readonly guardFlags?: GuardFlags;
   /** For a server of opened files: returns the name of the copy that pages open by default. */
   readonly firstCopy?: () => Promise<string>;
@@ -75,7 +77,7 @@ export class DashboardServer {
     dispatcher: Dispatcher,
     stack: CloseStack,
   ) {
-    const { canAdd = false, alerts, dataDir, log, print = () => undefined } = options;
+    const { canAdd = false, alerts, alertsFile, dataDir, log, print = () => undefined } = options;
     this.shared = shared;
     this.#dispatcher = dispatcher;
     this.#stack = stack;
@@ -83,7 +85,9 @@ export class DashboardServer {
     setMaxListeners(0, this.#stopping.signal);
     this.#guardFlags = options.guardFlags ?? {};
     stack.defer(() => this.#removeAll());
-    this.added = canAdd ? stack.use(new AddedEnsembles(this, { alerts, dataDir, print, log })) : null;
+    this.added = canAdd
+      ? stack.use(new AddedEnsembles(this, { alerts, alertsFile, dataDir, print, log }))
+      : null;
     shared.team?.onFault?.(() => {
       for (const { deps } of this.ensembles)
         deps.hub.publish({ kind: 'guard', guard: deps.writes.safeMode.view });
@@ -271,7 +275,7 @@ export class DashboardServer {
       const startup = demo === false ? null : new DemoStartup(demo === true ? 'small' : demo);
       const watched = startup === null ? options.watched : { ...options.watched, readsAfter: startup.seeded };
       const deps = await assembleServices(
-        { ...options, watched, guardFlags: this.#guardFlags },
+        { ...options, watched, guardFlags: this.#guardFlags, hasSavedSchedule: this.added !== null },
         this.shared,
         stack,
       );

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { CloseStack } from '@vivarium/base';
 import { claimPort } from '@vivarium/client';
@@ -19,9 +20,17 @@ import { openConnected, type PageOptions } from './open-connected.ts';
 import { DashboardServer } from './server.ts';
 
 const DEFAULT_PORT = 8080;
+/** Name of the file in the data folder that stands in for `--alerts`. */
+const ALERTS_FILE = 'alerts.yaml';
 const PORTS_TRIED = 100;
 /** Longest wait for the members to start before the page's URL is printed anyway, ms. */
 const SLOW_START_MS = 3_000;
+
+interface AlertsSource {
+  readonly alertsFile: string;
+  /** Whether the user named the file. The one in the data folder does not cover the embedded members. */
+  readonly isAlertsGiven: boolean;
+}
 
 export interface Dashboard {
   /** Sign-in URL with a single-use token. */
@@ -47,7 +56,11 @@ export async function startDashboard(given: DashboardOptions = {}): Promise<Dash
     configWarnings.push(warning);
     warn(warning);
   };
-  const files = [given.connectConfig?.file, given.alertsFile, given.backups?.s3File].flatMap(
+  const dataDir = resolve(given.dataDir ?? DEFAULT_DATA_DIR);
+  const isAlertsGiven = given.alertsFile !== undefined;
+  const alertsFile = given.alertsFile ?? join(dataDir, ALERTS_FILE);
+  const hasAlerts = isAlertsGiven || existsSync(alertsFile);
+  const files = [given.connectConfig?.file, hasAlerts ? alertsFile : null, given.backups?.s3File].flatMap(
     (file) => file ?? [],
   );
   const noEffect = 'has no effect on "vivarium up": use one of the flags listed in --help';
@@ -60,7 +73,6 @@ export async function startDashboard(given: DashboardOptions = {}): Promise<Dash
     ),
   );
   const options = { ...given, print, protectedPrefixes, configWarnings };
-  const dataDir = resolve(options.dataDir ?? DEFAULT_DATA_DIR);
   kubeLogins.hasDashboard = true;
   const external = await connectedEnsemble(
     options,
@@ -69,11 +81,14 @@ export async function startDashboard(given: DashboardOptions = {}): Promise<Dash
     (failure) => isUnreachable(failure) || isLoginPending(failure),
   );
   if (external !== null) configWarnings.push(...remarks(external, options));
-  const { alertsFile } = options;
-  const alerts = alertsFile === undefined ? {} : { alerts: await loadAlerts(alertsFile, KNOWN_RULES) };
+  // A later start from another terminal may lack a variable, and must still open the dashboard.
+  const alerts = hasAlerts
+    ? await loadAlerts(alertsFile, KNOWN_RULES, isAlertsGiven ? undefined : warn)
+    : undefined;
+  const alerting = { alerts, alertsFile: resolve(alertsFile), isAlertsGiven };
   const declaredBackups = await withFlags(external?.backups, options.backups);
   return CloseStack.open((stack) =>
-    start(stack, dataDir, external, { ...options, ...alerts, declaredBackups }),
+    start(stack, dataDir, external, { ...options, ...alerting, declaredBackups }),
   ).catch(explainFullDisk(dataDir));
 }
 
@@ -81,9 +96,11 @@ async function start(
   stack: CloseStack,
   dataDir: string,
   external: ConnectedEnsemble | null,
-  options: DashboardOptions & Pick<PageOptions, 'alerts' | 'declaredBackups' | 'configWarnings' | 'print'>,
+  options: DashboardOptions &
+    Pick<PageOptions, 'alerts' | 'declaredBackups' | 'configWarnings' | 'print'> &
+    AlertsSource,
 ): Promise<Dashboard> {
-  const { print, alerts, isSavedOnly = false } = options;
+  const { print, alerts, alertsFile, isSavedOnly = false } = options;
   const lock = await openDataFolder(dataDir, stack, print);
   // Members log to a file beside their data, because the user does not need their output in the terminal.
   const { add: log } = stack.use(openServerLog(dataDir));
@@ -102,6 +119,7 @@ async function start(
       log,
       print,
       alerts,
+      alertsFile,
       canAdd: true,
       guardFlags: options,
     }),
@@ -186,13 +204,14 @@ function prepare(
 async function openEmbedded(
   server: DashboardServer,
   ensemble: EmbeddedEnsemble,
-  options: DashboardOptions & PageOptions,
+  options: DashboardOptions & PageOptions & AlertsSource,
 ): Promise<void> {
   const {
     dataDir,
     log,
     print,
     alerts,
+    alertsFile,
     declaredBackups,
     safeMode,
     protectedPrefixes = [],
@@ -209,7 +228,7 @@ async function openEmbedded(
     watched: embeddedWatch(ensemble, join(state.dir, 'history')),
     protectedPrefixes,
     safeMode,
-    alerts,
+    ...(options.isAlertsGiven && { alerts, alertsFile }),
     backups: declaredBackups,
     configWarnings: options.configWarnings,
     warn: (text) => print(`Warning: ${text}`),

@@ -1,4 +1,12 @@
-import { backUpBody, backupFileQuery, backupsView, oneBackup, pinBackupBody } from '../backups.ts';
+import {
+  backUpBody,
+  backupFileQuery,
+  backupsView,
+  oneBackup,
+  pinBackupBody,
+  saveScheduleBody,
+  saveScheduleResult,
+} from '../backups.ts';
 import type { RouteTable } from './route.ts';
 
 /** Backups of the ensemble. `start` returns at once; `running` in the view shows the progress. */
@@ -20,4 +28,10 @@ export const backupsRoutes = {
   },
   'POST /api/backups/accept': { right: 'backup', body: oneBackup, response: backupsView, timeout: 'patient' },
   'POST /api/backups/delete': { right: 'backup', body: oneBackup, response: backupsView, timeout: 'patient' },
+  'POST /api/backups/schedule': {
+    right: 'backup',
+    body: saveScheduleBody,
+    response: saveScheduleResult,
+    timeout: 'patient',
+  },
 } satisfies RouteTable;

@@ -46,6 +46,7 @@ export interface AlertsDeps extends Pick<CollectorDeps, 'znodeCounts'> {
   readonly settings: readonly RuleSetting[];
   /** Alerts declared in the configuration file; null if there is no such file. */
   readonly declared: DeclaredAlerts | null;
+  readonly alertsFile?: string | undefined;
   /** The ensemble's name, and its tag as `tag:PROD` if it has one. */
   readonly names: readonly [string, ...string[]];
   readonly connection: () => string;
@@ -80,7 +81,7 @@ export class AlertService implements Alerts {
   }
 
   view(): AlertsView {
-    const { settings, declared, names } = this.#deps;
+    const { settings, declared, names, alertsFile } = this.#deps;
     const { firing } = this.#notifier;
     const rules = settings.flatMap((setting) => {
       const { rule, limit, alertAfterMs: forMs } = setting;
@@ -96,6 +97,7 @@ export class AlertService implements Alerts {
         ...rules,
         ...alertsWithoutCheck(declared, names).map((rule) => ({ rule, forMs: 0, limit: null })),
       ],
+      ...(alertsFile !== undefined && { file: alertsFile }),
       firing: this.#firing,
       messages: [...this.#messages],
       destinations: this.#channels.map(({ destination: { kind }, host, fault }) => ({

@@ -82,9 +82,15 @@ export class AlertChannel {
     }
   }
 
-  /** Reason why the last delivery attempt failed; null if it did not fail. */
+  /** Reason why the destination is unusable, or why the last delivery attempt failed; otherwise null. */
   get fault(): DeliveryReason | null {
-    return this.#fault;
+    try {
+      destinationAddress(this.destination);
+      destinationSecret(this.destination);
+      return this.#fault;
+    } catch (error) {
+      return { code: 'badAddress', place: this.destination.place, error: (error as Error).message };
+    }
   }
 
   /** Queues a message. `body` is called before each delivery attempt, and `report` after each attempt. */

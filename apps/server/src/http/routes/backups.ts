@@ -65,6 +65,7 @@ export function backupRoutes(deps: BackupRouteDeps): Routes {
       await backups.service.accept(request.body.id, authorOf(request));
       return viewFor(request.principal);
     },
+    'POST /api/backups/schedule': (request) => backups.saveSchedule(request.body, authorOf(request)),
     'POST /api/backups/delete': async (request) => {
       await backups.service.remove(request.body.id, authorOf(request));
       return viewFor(request.principal);

@@ -178,7 +178,7 @@ export class AddedEnsembles {
       this.#entries.map(async (stored) => ({
         ...withoutSecrets(stored),
         status: this.#statusOf(stored),
-        yaml: await connectionYaml(stored),
+        yaml: await connectionYaml(stored, this.#page.dataDir),
       })),
     );
   }

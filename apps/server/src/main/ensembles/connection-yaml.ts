@@ -1,11 +1,14 @@
+import { parseConnectString } from '@vivarium/client';
 import type { WatchOverrides } from '@vivarium/config';
+import { keysOf, ScheduleFile } from '../../backups/saved-schedule.ts';
+import { stateOf } from '../../storage/state/ensemble-state.ts';
 import { recordsNameOf, type StoredConnection } from './stored-connection.ts';
 
 const HEADING = ` Start with: vivarium up --connect-config vivarium.yaml
  Passwords and certificates are left out. Provide the variables and files that are named below, if any.`;
 
 /** Returns a vivarium.yaml for a saved connection. It keeps the name, and with it the ensemble's records. */
-export async function connectionYaml(stored: StoredConnection): Promise<string> {
+export async function connectionYaml(stored: StoredConnection, dataDir: string): Promise<string> {
   const { title, tag, connect, login, sasl, tls, options = {} } = stored;
   const { proxy, ssh, kube, kubeContext, kerberos, ...watch } = options;
   const auth = [
@@ -17,6 +20,8 @@ export async function connectionYaml(stored: StoredConnection): Promise<string> 
     cert: tls.own === '' ? undefined : 'client.pem',
     serverName: tls.serverName,
   };
+  const { recordsDir } = stateOf(dataDir, recordsNameOf(stored), parseConnectString(connect).chroot || '/');
+  const schedule = await new ScheduleFile(recordsDir).read();
   const ensemble = {
     name: recordsNameOf(stored),
     title,
@@ -30,6 +35,7 @@ export async function connectionYaml(stored: StoredConnection): Promise<string> 
     tls: files === null ? undefined : (unlessEmpty(files) ?? true),
     proxy: proxy?.includes('@') ? { url: proxy, password: { env: 'VIVARIUM_PROXY_PASSWORD' } } : proxy,
     watch: unlessEmpty(watch satisfies Pick<WatchOverrides, keyof typeof watch>),
+    backups: (schedule && keysOf(schedule)) ?? undefined,
   };
   // Imported on demand, because nothing at startup needs it.
   const { Document } = await import('yaml');

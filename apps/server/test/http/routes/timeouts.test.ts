@@ -125,6 +125,7 @@ describe('request time limit', () => {
       'POST /api/backups/accept',
       'POST /api/backups/delete',
       'POST /api/backups/pin',
+      'POST /api/backups/schedule',
       'POST /api/backups/start',
       'POST /api/bulk/copy',
       'POST /api/bulk/edit',

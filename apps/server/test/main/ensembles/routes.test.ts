@@ -24,7 +24,7 @@ async function withoutPrograms(): Promise<void> {
 it.each([KUBE, SSH])('exports the route %j as a file that leads to the same servers', async (options) => {
   const settings = await settingsOf(options);
   const file = join(await temporaryFolder(), 'vivarium.yaml');
-  await writeFile(file, await connectionYaml({ ...settings, name: 'far' }));
+  await writeFile(file, await connectionYaml({ ...settings, name: 'far' }, await temporaryFolder()));
   expect(await loadEnsemble(file, null, parseConnectString)).toMatchObject({
     connect: settings.connect,
     tunnel: tunnelOf(options),

@@ -39,7 +39,7 @@ it('exports every option of a connection, and shows or exports no secret', async
     proxyPassword: 'hunter2',
     options: { ...watch, proxy: 'socks5://me@jump:1081' },
   };
-  const yaml = await connectionYaml(stored);
+  const yaml = await connectionYaml(stored, await temporaryFolder());
   expect(yaml + JSON.stringify(withoutSecrets(stored))).not.toContain('hunter2');
   const folder = await temporaryFolder();
   await writeFile(join(folder, 'vivarium.yaml'), yaml);

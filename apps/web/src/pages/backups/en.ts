@@ -144,9 +144,23 @@ export const en = {
   'schedule.change': 'How to change the schedule',
   'schedule.every': 'Back up',
   'schedule.none': 'manually only',
-  'schedule.flags': 'Restart vivarium up with:',
-  'schedule.saved':
-    'Export this connection from the “Add an ensemble” page, provide any secrets that the file references, and restart vivarium up with:',
+  'schedule.flags':
+    'This page cannot save a schedule while the command line configures backups, because the next start could lack those settings. Restart vivarium up with:',
+  'schedule.add': 'Set a schedule…',
+  'schedule.edit': 'Edit schedule…',
+  'schedule.daily': 'daily',
+  'schedule.time': ({ zone }) => `Time (${zone})`,
+  'keepFor.all': 'Keep all backups for (days)',
+  'keepFor.daily': 'Keep one per day for (days)',
+  'keepFor.weekly': 'Keep one per week for (weeks)',
+  'schedule.effect':
+    'Backups run only while Vivarium is running. Older backups will be deleted, except for pinned ones and the last verified one.',
+  'schedule.off': 'No backups will be made or deleted automatically.',
+  'schedule.expiring': ({ n }) =>
+    `This retention will delete ${plural(n, 'backup', 'backups')} by the next scheduled run. To keep one, cancel and pin it.`,
+  'schedule.save': 'Save',
+  'schedule.saveAndDelete': ({ n }) => `Save and delete ${plural(n, 'backup', 'backups')}`,
+  'schedule.done': 'Saved the backup schedule',
   'schedule.keep':
     'This keeps all backups for 2 days, daily backups for 7 days, and weekly backups for 4 weeks. Older backups are deleted unless they are pinned.',
   'schedule.file': 'Add these keys to this ensemble’s entry in vivarium.yaml:',

@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import type { BackupsView } from '@vivarium/contract';
+import { useState } from 'react';
 import { alertsQuery } from '../../shared/api/alerts.ts';
-import { useCurrentSavedConnection } from '../../shared/connection/use-saved.ts';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../shared/path.ts';
+import { Button } from '../../shared/ui/button.tsx';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { ManualLink } from '../../shared/ui/manual-link.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -13,6 +14,7 @@ import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import css from './backups.module.css';
 import { scheduleSetting } from './commands.ts';
 import { useBackupTexts } from './en.ts';
+import { ScheduleDialog } from './schedule-dialog.tsx';
 import { useBackupLabels } from './use-backup-labels.ts';
 
 const SOURCE_LEVELS = { yes: 'ok', no: 'advice', maybe: 'unknown' } as const;
@@ -72,25 +74,36 @@ export function SchedulePane({ view }: { readonly view: BackupsView }) {
           )}
           {schedule === null ? null : <AlertFact afterMs={schedule.alertAfterMs} />}
         </Facts>
+        {view.configuredBy === 'page' ? <EditSchedule view={view} /> : null}
         <p className="soft">{t(isEncrypting ? 'secrets.encrypted' : 'secrets')}</p>
-        <ScheduleHelp view={view} />
+        {view.configuredBy === 'page' ? null : <ScheduleHelp view={view} />}
         <Sources sources={view.sources} />
       </div>
     </Pane>
   );
 }
 
-/** Shows the flags or the yaml for a schedule. Backups hold every secret, so the page cannot set anything. */
+function EditSchedule({ view }: { readonly view: BackupsView }) {
+  const t = useBackupTexts();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <div className="row">
+      <Button onClick={() => setOpen(true)}>
+        {t(view.schedule === null ? 'schedule.add' : 'schedule.edit')}
+      </Button>
+      {isOpen ? <ScheduleDialog view={view} onClose={() => setOpen(false)} /> : null}
+    </div>
+  );
+}
+
+/** Shows the flags or the YAML for a schedule that the page cannot set. */
 function ScheduleHelp({ view }: { readonly view: BackupsView }) {
   const t = useBackupTexts();
-  // The flags for backups apply only to the ensemble of the command line.
-  const saved = useCurrentSavedConnection();
-  const setting = scheduleSetting(view);
   return (
     <details>
       <summary>{t(view.schedule === null ? 'schedule.set' : 'schedule.change')}</summary>
-      <p className="soft">{t(saved ? 'schedule.saved' : `schedule.${view.configuredBy}`)}</p>
-      <Copyable text={saved ? `--connect-config vivarium.yaml ${setting}` : setting} />
+      <p className="soft">{t(view.configuredBy === 'file' ? 'schedule.file' : 'schedule.flags')}</p>
+      <Copyable text={scheduleSetting(view)} />
       <p className="soft">
         {view.retention === null ? t('schedule.keep') : null}
         <ManualLink topic="backups" />

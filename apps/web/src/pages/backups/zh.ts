@@ -141,9 +141,22 @@ export const zh: Record<keyof typeof en, Message> = {
   'schedule.change': '如何修改定时备份',
   'schedule.every': '备份频率',
   'schedule.none': '仅手动',
-  'schedule.flags': '加上以下参数重新启动 vivarium up：',
-  'schedule.saved':
-    '请先在“添加集群”页导出此连接，并提供文件中列出的密码和证书，再用以下参数重新启动 vivarium up：',
+  'schedule.flags':
+    '备份由命令行配置时，本页无法保存定时设置，因为下次启动可能缺少这些配置。请加上以下参数重新启动 vivarium up：',
+  'schedule.add': '设置定时备份…',
+  'schedule.edit': '修改定时备份…',
+  'schedule.daily': '每天',
+  'schedule.time': ({ zone }) => `时间（${zone}）`,
+  'keepFor.all': '全部保留（天）',
+  'keepFor.daily': '每天保留一个（天）',
+  'keepFor.weekly': '每周保留一个（周）',
+  'schedule.effect': '只有 Vivarium 运行时才会备份。更早的备份会被删除，已固定的和最近一个通过验证的除外。',
+  'schedule.off': '不再自动备份，也不会自动删除备份。',
+  'schedule.expiring': ({ n }) =>
+    `按此保留期限，到下次定时备份时将删除 ${n} 个备份。如需保留，请先取消并固定该备份。`,
+  'schedule.save': '保存',
+  'schedule.saveAndDelete': ({ n }) => `保存并删除 ${n} 个备份`,
+  'schedule.done': '已保存定时备份',
   'schedule.keep':
     '这样会把全部备份保留 2 天，每天一个保留 7 天，每周一个保留 4 周。更早且未固定的备份会被删除。',
   'schedule.file': '在 vivarium.yaml 中为此集群加上：',

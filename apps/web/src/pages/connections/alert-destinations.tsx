@@ -1,4 +1,4 @@
-import type { AlertsView } from '@vivarium/contract';
+import type { AlertsView, DeliveryReason } from '@vivarium/contract';
 import { deliveryCauseText } from '../../shared/alerts/delivery-cause.ts';
 import { useAlertTexts } from '../../shared/alerts/en.ts';
 import { testAlertMutation } from '../../shared/api/alerts.ts';
@@ -14,7 +14,7 @@ import { Table } from '../../shared/ui/table/table.tsx';
 const EXAMPLE = 'alerts:\n  to:\n    - webhook: https://example.com/hook';
 
 /** Lists the destinations of alert notifications, with a button to test each. */
-export function Destinations({ destinations }: Pick<AlertsView, 'destinations'>) {
+export function Destinations({ destinations, file }: Pick<AlertsView, 'destinations' | 'file'>) {
   const t = useAlertTexts();
   return (
     <Pane title={t('destinations')}>
@@ -27,8 +27,8 @@ export function Destinations({ destinations }: Pick<AlertsView, 'destinations'>)
           <div className="field">
             <p>{t('noDestinations')}</p>
             <Copyable text={EXAMPLE} />
-            <p>{t('noDestinations.restart')}</p>
-            <Copyable text="--alerts alerts.yaml" />
+            <p>{t(file === undefined ? 'noDestinations.restart' : 'noDestinations.file')}</p>
+            <Copyable text={file ?? '--alerts alerts.yaml'} />
           </div>
         }
         columns={[
@@ -37,6 +37,7 @@ export function Destinations({ destinations }: Pick<AlertsView, 'destinations'>)
           { head: t('column.delivery'), cell: (row) => <Test {...row} />, fit: 'wrap' },
         ]}
       />
+      {file === undefined || destinations.length === 0 ? null : <p className="note">{t('file', { file })}</p>}
     </Pane>
   );
 }
@@ -53,6 +54,8 @@ function Test({ to, destination: { reason } }: DestinationProps) {
   const test = useSubmit(testAlertMutation);
   const sent = test.data?.reason === null ? t('testSent') : null;
   const result = test.fault === null ? sent : faultText(test.fault).meaning;
+  const faultOf = (cause: DeliveryReason): string =>
+    cause.code === 'badAddress' ? t('disabled', cause) : t('fault', { cause: deliveryCauseText(cause, t) });
   return (
     <div className="row">
       <Button disabledReason={disabledReason} disabled={test.isPending} onClick={() => void test.submit(to)}>
@@ -62,7 +65,7 @@ function Test({ to, destination: { reason } }: DestinationProps) {
         <StatusIcon level={reason === null && test.fault === null ? 'ok' : 'now'} />
       )}
       <span role="status" data-failed={reason !== null}>
-        {reason === null ? result : t('fault', { cause: deliveryCauseText(reason, t) })}
+        {reason === null ? result : faultOf(reason)}
       </span>
     </div>
   );

@@ -10,7 +10,7 @@ export function AlertsPane() {
   return (
     <>
       <ErrorNote error={error} />
-      {data === undefined ? null : <Destinations destinations={data.destinations} />}
+      {data === undefined ? null : <Destinations {...data} />}
       {data?.messages.length ? <Messages messages={data.messages} destinations={data.destinations} /> : null}
     </>
   );

@@ -41,6 +41,7 @@ export const en = {
   'backup start': 'Backup started',
   'backup pin': 'Backup \0 pinned',
   'backup unpin': 'Backup \0 unpinned',
+  'backup schedule': 'Backup schedule set to \0',
   'backup accept': 'Tree of backup \0 accepted',
   'backup delete': 'Backup \0 deleted',
   'backup download': 'Backup \0 downloaded',

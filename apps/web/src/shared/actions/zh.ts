@@ -35,6 +35,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'backup start': '已开始备份',
   'backup pin': '已固定备份 \0',
   'backup unpin': '已取消固定备份 \0',
+  'backup schedule': '定时备份已设为 \0',
   'backup accept': '已接受备份 \0 的节点树',
   'backup delete': '已删除备份 \0',
   'backup download': '已下载备份 \0',

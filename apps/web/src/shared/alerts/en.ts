@@ -38,6 +38,9 @@ export const en = {
     'No alert destinations are configured. To send alerts to a chat service, Alertmanager, or a webhook, save a file like this:',
   'noDestinations.restart':
     'For vivarium serve, add these lines to vivarium.yaml, which reloads automatically. Otherwise, restart Vivarium with this option:',
+  'noDestinations.file': 'Save it under this name, and restart Vivarium:',
+  file: ({ file }) => `To change the destinations, edit ${file} and restart Vivarium.`,
+  disabled: ({ error }) => `Disabled because its URL or secret cannot be read (${error})`,
   'kind.webhook': 'Webhook',
   'kind.slack': 'Slack',
   'kind.alertmanager': 'Alertmanager',

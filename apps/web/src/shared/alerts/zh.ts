@@ -36,6 +36,9 @@ export const zh: Record<keyof typeof en, Message> = {
   noDestinations: '尚未配置告警接收方。如需发送到群聊、Alertmanager 或 Webhook，请先保存这样一个文件：',
   'noDestinations.restart':
     '使用 vivarium serve 时，把这几行写入 vivarium.yaml，它会自动重新加载；否则加上这个参数重启：',
+  'noDestinations.file': '保存到以下路径，然后重启 Vivarium：',
+  file: ({ file }) => `如需修改接收方，请编辑 ${file} 并重启 Vivarium。`,
+  disabled: ({ error }) => `已停用：无法读取其 URL 或密钥（${error}）`,
   'kind.webhook': 'Webhook',
   'kind.slack': 'Slack',
   'kind.alertmanager': 'Alertmanager',

@@ -1,7 +1,8 @@
 import { type MutationFunctionContext, mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { BackupsView } from '@vivarium/contract';
+import { type BackupsView, backupMoment, type SaveScheduleBody } from '@vivarium/contract';
 import { getAddress } from '../http/address.ts';
 import { get, post } from '../http/call.ts';
+import { faultOf } from '../http/fault.ts';
 import { fetchTicket } from './sign-in.ts';
 
 const POLL_MS = { running: 1_000, idle: 15_000 };
@@ -13,6 +14,18 @@ export const backupsQuery = queryOptions({
   staleTime: 0,
   gcTime: 0,
 });
+
+/** A znode in a backup, or null if the backup lacks it. The server has to load the whole backup for it. */
+export const backedUpNodeQuery = (id: string, path: string) =>
+  queryOptions({
+    queryKey: ['backed up node', id, path],
+    queryFn: ({ signal }) =>
+      get('/api/tree/node', { path, at: backupMoment(id) }, signal).catch((error: unknown) => {
+        if (faultOf(error).code === 'NONODE') return null;
+        throw error;
+      }),
+    gcTime: 0,
+  });
 
 /** Shows the list that a change has returned. A poll that is still under way would replace it with an older one. */
 async function show(view: BackupsView, _body: unknown, _: unknown, { client }: MutationFunctionContext) {
@@ -30,6 +43,11 @@ export const pinBackupMutation = changeOfList((body: { id: string; isPinned: boo
 );
 export const acceptTreeMutation = changeOfList((id: string) => post('/api/backups/accept', { id }));
 export const deleteBackupMutation = changeOfList((id: string) => post('/api/backups/delete', { id }));
+
+export const saveScheduleMutation = mutationOptions({
+  mutationFn: (body: SaveScheduleBody) => post('/api/backups/schedule', body),
+  onSuccess: (_result, _body, _, { client }) => client.invalidateQueries({ queryKey: backupsQuery.queryKey }),
+});
 
 /** Returns the URL of a backup's archive. A download link cannot send the key header, so the URL contains a ticket. */
 export const backupFileMutation = mutationOptions({
