@@ -8,6 +8,7 @@ import { sourceHas } from '../../../shared/source.ts';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { VisibilityLink } from '../../../shared/ui/visibility-link.tsx';
 import { useNodeTexts } from '../en.ts';
+import { BackupValues } from './history/backup-values.tsx';
 import { useHistoryTexts } from './history/en.ts';
 import { historyRows } from './history/history-rows.ts';
 import { Version } from './history/version.tsx';
@@ -24,7 +25,7 @@ export interface HistoryTabProps {
   readonly canWrite: boolean;
 }
 
-/** Lists the changes of a znode that were made through Vivarium, and those that the tap has recorded. */
+/** Lists the changes of a znode that were made through Vivarium, those that the tap has recorded, and backups. */
 export function HistoryTab({ node, canWrite }: HistoryTabProps) {
   const t = useTranslate();
   const tNode = useNodeTexts();
@@ -64,6 +65,7 @@ export function HistoryTab({ node, canWrite }: HistoryTabProps) {
           ),
         )}
       </ol>
+      {sourceHas('writes') ? <BackupValues key={node.path} {...{ node, canWrite }} /> : null}
       <p className="label">
         {[
           (more || own.data?.more) && tNode('history.more'),

@@ -21,6 +21,15 @@ export const en = {
   isUnconfirmed: 'not confirmed',
   restoreBefore: 'Restore previous value…',
   current: 'The znode already has this value.',
+  backups: 'Values in backups',
+  'backups.unlisted': 'Could not list backups, which may hold earlier values.',
+  'backups.more': ({ n }) => `Show older backups (${n})`,
+  backup: 'Value in backup',
+  'backup.loading': 'Loading the backup…',
+  'backup.missing': 'The backup does not contain this znode.',
+  'backup.masked': 'The value is masked. To reveal or restore it, open the tree in this backup.',
+  'backup.then': ({ version }) => `In the backup (v${version})`,
+  'backup.now': 'Now',
 } satisfies Catalogue;
 
 export const useHistoryTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
